@@ -64,6 +64,11 @@ export class Election {
     return [...this.#votes].flatMap(([id, vote]) => (isSame(vote, this.#vote) ? [id] : []))
   }
 
+  /** Who may vote, and be elected. */
+  get voters(): readonly NodeId[] {
+    return this.#config.voters
+  }
+
   /** How many votes an election needs. */
   get needed(): number {
     return majority(this.#config.voters.length)

@@ -19,7 +19,8 @@ export interface ZabView {
   readonly round: number
   readonly vote: NodeId | null
   readonly supporters: readonly NodeId[]
-  /** How many votes an election needs. */
+  readonly voters: readonly NodeId[]
+  /** How many of their votes an election needs. */
   readonly needed: number
   /** Numbers of transactions: `applied <= committed <= last`, `durable <= last`. */
   readonly last: number
@@ -55,6 +56,7 @@ export function viewOf(
     round: election.round,
     vote: election.vote?.leader ?? null,
     supporters: election.supporters,
+    voters: election.voters,
     needed: election.needed,
     last,
     durable,

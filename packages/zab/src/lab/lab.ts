@@ -10,6 +10,7 @@ import { ZabInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { settings } from './settings.ts'
+import { areSpare } from './spare-disks.ts'
 import { journal, measuresOf } from './monitoring.ts'
 import { strangers } from './strangers.ts'
 import { followerLogs, glyph, legend, logRows, sentence, summary, tell } from './stage.ts'
@@ -77,6 +78,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   client,
   role: (name, views) => (name === 'leader' ? leaderOf(views) : undefined),
   roles: ['leader'],
+  areSpare,
   invariants: () => new ZabInvariants(),
   strangers,
   judges,

@@ -2,6 +2,7 @@ import { defineLab, type Lab, nodeIds, type ResolvedScenario } from '@lockstep/s
 import { ZabInvariants } from '../invariants.ts'
 import { zabLab } from '../lab.ts'
 import { settings } from '../settings.ts'
+import { areSpare } from '../spare-disks.ts'
 import { consoleExamples, operationText, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
 import { flaws, treeServersWith } from './flaws.ts'
@@ -51,6 +52,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   client,
   role: (name, seen) => zabLab.role(name, seen),
   roles,
+  areSpare,
   invariants: () => new ZabInvariants(),
   judges,
   experiments,
