@@ -6,6 +6,7 @@ import { paper, type Rules } from '../core/rules.ts'
 import { noSessions } from '../core/sessions.ts'
 import { completeStoreConfig, type StoreOptions } from '../store/config.ts'
 import { Leases } from '../store/leases.ts'
+import { watchTimer } from '../store/watches.ts'
 import { type StoreContext, StoreNode } from '../store/node.ts'
 import { readIn, type StoreOp } from '../store/operation.ts'
 import { settledTxn } from '../store/txn.ts'
@@ -43,6 +44,21 @@ export const flaws: readonly RaftFlaw[] = [
     name: 'forget-lost-disk',
     text: 'A leader sends the log to a node that lost its disk as if that node had always been behind (§5.4.1, which assumes that no disk is lost).',
     rules: { hasLostEntries: () => false },
+  },
+  {
+    name: 'trust-any-cluster',
+    text: 'A node follows and elects nodes whose disks come from another cluster (§5.3, which assumes that only one cluster exists).',
+    rules: { isSameCluster: () => true },
+  },
+  {
+    name: 'teach-before-commit',
+    text: 'A leader sends the log to a node that lost its disk, and does not first check that it still leads (§5.2, which assumes that no vote is forgotten).',
+    rules: { mayTeach: () => true },
+  },
+  {
+    name: 'confirm-without-log',
+    text: 'A node that lost its disk confirms a leader, although it may have voted for a later one (thesis §6.4).',
+    rules: { mayConfirm: (term, ownTerm) => term === ownTerm },
   },
   {
     name: 'believe-any-term',
@@ -206,6 +222,19 @@ export const flaws: readonly RaftFlaw[] = [
     text: 'A snapshot holds the keys but not the leases, so a node that starts from it never ends them (§7).',
     spoils: ({ store }) =>
       replace(store, 'save', (save) => () => ({ ...save(), leases: new Leases().save() })),
+  },
+  {
+    name: 'lease-never-ends',
+    text: 'No node ends a lease, so keys with leases stay for ever (etcd, lease API).',
+    spoils: ({ store }) => replace(store, 'advance', () => () => undefined),
+  },
+  {
+    name: 'watch-never-ends',
+    text: 'A node does not answer a watcher as long as there are no events, so the watcher cannot tell whether it still watches (etcd, watch API: progress).',
+    spoils: (_node, world) =>
+      replace(world, 'setTimer', (set) => (timer, afterMs) => {
+        if (timer !== watchTimer) set(timer, afterMs)
+      }),
   },
   {
     name: 'watch-skips-a-revision',

@@ -19,8 +19,13 @@ interface WatchOp extends KeyRange {
   readonly type: 'watch'
 }
 
+/** A client waits until every lease is over. Leases that never end would fill a store in silence. */
+interface LeasesEndOp {
+  readonly type: 'leases-end'
+}
+
 /** An operation of a client in the lab. */
-export type LabOp = StoreOp | WatchOp | ChangeOp
+export type LabOp = StoreOp | WatchOp | LeasesEndOp | ChangeOp
 
 /**
  * An answer to a watcher: all events of the revisions from `from` up to, but not including, `next`.

@@ -178,6 +178,31 @@ const lostDisks: Place = {
   }),
 }
 
+/**
+ * In some runs n1 leads when it is cut off. The others elect a new leader. Then n2 loses its disk, and
+ * with it that vote, and meets only n1.
+ */
+const forgottenVote: Place = {
+  work: { ...singleKeys, operations: 160, thinkMs: 120, keys: 1 },
+  config: { ...figure2, reads: 'index' },
+  disk: { syncMinMs: 1, syncSpreadMs: 4 },
+  faults: [
+    { do: 'partition', groups: [nodeIds(3), ['n1']], at: 700, for: 900 },
+    { do: 'lose-disk', node: 'n2', at: 1550, for: 100, ifSpare: true },
+    { do: 'partition', groups: [nodeIds(3), ['n3']], at: 1600, for: 1000 },
+  ],
+}
+
+/** A node starts from the disk of another cluster, and then the leader crashes. */
+const foreignDisk: Place = {
+  work: { ...singleKeys, operations: 60, thinkMs: 200, keys: 2 },
+  config: figure2,
+  faults: [
+    { do: 'swap-disk', node: 'n1', at: 700, for: 100, ifSpare: true },
+    { do: 'crash', node: '@leader', at: 1000, for: 500 },
+  ],
+}
+
 /** A stranger speaks in the name of a member, to one node after the other. */
 const liar: Place = {
   work: { ...singleKeys, operations: 20, thinkMs: 40, keys: 2 },
@@ -194,6 +219,9 @@ const liar: Place = {
 export const places: Readonly<Record<string, Place>> = {
   'count-lost-disks': lostDisks,
   'forget-lost-disk': lostDisks,
+  'trust-any-cluster': foreignDisk,
+  'teach-before-commit': forgottenVote,
+  'confirm-without-log': forgottenVote,
   'believe-any-term': liar,
   // Nodes crash so soon after each other that disks rarely finish a vote between the crashes. The first
   // leader needs all votes, so it gets some time.

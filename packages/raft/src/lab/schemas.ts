@@ -99,6 +99,7 @@ export const operationSchema: v.GenericSchema = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('grant'), lease: limit, ttlMs: span }),
   v.strictObject({ type: v.picklist(['revoke', 'keep-alive']), lease: limit }),
+  v.strictObject({ type: v.literal('leases-end') }),
   v.strictObject({ type: v.literal('compact'), revision: limit }),
   v.strictObject({
     type: v.literal('change'),

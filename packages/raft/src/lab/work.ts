@@ -116,6 +116,7 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
   const began = port.elapsed()
   const operate = async (op: LabOp): Promise<void> => {
     if (op.type === 'watch') return watch(op)
+    if (op.type === 'leases-end') return awaitEndOfLeases(seat, client)
     if (op.type === 'change') return change(op)
     const id = record.invoke(op)
     const outcome = await client.operate(op, from)
@@ -141,8 +142,31 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
   await Promise.all(Array.from({ length: pipelineMax }, work))
 }
 
+async function awaitEndOfLeases(
+  { scenario, port, record }: ClientSeat<RaftLabConfig, LabOp, LabValue>,
+  client: StoreClient,
+): Promise<void> {
+  const id = record.invoke({ type: 'leases-end' })
+  const until = port.elapsed() + scenario.work.timeoutMs + drawnTtlMsMax
+  while (port.elapsed() < until) {
+    const outcome = await client.operate({ type: 'leases' })
+    // Where this question is too large, so is every request for a lease.
+    const areNone =
+      outcome.type === 'ok'
+        ? outcome.value.leases.length === 0
+        : outcome.type === 'failed' && outcome.code === 'too-large'
+    if (areNone) return record.ok(id, { type: 'leases', revision: 0, leases: [] })
+    await port.sleep(leasesPauseMs)
+  }
+  record.fail(id, 'there are still leases')
+}
+
+/** The longest lease of drawn work. A person may grant one that outlives the run. */
+const drawnTtlMsMax = 1500
 /** How long a node holds the question of a watcher. */
 const watchWaitMs = 200
+/** The pause before a client asks again whether there are leases. */
+const leasesPauseMs = 200
 
 interface Drawing {
   readonly index: number
@@ -183,7 +207,11 @@ function drawLease({ index, client, leases }: Drawing, draw: Draw): StoreOp {
   const lease = leases.get(client)
   if (lease === undefined) {
     leases.set(client, index + 1)
-    return { type: 'grant', lease: index + 1, ttlMs: Math.round(100 + 1400 * draw('ttl')) }
+    return {
+      type: 'grant',
+      lease: index + 1,
+      ttlMs: Math.round(100 + (drawnTtlMsMax - 100) * draw('ttl')),
+    }
   }
   const kind = draw('lease')
   if (kind < 0.2) leases.delete(client)
@@ -198,14 +226,25 @@ function drawLease({ index, client, leases }: Drawing, draw: Draw): StoreOp {
   return { type: 'txn', compare: [], success: [put], failure: [] }
 }
 
-/** Reads every key that an operation on one key, or the comparison of a transaction, has named. */
+/**
+ * Reads every key that an operation on one key, or the comparison of a transaction, has named. If there
+ * were watchers or leases, a watcher must still get an answer, and short leases must end.
+ */
 export function finalReads(work: readonly LabOp[]): readonly LabOp[] {
   const keys = new Set<string>()
   for (const op of work) {
     if (op.type === 'txn') for (const { key } of op.compare) keys.add(key)
     else if (op.type !== 'range' && op.type !== 'watch' && 'key' in op) keys.add(op.key)
   }
-  return Array.from(keys, (key) => ({ type: 'get', key }))
+  const reads: LabOp[] = Array.from(keys, (key) => ({ type: 'get', key }))
+  if (work.some(({ type }) => type === 'watch')) {
+    // The first answer has events. The second one says that there are no others.
+    reads.push({ type: 'watch', ...everyKey }, { type: 'watch', ...everyKey })
+  }
+  const grants = work.filter((op) => op.type === 'grant')
+  const areShort = grants.every(({ ttlMs }) => ttlMs <= drawnTtlMsMax)
+  if (grants.length > 0 && areShort) reads.push({ type: 'leases-end' })
+  return reads
 }
 
 /** An operation as text, with its value once that is known. */
@@ -213,6 +252,7 @@ export function labOperationText(op: LabOp, value?: LabValue): string {
   if (op.type === 'change') {
     return changeText(op, value?.type === 'members' ? value : undefined)
   }
+  if (op.type === 'leases-end') return 'wait until no lease is left'
   if (op.type !== 'watch') return operationText(op, isOfStore(value) ? value : undefined)
   if (value?.type === 'watch-compacted') return `watch → compacted at ${value.compacted}`
   if (value?.type !== 'watched') return 'watch'

@@ -35,6 +35,8 @@ const answers: Phrases = [
     '{operation} → {events} (revisions {#from} to {#to})',
     '{operation} → {events}（版本号 {from} 到 {to}）',
   ],
+  ['there are still leases', '仍有租约存在'],
+  ['wait until no lease is left', '等到没有任何租约'],
   ['watch → compacted at {#revision}', '监听 → 已压缩到 {revision}'],
   ['nothing', '无'],
   ['none', '无'],

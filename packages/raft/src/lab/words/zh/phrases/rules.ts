@@ -15,6 +15,18 @@ export const rules: Phrases = [
     '领导者把日志发给丢失了磁盘的节点，好像它只是一直落后（§5.4.1，论文假设磁盘不会丢失）。',
   ],
   [
+    'A node follows and elects nodes whose disks come from another cluster (§5.3, which assumes that only one cluster exists).',
+    '节点会跟随并选举磁盘来自另一个集群的节点（§5.3 假设只存在一个集群）。',
+  ],
+  [
+    'A leader sends the log to a node that lost its disk, and does not first check that it still leads (§5.2, which assumes that no vote is forgotten).',
+    '领导者不先确认自己仍是领导者，就把日志发给丢失磁盘的节点（§5.2 假设投票不会被遗忘）。',
+  ],
+  [
+    'A node that lost its disk confirms a leader, although it may have voted for a later one (thesis §6.4).',
+    '丢失磁盘的节点仍然确认领导者，尽管它可能已经投票给更新的领导者（博士论文 §6.4）。',
+  ],
+  [
     'A node believes every term that a message names, also the last one that exists (§5.1, where nobody lies).',
     '节点相信消息中的任何任期，哪怕是能够存在的最后一个（§5.1，论文假设没有人说谎）。',
   ],
@@ -109,6 +121,14 @@ export const rules: Phrases = [
   [
     'A node ends leases by its own clock, so it removes keys that the others still have (etcd, lease API; thesis §6.3).',
     '节点用自己的时钟结束租约，因此删除其他节点仍保留的键（etcd 租约 API；博士论文 §6.3）。',
+  ],
+  [
+    'No node ends a lease, so keys with leases stay for ever (etcd, lease API).',
+    '没有节点会结束租约，因此带租约的键永远存在（etcd，租约 API）。',
+  ],
+  [
+    'A node does not answer a watcher as long as there are no events, so the watcher cannot tell whether it still watches (etcd, watch API: progress).',
+    '只要没有事件，节点就不回答监听者，因此监听者无法知道监听是否还有效（etcd，监听 API：进度）。',
   ],
   [
     'A snapshot holds the keys but not the leases, so a node that starts from it never ends them (§7).',
