@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { answers } from '../src/answer.ts'
 import { findProgram } from '../src/find-program.ts'
 import { LocalServer } from '../src/local-server.ts'
+import { isAvailable } from '../src/need.ts'
 import type { ServerProgram } from '../src/server-program.ts'
 import { childrenOf, directoriesOf, isGone } from './traces.ts'
 
@@ -66,7 +67,7 @@ describe('a server', () => {
     expect(directoriesOf('fake')).toEqual([])
   })
 
-  test.skipIf(findProgram('setpriv') === undefined)(
+  test.runIf(isAvailable('setpriv', findProgram('setpriv') !== undefined, 'Install util-linux.'))(
     'does not outlive the process that started it, even if that process is killed',
     async () => {
       const owner = spawn(process.execPath, [

@@ -314,7 +314,10 @@ const happening = fc.record({
   value: fc.anything(),
 })
 
-/** The invariants of figure 3 hold though any message comes again, spoilt, or with indices that cannot be. */
+/**
+ * The invariants of figure 3 hold though any message comes again, malformed, or with indices that cannot be.
+ * Plausible lies are not sent: Raft does not promise to bear them.
+ */
 function agrees(rules: Rules) {
   return fc.property(fc.array(happening, { maxLength: 80, size: 'max' }), (happenings) => {
     const cluster = new Cluster([[], [], []], {
