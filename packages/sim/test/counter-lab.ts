@@ -1,6 +1,6 @@
 import { judgeLinearizable, sequential } from '@lockstep/check'
 import type { Context, Message, Process, Reply } from '@lockstep/process'
-import { defineLab, fixedOperations, nodeIds, paced } from '@lockstep/sim'
+import { defineLab, fixedOperations, paced } from '@lockstep/sim'
 
 type CounterOp = { readonly type: 'add' } | { readonly type: 'read' }
 
@@ -36,11 +36,7 @@ export const counterLab = defineLab<object, CounterOp, number>({
   ...fixedOperations<CounterOp, number>({ add: { type: 'add' }, read: { type: 'read' } }),
   flaws: [{ name: 'answer-early', text: 'A node answers before an addition is durable.' }],
   marks: ['came back with its count'],
-  servers: ({ nodes, flaws }) =>
-    nodeIds(nodes).map((id) => ({
-      id,
-      build: (context: Context) => counter(context, flaws.includes('answer-early')),
-    })),
+  build: (context, _nodes, { flaws }) => counter(context, flaws.includes('answer-early')),
   client: paced(async ({ type }, { port, nodes: [first = ''] }) => {
     const answer = await port.call(first, { type }, 300)
     if (answer === undefined) return { type: 'info', why: 'no answer in time' }

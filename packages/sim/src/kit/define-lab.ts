@@ -1,9 +1,9 @@
-import type { NodeId } from '@lockstep/process'
+import type { Context, NodeId, Process } from '@lockstep/process'
 import * as v from 'valibot'
 import type { Experiment } from '../lab/experiment.ts'
 import type { Draw, GeneratedSettings, Lab } from '../lab/lab.ts'
-import { type Client, finalReaderId, personId, type Server } from '../lab/participant.ts'
-import type { ConsoleViews, Views } from '../lab/views.ts'
+import { type Client, finalReaderId, nodeIds, personId, type Server } from '../lab/participant.ts'
+import type { Views } from '../lab/views.ts'
 import type { ExperimentWords } from '../lab/words.ts'
 import type {
   ClockSettings,
@@ -12,6 +12,7 @@ import type {
   ResolvedScenario,
   Scenario,
 } from '../scenario.ts'
+import { fixedOperations, type Operations } from './fixed-operations.ts'
 import { commonSentence } from './sentences.ts'
 import { commonTelling } from './telling.ts'
 
@@ -19,22 +20,42 @@ import { commonTelling } from './telling.ts'
 export type ServerDefinition = Omit<Server, 'is'> & { readonly is?: Server['is'] }
 
 /** What every lab must say. */
-interface Essentials<Config, Op, Value>
-  extends Pick<Lab<Config, Op, Value>, 'name' | 'title' | 'generate' | 'client' | 'judges'> {
-  /** Reads an operation of unknown origin. */
-  readonly op: v.GenericSchema
+type Essentials<Config, Op, Value> = Pick<Lab<Config, Op, Value>, 'name' | 'client' | 'judges'> &
+  (EqualNodes<Config, Op> | ListedServers<Config, Op>)
+
+/** The servers of a lab whose nodes all run the same code. */
+interface EqualNodes<Config, Op> {
+  /** Makes the process of one node. `nodes` are the names of all: n1, n2 and so on. */
+  readonly build: (
+    context: Context,
+    nodes: readonly NodeId[],
+    scenario: ResolvedScenario<Config, Op>,
+  ) => Process
+  readonly servers?: undefined
+}
+
+/** The servers of any other lab. */
+interface ListedServers<Config, Op> {
   /** Nodes, and services beside them. The clients follow from the work. */
   readonly servers: (scenario: ResolvedScenario<Config, Op>) => readonly ServerDefinition[]
-  /** An operation and, once it is known, its value, in a few words. */
-  readonly operation: (op: Op, value?: Value) => string
-  readonly console: ConsoleViews<Op>
+  readonly build?: undefined
 }
+
+/** The one operation of a lab that names none. */
+const request = { type: 'request' } as const
+const requests: object = fixedOperations({ request })
+
+/** A lab may name no operations if its client takes `request`. */
+type NoOperations<Op> = typeof request extends Op
+  ? { readonly [Part in keyof Operations<Op, unknown>]?: undefined }
+  : never
 
 /** What the kit fills in where a lab says nothing. */
 interface Optional<Config, Op, Value>
   extends Partial<
     Pick<
       Lab<Config, Op, Value>,
+      | 'title'
       | 'flaws'
       | 'experiments'
       | 'words'
@@ -73,6 +94,7 @@ export type LabDefinition<Config = object, Op = unknown, Value = unknown> = Esse
   Value
 > &
   Optional<Config, Op, Value> &
+  (Operations<Op, Value> | NoOperations<Op>) &
   // A lab without settings of its own may leave them out.
   ([keyof Config] extends [never] ? Partial<Settings<Config>> : Settings<Config>)
 
@@ -139,6 +161,9 @@ const views: Omit<Views<unknown, unknown>, 'operation' | 'console'> = {
 /**
  * Makes a lab out of what is special about it. Network, disks, clocks, faults, pictures and
  * sentences have defaults; `paced`, `spread` and `fixedOperations` give the usual clients and work.
+ *
+ * Four fields are enough: `name`, `build`, `client` and `judges`. Then clients have one operation,
+ * `{ type: 'request' }`.
  */
 export function defineLab<Config extends object = object, Op = unknown, Value = unknown>(
   definition: LabDefinition<Config, Op, Value>,
@@ -149,19 +174,21 @@ export function defineLab<Config extends object, Op, Value>(
     Partial<Settings<Config>>,
 ): Lab<Config, Op, Value> {
   const {
-    servers,
+    title = definition.name,
+    servers: _,
+    build: __,
     op,
     configSchema = v.strictObject({}),
     operation,
     console,
     ...given
-  } = definition
+  } = { ...(requests as Operations<Op, Value>), ...definition }
   const finalReads = definition.finalReads ?? ((): readonly Op[] => [])
   const usual = { ...scenario, lab: definition.name, ...given.scenario } as Scenario<Config, Op>
   return {
     flaws: [],
     experiments: [usualExperiment(definition.name, usual)],
-    words: { en: { experiments: { [definition.name]: usualWords(definition.title) } } },
+    words: { en: { experiments: { [definition.name]: usualWords(title) } } },
     marks: [],
     messagesPerOperationMax: 15,
     settings: slowly,
@@ -170,6 +197,7 @@ export function defineLab<Config extends object, Op, Value>(
     role: () => undefined,
     invariants: () => ({ stepped: () => undefined }),
     ...given,
+    title,
     finalReads,
     config: given.config ?? ({} as Config),
     net: { ...net, ...given.net },
@@ -179,10 +207,19 @@ export function defineLab<Config extends object, Op, Value>(
     schemas: { config: configSchema, op },
     views: { ...views, ...given.views, operation, console },
     processes: (resolved) => [
-      ...servers(resolved).map((server): Server => ({ is: 'node', ...server })),
+      ...serversOf(definition, resolved).map((server): Server => ({ is: 'node', ...server })),
       ...clientsOf(resolved, finalReads),
     ],
   }
+}
+
+function serversOf<Config, Op>(
+  { servers, build }: EqualNodes<Config, Op> | ListedServers<Config, Op>,
+  resolved: ResolvedScenario<Config, Op>,
+): readonly ServerDefinition[] {
+  if (servers !== undefined) return servers(resolved)
+  const nodes = nodeIds(resolved.nodes)
+  return nodes.map((id) => ({ id, build: (context) => build(context, nodes, resolved) }))
 }
 
 /** The experiment of a lab that names none, so that people can open the lab on the page. */

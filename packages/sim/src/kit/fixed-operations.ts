@@ -1,10 +1,16 @@
 import * as v from 'valibot'
-import type { LabDefinition } from './define-lab.ts'
+import type { Lab } from '../lab/lab.ts'
+import type { ConsoleViews } from '../lab/views.ts'
 import { spread } from './spread.ts'
 
-type Parts<Op, Value> = Required<
-  Pick<LabDefinition<object, Op, Value>, 'op' | 'generate' | 'operation' | 'console'>
->
+/** What a lab says of the operations of its clients. */
+export interface Operations<Op, Value> extends Pick<Lab<object, Op, Value>, 'generate'> {
+  /** Reads an operation of unknown origin. */
+  readonly op: v.GenericSchema
+  /** An operation and, once it is known, its value, in a few words. */
+  readonly operation: (op: Op, value?: Value) => string
+  readonly console: ConsoleViews<Op>
+}
 
 /**
  * The operations of a lab that has only a few, by the line that a person types for each. Generated
@@ -15,7 +21,7 @@ type Parts<Op, Value> = Required<
  */
 export function fixedOperations<const Op extends object, Value = unknown>(
   lines: Readonly<Record<string, Op>>,
-): Parts<Op, Value> {
+): Operations<Op, Value> {
   const operations = Object.values(lines)
   const examples = Object.keys(lines)
   const lineOf = (op: Op): string =>
