@@ -9,6 +9,7 @@ const read = (name: string): string => readFileSync(join(root, name), 'utf8')
 
 /** The examples that are whole programs and need no server: the document, and their place in it. */
 const examples = [
+  ['cluster', 2],
   ['framework', 0],
   ['idgen', 0],
   ['lock', 0],
