@@ -18,6 +18,7 @@ import { type Room, read, roomsIn } from './sources.ts'
  * The general rooms stand here by name, and know no area. Every other package is an area. It may import
  * what its manifest names, and only its lab may import a world. Its entry point for Node may import those
  * of other areas, and the host, which has the write-ahead log. Apps import what their manifests name.
+ * In a checkout the command also has the benches.
  */
 const general: Readonly<Record<string, readonly string[]>> = {
   process: [],
@@ -68,10 +69,11 @@ function layersOf(rooms: readonly Room[]): readonly Layer[] {
       }),
     )
     const parts = inner.map((layer) => layer.name)
+    const ofCheckout = name === 'cli' ? ['bench'] : []
     const rest: Layer = {
       name,
       holds: [`${folder}/src/**`, `@lockstep/${name}`, `@lockstep/${name}/**`],
-      may: [...parts, ...(folder.startsWith('apps/') ? ofApps(dependencies) : area)],
+      may: [...parts, ...ofCheckout, ...(folder.startsWith('apps/') ? ofApps(dependencies) : area)],
     }
     const lab: Layer = {
       name: labOf(name),

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 
 const root = join(import.meta.dirname, '..')
-const documents = globSync(['*.md', 'docs/*.md', 'packages/*/README.md'], { cwd: root })
+const documents = globSync(['*.md', 'docs/*.md', '{packages,apps}/*/README.md'], { cwd: root })
 const read = (name: string): string => readFileSync(join(root, name), 'utf8')
 
 /** Our files and folders, from the root. `npm run docs` writes the last one. */

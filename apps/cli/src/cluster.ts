@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import { createInterface, type Interface } from 'node:readline'
 import { nodeProgram } from '@lockstep/playground/node'
 import { HostError, lockDirectory } from '@lockstep/host'
+import { loadLab } from '@lockstep/playground/load-lab'
 import type { NodeId } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
 import type { Command } from 'commander'
@@ -20,7 +21,6 @@ import { wholeNumber } from './terminal/arguments.ts'
 import { type LiveChoices, withLiveChoices } from './terminal/live-options.ts'
 import { counted, note, say, table } from './terminal/output.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
-import { labNamed } from './target.ts'
 import { UsageError } from './terminal/usage.ts'
 
 interface ClusterCommandOptions extends LiveChoices {
@@ -35,7 +35,7 @@ export function addCluster(program: Command): void {
     .description(
       'Runs a live cluster with one OS process per node, and a prompt to use and break it.',
     )
-    .argument('<lab>', 'a lab that runs live, such as raft')
+    .argument('<lab>', 'a lab that runs live, such as raft, or its file')
     .option('--nodes <number>', 'how many nodes', wholeNumber(1, 9), 3)
     .option(
       '--dir <directory>',
@@ -47,9 +47,9 @@ export function addCluster(program: Command): void {
     .action(clusterCommand)
 }
 
-async function clusterCommand(name: string, options: ClusterCommandOptions): Promise<void> {
-  const lab = labNamed(name)
-  const directory = resolve(options.dir ?? `.lockstep/${name}`)
+async function clusterCommand(source: string, options: ClusterCommandOptions): Promise<void> {
+  const lab = await loadLab(source)
+  const directory = resolve(options.dir ?? `.lockstep/${lab.name}`)
   await mkdir(directory, { recursive: true })
   const lock = await lockDirectory(directory).catch((error: unknown) => {
     throw error instanceof HostError && error.code === 'directory-locked'
@@ -57,7 +57,7 @@ async function clusterCommand(name: string, options: ClusterCommandOptions): Pro
       : error
   })
   try {
-    await runCluster(lab, directory, options)
+    await runCluster(lab, source, directory, options)
   } finally {
     await lock.release()
   }
@@ -66,6 +66,7 @@ async function clusterCommand(name: string, options: ClusterCommandOptions): Pro
 /** Runs a cluster until the person quits, or a signal comes. */
 async function runCluster(
   lab: Lab,
+  source: string,
   directory: string,
   options: ClusterCommandOptions,
 ): Promise<void> {
@@ -76,7 +77,7 @@ async function runCluster(
   const ending = endingSignal()
   const watch = new Watch(options.restart === true)
   const cluster = await Cluster.start({
-    program: nodeProgram(name),
+    program: nodeProgram(source),
     lab,
     cluster: name,
     nodes,

@@ -4,6 +4,7 @@
  * Exit codes: 0 if the verdict is the expected one, 1 if it is not, 2 for a wrong call, 3 for a
  * compare-and-swap that wrote nothing, and 75 for a lock that could not be held.
  */
+import { isSource } from '@lockstep/playground/node'
 import { Command, CommanderError } from 'commander'
 import { endOnBrokenPipe, note } from './terminal/output.ts'
 import { exit, misuseOf } from './terminal/usage.ts'
@@ -24,7 +25,8 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   id: async () => (await import('./idgen/id.ts')).addId,
   lock: async () => (await import('./lock/lock.ts')).addLock,
   tx: async () => (await import('./tx/tx.ts')).addTx,
-  bench: async () => (await import('./bench.ts')).addBench,
+  // The benches need all the packages that they compare with, so only a checkout has them.
+  ...(isSource && { bench: async () => (await import('./bench.ts')).addBench }),
 }
 
 async function program(called: string | undefined): Promise<Command> {

@@ -1,7 +1,7 @@
 import { runNode } from '@lockstep/cluster'
+import { loadLab } from '@lockstep/playground/load-lab'
 import type { NodeId } from '@lockstep/process'
 import { type Command, InvalidArgumentError } from 'commander'
-import { labNamed } from './target.ts'
 import { port, wholeNumber } from './terminal/arguments.ts'
 import { type LiveChoices, withLiveChoices } from './terminal/live-options.ts'
 
@@ -25,7 +25,7 @@ export function addNode(program: Command): void {
   const node = program
     .command('node')
     .description('Runs one node of a live cluster in this process, with its log in a directory.')
-    .argument('<lab>', 'a lab that runs live, such as raft')
+    .argument('<lab>', 'a lab that runs live, such as raft, or its file')
     .requiredOption('--id <id>', 'which node it is: n1, n2, …')
     .requiredOption('--dir <directory>', 'where it keeps its log')
     .option(
@@ -50,9 +50,15 @@ export function addNode(program: Command): void {
     .action(nodeCommand)
 }
 
-async function nodeCommand(name: string, options: NodeCommandOptions): Promise<void> {
-  const lab = labNamed(name)
-  const { dir: directory, cluster = name, join: joins, flaw: flaws = [], set: settings } = options
+async function nodeCommand(source: string, options: NodeCommandOptions): Promise<void> {
+  const lab = await loadLab(source)
+  const {
+    dir: directory,
+    cluster = lab.name,
+    join: joins,
+    flaw: flaws = [],
+    set: settings,
+  } = options
   const { id, peers: others, listen, secretFile, metricsPort, logLevel } = options
   await runNode(lab, {
     id,

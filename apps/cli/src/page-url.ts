@@ -1,12 +1,14 @@
 /** The default port of `lockstep play`. */
 export const playPort = 8080
 
+const usualPage = `http://127.0.0.1:${playPort}/`
+
 /** The address of a scenario on the page of `lockstep play`, from the fragment of its link. */
 export function pageUrl(fragment: string): string {
-  return `http://127.0.0.1:${playPort}/#${fragment}`
+  return `${usualPage}#${fragment}`
 }
 
 /** The address of a listed experiment on the page of `lockstep play`. */
-export function experimentUrl(id: string): string {
-  return `http://127.0.0.1:${playPort}/?experiment=${encodeURIComponent(id)}`
+export function experimentUrl(id: string, page = usualPage): string {
+  return `${page}?experiment=${encodeURIComponent(id)}`
 }

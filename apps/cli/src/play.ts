@@ -1,8 +1,9 @@
 import type { Command } from 'commander'
+import { isLabFile, loadLab } from '@lockstep/playground/load-lab'
 import { builtPage, isLoopback, ServerError, startServer } from '@lockstep/playground/server'
 import { port } from './terminal/arguments.ts'
 import { say } from './terminal/output.ts'
-import { playPort } from './page-url.ts'
+import { experimentUrl, playPort } from './page-url.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { UsageError } from './terminal/usage.ts'
 
@@ -15,22 +16,25 @@ export function addPlay(program: Command): void {
   program
     .command('play')
     .description('Serves the playground page and prints its address.')
+    .argument('[lab]', 'the lab to open: its name, or a file such as ./my-lab.ts')
     .option('--port <number>', 'the port to listen on; 0 takes any free one', port, playPort)
     .option('--host <address>', 'the address to listen on', '127.0.0.1')
     .addHelpText('after', '\nExample:\n  lockstep play --port 0')
     .action(play)
 }
 
-async function play(options: PlayOptions): Promise<void> {
+async function play(source: string | undefined, options: PlayOptions): Promise<void> {
+  const [first] = source === undefined ? [] : (await loadLab(source)).experiments
   const ending = endingSignal()
   const server = await startServer({
     ...options,
+    labFile: isLabFile(source ?? '') ? source : undefined,
     page: builtPage,
     live: isLoopback(options.host),
   }).catch((error: unknown) => {
     throw error instanceof ServerError ? new UsageError(error.message) : error
   })
-  say(`Lockstep is at ${server.url}`)
+  say(`Lockstep is at ${first === undefined ? server.url : experimentUrl(first.id, server.url)}`)
   process.exitCode = exitCodeOfSignal(await ending)
   await server.close()
 }

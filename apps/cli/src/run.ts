@@ -23,6 +23,7 @@ import { checkFlaws, resolveTarget, type Target } from './target.ts'
 import { exit, UsageError } from './terminal/usage.ts'
 
 interface RunOptions {
+  readonly lab?: string
   readonly seed?: number
   readonly flaw?: readonly string[]
   readonly trace?: string
@@ -34,7 +35,8 @@ export function addRun(program: Command): void {
   program
     .command('run')
     .description('Runs an experiment or a scenario once and judges it.')
-    .argument('<target>', 'an experiment, a scenario file, or a link')
+    .argument('<target>', 'an experiment, a scenario file, a link, or the file of a lab')
+    .option('--lab <file>', 'the file of your own lab, if the target belongs to it')
     .option('--seed <number>', 'run it under another seed', seed)
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
     .option('--trace <file>', 'write every event of the run to a file, one JSON object per line')
@@ -51,7 +53,7 @@ export function addRun(program: Command): void {
 async function runCommand(name: string, options: RunOptions): Promise<void> {
   const traced = tracedTarget(name)
   if (traced !== undefined) return runTraced(traced, { ...options })
-  const target = resolveTarget(name)
+  const target = await resolveTarget(name, options.lab)
   const { lab, experiment } = target
   const scenario = adjusted(target, options)
   const rows = options.trace === undefined ? 'none' : 'all'

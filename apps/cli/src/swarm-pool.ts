@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads'
+import { programAt } from '@lockstep/playground/node'
 import { mergeSwarms, type Scenario, type SwarmReport } from '@lockstep/sim'
 
 /** A range of seeds for one worker to run. */
@@ -14,6 +15,8 @@ export interface SeedsDone {
 }
 
 export interface PoolOptions {
+  /** The name or the file of the lab. */
+  readonly source: string
   readonly scenario: Scenario
   readonly firstSeed: number
   readonly runs: number
@@ -32,7 +35,7 @@ const runsABlock = 8
  * that of one thread that stops at the first violation.
  */
 export async function swarmInPool(options: PoolOptions): Promise<SwarmReport> {
-  const { scenario, runs, workers: count, onProgress } = options
+  const { runs, workers: count, onProgress } = options
   const blocks = Math.ceil(runs / runsABlock)
   const reports = new Map<number, SwarmReport>()
   let next = 0
@@ -50,7 +53,7 @@ export async function swarmInPool(options: PoolOptions): Promise<SwarmReport> {
     }
   }
 
-  const workers = Array.from({ length: Math.min(count, blocks) }, () => startWorker(scenario))
+  const workers = Array.from({ length: Math.min(count, blocks) }, () => startWorker(options))
   try {
     await Promise.all(workers.map((worker) => serve(worker)))
   } finally {
@@ -66,10 +69,11 @@ function seedsOf(block: number, { firstSeed, runs }: PoolOptions): Seeds {
   return { block, firstSeed: firstSeed + before, runs: Math.min(runsABlock, runs - before) }
 }
 
-function startWorker(scenario: Scenario): Worker {
-  return new Worker(new URL('./swarm-worker.ts', import.meta.url), {
-    workerData: scenario,
-    execArgv: ['--conditions=@lockstep/source'],
+function startWorker({ source, scenario }: PoolOptions): Worker {
+  const { file, nodeArgs } = programAt(new URL('./swarm-worker.ts', import.meta.url))
+  return new Worker(file, {
+    workerData: { source, scenario },
+    execArgv: nodeArgs,
   })
 }
 

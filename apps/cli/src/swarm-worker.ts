@@ -1,13 +1,13 @@
 /** One thread of a swarm. It runs the seeds that the pool gives it, and reports them. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
-import { type Scenario, swarm } from '@lockstep/sim'
-import type { SeedsDone, Seeds } from './swarm-pool.ts'
-import { labNamed } from './target.ts'
+import { loadLab } from '@lockstep/playground/load-lab'
+import { swarm } from '@lockstep/sim'
+import type { PoolOptions, SeedsDone, Seeds } from './swarm-pool.ts'
 
 const port = parentPort
 if (port === null) throw new Error('this file is a worker of the swarm')
-const scenario = workerData as Scenario
-const lab = labNamed(scenario.lab)
+const { source, scenario } = workerData as Pick<PoolOptions, 'source' | 'scenario'>
+const lab = await loadLab(source)
 
 async function runSeeds(to: MessagePort, { block, firstSeed, runs }: Seeds): Promise<void> {
   const done: SeedsDone = { block, report: await swarm(lab, scenario, { firstSeed, runs }) }

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { isLabFile, loadLab } from '@lockstep/playground/load-lab'
 import type { Verdict } from '@lockstep/process'
 import {
   encodeLink,
@@ -20,7 +21,7 @@ import { counted, document, say, table } from './terminal/output.ts'
 import { pageUrl } from './page-url.ts'
 import { progressBar } from './terminal/progress-bar.ts'
 import { swarmInPool } from './swarm-pool.ts'
-import { checkFlaws, labNamed } from './target.ts'
+import { checkFlaws } from './target.ts'
 import { exit, UsageError } from './terminal/usage.ts'
 
 interface SwarmCommandOptions {
@@ -42,6 +43,8 @@ interface Found {
   readonly shrinkingRuns: number
   readonly file: string
   readonly command: string
+  /** The command that serves the page for the link, if the lab is in a file. */
+  readonly page?: string
   readonly link: string
 }
 
@@ -49,7 +52,7 @@ export function addSwarm(program: Command): void {
   program
     .command('swarm')
     .description('Runs a lab under many seeds, each with faults of its own, and judges every run.')
-    .argument('<lab>', "a lab; 'lockstep list' shows them")
+    .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
     .option('--runs <number>', 'how many runs', wholeNumber(1, 10_000_000), 300)
     .option('--seed <number>', 'the first seed', seed, 0)
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
@@ -70,9 +73,9 @@ function faultKind(text: string, before: readonly FaultKind[] | undefined): read
   return [...(before ?? []), kind]
 }
 
-async function swarmCommand(name: string, options: SwarmCommandOptions): Promise<void> {
+async function swarmCommand(source: string, options: SwarmCommandOptions): Promise<void> {
   const { runs, workers, flaw: flaws = [] } = options
-  const lab = labNamed(name)
+  const lab = await loadLab(source)
   checkFlaws(lab, flaws)
   if (options.seed + runs > 2 ** 32) {
     throw new UsageError('Seeds end at 4294967295. Choose a smaller --seed or fewer --runs.')
@@ -81,6 +84,7 @@ async function swarmCommand(name: string, options: SwarmCommandOptions): Promise
   const began = performance.now()
   const bar = progressBar('runs', runs)
   const report = await swarmInPool({
+    source,
     scenario,
     firstSeed: options.seed,
     runs,
@@ -88,7 +92,7 @@ async function swarmCommand(name: string, options: SwarmCommandOptions): Promise
     onProgress: (done) => bar.update(done),
   }).finally(() => bar.stop())
   const seconds = (performance.now() - began) / 1000
-  const found = await smallest(lab, scenario, report, options)
+  const found = await smallest(lab, source, scenario, report, options)
   const verdict = found?.verdict ?? swarmVerdict(report)
   const expected = expectationOf(flaws)
   const asExpected = verdict.is === expected.is
@@ -129,6 +133,7 @@ function summary(lab: Lab, options: SwarmCommandOptions, report: SwarmReport): o
 /** Shrinks the first violation of a swarm and writes it to a file. */
 async function smallest(
   lab: Lab,
+  source: string,
   scenario: Scenario,
   { violation }: SwarmReport,
   options: SwarmCommandOptions,
@@ -154,7 +159,8 @@ async function smallest(
     after: shrunk.after,
     shrinkingRuns: shrunk.runs,
     file,
-    command: `npx lockstep run ${file}`,
+    command: `npx lockstep run ${file}${isLabFile(source) ? ` --lab ${source}` : ''}`,
+    ...(isLabFile(source) && { page: `npx lockstep play ${source}` }),
     link: encodeLink(shrunk.scenario),
   }
 }
@@ -194,7 +200,7 @@ function lines(
   ]
 }
 
-function foundRows({ seed: from, before, after, file, command, link }: Found): string[][] {
+function foundRows({ seed: from, before, after, file, command, page, link }: Found): string[][] {
   const sizeOf = ({ faults, operations, nodes }: Size): string =>
     [counted(faults, 'fault'), counted(operations, 'operation'), counted(nodes, 'node')].join(', ')
   return [
@@ -202,6 +208,7 @@ function foundRows({ seed: from, before, after, file, command, link }: Found): s
     ['Shrunk', `to ${sizeOf(after)}`],
     ['File', file],
     ['Replay', command],
+    ...(page === undefined ? [] : [['Page', page]]),
     ['Link', pageUrl(link)],
   ]
 }

@@ -7,7 +7,8 @@ import {
   type Scenario,
   ScenarioError,
 } from '@lockstep/sim'
-import { labNamed as findLab, labs } from '@lockstep/playground/areas'
+import { labNamed, labs } from '@lockstep/playground/areas'
+import { isLabFile, loadLab } from '@lockstep/playground/load-lab'
 import { UsageError } from './terminal/usage.ts'
 
 /** The scenario that `lockstep run` runs, and where it comes from. */
@@ -18,23 +19,20 @@ export interface Target {
   readonly experiment: Experiment | undefined
 }
 
-/** Finds an experiment by its id, a scenario file by its path, or a scenario in a link. */
-export function resolveTarget(target: string): Target {
-  const experiment = labs.flatMap(({ experiments }) => experiments).find(({ id }) => id === target)
-  if (experiment !== undefined) {
-    return { lab: labNamed(experiment.scenario.lab), scenario: experiment.scenario, experiment }
+/**
+ * Finds an experiment by its id, a scenario file by its path, or a scenario in a link. The file of a lab stands
+ * for its usual scenario. `labFile` adds a lab to the areas.
+ */
+export async function resolveTarget(target: string, labFile: string | undefined): Promise<Target> {
+  if (isLabFile(target)) {
+    const lab = await loadLab(target)
+    return { lab, scenario: lab.scenario, experiment: undefined }
   }
-  const scenario = readScenario(target)
-  return { lab: labNamed(scenario.lab), scenario, experiment: undefined }
-}
-
-/** The lab of that name. Throws a `UsageError`. */
-export function labNamed(name: string): Lab {
-  try {
-    return findLab(name)
-  } catch (error) {
-    throw error instanceof RangeError ? new UsageError(error.message) : error
-  }
+  const own = labFile === undefined ? undefined : await loadLab(labFile)
+  const known = own === undefined ? labs : [own, ...labs]
+  const experiment = known.flatMap(({ experiments }) => experiments).find(({ id }) => id === target)
+  const scenario = experiment?.scenario ?? readScenario(target, known)
+  return { lab: own?.name === scenario.lab ? own : labNamed(scenario.lab), scenario, experiment }
 }
 
 /** Throws a `UsageError` for a flaw that the lab does not have. */
@@ -48,12 +46,13 @@ export function checkFlaws(lab: Lab, flaws: readonly string[]): void {
   }
 }
 
-function readScenario(target: string): Scenario {
+function readScenario(target: string, known: readonly Lab[]): Scenario {
   try {
-    return parseScenario(readData(target), labs)
+    return parseScenario(readData(target), known)
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
-    throw new UsageError(`This scenario cannot run. ${error.message}`)
+    const hint = error.path === 'lab' ? '\nName the file of your own lab with --lab.' : ''
+    throw new UsageError(`This scenario cannot run. ${error.message}${hint}`)
   }
 }
 

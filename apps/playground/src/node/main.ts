@@ -1,5 +1,5 @@
 /** The program of one live node: `main.ts LAB`. Its supervisor adds which node it is. */
 import { runNode } from '@lockstep/cluster'
-import { labNamed } from '../areas.ts'
+import { loadLab } from './load-lab.ts'
 
-await runNode(labNamed(process.argv[2] ?? ''))
+await runNode(await loadLab(process.argv[2] ?? ''))

@@ -1,11 +1,17 @@
 import { fileURLToPath } from 'node:url'
 import type { NodeProgram } from '@lockstep/cluster'
 
-/** The program that runs live nodes of an area, by the name of its lab. */
+/** Whether this code runs from the sources of a checkout. An installed package runs what was built of them. */
+export const isSource: boolean = import.meta.url.endsWith('.ts')
+
+/** The file that a thread or a process runs for a source file, and the arguments that Node needs for it. */
+export function programAt(source: URL): { readonly file: string; readonly nodeArgs: string[] } {
+  const file = fileURLToPath(source)
+  if (isSource) return { file, nodeArgs: ['--conditions=@lockstep/source'] }
+  return { file: file.replace(/\.ts$/, '.js'), nodeArgs: [] }
+}
+
+/** The program that runs live nodes, by the name or the file of their lab. */
 export function nodeProgram(lab: string): NodeProgram {
-  return {
-    file: fileURLToPath(new URL('./main.ts', import.meta.url)),
-    args: [lab],
-    nodeArgs: ['--conditions=@lockstep/source'],
-  }
+  return { ...programAt(new URL('./main.ts', import.meta.url)), args: [lab] }
 }

@@ -107,11 +107,11 @@ function folderAddress(page: string, url: string): string | undefined {
 }
 
 function serveSessions(http: Server, options: ServerOptions): () => Promise<void> {
-  const { host, sessionsMax = 32, live } = options
+  const { host, sessionsMax = 32, live, labFile } = options
   const sockets = new WebSocketServer({ noServer: true, maxPayload: frameBytesMax })
   const sessions = new Set<Promise<void>>()
   const silent = new Set<WebSocket>()
-  const workers = new SessionWorkers({ live })
+  const workers = new SessionWorkers({ live, labFile })
 
   http.on('upgrade', (request, socket, head) => {
     const refuse = (status: string): void => {

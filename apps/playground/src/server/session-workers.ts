@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads'
+import { programAt } from '../node/program.ts'
 import type { SessionSettings } from '../session/worker-thread.ts'
 
 const memoryMaxMb = 1024
@@ -49,9 +50,10 @@ export class SessionWorkers {
   }
 
   #start(): Worker {
-    return new Worker(new URL('../session/worker-thread.ts', import.meta.url), {
+    const { file, nodeArgs } = programAt(new URL('../session/worker-thread.ts', import.meta.url))
+    return new Worker(file, {
       workerData: this.#settings,
-      execArgv: ['--conditions=@lockstep/source'],
+      execArgv: nodeArgs,
       resourceLimits: { maxOldGenerationSizeMb: memoryMaxMb },
     })
   }

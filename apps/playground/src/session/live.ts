@@ -47,12 +47,15 @@ const eventsMax = 50_000
 /** What a client of a live cluster must know. */
 type Known = Pick<LiveMembersOptions, 'cluster' | 'name' | 'secret'>
 
-/** Starts a cluster of a lab in a temporary directory, with a client that keeps it busy. */
-export async function startLive(lab: Lab, start: LiveStart): Promise<Run> {
+/**
+ * Starts a cluster of a lab in a temporary directory, with a client that keeps it busy. The nodes load a lab
+ * that is not an area from `file`.
+ */
+export async function startLive(lab: Lab, start: LiveStart, file?: string): Promise<Run> {
   const scenario = liveScenario(lab, { nodes: start.nodes })
   const run = new LiveRun(lab, scenario, start, await makeLiveDirectory())
   try {
-    await run.begin()
+    await run.begin(file)
   } catch (error) {
     await run.end()
     throw error
@@ -101,7 +104,7 @@ class LiveRun implements Run {
     this.#judge = new LiveJudge(lab, this.#history, start.send)
   }
 
-  async begin(): Promise<void> {
+  async begin(file: string | undefined): Promise<void> {
     const lab = this.#lab
     const { request, send, signal } = this.#start
     const { path: directory, secret } = this.#directory
@@ -122,7 +125,7 @@ class LiveRun implements Run {
       fromRow: 0,
     })
     const cluster = await Cluster.start({
-      program: nodeProgram(lab.name),
+      program: nodeProgram(file ?? lab.name),
       lab,
       cluster: name,
       nodes: this.#start.nodes,

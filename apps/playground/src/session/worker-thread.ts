@@ -1,16 +1,20 @@
 /** The session in a worker thread of the server. Requests and answers are frames. */
 import { parentPort, workerData } from 'node:worker_threads'
+import type { Lab } from '@lockstep/sim'
 import { labs, tracedAreas } from '../areas.ts'
+import { loadLab } from '../node/load-lab.ts'
 import { decodeFrame, encodeFrame } from './frame.ts'
 import { startLive } from './live.ts'
 import type { FromSession } from './protocol.ts'
 import { readRequest } from './requests.ts'
-import { Session } from './session.ts'
+import { type GoLive, Session } from './session.ts'
 
 /** What a server starts this worker with. */
 export interface SessionSettings {
   /** Whether the page may start live clusters. */
   readonly live: boolean
+  /** The file of a lab that the page shows before the areas. Each session reads the file anew. */
+  readonly labFile?: string | undefined
 }
 
 const port = parentPort
@@ -20,26 +24,43 @@ const send = (message: FromSession): void => {
   const frame = encodeFrame(message)
   port.postMessage(frame, [frame.buffer])
 }
-const { live } = workerData as SessionSettings
+const { live, labFile } = workerData as SessionSettings
 /** The server starts workers ahead, and says when a page has come. */
-let session: Session | undefined
+let session: Promise<Session> | undefined
 
 port.on('message', (frame: Uint8Array | 'begin' | 'end') => {
   if (frame === 'begin') {
-    session = new Session({ labs, tracedAreas, send, ...(live ? { goLive: startLive } : {}) })
+    session = begin()
     return
   }
   if (frame === 'end') {
-    void session?.end().finally(() => port.close())
+    void session?.then((begun) => begun.end()).finally(() => port.close())
     return
   }
   const request = read(frame)
   if ('malformed' in request) {
     send({ type: 'refused', request: 0, code: 'malformed', text: request.malformed })
   } else {
-    session?.receive(request)
+    void session?.then((begun) => begun.receive(request))
   }
 })
+
+async function begin(): Promise<Session> {
+  const own = await ownLabs()
+  const goLive: GoLive = (lab, start) =>
+    startLive(lab, start, own.includes(lab) ? labFile : undefined)
+  return new Session({ labs: [...own, ...labs], tracedAreas, send, ...(live ? { goLive } : {}) })
+}
+
+/** An edit may have broken the file. Then the terminal of the server says why the lab is missing. */
+async function ownLabs(): Promise<readonly Lab[]> {
+  try {
+    return labFile === undefined ? [] : [await loadLab(labFile)]
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error)
+    return []
+  }
+}
 
 function read(frame: Uint8Array): ReturnType<typeof readRequest> {
   try {

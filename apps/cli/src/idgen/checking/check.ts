@@ -1,7 +1,7 @@
 /** Makes real ids by the real clock, in one OS process or several, and judges all of them together. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
-import { fileURLToPath } from 'node:url'
+import { programAt } from '@lockstep/playground/node'
 import { FieldTruth, Order, Uniqueness } from '@lockstep/check'
 import { SnowflakeLayout } from '@lockstep/idgen'
 import type { Verdict } from '@lockstep/process'
@@ -51,9 +51,10 @@ interface Share extends BlocksOptions {
 
 /** All processes begin together, so that they make ids at the same time. */
 async function madeElsewhere(shares: readonly Share[], judging: Judging): Promise<void> {
+  const { file, nodeArgs } = programAt(new URL('./check-process.ts', import.meta.url))
   const children = shares.map(() =>
-    fork(fileURLToPath(new URL('./check-process.ts', import.meta.url)), {
-      execArgv: ['--conditions=@lockstep/source'],
+    fork(file, {
+      execArgv: nodeArgs,
       // Sends arrays of numbers as they are.
       serialization: 'advanced',
     }),
