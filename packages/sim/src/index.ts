@@ -88,6 +88,7 @@ export { ScenarioError } from './scenario-error.ts'
 export { parseScenario } from './scenario-parse.ts'
 export { type Shrunk, type ShrinkOptions, type Size, shrink, sizeOf } from './shrink.ts'
 export {
+  emptySwarm,
   mergeSwarms,
   type SwarmOptions,
   type SwarmReport,

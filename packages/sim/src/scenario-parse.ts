@@ -12,6 +12,8 @@ const centuryMs = 3_155_760_000_000
 /** How many parts of each kind a scenario may have. */
 const partsMax = 10_000
 const operationsMax = 100_000
+/** A script may give each operation a client of its own. */
+const scriptClientsMax = 512
 /** How deep the data of a scenario may be. */
 const levelsMax = 32
 
@@ -99,7 +101,7 @@ function schema(lab: Lab): v.GenericSchema {
   const drawn = v.strictObject({ ...generated, ...Object.fromEntries(knobs) })
   const scripted = v.strictObject({
     script: v.pipe(
-      v.array(v.strictTuple([v.pipe(whole, v.maxValue(63)), span, operation])),
+      v.array(v.strictTuple([v.pipe(whole, v.maxValue(scriptClientsMax - 1)), span, operation])),
       v.maxLength(operationsMax),
     ),
     timeoutMs: v.pipe(span, v.minValue(1)),

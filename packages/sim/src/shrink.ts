@@ -29,6 +29,8 @@ export interface Size {
 export interface ShrinkOptions extends ExecutionOptions {
   /** The most runs that the search may take. 5,000 by default. */
   readonly runsMax?: number
+  /** Whether a violation of the same judge is still the same failure. By default each is. */
+  readonly isSame?: (verdict: Verdict) => boolean
   readonly onRun?: (runs: number) => void
 }
 
@@ -112,7 +114,8 @@ class Search<Config, Op, Value> {
         ...this.#options,
         keeping: { rows: 'none', hash: 'none' },
       })
-      if (verdict.is === 'violated' && verdict.by === this.by) return scenario
+      const isOfJudge = verdict.is === 'violated' && verdict.by === this.by
+      if (isOfJudge && this.#options.isSame?.(verdict) !== false) return scenario
     }
     return undefined
   }

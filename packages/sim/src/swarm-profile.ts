@@ -1,5 +1,4 @@
 import { type Fault, type NodeId, type TimedFault, unreachable } from '@lockstep/process'
-import { Draws } from './draws.ts'
 import type { Draw } from './lab/lab.ts'
 import { type FaultKind, faultKinds, type FaultProfile } from './scenario.ts'
 
@@ -13,20 +12,18 @@ export interface FaultTargets {
 }
 
 /**
- * Writes a profile out into timed faults from 0 to `untilMs`. Pure: the seed decides.
+ * Writes a profile out into timed faults from 0 to `untilMs`. Pure: the draws decide.
  *
  * A mix of all kinds hides what one kind alone would show. So each kind is left out of half of the
  * runs (Groce et al., 'Swarm testing', 2012). If there are roles, half of the faults aim at one.
  */
 export function drawFaults(
   profile: FaultProfile,
-  seed: number,
+  draw: Draw,
   targets: FaultTargets,
   untilMs: number,
 ): TimedFault[] {
   const { clientShare = 0 } = profile
-  const draws = new Draws(seed)
-  const draw: Draw = (label) => draws.next(`faults/${label}`)
   const possible = { ...targets, victims: minority(targets.servers, draw) }
   const weights = faultKinds.flatMap((kind) => {
     const weight = isPossible(kind, possible) ? (profile.kinds[kind] ?? 0) : 0
@@ -37,7 +34,8 @@ export function drawFaults(
   const faults: TimedFault[] = []
   for (let at = 0; ; ) {
     at += profile.everyMs * 2 * draw('gap')
-    if (at >= untilMs) return faults
+    const rounded = Math.round(at * 1000) / 1000
+    if (rounded >= untilMs) return faults
     let left = draw('kind') * total
     const chosen = weights.find(({ weight }) => (left -= weight) < 0) ?? weights[0]
     if (chosen === undefined) return faults
@@ -47,7 +45,7 @@ export function drawFaults(
     const fault =
       (isForClient ? drawClientFault(chosen.kind, draw, targets.clients) : undefined) ??
       drawFault(chosen.kind, draw, possible)
-    const timed = { ...fault, at: Math.round(at * 1000) / 1000 }
+    const timed = { ...fault, at: rounded }
     const isMoment = fault.do === 'intrude' || (fault.do === 'clock' && fault.rate === undefined)
     const takesDisk = fault.do === 'lose-disk' || fault.do === 'swap-disk'
     faults.push({ ...timed, ...(!isMoment && { for: span }), ...(takesDisk && { ifSpare: true }) })

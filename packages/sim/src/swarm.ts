@@ -1,14 +1,22 @@
 import type { Verdict } from '@lockstep/process'
-import type { ExecutionOptions } from './execution.ts'
+import type { ExecutionOptions, Run } from './execution.ts'
+import { Guidance } from './guidance.ts'
 import type { Lab } from './lab/lab.ts'
 import { run } from './run.ts'
 import type { FaultKind, Scenario } from './scenario.ts'
 import { isProfile } from './write-out.ts'
 
 /** Which runs a swarm makes: one scenario under many seeds. */
-export interface SwarmOptions extends ExecutionOptions {
+export interface SwarmOptions<Config = object, Op = unknown> extends ExecutionOptions {
   readonly firstSeed: number
   readonly runs: number
+  /**
+   * Varies the settings of runs that reached rare marks. A run then depends on all runs from `firstSeed`
+   * on, and only its scenario replays it.
+   */
+  readonly guided?: boolean
+  /** Hears of each run that violates, and of its judge. With it, the swarm goes on after a violation. */
+  readonly onViolation?: (run: Run<Config, Op>, by: string) => void
   /** Called after every run; returning `false` ends the swarm early. */
   readonly onRun?: (sofar: SwarmReport) => boolean | undefined
 }
@@ -28,7 +36,8 @@ export interface SwarmReport {
   readonly unknown: { readonly runs: number; readonly text: string } | undefined
 }
 
-const nothing: SwarmReport = {
+/** The report of no runs. */
+export const emptySwarm: SwarmReport = {
   runs: 0,
   steps: 0,
   rows: 0,
@@ -62,15 +71,16 @@ export function swarmScenario<Config, Op, Value>(
 export async function swarm<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   scenario: Scenario<Config, Op>,
-  { firstSeed, runs, onRun, ...options }: SwarmOptions,
+  { firstSeed, runs, guided = false, onViolation, onRun, ...options }: SwarmOptions<Config, Op>,
 ): Promise<SwarmReport> {
-  let report = nothing
+  let report = emptySwarm
+  const guidance = guided ? new Guidance(lab, scenario) : undefined
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
-    const one = await run(
-      lab,
-      { ...scenario, seed },
-      { keeping: { rows: 'none', hash: 'none' }, ...options },
-    )
+    const variant = guidance?.variant(seed)
+    const one = await run(lab, variant?.scenario ?? { ...scenario, seed }, {
+      keeping: { rows: 'none', hash: 'none' },
+      ...options,
+    })
     report = mergeSwarms(report, {
       runs: 1,
       steps: one.steps,
@@ -81,7 +91,10 @@ export async function swarm<Config, Op, Value>(
       violation: one.verdict.is === 'violated' ? { seed, verdict: one.verdict } : undefined,
       unknown: one.verdict.is === 'unknown' ? { runs: 1, text: one.verdict.text } : undefined,
     })
-    if (report.violation !== undefined || onRun?.(report) === false) break
+    if (one.verdict.is !== 'violated') variant?.reached(one.marks)
+    else if (onViolation === undefined) break
+    else onViolation(one, one.verdict.by)
+    if (onRun?.(report) === false) break
   }
   return report
 }

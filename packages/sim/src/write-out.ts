@@ -12,14 +12,15 @@ import { drawFaults, type FaultTargets } from './swarm-profile.ts'
 
 /**
  * Fills in a scenario's defaults and writes out all that its seed decides beforehand: settings,
- * work and faults. Pure; the resolved scenario runs exactly as the short one does.
+ * work and faults. Pure; the resolved scenario runs exactly as the short one does. `draw` may decide these things
+ * in place of the seed.
  */
 export function writeOut<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   scenario: Scenario<Config, Op>,
+  draw: Draw = drawer(scenario.seed),
 ): ResolvedScenario<Config, Op> {
-  const { seed, faults, work, healMs } = scenario
-  const draw = drawer(seed)
+  const { faults, work, healMs } = scenario
   let resolved = withDefaults(lab, scenario, draw)
   if (!isScripted(work)) {
     const nodes = lab.processes(resolved).flatMap(({ is, id }) => (is === 'node' ? [id] : []))
@@ -30,7 +31,8 @@ export function writeOut<Config, Op, Value>(
     }
   }
   if (!isProfile(faults)) return resolved
-  return { ...resolved, faults: drawFaults(faults, seed, targetsIn(lab, resolved), healMs) }
+  const ofFaults: Draw = (label) => draw(`faults/${label}`)
+  return { ...resolved, faults: drawFaults(faults, ofFaults, targetsIn(lab, resolved), healMs) }
 }
 
 /** What drawn faults can aim at. The final reader only reads after the heal. */
@@ -93,7 +95,8 @@ export function isScripted<Op>(work: GeneratedWork | ScriptedWork<Op>): work is 
   return 'script' in work
 }
 
-function drawer(seed: number): Draw {
+/** The draws of a seed. */
+export function drawer(seed: number): Draw {
   const draws = new Draws(seed)
   return (label) => draws.next(label)
 }

@@ -4,6 +4,7 @@ import type { TimedFault } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { drawFaults } from '../src/swarm-profile.ts'
+import { drawer } from '../src/write-out.ts'
 import { counterLab } from './counter-lab.ts'
 
 const flawed = { ...counterLab.scenario, flaws: ['answer-early'] }
@@ -35,11 +36,19 @@ describe('swarm', () => {
     },
   )
 
+  test('a fault whose time rounds up to the heal is not drawn', () => {
+    const profile = { everyMs: 99.9999, kinds: { crash: 1 }, settings: false }
+    const targets = { servers: ['n1'], clients: [], roles: [], strangers: [] }
+    expect(drawFaults(profile, () => 0.5, targets, 200).map(({ at }) => at)).toEqual([100])
+  })
+
   test('each kind of fault is left out of about half of the runs, and roles are aimed at', () => {
     const { faults } = counterLab.scenario
     if (!('kinds' in faults)) throw new Error('the lab has no profile')
     const targets = { servers: ['n1', 'n2', 'n3'], clients: [], roles: ['leader'], strangers: [] }
-    const runs = Array.from({ length: 400 }, (_, seed) => drawFaults(faults, seed, targets, 20_000))
+    const runs = Array.from({ length: 400 }, (_, seed) =>
+      drawFaults(faults, drawer(seed), targets, 20_000),
+    )
     for (const kind of [
       'crash',
       'stop',
@@ -73,7 +82,7 @@ describe('lost disks', () => {
   const kinds = { 'lose-disk': 2, 'swap-disk': 2, throttle: 1, intrude: 1 }
   const targets = { clients: [], roles: ['leader'], strangers: ['liar'] }
   const drawnIn = (servers: readonly string[], seed: number): readonly TimedFault[] =>
-    drawFaults({ everyMs: 50, kinds, settings: false }, seed, { ...targets, servers }, 5000)
+    drawFaults({ everyMs: 50, kinds, settings: false }, drawer(seed), { ...targets, servers }, 5000)
 
   test.prop([fc.integer({ min: 1, max: 7 }), fc.nat()])(
     'only a minority of the servers loses its disk in one run',
