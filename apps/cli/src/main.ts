@@ -18,6 +18,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   list: async () => (await import('./list.ts')).addList,
   run: async () => (await import('./run.ts')).addRun,
   swarm: async () => (await import('./swarm.ts')).addSwarm,
+  campaign: async () => (await import('./campaign/campaign.ts')).addCampaign,
   cluster: async () => (await import('./cluster.ts')).addCluster,
   node: async () => (await import('./node.ts')).addNode,
   kv: async () => (await import('./raft/kv.ts')).addKv,

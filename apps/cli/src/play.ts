@@ -1,6 +1,8 @@
 import type { Command } from 'commander'
 import { isLabFile, loadLab } from '@lockstep/playground/load-lab'
 import { builtPage, isLoopback, ServerError, startServer } from '@lockstep/playground/server'
+import { type Results, resultsOption, withResults } from './campaign/results.ts'
+import { campaignCards } from './campaign/status.ts'
 import { port } from './terminal/arguments.ts'
 import { say } from './terminal/output.ts'
 import { experimentUrl, playPort } from './page-url.ts'
@@ -10,6 +12,7 @@ import { UsageError } from './terminal/usage.ts'
 interface PlayOptions {
   readonly port: number
   readonly host: string
+  readonly results: string
 }
 
 export function addPlay(program: Command): void {
@@ -19,16 +22,24 @@ export function addPlay(program: Command): void {
     .argument('[lab]', 'the lab to open: its name, or a file such as ./my-lab.ts')
     .option('--port <number>', 'the port to listen on; 0 takes any free one', port, playPort)
     .option('--host <address>', 'the address to listen on', '127.0.0.1')
+    .addOption(resultsOption())
     .addHelpText('after', '\nExample:\n  lockstep play --port 0')
-    .action(play)
+    .action((source: string | undefined, options: PlayOptions) =>
+      withResults(options.results, (results) => play(source, options, results)),
+    )
 }
 
-async function play(source: string | undefined, options: PlayOptions): Promise<void> {
+async function play(
+  source: string | undefined,
+  options: PlayOptions,
+  results: Results,
+): Promise<void> {
   const [first] = source === undefined ? [] : (await loadLab(source)).experiments
   const ending = endingSignal()
   const server = await startServer({
     ...options,
     labFile: isLabFile(source ?? '') ? source : undefined,
+    campaigns: () => campaignCards(results),
     page: builtPage,
     live: isLoopback(options.host),
   }).catch((error: unknown) => {

@@ -1,37 +1,26 @@
 import { writeFileSync } from 'node:fs'
-import { availableParallelism } from 'node:os'
-import { isLabFile, loadLab } from '@lockstep/playground/load-lab'
+import { isLabFile } from '@lockstep/playground/load-lab'
 import type { Verdict } from '@lockstep/process'
 import {
   encodeLink,
-  type FaultKind,
-  faultKinds,
   type Lab,
   type Scenario,
   type Size,
   shrink,
   type SwarmReport,
-  swarmScenario,
   swarmVerdict,
 } from '@lockstep/sim'
-import { type Command, InvalidArgumentError } from 'commander'
-import { repeated, seed, wholeNumber } from './terminal/arguments.ts'
+import type { Command } from 'commander'
 import { expectationOf } from './terminal/expectation.ts'
 import { counted, document, say, table } from './terminal/output.ts'
 import { pageUrl } from './page-url.ts'
 import { progressBar } from './terminal/progress-bar.ts'
 import { swarmInPool } from './swarm-pool.ts'
-import { checkFlaws } from './target.ts'
+import { chosenSwarm, type SwarmChoices, withSwarmChoices } from './swarm-options.ts'
 import { exit, UsageError } from './terminal/usage.ts'
 
-interface SwarmCommandOptions {
-  readonly runs: number
-  readonly seed: number
-  readonly flaw?: readonly string[]
-  readonly fault?: readonly FaultKind[]
-  readonly workers: number
+interface SwarmCommandOptions extends SwarmChoices {
   readonly out?: string
-  readonly json?: boolean
 }
 
 /** A violation that the swarm found, shrunk and written to a file. */
@@ -49,38 +38,16 @@ interface Found {
 }
 
 export function addSwarm(program: Command): void {
-  program
-    .command('swarm')
+  withSwarmChoices(program.command('swarm'), 300)
     .description('Runs a lab under many seeds, each with faults of its own, and judges every run.')
-    .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
-    .option('--runs <number>', 'how many runs', wholeNumber(1, 10_000_000), 300)
-    .option('--seed <number>', 'the first seed', seed, 0)
-    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
-    .option('--fault <kind>', 'add a kind of fault; may be given more than once', faultKind)
-    .option('--workers <number>', 'threads', wholeNumber(1, 256), availableParallelism())
     .option('--out <file>', 'where to write a violating scenario')
-    .option('--json', 'print one JSON document')
     .addHelpText('after', '\nExample:\n  lockstep swarm raft --runs 1000 --flaw vote-twice')
     .action(swarmCommand)
 }
 
-/** Collects kinds of faults. */
-function faultKind(text: string, before: readonly FaultKind[] | undefined): readonly FaultKind[] {
-  const kind = faultKinds.find((one) => one === text)
-  if (kind === undefined) {
-    throw new InvalidArgumentError(`Choose one of: ${faultKinds.join(', ')}.`)
-  }
-  return [...(before ?? []), kind]
-}
-
 async function swarmCommand(source: string, options: SwarmCommandOptions): Promise<void> {
   const { runs, workers, flaw: flaws = [] } = options
-  const lab = await loadLab(source)
-  checkFlaws(lab, flaws)
-  if (options.seed + runs > 2 ** 32) {
-    throw new UsageError('Seeds end at 4294967295. Choose a smaller --seed or fewer --runs.')
-  }
-  const scenario = swarmScenario(lab, flaws, options.fault)
+  const { lab, scenario } = await chosenSwarm(source, options)
   const began = performance.now()
   const bar = progressBar('runs', runs)
   const report = await swarmInPool({

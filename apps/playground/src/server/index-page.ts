@@ -5,8 +5,9 @@ import { join } from 'node:path'
  * The `index.html` of a built page, with the word that this server has sessions. Without that word
  * the page runs its simulations itself. `undefined` if the page is not built.
  */
-export function readIndex(page: string): string | undefined {
+export function readIndex(page: string, hasCampaigns: boolean): string | undefined {
   const path = join(page, 'index.html')
   if (!existsSync(path)) return undefined
-  return readFileSync(path, 'utf8').replace('data-session="worker"', 'data-session="server"')
+  const words = `data-session="server"${hasCampaigns ? ' data-campaigns' : ''}`
+  return readFileSync(path, 'utf8').replace('data-session="worker"', words)
 }

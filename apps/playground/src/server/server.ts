@@ -3,10 +3,11 @@
  * at the WebSocket `/session`, with a worker thread of its own.
  */
 import { existsSync } from 'node:fs'
-import { createServer, type Server } from 'node:http'
+import { createServer, type Server, type ServerResponse } from 'node:http'
 import { basename, join } from 'node:path'
 import sirv from 'sirv'
 import { type WebSocket, WebSocketServer } from 'ws'
+import type { CampaignCard } from '../session/campaign-card.ts'
 import { removeAbandoned } from '../session/live-directory.ts'
 import type { SessionSettings } from '../session/worker-thread.ts'
 import { SessionWorkers } from './session-workers.ts'
@@ -16,6 +17,7 @@ import { readIndex } from './index-page.ts'
 import { isOriginAllowed } from './origin.ts'
 
 export { isLoopback } from '@lockstep/host/loopback'
+export type { CampaignCard } from '../session/campaign-card.ts'
 export { isOriginAllowed } from './origin.ts'
 
 /** The folder into which `npm run build:page` writes the page. */
@@ -33,6 +35,8 @@ export interface ServerOptions extends SessionSettings {
   /** The folder of the built page. */
   readonly page: string
   readonly sessionsMax?: number
+  /** Lists the campaigns that the first page shows. The page asks every few seconds. */
+  readonly campaigns?: () => Promise<readonly CampaignCard[]>
 }
 
 export interface RunningServer {
@@ -54,7 +58,8 @@ export class ServerError extends Error {
 
 /** Starts the server. Throws a `ServerError` if it cannot listen or has no page to serve. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const index = readIndex(options.page)
+  const { campaigns } = options
+  const index = readIndex(options.page, campaigns !== undefined)
   if (index === undefined) {
     throw new ServerError(
       'page-not-built',
@@ -70,6 +75,13 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     }
     if (indexUrl.test(request.url ?? '')) {
       response.writeHead(200, indexHeaders).end(index)
+      return
+    }
+    if (campaigns !== undefined && request.url === '/campaigns') {
+      // A page sends no `Origin` to its own host, also if a foreign name was rebound to this address.
+      const { host } = request.headers
+      if (isOriginAllowed(`http://${host}`, host, options.host)) sendJson(response, campaigns())
+      else response.writeHead(403).end()
       return
     }
     const folder = folderAddress(options.page, request.url ?? '')
@@ -93,6 +105,14 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
       await new Promise((resolve) => http.close(resolve))
     },
   }
+}
+
+function sendJson(response: ServerResponse, data: Promise<unknown>): void {
+  const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' }
+  data.then(
+    (value) => response.writeHead(200, headers).end(JSON.stringify(value)),
+    () => response.writeHead(503).end(),
+  )
 }
 
 /**

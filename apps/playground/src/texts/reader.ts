@@ -8,6 +8,25 @@ function minutes(n: number): string {
 
 /** What a reader sees: the first page, the guides, and the picture below the stage. */
 export const reader = {
+  campaigns: {
+    title: 'Campaigns',
+    stale: 'The server gives no results now. These figures may be old.',
+    states: {
+      running: 'running',
+      silent: 'no sign of life',
+      stopped: 'stopped',
+      failed: 'ended by an error',
+      done: 'done',
+    },
+    runs: (done: number, all: number, perSecond: number) =>
+      `${count.format(done)} of ${count.format(all)} runs, ${count.format(perSecond)} a second`,
+    unknown: (runs: number) => `Runs without a verdict: ${count.format(runs)}`,
+    noFailure: 'No run has failed.',
+    seen: (runs: number, seed: number, isShrunk: boolean) =>
+      `Runs: ${count.format(runs)} · first seed: ${seed} · ${isShrunk ? 'shrunk' : 'not shrunk'}`,
+    marks: (reached: number, all: number) => `Marks reached: ${reached} of ${all}`,
+    mark: (name: string, times: number) => `${name}: ${count.format(times)}`,
+  },
   home: {
     open: 'All experiments',
     title: 'Watch distributed systems run. Break them. Find out why.',

@@ -9,6 +9,7 @@ import type { ExperimentCard } from '../../session/protocol.ts'
 import { PageButtons } from '../parts/page-buttons.tsx'
 import { texts } from '../texts.ts'
 import { type Group, groupsOf } from '../app/catalogue.ts'
+import { Campaigns } from './campaigns.tsx'
 import { Ways } from './ways.tsx'
 
 /** The first page: what this is, three ways in, and all experiments in the order in which they teach. */
@@ -33,6 +34,7 @@ export function Home(): JSX.Element {
         <h1>{texts.home.title}</h1>
         <p class="lead">{texts.home.lead}</p>
         <Ways />
+        <Campaigns />
         <div class="catalogue">
           <nav aria-label={texts.home.areas}>
             <For each={groups()}>

@@ -1,0 +1,68 @@
+import { mergeSwarms } from '@lockstep/sim'
+import { rangesInOrder } from '../swarm-pool.ts'
+import { type Crew, withFailure } from '../swarm-task.ts'
+import type { Campaign } from './records.ts'
+
+/** No more threads than this can work for one campaign. */
+const rangesAhead = 1024
+
+/**
+ * Hands out the ranges of a campaign, counts their reports, and has each new failure shrunk.
+ *
+ * Reports count in the order of their seeds. So `report.runs` alone says which seeds are done, and another
+ * coordinator can go on from any value of `campaign`. No seed is left out, and none counts twice.
+ */
+export class Coordinator {
+  readonly #crew: Crew
+  /** One for each failure, in their order. */
+  readonly #shrinkings: Promise<void>[] = []
+  #campaign: Campaign
+
+  constructor(campaign: Campaign, crew: Crew) {
+    this.#campaign = campaign
+    this.#crew = crew
+  }
+
+  get campaign(): Campaign {
+    return this.#campaign
+  }
+
+  /** Resolves when nothing is left to do. Rejects with the error of a task. */
+  async run(): Promise<void> {
+    const { plan, report: done } = this.#campaign
+    const left = { firstSeed: plan.firstSeed + done.runs, runs: plan.runs - done.runs }
+    this.#shrinkNew()
+    const ranges = rangesInOrder(this.#crew, { ...plan, ...left, goesOn: true, rangesAhead })
+    for await (const { report, failures } of ranges) {
+      const before = this.#campaign
+      this.#campaign = {
+        ...before,
+        report: { ...mergeSwarms(before.report, report), violation: undefined },
+        failures: failures.reduce(withFailure, before.failures),
+      }
+      this.#shrinkNew()
+    }
+    await Promise.all(this.#shrinkings)
+  }
+
+  #shrinkNew(): void {
+    while (this.#shrinkings.length < this.#campaign.failures.length) {
+      const shrinking = this.#shrink(this.#shrinkings.length)
+      // The search goes on, and `run` throws this error at its end.
+      shrinking.catch(() => {})
+      this.#shrinkings.push(shrinking)
+    }
+  }
+
+  async #shrink(index: number): Promise<void> {
+    const failure = this.#campaign.failures[index]
+    if (failure === undefined || failure.isShrunk) return
+    const { link, cause } = failure
+    const shrunk = await this.#crew.shrink({ type: 'shrink', link, cause })
+    if (shrunk === null) return
+    const failures = this.#campaign.failures.map((one, at) =>
+      at === index ? { ...one, ...shrunk, isShrunk: true } : one,
+    )
+    this.#campaign = { ...this.#campaign, failures }
+  }
+}

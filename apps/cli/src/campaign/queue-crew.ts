@@ -1,0 +1,103 @@
+import { createHash } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Queue } from 'bullmq'
+import type { Crew, Example, RangeReport, RangeTask, ShrinkTask, Task } from '../swarm-task.ts'
+import { note } from '../terminal/output.ts'
+import type { NoticeBoard } from './board.ts'
+import { type Notice, rangeSchema, read, shrunkSchema } from './records.ts'
+
+const lookEveryMs = 250
+/** A task that throws gets this many tries. The death of a worker does not count as one. */
+const attempts = 3
+
+interface OpenJob {
+  readonly task: Task
+  readonly resolve: (answer: unknown) => void
+  readonly reject: (error: Error) => void
+  isAdded: boolean
+}
+
+/**
+ * Workers on any machines, behind a queue of BullMQ.
+ *
+ * A job's id follows from its task, so adding a job twice changes nothing. Redis may lose jobs or bring old
+ * ones back: lost jobs are added again, and answers that nobody waits for are dropped.
+ */
+export class QueueCrew implements Crew {
+  readonly #board: NoticeBoard
+  readonly #notice: Notice
+  readonly #queue: Queue<unknown, unknown>
+  readonly #open = new Map<string, OpenJob>()
+
+  constructor(board: NoticeBoard, notice: Notice) {
+    this.#board = board
+    this.#notice = notice
+    this.#queue = board.queueOf(notice)
+  }
+
+  async range(task: RangeTask): Promise<RangeReport> {
+    const what = `The report on the range from seed ${task.firstSeed}`
+    const answer = read(rangeSchema, await this.#ask(`range-${task.firstSeed}`, task), what)
+    if (answer.report.runs === task.runs) return answer
+    throw new Error(`${what} has ${answer.report.runs} runs instead of ${task.runs}.`)
+  }
+
+  async shrink(task: ShrinkTask): Promise<Example | null> {
+    const id = `shrink-${createHash('sha256').update(task.link).digest('hex')}`
+    return read(shrunkSchema, await this.#ask(id, task), 'A shrunk failure')
+  }
+
+  /** Exchanges tasks and answers with Redis, until the signal comes or somebody ends the campaign there. */
+  async serve(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      const posted = await this.#board.read()
+      if (posted === undefined) await this.#board.post(this.#notice)
+      else if (posted.hasEnded || posted.id !== this.#notice.id) break
+      try {
+        await this.#collect()
+        await this.#add()
+      } catch (error) {
+        // The client repeats single commands after a lost connection, but not the rest of a batch.
+        note(`Redis did not take all commands (${String(error)}). Trying again.`)
+      }
+      await sleep(lookEveryMs)
+    }
+    await this.#queue.close()
+  }
+
+  #ask(id: string, task: Task): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      this.#open.set(id, { task, resolve, reject, isAdded: false })
+    })
+  }
+
+  async #collect(): Promise<void> {
+    for (const state of ['completed', 'failed'] as const) {
+      // A job that is removed during the call leaves a gap in the list.
+      const jobs = (await this.#queue.getJobs(state)).filter(Boolean)
+      for (const { id = '', returnvalue, failedReason } of jobs) {
+        const open = this.#open.get(id)
+        this.#open.delete(id)
+        if (state === 'completed') open?.resolve(returnvalue)
+        else open?.reject(new Error(`The job ${id} failed: ${failedReason}`))
+      }
+      await Promise.all(jobs.map(({ id = '' }) => this.#queue.remove(id)))
+    }
+  }
+
+  async #add(): Promise<void> {
+    const kept = await this.#queue.getJobCountByTypes('waiting', 'active', 'completed', 'failed')
+    const open = [...this.#open]
+    const fresh = open.filter(([, { isAdded }]) => !isAdded)
+    const missing = kept < open.length - fresh.length ? open : fresh
+    if (missing.length === 0) return
+    for (const [, job] of fresh) job.isAdded = true
+    await this.#queue.addBulk(
+      missing.map(([jobId, { task }]) => ({
+        name: task.type,
+        data: task,
+        opts: { jobId, attempts, lifo: task.type === 'shrink' },
+      })),
+    )
+  }
+}

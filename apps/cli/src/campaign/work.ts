@@ -1,0 +1,92 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
+import { labs } from '@lockstep/playground/areas'
+import { loadLab } from '@lockstep/playground/load-lab'
+import { decodeLink, parseScenario } from '@lockstep/sim'
+import { Worker } from 'bullmq'
+import { type Subject, SwarmPool } from '../swarm-pool.ts'
+import { perform } from '../swarm-task.ts'
+import { counted, note, say } from '../terminal/output.ts'
+import { UsageError } from '../terminal/usage.ts'
+import { NoticeBoard, unlessAway } from './board.ts'
+import { fingerprintOf, type Notice, type Plan, read, taskSchema } from './records.ts'
+
+export interface WorkOptions {
+  readonly name: string
+  readonly redis: string
+  readonly workers: number
+  readonly lease: number
+}
+
+const lookEveryMs = 500
+/** A job fails after it has lost this many workers. Probably the job kills them. */
+const deathsMax = 100
+
+/** Waits for a campaign, and works for it until it ends. */
+export async function work(file: string | undefined, options: WorkOptions): Promise<void> {
+  const { name } = options
+  // A worker may die at any moment, so it has nothing to finish.
+  void endingSignal().then((signal) => process.exit(exitCodeOfSignal(signal)))
+  await NoticeBoard.use(options.redis, name, async (board) => {
+    say(`Looking for the campaign '${name}'.`)
+    const notice = await until(board, () => true)
+    if (!notice.hasEnded) await takeJobs(board, notice, await subjectOf(notice.plan, file), options)
+    say(`The campaign '${name}' has ended.`)
+  })
+}
+
+async function until(board: NoticeBoard, holds: (notice: Notice) => boolean): Promise<Notice> {
+  for (;;) {
+    const notice = await board.read()
+    if (notice !== undefined && holds(notice)) return notice
+    await sleep(lookEveryMs)
+  }
+}
+
+/** Only the command line names code to load. Redis never does. */
+async function subjectOf(plan: Plan, file: string | undefined): Promise<Subject> {
+  const lab = file === undefined ? labs.find(({ name }) => name === plan.lab) : await loadLab(file)
+  if (lab?.name !== plan.lab) {
+    throw new UsageError(
+      `The campaign runs the lab '${plan.lab}'. Name its file: lockstep campaign work ./my-lab.ts`,
+    )
+  }
+  const scenario = parseScenario(decodeLink(plan.link), [lab])
+  if ((await fingerprintOf(lab, scenario)) !== plan.fingerprint) {
+    throw new UsageError(
+      `The lab '${lab.name}' runs differently here than in the campaign. Use the same code everywhere, without real clocks and Math.random.`,
+    )
+  }
+  return { source: file ?? lab.name, scenario }
+}
+
+/** The runs are in other threads, so this one is always free to renew the locks of its jobs. */
+async function takeJobs(
+  board: NoticeBoard,
+  notice: Notice,
+  subject: Subject,
+  { workers, lease }: WorkOptions,
+): Promise<void> {
+  const pool = new SwarmPool(subject, workers)
+  const worker = new Worker<unknown>(
+    notice.id,
+    async ({ data }) => perform(pool, read(taskSchema, data, 'The job')),
+    {
+      ...board.access,
+      concurrency: workers,
+      lockDuration: lease,
+      stalledInterval: lease,
+      maxStalledCount: deathsMax,
+    },
+  )
+  worker.on('error', (error) => note(error.message))
+  worker.on('failed', (job, error) => note(`The job ${job?.id} failed: ${error.message}`))
+  worker.on('stalled', (id) => say(`The job ${id} lost its worker, and runs again.`))
+  say(`Working on ${notice.plan.lab} with ${counted(workers, 'thread')}.`)
+  try {
+    await until(board, ({ id, hasEnded }) => hasEnded || id !== notice.id)
+  } finally {
+    await pool.close()
+    await unlessAway(worker.close(true))
+  }
+}

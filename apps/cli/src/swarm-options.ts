@@ -1,0 +1,59 @@
+/** What `swarm` and `campaign` both take. */
+import { availableParallelism } from 'node:os'
+import { loadLab } from '@lockstep/playground/load-lab'
+import { type FaultKind, faultKinds, type Lab, type Scenario, swarmScenario } from '@lockstep/sim'
+import { type Command, InvalidArgumentError, Option } from 'commander'
+import { checkFlaws } from './target.ts'
+import { repeated, seed, wholeNumber } from './terminal/arguments.ts'
+import { UsageError } from './terminal/usage.ts'
+
+export interface SwarmChoices {
+  readonly runs: number
+  readonly seed: number
+  readonly flaw?: readonly string[]
+  readonly fault?: readonly FaultKind[]
+  readonly workers: number
+  readonly json?: boolean
+}
+
+/** Adds the lab and the options of a search to a command. `runs` is their default number. */
+export function withSwarmChoices(command: Command, runs: number): Command {
+  return command
+    .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
+    .option('--runs <number>', 'how many runs', wholeNumber(1, 2 ** 32), runs)
+    .option('--seed <number>', 'the first seed', seed, 0)
+    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+    .option('--fault <kind>', 'add a kind of fault; may be given more than once', faultKind)
+    .addOption(workersOption())
+    .option('--json', 'print one JSON document')
+}
+
+export function workersOption(): Option {
+  return new Option('--workers <number>', 'threads')
+    .argParser(wholeNumber(1, 256))
+    .default(availableParallelism())
+}
+
+/** Collects kinds of faults. */
+function faultKind(text: string, before: readonly FaultKind[] | undefined): readonly FaultKind[] {
+  const kind = faultKinds.find((one) => one === text)
+  if (kind === undefined) {
+    throw new InvalidArgumentError(`Choose one of: ${faultKinds.join(', ')}.`)
+  }
+  return [...(before ?? []), kind]
+}
+
+/** The lab and the scenario to search. Throws a `UsageError` for choices that do not fit. */
+export async function chosenSwarm(
+  source: string,
+  options: SwarmChoices,
+): Promise<{ readonly lab: Lab; readonly scenario: Scenario }> {
+  const { runs, flaw: flaws = [] } = options
+  const lab = await loadLab(source)
+  checkFlaws(lab, flaws)
+  if (options.seed + runs > 2 ** 32) {
+    throw new UsageError('Seeds end at 4294967295. Choose a smaller --seed or fewer --runs.')
+  }
+  const scenario = swarmScenario(lab, flaws, options.fault)
+  return { lab, scenario }
+}

@@ -1,0 +1,164 @@
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { hasServer, type RunningServer, startServer, temporaryDirectory } from '@lockstep/servers'
+import { Redis } from 'ioredis'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { withResults } from '../../src/campaign/results.ts'
+import { failuresAmong } from '../campaign/cheap-lab.ts'
+import { type Started, startLockstep } from '../command.ts'
+
+const lab = join(import.meta.dirname, '../campaign/watched-lab.ts')
+const patience = { timeout: 100_000, interval: 200 }
+const started: Started[] = []
+let cwd: string
+
+beforeEach(async () => {
+  const directory = await temporaryDirectory('lockstep-campaign-')
+  cwd = directory.path
+  return () => directory.remove()
+})
+
+afterEach(async () => {
+  for (const { child, finished } of started.splice(0)) {
+    child.kill('SIGKILL')
+    await finished
+  }
+})
+
+/** Starts `lockstep campaign`. The word LAB stands for the file of the lab. */
+function campaign(line: string, directory = cwd): Started {
+  const words = line.split(' ').map((word) => (word === 'LAB' ? lab : word))
+  const command = startLockstep(['campaign', ...words], { cwd: directory })
+  started.push(command)
+  return command
+}
+
+/** Waits until the results in a place have more runs than that. */
+function beyond(runs: number, place: string, name: string): Promise<number> {
+  return withResults(place, (results) =>
+    vi.waitFor(async () => {
+      const done = (await results.load(name))?.report.runs ?? 0
+      expect(done).toBeGreaterThan(runs)
+      return done
+    }, patience),
+  )
+}
+
+function resultsOf(runs: number): object {
+  const marks = [
+    { mark: 'never', count: 0 },
+    { mark: 'third', count: Math.ceil(runs / 3) },
+  ]
+  return { runs, marks, failures: failuresAmong(runs) }
+}
+
+async function printed({ finished }: Started): Promise<{ readonly runs: number }> {
+  const { stdout, stderr } = await finished
+  if (stdout === '') throw new Error(stderr)
+  return JSON.parse(stdout)
+}
+
+test('on one machine a campaign goes on after kill -9, and keeps its results', async () => {
+  const line = 'start LAB --runs 2000 --workers 2 --json'
+  await writeFile(join(cwd, 'kill-at-1980'), '')
+  expect((await campaign(line).finished).signal).toBe('SIGKILL')
+  const other = await campaign(`${line} --plain`).finished
+  expect(other).toMatchObject({ code: 2, stderr: expect.stringContaining('other options') })
+  const again = campaign(line)
+  expect(await printed(again)).toMatchObject({ ...resultsOf(2000), state: 'done' })
+  expect((await again.finished).code).toBe(1)
+  expect((await campaign('status').finished).stdout).toContain('40 runs, first at seed 7\n')
+})
+
+describe.skipIf(!hasServer('redis') || !hasServer('postgres'))('over Redis', () => {
+  let redis: RunningServer
+  const at = (name: string): string => `--name ${name} --redis ${redis.url}`
+  const worker = (name: string, directory = cwd): Started =>
+    campaign(`work LAB ${at(name)} --workers 1 --lease 2000`, directory)
+
+  beforeAll(async () => {
+    redis = await startServer('redis', { settings: { appendonly: 'no' } })
+  })
+
+  afterAll(() => redis.stop())
+
+  const runs = process.env['LOCKSTEP_LONG'] === undefined ? 4000 : 100_000
+  test(`four workers, ${runs} runs, kill -9 of three: every seed ran, and each failure is reported once`, {
+    timeout: 600_000,
+  }, async () => {
+    for (const share of [0.2, 0.5, 0.8])
+      await writeFile(join(cwd, `kill-at-${runs * share + 180}`), '')
+    const workers = [1, 2, 3, 4].map(() => worker('four'))
+    await Promise.all(workers.map(({ line }) => line('Looking for')))
+    const status = await printed(campaign(`start LAB ${at('four')} --runs ${runs} --json`))
+    expect(status).toMatchObject({ ...resultsOf(runs), state: 'done' })
+    const ends = await Promise.all(workers.map(({ finished }) => finished))
+    expect(
+      ends
+        .map(({ code, signal }) => `${signal ?? code}`)
+        .sort()
+        .join(),
+    ).toBe('0,SIGKILL,SIGKILL,SIGKILL')
+    const ran = new Set((await readFile(join(cwd, 'seeds'), 'utf8')).trim().split('\n').map(Number))
+    expect([...ran].filter((seed) => seed < runs)).toHaveLength(runs)
+    const client = new Redis(redis.url)
+    expect(await client.keys('*:range-*').finally(() => client.disconnect())).toEqual([])
+  })
+
+  test('a campaign in PostgreSQL outlives its coordinator and all data of Redis, until it is stopped', {
+    timeout: 300_000,
+  }, async ({ onTestFinished }) => {
+    const postgres = await startServer('postgres')
+    onTestFinished(() => postgres.stop())
+    const kept = `--results ${postgres.url}`
+    const line = `start LAB ${at('long')} ${kept} --runs 100000000 --range 50 --json`
+    const [first, working] = [campaign(line), worker('long')]
+    const before = await beyond(1000, postgres.url, 'long')
+    first.child.kill('SIGTERM')
+    const interrupted = await printed(first)
+    expect(interrupted.runs).toBeGreaterThanOrEqual(before)
+    const second = campaign(line)
+    await beyond(interrupted.runs, postgres.url, 'long')
+    await redis.kill()
+    const ran = (await readFile(join(cwd, 'seeds'), 'utf8')).split('\n').length
+    await redis.restart()
+    await beyond(ran + 500, postgres.url, 'long')
+    expect((await campaign(`stop --name long ${kept}`).finished).code).toBe(0)
+    const status = await printed(second)
+    expect(status).toMatchObject({ ...resultsOf(status.runs), state: 'stopped' })
+    expect((await working.finished).code).toBe(0)
+  })
+
+  test('refused commands and strangers end no campaign; a range that ends its thread does, with the reason', async ({
+    onTestFinished,
+  }) => {
+    const elsewhere = join(cwd, 'elsewhere')
+    await mkdir(elsewhere)
+    await writeFile(join(elsewhere, 'other-code'), '')
+    await writeFile(join(cwd, 'exit-at-5'), '')
+    const line = `start LAB ${at('odd')} --runs 6 --range 6`
+    const client = new Redis(redis.url)
+    onTestFinished(() => client.disconnect())
+    await client.acl('SETUSER', 'default', '-@scripting')
+    const coordinator = campaign(line)
+    await vi.waitFor(async () => expect(await client.acl('LOG')).not.toEqual([]), patience)
+    await client.acl('SETUSER', 'default', '+@all')
+    expect((await worker('odd', elsewhere).finished).stderr).toContain('runs differently here')
+    expect((await campaign(line, elsewhere).finished).stderr).toContain(
+      "another campaign called 'odd'",
+    )
+    const working = worker('odd')
+    expect(await coordinator.finished).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('range-0 failed: the lab ended its thread with exit code 7'),
+    })
+    expect((await working.finished).code).toBe(0)
+  })
+})
+
+test('a Redis that is not there is named at once, without its password', async () => {
+  const { code, stderr } = await campaign('work --redis redis://:hush@127.0.0.1:1').finished
+  expect(stderr).toContain('Cannot use Redis at 127.0.0.1:1')
+  expect(stderr).not.toContain('hush')
+  expect(code).toBe(1)
+})
