@@ -1,4 +1,4 @@
-import { type StoreOutcome, StoreClient, storeShapes } from '@lockstep/raft'
+import { StoreClient, storeShapes } from '@lockstep/raft'
 import { labNamed } from '@lockstep/playground/areas'
 import { TreeClient, type TreeOutcome } from '@lockstep/zab'
 import { EtcdStore } from './etcd-store.ts'
@@ -15,8 +15,8 @@ export const raftProgram = (): LiveProgram => ({
   laneOf: (port, nodes) => {
     const client = new StoreClient(port, { nodes, timeoutMs })
     return {
-      put: async (key, value) => acknowledged(await client.put(key, value)),
-      get: async (key) => acknowledged(await client.get(key)),
+      put: (key, value) => client.put(key, value),
+      get: async (key) => void (await client.get(key)),
     }
   },
 })
@@ -57,6 +57,6 @@ export const stores = {
 /** The name of a store. */
 export type StoreName = keyof typeof stores
 
-function acknowledged(outcome: StoreOutcome<unknown> | TreeOutcome<unknown>): void {
+function acknowledged(outcome: TreeOutcome<unknown>): void {
   if (outcome.type !== 'ok') throw new Error(`not acknowledged: ${outcome.text}`)
 }

@@ -1,5 +1,6 @@
 import type { Milliseconds, NodeId } from './context.ts'
 import type { Message } from './message.ts'
+import type { Refusal } from './refusal.ts'
 
 /** The clocks that library code may use. */
 export interface Clock {
@@ -36,4 +37,11 @@ export interface Port extends Clock, Random {
    * earlier. Never rejects.
    */
   call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined>
+  /** Whether the port was closed for good. A port that cannot be closed leaves this out. */
+  readonly isClosed?: boolean
+  /**
+   * Why a node refuses the connection now, such as a wrong secret; `undefined` if it does not. If a
+   * call has just ended without an answer and there is a refusal, the request was never sent.
+   */
+  refusalBy?(node: NodeId): Refusal | undefined
 }

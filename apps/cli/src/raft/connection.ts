@@ -5,6 +5,7 @@ import {
   storeShapes,
   type StoreOp,
   type StoreValue,
+  type TryStoreClient,
 } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { wholeNumber } from '../terminal/arguments.ts'
@@ -38,13 +39,14 @@ export function kvCommand(kv: Command, usage: string, text: string, example: str
  */
 export function withStore<Value>(
   options: KvOptions,
-  work: (store: StoreClient, file: ClusterFile) => Promise<Value>,
+  work: (store: TryStoreClient, file: ClusterFile) => Promise<Value>,
 ): Promise<Value> {
   const visitor = { lab: 'raft', name: 'kv', shapes: storeShapes }
   return withCluster(options, visitor, ({ port, file, signal }) => {
     const nodes = file.nodes.map(({ id }) => id)
     const timeoutMs = options.timeout
-    return work(new StoreClient(port, { nodes, timeoutMs, attemptTimeoutMs: 1_000, signal }), file)
+    const store = new StoreClient(port, { nodes, timeoutMs, attemptTimeoutMs: 1_000, signal })
+    return work(store.try, file)
   })
 }
 

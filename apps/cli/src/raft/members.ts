@@ -26,7 +26,8 @@ export function addMembers(kv: Command): void {
 
 async function list(options: KvOptions): Promise<void> {
   await withStore(options, async (store, file) => {
-    const members = await store.members()
+    const outcome = await store.members()
+    const members = outcome.type === 'ok' ? outcome.value : undefined
     if (options.json === true) document(members ?? null)
     else if (members === undefined) say('No leader answered in time.')
     else for (const line of table(memberRows(members, urlsOf(file)))) say(line)
@@ -36,7 +37,7 @@ async function list(options: KvOptions): Promise<void> {
 
 async function changeBy(step: MembershipStep, options: KvOptions): Promise<void> {
   await withStore(options, async (store, file) => {
-    const outcome = await store.changeMembership({ steps: [step] }, options.timeout)
+    const outcome = await store.changeMembership({ steps: [step] }, { patienceMs: options.timeout })
     process.exitCode = outcome.type === 'ok' ? exit.expected : exit.unexpected
     if (outcome.type !== 'ok') {
       const code = outcome.type === 'failed' ? outcome.code : 'unknown'
@@ -44,7 +45,7 @@ async function changeBy(step: MembershipStep, options: KvOptions): Promise<void>
       else say(outcome.text)
       return
     }
-    const { configuration: members } = outcome
+    const { value: members } = outcome
     if (options.json === true) document({ type: 'ok', members })
     else for (const line of table(memberRows(members, urlsOf(file)))) say(line)
   })
@@ -52,7 +53,7 @@ async function changeBy(step: MembershipStep, options: KvOptions): Promise<void>
 
 async function transfer(to: string, options: KvOptions): Promise<void> {
   await withStore(options, async (store) => {
-    const began = await store.transferLeadership(to)
+    const began = (await store.transferLeadership(to)).type === 'ok'
     if (options.json === true) document({ type: began ? 'ok' : 'failed', to })
     else if (began) say(`The leader transfers leadership to ${to}.`)
     else

@@ -45,7 +45,7 @@ async function startStore(
 }
 
 async function keysOf(store: Store, revision = 0): Promise<readonly KeyValue[]> {
-  const read = await store.range(everyKey, { revision })
+  const read = await store.try.range(everyKey, { revision })
   if (read.type !== 'ok') throw new Error(read.text)
   return read.value.kvs
 }
@@ -59,11 +59,11 @@ describe('a backup of a running cluster', () => {
       const { store, stop } = await startStore(join(directory, 'old'), ['n1'], {
         answerBytesMax: 500,
       })
-      await store.grant(60_000, 7)
+      await store.grant(60_000, { id: 7 })
       await store.put('leased', '\u2028 中 \n', { lease: 7 })
       for (let i = 0; i < 30; i++) await store.put(`k${i}`, String(i))
       await store.delete('k3')
-      const saving = saveBackup(store, 'c', file)
+      const saving = saveBackup(store.try, 'c', file)
       const during = Array.from({ length: 20 }, (_, i) => store.put(`k${i}`, 'later'))
       await Promise.all([saving, ...during])
       const summary = await readBackup(file)
@@ -79,10 +79,14 @@ describe('a backup of a running cluster', () => {
 
       const { store: next } = await startStore(fresh, ['n1', 'n2', 'n3'])
       expect(await keysOf(next)).toEqual(saved)
-      expect(await next.timeToLive(7, true)).toMatchObject({ value: { keys: ['leased'] } })
-      expect(await next.put('k0', 'new')).toEqual({ type: 'ok', value: undefined })
+      expect(await next.try.timeToLive(7, { keys: true })).toMatchObject({
+        value: { keys: ['leased'] },
+      })
+      expect(await next.try.put('k0', 'new')).toEqual({ type: 'ok', value: undefined })
       // The old cluster went on after the backup, so this revision was another one there.
-      const watched = await next.watcher(everyKey, {}, summary.revision + 5).ask()
+      const watched = (
+        await next.try.watch(everyKey, { fromRevision: summary.revision + 5 }).next()
+      ).value
       expect(watched).toEqual({ type: 'compacted', compacted: restored.revision })
     })
   })
@@ -92,7 +96,7 @@ describe('a backup of a running cluster', () => {
       const file = join(directory, 'backup')
       const { store } = await startStore(join(directory, 'old'), ['n1'])
       for (const key of ['a', 'b']) await store.put(key, 'value')
-      await saveBackup(store, 'c', file)
+      await saveBackup(store.try, 'c', file)
       const bytes = await readFile(file)
       const at = bytes.indexOf('value":"value') + 'value":"v'.length
       const odd: readonly (readonly [Buffer, RegExp])[] = [

@@ -65,7 +65,7 @@ test('nodes let their logs go, come back from their snapshots, and bring up who 
   let written = 0
   const write = async (): Promise<void> => {
     const key = `key ${written % 50}`
-    expect((await client.put(key, String(written))).type).toBe('ok')
+    expect((await client.try.put(key, String(written))).type).toBe('ok')
     written++
   }
 
@@ -88,7 +88,7 @@ test('nodes let their logs go, come back from their snapshots, and bring up who 
   for (const id of ids) expect(trio.view(id).base).toBeGreaterThan(50)
   for (let back = 1; back <= 50; back++) {
     const value = written - back
-    expect(await client.get(`key ${value % 50}`)).toEqual({ type: 'ok', value: String(value) })
+    expect(await client.try.get(`key ${value % 50}`)).toEqual({ type: 'ok', value: String(value) })
   }
   expect((await readdir(join(directory, 'n1'))).length).toBeLessThan(12)
 })

@@ -26,7 +26,7 @@ export interface RaftPut {
   readonly lease?: number
 }
 
-/** The functions of `StoreClient` of `@lockstep/raft` that this package uses. */
+/** The functions of `StoreClient.try` of `@lockstep/raft` that this package uses. */
 export interface RaftKeyValues {
   grant(
     ttlMs: Milliseconds,
@@ -47,7 +47,8 @@ export interface RaftKeyValues {
 
 /** Says where to keep the leases. */
 export interface RaftWorkerLeasesOptions extends LeaseSettings {
-  readonly raft: RaftKeyValues
+  /** A `StoreClient`. */
+  readonly raft: { readonly try: RaftKeyValues }
   /** The start of every key. Default: `lockstep/workers`. */
   readonly prefix?: string
 }
@@ -64,7 +65,7 @@ export class RaftWorkerLeases implements WorkerLeases {
   readonly #leaseMs: Milliseconds
 
   constructor({ raft, prefix = 'lockstep/workers', ...settings }: RaftWorkerLeasesOptions) {
-    this.#raft = raft
+    this.#raft = raft.try
     this.#prefix = prefix
     this.#settings = settings
     const { workers, leaseMs } = leaseSettings(settings)

@@ -45,11 +45,13 @@ describe('worker ids from a store of Raft', () => {
     const told = { type: 'failed', text: 'nobody leads' } as const
     const silent = new RaftWorkerLeases({
       raft: {
-        grant: async () => told,
-        revoke: async () => told,
-        keepAlive: async () => told,
-        range: async () => told,
-        txn: async () => told,
+        try: {
+          grant: async () => told,
+          revoke: async () => told,
+          keepAlive: async () => told,
+          range: async () => told,
+          txn: async () => told,
+        },
       },
     })
     await expect(silent.lend()).rejects.toMatchObject({

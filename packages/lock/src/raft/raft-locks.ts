@@ -15,7 +15,7 @@ export interface RaftKey extends LeasedKey {
   readonly value: string
 }
 
-/** The functions of `StoreClient` of `@lockstep/raft` that the locks use. */
+/** The functions of `StoreClient.try` of `@lockstep/raft` that the locks use. */
 export interface RaftStore {
   grant(
     ttlMs: Milliseconds,
@@ -40,7 +40,8 @@ export interface RaftStore {
 
 /** The options of locks in a store of `@lockstep/raft`. */
 export interface RaftLocksOptions extends ClientOptions, LeaseSettings {
-  readonly raft: RaftStore
+  /** A `StoreClient`. */
+  readonly raft: { readonly try: RaftStore }
 }
 
 /**
@@ -51,7 +52,7 @@ export interface RaftLocksOptions extends ClientOptions, LeaseSettings {
  * await locks.using('orders', {}, async (lock) => book(lock.token))
  */
 export function raftLocks({ raft, ...options }: RaftLocksOptions): Locks {
-  const store = new QueueLockStore(leasedKeySessions(raftKeys(raft), options))
+  const store = new QueueLockStore(leasedKeySessions(raftKeys(raft.try), options))
   return new StoredLocks({ ...options, store })
 }
 

@@ -207,7 +207,7 @@ export function isWellFormed(message: Message, format: Format): message is ToNod
 /**
  * What is wrong with a client's request, as the end of a sentence; `undefined` if nothing is.
  */
-function wrongWithRequest(message: unknown, format: Format): string | undefined {
+export function wrongWithRequest(message: unknown, format: Format): string | undefined {
   const wrong = request(message)
   if (wrong !== undefined) return wrong
   const { type, op } = message as Fields

@@ -83,7 +83,8 @@ class Members {
   }
 
   async transfer(id: NodeId): Promise<string> {
-    if (await this.#store.transferLeadership(id)) return `The leader transfers leadership to ${id}.`
+    const outcome = await this.#store.try.transferLeadership(id)
+    if (outcome.type === 'ok') return `The leader transfers leadership to ${id}.`
     throw new Refusal(
       'not-transferred',
       `Leadership was not transferred: no leader answered in time, ${id} is not a voter, or ${id} leads already.`,
@@ -135,8 +136,8 @@ class Members {
   }
 
   async #members(): Promise<Configuration> {
-    const members = await this.#store.members()
-    if (members !== undefined) return members
+    const members = await this.#store.try.members()
+    if (members.type === 'ok') return members.value
     throw new Refusal(
       'no-leader',
       'There is no leader now, and only a leader can list or change the members. Start nodes until a majority of the voters runs.',
@@ -144,7 +145,7 @@ class Members {
   }
 
   async #step(step: MembershipStep, otherwise: string): Promise<void> {
-    const outcome = await this.#store.changeMembership({ steps: [step] }, patienceMs)
+    const outcome = await this.#store.try.changeMembership({ steps: [step] }, { patienceMs })
     if (outcome.type === 'ok') return
     const text = `${outcome.text.charAt(0).toUpperCase()}${outcome.text.slice(1)}.`
     if (outcome.type === 'unknown') throw new Refusal('unknown', text)

@@ -6,7 +6,8 @@ import {
   type ScriptedOperation,
   type ScriptedWork,
 } from '@lockstep/sim'
-import { StoreClient } from '../store/client.ts'
+import { StoreConnection } from '../store/client/connection.ts'
+import { TryStoreClient } from '../store/client/try-client.ts'
 import type { StoreConfig } from '../store/config.ts'
 import type { RaftConfig } from '../core/config.ts'
 import type { Revision } from '../store/key-value.ts'
@@ -79,20 +80,21 @@ export function generateWork(
 export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>): Promise<void> {
   const { scenario, port, nodes, operations, record } = seat
   const { attemptTimeoutMs, pipelineMax, readsFrom, preVote, checkQuorum } = scenario.config
-  const client = new StoreClient(port, {
+  const connection = new StoreConnection(port, {
     nodes,
     timeoutMs: scenario.work.timeoutMs,
     attemptTimeoutMs,
     pipelineMax,
     watchWaitMs,
   })
+  const client = new TryStoreClient(connection)
   let next: Revision = 1
   const watch = async (op: LabOp): Promise<void> => {
     const id = record.invoke(op)
     const from = next
-    if (client.founding === undefined && (await client.members()) === undefined)
+    if (connection.client.nodes.founding === undefined && (await client.members()).type !== 'ok')
       return record.fail(id, 'no answer')
-    const watcher = client.watcher(everyKey, {}, from)
+    const watcher = connection.watcher(everyKey, {}, from)
     const answer = await watcher.ask()
     if (answer === undefined) return record.fail(id, 'no answer')
     if (answer.type === 'refused') return record.fail(id, answer.text)
@@ -108,17 +110,17 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
     const id = record.invoke(op)
     const outcome = await client.changeMembership(op.change)
     if (outcome.type === 'ok') {
-      record.ok(id, { type: 'members', configuration: outcome.configuration })
+      record.ok(id, { type: 'members', configuration: outcome.value })
     } else if (outcome.type === 'failed') record.fail(id, outcome.text)
     else record.info(id, outcome.text)
   }
-  const from = readsFrom === 'any' ? 'any' : undefined
+  const reading = readsFrom === 'any' ? { from: readsFrom } : undefined
   const began = port.elapsed()
   const operate = async (op: LabOp): Promise<void> => {
     if (op.type === 'watch') return watch(op)
     if (op.type === 'change') return change(op)
     const id = record.invoke(op)
-    const outcome = await client.operate(op, from)
+    const outcome = await client.operate(op, reading)
     if (outcome.type === 'ok') record.ok(id, outcome.value)
     // If the network doubles messages, a node may accept a copy of a write that it refused before.
     else if (

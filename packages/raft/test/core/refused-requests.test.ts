@@ -38,7 +38,7 @@ describe('a command that no node could send on', () => {
     onTestFinished(() => node.stop())
     const port = connectClient({ id: 'app', cluster: 'c', nodes: { n1: node.url }, shapes })
     onTestFinished(() => port.close())
-    const store = new StoreClient(port, { nodes: ['n1'] })
+    const store = new StoreClient(port, { nodes: ['n1'] }).try
     expect(await store.put('x', '1')).toEqual({ type: 'ok', value: undefined })
 
     const session = { client: 2, seq: 100, received: 0 }

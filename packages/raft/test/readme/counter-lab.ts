@@ -29,7 +29,7 @@ export function counterLab(
     },
     servers: ({ nodes }) => nodeIds(nodes).map((id) => ({ id, build })),
     client: paced(async ({ type }, { port }) => {
-      const client = connect(port)
+      const client = connect(port).try
       const outcome = await (type === 'add' ? client.propose(1) : client.query(undefined))
       if (outcome.type === 'ok') return outcome
       return { type: outcome.type === 'failed' ? 'fail' : 'info', why: outcome.text }

@@ -73,13 +73,13 @@ describe('the counter in the README', () => {
     const process = nodes.find(({ id }) => id === leader)?.child as ChildProcess
     process.kill('SIGKILL')
     for (let count = 11; count <= 20; count++) await added(client, count)
-    expect(await client.query(undefined)).toEqual({ type: 'ok', value: 20 })
+    expect(await client.query(undefined)).toBe(20)
   }, 60_000)
 })
 
 /** Adds one, after which the counter must have this value: a retry that counted twice would show. */
 async function added(client: ReturnType<CounterModule['connect']>, count: number): Promise<void> {
-  expect(await client.propose(1)).toEqual({ type: 'ok', value: count })
+  expect(await client.propose(1)).toBe(count)
 }
 
 /** The node that answers as the leader. */

@@ -61,7 +61,7 @@ function clientOf(answer: (to: NodeId, request: Message, nth: number) => Answer)
     request.type === 'OpenSession' ? opened : answer(to, request, nth++),
   )
   const options = { nodes, timeoutMs: 1000, attemptTimeoutMs: 100, backoffMs: 10 }
-  return { port, client: new StoreClient(port, options) }
+  return { port, client: new StoreClient(port, options).try }
 }
 
 describe('a client', () => {
@@ -88,7 +88,7 @@ describe('a client', () => {
     [{ type: 'unknown-member' }, false],
   ])('that asks the leader for a transfer hears whether it began: %j', async (result, expected) => {
     const { port, client } = clientOf((to) => (to === 'n2' ? result : notLeader('n2')))
-    expect(await client.transferLeadership('n2')).toBe(expected)
+    expect((await client.transferLeadership('n2')).type === 'ok').toBe(expected)
     expect(port.asked.map(({ to }) => to)).toEqual(['n1', 'n2'])
   })
 
@@ -120,7 +120,7 @@ describe('a client', () => {
     await client.put('x', '1')
     await Promise.resolve()
     const asked = port.asked.length
-    for (let i = 0; i < 4; i++) await client.operate({ type: 'get', key: 'x' }, 'any')
+    for (let i = 0; i < 4; i++) await client.operate({ type: 'get', key: 'x' }, { from: 'any' })
     expect(port.asked.filter(({ request }) => request.type === 'Members')).toMatchObject([
       { to: 'n9' },
     ])
@@ -134,8 +134,8 @@ describe('a client', () => {
       if (to !== leader) return notLeader(null)
       return type === 'Members' ? members('n9') : done
     })
-    expect(await client.members()).toMatchObject({ voters: ['n9'] })
-    expect(await client.operate({ type: 'get', key: 'x' }, 'any')).toMatchObject({
+    expect(await client.members()).toMatchObject({ value: { voters: ['n9'] } })
+    expect(await client.operate({ type: 'get', key: 'x' }, { from: 'any' })).toMatchObject({
       type: 'failed',
     })
     const reads = port.asked.filter(({ request }) => request.type === 'ClientRead')
@@ -173,12 +173,16 @@ describe('a client', () => {
       return 'silence'
     })
     const client = new StoreClient(port, { nodes, timeoutMs: 60_000, signal: controller.signal })
+      .try
     const outcome = await client.put('x', '1')
-    expect(outcome).toMatchObject({ type: 'unknown', code: 'timeout' })
+    expect(outcome).toMatchObject({ type: 'unknown', code: 'aborted' })
     expect(port.asked).toHaveLength(2)
-    expect(await client.get('x')).toMatchObject({ type: 'failed', code: 'not-leader' })
-    expect(await client.get('x', 'any')).toMatchObject({ type: 'failed', code: 'not-leader' })
-    expect(await client.members()).toBeUndefined()
+    expect(await client.get('x')).toMatchObject({ type: 'failed', code: 'aborted' })
+    expect(await client.get('x', { from: 'any' })).toMatchObject({
+      type: 'failed',
+      code: 'aborted',
+    })
+    expect(await client.members()).toMatchObject({ type: 'failed', code: 'aborted' })
     expect(await client.watch(everyKey).next()).toEqual({ done: true, value: undefined })
     expect(await client.watch(everyKey, { fromRevision: 1 }).next()).toMatchObject({ done: true })
     expect(port.asked).toHaveLength(2)
@@ -207,7 +211,7 @@ describe('a client', () => {
     const odd = await Promise.all([
       client.grant(10_000 / 3),
       client.put('a\ud83d', '1'),
-      client.get('a\ud83d', 'any'),
+      client.get('a\ud83d', { from: 'any' }),
       client.range({ key: 'a', more: 1 } as KeyRange),
     ])
     expect(odd).toMatchObject(odd.map(() => ({ type: 'failed', code: 'malformed' })))
@@ -319,7 +323,7 @@ describe('a client with several operations under way', () => {
 
   it('asks so many at once, and says which answers it has', async () => {
     const port = new OpenPort(() => opened)
-    const client = new StoreClient(port, { nodes, pipelineMax: 2 })
+    const client = new StoreClient(port, { nodes, pipelineMax: 2 }).try
     const puts = ['1', '2', '3', '4'].map((value) => client.put('x', value))
     await settled()
     expect(sessions(port)).toEqual([
@@ -342,7 +346,7 @@ describe('a client with several operations under way', () => {
 
   it('says in each copy which answers have arrived', async () => {
     const port = new OpenPort(() => opened)
-    const client = new StoreClient(port, { nodes, pipelineMax: 2 })
+    const client = new StoreClient(port, { nodes, pipelineMax: 2 }).try
     const puts = ['1', '2'].map((value) => client.put('x', value))
     await settled()
     port.calls[0]?.answer(done)
@@ -360,7 +364,7 @@ describe('a client with several operations under way', () => {
 
   it('opens one session in the place of one that expired, and asks all in it again', async () => {
     const port = new OpenPort(() => opened)
-    const client = new StoreClient(port, { nodes, pipelineMax: 3 })
+    const client = new StoreClient(port, { nodes, pipelineMax: 3 }).try
     const puts = ['1', '2', '3', '4'].map((value) => client.put('x', value))
     await settled()
     for (const { answer } of port.calls.splice(0)) answer({ type: 'session-expired' })

@@ -20,7 +20,7 @@ interface Put {
   readonly value: string
 }
 
-/** The functions of a `StoreClient` of `@lockstep/raft` that this package uses. */
+/** The functions of `StoreClient.try` of `@lockstep/raft` that this package uses. */
 export interface RaftStore {
   keyValue(key: string): Promise<Outcome<KeyValue | null>>
   range(range: {
@@ -41,7 +41,8 @@ export interface RaftStore {
 
 /** Says where a replicated log is kept. */
 export interface RaftLogOptions {
-  readonly store: RaftStore
+  /** A `StoreClient`. */
+  readonly store: { readonly try: RaftStore }
   /** The name of the coordinator. Each one has keys of its own. */
   readonly name: string
   /** The longest time for which a decision is saved again while the store does not answer. Default: 10 s. */
@@ -74,7 +75,7 @@ export class RaftLog implements DecisionLog {
   }
 
   async begin(): Promise<Remembered> {
-    const { store } = this.#options
+    const store = this.#options.store.try
     for (;;) {
       const known = valueOf(await store.keyValue(this.#livesKey))
       const lives = readLives(known?.value)
@@ -112,7 +113,7 @@ export class RaftLog implements DecisionLog {
 
   remove(transaction: string): void {
     // A lost removal costs the next life one look at participants that have ended.
-    const removing = this.#options.store.delete(this.#decisionKey(transaction))
+    const removing = this.#options.store.try.delete(this.#decisionKey(transaction))
     this.#removing.add(removing)
     void removing.then(() => this.#removing.delete(removing))
   }
@@ -137,7 +138,7 @@ export class RaftLog implements DecisionLog {
     value: string,
   ): Promise<Outcome<{ readonly revision: number; readonly succeeded: boolean }>> {
     const than = { is: 'equal', target: 'modRevision', than: revision } as const
-    return this.#options.store.txn({
+    return this.#options.store.try.txn({
       compare: [{ key: this.#livesKey, ...than }],
       success: [{ type: 'put', key, value }],
     })

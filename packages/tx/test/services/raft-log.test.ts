@@ -46,7 +46,8 @@ describe('a decision log in a cluster of Raft', () => {
     ports.push(port)
     return new StoreClient(port, { nodes: ids, timeoutMs: 20_000 })
   }
-  const logOf = (store: RaftStore = storeOf()): RaftLog => new RaftLog({ store, name })
+  const logOf = (store: { readonly try: RaftStore } = storeOf()): RaftLog =>
+    new RaftLog({ store, name })
   const decision = { transaction: 't1', branches: [{ resource: 'a', id: 't1/a', evidence: '7' }] }
   const write = async (transaction: GlobalTransaction<Both>): Promise<void> => {
     for (const one of ['a', 'b'] as const) (await transaction.on(one)).write()
@@ -69,7 +70,7 @@ describe('a decision log in a cluster of Raft', () => {
   })
 
   test('does not call off a decision that the next life may know', async () => {
-    const store = storeOf()
+    const store = storeOf().try
     let isLost = false
     const losing: RaftStore = {
       keyValue: (key) => store.keyValue(key),
@@ -83,7 +84,7 @@ describe('a decision log in a cluster of Raft', () => {
         return { type: 'unknown', text: 'no answer' }
       },
     }
-    const log = logOf(losing)
+    const log = logOf({ try: losing })
     await log.begin()
     await expect(log.save(decision)).rejects.not.toHaveProperty('code')
   })

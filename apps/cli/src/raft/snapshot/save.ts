@@ -1,4 +1,4 @@
-import { everyKey, type StoreClient, type StoreOutcome } from '@lockstep/raft'
+import { everyKey, type TryStoreClient, type StoreOutcome } from '@lockstep/raft'
 import { BackupWriter } from './backup-file.ts'
 
 /** How often a backup is begun again because its revision was compacted meanwhile. */
@@ -12,7 +12,11 @@ const endedTtlMs = 1
 export class SaveError extends Error {}
 
 /** Saves all keys of one revision, and the leases, into a file. */
-export async function saveBackup(store: StoreClient, cluster: string, path: string): Promise<void> {
+export async function saveBackup(
+  store: TryStoreClient,
+  cluster: string,
+  path: string,
+): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     const failure = await tryToSave(store, cluster, path)
     if (failure === undefined) return
@@ -25,7 +29,7 @@ type Failure = Exclude<StoreOutcome<never>, { readonly type: 'ok' }>
 
 /** Returns the failure that ended the work, if there was one. */
 async function tryToSave(
-  store: StoreClient,
+  store: TryStoreClient,
   cluster: string,
   path: string,
 ): Promise<Failure | undefined> {
@@ -57,7 +61,7 @@ async function tryToSave(
 }
 
 async function saveLeases(
-  store: StoreClient,
+  store: TryStoreClient,
   ids: readonly number[],
   writer: BackupWriter,
 ): Promise<Failure | undefined> {

@@ -1,4 +1,5 @@
 import type { Message, Milliseconds, Port } from '@lockstep/process'
+import { type Abort, unlessAborted } from './abort.ts'
 import { Backoff } from './backoff.ts'
 import { inTurn, type KnownNodes } from './known-nodes.ts'
 import type { Asking } from './leader-search.ts'
@@ -20,24 +21,25 @@ export class AnyNode {
   }
 
   /**
-   * Asks one node after another until one answers, the deadline comes, or the client is aborted.
+   * Asks one node after another until one answers, the deadline comes, or there is an obstacle.
    * The question changes nothing.
    */
-  async ask(request: Message, deadline: Milliseconds): Promise<Answer> {
-    const { attemptTimeoutMs, backoffMs, signal } = this.#asking
+  async ask(request: Message, deadline: Milliseconds, signal?: Abort): Promise<Answer> {
+    const { attemptTimeoutMs, backoffMs, obstacles } = this.#asking
     let target = Math.floor(this.#port.random('any node') * this.#nodes.members.length)
     const backoff = new Backoff(this.#port, backoffMs)
-    for (;;) {
+    for (let maybe = false; ; maybe = true) {
       const left = deadline - this.#port.elapsed()
-      if (left <= 0 || signal?.aborted === true) return { result: undefined, maybe: false }
+      if (!(left > 0) || obstacles.to(signal) !== undefined) return { result: undefined, maybe }
       const node = inTurn(this.#nodes.members, target)
-      const reply = await this.#port.call(node, request, Math.min(left, attemptTimeoutMs))
+      const called = this.#port.call(node, request, Math.min(left, attemptTimeoutMs))
+      const reply = await unlessAborted(called, signal)
       const result = reply === undefined ? undefined : this.#asking.resultIn(reply)
       if (result?.type === 'applied' || result?.type === 'malformed')
         return { result, maybe: false }
       if (reply === undefined) this.#nodes.silent()
       target++
-      await backoff.after(result?.type)
+      await backoff.after(result?.type, signal)
     }
   }
 }

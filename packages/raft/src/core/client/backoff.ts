@@ -1,4 +1,5 @@
 import type { Milliseconds, Port } from '@lockstep/process'
+import { type Abort, unlessAborted } from './abort.ts'
 
 /** The longest pause is so many times the usual one. */
 const growthMax = 64
@@ -19,8 +20,9 @@ export class Backoff {
   }
 
   /** Waits after an answer of this type, or after none. */
-  async after(answer: string | undefined): Promise<void> {
+  async after(answer: string | undefined, signal?: Abort): Promise<void> {
     this.#growth = answer === 'overloaded' ? Math.min(growthMax, 2 * this.#growth) : 1
-    await this.#port.sleep(this.#growth * this.#meanMs * (0.5 + this.#port.random('backoff')))
+    const pauseMs = this.#growth * this.#meanMs * (0.5 + this.#port.random('backoff'))
+    await unlessAborted(this.#port.sleep(pauseMs), signal)
   }
 }

@@ -1,16 +1,16 @@
 import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
 import type { ClientResult } from '../messages.ts'
-import type { Abort } from './abort.ts'
+import { type Abort, unlessAborted } from './abort.ts'
 import { Backoff } from './backoff.ts'
 import { inTurn, type KnownNodes } from './known-nodes.ts'
+import type { Obstacles } from './obstacles.ts'
 import type { Answer } from './outcome.ts'
 
 /** How patiently nodes are asked, and how their answers are read. */
 export interface Asking {
   readonly attemptTimeoutMs: Milliseconds
   readonly backoffMs: Milliseconds
-  /** Once it is aborted no node is asked any more. */
-  readonly signal?: Pick<Abort, 'aborted'> | undefined
+  readonly obstacles: Obstacles
   /** The result that a reply carries; `undefined` when no client understands it. */
   resultIn(reply: Reply): ClientResult | undefined
 }
@@ -44,11 +44,16 @@ export class LeaderSearch {
   }
 
   /**
-   * Asks one node after another until an answer is final, the deadline comes, or the client is
-   * aborted. An overloaded leader is asked again, after growing pauses. A function can make each
+   * Asks one node after another until an answer is final, the deadline comes, or there is an
+   * obstacle. An overloaded leader is asked again, after growing pauses. A function can make each
    * copy of the request anew.
    */
-  async ask(asked: Message | (() => Message), deadline: Milliseconds): Promise<Answer> {
+  async ask(
+    asked: Message | (() => Message),
+    deadline: Milliseconds,
+    signal?: Abort,
+  ): Promise<Answer> {
+    const { obstacles } = this.#asking
     let maybe = false
     let hints = 0
     let patience = this.#asking.attemptTimeoutMs
@@ -56,11 +61,14 @@ export class LeaderSearch {
     const backoff = new Backoff(this.#port, this.#asking.backoffMs)
     for (;;) {
       const left = deadline - this.#port.elapsed()
-      if (left <= 0 || this.#asking.signal?.aborted === true) return { result, maybe }
+      if (!(left > 0) || obstacles.to(signal) !== undefined) return { result, maybe }
       const target = this.#target
       const begun = this.#port.elapsed()
       const request = typeof asked === 'function' ? asked() : asked
-      const reply = await this.#port.call(target, request, Math.min(left, patience))
+      const called = this.#port.call(target, request, Math.min(left, patience))
+      const reply = await unlessAborted(called, signal)
+      // The node is not to blame, so the other requests stay with it.
+      if (reply === undefined && signal?.aborted === true) return { result: undefined, maybe: true }
       result = reply === undefined ? undefined : this.#asking.resultIn(reply)
       if (result?.type === 'not-leader') {
         if (hints < hintsMax && this.#follow(result.leader, target)) {
@@ -69,13 +77,13 @@ export class LeaderSearch {
         }
       } else if (result?.type === 'transferring' && request.type !== 'TransferLeadership') {
         this.#follow(result.to, target)
-        await backoff.after(result.type)
+        await backoff.after(result.type, signal)
         continue
       } else if (result?.type === 'overloaded') {
-        await backoff.after(result.type)
+        await backoff.after(result.type, signal)
         continue
       } else if (result === undefined) {
-        maybe = true
+        maybe ||= !obstacles.isRefusedBy(target)
         // If the connection broke at once, the patience was not too short.
         if (this.#port.elapsed() - begun >= patience / 2) patience *= 2
       } else if (result.type === 'deposed') maybe = true
@@ -84,7 +92,7 @@ export class LeaderSearch {
       if (this.#target === target) {
         this.#target = inTurn(this.#nodes.all, ++this.#turn)
       }
-      await backoff.after(result?.type)
+      await backoff.after(result?.type, signal)
     }
   }
 

@@ -1,35 +1,23 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { ChangeRefusalCode, Configuration } from '../configuration.ts'
-import { type Answer, failureOf } from './outcome.ts'
+import { type Answer, type FailureCode, failureOf, type Outcome } from './outcome.ts'
 
-/** How a change of the membership ended. */
-export type MembershipOutcome =
-  /** The change is committed. */
-  | { readonly type: 'ok'; readonly configuration: Configuration }
-  /** Nothing was done. */
-  | {
-      readonly type: 'failed'
-      readonly code: ChangeRefusalCode | ReturnType<typeof failureOf>['code']
-      /** What happened, and how to correct it. */
-      readonly text: string
-    }
-  /** The change may have been made, or may still be. */
-  | { readonly type: 'unknown'; readonly text: string }
+/** How a change of the membership ended. The value is the committed configuration. */
+export type MembershipOutcome = Outcome<Configuration, FailureCode | ChangeRefusalCode>
 
 /** How a change ended, by the cluster's answer. */
 export function membershipOutcome(answer: Answer): MembershipOutcome {
   const { result, maybe } = answer
-  if (result?.type === 'changed') return { type: 'ok', configuration: result.configuration }
+  if (result?.type === 'changed') return { type: 'ok', value: result.configuration }
   if (maybe) {
     const text =
       'no answer says whether the members changed, or may still: ask who they are before it is asked again'
-    return { type: 'unknown', text }
+    return { type: 'unknown', code: 'timeout', text }
   }
   if (result?.type === 'change-refused') {
     return { type: 'failed', code: result.code, text: `nothing was done: ${result.text}` }
   }
-  const { code, text } = failureOf(answer)
-  return { type: 'failed', code, text }
+  return failureOf(answer)
 }
 
 /**

@@ -18,6 +18,17 @@ export type FailureCode =
   | 'overloaded'
   /** No answer to a question came in time. */
   | 'timeout'
+  | Obstacle['code']
+
+/** Why nobody knows whether a command was carried out. */
+export type UnknownCode = 'timeout' | 'session-expired' | Obstacle['code']
+
+/** Why a client stopped asking before its time was over. */
+export interface Obstacle {
+  /** A signal was aborted, the port was closed, or all nodes refuse the connection. */
+  readonly code: 'aborted' | 'closed' | 'refused'
+  readonly text: string
+}
 
 /** How a command or a question ended. `Code` says why it failed. */
 export type Outcome<Value = unknown, Code extends string = FailureCode> =
@@ -34,9 +45,15 @@ export type Outcome<Value = unknown, Code extends string = FailureCode> =
   /** The command may have had an effect, or may still have one. */
   | {
       readonly type: 'unknown'
-      readonly code: 'timeout' | 'session-expired'
+      readonly code: UnknownCode
       readonly text: string
     }
+
+/** An outcome without a value. */
+export type Failure<Code extends string = FailureCode> = Exclude<
+  Outcome<never, Code>,
+  { readonly type: 'ok' }
+>
 
 /** The result of asking the cluster. */
 export interface Answer {
@@ -112,6 +129,20 @@ function unanswered(leader: NodeId | null | undefined, maybe: boolean): Failed {
   return leader === null ? failure : { ...failure, leader }
 }
 
-function failed(code: FailureCode, text: string): Failed {
+/** The outcome of a call that an obstacle ended. */
+export function hindered({ code, text }: Obstacle, maybeApplied: boolean): Failure {
+  if (!maybeApplied) return failed(code, text)
+  return {
+    type: 'unknown',
+    code,
+    text: `the command may have been applied, or may still be: ${text}`,
+  }
+}
+
+/** The outcome of a call that had no effect. */
+export function failed<Code extends string>(
+  code: Code,
+  text: string,
+): Failure<Code> & { readonly type: 'failed' } {
   return { type: 'failed', code, text: `nothing was done: ${text}` }
 }

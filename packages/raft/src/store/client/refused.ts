@@ -1,5 +1,13 @@
-import type { KvValue, RefusalCode, Refused } from '../operation.ts'
-import type { FailureCode, Outcome } from '../../core/client/outcome.ts'
+import {
+  type AnswerTo,
+  answers,
+  type KvValue,
+  type RefusalCode,
+  type Refused,
+  type StoreOp,
+  type StoreValue,
+} from '../operation.ts'
+import { type FailureCode, failed, type Outcome } from '../../core/client/outcome.ts'
 
 const texts: Readonly<Record<RefusalCode, string>> = {
   compacted: 'the revision was compacted',
@@ -22,6 +30,27 @@ const texts: Readonly<Record<RefusalCode, string>> = {
 
 /** How an operation of the store ended. */
 export type StoreOutcome<Value = KvValue> = Outcome<Value, FailureCode | RefusalCode>
+
+/** The outcome of an operation on the empty key. */
+export const emptyKey: StoreOutcome<never> = failed('empty-key', texts['empty-key'])
+
+/** The outcome of an operation of a type. `pick` takes from the store's answer what the caller wants. */
+export function answerTo<Type extends StoreOp['type'], Value>(
+  type: Type,
+  outcome: Outcome<StoreValue>,
+  pick: (answer: AnswerTo[Type]) => Value,
+): StoreOutcome<Value> {
+  if (outcome.type !== 'ok') return outcome
+  const { value } = outcome
+  if (value.type === 'refused') return refusedOutcome(value)
+  return answers(value, type) ? { type: 'ok', value: pick(value) } : mismatched(type, value.type)
+}
+
+/** The outcome of an operation that got the answer to another type of operation. */
+export function mismatched(asked: string, answered: string): StoreOutcome<never> {
+  const text = `the cluster answered a ${asked} with a ${answered}: are its nodes of another version?`
+  return { type: 'unknown', code: 'timeout', text }
+}
 
 /** The outcome of an operation that the store refused. */
 export function refusedOutcome(refused: Refused): StoreOutcome<never> {

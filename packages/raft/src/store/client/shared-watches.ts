@@ -1,5 +1,5 @@
 import type { Milliseconds, Port } from '@lockstep/process'
-import type { Abort } from '../../core/client/abort.ts'
+import { type Abort, unlessAborted } from '../../core/client/abort.ts'
 import { textBytes } from '../../core/text-bytes.ts'
 import type { Revision } from '../key-value.ts'
 import { isIn, type KeyRange } from '../range.ts'
@@ -215,20 +215,4 @@ export async function* answersTo(
   } finally {
     watching.leave()
   }
-}
-
-/** The result of a promise, or `undefined` at once when the watch is aborted. */
-function unlessAborted<Value>(
-  asked: Promise<Value>,
-  signal: Abort | undefined,
-): Promise<Value | undefined> {
-  if (signal === undefined) return asked
-  return new Promise((resolve) => {
-    const listener = (): void => resolve(undefined)
-    signal.addEventListener('abort', listener)
-    void asked.then((value) => {
-      signal.removeEventListener('abort', listener)
-      resolve(value)
-    })
-  })
 }

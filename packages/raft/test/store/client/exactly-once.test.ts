@@ -112,7 +112,7 @@ function happensOnce(rules: Rules, timeoutMs: number) {
   return fc.asyncProperty(fates, fc.integer({ min: 1, max: 8 }), async (drawn, pipelineMax) => {
     const port = new UnfairPort(drawn, rules)
     const options = { nodes: ['n1', 'n2', 'n3'], timeoutMs, attemptTimeoutMs: 200, pipelineMax }
-    const client = new StoreClient(port, options)
+    const client = new StoreClient(port, options).try
     const keys = Array.from({ length: 20 }, (_, i) => `k${i}`)
     const outcomes = Promise.all(keys.map((key) => client.cas(key, null, '1')))
     await port.run()

@@ -63,7 +63,7 @@ class MixedNodes implements Port {
 }
 
 function watch(port: Port): AsyncGenerator<WatchAnswer, void, undefined> {
-  const client = new StoreClient(port, { nodes: ['n1', 'n2'] })
+  const client = new StoreClient(port, { nodes: ['n1', 'n2'] }).try
   return client.watch(everyKey, { fromRevision: 3 })
 }
 

@@ -63,9 +63,9 @@ async function all(watch: AsyncIterable<WatchAnswer>): Promise<WatchAnswer[]> {
   return seen
 }
 
-function client(): { port: WatchedPort; client: StoreClient } {
+function client(): { port: WatchedPort; client: StoreClient['try'] } {
   const port = new WatchedPort()
-  return { port, client: new StoreClient(port, { nodes: ['n1'] }) }
+  return { port, client: new StoreClient(port, { nodes: ['n1'] }).try }
 }
 
 describe('the watch of a client', () => {

@@ -1,0 +1,62 @@
+import type { Clock, Milliseconds } from '@lockstep/process'
+import type { ReadFrom } from '../messages.ts'
+import { type Abort, unlessAborted } from './abort.ts'
+
+/** The limits of one call. */
+export interface CallOptions {
+  /** Ends the call at once, with the code `aborted`. A command that was sent may still be applied. */
+  readonly signal?: Abort | undefined
+  /** How long the call may take, with all attempts and the wait for its turn. */
+  readonly timeoutMs?: Milliseconds | undefined
+}
+
+/** The limits of one read, and the node that answers it. */
+export interface ReadOptions extends CallOptions {
+  /**
+   * With `any` a random node answers, and the answer is linearizable. With `stale` that node answers
+   * at once from its own state, which may be older than an earlier answer to this client.
+   */
+  readonly from?: ReadFrom | undefined
+}
+
+/** The limits of a change of the members. */
+export interface ChangeOptions extends CallOptions {
+  /** How long the client repeats a change that the leader refuses for a passing reason; 0 if not given. */
+  readonly patienceMs?: Milliseconds | undefined
+}
+
+/** A sleep cannot be cancelled, so it is short. A long one would keep the program from ending. */
+const sleepMsMax: Milliseconds = 100
+
+/**
+ * Waits for something that other calls decide. Returns `undefined` if the call is aborted first, or
+ * if it has a timeout of its own and its deadline comes first.
+ */
+export async function withinLimits<Value>(
+  waited: Promise<Value>,
+  { signal, timeoutMs }: CallOptions,
+  deadline: Milliseconds,
+  clock: Clock,
+): Promise<{ readonly value: Value } | undefined> {
+  const ended = unlessAborted(
+    waited.then((value) => ({ value })),
+    signal,
+  )
+  if (timeoutMs === undefined) return ended
+  while (clock.elapsed() < deadline) {
+    const slept = clock.sleep(Math.min(sleepMsMax, deadline - clock.elapsed()))
+    const first = await Promise.race([ended, slept.then(() => 'slept' as const)])
+    if (first !== 'slept') return first
+  }
+  return undefined
+}
+
+/** For a call of several requests: a function that gives the options with the time that is left. */
+export function countdown<Options extends CallOptions>(
+  options: Options,
+  clock: Clock,
+): () => Options {
+  if (options.timeoutMs === undefined) return () => options
+  const deadline = clock.elapsed() + options.timeoutMs
+  return () => ({ ...options, timeoutMs: deadline - clock.elapsed() })
+}

@@ -1,0 +1,54 @@
+import type { NodeId, Port } from '@lockstep/process'
+import type { Abort } from './abort.ts'
+import type { KnownNodes } from './known-nodes.ts'
+import { type Failure, type FailureCode, hindered, type Obstacle } from './outcome.ts'
+
+/** The codes of calls that the client repeats until their time is over. */
+export const passingCodes: readonly string[] = ['not-leader', 'dropped', 'overloaded', 'timeout']
+
+/** Knows when more attempts are in vain, and says why. */
+export class Obstacles {
+  readonly #port: Port
+  readonly #nodes: KnownNodes
+  readonly #signal: Pick<Abort, 'aborted'> | undefined
+
+  /** `signal` is that of the whole client. */
+  constructor(port: Port, nodes: KnownNodes, signal: Pick<Abort, 'aborted'> | undefined) {
+    this.#port = port
+    this.#nodes = nodes
+    this.#signal = signal
+  }
+
+  /** What ends a call with this signal now; `undefined` if the call may go on. */
+  to(signal: Abort | undefined): Obstacle | undefined {
+    if (signal?.aborted === true || this.#signal?.aborted === true)
+      return { code: 'aborted', text: 'the call was aborted' }
+    if (this.#port.isClosed === true) return { code: 'closed', text: 'the client is closed' }
+    for (const node of this.#nodes.all) if (!this.isRefusedBy(node)) return undefined
+    return { code: 'refused', text: this.#refusals().join('; ') }
+  }
+
+  /** Whether a node refuses the connection, so that no request reaches it. */
+  isRefusedBy(node: NodeId): boolean {
+    return this.#port.refusalBy?.(node) !== undefined
+  }
+
+  /** The failure of a call with its cause, if the client knows more than that no answer came. */
+  explained<Code extends string>(
+    failure: Failure<Code>,
+    signal: Abort | undefined,
+  ): Failure<Code | FailureCode> {
+    if (!passingCodes.includes(failure.code)) return failure
+    const obstacle = this.to(signal)
+    if (obstacle !== undefined) return hindered(obstacle, failure.type === 'unknown')
+    return { ...failure, text: [failure.text, ...this.#refusals()].join('; ') }
+  }
+
+  #refusals(): readonly string[] {
+    return this.#nodes.all.flatMap((node) => {
+      const refusal = this.#port.refusalBy?.(node)
+      if (refusal === undefined) return []
+      return [`${node} refuses this client (${refusal.code}): ${refusal.message}`]
+    })
+  }
+}

@@ -1,0 +1,331 @@
+import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
+import { raftDefaults } from '../config.ts'
+import type { Configuration, MembershipChange } from '../configuration.ts'
+import { operationBytes } from '../entry-bytes.ts'
+import { completeFormat, type Format } from '../format.ts'
+import type { ClientResult } from '../messages.ts'
+import type { LogIndex } from '../term.ts'
+import { wrongIn } from '../shape.ts'
+import { resultIn, wrongWithCommand, wrongWithQuery, wrongWithRequest } from '../validate.ts'
+import { type Abort, unlessAborted } from './abort.ts'
+import { AnyNode } from './any-node.ts'
+import {
+  type CallOptions,
+  type ChangeOptions,
+  countdown,
+  type ReadOptions,
+  withinLimits,
+} from './call-options.ts'
+import { KnownNodes } from './known-nodes.ts'
+import { type Asking, LeaderSearch } from './leader-search.ts'
+import { type MembershipOutcome, membershipOutcome, passesIn } from './membership-outcome.ts'
+import { Obstacles, passingCodes } from './obstacles.ts'
+import {
+  type Answer,
+  type Failure,
+  type FailureCode,
+  failed,
+  failureOf,
+  malformed,
+  type Outcome,
+  unknownAfter,
+} from './outcome.ts'
+import { Window } from './window.ts'
+
+/** How long the client waits before it asks again for a change of the members. */
+const changeAgainMs: Milliseconds = 100
+
+/** The outcome of a command whose time was over before it was sent. */
+const late: Failure = failureOf({ result: undefined, maybe: true })
+
+/** The nodes that a client asks, and how patiently. */
+export interface RaftClientOptions {
+  /**
+   * The nodes to ask first: all members of the cluster, or some of them. The client learns the
+   * others from them.
+   */
+  readonly nodes: readonly NodeId[]
+  /** How long one command may take over all its attempts; 5000 if not given. */
+  readonly timeoutMs?: Milliseconds
+  /**
+   * How long one node may take to answer before the next one is asked; 500 if not given. It doubles
+   * with every attempt of a command that got no answer, so that a slow cluster is not flooded.
+   */
+  readonly attemptTimeoutMs?: Milliseconds
+  /** The mean pause before another attempt when no leader is known; 20 if not given. */
+  readonly backoffMs?: Milliseconds
+  /**
+   * How many commands may be open at a time; 64 if not given. Further commands wait for their turn.
+   * At most the `sessionWindow` of the nodes.
+   */
+  readonly pipelineMax?: number
+  /**
+   * The `entryBytesMax` of the nodes, if it is not the default. A larger command is refused before
+   * it is sent, because a message that is too large never arrives.
+   */
+  readonly entryBytesMax?: number
+  /**
+   * Once this signal is aborted, the client asks no node any more. Its open commands end as soon as
+   * the current call to a node ends. Close the port of the client to end that call at once.
+   */
+  readonly signal?: Pick<Abort, 'aborted'>
+}
+
+/** The data that all commands of one session share. */
+interface Session {
+  readonly name: LogIndex
+  /** The cluster that opened it. */
+  readonly founding: number | undefined
+  readonly window: Window
+}
+
+/** A place among the open commands. */
+interface Slot {
+  readonly session: Session
+  readonly seq: number
+}
+
+/** The calls of `RaftClient` with their outcomes as values. No method rejects. */
+export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown> {
+  readonly #port: Port
+  readonly #format: Format
+  /** The nodes that the client knows. A client with questions of its own asks them too. */
+  readonly nodes: KnownNodes
+  readonly #leader: LeaderSearch
+  readonly #any: AnyNode
+  readonly #timeoutMs: Milliseconds
+  readonly #pipelineMax: number
+  readonly #entryBytesMax: number
+  readonly #obstacles: Obstacles
+  #session: Session | undefined
+  /**
+   * The open request for a session. It resolves with `undefined` once there is a session, and
+   * otherwise with the outcome of the commands that need it.
+   */
+  #opening: Promise<Failure | undefined> | undefined
+  /** The commands that wait for their turn, in their order. */
+  readonly #waiting: ((slot: Slot | undefined) => void)[] = []
+
+  /** `format` is that of the machine, if it has one. */
+  constructor(
+    port: Port,
+    options: RaftClientOptions,
+    format?: Partial<Format<Command, Result, unknown, Query>>,
+  ) {
+    const { nodes, attemptTimeoutMs = 500, backoffMs = 20, signal } = options
+    if (nodes.length === 0) throw new RangeError('a client needs the name of at least one node')
+    const complete = completeFormat(format)
+    this.#timeoutMs = options.timeoutMs ?? 5000
+    this.nodes = new KnownNodes(nodes, port, this.#timeoutMs, () => this.members())
+    this.#obstacles = new Obstacles(port, this.nodes, signal)
+    const asking: Asking = {
+      attemptTimeoutMs,
+      backoffMs,
+      obstacles: this.#obstacles,
+      resultIn: (reply: Reply): ClientResult | undefined => resultIn(reply, complete),
+    }
+    this.#port = port
+    this.#format = complete
+    this.#leader = new LeaderSearch(port, this.nodes, asking)
+    this.#any = new AnyNode(port, this.nodes, asking)
+    this.#pipelineMax = options.pipelineMax ?? 64
+    this.#entryBytesMax = options.entryBytesMax ?? raftDefaults.entryBytesMax
+  }
+
+  /** Proposes a command, once there is room for it. The value is the machine's answer. */
+  async propose(command: Command, options?: CallOptions): Promise<Outcome<Result>> {
+    const refusal = this.#refusalOf(command)
+    if (refusal !== undefined) return refusal
+    const signal = options?.signal
+    let deadline = this.#deadlineOf(options)
+    for (;;) {
+      const session = this.#session
+      if (session === undefined) {
+        const failure = await this.#open(deadline, options)
+        if (failure !== undefined) return this.#obstacles.explained(failure, signal)
+        continue
+      }
+      let slot = this.#take(session)
+      if (slot === undefined) {
+        const turn = await this.#turn(deadline, options)
+        if (turn === 'left') return this.#obstacles.explained(late, signal)
+        if (options?.timeoutMs === undefined) deadline = this.#deadlineOf(options)
+        if (turn === undefined) continue
+        slot = turn
+      }
+      const outcome = await this.#attempt(slot, command, deadline, signal)
+      if (outcome === undefined) continue
+      return outcome.type === 'ok' ? outcome : this.#obstacles.explained(outcome, signal)
+    }
+  }
+
+  /** Asks any node a question about the state. */
+  async query(query: Query, options?: ReadOptions): Promise<Outcome<Result>> {
+    const wrong = wrongWithQuery(query, this.#format)
+    if (wrong !== undefined) return malformed(wrongIn('the question', wrong))
+    const request = { type: 'ClientRead', op: query, from: options?.from ?? 'any' }
+    const answer = await this.#any.ask(request, this.#deadlineOf(options), options?.signal)
+    return (valueIn(answer) ?? this.#failureOf(answer, options)) as Outcome<Result>
+  }
+
+  /** Asks the leader to transfer leadership to another voter. Succeeds once the transfer began. */
+  async transferLeadership(
+    to: NodeId,
+    options?: CallOptions,
+  ): Promise<Outcome<undefined, FailureCode | 'unknown-member'>> {
+    const request = { type: 'TransferLeadership', to }
+    const answer = await this.#askLeader(request, options)
+    if (answer.result?.type === 'transferring') return { type: 'ok', value: undefined }
+    if (answer.maybe)
+      return this.#obstacles.explained<FailureCode>(unknownAfter(answer), options?.signal)
+    if (answer.result?.type !== 'unknown-member') return this.#failureOf(answer, options)
+    return failed('unknown-member', `${to} is not a voter, or leads already`)
+  }
+
+  /** Changes the members of the cluster, all steps of a change at once. */
+  async changeMembership(
+    change: MembershipChange,
+    options: ChangeOptions = {},
+  ): Promise<MembershipOutcome> {
+    const { patienceMs = 0, timeoutMs = Number.POSITIVE_INFINITY, signal } = options
+    const request = { type: 'ChangeMembership', change }
+    const began = this.#port.elapsed()
+    const left = countdown(options, this.#port)
+    for (;;) {
+      const outcome = membershipOutcome(await this.#askLeader(request, left()))
+      if (outcome.type === 'ok') {
+        this.nodes.learn(outcome.value)
+        return outcome
+      }
+      const patience = Math.min(patienceMs, timeoutMs - changeAgainMs, passesIn(outcome.code))
+      if (this.#port.elapsed() - began >= patience)
+        return this.#obstacles.explained(outcome, signal)
+      await unlessAborted(this.#port.sleep(changeAgainMs), signal)
+    }
+  }
+
+  /** The members of the cluster, according to its leader. */
+  async members(options?: CallOptions): Promise<Outcome<Configuration>> {
+    const answer = await this.#askLeader({ type: 'Members' }, options)
+    if (answer.result?.type !== 'members') return this.#failureOf(answer, options)
+    this.nodes.learn(answer.result.configuration)
+    return { type: 'ok', value: answer.result.configuration }
+  }
+
+  /** Asks the leader for something that needs no session. A malformed request is not sent. */
+  #askLeader(request: Message, options: CallOptions | undefined): Promise<Answer> {
+    const wrong = wrongWithRequest({ ...request, id: 0 }, this.#format)
+    if (wrong === undefined)
+      return this.#leader.ask(request, this.#deadlineOf(options), options?.signal)
+    const text = wrongIn('the request', wrong)
+    return Promise.resolve({ result: { type: 'malformed', text }, maybe: false })
+  }
+
+  #failureOf(answer: Answer, options: CallOptions | undefined): Failure {
+    return this.#obstacles.explained(failureOf(answer), options?.signal)
+  }
+
+  /** Why no node would take a command; `undefined` if a node may. */
+  #refusalOf(command: Command): Failure | undefined {
+    const wrong = wrongWithCommand(command, this.#format)
+    if (wrong !== undefined) return malformed(wrongIn('the command', wrong))
+    const bytes = operationBytes(command, this.#format)
+    const bytesMax = this.#entryBytesMax
+    if (bytes <= bytesMax) return undefined
+    return failureOf({ result: { type: 'too-large', bytes, bytesMax }, maybe: false })
+  }
+
+  #deadlineOf(options: CallOptions | undefined): Milliseconds {
+    return this.#port.elapsed() + (options?.timeoutMs ?? this.#timeoutMs)
+  }
+
+  /** Runs a command in a session; `undefined` when the session is gone and nothing was done. */
+  async #attempt(
+    slot: Slot,
+    op: Command,
+    deadline: Milliseconds,
+    signal: Abort | undefined,
+  ): Promise<Outcome<Result> | undefined> {
+    const { session, seq } = slot
+    const { name, founding, window } = session
+    // A later copy says which answers arrived meanwhile. An overloaded session may wait for that.
+    const request = (): Message => {
+      const of = { client: name, seq, received: window.received }
+      return { type: 'ClientRequest', session: of, op, founding } as Message
+    }
+    const answer = await this.#leader.ask(request, deadline, signal)
+    const { result } = answer
+    window.end(seq)
+    if (result?.type === 'session-expired' && this.#session === session) this.#session = undefined
+    this.#wake()
+    const value = valueIn(answer)
+    if (value !== undefined) return value as Outcome<Result>
+    if (answer.maybe && this.#format.queryIn(op) === undefined) return unknownAfter(answer)
+    return result?.type === 'session-expired' ? undefined : failureOf(answer)
+  }
+
+  /**
+   * Asks for a session, once for all commands that need it. Returns the outcome of the command if
+   * there is none. The limits of one call do not end the request, because other calls wait for it too.
+   */
+  #open(deadline: Milliseconds, options: CallOptions | undefined): Promise<Failure | undefined> {
+    this.#opening ??= this.#openOnce(
+      options?.timeoutMs === undefined ? deadline : this.#deadlineOf({}),
+    )
+    if (options === undefined) return this.#opening
+    return withinLimits(this.#opening, options, deadline, this.#port).then((ended) => {
+      if (ended === undefined) return late
+      const mayPass = passingCodes.includes(ended.value?.code ?? '')
+      const goesOn =
+        options.timeoutMs !== undefined && this.#obstacles.to(options.signal) === undefined
+      return mayPass && goesOn ? undefined : ended.value
+    })
+  }
+
+  async #openOnce(deadline: Milliseconds): Promise<Failure | undefined> {
+    const answer = await this.#leader.ask({ type: 'OpenSession' }, deadline)
+    this.#opening = undefined
+    const { result } = answer
+    if (result?.type !== 'opened') return failureOf(answer)
+    const { session: name, founding } = result
+    this.nodes.foundedAs(founding)
+    this.#session = { name, founding, window: new Window(this.#pipelineMax) }
+    return undefined
+  }
+
+  /** A number for a command; `undefined` when it must wait. */
+  #take(session: Session): Slot | undefined {
+    if (this.#waiting.length > 0 || !session.window.hasRoom) return undefined
+    return { session, seq: session.window.begin() }
+  }
+
+  /** Waits for room among the open commands; `undefined` when the session is gone. */
+  #turn(
+    deadline: Milliseconds,
+    options: CallOptions | undefined,
+  ): Promise<Slot | undefined | 'left'> {
+    const turn = new Promise<Slot | undefined>((resolve) => this.#waiting.push(resolve))
+    if (options === undefined) return turn
+    const waiter = this.#waiting.at(-1)
+    return withinLimits(turn, options, deadline, this.#port).then(async (ended) => {
+      const place = ended === undefined ? this.#waiting.findIndex((one) => one === waiter) : -1
+      // A number that was given out must be ended, also if it came in the last moment.
+      if (place < 0) return turn
+      this.#waiting.splice(place, 1)
+      return 'left'
+    })
+  }
+
+  /** A command ended: the room goes to those that wait, or they ask for a new session. */
+  #wake(): void {
+    const session = this.#session
+    while (this.#waiting.length > 0 && session?.window.hasRoom !== false) {
+      this.#waiting.shift()?.(session && { session, seq: session.window.begin() })
+    }
+  }
+}
+
+/** The value that the machine answered; `undefined` when no answer came. */
+function valueIn({ result }: Answer): (Outcome & { readonly type: 'ok' }) | undefined {
+  return result?.type === 'applied' ? { type: 'ok', value: result.value } : undefined
+}

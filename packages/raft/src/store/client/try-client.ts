@@ -1,0 +1,228 @@
+import type { Milliseconds, NodeId } from '@lockstep/process'
+import {
+  type CallOptions,
+  type ChangeOptions,
+  countdown,
+  type ReadOptions,
+} from '../../core/client/call-options.ts'
+import type { MembershipOutcome } from '../../core/client/membership-outcome.ts'
+import { type FailureCode, failed, type Outcome } from '../../core/client/outcome.ts'
+import type { Configuration, MembershipChange } from '../../core/configuration.ts'
+import type { KeyValue, Revision } from '../key-value.ts'
+import type {
+  AnswerTo,
+  DeleteOptions,
+  DeleteRangeResult,
+  PutOptions,
+  PutResult,
+  RangeOp,
+  RangeOptions,
+  RangeResult,
+  StoreOp,
+  TimeToLive,
+  TxnOp,
+  TxnResult,
+  TxnStep,
+  TxnStepResult,
+} from '../operation.ts'
+import type { KeyRange } from '../range.ts'
+import { bytesOfText, stored, type TextOrBytes } from './bytes.ts'
+import type { StoreConnection } from './connection.ts'
+import { answerTo, emptyKey, mismatched, type StoreOutcome } from './refused.ts'
+import type { WatchAnswer, WatchOptions } from './watching.ts'
+import { wholeRange } from './whole-range.ts'
+
+/** How a lease is granted. */
+export interface GrantOptions extends CallOptions {
+  /** The id of the lease. The store chooses one if not given. */
+  readonly id?: number
+}
+
+/** The id of a new lease, and its full time. */
+export interface Grant {
+  readonly lease: number
+  readonly ttlMs: Milliseconds
+}
+
+type ResultOf<Step extends TxnStep> = Extract<TxnStepResult, Pick<Step, 'type'>>
+
+const nothing = (): undefined => undefined
+const whole = <Answer>(answer: Answer): Answer => answer
+
+/**
+ * The calls of `StoreClient` with their outcomes as values. No method rejects. `StoreClient` says
+ * what each call does.
+ */
+export class TryStoreClient {
+  readonly #connection: StoreConnection
+
+  constructor(connection: StoreConnection) {
+    this.#connection = connection
+  }
+
+  get(key: string, options?: ReadOptions): Promise<StoreOutcome<string | null>> {
+    return this.#ask({ type: 'get', key }, options, ({ value }) => value)
+  }
+
+  async getBytes(key: string, options?: ReadOptions): Promise<StoreOutcome<Uint8Array | null>> {
+    const outcome = await this.get(key, options)
+    if (outcome.type !== 'ok') return outcome
+    const value = outcome.value === null ? null : bytesOfText(outcome.value)
+    if (value !== undefined) return { type: 'ok', value }
+    return failed('malformed', 'the value was not written as bytes: read it with get')
+  }
+
+  put(key: string, value: TextOrBytes): Promise<StoreOutcome<undefined>>
+  put(
+    key: string,
+    value: TextOrBytes | undefined,
+    options: PutOptions & CallOptions,
+  ): Promise<StoreOutcome<PutResult>>
+  put(
+    key: string,
+    value: TextOrBytes | undefined,
+    options?: PutOptions & CallOptions,
+  ): Promise<StoreOutcome<PutResult | undefined>> {
+    if (value === undefined && options?.ignoreValue !== true)
+      return Promise.resolve(failed('malformed', 'a put needs a value, or ignoreValue'))
+    if (options === undefined)
+      return this.#ask({ type: 'put', key, value: stored(value as TextOrBytes) }, options, nothing)
+    const { signal, timeoutMs, ...how } = options
+    const given = value === undefined ? {} : { value: stored(value) }
+    return this.#step({ type: 'put', key, ...given, ...how }, { signal, timeoutMs })
+  }
+
+  delete(key: string, options?: CallOptions): Promise<StoreOutcome<boolean>> {
+    return this.#ask({ type: 'delete', key }, options, ({ existed }) => existed)
+  }
+
+  deleteRange(
+    range: KeyRange,
+    options?: DeleteOptions & CallOptions,
+  ): Promise<StoreOutcome<DeleteRangeResult>> {
+    const { signal, timeoutMs, ...how } = options ?? {}
+    return this.#step({ type: 'delete-range', ...range, ...how }, { signal, timeoutMs })
+  }
+
+  cas(
+    key: string,
+    from: TextOrBytes | null,
+    to: TextOrBytes,
+    options?: CallOptions,
+  ): Promise<StoreOutcome<boolean>> {
+    const op = { type: 'cas', key, from: stored(from), to: stored(to) } as const
+    return this.#ask(op, options, ({ swapped }) => swapped)
+  }
+
+  range(range: KeyRange, options?: RangeOptions & ReadOptions): Promise<StoreOutcome<RangeResult>> {
+    const { signal, timeoutMs, from, ...how } = options ?? {}
+    return this.operate({ type: 'range', ...range, ...how }, { signal, timeoutMs, from })
+  }
+
+  /** Ends after the last part, or after a failure. */
+  async *parts(
+    range: KeyRange,
+    options: Pick<RangeOptions, 'revision'> & CallOptions = {},
+  ): AsyncGenerator<StoreOutcome<RangeResult>, void, undefined> {
+    const { signal, timeoutMs, ...how } = options
+    let op: RangeOp = { type: 'range', ...range, ...how }
+    for (;;) {
+      const part: StoreOutcome<RangeResult> = await this.#ask(op, { signal, timeoutMs }, whole)
+      yield part
+      if (part.type !== 'ok' || part.value.next === undefined) return
+      op = { ...op, key: part.value.next, revision: op.revision ?? part.value.revision }
+    }
+  }
+
+  keyValue(key: string, options?: ReadOptions): Promise<StoreOutcome<KeyValue | null>> {
+    return this.#ask({ type: 'range', key }, options, ({ kvs }) => kvs[0] ?? null)
+  }
+
+  txn(txn: Partial<Omit<TxnOp, 'type'>>, options?: CallOptions): Promise<StoreOutcome<TxnResult>> {
+    const { compare = [], success = [], failure = [] } = txn
+    // A misspelt field stays in the operation and is refused. Without it, a condition could be lost.
+    return this.operate({ type: 'txn', ...txn, compare, success, failure }, options)
+  }
+
+  compact(revision: Revision, options?: CallOptions): Promise<StoreOutcome<undefined>> {
+    return this.#ask({ type: 'compact', revision }, options, nothing)
+  }
+
+  grant(ttlMs: Milliseconds, options?: GrantOptions): Promise<StoreOutcome<Grant>> {
+    const op = { type: 'grant', lease: options?.id ?? 0, ttlMs } as const
+    return this.#ask(op, options, (granted) => ({ lease: granted.lease, ttlMs: granted.ttlMs }))
+  }
+
+  revoke(lease: number, options?: CallOptions): Promise<StoreOutcome<undefined>> {
+    return this.#ask({ type: 'revoke', lease }, options, nothing)
+  }
+
+  keepAlive(lease: number, options?: CallOptions): Promise<StoreOutcome<Milliseconds>> {
+    return this.#ask({ type: 'keep-alive', lease }, options, ({ ttlMs }) => ttlMs)
+  }
+
+  timeToLive(
+    lease: number,
+    options?: { readonly keys?: boolean } & CallOptions,
+  ): Promise<StoreOutcome<TimeToLive>> {
+    return this.operate({ type: 'time-to-live', lease, keys: options?.keys ?? false }, options)
+  }
+
+  leases(options?: CallOptions): Promise<StoreOutcome<readonly number[]>> {
+    return this.#ask({ type: 'leases' }, options, ({ leases }) => leases)
+  }
+
+  operate<Op extends StoreOp>(
+    op: Op,
+    options?: ReadOptions,
+  ): Promise<StoreOutcome<AnswerTo[Op['type']]>> {
+    if (op.type !== 'range') return this.#ask(op, options, whole)
+    const left = countdown(options ?? {}, this.#connection.port)
+    // Another node may not know the revision of the first part yet, so a later part is never stale.
+    const from = options?.from === undefined ? undefined : 'any'
+    const ask = (part: RangeOp): Promise<StoreOutcome<RangeResult>> =>
+      this.#ask(part, part === op ? options : { ...left(), from }, whole)
+    return wholeRange(op, ask) as Promise<StoreOutcome<AnswerTo[Op['type']]>>
+  }
+
+  /** Ends after an answer of the type `compacted` or `refused`. */
+  watch(range: KeyRange, options: WatchOptions = {}): AsyncGenerator<WatchAnswer, void, undefined> {
+    return this.#connection.watch(range, options)
+  }
+
+  transferLeadership(
+    to: NodeId,
+    options?: CallOptions,
+  ): Promise<Outcome<undefined, FailureCode | 'unknown-member'>> {
+    return this.#connection.client.transferLeadership(to, options)
+  }
+
+  changeMembership(change: MembershipChange, options?: ChangeOptions): Promise<MembershipOutcome> {
+    return this.#connection.client.changeMembership(change, options)
+  }
+
+  members(options?: CallOptions): Promise<Outcome<Configuration>> {
+    return this.#connection.client.members(options)
+  }
+
+  async #ask<Op extends StoreOp, Value>(
+    op: Op,
+    options: ReadOptions | undefined,
+    pick: (answer: AnswerTo[Op['type']]) => Value,
+  ): Promise<StoreOutcome<Value>> {
+    if ('key' in op && op.key === '') return emptyKey
+    return answerTo<Op['type'], Value>(op.type, await this.#connection.ask(op, options), pick)
+  }
+
+  /** Runs a single step as a transaction. */
+  async #step<Step extends TxnStep>(
+    step: Step,
+    options: CallOptions,
+  ): Promise<StoreOutcome<ResultOf<Step>>> {
+    const outcome = await this.txn({ success: [step] }, options)
+    if (outcome.type !== 'ok') return outcome
+    const [result] = outcome.value.results
+    if (result?.type !== step.type) return mismatched(step.type, result?.type ?? 'txn')
+    return { type: 'ok', value: result as ResultOf<Step> }
+  }
+}
