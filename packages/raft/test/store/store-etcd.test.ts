@@ -4,7 +4,10 @@ import { everyKey, noEnd, prefixOf } from '../../src/store/range.ts'
 import { Store } from '../../src/store/store.ts'
 import { storeDefaults } from '../../src/store/config.ts'
 
-/** What etcd 3.4 does, observed there line by line; the texts of its errors are not ours, their reasons are. */
+/**
+ * What etcd 3.4 does, observed there by hand. `services/etcd.test.ts` repeats the comparison for
+ * transactions, versions and revisions.
+ */
 function store(...ops: readonly StoreOp[]): { store: Store; ask: (op: StoreOp) => StoreValue } {
   const made = new Store({ ...storeDefaults, historyRevisions: 1000, leaseTtlMinMs: 2000 })
   let id = 100
