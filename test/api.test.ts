@@ -3,11 +3,13 @@ import { describe, expect, test } from 'vitest'
 import { documentedPackages } from '../docs/generator/api.ts'
 import { type Declaration, ModuleReader } from '../docs/generator/declarations.ts'
 import { firstSentence } from '../docs/generator/doc-comment.ts'
+import { guidesOf } from '../docs/generator/guides.ts'
 import { escaped, linkedCode } from '../docs/generator/markdown.ts'
 import { pageOf, pagesOf } from '../docs/generator/pages.ts'
 
-const packages = documentedPackages(join(import.meta.dirname, '..'))
-const pages = pagesOf(packages)
+const root = join(import.meta.dirname, '..')
+const packages = documentedPackages(root)
+const pages = pagesOf(packages, guidesOf(root))
 
 /** The kinds of declarations that can run, and so can be shown at work. */
 const runnable: ReadonlySet<Declaration['kind']> = new Set(['class', 'function', 'constant'])

@@ -1,9 +1,10 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { anchorOf, documentsOf } from '../docs/generator/guides.ts'
 
 const root = join(import.meta.dirname, '..')
-const documents = globSync(['*.md', 'docs/*.md', 'packages/*/README.md'], { cwd: root })
+const documents = documentsOf(root)
 const read = (name: string): string => readFileSync(join(root, name), 'utf8')
 
 /** Our files and folders, from the root. `npm run docs` writes the last one. */
@@ -32,12 +33,7 @@ function deadLinks(document: string, text: string): readonly string[] {
 
 /** The headings of a document, as links name them. */
 function headingsIn(text: string): readonly string[] {
-  return found(text, /^#+ (.+)$/gm).map((heading) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\d -]/gu, '')
-      .replaceAll(' ', '-'),
-  )
+  return found(text, /^#+ (.+)$/gm).map(anchorOf)
 }
 
 /**

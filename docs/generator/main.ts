@@ -1,4 +1,4 @@
-/** Writes the API pages into a folder: `main.ts [folder]`. The default is `docs/api`. */
+/** Writes the guides and the API pages into a folder: `main.ts [folder]`. The default is `docs/api`. */
 import { join, resolve } from 'node:path'
 import { writeApi } from './api.ts'
 

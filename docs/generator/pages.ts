@@ -1,6 +1,7 @@
 import type { Declaration, Member, ModuleDocs } from './declarations.ts'
 import { type DocComment, firstSentence } from './doc-comment.ts'
 import type { Package } from './entry-points.ts'
+import type { Guide } from './guides.ts'
 import { escaped, html, inlineHtml, linkedCode, type Resolve } from './markdown.ts'
 
 /** A package with the modules of its entry points, by specifier. */
@@ -16,9 +17,15 @@ export function pageOf(specifier: string): string {
   return path.includes('/') ? `${path}.html` : `${path}/index.html`
 }
 
-/** All pages by path: one that lists the packages, and one for each entry point. */
-export function pagesOf(packages: readonly DocumentedPackage[]): ReadonlyMap<string, string> {
-  const pages = new Map([['index.html', indexPage(packages)]])
+/** All pages by path: an index, one page for each guide, and one for each entry point. */
+export function pagesOf(
+  packages: readonly DocumentedPackage[],
+  guides: readonly Guide[],
+): ReadonlyMap<string, string> {
+  const pages = new Map([['index.html', indexPage(packages, guides)]])
+  for (const { page, title, html: body, language } of guides) {
+    pages.set(page, layout(title, upFrom(page), body, language))
+  }
   const names = new Names(packages)
   for (const { modules } of packages) {
     for (const [specifier, docs] of modules) {
@@ -50,7 +57,7 @@ class Names {
    */
   from(specifier: string, except?: string): Resolve {
     const [, room = ''] = specifier.split('/')
-    const up = '../'.repeat(pageOf(specifier).split('/').length - 1)
+    const up = upFrom(pageOf(specifier))
     return (name) => {
       const places = this.#places.get(name)
       if (places === undefined || name === except) return undefined
@@ -62,18 +69,26 @@ class Names {
   }
 }
 
-function layout(title: string, up: string, body: string): string {
+/** The way from a page to the folder of all pages. */
+function upFrom(page: string): string {
+  return '../'.repeat(page.split('/').length - 1)
+}
+
+function layout(title: string, up: string, body: string, language = 'en'): string {
   return `<!doctype html>
-<html lang="en">
+<html lang="${language}">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escaped(title)} – Lockstep</title>
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="${up}style.css">
+<script type="module" src="${up}search.js"></script>
 </head>
 <body>
 <main>
+<nav lang="en"><a href="${up}index.html">Guides and API</a></nav>
+<search lang="en"><label>Search <input type="search"></label> <output></output><ol></ol></search>
 ${body}
 </main>
 </body>
@@ -83,7 +98,8 @@ ${body}
 
 const nowhere: Resolve = () => undefined
 
-function indexPage(packages: readonly DocumentedPackage[]): string {
+function indexPage(packages: readonly DocumentedPackage[], guides: readonly Guide[]): string {
+  const links = guides.map(({ page, title }) => `<li><a href="${page}">${escaped(title)}</a></li>`)
   const sections = packages.map(({ name, description, modules }) => {
     const rows = Array.from(modules, ([specifier, { comment }]) => {
       const said = firstSentence(comment?.text ?? '') ?? ''
@@ -96,7 +112,11 @@ function indexPage(packages: readonly DocumentedPackage[]): string {
 <table>${rows.join('\n')}</table>
 </section>`
   })
-  return layout('API', '', `<h1>API</h1>\n${sections.join('\n')}`)
+  const body = `<h1>Guides</h1>
+<ul class="guides">${links.join('\n')}</ul>
+<h1>API</h1>
+${sections.join('\n')}`
+  return layout('Guides and API', '', body)
 }
 
 function entryPointPage(
@@ -104,15 +124,14 @@ function entryPointPage(
   { comment, declarations }: ModuleDocs,
   names: Names,
 ): string {
-  const up = '../'.repeat(pageOf(specifier).split('/').length - 1)
+  const up = upFrom(pageOf(specifier))
   const resolve = names.from(specifier)
   const rows = declarations.map(({ name, kind, comment: own }) => {
     const said = firstSentence(own?.text ?? '') ?? ''
     const link = `<a href="#${name}"><code>${escaped(name)}</code></a>`
     return `<tr><td>${link}</td><td>${kind}</td><td>${inlineHtml(said, resolve)}</td></tr>`
   })
-  const body = `<nav><a href="${up}index.html">API</a></nav>
-<h1>${escaped(specifier)}</h1>
+  const body = `<h1>${escaped(specifier)}</h1>
 ${comment === undefined ? '' : commentHtml(comment, resolve)}
 <table>${rows.join('\n')}</table>
 ${declarations.map((one) => declarationHtml(one, names.from(specifier, one.name))).join('\n')}`

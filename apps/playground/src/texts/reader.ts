@@ -17,7 +17,7 @@ export const reader = {
     live: { title: 'Run it for real', text: 'Start processes, kill one, and keep writing.' },
     liveElsewhere:
       'This page cannot start processes. Run “npm start” in a copy of Lockstep on your own machine, and open its page.',
-    api: 'API',
+    api: 'Guides and API',
     areas: 'Areas',
     progress: (done: number, all: number) =>
       `${count.format(done)} of ${count.format(all)} finished`,

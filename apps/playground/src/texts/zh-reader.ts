@@ -14,7 +14,7 @@ export const readerZh: typeof reader = {
     live: { title: '真实运行', text: '启动进程，强制结束一个，继续写入。' },
     liveElsewhere:
       '这个页面无法启动进程。请在自己机器上的 Lockstep 副本中运行“npm start”，然后打开它的页面。',
-    api: 'API',
+    api: '指南与 API',
     areas: '领域',
     progress: (done, all) => `已完成 ${count.format(done)} 个，共 ${count.format(all)} 个`,
     done: '已完成',

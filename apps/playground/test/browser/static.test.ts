@@ -60,6 +60,20 @@ describe.skipIf(!findChromium())('the page on a static host', () => {
     await page.close()
   })
 
+  test.each([
+    ['judgeLinear', 'judgeLinearizable'],
+    ['way of one put', 'The way of one put'],
+  ])('finds "%s" in the guides and the API pages', async (typed, name) => {
+    const { page, errors } = await site.open('api/raft/index.html')
+    await page.getByRole('searchbox').fill('nowhereatall')
+    await page.getByText('No page has all of these words.').waitFor()
+    await page.getByRole('searchbox').fill(typed)
+    await page.getByRole('search').getByRole('link', { name }).first().click()
+    await page.getByRole('heading', { name }).waitFor()
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
   test('has the API pages', async () => {
     const { page, errors } = await site.open('api/')
     await page.getByRole('link', { name: /raft/ }).first().click()

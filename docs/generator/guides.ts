@@ -1,0 +1,71 @@
+import { globSync, readFileSync } from 'node:fs'
+import { dirname, join, relative } from 'node:path'
+import { Marked } from 'marked'
+import { escaped } from './markdown.ts'
+
+/** A document of the repository as a page of the site. */
+export interface Guide {
+  /** The path of its page, from the folder of all pages. */
+  readonly page: string
+  readonly title: string
+  readonly language: 'en' | 'zh-Hans'
+  readonly html: string
+  readonly sections: readonly { readonly heading: string; readonly text: string }[]
+}
+
+/** The Markdown documents of a repository, as paths from its root. */
+export function documentsOf(root: string): readonly string[] {
+  const patterns = ['README*.md', 'docs/*.md', '{packages,apps}/*/README.md', '*.md']
+  return [...new Set(patterns.flatMap((pattern) => globSync(pattern, { cwd: root }).toSorted()))]
+}
+
+/** The name by which links reach a heading. GitHub gives the same one. */
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\d -]/gu, '')
+    .replaceAll(' ', '-')
+}
+
+/** All documents as pages. They keep their folders, so their links to each other stay right. */
+export function guidesOf(root: string): readonly Guide[] {
+  const documents = documentsOf(root)
+  return documents.map((document) => {
+    const markdown = readFileSync(join(root, document), 'utf8')
+    const marked = renderer(documents.map((other) => relative(dirname(document), other)))
+    const sections: { heading: string; text: string }[] = []
+    for (const { type, raw } of marked.lexer(markdown)) {
+      const last = sections.at(-1)
+      if (type === 'heading')
+        sections.push({ heading: raw.replaceAll(/^#+|`/g, '').trim(), text: '' })
+      else if (last !== undefined) last.text += raw
+    }
+    const isChinese = document.endsWith('.zh.md')
+    return {
+      page: join('guides', document.replace(/md$/, 'html')),
+      title: `${sections[0]?.heading ?? document}${isChinese ? '（中文）' : ''}`,
+      language: isChinese ? 'zh-Hans' : 'en',
+      html: marked.parse(markdown, { async: false }),
+      sections,
+    }
+  })
+}
+
+/** A link to a file that is not among the documents becomes plain text. */
+function renderer(documents: readonly string[]): Marked {
+  return new Marked({
+    renderer: {
+      html: ({ text }) => escaped(text),
+      heading({ depth, text, tokens }) {
+        return `<h${depth} id="${anchorOf(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`
+      },
+      link({ href, tokens }) {
+        const [file = ''] = href.split('#')
+        if (file === '' || href.includes('://')) return false
+        const text = this.parser.parseInline(tokens)
+        if (!documents.includes(file)) return text
+        return `<a href="${href.replace('.md', '.html')}">${text}</a>`
+      },
+    },
+  })
+}

@@ -1,0 +1,38 @@
+import { anchorOf, type Guide } from './guides.ts'
+import { type DocumentedPackage, pageOf } from './pages.ts'
+
+/** Something that the search can find: a section of a guide, or an export. */
+interface Passage {
+  /** From the folder of all pages. */
+  readonly address: string
+  readonly title: string
+  /** The guide or the entry point. */
+  readonly within: string
+  readonly text: string
+}
+
+/** Everything that the search can find. */
+export function passagesOf(
+  packages: readonly DocumentedPackage[],
+  guides: readonly Guide[],
+): readonly Passage[] {
+  const ofGuides = guides.flatMap(({ page, title: within, sections }) =>
+    sections.map(({ heading, text }) => ({
+      address: `${page}#${anchorOf(heading)}`,
+      title: heading,
+      within,
+      text,
+    })),
+  )
+  const ofExports = packages
+    .flatMap(({ modules }) => [...modules])
+    .flatMap(([within, { declarations }]) =>
+      declarations.map(({ name, comment, members }) => ({
+        address: `${pageOf(within)}#${name}`,
+        title: name,
+        within,
+        text: [comment?.text, ...members.map(({ signature }) => signature)].join('\n'),
+      })),
+    )
+  return [...ofGuides, ...ofExports]
+}

@@ -1,0 +1,44 @@
+// The search field of every page. The passages are loaded when somebody types for the first time.
+import MiniSearch from './minisearch.js'
+
+const resultsMax = 12
+const field = document.querySelector('search input')
+const status = document.querySelector('search output')
+const list = document.querySelector('search ol')
+let loading
+
+async function load() {
+  const passages = await (await fetch(new URL('passages.json', import.meta.url))).json()
+  const index = new MiniSearch({
+    fields: ['title', 'within', 'text'],
+    storeFields: ['address', 'title', 'within'],
+    // Chinese has no spaces, so each of its characters counts as a word.
+    tokenize: (text) => text.match(/\p{Script=Han}|\w+/gu) ?? [],
+    searchOptions: { prefix: true, combineWith: 'AND', boost: { title: 5 } },
+  })
+  index.addAll(passages.map((passage, id) => ({ ...passage, id })))
+  return index
+}
+
+function itemOf({ address, title, within }) {
+  const [item, link, place] = ['li', 'a', 'small'].map((tag) => document.createElement(tag))
+  link.href = new URL(address, import.meta.url).href
+  link.textContent = title
+  place.textContent = within
+  item.append(link, ' ', place)
+  return item
+}
+
+function show(index) {
+  const found = index.search(field.value).slice(0, resultsMax)
+  list.replaceChildren(...found.map(itemOf))
+  status.value = found.length === 0 && field.value !== '' ? 'No page has all of these words.' : ''
+}
+
+field.addEventListener('input', () => {
+  loading ??= load()
+  loading.then(show, () => {
+    loading = undefined
+    status.value = 'The search could not be loaded. Type again to try once more.'
+  })
+})
