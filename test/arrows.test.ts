@@ -83,6 +83,7 @@ function layersOf(rooms: readonly Room[]): readonly Layer[] {
       holds: [`${folder}/src/node/**`, `@lockstep/${name}/node`],
       may: [
         name,
+        ...parts,
         ...area,
         ...area.filter((one) => areas.includes(one)).map(nodePartOf),
         ...dependencies.filter((one) => one === 'host'),

@@ -13,6 +13,7 @@ const examples = [
   ['idgen', 0],
   ['lock', 0],
   ['raft', 0],
+  ['raft', 2],
   ['zab', 0],
   ['zab', 1],
 ] as const

@@ -1,10 +1,19 @@
-import { type KeyObject, randomInt } from 'node:crypto'
+import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Message, Milliseconds, NodeId, Port, Reply, Shapes } from '@lockstep/process'
+import {
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Port,
+  Refusal,
+  type Reply,
+  type Shapes,
+} from '@lockstep/process'
 import { HostClock } from './clock.ts'
 import { codecOf } from './codec.ts'
 import { Draws } from './draws.ts'
-import { Link } from './links/link.ts'
+import { linkUrls, tryLinkUrl } from './links/address.ts'
+import { Link, type LinkEvents } from './links/link.ts'
 import { limitsOf } from './links/limits.ts'
 import { secretKey } from './links/secret.ts'
 import { isUnanswered, type NumberedMessage, wireVersion } from './links/wire.ts'
@@ -12,10 +21,13 @@ import { Turn } from './turn.ts'
 
 /** Says who connects, and to which nodes. */
 export interface ClientOptions {
-  /** The client's name. Of two connected clients with one name, only the newer one gets replies. */
-  readonly id: NodeId
+  /**
+   * The client's name. Drawn at random if missing. Of two connected clients with one name, only the
+   * newer one gets replies.
+   */
+  readonly id?: NodeId
   readonly cluster: string
-  /** The WebSocket addresses of the nodes, by id. */
+  /** The addresses of the nodes, by id: `host:port`, or a WebSocket URL. */
   readonly nodes: Readonly<Record<NodeId, string>>
   /**
    * The secret of the cluster. A node that does not prove that it knows the secret gets no
@@ -45,8 +57,7 @@ export interface LiveClient extends Port {
  * Makes a client that dials each node and gets the replies on the same links. The links connect in
  * the background.
  *
- * @throws `HostError` with code `bad-secret` if the secret is empty, and `bad-shapes` if the shapes
- * are not valid.
+ * @throws `HostError` with code `bad-address`, `bad-secret` or `bad-shapes` if an option is not valid.
  */
 export function connectClient(options: ClientOptions): LiveClient {
   return new Client(options)
@@ -61,6 +72,9 @@ interface Call {
 /** All clients of a thread share one turn, so that their requests leave together. */
 const turn = new Turn()
 
+/** The most addresses that a client takes from nodes. */
+const locatedMax = 100
+
 class Client implements LiveClient {
   readonly id: NodeId
   readonly #options: ClientOptions
@@ -68,6 +82,11 @@ class Client implements LiveClient {
   readonly #clock = new HostClock()
   readonly #draws: Draws
   readonly #links = new Map<NodeId, Link>()
+  #given = new Map<NodeId, string>()
+  /** The addresses that the nodes have named, the newest last. */
+  readonly #located = new Map<NodeId, string>()
+  /** The nodes that refused the last attempt to connect. */
+  readonly #refusals = new Map<NodeId, Refusal>()
   readonly #calls = new Map<number, Call>()
   /**
    * The number of the last request. It starts at random, so that a late reply to an earlier client
@@ -79,11 +98,11 @@ class Client implements LiveClient {
   #closed = false
 
   constructor(options: ClientOptions) {
-    this.id = options.id
+    this.id = options.id ?? `client-${randomUUID()}`
     this.#options = options
     this.#secret = secretKey(options.secret)
     codecOf(options.shapes)
-    this.#draws = new Draws(options.seed ?? randomInt(2 ** 32), options.id)
+    this.#draws = new Draws(options.seed ?? randomInt(2 ** 32), this.id)
     this.setNodes(options.nodes)
   }
 
@@ -109,19 +128,48 @@ class Client implements LiveClient {
       const id = ++this.#requests
       const timer = setTimeout(() => this.#settle(id, undefined), timeout)
       this.#calls.set(id, { to, timer, resolve })
-      this.#links.get(to)?.send(++this.#sent, { ...request, id } as Message)
+      const message = { ...request, id }
+      // The request must not wait for the next attempt: the caller takes it for never sent.
+      if (this.#refusals.has(to)) this.#dropped(message)
+      else this.#links.get(to)?.send(++this.#sent, message)
     })
   }
 
+  get isClosed(): boolean {
+    return this.#closed
+  }
+
+  refusalBy(node: NodeId): Refusal | undefined {
+    return this.#refusals.get(node)
+  }
+
   setNodes(nodes: Readonly<Record<NodeId, string>>): void {
+    this.#given = linkUrls(nodes)
+    this.#located.clear()
+    this.#dial()
+  }
+
+  locate(node: NodeId, address: string): void {
+    const url = tryLinkUrl(address)
+    if (url === undefined) return
+    this.#located.delete(node)
+    this.#located.set(node, url)
+    const [oldest] = this.#located.keys()
+    if (oldest !== undefined && this.#located.size > locatedMax) this.#located.delete(oldest)
+    this.#dial()
+  }
+
+  #dial(): void {
+    const nodes = new Map([...this.#given, ...this.#located])
     const { cluster, shapes } = this.#options
     const limits = limitsOf(this.#options)
     for (const [to, link] of this.#links) {
-      if (nodes[to] === link.url) continue
+      if (nodes.get(to) === link.url) continue
       link.close()
       this.#links.delete(to)
+      this.#refusals.delete(to)
     }
-    for (const [to, url] of Object.entries(nodes)) {
+    for (const [to, url] of nodes) {
       if (this.#links.has(to) || this.#closed) continue
       const hello = {
         type: 'hello',
@@ -133,15 +181,28 @@ class Client implements LiveClient {
         ...(shapes === undefined ? {} : { shapes }),
       } as const
       const introduction = { hello, secret: this.#secret }
-      const link = new Link(url, introduction, limits, turn, {
-        onMessages: (messages) => this.#receive(messages),
-        onSent: () => undefined,
-        onDropped: (message) => this.#dropped(message),
-        onUp: () => undefined,
-        onDown: () => this.#down(to),
-        onRefused: (code, text) => this.#options.onRefused?.(to, code, text),
-      })
-      this.#links.set(to, link)
+      this.#links.set(to, new Link(url, introduction, limits, turn, this.#eventsOf(to)))
+    }
+  }
+
+  #eventsOf(node: NodeId): LinkEvents {
+    let refusal: Refusal | undefined
+    return {
+      onMessages: (messages) => this.#receive(messages),
+      onSent: () => undefined,
+      onDropped: (message) => this.#dropped(message),
+      onUp: () => void this.#refusals.delete(node),
+      onDown: (how) => {
+        // A link that was up has carried requests, whatever the node said at its end.
+        if (refusal !== undefined && how === 'unreached') this.#refusals.set(node, refusal)
+        else this.#refusals.delete(node)
+        refusal = undefined
+        this.#down(node)
+      },
+      onRefused: (code, text) => {
+        refusal = new Refusal(code, text)
+        this.#options.onRefused?.(node, code, text)
+      },
     }
   }
 

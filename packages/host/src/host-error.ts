@@ -15,6 +15,8 @@ export type HostErrorCode =
    */
   | 'step-failed'
   | 'port-taken'
+  /** A given address is neither `host:port` nor a WebSocket URL. */
+  | 'bad-address'
   /** The given secret is not valid. */
   | 'bad-secret'
   /** The node would listen beyond this machine, and has no secret. */

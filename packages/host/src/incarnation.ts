@@ -29,6 +29,8 @@ export interface IncarnationOptions {
     'append' | 'saveSnapshot' | 'compact' | 'writes' | 'durableWrites'
   >
   send(to: NodeId, message: Message, cause: number): void
+  /** The process has learnt other addresses of its peers. */
+  locate(addresses: ReadonlyMap<NodeId, string>): void
   /** The process threw. No more steps follow. */
   onFailed(error: HostError): void
 }
@@ -66,6 +68,7 @@ export class Incarnation implements Context {
   #syncedTo = -1
   /** The trace row that caused the current step. */
   #cause = -1
+  #addresses: Process['addresses']
   #flushes = false
   #over = false
 
@@ -243,6 +246,10 @@ export class Incarnation implements Context {
     this.#flushes = false
     if (!this.#over) this.#guarded(() => this.#process.flush?.())
     this.#cause = -1
+    const { addresses } = this.#process
+    if (addresses === this.#addresses || addresses === undefined || this.#over) return
+    this.#addresses = addresses
+    this.#options.locate(addresses)
   }
 
   #guarded(step: () => void): void {

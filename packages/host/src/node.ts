@@ -44,7 +44,7 @@ export interface NodeOptions {
   readonly host?: string
   /** The port to listen on. Default: 0, which takes any free port. */
   readonly port?: number
-  /** The WebSocket addresses of the peers, by id. */
+  /** The addresses of the peers, by id: `host:port`, or a WebSocket URL. */
   readonly peers?: Readonly<Record<NodeId, string>>
   readonly build: Build
   /** The shapes of the most frequent messages and entries. */
@@ -118,7 +118,7 @@ export interface RunningNode {
  * If the disk fails later, the node ends. It must not answer for data that it cannot keep.
  *
  * @throws `HostError` with one of these codes:
- * - `bad-secret`, `no-secret`, `bad-shapes`: an option is not valid
+ * - `bad-address`, `bad-secret`, `no-secret`, `bad-shapes`: an option is not valid
  * - `directory-locked`, `port-taken`: another process uses the directory or the port
  * - `disk-full`, `disk-failed`, `wal-corrupt`, `wal-format`: the disk cannot be used
  * - `step-failed`: the process threw in its first step
@@ -270,6 +270,7 @@ class HostNode implements RunningNode {
       turn: this.#turn,
       log,
       send: (to, message, cause) => this.#router.send(to, message, cause),
+      locate: (addresses) => this.#router.locate(addresses),
       onFailed: (error) => this.fail(error),
     })
     this.#current = current

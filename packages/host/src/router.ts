@@ -7,6 +7,7 @@ import { Draws } from './draws.ts'
 import { Link, type LinkLimits } from './links/link.ts'
 import { type LinkFault, LinkFaults } from './links/link-faults.ts'
 import { type OnDropped, Outbox } from './links/outbox.ts'
+import { PeerAddresses } from './links/peer-addresses.ts'
 import type { AcceptedLink, Handler } from './links/server.ts'
 import { type Traffic, TrafficCount } from './links/traffic.ts'
 import { type NumberedMessage, readMessages, unanswered, wireVersion } from './links/wire.ts'
@@ -45,6 +46,7 @@ interface Client {
 export class Router {
   readonly #options: RouterOptions
   readonly #tracer: Tracer
+  readonly #addresses: PeerAddresses
   readonly #links = new Map<NodeId, Link>()
   /** The traffic with every known peer. The counts go on when a link is dialled again. */
   readonly #traffic = new Map<NodeId, TrafficCount>()
@@ -68,6 +70,7 @@ export class Router {
   constructor(options: RouterOptions) {
     this.#options = options
     this.#tracer = options.tracer
+    this.#addresses = new PeerAddresses(options.id)
     this.#faults = new LinkFaults(options.id)
     this.#lossDraws = new Draws(options.seed, `${options.id} links`)
   }
@@ -89,8 +92,30 @@ export class Router {
 
   /** Connects to new and moved peers, and disconnects from peers that are no longer in the list. */
   setPeers(peers: Readonly<Record<NodeId, string>>): void {
+    this.#addresses.give(peers)
+    this.#dial()
+  }
+
+  /** Connects to the peers whose addresses the process has learnt. */
+  locate(addresses: ReadonlyMap<NodeId, string>): void {
+    const { own } = this.#addresses
+    for (const peer of this.#addresses.learn(addresses)) {
+      const data = {
+        peer,
+        code: 'bad-address',
+        text: 'its address is neither host:port nor a WebSocket URL',
+      }
+      this.#tracer.note('mark', { name: 'was refused a link', data })
+    }
+    // Only a hello tells the others the address of this node.
+    if (this.#addresses.own !== own) this.#closeLinks()
+    this.#dial()
+  }
+
+  #dial(): void {
+    if (this.#over) return
     const { id, cluster, secret, limits, bundles, codec } = this.#options
-    const wanted = new Map(Object.entries(peers).filter(([peer]) => peer !== id))
+    const { urls: wanted, own } = this.#addresses
     for (const [peer, link] of this.#links) {
       if (wanted.get(peer) === link.url) continue
       link.close()
@@ -108,6 +133,7 @@ export class Router {
         cluster,
         id,
         to: peer,
+        ...(own === undefined ? {} : { address: own }),
         ...(codec === plain ? {} : { shapes: codec.shapes }),
       } as const
       const link = new Link(url, { hello, secret }, limits, this.#options.turn, {
@@ -179,6 +205,7 @@ export class Router {
       return undefined
     }
     if (isClient) return this.#acceptClient(from, accepted)
+    if (this.#addresses.claim(from, hello.address)) this.#dial()
     this.#links.get(from)?.hurry()
     const { socket } = accepted
     const codec = codecOf(hello.shapes)
@@ -189,7 +216,9 @@ export class Router {
         if (messages > 0) this.#traffic.get(from)?.received(messages, bytes)
       },
       onClosed: () => {
-        if (this.#dialled.get(from) === socket) this.#hungUp(from)
+        if (this.#dialled.get(from) !== socket) return
+        this.#hungUp(from)
+        if (this.#addresses.claim(from, undefined)) this.#dial()
       },
     }
   }
@@ -206,6 +235,10 @@ export class Router {
 
   close(): void {
     this.#over = true
+    this.#closeLinks()
+  }
+
+  #closeLinks(): void {
     for (const link of this.#links.values()) link.close()
     this.#links.clear()
   }

@@ -44,4 +44,6 @@ export interface Port extends Clock, Random {
    * call has just ended without an answer and there is a refusal, the request was never sent.
    */
   refusalBy?(node: NodeId): Refusal | undefined
+  /** Tells the port where a node is found, as the cluster says. The world defines the notation. */
+  locate?(node: NodeId, address: string): void
 }

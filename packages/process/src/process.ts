@@ -75,6 +75,11 @@ export interface Process<In extends Message = Message, Entry = unknown, Snapshot
    * happens.
    */
   readonly leavesPromises?: boolean
+  /**
+   * Where peers are found, as far as the process has learnt it, for example from its log. A live world
+   * reads this after each `flush`, and dials them. The map is a new object after each change.
+   */
+  readonly addresses?: ReadonlyMap<NodeId, string>
   /** The state as plain data, for people to read. No code may depend on its form. */
   view(): unknown
 }

@@ -46,12 +46,11 @@ export type {
   TransferLeadership,
   Vote,
 } from './core/messages.ts'
-export { RaftNode, replicated } from './core/node.ts'
+export { type RaftNode, replicated } from './core/node.ts'
 export type { NodeContext } from './core/node-context.ts'
 export type { Role } from './core/node-state.ts'
 export type { WalEntry } from './core/persistent-state.ts'
 export { type Refounding, refound } from './core/refounding.ts'
-export { paper, type Rules } from './core/rules.ts'
 export type { SavedSnapshot } from './core/snapshot.ts'
 export type { StateMachine } from './core/state-machine.ts'
 export type { LogIndex, Term } from './core/term.ts'
@@ -59,13 +58,14 @@ export type { RaftView } from './core/view.ts'
 export { StoreClient, type WatchBatch } from './store/client.ts'
 export { bytesOfText, type TextOrBytes, textOfBytes } from './store/client/bytes.ts'
 export type { StoreClientOptions } from './store/client/connection.ts'
+export type { KeptLease, LeaseOptions } from './store/client/kept-lease.ts'
 export type { StoreOutcome } from './store/client/refused.ts'
 export type { Grant, GrantOptions, TryStoreClient } from './store/client/try-client.ts'
 export type { WatchAnswer, WatchOptions } from './store/client/watching.ts'
 export { type StoreConfig, storeDefaults, type StoreOptions } from './store/config.ts'
 export type { Change, KeyValue, Revision } from './store/key-value.ts'
 export type { Watch, WatchReply, WatchResult } from './store/messages.ts'
-export { replicatedStore, type StoreContext, StoreNode } from './store/node.ts'
+export { replicatedStore, type StoreContext, type StoreNode } from './store/node.ts'
 export type {
   AnswerTo,
   Compare,

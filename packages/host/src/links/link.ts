@@ -155,6 +155,14 @@ export class Link {
     socket.on('message', (bytes: Buffer) => {
       if (socket === this.#socket) this.#receive(bytes)
     })
+    socket.on('unexpected-response', (_, { statusCode = 0 }) => {
+      // A proxy answers from 500 on while the node behind it is down.
+      if (statusCode < 500) {
+        const text = `the address answers with HTTP status ${statusCode}: see that its port and its path are right`
+        this.#events.onRefused('not-a-node', text)
+      }
+      socket.terminate()
+    })
     // A 'close' event follows every error and has everything that is needed here.
     socket.on('error', () => undefined)
     socket.on('close', (code: number) => {

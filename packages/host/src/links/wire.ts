@@ -44,6 +44,8 @@ export type Hello =
       readonly id: NodeId
       /** The node that the dialler wants to reach. Another node may have taken over the address. */
       readonly to: NodeId
+      /** The address of a peer that joined later. A node that missed this can dial back. */
+      readonly address?: string
       /** The shapes that encode the dialler's frames. */
       readonly shapes?: Shapes
       /** A random text for this link alone. Only a dialler with a secret sends one. */
@@ -66,6 +68,7 @@ export const HelloSchema: v.GenericSchema<Hello> = v.variant('role', [
     cluster: name,
     id: name,
     to: name,
+    address: v.exactOptional(v.pipe(v.string(), v.maxLength(300))),
     shapes: v.exactOptional(ShapesSchema),
     nonce: v.exactOptional(nonce),
   }),

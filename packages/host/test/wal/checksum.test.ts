@@ -1,11 +1,19 @@
 import { test } from '@fast-check/vitest'
+import { crc32c } from '@node-rs/crc32'
 import fc from 'fast-check'
 import { expect } from 'vitest'
-import { checksum } from '../../src/wal/checksum.ts'
+import { checksum, crc32cByTable } from '../../src/wal/checksum.ts'
 
 test('the check value of CRC-32C equals the one in the catalogue', () => {
   expect(checksum(new TextEncoder().encode('123456789'))).toBe(0xe306_9283)
 })
+
+test.prop([fc.uint8Array(), fc.nat(2 ** 32 - 1)])(
+  'the table computes what the processor does',
+  (bytes, before) => {
+    expect(crc32cByTable(bytes, before)).toBe(crc32c(bytes, before))
+  },
+)
 
 test.prop([fc.uint8Array(), fc.nat()])(
   'the checksum of the parts is that of the whole',

@@ -249,7 +249,12 @@ export type ClientResult<Result = unknown> =
   /** What the state machine answered. */
   | { readonly type: 'applied'; readonly value: Result }
   /** Nothing was done. `leader` is the leader, as far as this node knows. */
-  | { readonly type: 'not-leader'; readonly leader: NodeId | null }
+  | {
+      readonly type: 'not-leader'
+      readonly leader: NodeId | null
+      /** The address of a leader that joined later, which the client may not know. */
+      readonly address?: string
+    }
   /** The leader transfers leadership to that node. Nothing else was done. */
   | { readonly type: 'transferring'; readonly to: NodeId }
   /** The new configuration is committed and in use. */

@@ -1,5 +1,6 @@
 import { type Message, type NodeId, type Process, type RecoveredState } from '@lockstep/process'
 import { completeConfig, type RaftConfig, type RaftOptions } from './config.ts'
+import type { Configuration } from './configuration.ts'
 import { Deadline, deadlineTimer } from './deadline.ts'
 import type { NodeContext } from './node-context.ts'
 import type { WalEntry } from './persistent-state.ts'
@@ -31,8 +32,10 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly requests: Requests
   readonly #context: NodeContext
   readonly #deadline: Deadline
-  /** Set once the node was asked to stop. */
-  #stopping: Stopping | undefined
+  readonly #stopping: Stopping
+  #located:
+    | { readonly by: Configuration; readonly addresses: ReadonlyMap<NodeId, string> }
+    | undefined
 
   constructor(
     context: NodeContext,
@@ -46,6 +49,18 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
     this.raft = new Raft(context, config, rules, this.replica)
     this.requests = new Requests(context, config, this.replica, this.raft)
     this.#deadline = new Deadline(context, machine, this.raft)
+    this.#stopping = new Stopping(context.id, this.raft)
+  }
+
+  /** The addresses in the log. The members before the last change must still hear of that change. */
+  get addresses(): ReadonlyMap<NodeId, string> {
+    const { log } = this.raft
+    if (this.#located?.by !== log.configuration) {
+      const all = [...(log.configurationBefore?.addresses ?? []), ...log.configuration.addresses]
+      const addresses = new Map(all.map(({ id, address }) => [id, address]))
+      this.#located = { by: log.configuration, addresses }
+    }
+    return this.#located.addresses
   }
 
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
@@ -54,8 +69,10 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
 
   receive(from: NodeId, message: Message): void {
     if (!isWellFormed(message, this.replica.format)) this.#refuse(from, message)
-    else if (isForPeer(message)) this.raft.receive(from, message)
-    else this.requests.receive(from, message)
+    else if (isForPeer(message)) {
+      this.#stopping.heard(from)
+      this.raft.receive(from, message)
+    } else this.requests.receive(from, message)
   }
 
   /** A client that waits for an answer hears what is wrong. Peers get no answer. */
@@ -72,6 +89,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   }
 
   hungUp(peer: NodeId): void {
+    this.#stopping.hungUp(peer)
     this.raft.closed(peer)
   }
 
@@ -83,13 +101,13 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
     this.requests.flush()
     this.raft.flush()
     this.#deadline.flush()
-    this.#stopping?.flush()
+    this.#stopping.flush()
     assertSound(this.raft)
   }
 
   /** Transfers leadership if this node leads, and has finished once another node leads. */
   stop(finished: () => void): void {
-    this.#stopping = new Stopping(this.raft, finished)
+    this.#stopping.begin(finished)
   }
 
   view(): RaftView {
@@ -106,8 +124,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
 export function replicated<Command, Result, State, Query>(
   machine: () => StateMachine<Command, Result, State, Query>,
   options: RaftOptions,
-  rules: Rules = paper,
 ): (context: NodeContext) => RaftNode {
   const config = completeConfig(options)
-  return (context) => new RaftNode(context, config, rules, machine())
+  return (context) => new RaftNode(context, config, paper, machine())
 }

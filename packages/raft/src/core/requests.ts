@@ -343,7 +343,9 @@ export class Requests {
 function refusalOf(raft: Raft): ClientResult {
   const to = raft.transferTarget
   if (to !== undefined) return { type: 'transferring', to }
-  return { type: 'not-leader', leader: raft.leader ?? null }
+  const refusal = { type: 'not-leader', leader: raft.leader ?? null } as const
+  const placed = raft.log.configuration.addresses.find(({ id }) => id === raft.leader)
+  return placed === undefined ? refusal : { ...refusal, address: placed.address }
 }
 
 function keyOf({ client, seq }: Session): string {

@@ -45,7 +45,8 @@ export function isText(value: unknown): value is string {
   return typeof value === 'string' && value.isWellFormed()
 }
 
-function isWhole(value: unknown): boolean {
+/** Whether a value is a whole number of any sign. */
+export function isWhole(value: unknown): boolean {
   return Number.isInteger(value) && Math.abs(value as number) < numberMax
 }
 

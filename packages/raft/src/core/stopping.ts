@@ -1,4 +1,9 @@
+import type { NodeId } from '@lockstep/process'
+import { isMember } from './configuration.ts'
+import { hasQuorum } from './quorum.ts'
 import type { Raft } from './raft.ts'
+
+type Stopped = Pick<Raft, 'role' | 'leader' | 'log' | 'transferTarget' | 'transfer'>
 
 /**
  * How a node stops in good order: a leader first transfers its leadership (thesis §3.10). Otherwise
@@ -7,26 +12,45 @@ import type { Raft } from './raft.ts'
  * The node has finished once it follows another leader. By then it has voted for the new leader and
  * answered its open requests, and it can tell its clients the name of the new leader. A node that
  * does not lead, or that no other node hears, has no leadership to transfer.
+ *
+ * The node does not wait for a leader that cannot come: too many voters have hung up, or a whole
+ * election timeout has passed without a leader.
  */
 export class Stopping {
-  readonly #raft: Pick<Raft, 'role' | 'leader' | 'transferTarget' | 'transfer'>
-  readonly #finished: () => void
+  readonly #raft: Stopped
+  /** This node, and the members that have spoken since they last hung up. */
+  readonly #present: Set<NodeId>
+  /** Set once the node was asked to stop. */
+  #finished: (() => void) | undefined
   #hasLed = false
 
-  constructor(
-    raft: Pick<Raft, 'role' | 'leader' | 'transferTarget' | 'transfer'>,
-    finished: () => void,
-  ) {
+  constructor(id: NodeId, raft: Stopped) {
     this.#raft = raft
+    this.#present = new Set([id])
+  }
+
+  heard(peer: NodeId): void {
+    if (!this.#present.has(peer) && isMember(this.#raft.log.configuration, peer))
+      this.#present.add(peer)
+  }
+
+  hungUp(peer: NodeId): void {
+    this.#present.delete(peer)
+  }
+
+  /** The node was asked to stop. */
+  begin(finished: () => void): void {
     this.#finished = finished
   }
 
-  /** Called at the end of every turn, from the request to stop on. */
+  /** Called at the end of every turn. */
   flush(): void {
-    const { role, leader, transferTarget } = this.#raft
-    if (role === 'leader') {
+    if (this.#finished === undefined) return
+    const { role, leader, log, transferTarget } = this.#raft
+    if (!hasQuorum(log.groups, (id) => this.#present.has(id))) this.#finished()
+    else if (role === 'leader') {
       this.#hasLed = true
       if (transferTarget === undefined && !this.#raft.transfer()) this.#finished()
-    } else if (!this.#hasLed || leader !== undefined) this.#finished()
+    } else if (!this.#hasLed || leader !== undefined || role !== 'follower') this.#finished()
   }
 }

@@ -174,7 +174,10 @@ const peerMessage = oneOfTypes(fromPeers)
 const results: Readonly<Record<ClientResult['type'], KnownFields>> = {
   opened: { session: positive, founding: optional(positive) },
   applied: { value: opaque },
-  'not-leader': { leader: (value) => (value === null ? undefined : name(value)) },
+  'not-leader': {
+    leader: (value) => (value === null ? undefined : name(value)),
+    address: optional(address),
+  },
   transferring: { to: name },
   changed: { configuration },
   'change-refused': { code: text, text },

@@ -1,9 +1,10 @@
-import type { Milliseconds, Port } from '@lockstep/process'
-import type { CallOptions, ReadOptions } from '../core/client/call-options.ts'
-import { ClusterClient } from '../core/client/cluster-client.ts'
+import type { Milliseconds, NodeId, Port } from '@lockstep/process'
+import type { CallOptions, ChangeOptions, ReadOptions } from '../core/client/call-options.ts'
+import type { Configuration, MembershipChange } from '../core/configuration.ts'
 import { orThrow, RaftError } from '../core/client/raft-error.ts'
 import type { TextOrBytes } from './client/bytes.ts'
 import { type StoreClientOptions, StoreConnection } from './client/connection.ts'
+import { KeptLease, type LeaseOptions } from './client/kept-lease.ts'
 import { type Grant, type GrantOptions, TryStoreClient } from './client/try-client.ts'
 import type { WatchOptions } from './client/watching.ts'
 import type { KeyValue, Revision } from './key-value.ts'
@@ -35,13 +36,25 @@ export interface WatchBatch {
  * is known. Every operation is applied once (see `RaftClient`). A call that does not succeed rejects
  * with a `RaftError`.
  */
-export class StoreClient extends ClusterClient {
+export class StoreClient {
   /** The same calls with their outcomes as values. They never reject. */
   readonly try: TryStoreClient
 
-  constructor(port: Port, options: StoreClientOptions) {
-    super()
-    this.try = new TryStoreClient(new StoreConnection(port, options))
+  constructor(port: Port, options: StoreClientOptions)
+  /** The client whose `try` is `calls`. */
+  constructor(calls: TryStoreClient)
+  constructor(...given: [Port, StoreClientOptions] | [TryStoreClient]) {
+    this.try = given.length === 1 ? given[0] : new TryStoreClient(new StoreConnection(...given))
+  }
+
+  /**
+   * A client that sees only the keys with a prefix, and sees them without it. It shares the session
+   * of this client. Revisions, leases and members still belong to the whole store.
+   *
+   * @throws {RangeError} if the prefix is empty.
+   */
+  namespace(prefix: string): StoreClient {
+    return new StoreClient(this.try.namespace(prefix))
   }
 
   /**
@@ -101,6 +114,14 @@ export class StoreClient extends ClusterClient {
     return orThrow(await this.try.cas(key, from, to, options))
   }
 
+  /**
+   * Adds a whole number to a counter, 1 if not given, and returns the sum. A missing key counts as
+   * 0. The store adds in one step, so callers never have to repeat because of each other.
+   */
+  async increment(key: string, by?: number, options?: CallOptions): Promise<number> {
+    return orThrow(await this.try.increment(key, by, options))
+  }
+
   /** Reads the keys of a range, now or at a past revision. */
   async range(range: KeyRange, options?: RangeOptions & ReadOptions): Promise<RangeResult> {
     return orThrow(await this.try.range(range, options))
@@ -135,6 +156,11 @@ export class StoreClient extends ClusterClient {
   /** Grants a lease. It lives at least as long as the cluster's shortest lease. */
   async grant(ttlMs: Milliseconds, options?: GrantOptions): Promise<Grant> {
     return orThrow(await this.try.grant(ttlMs, options))
+  }
+
+  /** Grants a lease that renews itself. Its keys go when this process has been silent for `ttlMs`. */
+  lease(ttlMs: Milliseconds, options: LeaseOptions = {}): Promise<KeptLease> {
+    return KeptLease.grant(this.try, ttlMs, options)
   }
 
   /** Ends a lease and removes its keys. */
@@ -186,5 +212,26 @@ export class StoreClient extends ClusterClient {
       }
       yield { revision: answer.revision, events: answer.type === 'events' ? answer.events : [] }
     }
+  }
+
+  /**
+   * Asks the leader to transfer leadership to another voter. Resolves once the transfer began. The
+   * leader gives it up after an election timeout.
+   */
+  async transferLeadership(to: NodeId, options?: CallOptions): Promise<void> {
+    orThrow(await this.try.transferLeadership(to, options))
+  }
+
+  /** Changes the members of the cluster, all steps at once. Returns the committed configuration. */
+  async changeMembership(
+    change: MembershipChange,
+    options?: ChangeOptions,
+  ): Promise<Configuration> {
+    return orThrow(await this.try.changeMembership(change, options))
+  }
+
+  /** The members of the cluster, according to its leader. */
+  async members(options?: CallOptions): Promise<Configuration> {
+    return orThrow(await this.try.members(options))
   }
 }

@@ -40,6 +40,10 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
     return this.node.raft
   }
 
+  get addresses(): ReadonlyMap<NodeId, string> {
+    return this.node.addresses
+  }
+
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
     this.node.start(saved)
   }
@@ -86,10 +90,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
  *
  * @throws {RangeError} when the settings cannot work.
  */
-export function replicatedStore(
-  options: StoreOptions,
-  rules: Rules = paper,
-): (context: StoreContext) => StoreNode {
+export function replicatedStore(options: StoreOptions): (context: StoreContext) => StoreNode {
   const config = completeStoreConfig(options)
-  return (context) => new StoreNode(context, config, rules)
+  return (context) => new StoreNode(context, config)
 }

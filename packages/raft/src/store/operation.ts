@@ -107,6 +107,8 @@ export type StoreOp =
   | KvOp
   | RangeOp
   | TxnOp
+  /** Adds to the whole number in a key. A missing key counts as 0, and a key keeps its lease. */
+  | { readonly type: 'increment'; readonly key: string; readonly by: number }
   /** Removes the history before a revision. */
   | { readonly type: 'compact'; readonly revision: Revision }
   /** Grants a lease; the store chooses an id for 0. */
@@ -190,6 +192,8 @@ export type RefusalCode =
   /** The operation would remove too many keys. */
   | 'too-many-removals'
   | 'lease-full'
+  /** The key holds no whole number, or the sum would be too large. */
+  | 'not-a-counter'
   /** The answer would be too large. */
   | 'too-large'
 
@@ -208,6 +212,7 @@ export type StoreValue =
   | KvValue
   | RangeResult
   | TxnResult
+  | { readonly type: 'increment'; readonly count: number }
   | { readonly type: 'compact'; readonly revision: Revision }
   | {
       readonly type: 'grant'
@@ -232,6 +237,7 @@ export interface AnswerTo {
   cas: ValueOf<'swapped'>
   range: RangeResult
   txn: TxnResult
+  increment: ValueOf<'increment'>
   compact: ValueOf<'compact'>
   grant: ValueOf<'grant'>
   revoke: ValueOf<'revoke'>
@@ -274,6 +280,7 @@ export function readIn(op: StoreOp): ReadOp | undefined {
     case 'put':
     case 'delete':
     case 'cas':
+    case 'increment':
     case 'compact':
     case 'grant':
     case 'revoke':

@@ -10,6 +10,8 @@ export function opBytes(op: StoreOp | TxnStep): number {
       return textBytes(op.key) + textBytes(op.value ?? '')
     case 'cas':
       return textBytes(op.key) + textBytes(op.from ?? '') + textBytes(op.to)
+    case 'increment':
+      return 16 + textBytes(op.key)
     case 'get':
     case 'delete':
       return textBytes(op.key)
@@ -50,6 +52,7 @@ export function valueBytes(value: StoreValue | TxnStepResult): number {
     case 'done':
     case 'deleted':
     case 'swapped':
+    case 'increment':
     case 'compact':
     case 'grant':
     case 'revoke':

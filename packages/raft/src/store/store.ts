@@ -1,5 +1,6 @@
 // Over 450 lines: every operation of the store, each with all that it changes.
 import { type Milliseconds, unreachable } from '@lockstep/process'
+import { isWhole } from '../core/shape.ts'
 import type { StateMachine } from '../core/state-machine.ts'
 import type { StoreLimits } from './config.ts'
 import { storeFormat, type StoreState } from './format.ts'
@@ -212,6 +213,8 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
         return this.#committed(swapped)
       case 'txn':
         return this.#txn(op)
+      case 'increment':
+        return this.#increment(op.key, op.by)
       case 'compact':
         return this.#compact(op.revision)
       case 'grant':
@@ -282,6 +285,14 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     }
     this.#changed({ revision, before, after })
     return before
+  }
+
+  #increment(key: string, by: number): StoreValue {
+    const { value = '0', lease = 0 } = this.#keys.get(key) ?? {}
+    const count = Number(value) + by
+    if (!/^-?\d+$/.test(value) || !isWhole(count)) return this.#refused('not-a-counter')
+    this.#put(key, String(count), lease)
+    return this.#committed({ type: 'increment', count })
   }
 
   #remove(key: string): boolean {

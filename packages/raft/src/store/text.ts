@@ -11,6 +11,8 @@ export function askedText(op: StoreOp): string {
       return `${op.type} ${op.key}`
     case 'put':
       return `put ${op.key} = ${op.value}`
+    case 'increment':
+      return `${op.key} += ${op.by}`
     case 'cas':
       return `cas ${op.key}: ${op.from ?? 'nothing'} to ${op.to}`
     case 'range':
@@ -42,6 +44,8 @@ export function answerText(value: StoreValue): string {
       return 'done'
     case 'deleted':
       return value.existed ? 'deleted' : 'was not there'
+    case 'increment':
+      return String(value.count)
     case 'swapped':
       return value.swapped ? 'swapped' : 'not swapped'
     case 'range':

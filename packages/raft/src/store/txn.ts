@@ -7,7 +7,7 @@
  */
 import { unreachable } from '@lockstep/process'
 import type { KeyValue } from './key-value.ts'
-import type { Compare, KvOp, PutStep, RefusalCode, TxnOp, TxnStep } from './operation.ts'
+import type { Compare, StoreOp, PutStep, RefusalCode, TxnOp, TxnStep } from './operation.ts'
 import { type KeyRange, overlap } from './range.ts'
 
 /** The most conditions of a transaction, and the most steps of each branch. */
@@ -43,7 +43,9 @@ function wrongWithin(txn: TxnOp): RefusalCode | undefined {
 }
 
 /** Why no state could accept an operation on keys; `undefined` if some state could. */
-export function wrongWithStep(step: Exclude<TxnStep, TxnOp> | KvOp): RefusalCode | undefined {
+export function wrongWithStep(
+  step: Extract<TxnStep | StoreOp, { readonly key: string }>,
+): RefusalCode | undefined {
   if (step.key === '') return 'empty-key'
   return step.type === 'put' ? wrongWithPut(step) : undefined
 }

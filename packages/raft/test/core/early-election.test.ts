@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { paper, type RaftConfig } from '../../src/index.ts'
+import { paper } from '../../src/core/rules.ts'
+import type { RaftConfig } from '../../src/index.ts'
 import { asIndex, asTerm, Cluster, type HostOptions } from '../../src/core/testing/index.ts'
 
 const config = { preVote: true, checkQuorum: true } as const

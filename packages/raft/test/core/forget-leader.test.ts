@@ -1,6 +1,7 @@
 import type { Message } from '@lockstep/process'
 import { describe, expect, it } from 'vitest'
-import { type ClientResult, paper } from '../../src/index.ts'
+import { paper } from '../../src/core/rules.ts'
+import type { ClientResult } from '../../src/index.ts'
 import { asIndex, asTerm } from '../../src/core/testing/index.ts'
 import { StoreCluster as Cluster, type StoreHostOptions as HostOptions } from '../store-hosts.ts'
 

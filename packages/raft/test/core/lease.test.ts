@@ -1,6 +1,7 @@
 import type { Message } from '@lockstep/process'
 import { describe, expect, it } from 'vitest'
-import { paper, replicatedStore } from '../../src/index.ts'
+import { paper } from '../../src/core/rules.ts'
+import { replicatedStore } from '../../src/index.ts'
 import { storeWith } from '../../src/lab/flaws.ts'
 import { StoreCluster as Cluster, type StoreHostOptions as HostOptions } from '../store-hosts.ts'
 

@@ -1,9 +1,10 @@
 import { swarm } from '@lockstep/sim'
 import { describe, expect, it } from 'vitest'
-import { paper, replicatedStore, type Rules } from '../../src/index.ts'
+import { paper, type Rules } from '../../src/core/rules.ts'
 import { asIndex } from '../../src/core/term.ts'
 import { Cluster, Host } from '../../src/core/testing/index.ts'
 import { raftLab } from '../../src/lab/lab.ts'
+import { storeWith } from '../store-hosts.ts'
 
 /** Raft's lab with nodes that have other rules than the paper's. */
 function labWith(rules: Partial<Rules>): typeof raftLab {
@@ -21,7 +22,7 @@ function labWith(rules: Partial<Rules>): typeof raftLab {
         if (one.is === 'client') return one
         return {
           ...one,
-          build: replicatedStore({ ...config, nodes: ['n1', 'n2', 'n3'] }, { ...paper, ...rules }),
+          build: storeWith({ ...config, nodes: ['n1', 'n2', 'n3'] }, { ...paper, ...rules }),
         }
       }),
   }

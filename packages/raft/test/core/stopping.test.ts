@@ -65,6 +65,34 @@ describe('a node that is asked to stop', () => {
     expect(cluster.at('n3').raft.role).toBe('leader')
   })
 
+  it.each([3, 4, 5])('ends at once when the majority of %i has hung up', (size) => {
+    const cluster = clusterOf(size)
+    const leader = cluster.at('n1')
+    leader.stop()
+    for (let left = size; left > size / 2; left--) {
+      expect(leader.isUp).toBe(true)
+      leader.hungUp(`n${left}`)
+    }
+    expect(leader.isUp).toBe(false)
+  })
+
+  it('counts on a follower that hung up and came back', () => {
+    const cluster = clusterOf(2)
+    cluster.at('n1').hungUp('n2')
+    cluster.propose('n1')
+    cluster.stop('n1')
+    expect(cluster.at('n2').raft.role).toBe('leader')
+  })
+
+  it('waits one election timeout for a successor that fell silent', () => {
+    const cluster = clusterOf(3)
+    cluster.cut(({ message }) => message.type === 'AppendEntries')
+    cluster.stop('n1')
+    expect(cluster.at('n1').isUp).toBe(true)
+    cluster.at('n1').fire('election')
+    expect(cluster.at('n1').isUp).toBe(false)
+  })
+
   it('does not wait if no other node could lead', () => {
     const alone = clusterOf(1)
     alone.stop('n1')

@@ -5,7 +5,9 @@ import { fileURLToPath } from 'node:url'
 import { connectClient } from '@lockstep/host'
 import { run } from '@lockstep/sim'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { paper, replicated } from '../../src/index.ts'
+import { completeConfig } from '../../src/core/config.ts'
+import { RaftNode } from '../../src/core/node.ts'
+import { paper } from '../../src/core/rules.ts'
 import { counterLab } from './counter-lab.ts'
 import { type CounterModule, counterText, workFolder, writeCounter } from './example.ts'
 
@@ -51,8 +53,12 @@ describe('the counter in the README', () => {
         restore: (saved: number) => void (count = saved),
       }
     }
-    const forgetful = replicated(machine, { nodes: ids }, { ...paper, mayApply: () => true })
-    const lab = counterLab(counter, forgetful)
+    const forgetful = { ...paper, mayApply: () => true }
+    const config = completeConfig({ nodes: ids })
+    const lab = counterLab(
+      counter,
+      (context) => new RaftNode(context, config, forgetful, machine()),
+    )
     expect((await run(lab, lab.scenario)).verdict.is).toBe('violated')
   })
 

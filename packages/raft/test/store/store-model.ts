@@ -69,6 +69,12 @@ export class StoreModel {
         if (swapped) this.#write((keys, revision) => put(keys, revision, op.key, op.to, 0))
         return { type: 'swapped', swapped }
       }
+      case 'increment': {
+        const count = Number.parseInt(held?.value ?? '0', 10) + op.by
+        if (!(Math.abs(count) < 2 ** 52)) return this.#refused('not-a-counter')
+        this.#write((keys, revision) => put(keys, revision, op.key, `${count}`, held?.lease ?? 0))
+        return { type: 'increment', count }
+      }
       case 'range':
         if (op.key === '') return this.#refused('empty-key')
         return this.#wrongRange(op) ?? this.#range(op, this.keys, this.revision)

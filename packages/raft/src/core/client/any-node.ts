@@ -27,7 +27,7 @@ export class AnyNode {
   async ask(request: Message, deadline: Milliseconds, signal?: Abort): Promise<Answer> {
     const { attemptTimeoutMs, backoffMs, obstacles } = this.#asking
     let target = Math.floor(this.#port.random('any node') * this.#nodes.members.length)
-    const backoff = new Backoff(this.#port, backoffMs)
+    const backoff = new Backoff(this.#port, backoffMs, deadline)
     for (let maybe = false; ; maybe = true) {
       const left = deadline - this.#port.elapsed()
       if (!(left > 0) || obstacles.to(signal) !== undefined) return { result: undefined, maybe }

@@ -10,11 +10,14 @@ const growthMax = 64
  * step.
  */
 export class Backoff {
-  readonly #port: Pick<Port, 'sleep' | 'random'>
+  readonly #port: Port
   readonly #meanMs: Milliseconds
+  readonly #deadline: Milliseconds
   #growth = 1
 
-  constructor(port: Pick<Port, 'sleep' | 'random'>, meanMs: Milliseconds) {
+  /** No pause lasts beyond the deadline. */
+  constructor(port: Port, meanMs: Milliseconds, deadline: Milliseconds = Number.POSITIVE_INFINITY) {
+    this.#deadline = deadline
     this.#port = port
     this.#meanMs = meanMs
   }
@@ -23,6 +26,7 @@ export class Backoff {
   async after(answer: string | undefined, signal?: Abort): Promise<void> {
     this.#growth = answer === 'overloaded' ? Math.min(growthMax, 2 * this.#growth) : 1
     const pauseMs = this.#growth * this.#meanMs * (0.5 + this.#port.random('backoff'))
-    await unlessAborted(this.#port.sleep(pauseMs), signal)
+    const leftMs = Math.max(0, this.#deadline - this.#port.elapsed())
+    await unlessAborted(this.#port.sleep(Math.min(pauseMs, leftMs)), signal)
   }
 }

@@ -1,7 +1,7 @@
-import type { Port } from '@lockstep/process'
+import type { NodeId, Port } from '@lockstep/process'
 import type { Format } from '../format.ts'
-import type { CallOptions, ReadOptions } from './call-options.ts'
-import { ClusterClient } from './cluster-client.ts'
+import type { CallOptions, ChangeOptions, ReadOptions } from './call-options.ts'
+import type { Configuration, MembershipChange } from '../configuration.ts'
 import { orThrow } from './raft-error.ts'
 import { type RaftClientOptions, TryRaftClient } from './try-client.ts'
 
@@ -17,11 +17,7 @@ import { type RaftClientOptions, TryRaftClient } from './try-client.ts'
  * A call that does not succeed rejects with a `RaftError`. Give each client its own port: a node
  * takes the second request for a session from the same port for a retry of the first.
  */
-export class RaftClient<
-  Command = unknown,
-  Result = unknown,
-  Query = unknown,
-> extends ClusterClient {
+export class RaftClient<Command = unknown, Result = unknown, Query = unknown> {
   /** The same calls with their outcomes as values. They never reject. */
   readonly try: TryRaftClient<Command, Result, Query>
 
@@ -31,7 +27,6 @@ export class RaftClient<
     options: RaftClientOptions,
     format?: Partial<Format<Command, Result, unknown, Query>>,
   ) {
-    super()
     this.try = new TryRaftClient(port, options, format)
   }
 
@@ -43,5 +38,26 @@ export class RaftClient<
   /** Asks a question about the state. Any node may answer, and the answer is linearizable. */
   async query(query: Query, options?: ReadOptions): Promise<Result> {
     return orThrow(await this.try.query(query, options))
+  }
+
+  /**
+   * Asks the leader to transfer leadership to another voter. Resolves once the transfer began. The
+   * leader gives it up after an election timeout.
+   */
+  async transferLeadership(to: NodeId, options?: CallOptions): Promise<void> {
+    orThrow(await this.try.transferLeadership(to, options))
+  }
+
+  /** Changes the members of the cluster, all steps at once. Returns the committed configuration. */
+  async changeMembership(
+    change: MembershipChange,
+    options?: ChangeOptions,
+  ): Promise<Configuration> {
+    return orThrow(await this.try.changeMembership(change, options))
+  }
+
+  /** The members of the cluster, according to its leader. */
+  async members(options?: CallOptions): Promise<Configuration> {
+    return orThrow(await this.try.members(options))
   }
 }

@@ -15,7 +15,7 @@ import { type Configuration, membersOf } from '../configuration.ts'
 export class KnownNodes {
   #members: readonly NodeId[]
   #all: readonly NodeId[]
-  readonly #clock: Pick<Port, 'elapsed'>
+  readonly #port: Pick<Port, 'elapsed' | 'locate'>
   readonly #doubtEveryMs: Milliseconds
   readonly #askLeader: () => Promise<unknown>
   #founding: number | undefined
@@ -28,11 +28,11 @@ export class KnownNodes {
    */
   constructor(
     told: readonly NodeId[],
-    clock: Pick<Port, 'elapsed'>,
+    port: Pick<Port, 'elapsed' | 'locate'>,
     doubtEveryMs: Milliseconds,
     askLeader: () => Promise<unknown>,
   ) {
-    this.#clock = clock
+    this.#port = port
     this.#doubtEveryMs = doubtEveryMs
     this.#members = told
     this.#all = told
@@ -62,6 +62,7 @@ export class KnownNodes {
   /** The leader named the members. */
   learn(configuration: Configuration): void {
     this.#founding = configuration.founding
+    for (const { id, address } of configuration.addresses) this.#port.locate?.(id, address)
     const members = membersOf(configuration)
     if (members.length === 0) return
     this.#members = members
@@ -75,14 +76,14 @@ export class KnownNodes {
 
   /** A member did not answer, or belongs to another cluster now. */
   silent(): void {
-    if (this.#clock.elapsed() - this.#asked >= this.#doubtEveryMs) void this.#ask()
+    if (this.#port.elapsed() - this.#asked >= this.#doubtEveryMs) void this.#ask()
   }
 
   /** Asks the leader while other calls go on. */
   async #ask(): Promise<void> {
     if (this.#isAsking) return
     this.#isAsking = true
-    this.#asked = this.#clock.elapsed()
+    this.#asked = this.#port.elapsed()
     await this.#askLeader()
     this.#isAsking = false
   }

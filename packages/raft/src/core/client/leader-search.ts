@@ -58,7 +58,7 @@ export class LeaderSearch {
     let hints = 0
     let patience = this.#asking.attemptTimeoutMs
     let result: ClientResult | undefined
-    const backoff = new Backoff(this.#port, this.#asking.backoffMs)
+    const backoff = new Backoff(this.#port, this.#asking.backoffMs, deadline)
     for (;;) {
       const left = deadline - this.#port.elapsed()
       if (!(left > 0) || obstacles.to(signal) !== undefined) return { result, maybe }
@@ -71,6 +71,8 @@ export class LeaderSearch {
       if (reply === undefined && signal?.aborted === true) return { result: undefined, maybe: true }
       result = reply === undefined ? undefined : this.#asking.resultIn(reply)
       if (result?.type === 'not-leader') {
+        if (result.leader !== null && result.address !== undefined)
+          this.#port.locate?.(result.leader, result.address)
         if (hints < hintsMax && this.#follow(result.leader, target)) {
           hints++
           continue

@@ -25,7 +25,7 @@ export class Obstacles {
       return { code: 'aborted', text: 'the call was aborted' }
     if (this.#port.isClosed === true) return { code: 'closed', text: 'the client is closed' }
     for (const node of this.#nodes.all) if (!this.isRefusedBy(node)) return undefined
-    return { code: 'refused', text: this.#refusals().join('; ') }
+    return { code: 'refused', text: refusalsBy(this.#nodes.all, this.#port).join('; ') }
   }
 
   /** Whether a node refuses the connection, so that no request reaches it. */
@@ -41,14 +41,19 @@ export class Obstacles {
     if (!passingCodes.includes(failure.code)) return failure
     const obstacle = this.to(signal)
     if (obstacle !== undefined) return hindered(obstacle, failure.type === 'unknown')
-    return { ...failure, text: [failure.text, ...this.#refusals()].join('; ') }
+    return {
+      ...failure,
+      text: [failure.text, ...refusalsBy(this.#nodes.all, this.#port)].join('; '),
+    }
   }
+}
 
-  #refusals(): readonly string[] {
-    return this.#nodes.all.flatMap((node) => {
-      const refusal = this.#port.refusalBy?.(node)
-      if (refusal === undefined) return []
-      return [`${node} refuses this client (${refusal.code}): ${refusal.message}`]
-    })
-  }
+/** A sentence for each node that refuses the connection of a port. */
+export function refusalsBy(nodes: readonly NodeId[], port: Port): readonly string[] {
+  return nodes.flatMap((node) => {
+    const refusal = port.refusalBy?.(node)
+    return refusal === undefined
+      ? []
+      : [`${node} refuses the link (${refusal.code}): ${refusal.message}`]
+  })
 }

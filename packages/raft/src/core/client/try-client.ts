@@ -96,7 +96,8 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
   readonly #timeoutMs: Milliseconds
   readonly #pipelineMax: number
   readonly #entryBytesMax: number
-  readonly #obstacles: Obstacles
+  /** What ends the calls of this client early. */
+  readonly obstacles: Obstacles
   #session: Session | undefined
   /**
    * The open request for a session. It resolves with `undefined` once there is a session, and
@@ -117,11 +118,11 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     const complete = completeFormat(format)
     this.#timeoutMs = options.timeoutMs ?? 5000
     this.nodes = new KnownNodes(nodes, port, this.#timeoutMs, () => this.members())
-    this.#obstacles = new Obstacles(port, this.nodes, signal)
+    this.obstacles = new Obstacles(port, this.nodes, signal)
     const asking: Asking = {
       attemptTimeoutMs,
       backoffMs,
-      obstacles: this.#obstacles,
+      obstacles: this.obstacles,
       resultIn: (reply: Reply): ClientResult | undefined => resultIn(reply, complete),
     }
     this.#port = port
@@ -134,7 +135,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
 
   /** Proposes a command, once there is room for it. The value is the machine's answer. */
   async propose(command: Command, options?: CallOptions): Promise<Outcome<Result>> {
-    const refusal = this.#refusalOf(command)
+    const refusal = this.refusalOf(command)
     if (refusal !== undefined) return refusal
     const signal = options?.signal
     let deadline = this.#deadlineOf(options)
@@ -142,20 +143,20 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
       const session = this.#session
       if (session === undefined) {
         const failure = await this.#open(deadline, options)
-        if (failure !== undefined) return this.#obstacles.explained(failure, signal)
+        if (failure !== undefined) return this.obstacles.explained(failure, signal)
         continue
       }
       let slot = this.#take(session)
       if (slot === undefined) {
         const turn = await this.#turn(deadline, options)
-        if (turn === 'left') return this.#obstacles.explained(late, signal)
+        if (turn === 'left') return this.obstacles.explained(late, signal)
         if (options?.timeoutMs === undefined) deadline = this.#deadlineOf(options)
         if (turn === undefined) continue
         slot = turn
       }
       const outcome = await this.#attempt(slot, command, deadline, signal)
       if (outcome === undefined) continue
-      return outcome.type === 'ok' ? outcome : this.#obstacles.explained(outcome, signal)
+      return outcome.type === 'ok' ? outcome : this.obstacles.explained(outcome, signal)
     }
   }
 
@@ -177,7 +178,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     const answer = await this.#askLeader(request, options)
     if (answer.result?.type === 'transferring') return { type: 'ok', value: undefined }
     if (answer.maybe)
-      return this.#obstacles.explained<FailureCode>(unknownAfter(answer), options?.signal)
+      return this.obstacles.explained<FailureCode>(unknownAfter(answer), options?.signal)
     if (answer.result?.type !== 'unknown-member') return this.#failureOf(answer, options)
     return failed('unknown-member', `${to} is not a voter, or leads already`)
   }
@@ -198,8 +199,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
         return outcome
       }
       const patience = Math.min(patienceMs, timeoutMs - changeAgainMs, passesIn(outcome.code))
-      if (this.#port.elapsed() - began >= patience)
-        return this.#obstacles.explained(outcome, signal)
+      if (this.#port.elapsed() - began >= patience) return this.obstacles.explained(outcome, signal)
       await unlessAborted(this.#port.sleep(changeAgainMs), signal)
     }
   }
@@ -222,11 +222,11 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
   }
 
   #failureOf(answer: Answer, options: CallOptions | undefined): Failure {
-    return this.#obstacles.explained(failureOf(answer), options?.signal)
+    return this.obstacles.explained(failureOf(answer), options?.signal)
   }
 
   /** Why no node would take a command; `undefined` if a node may. */
-  #refusalOf(command: Command): Failure | undefined {
+  refusalOf(command: Command): Failure | undefined {
     const wrong = wrongWithCommand(command, this.#format)
     if (wrong !== undefined) return malformed(wrongIn('the command', wrong))
     const bytes = operationBytes(command, this.#format)
@@ -277,7 +277,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
       if (ended === undefined) return late
       const mayPass = passingCodes.includes(ended.value?.code ?? '')
       const goesOn =
-        options.timeoutMs !== undefined && this.#obstacles.to(options.signal) === undefined
+        options.timeoutMs !== undefined && this.obstacles.to(options.signal) === undefined
       return mayPass && goesOn ? undefined : ended.value
     })
   }

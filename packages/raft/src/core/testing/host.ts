@@ -1,7 +1,7 @@
 import type { Message, Milliseconds, NodeId, Process } from '@lockstep/process'
-import type { RaftConfig, RaftOptions } from '../config.ts'
+import { completeConfig, type RaftConfig, type RaftOptions } from '../config.ts'
 import type { RaftMessage } from '../messages.ts'
-import { type RaftNode, replicated } from '../node.ts'
+import { RaftNode } from '../node.ts'
 import type { NodeContext } from '../node-context.ts'
 import type { WalEntry } from '../persistent-state.ts'
 import type { Raft } from '../raft.ts'
@@ -59,7 +59,7 @@ export interface DrivenNode
 /** How a node is built. */
 export interface HostOptions<Node extends DrivenNode = RaftNode> {
   /** Makes the node, as `replicated` and `replicatedStore` do. Without it the node replicates a `Tape`. */
-  readonly build?: (options: RaftOptions, rules?: Rules) => (context: NodeContext) => Node
+  readonly build?: (options: RaftOptions, rules: Rules) => (context: NodeContext) => Node
   /** Settings beside those of `figure2`. */
   readonly config?: Partial<RaftConfig>
   /** The safety decisions; `figure2Rules` if not given. */
@@ -308,8 +308,9 @@ export class Host<Node extends DrivenNode = RaftNode> {
   }
 }
 
-function replicatedTape(options: RaftOptions, rules?: Rules): (context: NodeContext) => RaftNode {
-  return replicated(() => new Tape(), options, rules)
+function replicatedTape(options: RaftOptions, rules: Rules): (context: NodeContext) => RaftNode {
+  const config = completeConfig(options)
+  return (context) => new RaftNode(context, config, rules, new Tape())
 }
 
 function freeze<T>(value: T): T {

@@ -59,7 +59,7 @@
  * }
  *
  * const cluster = new Cluster([[], [], []], {
- *   build: (options, rules) => replicated(() => new Sum(), options, rules),
+ *   build: (options) => replicated(() => new Sum(), options),
  * })
  * cluster.campaign('n1')
  * cluster.apply('n1', 2)

@@ -31,7 +31,8 @@ export class StoreConnection {
     const { attemptTimeoutMs = 500, backoffMs = 20, watchWaitMs: waitMs = 5000, signal } = options
     this.port = port
     this.client = new TryRaftClient(port, options, storeFormat)
-    this.#patience = { nodes: this.client.nodes, attemptTimeoutMs, backoffMs, waitMs }
+    const { nodes, obstacles } = this.client
+    this.#patience = { nodes, obstacles, attemptTimeoutMs, backoffMs, waitMs }
     this.#ended = {
       get aborted() {
         return signal?.aborted === true || port.isClosed === true
@@ -42,7 +43,8 @@ export class StoreConnection {
 
   /** Runs one operation. With `from` any node may answer a read; without it the leader does. */
   ask(op: StoreOp, options: ReadOptions | undefined): Promise<Outcome<StoreValue>> {
-    const read = options?.from !== undefined && storeFormat.isCommand(op) ? readIn(op) : undefined
+    const isAsked = options?.from !== undefined && this.client.refusalOf(op) === undefined
+    const read = isAsked ? readIn(op) : undefined
     return read === undefined ? this.client.propose(op, options) : this.client.query(read, options)
   }
 

@@ -25,6 +25,7 @@ const texts: Readonly<Record<RefusalCode, string>> = {
   'too-many-keys': 'the transaction looks at too many keys: give it smaller ranges',
   'too-many-removals': 'too many keys would be removed at once: remove them in smaller ranges',
   'lease-full': 'the lease has too many keys: spread them over several leases',
+  'not-a-counter': 'a counter holds a whole number in decimal digits, between -2^52 and 2^52',
   'too-large': 'the answer would be too large: ask for less at once',
 }
 

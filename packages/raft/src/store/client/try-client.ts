@@ -8,6 +8,7 @@ import {
 import type { MembershipOutcome } from '../../core/client/membership-outcome.ts'
 import { type FailureCode, failed, type Outcome } from '../../core/client/outcome.ts'
 import type { Configuration, MembershipChange } from '../../core/configuration.ts'
+import { isText } from '../../core/shape.ts'
 import type { KeyValue, Revision } from '../key-value.ts'
 import type {
   AnswerTo,
@@ -25,9 +26,11 @@ import type {
   TxnStep,
   TxnStepResult,
 } from '../operation.ts'
-import type { KeyRange } from '../range.ts'
+import { everyKey, type KeyRange } from '../range.ts'
+import { isOperation } from '../well-formed.ts'
 import { bytesOfText, stored, type TextOrBytes } from './bytes.ts'
 import type { StoreConnection } from './connection.ts'
+import { Namespace } from './namespace.ts'
 import { answerTo, emptyKey, mismatched, type StoreOutcome } from './refused.ts'
 import type { WatchAnswer, WatchOptions } from './watching.ts'
 import { wholeRange } from './whole-range.ts'
@@ -55,9 +58,20 @@ const whole = <Answer>(answer: Answer): Answer => answer
  */
 export class TryStoreClient {
   readonly #connection: StoreConnection
+  readonly #namespace: Namespace | undefined
 
-  constructor(connection: StoreConnection) {
+  constructor(connection: StoreConnection, namespace?: Namespace) {
     this.#connection = connection
+    this.#namespace = namespace
+  }
+
+  namespace(prefix: string): TryStoreClient {
+    if (!isText(prefix) || prefix === '')
+      throw new RangeError('a prefix must be well-formed Unicode, and not empty')
+    return new TryStoreClient(
+      this.#connection,
+      new Namespace((this.#namespace?.prefix ?? '') + prefix),
+    )
   }
 
   get(key: string, options?: ReadOptions): Promise<StoreOutcome<string | null>> {
@@ -112,6 +126,10 @@ export class TryStoreClient {
   ): Promise<StoreOutcome<boolean>> {
     const op = { type: 'cas', key, from: stored(from), to: stored(to) } as const
     return this.#ask(op, options, ({ swapped }) => swapped)
+  }
+
+  increment(key: string, by = 1, options?: CallOptions): Promise<StoreOutcome<number>> {
+    return this.#ask({ type: 'increment', key, by }, options, ({ count }) => count)
   }
 
   range(range: KeyRange, options?: RangeOptions & ReadOptions): Promise<StoreOutcome<RangeResult>> {
@@ -186,8 +204,21 @@ export class TryStoreClient {
   }
 
   /** Ends after an answer of the type `compacted` or `refused`. */
-  watch(range: KeyRange, options: WatchOptions = {}): AsyncGenerator<WatchAnswer, void, undefined> {
-    return this.#connection.watch(range, options)
+  async *watch(
+    range: KeyRange,
+    options: WatchOptions = {},
+  ): AsyncGenerator<WatchAnswer, void, undefined> {
+    const namespace = this.#namespace
+    // A watch may begin at the empty key, which lies before the namespace.
+    const watched =
+      range.key === '' && range.end !== undefined ? { ...range, key: everyKey.key } : range
+    for await (const answer of this.#connection.watch(
+      namespace?.range(watched) ?? range,
+      options,
+    )) {
+      if (namespace === undefined || answer.type !== 'events') yield answer
+      else yield { ...answer, events: answer.events.map((event) => namespace.event(event)) }
+    }
   }
 
   transferLeadership(
@@ -211,7 +242,12 @@ export class TryStoreClient {
     pick: (answer: AnswerTo[Op['type']]) => Value,
   ): Promise<StoreOutcome<Value>> {
     if ('key' in op && op.key === '') return emptyKey
-    return answerTo<Op['type'], Value>(op.type, await this.#connection.ask(op, options), pick)
+    const namespace = this.#namespace
+    // A prefix would make a text of any key, so a malformed operation goes on as it is, and is refused.
+    if (namespace === undefined || !isOperation(op))
+      return answerTo<Op['type'], Value>(op.type, await this.#connection.ask(op, options), pick)
+    const outcome = await this.#connection.ask(namespace.operation(op), options)
+    return answerTo<Op['type'], Value>(op.type, outcome, (answer) => pick(namespace.answer(answer)))
   }
 
   /** Runs a single step as a transaction. */

@@ -7,6 +7,7 @@ import { watchedIn, wrongWithWatch } from '../validate.ts'
 import type { Abort } from '../../core/client/abort.ts'
 import { Backoff } from '../../core/client/backoff.ts'
 import { inTurn, type KnownNodes } from '../../core/client/known-nodes.ts'
+import type { Obstacles } from '../../core/client/obstacles.ts'
 
 /** How keys are watched. */
 export interface WatchOptions extends WatchFilter {
@@ -35,6 +36,7 @@ export type WatchAnswer =
 /** The nodes that a watcher asks, and how patiently. */
 export interface WatchPatience {
   readonly nodes: KnownNodes
+  readonly obstacles?: Obstacles
   /** The cluster that is watched, if a leader has named it. */
   readonly founding?: number | undefined
   /** How long a node may hold a question without events. */
@@ -89,10 +91,12 @@ export class Watching {
    * answer; the next call asks another node.
    */
   async ask(): Promise<WatchAnswer | undefined> {
-    const { waitMs, founding, nodes } = this.#patience
+    const { waitMs, founding, nodes, obstacles } = this.#patience
     for (;;) {
       if (founding !== undefined && founding !== nodes.founding)
         return { type: 'refused', text: otherCluster }
+      const obstacle = obstacles?.to(undefined)
+      if (obstacle?.code === 'refused') return { type: 'refused', text: obstacle.text }
       const question = {
         type: 'Watch',
         range: this.#range,

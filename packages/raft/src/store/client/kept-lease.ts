@@ -1,0 +1,121 @@
+import {
+  Cancellation,
+  type InterruptibleClock,
+  type Milliseconds,
+  type Signal,
+  systemClock,
+} from '@lockstep/process'
+import { type CallOptions, countdown } from '../../core/client/call-options.ts'
+import { orThrow, RaftError } from '../../core/client/raft-error.ts'
+import type { Grant, GrantOptions, TryStoreClient } from './try-client.ts'
+
+/** How a lease that renews itself is granted. The signal and the timeout hold for the grant alone. */
+export interface LeaseOptions extends GrantOptions {
+  /** The clock of this machine if not given. */
+  readonly clock?: InterruptibleClock
+}
+
+type Leases = Pick<TryStoreClient, 'grant' | 'keepAlive' | 'revoke'>
+
+/**
+ * A lease that renews itself after each third of its time, until it is revoked or lost. It does not
+ * keep the program running.
+ *
+ * The holder counts the time from its request on, and the store from a later moment. So the holder
+ * gives the lease up first, if both clocks run equally fast.
+ */
+export class KeptLease {
+  /** The id for the option `lease` of a put. */
+  readonly id: number
+  /** The full time of the lease. */
+  readonly ttlMs: Milliseconds
+  readonly #store: Leases
+  readonly #clock: InterruptibleClock
+  readonly #lost = new Cancellation()
+  readonly #revoked = new Cancellation()
+  /** When the last request began that the store has confirmed. */
+  #renewedAt: Milliseconds
+
+  /** Grants a lease and begins to renew it. */
+  static async grant(
+    store: Leases,
+    ttlMs: Milliseconds,
+    options: LeaseOptions,
+  ): Promise<KeptLease> {
+    const { clock = systemClock } = options
+    const left = countdown(options, clock)
+    let askedAt = clock.elapsed()
+    const grant = orThrow(await store.grant(ttlMs, options))
+    // A grant that waited for an election would leave its holder little time, or none.
+    if (clock.elapsed() - askedAt > grant.ttlMs / 3) {
+      askedAt = clock.elapsed()
+      if (orThrow(await store.keepAlive(grant.lease, left())) === 0) throw lost(grant.lease, ended)
+    }
+    return new KeptLease(store, clock, grant, askedAt)
+  }
+
+  private constructor(
+    store: Leases,
+    clock: InterruptibleClock,
+    grant: Grant,
+    askedAt: Milliseconds,
+  ) {
+    this.id = grant.lease
+    this.ttlMs = grant.ttlMs
+    this.#store = store
+    this.#clock = clock
+    this.#renewedAt = askedAt
+    this.#keep().catch((error: unknown) => {
+      if (!this.#revoked.aborted) this.#lost.cancel(error)
+    })
+  }
+
+  /** Aborted with a `RaftError` of the code `lease-lost` when the lease is lost. `revoke` does not abort it. */
+  get signal(): Signal {
+    return this.#lost
+  }
+
+  /** Whether the lease still lives, by this machine's clock. The answer can be old at the next line. */
+  isHeld(): boolean {
+    return !this.#revoked.aborted && !this.#lost.aborted && this.#leftMs > 0
+  }
+
+  /** Ends the lease and removes its keys. If this rejects, the lease still ends after its time. */
+  async revoke(options?: CallOptions): Promise<void> {
+    this.#revoked.cancel()
+    const outcome = await this.#store.revoke(this.id, options)
+    if (outcome.type !== 'ok' && outcome.code !== 'lease-not-found') throw new RaftError(outcome)
+  }
+
+  get #leftMs(): Milliseconds {
+    return this.#renewedAt + this.ttlMs - this.#clock.elapsed()
+  }
+
+  /** Rejects when the lease is lost or revoked. */
+  async #keep(): Promise<never> {
+    const signal = this.#revoked
+    let why = 'this process stood still for too long'
+    for (;;) {
+      const pauseMs = Math.max(this.#leftMs - (2 * this.ttlMs) / 3, this.ttlMs / 20)
+      await this.#clock.sleep(Math.max(0, Math.min(pauseMs, this.#leftMs)), {
+        signal,
+        background: true,
+      })
+      if (this.#leftMs <= 0) throw lost(this.id, why)
+      const askedAt = this.#clock.elapsed()
+      // A silent node must not use up all the time: the next call asks another node.
+      const timeoutMs = Math.min(this.#leftMs, this.ttlMs / 3)
+      const outcome = await this.#store.keepAlive(this.id, { signal, timeoutMs })
+      if (outcome.type !== 'ok') why = `a renewal failed (${outcome.text})`
+      else if (outcome.value === 0) throw lost(this.id, ended)
+      else if (this.#leftMs > 0) this.#renewedAt = askedAt
+    }
+  }
+}
+
+const ended = 'the store has ended it'
+
+function lost(lease: number, why: string): RaftError {
+  const text = `lease ${lease} is lost, because ${why}: take a new lease, and write its keys again`
+  return new RaftError({ type: 'failed', code: 'lease-lost', text })
+}
