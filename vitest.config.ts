@@ -1,54 +1,44 @@
 import { globSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { basename, dirname } from 'node:path'
-import { defaultServerConditions } from 'vite'
-import { defineConfig } from 'vitest/config'
-import { closingLine } from './closing-line.ts'
-
-const conditions = ['@lockstep/source', ...defaultServerConditions]
+import { configOf } from './vitest.base.ts'
 
 /** The packages of a folder. A new one is found by its manifest. */
 const roomsIn = (folder: string): readonly string[] =>
   globSync(`${folder}/*/package.json`).map((manifest) => dirname(manifest))
 
-export default defineConfig({
-  resolve: { conditions },
-  ssr: { resolve: { conditions } },
-  test: {
-    projects: [
-      ...roomsIn('packages').map((root) => ({
-        test: {
-          name: `@lockstep/${basename(root)}`,
-          root,
-          include: ['test/**/*.test.ts'],
-          exclude: ['test/services/**'],
-          testTimeout: 60_000,
-          // These have no state outside of what a test makes: starting a worker anew for each file would take longer than the tests.
-          isolate: false,
-        },
-      })),
-      ...roomsIn('apps').map((root) => ({
-        test: {
-          name: `@lockstep/${basename(root)}`,
-          root,
-          include: ['test/**/*.test.ts'],
-          exclude: ['test/browser/**', 'test/services/**'],
-          testTimeout: 120_000,
-          hookTimeout: 60_000,
-        },
-      })),
-      {
-        test: {
-          name: 'repository',
-          root: 'test',
-          include: ['**/*.test.ts'],
-          exclude: ['services/**'],
-          testTimeout: 60_000,
-        },
+export default configOf({
+  projects: [
+    ...roomsIn('packages').map((root) => ({
+      test: {
+        name: `@lockstep/${basename(root)}`,
+        root,
+        include: ['test/**/*.test.ts'],
+        exclude: ['test/services/**'],
+        testTimeout: 60_000,
+        // These have no state outside of what a test makes: starting a worker anew for each file would take longer than the tests.
+        isolate: false,
       },
-    ],
-    // Tests of live clusters mostly wait, so there are more workers than cores.
-    maxWorkers: Math.ceil(availableParallelism() * 1.5),
-    reporters: ['default', closingLine],
-  },
+    })),
+    ...roomsIn('apps').map((root) => ({
+      test: {
+        name: `@lockstep/${basename(root)}`,
+        root,
+        include: ['test/**/*.test.ts'],
+        exclude: ['test/browser/**', 'test/services/**'],
+        testTimeout: 120_000,
+      },
+    })),
+    {
+      test: {
+        name: 'repository',
+        root: 'test',
+        include: ['**/*.test.ts'],
+        exclude: ['services/**'],
+        testTimeout: 60_000,
+      },
+    },
+  ],
+  // Tests of live clusters mostly wait, so there are more workers than cores.
+  maxWorkers: Math.ceil(availableParallelism() * 1.5),
 })

@@ -1,32 +1,22 @@
 import { globSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { dirname } from 'node:path'
-import { defaultServerConditions } from 'vite'
-import { defineConfig } from 'vitest/config'
-import { closingLine } from './closing-line.ts'
-
-const conditions = ['@lockstep/source', ...defaultServerConditions]
+import { configOf } from './vitest.base.ts'
 
 /** The tests that need real servers or much time: `npm run test:services`. */
-export default defineConfig({
-  resolve: { conditions },
-  ssr: { resolve: { conditions } },
-  test: {
-    // One project for each package that has such tests, and one for the repository.
-    projects: globSync(['{packages,apps}/*/test/services', 'test/services']).map((folder) => ({
-      test: {
-        name:
-          dirname(folder) === 'test'
-            ? 'repository'
-            : folder.replace(/^\w+\/(\w+)\/.*/, '@lockstep/$1'),
-        root: dirname(folder),
-        include: ['services/**/*.test.ts'],
-        testTimeout: 120_000,
-        hookTimeout: 120_000,
-      },
-    })),
-    // These tests mostly wait for servers and processes.
-    maxWorkers: availableParallelism(),
-    reporters: ['default', closingLine],
-  },
+export default configOf({
+  // One project for each package that has such tests, and one for the repository.
+  projects: globSync(['{packages,apps}/*/test/services', 'test/services']).map((folder) => ({
+    test: {
+      name:
+        dirname(folder) === 'test'
+          ? 'repository'
+          : folder.replace(/^\w+\/(\w+)\/.*/, '@lockstep/$1'),
+      root: dirname(folder),
+      include: ['services/**/*.test.ts'],
+      testTimeout: 120_000,
+    },
+  })),
+  // These tests mostly wait for servers and processes.
+  maxWorkers: availableParallelism(),
 })

@@ -1,0 +1,24 @@
+import { join } from 'node:path'
+import { defaultServerConditions } from 'vite'
+import { mergeConfig, type TestUserConfig, type ViteUserConfig } from 'vitest/config'
+import { closingLine } from './closing-line.ts'
+
+const conditions = ['@lockstep/source', ...defaultServerConditions]
+
+const base: ViteUserConfig = {
+  resolve: { conditions },
+  ssr: { resolve: { conditions } },
+  test: {
+    setupFiles: [join(import.meta.dirname, 'test/setup.ts')],
+    // Tests start many processes from source. With this cache, only the first one strips the types.
+    env: { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compile') },
+    expect: { poll: { timeout: 30_000 } },
+    hookTimeout: 120_000,
+    reporters: ['default', closingLine],
+  },
+}
+
+/** The configuration of one kind of tests, with what all kinds have. */
+export function configOf(test: TestUserConfig): ViteUserConfig {
+  return mergeConfig(base, { test })
+}
