@@ -39,6 +39,12 @@ import {
 } from './lab/work.ts'
 
 export type { IdLabConfig } from './lab/config.ts'
+export { replacedRules } from './replaced-rules.ts'
+export { type SegmentFlaw, segmentFlaws } from './segment/flaws.ts'
+export type { LoadHistory, SegmentRules } from './segment/rules.ts'
+export { type SnowflakeFlaw, snowflakeFlaws } from './snowflake/flaws.ts'
+export type { ClockPosition, SnowflakeRules } from './snowflake/rules.ts'
+export { type LeaseFlaw, type LeaseRules, leaseFlaws } from './worker/rules.ts'
 
 /** Nodes that make ids, and the services that the work of this run needs. */
 function servers(scenario: ResolvedScenario<IdLabConfig, IdOp>): readonly ServerDefinition[] {

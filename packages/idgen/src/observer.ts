@@ -22,6 +22,10 @@ export interface IdObserver {
    * earlier ones.
    */
   turnedBack?(byMs: Milliseconds): void
+  /** A `LeasedSnowflake` makes its ids with this worker id from now on. */
+  leased?(workerId: number): void
+  /** The lender says that a `LeasedSnowflake` has lost this worker id. It asks for another one. */
+  leaseLost?(workerId: number): void
   /** The source of the ids answered a request after this time. */
   loaded?(afterMs: Milliseconds): void
 }

@@ -9,6 +9,7 @@ import { isUuid, uuidFields } from '../src/uuid/text.ts'
 import { UuidV7 } from '../src/uuid/v7.ts'
 import { TestClock } from './test-clock.ts'
 import { TestRandomness } from './test-randomness.ts'
+import { replacedRules } from '../src/replaced-rules.ts'
 
 const startMs = 1_700_000_000_000
 
@@ -53,7 +54,7 @@ describe.each(kinds.map((kind) => [kind.name, kind] as const))('%s', (_, kind) =
     seed: number,
   ): string[] => {
     const clock = new TestClock(startMs)
-    const ids = kind.make({ clock, rules, randomness: new TestRandomness(seed) })
+    const ids = kind.make({ clock, [replacedRules]: rules, randomness: new TestRandomness(seed) })
     const unique = new Uniqueness()
     const order = new Order<string>()
     const truth = new FieldTruth(

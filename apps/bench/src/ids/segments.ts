@@ -2,7 +2,6 @@
 import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
-  createSegments,
   postgresDatabase,
   SegmentIds,
   type SqlDatabase,
@@ -81,7 +80,7 @@ async function prepared(
   tag: string,
   step: number,
 ): Promise<{ readonly ids: SegmentIds; readonly segments: () => number }> {
-  await createSegments({ database }, tag, { step })
+  await new SqlSegmentStore({ database }).create(tag, { step })
   const store = new SqlSegmentStore({ database })
   await store.tags()
   let segments = 0

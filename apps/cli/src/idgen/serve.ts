@@ -1,8 +1,7 @@
 import {
-  createSegments,
   IdError,
   LeafSegments,
-  LeasedWorker,
+  LeasedSnowflake,
   Snowflake,
   SqlSegmentStore,
   SqlWorkerLeases,
@@ -96,13 +95,12 @@ async function start(
   const segments = await openSegments(options, database, metrics)
   running.push(async () => segments.close())
   const { worker } = options
-  const lease = worker === undefined ? await leased(database) : undefined
-  if (lease !== undefined) running.push(() => lease.close())
-  const observer = metrics.observer('snowflake')
-  const snowflake =
-    lease === undefined
-      ? new Snowflake({ worker: worker ?? 0, observer, randomStartMax })
-      : await Snowflake.open({ worker: lease, observer, randomStartMax })
+  const settings = { observer: metrics.observer('snowflake'), randomStartMax }
+  const leased =
+    worker === undefined
+      ? await LeasedSnowflake.open({ ...settings, leases: await leasesIn(database) })
+      : undefined
+  const snowflake = leased ?? new Snowflake({ ...settings, worker: worker ?? 0 })
   running.push(() => snowflake.close())
   const service = await serveIds({
     segments,
@@ -118,7 +116,7 @@ async function start(
     )
   })
   running.push(() => service.close())
-  say(`ids are at ${service.url}/v1/ (worker ${lease?.workerId ?? worker})`)
+  say(`ids are at ${service.url}/v1/ (worker ${leased?.workerId ?? worker})`)
 }
 
 async function openSegments(
@@ -126,8 +124,8 @@ async function openSegments(
   database: IdDatabase['database'],
   metrics: IdMetrics,
 ): Promise<LeafSegments> {
-  for (const { name, step } of tag) await createSegments({ database }, name, { step })
   const store = new SqlSegmentStore({ database })
+  for (const { name, step } of tag) await store.create(name, { step })
   try {
     return await LeafSegments.open({ store, observer: metrics.observer('segment') })
   } catch (error) {
@@ -138,10 +136,10 @@ async function openSegments(
   }
 }
 
-async function leased(database: IdDatabase['database']): Promise<LeasedWorker> {
+async function leasesIn(database: IdDatabase['database']): Promise<SqlWorkerLeases> {
   const leases = new SqlWorkerLeases({ database })
   await leases.create()
-  return LeasedWorker.open({ leases })
+  return leases
 }
 
 /** Collects tags. A tag is a name, and after the last colon its step. */

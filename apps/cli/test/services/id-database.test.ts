@@ -1,4 +1,4 @@
-import { createSegments, SegmentIds, SqlSegmentStore } from '@lockstep/idgen'
+import { SegmentIds, SqlSegmentStore } from '@lockstep/idgen'
 import { hasServer, startServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
 import { openIdDatabase } from '../../src/idgen/service/id-database.ts'
@@ -9,7 +9,7 @@ describe.each(['postgres', 'mariadb'] as const)('the database of a service: %s',
     const opened = await openIdDatabase(server.url)
     const { database } = opened
     try {
-      await createSegments({ database }, 'orders', { step: 10 })
+      await new SqlSegmentStore({ database }).create('orders', { step: 10 })
       const store = new SqlSegmentStore({ database })
       expect(await new SegmentIds({ tag: 'orders', store }).nextBatch(3)).toEqual([1n, 2n, 3n])
     } finally {

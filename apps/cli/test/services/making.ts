@@ -1,6 +1,7 @@
 /** A process that makes ids until it is killed. Its mark is in a file, and the test sets its clock. */
 import { once } from 'node:events'
-import { Snowflake, snowflakeFlaws, systemClock } from '@lockstep/idgen'
+import { Snowflake, systemClock } from '@lockstep/idgen'
+import { replacedRules, snowflakeFlaws } from '@lockstep/idgen/lab'
 import { FileMark } from '@lockstep/idgen/node'
 
 /** The options of the process. It answers with arrays of ids. */
@@ -19,7 +20,7 @@ const snowflake = await Snowflake.open({
   mark: new FileMark(markFile),
   markAheadMs: 400,
   clock: { ...systemClock, wall: () => Date.now() + aheadMs },
-  rules: snowflakeFlaws.find(({ name }) => name === flaw)?.breaks ?? {},
+  [replacedRules]: snowflakeFlaws.find(({ name }) => name === flaw)?.breaks ?? {},
 })
 // Opening takes as long as the disk does, and the ids must begin at that time.
 aheadMs = clockMs - Date.now()

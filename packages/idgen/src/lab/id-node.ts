@@ -29,6 +29,7 @@ import { layoutOf } from './layout.ts'
 import { refusals, waits } from './marks.ts'
 import type { Given, IdKind, Insert, Inserted, Next, NextReply } from './messages.ts'
 import { insertKeys, RemoteFloor, RemoteLeases, RemoteRedis, RemoteStore } from './remote.ts'
+import { replacedRules } from '../replaced-rules.ts'
 
 /** What stands on a node's disk: the mark of its worker id, where that is its own. */
 export interface MarkEntry {
@@ -106,7 +107,7 @@ export class IdNode implements Process<Message, MarkEntry> {
       clock: this.#port,
       randomness,
       observer: { loaded: () => context.mark('loaded a segment') },
-      rules: rules.segment,
+      [replacedRules]: rules.segment,
     })
     this.#v4 = new UuidV4({ randomness })
     this.#v7 = new UuidV7({ clock: port, randomness })
@@ -239,7 +240,7 @@ export class IdNode implements Process<Message, MarkEntry> {
       clockBack: this.#clockBack(),
       clock: this.#clock,
       observer: this.#observer,
-      rules: this.#rules.snowflake,
+      [replacedRules]: this.#rules.snowflake,
       smallStepMs,
       waitMaxMs,
       markAheadMs,
@@ -258,7 +259,7 @@ export class IdNode implements Process<Message, MarkEntry> {
     return LeasedWorker.open({
       leases: new RemoteLeases(this.#port, this.#config),
       clock: this.#port,
-      rules: this.#rules.lease,
+      [replacedRules]: this.#rules.lease,
     })
   }
 

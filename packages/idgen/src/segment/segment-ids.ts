@@ -30,6 +30,7 @@ import type { Randomness } from '../randomness.ts'
 import { BackOff } from './back-off.ts'
 import { leaf, type SegmentRules } from './rules.ts'
 import type { Segment, SegmentStore } from './segment-store.ts'
+import { replacedRules } from '../replaced-rules.ts'
 
 /** The settings for every tag of a store. */
 export interface SegmentSettings {
@@ -40,7 +41,7 @@ export interface SegmentSettings {
   readonly observer?: IdObserver
   /** A load that takes longer has failed. Default: 5,000. */
   readonly loadTimeoutMs?: Milliseconds
-  readonly rules?: SegmentRules
+  readonly [replacedRules]?: SegmentRules
 }
 
 /** Says which ids to give. */
@@ -86,7 +87,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
     randomness = systemRandomness,
     observer,
     loadTimeoutMs = loadTimeoutDefaultMs,
-    rules = leaf,
+    [replacedRules]: rules = leaf,
   }: SegmentIdsOptions) {
     this.tag = tag
     this.#store = store

@@ -10,7 +10,7 @@ import type { Segment, SegmentStore } from './segment-store.ts'
 const defaultTable = 'leaf_alloc'
 const descriptionMax = 256
 /** A tag that once existed must not begin again with its old ids. */
-const remedy = 'create it with createSegments, and start above all ids in use'
+const remedy = 'create it with create(), and start above all ids in use'
 
 /** The SQL statements for Leaf's table in one dialect. */
 interface Statements {
@@ -99,37 +99,6 @@ export interface SegmentShape {
   readonly description?: string
 }
 
-/**
- * Creates a tag, and the table if it does not exist. Does not change an existing
- * tag.
- *
- * @throws {IdError} `invalid-option` or `unavailable`.
- */
-export async function createSegments(
-  { database, table = defaultTable }: SqlSegmentStoreOptions,
-  tag: string,
-  { step, start = 1n, description = '' }: SegmentShape,
-): Promise<void> {
-  checkedName('a tag', tag)
-  if (!hasAtMost(descriptionMax, description)) {
-    const text = `a description can have ${descriptionMax} characters, not ${description.length}`
-    throw new IdError('invalid-option', text)
-  }
-  if (!Number.isInteger(step) || step < 1 || step > 2 ** 31 - 1) {
-    throw new IdError('invalid-option', `a step cannot have ${step} ids: choose 1 to 2,147,483,647`)
-  }
-  if (start < 0n || start > idMax) {
-    throw new IdError('invalid-option', `a tag cannot start at ${start}: choose 0 to 2^63 - 1`)
-  }
-  const { createTable, create } = statements[database.dialect](identifier(table))
-  try {
-    await database.query(createTable)
-    await database.query(create, [tag, String(step), description, String(start)])
-  } catch (error) {
-    throw sqlFailure(error, `tag '${tag}'`, 'the table could not be created')
-  }
-}
-
 /** A loaded segment, and the range of its ids. */
 interface LoadedSegment extends Segment, IdRange {}
 
@@ -147,6 +116,36 @@ export class SqlSegmentStore implements SegmentStore {
     this.#database = database
     this.#table = identifier(table)
     this.#statements = statements[database.dialect](this.#table)
+  }
+
+  /**
+   * Creates a tag, and the table if it does not exist. Does not change an existing
+   * tag.
+   *
+   * @throws {IdError} `invalid-option` or `unavailable`.
+   */
+  async create(tag: string, { step, start = 1n, description = '' }: SegmentShape): Promise<void> {
+    checkedName('a tag', tag)
+    if (!hasAtMost(descriptionMax, description)) {
+      const text = `a description can have ${descriptionMax} characters, not ${description.length}`
+      throw new IdError('invalid-option', text)
+    }
+    if (!Number.isInteger(step) || step < 1 || step > 2 ** 31 - 1) {
+      throw new IdError(
+        'invalid-option',
+        `a step cannot have ${step} ids: choose 1 to 2,147,483,647`,
+      )
+    }
+    if (start < 0n || start > idMax) {
+      throw new IdError('invalid-option', `a tag cannot start at ${start}: choose 0 to 2^63 - 1`)
+    }
+    const { createTable, create } = this.#statements
+    try {
+      await this.#database.query(createTable)
+      await this.#database.query(create, [tag, String(step), description, String(start)])
+    } catch (error) {
+      throw sqlFailure(error, `tag '${tag}'`, 'the table could not be created')
+    }
   }
 
   async tags(): Promise<ReadonlyMap<string, number>> {

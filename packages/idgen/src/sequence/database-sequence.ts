@@ -26,7 +26,7 @@ const defaultTable = 'lockstep_sequences'
 const idMax = 2n ** 63n - 1n
 const stepMax = 1_000_000n
 /** A sequence that once existed must not begin again with its old ids. */
-const remedy = 'create it with createSequence, and start above all ids in use'
+const remedy = 'create it with create(), and start above all ids in use'
 
 /** Says which sequence to use. */
 export interface DatabaseSequenceOptions {
@@ -49,35 +49,12 @@ export interface SequenceShape {
   readonly highest?: bigint
 }
 
-/**
- * Creates a sequence, and the table if it does not exist. Does not change an existing sequence.
- *
- * @throws {IdError} `invalid-option` or `unavailable`.
- */
-export async function createSequence(
-  { database, name, table = defaultTable }: Omit<DatabaseSequenceOptions, 'clock' | 'observer'>,
-  { start = 1n, step = 1n, highest = idMax }: SequenceShape = {},
-): Promise<void> {
-  checkedName('a sequence', name)
-  if (step < 1n || step > stepMax || start < 0n || highest > idMax || start > highest) {
-    const text = `a sequence cannot go from ${start} to ${highest} in steps of ${step}`
-    throw new IdError('invalid-option', `${text}: 0 <= start <= highest, 1 <= step <= ${stepMax}`)
-  }
-  const statements = sequenceStatements[database.dialect](identifier(table))
-  try {
-    await database.query(statements.createTable)
-    await database.query(statements.create, [name, start - step, step, highest].map(String))
-  } catch (error) {
-    throw sqlFailure(error, `sequence '${name}'`, 'the table could not be created')
-  }
-}
-
 /** The ids of one take, and the distance between them. */
 interface TakenIds extends IdRange {
   readonly step: bigint
 }
 
-/** Gives the ids of a sequence that is a row of a table. `createSequence` creates the row. */
+/** Gives the ids of a sequence that is a row of a table. `create` makes the row. */
 export class DatabaseSequence implements IdGenerator<bigint> {
   readonly #database: SqlDatabase
   readonly #name: string
@@ -102,6 +79,27 @@ export class DatabaseSequence implements IdGenerator<bigint> {
     this.#statements = sequenceStatements[database.dialect](this.#table)
     this.#clock = clock
     this.#observer = observer
+  }
+
+  /**
+   * Creates the sequence, and the table if it does not exist. Does not change an existing sequence.
+   *
+   * @throws {IdError} `invalid-option` or `unavailable`.
+   */
+  async create({ start = 1n, step = 1n, highest = idMax }: SequenceShape = {}): Promise<void> {
+    if (step < 1n || step > stepMax || start < 0n || highest > idMax || start > highest) {
+      const text = `a sequence cannot go from ${start} to ${highest} in steps of ${step}`
+      throw new IdError('invalid-option', `${text}: 0 <= start <= highest, 1 <= step <= ${stepMax}`)
+    }
+    try {
+      await this.#database.query(this.#statements.createTable)
+      await this.#database.query(
+        this.#statements.create,
+        [this.#name, start - step, step, highest].map(String),
+      )
+    } catch (error) {
+      throw sqlFailure(error, `sequence '${this.#name}'`, 'the table could not be created')
+    }
   }
 
   async next(options: NextOptions = {}): Promise<bigint> {

@@ -8,11 +8,15 @@ import type { WorkerLease } from '../worker-lease.ts'
 import { aheadTicksMax, type ClockBack } from './clock-back.ts'
 import { type LayoutOptions, SnowflakeLayout } from './layout.ts'
 import { type SnowflakeRules, sound } from './rules.ts'
+import { replacedRules } from '../replaced-rules.ts'
 
 /** Says who makes ids, and how. */
 export interface SnowflakeOptions {
-  /** A number that no other generator uses at the same time, or a lease that guarantees this. */
-  readonly worker: number | WorkerLease
+  /**
+   * A number that no other generator uses at the same time, or a lease that guarantees this. The
+   * number may be a text of decimal digits, as it comes from the environment.
+   */
+  readonly worker: number | string | WorkerLease
   /** Default: 1 + 41 + 10 + 12 bits since 2010-11-04. */
   readonly layout?: LayoutOptions | SnowflakeLayout
   /** The policy for a clock that goes back. Default: `wait`. */
@@ -38,7 +42,7 @@ export interface SnowflakeOptions {
   readonly randomness?: Randomness
   readonly observer?: IdObserver
   /** Rules to replace, for tests and labs. The others stay correct. */
-  readonly rules?: Partial<SnowflakeRules>
+  readonly [replacedRules]?: Partial<SnowflakeRules>
 }
 
 /** The options of a generator that remembers its last id over restarts. */
@@ -86,8 +90,8 @@ export function settingsOf(options: SnowflakeOptions): SnowflakeSettings {
   const { worker, clockBack = { policy: 'wait' } } = options
   const layout =
     options.layout instanceof SnowflakeLayout ? options.layout : new SnowflakeLayout(options.layout)
-  const lease = typeof worker === 'number' ? undefined : worker
-  const workerId = typeof worker === 'number' ? worker : worker.workerId
+  const lease = typeof worker === 'object' ? worker : undefined
+  const workerId = typeof worker === 'object' ? worker.workerId : numberIn(worker)
   const smallStepMs = duration('smallStepMs', options.smallStepMs ?? 5)
   const waitMaxMs = duration('waitMaxMs', options.waitMaxMs ?? 10_000)
   return {
@@ -105,8 +109,15 @@ export function settingsOf(options: SnowflakeOptions): SnowflakeSettings {
     clock: options.clock ?? systemClock,
     randomness: options.randomness ?? systemRandomness,
     observer: options.observer,
-    rules: { ...sound, ...options.rules },
+    rules: { ...sound, ...options[replacedRules] },
   }
+}
+
+/** `Number` alone would take an empty variable for worker 0. */
+function numberIn(worker: number | string): number {
+  if (typeof worker !== 'string') return worker
+  if (/^\d+$/.test(worker)) return Number(worker)
+  throw new IdError('invalid-option', `the worker id must be decimal digits, not '${worker}'`)
 }
 
 function within(name: string, value: number, most: number): number {

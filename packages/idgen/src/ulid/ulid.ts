@@ -15,6 +15,7 @@ import { systemRandomness } from '../platform.ts'
 import { type Randomness, RandomPool } from '../randomness.ts'
 import { type CounterRules, TimeCounter } from '../time-counter.ts'
 import { digitPairs } from './text.ts'
+import { replacedRules } from '../replaced-rules.ts'
 
 /** The options of a ULID generator. */
 export interface UlidOptions {
@@ -24,7 +25,7 @@ export interface UlidOptions {
   readonly randomness?: Randomness
   readonly observer?: IdObserver
   /** Default: the correct rules. Labs replace them. */
-  readonly rules?: CounterRules
+  readonly [replacedRules]?: CounterRules
 }
 
 /**
@@ -45,14 +46,14 @@ export class Ulid implements SyncIdGenerator<string> {
   #high = -1
 
   constructor(options: UlidOptions = {}) {
-    const { clock = systemClock, randomness = systemRandomness, observer, rules } = options
+    const { clock = systemClock, randomness = systemRandomness, observer } = options
     this.#observer = observer
     this.#clock = clock
     this.#pool = new RandomPool(randomness)
     this.#place = new TimeCounter(
       counterMax,
       () => this.#bits20() * 2 ** 20 + this.#bits20(),
-      rules,
+      options[replacedRules],
       observer,
     )
   }

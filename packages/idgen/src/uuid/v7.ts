@@ -16,6 +16,7 @@ import { systemRandomness } from '../platform.ts'
 import { type Randomness, RandomPool } from '../randomness.ts'
 import { type CounterRules, TimeCounter } from '../time-counter.ts'
 import { hex } from './hex.ts'
+import { replacedRules } from '../replaced-rules.ts'
 
 /** The options of a generator of time-ordered UUIDs. */
 export interface UuidV7Options {
@@ -25,7 +26,7 @@ export interface UuidV7Options {
   readonly randomness?: Randomness
   readonly observer?: IdObserver
   /** Default: the correct rules. Labs replace them. */
-  readonly rules?: CounterRules
+  readonly [replacedRules]?: CounterRules
 }
 
 const counterMax = 2 ** 26 - 1
@@ -41,7 +42,7 @@ export class UuidV7 implements SyncIdGenerator<string> {
   #time = ''
 
   constructor(options: UuidV7Options = {}) {
-    const { clock = systemClock, randomness = systemRandomness, observer, rules } = options
+    const { clock = systemClock, randomness = systemRandomness, observer } = options
     this.#observer = observer
     this.#clock = clock
     this.#pool = new RandomPool(randomness)
@@ -49,7 +50,7 @@ export class UuidV7 implements SyncIdGenerator<string> {
     // The highest bit starts at 0, as RFC 9562 recommends. So a millisecond always has room for 33
     // million ids.
     const seed = (): number => ((this.#pool.word() & 0x1ff) << 16) | this.#pool.word()
-    this.#place = new TimeCounter(counterMax, seed, rules, observer)
+    this.#place = new TimeCounter(counterMax, seed, options[replacedRules], observer)
   }
 
   nextSync(): string {

@@ -9,6 +9,7 @@ import { IdError } from '../id-error.ts'
 import type { WorkerLease } from '../worker-lease.ts'
 import { type LeaseRules, soundLease } from './rules.ts'
 import type { LentWorker, WorkerLeases } from './worker-leases.ts'
+import { replacedRules } from '../replaced-rules.ts'
 
 /** Says who lends the worker id. */
 export interface LeasedWorkerOptions {
@@ -21,17 +22,20 @@ export interface LeasedWorkerOptions {
    */
   readonly waitMaxMs?: Milliseconds
   /** Default: the correct rules. Labs replace them. */
-  readonly rules?: LeaseRules
+  readonly [replacedRules]?: LeaseRules
 }
 
 /**
  * A leased worker id for `Snowflake.open`, renewed in the background.
  *
  * Close the generator first and the lease second. Then the generator can still save its mark.
+ * `LeasedSnowflake` does this for you, and leases again after a loss.
  */
 export class LeasedWorker implements WorkerLease {
   readonly workerId: number
   readonly mark: HighWaterMark
+  /** Resolves when the lender says that the lease is lost, and after `close`. */
+  readonly ended: Promise<void>
   readonly #lent: LentWorker
   readonly #clock: InterruptibleClock
   readonly #rules: LeaseRules
@@ -41,7 +45,7 @@ export class LeasedWorker implements WorkerLease {
   private constructor(
     lent: LentWorker,
     heldUntilMs: Milliseconds,
-    { clock = systemClock, rules = soundLease }: LeasedWorkerOptions,
+    { clock = systemClock, [replacedRules]: rules = soundLease }: LeasedWorkerOptions,
   ) {
     this.workerId = lent.workerId
     this.mark = lent.mark
@@ -49,18 +53,17 @@ export class LeasedWorker implements WorkerLease {
     this.#clock = clock
     this.#rules = rules
     this.#heldUntilMs = heldUntilMs
+    this.ended = this.#keepOn()
   }
 
   /**
    * Leases an id. Rejects with `exhausted` if all ids are held, or with the error of the lender.
    */
   static async open(options: LeasedWorkerOptions): Promise<LeasedWorker> {
-    const { leases, clock = systemClock, rules = soundLease } = options
+    const { leases, clock = systemClock, [replacedRules]: rules = soundLease } = options
     const { asked, lent } = await lentBy(leases, clock, options.waitMaxMs ?? 60_000)
     const heldUntil = rules.heldUntil(asked, clock.elapsed(), lent.forMs)
-    const worker = new LeasedWorker(lent, heldUntil, options)
-    void worker.#keepOn()
-    return worker
+    return new LeasedWorker(lent, heldUntil, options)
   }
 
   heldUntilMs(): Milliseconds {

@@ -7,6 +7,7 @@ import type { Segment, SegmentStore } from '../../src/segment/segment-store.ts'
 import { repeated } from '../uniqueness.ts'
 import { VirtualTime } from '../virtual-time.ts'
 import { SimStore } from './sim-store.ts'
+import { replacedRules } from '../../src/replaced-rules.ts'
 
 /** One step of the test: a process takes ids, perhaps after a restart. */
 const act = fc.record({
@@ -68,7 +69,7 @@ async function incarnationsOf(
 
 function generatorOf(store: SegmentStore, clock: VirtualTime, rules: SegmentRules): SegmentIds {
   const randomness = { draw: (bytes: Uint8Array): unknown => bytes.fill(128) }
-  return new SegmentIds({ tag: 't', store, clock, randomness, rules })
+  return new SegmentIds({ tag: 't', store, clock, randomness, [replacedRules]: rules })
 }
 
 /** No id repeats, in spite of outages, lost answers and restarts. */

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createSegments } from '../../src/segment/sql-segment-store.ts'
+import { SqlSegmentStore } from '../../src/segment/sql-segment-store.ts'
 import { sqliteOf, type TestDatabase } from '../sql/test-database.ts'
 import { segmentsHold } from './sql-suite.ts'
 
@@ -14,12 +14,12 @@ describe('segments in SQLite', () => {
   test('options that are not valid are refused', async () => {
     const wrong = { code: 'invalid-option' }
     const create = (tag: string, step: number): Promise<void> =>
-      createSegments({ database }, tag, { step })
+      new SqlSegmentStore({ database }).create(tag, { step })
     await expect(create('', 1)).rejects.toMatchObject(wrong)
     await expect(create('x'.repeat(129), 1)).rejects.toMatchObject(wrong)
     await expect(create('x', 0)).rejects.toMatchObject(wrong)
     await expect(create('x', 2 ** 31)).rejects.toMatchObject(wrong)
-    const early = createSegments({ database }, 'x', { step: 1, start: -1n })
+    const early = new SqlSegmentStore({ database }).create('x', { step: 1, start: -1n })
     await expect(early).rejects.toMatchObject(wrong)
   })
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { LeafSegments } from '../../src/segment/leaf-segments.ts'
 import { SegmentIds } from '../../src/segment/segment-ids.ts'
-import { createSegments, SqlSegmentStore } from '../../src/segment/sql-segment-store.ts'
+import { SqlSegmentStore } from '../../src/segment/sql-segment-store.ts'
 import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import { oddNames, similarNames } from '../sql/names.ts'
 import { repeated } from '../uniqueness.ts'
@@ -9,7 +9,7 @@ import { repeated } from '../uniqueness.ts'
 /** The tests of segments, for every database. */
 export function segmentsHold(database: () => SqlDatabase): void {
   test('several processes with one tag get every id once', async () => {
-    await createSegments({ database: database() }, 'shared', { step: 7 })
+    await new SqlSegmentStore({ database: database() }).create('shared', { step: 7 })
     const given = await Promise.all(
       Array.from({ length: 4 }, async () => {
         const store = new SqlSegmentStore({ database: database() })
@@ -23,7 +23,10 @@ export function segmentsHold(database: () => SqlDatabase): void {
   })
 
   test('a load is one statement, and notices a changed step', async () => {
-    await createSegments({ database: database() }, 'changed', { step: 10, description: 'a test' })
+    await new SqlSegmentStore({ database: database() }).create('changed', {
+      step: 10,
+      description: 'a test',
+    })
     const said: string[] = []
     const store = new SqlSegmentStore({
       database: {
@@ -45,7 +48,7 @@ export function segmentsHold(database: () => SqlDatabase): void {
 
   test('a tag that went back or was made again gives an error until it is mended', async () => {
     const tag = 'back'
-    await createSegments({ database: database() }, tag, { step: 10 })
+    await new SqlSegmentStore({ database: database() }).create(tag, { step: 10 })
     const store = new SqlSegmentStore({ database: database() })
     const behind = { code: 'store-behind', message: expect.stringContaining('ids up to 20') }
     await Promise.all([store.load(tag), store.load(tag)])
@@ -53,31 +56,34 @@ export function segmentsHold(database: () => SqlDatabase): void {
     await expect(store.load(tag)).rejects.toMatchObject(behind)
     await database().query(`delete from leaf_alloc where biz_tag = '${tag}'`)
     await expect(store.load(tag)).rejects.toMatchObject({ code: 'no-such-sequence' })
-    await createSegments({ database: database() }, tag, { step: 10 })
+    await new SqlSegmentStore({ database: database() }).create(tag, { step: 10 })
     await expect(store.load(tag)).rejects.toMatchObject(behind)
     await expect(store.load(tag)).rejects.toMatchObject(behind)
     await database().query(`delete from leaf_alloc where biz_tag = '${tag}'`)
-    await createSegments({ database: database() }, tag, { step: 10, start: 21n })
+    await new SqlSegmentStore({ database: database() }).create(tag, { step: 10, start: 21n })
     expect(await store.load(tag)).toEqual({ first: 21n, end: 31n, step: 10 })
   })
 
   test('names that only a byte tells apart are different tags, and odd ones are refused', async () => {
     for (const tag of similarNames) {
-      await createSegments({ database: database() }, tag, { step: 10 })
+      await new SqlSegmentStore({ database: database() }).create(tag, { step: 10 })
       const store = new SqlSegmentStore({ database: database() })
       expect(await store.load(tag, 1)).toEqual({ first: 1n, end: 2n, step: 10 })
     }
     for (const tag of oddNames) {
-      const creating = createSegments({ database: database() }, tag, { step: 10 })
+      const creating = new SqlSegmentStore({ database: database() }).create(tag, { step: 10 })
       await expect(creating).rejects.toMatchObject({ code: 'invalid-option' })
     }
     const description = 'x'.repeat(257)
-    const creating = createSegments({ database: database() }, 'long', { step: 1, description })
+    const creating = new SqlSegmentStore({ database: database() }).create('long', {
+      step: 1,
+      description,
+    })
     await expect(creating).rejects.toMatchObject({ code: 'invalid-option' })
   })
 
   test('ids go up to 2^63 - 1 and no further', async () => {
-    await createSegments({ database: database() }, 'full', { step: 10 })
+    await new SqlSegmentStore({ database: database() }).create('full', { step: 10 })
     const almost = 2n ** 63n - 12n
     await database().query(`update leaf_alloc set max_id = ${almost} where biz_tag = 'full'`)
     const store = new SqlSegmentStore({ database: database() })
@@ -86,8 +92,8 @@ export function segmentsHold(database: () => SqlDatabase): void {
   })
 
   test('tags are created once and listed, and the error for a missing tag names it', async () => {
-    await createSegments({ database: database() }, 'tag', { step: 3 })
-    await createSegments({ database: database() }, 'tag', { step: 4 })
+    await new SqlSegmentStore({ database: database() }).create('tag', { step: 3 })
+    await new SqlSegmentStore({ database: database() }).create('tag', { step: 4 })
     const store = new SqlSegmentStore({ database: database() })
     const leaf = await LeafSegments.open({ store })
     expect(await leaf.tag('tag').nextBatch(4)).toEqual([1n, 2n, 3n, 4n])

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createSequence, DatabaseSequence } from '../../src/sequence/database-sequence.ts'
+import { DatabaseSequence } from '../../src/sequence/database-sequence.ts'
 import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import { sqliteOf, type TestDatabase } from '../sql/test-database.ts'
 import { repeated } from '../uniqueness.ts'
@@ -38,7 +38,7 @@ describe('a sequence', () => {
   test('that reads first and writes later repeats ids, and this test notices', async () => {
     const database = sqliteOf()
     const broken = readThenWrite(database)
-    await createSequence({ database, name: 's' })
+    await new DatabaseSequence({ database, name: 's' }).create()
     const takers = [[3], [2], [4]]
     expect(repeated(await takenBy(broken, 's', takers)).length).toBeGreaterThan(0)
     await database.close()
@@ -47,8 +47,8 @@ describe('a sequence', () => {
   test('refuses options that are not valid', async () => {
     const database = sqliteOf()
     const wrong = { code: 'invalid-option' }
-    const create = (name: string, shape?: object): Promise<void> =>
-      createSequence({ database, name }, shape)
+    const create = async (name: string, shape?: object): Promise<void> =>
+      new DatabaseSequence({ database, name }).create(shape)
     await expect(create('')).rejects.toMatchObject(wrong)
     await expect(create('x'.repeat(129))).rejects.toMatchObject(wrong)
     await expect(create('x', { step: 0n })).rejects.toMatchObject(wrong)
@@ -59,7 +59,7 @@ describe('a sequence', () => {
     expect(() => new DatabaseSequence({ database, name: 'x', table })).toThrow(
       /not a valid name for a table/,
     )
-    await createSequence({ database, name: 'x' })
+    await new DatabaseSequence({ database, name: 'x' }).create()
     const sequence = new DatabaseSequence({ database, name: 'x' })
     await expect(sequence.nextBatch(-1)).rejects.toMatchObject(wrong)
     expect(await sequence.nextBatch(0)).toEqual([])
@@ -80,7 +80,7 @@ describe('a sequence', () => {
 
   test('reports to the observer how many ids it gave and how long this took', async () => {
     const database = sqliteOf()
-    await createSequence({ database, name: 'x' })
+    await new DatabaseSequence({ database, name: 'x' }).create()
     let now = 0
     const told: string[] = []
     const sequence = new DatabaseSequence({

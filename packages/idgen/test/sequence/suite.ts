@@ -1,10 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  createSequence,
-  DatabaseSequence,
-  type SequenceShape,
-} from '../../src/sequence/database-sequence.ts'
+import { DatabaseSequence, type SequenceShape } from '../../src/sequence/database-sequence.ts'
 import { oddNames, similarNames } from '../sql/names.ts'
 import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import { repeated } from '../uniqueness.ts'
@@ -39,7 +35,7 @@ export function sequencesHold(database: () => SqlDatabase, runs: number): void {
   let made = 0
   const create = async (shape?: SequenceShape): Promise<string> => {
     const name = `s${++made}`
-    await createSequence({ database: database(), name }, shape)
+    await new DatabaseSequence({ database: database(), name }).create(shape)
     return name
   }
   const take = async (name: string, count: number): Promise<readonly bigint[]> =>
@@ -78,7 +74,7 @@ export function sequencesHold(database: () => SqlDatabase, runs: number): void {
   test('creating an existing sequence does not change it', async () => {
     const name = await create({ start: 5n })
     expect(await take(name, 2)).toEqual([5n, 6n])
-    await createSequence({ database: database(), name }, { start: 1n })
+    await new DatabaseSequence({ database: database(), name }).create({ start: 1n })
     expect(await take(name, 1)).toEqual([7n])
   })
 
@@ -109,14 +105,13 @@ export function sequencesHold(database: () => SqlDatabase, runs: number): void {
 
   test('names that only a byte tells apart are different sequences', async () => {
     for (const name of similarNames) {
-      await createSequence({ database: database(), name })
+      await new DatabaseSequence({ database: database(), name }).create()
       expect(await take(name, 1)).toEqual([1n])
     }
   })
 
-  test.for(oddNames)('a sequence cannot be called %j', async (name) => {
+  test.for(oddNames)('a sequence cannot be called %j', (name) => {
     const wrong = { code: 'invalid-option' }
-    await expect(createSequence({ database: database(), name })).rejects.toMatchObject(wrong)
     expect(() => new DatabaseSequence({ database: database(), name })).toThrow(
       expect.objectContaining(wrong),
     )

@@ -3,6 +3,7 @@ import { Redis } from 'ioredis'
 import { createClient } from 'redis'
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { ioRedis, nodeRedis, type RedisCommands } from '../../src/redis/redis-commands.ts'
+import { RedisCounter } from '../../src/redis/redis-counter.ts'
 import { SqlRedisFloor } from '../../src/redis/redis-floor.ts'
 import { RedisSequence } from '../../src/redis/redis-sequence.ts'
 import { floorsHold } from '../redis/floor-suite.ts'
@@ -85,6 +86,23 @@ describe.skipIf(!hasServer('redis')).each(Object.keys(clients))(
       const key = `p:{s${names}}:${day}`
       expect(await command('GET', key)).toBe(String((ids.at(-1) as bigint) % 10n ** 10n))
       expect(Number(await command('TTL', key))).toBeGreaterThan(2 * 24 * 3600 - 60)
+    })
+
+    test('counts in a plain key, exactly up to 2^63, and stops while the key is behind', async () => {
+      const { commands: redis, command } = await connected((await server()).url)
+      const [a, b] = [new RedisCounter({ redis, key: 'k' }), new RedisCounter({ redis, key: 'k' })]
+      expect(await Promise.all([a.next(), b.nextBatch(2), a.nextBatch(0), a.next()])).toEqual([
+        1n,
+        [2n, 3n],
+        [],
+        4n,
+      ])
+      await command('SET', 'k', '3')
+      for (let call = 0; call < 3; call++)
+        await expect(a.next()).rejects.toMatchObject({ code: 'store-behind' })
+      await command('SET', 'k', String(2n ** 63n - 2n))
+      expect(await a.next()).toBe(2n ** 63n - 1n)
+      await expect(a.next()).rejects.toMatchObject({ code: 'unavailable' })
     })
 
     test.for([

@@ -1,7 +1,7 @@
 import { hasServer } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, test } from 'vitest'
 import { SegmentIds } from '../../src/segment/segment-ids.ts'
-import { createSegments, SqlSegmentStore } from '../../src/segment/sql-segment-store.ts'
+import { SqlSegmentStore } from '../../src/segment/sql-segment-store.ts'
 import { segmentsHold } from '../segment/sql-suite.ts'
 import type { TestDatabase } from '../sql/test-database.ts'
 import { throughACrash } from './crash.ts'
@@ -32,7 +32,7 @@ function surviveCrashes(served: Served): void {
   test('repeat nothing when the server is killed and restarted', async () => {
     const { server, database } = served
     // With a small step, segments are loaded all the time.
-    await createSegments({ database }, 'killed', { step: 5 })
+    await new SqlSegmentStore({ database }).create('killed', { step: 5 })
     const store = new SqlSegmentStore({ database })
     await throughACrash(server, new SegmentIds({ tag: 'killed', store }))
   })

@@ -1,6 +1,6 @@
 import { hasServer } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, test } from 'vitest'
-import { createSequence, DatabaseSequence } from '../../src/sequence/database-sequence.ts'
+import { DatabaseSequence } from '../../src/sequence/database-sequence.ts'
 import { NativeSequence } from '../../src/sequence/native-sequence.ts'
 import { nativeSequencesHold } from '../sequence/native-suite.ts'
 import { sequencesHold } from '../sequence/suite.ts'
@@ -40,7 +40,7 @@ describe.skipIf(!hasServer('mariadb'))('a sequence in MariaDB', () => {
 function survivesCrashes(served: Served): void {
   test('repeats nothing when the server is killed and restarted', async () => {
     const { server, database } = served
-    await createSequence({ database, name: 'killed' })
+    await new DatabaseSequence({ database, name: 'killed' }).create()
     await throughACrash(server, new DatabaseSequence({ database, name: 'killed' }))
   })
 }

@@ -14,6 +14,7 @@ import type { WorkerLease } from '../../src/worker-lease.ts'
 import { settled, TestClock } from '../test-clock.ts'
 import { TestDisk } from '../test-mark.ts'
 import { VirtualTime } from '../virtual-time.ts'
+import { replacedRules } from '../../src/replaced-rules.ts'
 
 const startMs = 1_700_000_000_000
 /** A layout with four ids in a tick. */
@@ -217,7 +218,7 @@ describe('a clock that goes back', () => {
 
   // The table of ticks.ts.
   test.for<[policy: string, options: Partial<SnowflakeOptions>, after: readonly string[]]>([
-    ['naive', { rules: ignored }, ['100, 0, 0', '101, 0, 0', '102, 0, 0', '103, 0, 0']],
+    ['naive', { [replacedRules]: ignored }, ['100, 0, 0', '101, 0, 0', '102, 0, 0', '103, 0, 0']],
     ['wait', {}, [none, none, '102, 0, 1', '103, 0, 0']],
     [
       'borrow',
@@ -418,10 +419,20 @@ describe('a leased worker id', () => {
         if ((error as IdError).code !== 'lease-lost') throw error
       }
     }
-    const first = await Snowflake.open({ worker: lease(100), layout: small, clock, rules })
+    const first = await Snowflake.open({
+      worker: lease(100),
+      layout: small,
+      clock,
+      [replacedRules]: rules,
+    })
     take('first', first)
     clock.pass(pauseMs)
-    const second = await Snowflake.open({ worker: lease(10_000), layout: small, clock, rules })
+    const second = await Snowflake.open({
+      worker: lease(10_000),
+      layout: small,
+      clock,
+      [replacedRules]: rules,
+    })
     unique.add('second', [await second.next()])
     clock.pass(1500)
     await settled()

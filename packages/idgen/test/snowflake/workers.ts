@@ -9,6 +9,7 @@ import type { SnowflakeRules } from '../../src/snowflake/rules.ts'
 import { Snowflake } from '../../src/snowflake/snowflake.ts'
 import { settled, TestClock } from '../test-clock.ts'
 import { type SaveFate, TestDisk } from '../test-mark.ts'
+import { replacedRules } from '../../src/replaced-rules.ts'
 
 /** One event of a worker. */
 type Event =
@@ -217,7 +218,7 @@ class Worker {
       waitMaxMs: 50,
       clock: this.#clock,
       mark: this.#disk.mark(),
-      rules: this.#rules,
+      [replacedRules]: this.#rules,
     })
   }
 

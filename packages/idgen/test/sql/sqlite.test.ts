@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { createSequence, DatabaseSequence } from '../../src/sequence/database-sequence.ts'
+import { DatabaseSequence } from '../../src/sequence/database-sequence.ts'
 import { sqliteDatabase } from '../../src/sql/sqlite.ts'
 import { VirtualTime } from '../virtual-time.ts'
 
@@ -25,7 +25,7 @@ describe('a SQLite file that another process has locked', () => {
   test('lets the program go on, and gives ids once it is free', async () => {
     const time = new VirtualTime()
     const database = sqliteDatabase(client, { clock: time })
-    await createSequence({ database, name: 's' })
+    await new DatabaseSequence({ database, name: 's' }).create()
     other.exec('begin exclusive')
     const next = new DatabaseSequence({ database, name: 's', clock: time }).next()
     // This code runs, so nothing blocks the program.
@@ -39,7 +39,7 @@ describe('a SQLite file that another process has locked', () => {
   test('is an error after a while', async () => {
     const time = new VirtualTime()
     const database = sqliteDatabase(client, { clock: time, waitMaxMs: 1_000 })
-    await createSequence({ database, name: 's' })
+    await new DatabaseSequence({ database, name: 's' }).create()
     other.exec('begin exclusive')
     const next = new DatabaseSequence({ database, name: 's', clock: time }).next()
     const refusal = { code: 'unavailable', message: expect.stringContaining('locked') }

@@ -6,6 +6,7 @@ import { LeasedWorker } from '../../src/worker/leased-worker.ts'
 import { type LeaseRules, leaseFlaws, soundLease } from '../../src/worker/rules.ts'
 import { VirtualTime } from '../virtual-time.ts'
 import { SimLeases } from './sim-leases.ts'
+import { replacedRules } from '../../src/replaced-rules.ts'
 
 const leaseMs = 1_000
 
@@ -14,7 +15,9 @@ async function opened(
   leases: SimLeases,
   rules: LeaseRules = soundLease,
 ): Promise<LeasedWorker | undefined> {
-  const opening = LeasedWorker.open({ leases, clock: time, rules }).catch(() => undefined)
+  const opening = LeasedWorker.open({ leases, clock: time, [replacedRules]: rules }).catch(
+    () => undefined,
+  )
   await time.run(leases.askingMs + leases.answeringMs)
   return opening
 }

@@ -1,0 +1,72 @@
+import { orAborted, throwIfAborted } from '@lockstep/process'
+import { CounterMemory, type IdRange } from '../counter-memory.ts'
+import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
+import { IdError } from '../id-error.ts'
+import type { RedisCommands } from './redis-commands.ts'
+
+/** Says which key counts. */
+export interface RedisCounterOptions {
+  readonly redis: RedisCommands
+  /** Holds the last id. A missing key counts as 0. Other programs may use `INCR` on it. */
+  readonly key: string
+}
+
+/**
+ * Returns the counter before it grew. Values: count, the last id of the caller. A counter behind that
+ * id stays as it is, or refused calls would move it up into the ids of other callers. Numbers of Lua
+ * have 53 bits, so the script compares texts.
+ */
+const take = `
+local at, known = redis.call('GET', KEYS[1]) or '0', ARGV[2]
+if #at > #known or (#at == #known and at >= known) then redis.call('INCRBY', KEYS[1], ARGV[1]) end
+return at`
+
+/**
+ * Gives 1, 2, 3 and so on from one key in Redis, with one round trip for each call.
+ *
+ * Ids repeat if Redis loses writes, by a restart or a failover. This object refuses with
+ * `store-behind` while the key is behind its own ids, but it knows nothing of other processes.
+ * `RedisSequence` survives such a loss, and needs a SQL database for that.
+ */
+export class RedisCounter implements IdGenerator<bigint> {
+  readonly #options: RedisCounterOptions
+  readonly #given = new CounterMemory()
+
+  constructor(options: RedisCounterOptions) {
+    this.#options = options
+  }
+
+  next(options?: NextOptions): Promise<bigint> {
+    return this.#firstOf(1, options)
+  }
+
+  async nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
+    checkBatch(count)
+    if (count === 0) return []
+    const first = await this.#firstOf(count, options)
+    return Array.from({ length: count }, (_, index) => first + BigInt(index))
+  }
+
+  async #firstOf(count: number, { signal }: NextOptions = {}): Promise<bigint> {
+    throwIfAborted(signal)
+    const taken = this.#given.take(`counter '${this.#options.key}'`, (after) =>
+      this.#ask(count, after),
+    )
+    return ((await orAborted(taken, signal)) as IdRange).first
+  }
+
+  async #ask(count: number, after: bigint): Promise<IdRange> {
+    const { redis, key } = this.#options
+    try {
+      const [at = 'nothing'] = await redis.eval(
+        take,
+        [key],
+        [String(count), after < 0n ? '' : String(after)],
+      )
+      return { first: BigInt(at) + 1n, last: BigInt(at) + BigInt(count) }
+    } catch (cause) {
+      const text = `Redis did not count '${key}': check the server, and that the key holds a number below 2^63`
+      throw new IdError('unavailable', text, { cause })
+    }
+  }
+}
