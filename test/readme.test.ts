@@ -10,8 +10,11 @@ const read = (name: string): string => readFileSync(join(root, name), 'utf8')
 /** The examples that are whole programs and need no server: the document, and their place in it. */
 const examples = [
   ['framework', 0],
+  ['host', 0],
   ['idgen', 0],
+  ['idgen', 1],
   ['lock', 0],
+  ['patterns', 0],
   ['raft', 0],
   ['raft', 2],
   ['zab', 0],

@@ -6,8 +6,6 @@
  *
  * @example
  * ```ts
- * import { checkBound } from '@lockstep/patterns/bound'
- *
  * checkBound('sizeMax', 8, 1)
  * checkBound('sizeMax', Infinity, 1)
  * let refusals = 0

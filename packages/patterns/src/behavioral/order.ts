@@ -15,8 +15,6 @@ const table = {
  *
  * @example
  * ```ts
- * import { orderLifecycle } from '@lockstep/patterns/behavioral/order'
- *
  * const order = orderLifecycle.start(
  *   { paidCents: 0, priceCents: 500 },
  *   { guard: { created: { pay: ({ paidCents, priceCents }) => paidCents >= priceCents } } },

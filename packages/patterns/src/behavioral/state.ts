@@ -33,18 +33,31 @@ export type StateOf<T extends Table> = keyof T & string
 export type EventOf<T extends Table, S extends StateOf<T> = StateOf<T>> =
   S extends StateOf<T> ? keyof T[S] & string : never
 
+/** The payload of an event, as a list of arguments. It is empty if `Payloads` does not name the event. */
+type PayloadOf<Payloads, E> = E extends keyof Payloads ? [payload: Payloads[E]] : []
+
+type Hook<Context, Result> = (context: Context, payload: unknown) => Result
+
+/** An event with its own payload. */
+type Sent<Payloads, E> = E extends string ? [event: E, ...PayloadOf<Payloads, E>] : never
+
 /** One function for each of some transitions. */
-type PerTransition<T extends Table, F> = {
-  readonly [S in StateOf<T>]?: { readonly [E in EventOf<T, S>]?: F }
+type PerTransition<T extends Table, Context, Payloads, Result> = {
+  readonly [S in StateOf<T>]?: {
+    readonly [E in EventOf<T, S>]?: (context: Context, ...payload: PayloadOf<Payloads, E>) => Result
+  }
 }
 
-/** Functions that run around a transition, in this order: `guard`, `exit`, `action`, `entry`. */
-export interface Behaviour<T extends Table, Context> {
+/**
+ * Functions that run around a transition, in this order: `guard`, `exit`, `action`, `entry`.
+ * `Payloads` says what events carry, such as `{ pay: number }`. Guards and actions get the payload.
+ */
+export interface Behaviour<T extends Table, Context, Payloads = object> {
   /** Allows a transition or refuses it. Must not change anything. */
-  readonly guard?: PerTransition<T, (context: Context) => boolean>
+  readonly guard?: PerTransition<T, Context, Payloads, boolean>
   readonly exit?: { readonly [S in StateOf<T>]?: (context: Context) => void }
   /** Runs before the state changes. If it throws, the transition has not happened. */
-  readonly action?: PerTransition<T, (context: Context) => void>
+  readonly action?: PerTransition<T, Context, Payloads, void>
   readonly entry?: { readonly [S in StateOf<T>]?: (context: Context) => void }
 }
 
@@ -166,11 +179,11 @@ export class Machine<const T extends Table> {
    *
    * @throws {TransitionRefused} `unknown-state`
    */
-  start<Context>(
+  start<Context, Payloads = object>(
     context: Context,
-    behaviour: Behaviour<T, Context> = {},
+    behaviour: Behaviour<T, Context, Payloads> = {},
     state: string = this.initial,
-  ): MachineInstance<T, Context> {
+  ): MachineInstance<T, Context, Payloads> {
     this.#waysFrom(state)
     return new MachineInstance(this, context, behaviour, state)
   }
@@ -217,17 +230,17 @@ function ownOf<Hooks extends object, K extends keyof Hooks>(
  *   throw new Error('the door is closed')
  * ```
  */
-export class MachineInstance<T extends Table, Context> {
+export class MachineInstance<T extends Table, Context, Payloads = object> {
   readonly #machine: Machine<T>
   readonly #context: Context
-  readonly #behaviour: Behaviour<T, Context>
+  readonly #behaviour: Behaviour<T, Context, Payloads>
   #state: StateOf<T>
   #busy = false
 
   constructor(
     machine: Machine<T>,
     context: Context,
-    behaviour: Behaviour<T, Context>,
+    behaviour: Behaviour<T, Context, Payloads>,
     state: StateOf<T>,
   ) {
     this.#machine = machine
@@ -242,8 +255,13 @@ export class MachineInstance<T extends Table, Context> {
   }
 
   /** Whether `send` would take this event now. */
-  can(event: EventOf<T>): boolean {
-    return !this.#busy && this.#machine.eventsFrom(this.#state).includes(event) && this.#may(event)
+  can(...sent: Sent<Payloads, EventOf<T>>): boolean {
+    const [event, payload] = sent as readonly unknown[] as readonly [EventOf<T>, unknown]
+    return (
+      !this.#busy &&
+      this.#machine.eventsFrom(this.#state).includes(event) &&
+      this.#may(event, payload)
+    )
   }
 
   /**
@@ -251,18 +269,19 @@ export class MachineInstance<T extends Table, Context> {
    *
    * @throws {TransitionRefused} and the errors of hooks
    */
-  send(event: EventOf<T>): StateOf<T> {
+  send(...sent: Sent<Payloads, EventOf<T>>): StateOf<T> {
+    const [event, payload] = sent as readonly unknown[] as readonly [EventOf<T>, unknown]
     const from = this.#state
     if (this.#busy) {
       throw new TransitionRefused('busy', from, `${event} came in the middle of a transition`)
     }
     const target = this.#machine.target(from, event)
-    if (!this.#may(event))
+    if (!this.#may(event, payload))
       throw new TransitionRefused('guarded', from, `the guard refuses ${event}`)
     this.#busy = true
     try {
       ownOf(this.#behaviour.exit, from)?.(this.#context)
-      this.#per(this.#behaviour.action, event)?.(this.#context)
+      this.#per(this.#behaviour.action, event)?.(this.#context, payload)
       this.#state = target
       ownOf(this.#behaviour.entry, target)?.(this.#context)
     } finally {
@@ -271,12 +290,17 @@ export class MachineInstance<T extends Table, Context> {
     return target
   }
 
-  #may(event: EventOf<T>): boolean {
-    return this.#per(this.#behaviour.guard, event)?.(this.#context) ?? true
+  #may(event: EventOf<T>, payload: unknown): boolean {
+    return this.#per(this.#behaviour.guard, event)?.(this.#context, payload) ?? true
   }
 
-  #per<F>(functions: PerTransition<T, F> | undefined, event: EventOf<T>): F | undefined {
-    const here = ownOf(functions, this.#state) as Readonly<Record<string, F>> | undefined
+  #per<Result>(
+    functions: PerTransition<T, Context, Payloads, Result> | undefined,
+    event: EventOf<T>,
+  ): Hook<Context, Result> | undefined {
+    const here = ownOf(functions, this.#state) as
+      | Readonly<Record<string, Hook<Context, Result>>>
+      | undefined
     return ownOf(here, event)
   }
 }

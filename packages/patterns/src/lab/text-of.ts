@@ -8,8 +8,6 @@ const lengthMax = 48
  *
  * @example
  * ```ts
- * import { textOf } from '@lockstep/patterns/lab/text-of'
- *
  * const text = textOf({ at: [1, 'x'], by: () => 1 }, () => undefined)
  * if (text !== "{ at: [1, 'x'], by: function }") throw new Error(text)
  * ```

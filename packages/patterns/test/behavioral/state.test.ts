@@ -212,3 +212,19 @@ test('an event may have the name of an inherited method', () => {
   const chart = new Chart({ initial: 'a', states: { a: { on: { valueOf: 'b' } }, b: {} } })
   expect(chart.start(null, { guard: { a: {} } }).send('valueOf')).toBe('b')
 })
+
+test('an event brings its payload to guard and action, and the compiler asks for it', () => {
+  const till = new Machine('open', { open: { pay: 'open', close: 'closed' }, closed: {} })
+  const paid: number[] = []
+  const instance = till.start<number[], { pay: number }>(paid, {
+    guard: { open: { pay: (_, cents) => cents > 0 } },
+    action: { open: { pay: (list, cents) => list.push(cents) } },
+  })
+  instance.send('pay', 5)
+  expect(() => instance.send('pay', -1)).toThrow('the guard refuses pay')
+  // @ts-expect-error This event needs its payload.
+  expect(instance.can('pay')).toBe(false)
+  // @ts-expect-error This event has no payload.
+  expect(instance.can('close', 1)).toBe(true)
+  expect([instance.can('pay', 1), instance.send('close'), paid]).toEqual([true, 'closed', [5]])
+})

@@ -8,8 +8,6 @@
  *
  * @example
  * ```ts
- * import { AccessError, readIndex } from '@lockstep/patterns/behavioral/interpreter/access'
- *
  * try {
  *   readIndex([1], {}, 'safe')
  * } catch (error) {
@@ -91,8 +89,6 @@ function member(target: unknown, name: string, access: Access): unknown {
  *
  * @example
  * ```ts
- * import { readProperty } from '@lockstep/patterns/behavioral/interpreter/access'
- *
  * if (readProperty({ term: 3 }, 'term', 'safe') !== 3) throw new Error('term is an own property')
  * if (readProperty({}, 'toString', 'safe') !== undefined) throw new Error('toString is inherited')
  * ```
@@ -111,8 +107,6 @@ export function readProperty(target: unknown, name: string, access: Access): unk
  *
  * @example
  * ```ts
- * import { call } from '@lockstep/patterns/behavioral/interpreter/access'
- *
  * const largest = call(Math.max, undefined, 'max', [1, 5, 2])
  * if (largest !== 5) throw new Error(String(largest))
  * ```
@@ -141,8 +135,6 @@ export function call(
  *
  * @example
  * ```ts
- * import { callMethod } from '@lockstep/patterns/behavioral/interpreter/access'
- *
  * const text = callMethod('leader', 'toUpperCase', [], 'safe')
  * if (text !== 'LEADER') throw new Error(String(text))
  * ```
@@ -162,8 +154,6 @@ export function callMethod(
  *
  * @example
  * ```ts
- * import { readIndex } from '@lockstep/patterns/behavioral/interpreter/access'
- *
  * if (readIndex(['a', 'b'], 1, 'safe') !== 'b') throw new Error('b has the index 1')
  * ```
  */
@@ -186,8 +176,6 @@ export function readIndex(target: unknown, index: unknown, access: Access): unkn
  *
  * @example
  * ```ts
- * import { elementsOf } from '@lockstep/patterns/behavioral/interpreter/access'
- *
  * const elements = elementsOf(new Set([1, 2]), 'safe')
  * if (elements.length !== 2) throw new Error(String(elements))
  * ```

@@ -36,8 +36,6 @@ const WORDS: ReadonlyMap<string, string> = new Map([
  *
  * @example
  * ```ts
- * import { isReserved } from '@lockstep/patterns/behavioral/interpreter/tokens'
- *
  * if (!isReserved('and') || isReserved('land')) throw new Error('and is an operator')
  * ```
  */
@@ -95,8 +93,6 @@ function tokenAt(text: string, at: number, afterDot: boolean): readonly [Token, 
  *
  * @example
  * ```ts
- * import { tokenize } from '@lockstep/patterns/behavioral/interpreter/tokens'
- *
  * const words = tokenize("role == 'leader'").map(({ text }) => text)
  * if (words.join('|') !== 'role|==|leader|') throw new Error(words.join('|'))
  * ```

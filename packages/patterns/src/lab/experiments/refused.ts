@@ -3,8 +3,6 @@
  *
  * @example
  * ```ts
- * import { refused } from '@lockstep/patterns/lab/experiments/refused'
- *
  * refused(() => JSON.parse('no'))
  * ```
  */
@@ -22,8 +20,6 @@ export function refused(attempt: () => unknown): void {
  *
  * @example
  * ```ts
- * import { rejected } from '@lockstep/patterns/lab/experiments/refused'
- *
  * await rejected(Promise.reject(new Error('no')))
  * ```
  */
