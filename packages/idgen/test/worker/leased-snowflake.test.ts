@@ -37,8 +37,9 @@ function staysUniqueAndRecovers(options: Partial<LeasedSnowflakeOptions>) {
         made.push(...all.map((ids) => ids.next()))
         await time.run(round * 100)
       }
+      await after(1500, Promise.all(made))
     }
-    expect(new Set(await after(3000, Promise.all(made))).size).toBe(made.length)
+    expect(new Set(await Promise.all(made)).size).toBe(made.length)
     expect(new Set(all.map((ids) => ids.nextSync())).size).toBe(all.length)
   })
 }
