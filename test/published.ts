@@ -26,7 +26,9 @@ export const published: readonly PublishedPackage[] = globSync(
 
 /** What a program can import of a package. Paths with a `*` are left out. */
 export function entryPointsOf({ name, exports = {} }: PublishedPackage): readonly string[] {
-  return Object.keys(exports).flatMap((path) => (/[*]|json$/.test(path) ? [] : [join(name, path)]))
+  return Object.keys(exports).flatMap((path) =>
+    exports[path] === null || /[*]|json$/.test(path) ? [] : [join(name, path)],
+  )
 }
 
 /** The blocks of TypeScript in the README of a package. */

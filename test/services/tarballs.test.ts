@@ -1,9 +1,11 @@
 import { basename, dirname, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
-import { temporaryDirectory } from '@lockstep/servers'
+import { freePorts, temporaryDirectory } from '@lockstep/servers'
 import { build } from 'vite'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { entryPointsOf, examplesOf, promisedBy, published } from '../published.ts'
+import { CounterService } from './counter-service.ts'
 import { OutsideProject, outputOf, pack } from './outside-project.ts'
 
 const directory = await temporaryDirectory('lockstep-tarballs-')
@@ -68,6 +70,87 @@ test.each(libraries)('the README of $name has an example that does what it says'
   expect(await typeErrorsOf('--skipLibCheck', '--allowImportingTsExtensions', file)).toBe('')
   const printed = await outputOf(dirname(file), process.execPath, [file])
   expect(printed.split('\n')).toEqual(promisedBy(example))
+})
+
+describe('the counter service in the README of Raft', () => {
+  const code =
+    published
+      .flatMap((one) => (one.name === '@lockstep/raft' ? examplesOf(one) : []))
+      .find((example) => example.startsWith('// service.ts')) ?? ''
+
+  test('has at most 30 lines, which a strict compiler accepts', async () => {
+    expect(code.trim().split('\n').length).toBeLessThanOrEqual(30)
+    expect(await typeErrorsOf('--skipLibCheck', await project.write('service.ts', code))).toBe('')
+  })
+
+  test('counts each request once through a rolling restart and kill -9, without optional packages', {
+    timeout: 300_000,
+  }, async () => {
+    const bare = new OutsideProject(join(directory.path, 'bare'))
+    const needed = published.filter(({ name }) => /\/(raft|host|process|sim|check)$/.test(name))
+    await bare.install(needed, [], ['--omit=optional'])
+    await expect(bare.run(process.execPath, '-e', "require('@node-rs/crc32')")).rejects.toThrow(
+      'Cannot find',
+    )
+    const file = await bare.write('service.ts', code)
+    const ports = await freePorts(6)
+    const peers = ports.slice(3).map((port) => `127.0.0.1:${port}`)
+    const services = ports
+      .slice(0, 3)
+      .map((port, i) => new CounterService(file, `n${i + 1}`, port, peers))
+    const load = new AbortController()
+    onTestFinished(async () => {
+      load.abort()
+      await Promise.all(services.map((one) => one.end('SIGKILL')))
+    })
+
+    const answers: { readonly by: CounterService; readonly count: number }[] = []
+    let unknown = 0
+    let leader: string | undefined
+    const callers = services.map(async (by) => {
+      by.start()
+      while (!load.signal.aborted) {
+        const answer = await by.ask('POST')
+        if (answer === 'unknown') unknown++
+        if (typeof answer === 'string') await sleep(20)
+        else {
+          answers.push({ by, count: answer.count })
+          leader = answer.leader ?? leader
+        }
+      }
+    })
+    const count = async (...some: readonly CounterService[]): Promise<void> => {
+      const from = answers.length
+      const fewest = () =>
+        Math.min(...some.map((one) => answers.slice(from).filter(({ by }) => by === one).length))
+      await expect.poll(fewest, { timeout: 60_000 }).toBeGreaterThan(5)
+    }
+    const restart = async (id: string | undefined, signal: NodeJS.Signals): Promise<unknown> => {
+      const service = services.find((one) => one.id === id)
+      const end = await service?.end(signal)
+      await count(...services.filter((one) => one !== service))
+      service?.start()
+      await count(...services)
+      return end
+    }
+
+    await count(...services)
+    for (const { id } of services) expect(await restart(id, 'SIGTERM')).toBe(0)
+    for (let kill = 0; kill < 2; kill++) expect(await restart(leader, 'SIGKILL')).toBe('SIGKILL')
+    load.abort()
+    await Promise.all(callers)
+
+    // A lost request would repeat a count. One that counted twice would leave a gap.
+    const counts = new Set(answers.map((answer) => answer.count))
+    expect(counts.size).toBe(answers.length)
+    const isExplained = (last: number) => last >= counts.size && last <= counts.size + unknown
+    for (const one of services) {
+      await expect
+        .poll(() => one.ask('GET'), { timeout: 60_000 })
+        .toMatchObject({ count: expect.toSatisfy(isExplained) })
+    }
+    expect(await Promise.all(services.map((one) => one.end('SIGTERM')))).toEqual([0, 0, 0])
+  })
 })
 
 describe('a bundle for browsers', () => {
