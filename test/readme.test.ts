@@ -11,9 +11,13 @@ const read = (name: string): string => readFileSync(join(root, name), 'utf8')
 const examples = [
   ['cluster', 2],
   ['framework', 0],
+  ['host', 0],
   ['idgen', 0],
+  ['idgen', 1],
   ['lock', 0],
+  ['patterns', 0],
   ['raft', 0],
+  ['raft', 2],
   ['zab', 0],
   ['zab', 1],
 ] as const

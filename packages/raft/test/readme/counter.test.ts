@@ -5,7 +5,9 @@ import { fileURLToPath } from 'node:url'
 import { connectClient } from '@lockstep/host'
 import { run } from '@lockstep/sim'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { paper, replicated } from '../../src/index.ts'
+import { completeConfig } from '../../src/core/config.ts'
+import { RaftNode } from '../../src/core/node.ts'
+import { paper } from '../../src/core/rules.ts'
 import { counterLab } from './counter-lab.ts'
 import { type CounterModule, counterText, workFolder, writeCounter } from './example.ts'
 
@@ -51,8 +53,12 @@ describe('the counter in the README', () => {
         restore: (saved: number) => void (count = saved),
       }
     }
-    const forgetful = replicated(machine, { nodes: ids }, { ...paper, mayApply: () => true })
-    const lab = counterLab(counter, forgetful)
+    const forgetful = { ...paper, mayApply: () => true }
+    const config = completeConfig({ nodes: ids })
+    const lab = counterLab(
+      counter,
+      (context) => new RaftNode(context, config, forgetful, machine()),
+    )
     expect((await run(lab, lab.scenario)).verdict.is).toBe('violated')
   })
 
@@ -73,13 +79,13 @@ describe('the counter in the README', () => {
     const process = nodes.find(({ id }) => id === leader)?.child as ChildProcess
     process.kill('SIGKILL')
     for (let count = 11; count <= 20; count++) await added(client, count)
-    expect(await client.query(undefined)).toEqual({ type: 'ok', value: 20 })
+    expect(await client.query(undefined)).toBe(20)
   }, 60_000)
 })
 
 /** Adds one, after which the counter must have this value: a retry that counted twice would show. */
 async function added(client: ReturnType<CounterModule['connect']>, count: number): Promise<void> {
-  expect(await client.propose(1)).toEqual({ type: 'ok', value: count })
+  expect(await client.propose(1)).toBe(count)
 }
 
 /** The node that answers as the leader. */

@@ -1,0 +1,195 @@
+import { basename, dirname, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { gzipSync } from 'node:zlib'
+import { freePorts, temporaryDirectory } from '@lockstep/servers'
+import { build } from 'vite'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { entryPointsOf, examplesOf, promisedBy, published } from '../published.ts'
+import { CounterService } from './counter-service.ts'
+import { OutsideProject, outputOf, pack } from './outside-project.ts'
+
+const directory = await temporaryDirectory('lockstep-tarballs-')
+const project = new OutsideProject(join(directory.path, 'all'))
+const libraries = published.filter(({ folder }) => basename(dirname(folder)) === 'packages')
+const entryPoints = libraries.flatMap(entryPointsOf)
+/** The Node that runs npm. It may be older than the Node of our tools. */
+const machineNode = process.env['npm_node_execpath'] ?? process.execPath
+
+beforeAll(async () => {
+  await pack(directory.path)
+  await project.install(published, ['typescript', '@types/node', '@electric-sql/pglite'])
+}, 600_000)
+
+afterAll(() => directory.remove())
+
+/** Checks the types of files, and those of all packages that they import. */
+function typeErrorsOf(...files: readonly string[]): Promise<string> {
+  const strict = ['--strict', '--exactOptionalPropertyTypes', '--noUncheckedIndexedAccess']
+  const ofNode = ['--module', 'nodenext', '--target', 'esnext', '--types', 'node']
+  return project.run('node_modules/.bin/tsc', '--noEmit', ...strict, ...ofNode, ...files)
+}
+
+describe('every entry point', () => {
+  test.each([
+    ['module', 'await import'],
+    ['commonjs', 'require'],
+  ])('loads in a program of the type %s', async (type, load) => {
+    const code = `for (const name of process.argv.slice(1)) if (${load}(name)) console.log(name)`
+    const loaded = await project.run(
+      machineNode,
+      `--input-type=${type}`,
+      '-e',
+      code,
+      ...entryPoints,
+    )
+    expect(loaded.split('\n')).toEqual(entryPoints)
+  })
+
+  test('has types that a strict compiler accepts', async () => {
+    const lines = entryPoints.map((name, i) => `export * as entry${i} from '${name}'`)
+    expect(await typeErrorsOf(await project.write('all.ts', lines.join('\n')))).toBe('')
+  })
+
+  test('has types that refuse a planted mistake', async () => {
+    const code =
+      "import { Ulid } from '@lockstep/idgen'\nexport const id: number = new Ulid().nextSync()"
+    await expect(typeErrorsOf(await project.write('wrong.ts', code))).rejects.toThrow('TS2322')
+  })
+})
+
+test.each(libraries)('the README of $name has an example that does what it says', async (one) => {
+  const folder = basename(one.folder)
+  const examples = examplesOf(one)
+  // An example may need other files. Such a file has its name in its first line.
+  for (const code of examples) {
+    const [, name] = /^\/\/ ([\w-]+\.ts)\n/.exec(code) ?? []
+    if (name !== undefined) await project.write(join(folder, name), code)
+  }
+  const example = examples.find((code) => promisedBy(code).length > 0) ?? ''
+  const file = await project.write(join(folder, 'example.ts'), example)
+  expect(await typeErrorsOf('--skipLibCheck', '--allowImportingTsExtensions', file)).toBe('')
+  const printed = await outputOf(dirname(file), process.execPath, [file])
+  expect(printed.split('\n')).toEqual(promisedBy(example))
+})
+
+describe('the counter service in the README of Raft', () => {
+  const code =
+    published
+      .flatMap((one) => (one.name === '@lockstep/raft' ? examplesOf(one) : []))
+      .find((example) => example.startsWith('// service.ts')) ?? ''
+
+  test('has at most 30 lines, which a strict compiler accepts', async () => {
+    expect(code.trim().split('\n').length).toBeLessThanOrEqual(30)
+    expect(await typeErrorsOf('--skipLibCheck', await project.write('service.ts', code))).toBe('')
+  })
+
+  test('counts each request once through a rolling restart and kill -9, without optional packages', {
+    timeout: 300_000,
+  }, async () => {
+    const bare = new OutsideProject(join(directory.path, 'bare'))
+    const needed = published.filter(({ name }) => /\/(raft|host|process|sim|check)$/.test(name))
+    await bare.install(needed, [], ['--omit=optional'])
+    await expect(bare.run(process.execPath, '-e', "require('@node-rs/crc32')")).rejects.toThrow(
+      'Cannot find',
+    )
+    const file = await bare.write('service.ts', code)
+    const ports = await freePorts(6)
+    const peers = ports.slice(3).map((port) => `127.0.0.1:${port}`)
+    const services = ports
+      .slice(0, 3)
+      .map((port, i) => new CounterService(file, `n${i + 1}`, port, peers))
+    const load = new AbortController()
+    onTestFinished(async () => {
+      load.abort()
+      await Promise.all(services.map((one) => one.end('SIGKILL')))
+    })
+
+    const answers: { readonly by: CounterService; readonly count: number }[] = []
+    let unknown = 0
+    let leader: string | undefined
+    const callers = services.map(async (by) => {
+      by.start()
+      while (!load.signal.aborted) {
+        const answer = await by.ask('POST')
+        if (answer === 'unknown') unknown++
+        if (typeof answer === 'string') await sleep(20)
+        else {
+          answers.push({ by, count: answer.count })
+          leader = answer.leader ?? leader
+        }
+      }
+    })
+    const count = async (...some: readonly CounterService[]): Promise<void> => {
+      const from = answers.length
+      const fewest = () =>
+        Math.min(...some.map((one) => answers.slice(from).filter(({ by }) => by === one).length))
+      await expect.poll(fewest, { timeout: 60_000 }).toBeGreaterThan(5)
+    }
+    const restart = async (id: string | undefined, signal: NodeJS.Signals): Promise<unknown> => {
+      const service = services.find((one) => one.id === id)
+      const end = await service?.end(signal)
+      await count(...services.filter((one) => one !== service))
+      service?.start()
+      await count(...services)
+      return end
+    }
+
+    await count(...services)
+    for (const { id } of services) expect(await restart(id, 'SIGTERM')).toBe(0)
+    for (let kill = 0; kill < 2; kill++) expect(await restart(leader, 'SIGKILL')).toBe('SIGKILL')
+    load.abort()
+    await Promise.all(callers)
+
+    // A lost request would repeat a count. One that counted twice would leave a gap.
+    const counts = new Set(answers.map((answer) => answer.count))
+    expect(counts.size).toBe(answers.length)
+    const isExplained = (last: number) => last >= counts.size && last <= counts.size + unknown
+    for (const one of services) {
+      await expect
+        .poll(() => one.ask('GET'), { timeout: 60_000 })
+        .toMatchObject({ count: expect.toSatisfy(isExplained) })
+    }
+    expect(await Promise.all(services.map((one) => one.end('SIGTERM')))).toEqual([0, 0, 0])
+  })
+})
+
+describe('a bundle for browsers', () => {
+  /** Throws if the code needs a module of Node. */
+  async function bundled(name: string, from: string): Promise<string> {
+    const entry = await project.write(`${name}.js`, `export { ${name} } from '@lockstep/${from}'`)
+    const built = await build({
+      root: project.path,
+      configFile: false,
+      logLevel: 'silent',
+      build: {
+        write: false,
+        lib: { entry, name: 'bundle', fileName: 'bundle', formats: ['iife'] },
+        rolldownOptions: {
+          external: (id) => {
+            if (id.startsWith('node:')) throw new Error(`${name} needs ${id}`)
+          },
+        },
+      },
+    })
+    return [built]
+      .flat()
+      .map((one) => ('output' in one ? one.output[0].code : ''))
+      .join('')
+  }
+
+  test.each([
+    { name: 'UuidV7', from: 'idgen', bytesMax: 2_000 },
+    { name: 'Snowflake', from: 'idgen', bytesMax: 7_000 },
+    { name: 'judgeLinearizable', from: 'check', bytesMax: 8_000 },
+    { name: 'run', from: 'sim', bytesMax: 16_000 },
+    { name: 'raftLab', from: 'raft/lab', bytesMax: 160_000 },
+  ])('has $name in $bytesMax bytes, compressed', async ({ name, from, bytesMax }) => {
+    const code = await bundled(name, from)
+    expect(code).toContain(name)
+    expect(gzipSync(code).length).toBeLessThanOrEqual(bytesMax)
+  })
+
+  test('cannot have the host, which needs Node', async () => {
+    await expect(bundled('startNode', 'host')).rejects.toThrow('needs node:')
+  })
+})
