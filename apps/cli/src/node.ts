@@ -19,6 +19,7 @@ interface NodeCommandOptions extends LiveChoices {
   readonly join?: boolean
   readonly cluster?: string
   readonly metricsPort?: number
+  readonly metricsHost: string
 }
 
 export function addNode(program: Command): void {
@@ -40,9 +41,10 @@ export function addNode(program: Command): void {
   withLiveChoices(node)
     .option(
       '--metrics-port <number>',
-      'serves /metrics, /health and /ready on 127.0.0.1; port 0 takes any free one',
+      'serves /metrics, /health and /ready; port 0 takes any free one',
       port,
     )
+    .option('--metrics-host <address>', 'the address of that port', '127.0.0.1')
     .addHelpText(
       'after',
       '\nExample:\n  lockstep node raft --id n1 --dir ./n1 --listen 127.0.0.1:7001 --nodes 3',
@@ -59,7 +61,7 @@ async function nodeCommand(source: string, options: NodeCommandOptions): Promise
     flaw: flaws = [],
     set: settings,
   } = options
-  const { id, peers: others, listen, secretFile, metricsPort, logLevel } = options
+  const { id, peers: others, listen, secretFile, metricsPort, metricsHost, logLevel } = options
   await runNode(lab, {
     id,
     cluster,
@@ -72,6 +74,7 @@ async function nodeCommand(source: string, options: NodeCommandOptions): Promise
     flaws,
     settings,
     metricsPort,
+    metricsHost,
     logLevel,
   })
 }

@@ -124,7 +124,7 @@ interface Watched {
 
 /** Starts the node with its log. Serves its metrics too, if `metricsPort` is given. */
 async function startWatched(lab: Lab, options: LiveNodeOptions, log: NodeLog): Promise<Watched> {
-  const { metricsPort } = options
+  const { metricsPort, metricsHost } = options
   if (metricsPort === undefined) return { node: await start(lab, options, log) }
   const { NodeMetrics } = await import('./metrics/node-metrics.ts')
   const metrics = new NodeMetrics(lab)
@@ -136,7 +136,7 @@ async function startWatched(lab: Lab, options: LiveNodeOptions, log: NodeLog): P
     },
   })
   try {
-    return { node, metrics: await serveMetrics(metrics, node, metricsPort) }
+    return { node, metrics: await serveMetrics(metrics, node, metricsPort, metricsHost) }
   } catch (error) {
     await node.stop(0)
     if (!(error instanceof Error && 'code' in error && error.code === 'EADDRINUSE')) throw error

@@ -25,8 +25,10 @@ export interface LiveNodeOptions {
   readonly flaws?: readonly string[] | undefined
   /** Settings of the lab, by name. */
   readonly settings?: Readonly<Record<string, unknown>> | undefined
-  /** Where the node serves metrics on the loopback address; port 0 takes any free one. It serves none by default. */
+  /** Where the node serves metrics; port 0 takes any free one. It serves none by default. */
   readonly metricsPort?: number | undefined
+  /** The address of that port; loopback by default. Everybody who reaches it may read the metrics. */
+  readonly metricsHost?: string | undefined
   /** The least level of a line in the node's log; `info` by default. */
   readonly logLevel?: LogLevel | undefined
 }
@@ -43,6 +45,7 @@ const nodeOptions = v.strictObject({
   flaws: v.optional(v.array(v.string())),
   settings: v.optional(v.record(v.string(), v.unknown())),
   metricsPort: v.optional(v.number()),
+  metricsHost: v.optional(v.string()),
   logLevel: v.optional(v.picklist(logLevels)),
 })
 

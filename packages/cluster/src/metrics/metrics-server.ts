@@ -12,7 +12,7 @@ export interface MetricsServer {
 }
 
 /**
- * Serves three paths on the loopback address. `/metrics` is for Prometheus, `/health` is 200 while
+ * Serves three paths, by default on loopback. `/metrics` is for Prometheus, `/health` is 200 while
  * the process answers, and `/ready` is 503 until the node can serve. Rejects with `EADDRINUSE` if
  * the port is taken.
  */
@@ -20,6 +20,7 @@ export async function serveMetrics(
   metrics: NodeMetrics,
   node: RunningNode,
   port: number,
+  host = '127.0.0.1',
 ): Promise<MetricsServer> {
   const server = createServer((request, response) => {
     const path = request.url?.split('?')[0]
@@ -35,11 +36,11 @@ export async function serveMetrics(
       )
     } else answer(response, 404, 'there are /metrics, /health and /ready\n')
   })
-  server.listen(port, '127.0.0.1')
+  server.listen(port, host)
   await once(server, 'listening')
   const { port: taken } = server.address() as AddressInfo
   return {
-    url: `http://127.0.0.1:${taken}/metrics`,
+    url: `http://${host.includes(':') ? `[${host}]` : host}:${taken}/metrics`,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve())
