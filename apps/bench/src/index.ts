@@ -16,6 +16,19 @@ export const benches: Readonly<Record<string, Bench>> = {
       milliseconds: Math.round(row.milliseconds),
     }))
   },
+  campaign: async () => {
+    const { benchWorkerSpeed } = await import('./campaigns/worker-speed.ts')
+    return benchWorkerSpeed({ lab: 'raft', runs: 1_200, rounds: 2 })
+  },
+  guidance: async () => {
+    const { benchGuidance } = await import('./campaigns/guidance.ts')
+    const flaws = [
+      ['zab', 'truncate-in-memory'],
+      ['zab', 'diff-for-empty'],
+      ['raft', 'snapshot-without-configuration'],
+    ] as const
+    return benchGuidance({ flaws, searches: 40 })
+  },
   patterns: async () => {
     const { benchPatterns } = await import('./patterns/patterns.ts')
     return benchPatterns({ rounds: 31, roundMs: 8 })
