@@ -1,10 +1,15 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { basename, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
+import { findChromium, Playground } from '@lockstep/playground/browser'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
 import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { campaignLineOf, textOf } from '../deployment.ts'
 import { entryPointsOf, examplesOf, promisedBy, published } from '../published.ts'
+import { isAsPrinted, stepsOf } from '../tutorial.ts'
 import { CounterService } from './counter-service.ts'
 import { OutsideProject, outputOf, pack } from './outside-project.ts'
 
@@ -151,6 +156,82 @@ describe('the counter service in the README of Raft', () => {
     }
     expect(await Promise.all(services.map((one) => one.end('SIGTERM')))).toEqual([0, 0, 0])
   })
+})
+
+describe('the toy protocol in the README of the simulator', () => {
+  const [part = ''] = /^`my-lab\.ts`$[^]*?^## /m.exec(textOf('packages/sim/README.md')) ?? []
+  const steps = stepsOf(part)
+  const [code = ''] = steps.flatMap((step) => (step.does === 'write' ? step.text : []))
+  const commands = steps.filter((step) => step.does === 'run')
+  const cwd = join(project.path, 'toy')
+
+  /** Starts a command in the Node of the machine, and returns what it has printed once it ends or serves. */
+  async function printedBy(line: string, env: object = {}): Promise<string> {
+    const installed = `exec "${machineNode}" ../node_modules/.bin/lockstep`
+    const child = spawn(
+      'sh',
+      ['-c', `${line.replace(/npx (--no-install )?lockstep/, installed)} 2>&1`],
+      {
+        cwd,
+        env: { PATH: process.env['PATH'], ...env },
+      },
+    )
+    const closed = once(child, 'close')
+    onTestFinished(async () => {
+      child.kill('SIGKILL')
+      await closed
+    })
+    let output = ''
+    for await (const text of child.stdout.setEncoding('utf8')) {
+      output += String(text)
+      if (/^Lockstep is at .*\n/m.test(output)) break
+    }
+    return output
+  }
+
+  test('has at most 40 lines', () => {
+    expect(code).toContain('defineLab')
+    expect(code.trim().split('\n').length).toBeLessThanOrEqual(40)
+  })
+
+  test.skipIf(!findChromium())(
+    'is found broken by a swarm and by a campaign, and both failures open on the page',
+    { timeout: 400_000 },
+    async () => {
+      // This is what `npm init` writes.
+      await project.write('toy/package.json', '{ "type": "commonjs" }')
+      await project.write('toy/my-lab.ts', code)
+      let all = ''
+      for (const { command, printed, isStopped } of commands) {
+        const output = await printedBy(
+          isStopped ? `${command} --port 0 --results results` : command,
+        )
+        expect(output).toSatisfy((text: string) => isAsPrinted(text, printed))
+        all += output
+      }
+      const [, link = '', url = ''] = /(#\S+)[^]*is at ([^?]+)/.exec(all) ?? []
+      const browser = await Playground.on({ url, close: async () => {} })
+      onTestFinished(() => browser.end())
+      const { page, errors } = await browser.open(link)
+      page.setDefaultTimeout(100_000)
+      const seeViolation = async (): Promise<void> => {
+        await page.locator('[data-node="n1"]').waitFor()
+        await page.getByTestId('to-workbench').click()
+        await page.getByTestId('verdict-chip').click()
+        await page.getByText('Not linearizable').first().waitFor()
+      }
+      await seeViolation()
+
+      await page.getByTestId('home').click()
+      const night = { LAB: './my-lab.ts', RUNS: 3, GITHUB_RUN_NUMBER: 1 }
+      expect(await printedBy(campaignLineOf('deploy/own-lab-workflow.yml'), night)).toContain(
+        'first at seed 3\n',
+      )
+      await page.getByTestId('campaigns').getByRole('link', { name: '· shrunk' }).click()
+      await seeViolation()
+      expect(errors).toEqual([])
+    },
+  )
 })
 
 describe('a bundle for browsers', () => {

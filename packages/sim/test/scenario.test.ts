@@ -96,7 +96,7 @@ describe('the size of a scenario', () => {
     [{ faults: [{ do: 'clock', node: 'n1', jump: 1e20, at: 5 }] }, 'faults[0].jump: expected at'],
     [{ net: { delayMinMs: 1e12 } }, 'net.delayMinMs: expected at most 3600000'],
     [{ forced: { ['x'.repeat(300)]: 0 } }, 'forced.'],
-  ])('has bounds: %j', (change, refused) => {
+  ])('has bounds: $1', (change, refused) => {
     expect(refusal(change).slice(0, refused.length)).toBe(refused)
   })
 

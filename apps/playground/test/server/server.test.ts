@@ -1,4 +1,5 @@
 import { mkdir, writeFile } from 'node:fs/promises'
+import { get } from 'node:http'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
@@ -17,7 +18,14 @@ beforeEach(async () => {
     await writeFile(join(page, 'index.html'), '<html data-session="worker">Lockstep')
     await mkdir(join(page, 'api'))
     await writeFile(join(page, 'api/index.html'), '<title>API</title>')
-    server = await startServer({ host: '127.0.0.1', port: 0, page, live: false, sessionsMax: 3 })
+    server = await startServer({
+      host: '127.0.0.1',
+      port: 0,
+      page,
+      live: false,
+      sessionsMax: 3,
+      campaigns: async () => [],
+    })
     started.resolve(undefined)
     await over.promise
     await server.close()
@@ -64,6 +72,16 @@ function open(headers: Record<string, string> = {}, path = '/session'): Promise<
     socket.on('error', reject)
   })
 }
+
+test.for([
+  ['localhost', 200],
+  ['rebound.example', 403],
+] as const)('a page of %s that asks for the campaigns gets %i', async ([host, status]) => {
+  const answered = new Promise((resolve) => {
+    get(`${server.url}campaigns`, { headers: { host } }, (one) => resolve(one.resume().statusCode))
+  })
+  expect(await answered).toBe(status)
+})
 
 describe('a session', () => {
   test('greets with the labs and experiments', async () => {
@@ -142,7 +160,7 @@ describe('the page', () => {
   test('hears that this server has sessions, and is otherwise as it was built', async () => {
     for (const path of ['/', '/?experiment=raft-election', '/index.html']) {
       const answer = await fetch(new URL(path, server.url))
-      expect(await answer.text()).toBe('<html data-session="server">Lockstep')
+      expect(await answer.text()).toBe('<html data-session="server" data-campaigns>Lockstep')
       expect(answer.headers.get('content-type')).toContain('text/html')
     }
   })

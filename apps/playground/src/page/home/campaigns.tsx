@@ -39,7 +39,7 @@ function Campaign(card: CampaignCard): JSX.Element {
   return (
     <article>
       <div class="row wrap">
-        <h3>{card.name}</h3>
+        <strong>{card.name}</strong>
         <code>{[card.lab, ...card.flaws].join(' · ')}</code>
         <span class="spring" />
         <span>{texts.campaigns.states[card.state]}</span>

@@ -1,0 +1,21 @@
+# The `lockstep` command, as a stranger installs it. From the root of the repository:
+#   docker build --file deploy/Dockerfile --tag lockstep .
+FROM node:24-bookworm-slim AS build
+WORKDIR /source
+COPY . .
+RUN npm ci && npm run build
+RUN mkdir /tarballs && npm pack --workspaces --pack-destination /tarballs
+RUN rm /tarballs/lockstep-bench-* /tarballs/lockstep-servers-*
+WORKDIR /app
+RUN npm init --yes && npm install /tarballs/*.tgz
+
+FROM node:24-bookworm-slim
+COPY --from=build /app /app
+COPY deploy/with-secret /usr/local/bin/with-secret
+RUN install -d -o node -g node /data /app/.lockstep
+ENV PATH=/app/node_modules/.bin:$PATH
+# A lab in this folder finds the packages.
+WORKDIR /app
+USER 1000:1000
+EXPOSE 7001 9464
+CMD ["lockstep", "--help"]

@@ -1,0 +1,29 @@
+# A nightly campaign for your own lab. Copy this file to .github/workflows of your project.
+name: Campaign
+
+on:
+  schedule:
+    - cron: '17 1 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  campaign:
+    runs-on: ubuntu-latest
+    env:
+      LAB: ./my-lab.ts
+      RUNS: 100000
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 24, cache: npm }
+      - run: npm ci
+      # Each night has new seeds.
+      - run: npx --no-install lockstep campaign start "$LAB" --runs "$RUNS" --seed $((GITHUB_RUN_NUMBER * RUNS)) --results results
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: campaign
+          path: results
