@@ -20,14 +20,13 @@ export const benches: Readonly<Record<string, Bench>> = {
     const { benchWorkerSpeed } = await import('./campaigns/worker-speed.ts')
     return benchWorkerSpeed({ lab: 'raft', runs: 1_200, rounds: 2 })
   },
-  guidance: async () => {
-    const { benchGuidance } = await import('./campaigns/guidance.ts')
-    const flaws = [
-      ['zab', 'truncate-in-memory'],
-      ['zab', 'diff-for-empty'],
-      ['raft', 'snapshot-without-configuration'],
-    ] as const
-    return benchGuidance({ flaws, searches: 40 })
+  'guidance-first': async () => {
+    const { benchGuidance, runsToFind } = await import('./campaigns/guidance.ts')
+    return benchGuidance(runsToFind, 40)
+  },
+  'guidance-rate': async () => {
+    const { benchGuidance, violationsInRange } = await import('./campaigns/guidance.ts')
+    return benchGuidance(violationsInRange, 4)
   },
   patterns: async () => {
     const { benchPatterns } = await import('./patterns/patterns.ts')

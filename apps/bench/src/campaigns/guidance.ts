@@ -1,48 +1,65 @@
+/** Guided seeds beside plain ones. These are counts of runs, so the machine does not matter. */
 import { labNamed } from '@lockstep/playground/areas'
-import { swarm, swarmScenario } from '@lockstep/sim'
+import { type SwarmOptions, type SwarmReport, swarm, swarmScenario } from '@lockstep/sim'
 
-interface GuidanceOptions {
-  readonly flaws: readonly (readonly [lab: string, flaw: string])[]
-  /** How many searches of each kind. Each begins without knowledge, with seeds of its own. */
-  readonly searches: number
-}
+const flaws = [
+  ['zab', 'truncate-in-memory'],
+  ['zab', 'diff-for-empty'],
+  ['raft', 'snapshot-without-configuration'],
+] as const
 
-/** A search goes on in a new range after so many runs, as in a campaign. */
-const rangeRuns = 1000
+/** The seeds of one search. */
 const runsMax = 20_000
 
-/** The mean number of runs up to the first violation, with its standard error. The machine does not matter. */
-export async function benchGuidance({
-  flaws,
-  searches,
-}: GuidanceOptions): Promise<readonly object[]> {
+/** Runs a range of seeds of one search, which count from 0. */
+type Search = (range: SwarmOptions) => Promise<SwarmReport>
+
+/** The mean of a figure over some searches, with its standard error. Each search has seeds of its own. */
+export async function benchGuidance(
+  figureOf: (search: Search) => Promise<number>,
+  searches: number,
+): Promise<readonly object[]> {
   const rows: object[] = []
-  for (const [lab, flaw] of flaws) {
-    const plain: number[] = []
-    const guided: number[] = []
-    for (let search = 0; search < searches; search++) {
-      plain.push(await runsToFind(lab, flaw, search * runsMax, false))
-      guided.push(await runsToFind(lab, flaw, search * runsMax, true))
+  for (const [name, flaw] of flaws) {
+    const lab = labNamed(name)
+    const measure = async (guided: boolean): Promise<string> => {
+      const figures: number[] = []
+      for (let from = 0; from < searches * runsMax; from += runsMax) {
+        const search: Search = (range) =>
+          swarm(lab, swarmScenario(lab, [flaw]), {
+            ...range,
+            firstSeed: from + range.firstSeed,
+            guided,
+          })
+        figures.push(await figureOf(search))
+      }
+      return estimate(figures)
     }
-    const saved = `${Math.round(100 * (1 - meanOf(guided) / meanOf(plain)))} %`
-    rows.push({ lab, flaw, searches, plain: estimate(plain), guided: estimate(guided), saved })
+    rows.push({
+      lab: name,
+      flaw,
+      searches,
+      plain: await measure(false),
+      guided: await measure(true),
+    })
   }
   return rows
 }
 
-async function runsToFind(
-  name: string,
-  flaw: string,
-  from: number,
-  guided: boolean,
-): Promise<number> {
-  const lab = labNamed(name)
-  for (let before = 0; before < runsMax; before += rangeRuns) {
-    const range = { firstSeed: from + before, runs: rangeRuns, guided }
-    const { violation, runs } = await swarm(lab, swarmScenario(lab, [flaw]), range)
-    if (violation !== undefined) return before + runs
+/** The runs up to the first violation, in ranges of 1,000. */
+export async function runsToFind(search: Search): Promise<number> {
+  for (let firstSeed = 0; firstSeed < runsMax; firstSeed += 1000) {
+    const { violation, runs } = await search({ firstSeed, runs: 1000 })
+    if (violation !== undefined) return firstSeed + runs
   }
-  throw new Error(`${runsMax} runs did not find ${flaw}`)
+  throw new Error(`${runsMax} runs found nothing`)
+}
+
+/** The violations among 1,000 runs. The guidance learns nothing from them. */
+export async function violationsInRange(search: Search): Promise<number> {
+  let violations = 0
+  await search({ firstSeed: 0, runs: 1000, onViolation: () => violations++ })
+  return violations
 }
 
 function meanOf(values: readonly number[]): number {
