@@ -11,6 +11,7 @@ import { administer } from './administration.ts'
 import { consoleExamples, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
 import { flaws, storeWith } from './flaws.ts'
+import { foundedByMajority } from './founding.ts'
 import { RaftInvariants } from './invariants.ts'
 import { journal } from './journal.ts'
 import { judges, type LabOp, type LabValue } from './judges.ts'
@@ -40,7 +41,14 @@ const nodesMax = 25
 
 /** The settings of the nodes, without those of the clients. */
 function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
-  const { attemptTimeoutMs: _, readsFrom: _r, pipelineMax: __, voters: _voters, ...rest } = config
+  const {
+    attemptTimeoutMs: _,
+    readsFrom: _r,
+    pipelineMax: __,
+    voters: _voters,
+    foundedBy: _f,
+    ...rest
+  } = config
   return rest
 }
 
@@ -53,9 +61,10 @@ function servers({ nodes, config, flaws: broken }: ResolvedScenario<RaftLabConfi
   const { voters } = config
   const founders = voters === 0 ? ids : ids.slice(0, voters)
   const store = storeWith(broken)
+  const rules = config.foundedBy === 'majority' ? foundedByMajority : undefined
   return ids.map((id) => ({
     id,
-    build: store({ ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }),
+    build: store({ ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }, rules),
   }))
 }
 
@@ -77,6 +86,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     clockDriftMax: 0.5,
     readsFrom: 'leader',
     voters: 0,
+    foundedBy: 'all',
     attemptTimeoutMs: 150,
     lingerMs: 0,
     confirmDelayMs: 0,

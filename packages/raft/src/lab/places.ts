@@ -1,9 +1,12 @@
 import type { Milliseconds, TimedFault } from '@lockstep/process'
 import { type Flaw, nodeIds, type ScriptedOperation } from '@lockstep/sim'
-import { figure2 } from './experiments/steady.ts'
+import { figure2 as ofLessons } from './experiments/steady.ts'
 import type { LabOp } from './judges.ts'
 
 type Place = NonNullable<Flaw['where']>
+
+/** The settings of the paper, in a cluster that is founded as a real one is. */
+const figure2 = { ...ofLessons, foundedBy: 'all' } as const
 
 const healMs: Milliseconds = 5000
 /** Rival leaders need more time. */

@@ -34,6 +34,7 @@ export const configSchema: v.GenericSchema = v.pipe(
     v.strictObject({
       electionTimeoutMinMs: span,
       electionTimeoutMaxMs: span,
+      foundedBy: v.picklist(['all', 'majority']),
       preVote: v.boolean(),
       checkQuorum: v.boolean(),
       handOverOnStall: v.boolean(),

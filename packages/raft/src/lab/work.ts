@@ -30,6 +30,8 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
    * How many nodes are members at the start; 0 means all. The others start empty, and can be added.
    */
   readonly voters: number
+  /** The votes that the very first leader needs. */
+  readonly foundedBy: 'all' | 'majority'
 }
 
 /**

@@ -15,6 +15,7 @@ export const figure2: Partial<RaftLabConfig> = {
   checkQuorum: false,
   reads: 'log',
   handOverOnStall: false,
+  foundedBy: 'majority',
 }
 
 /**

@@ -10,7 +10,7 @@ export const elections = {
         answer: 'The arc of {candidate} is the shortest.',
       },
       asks: {
-        text: 'The timer of {candidate} ended first. It starts [term] {candidate.term}, votes for itself, and asks the other nodes for their votes.',
+        text: 'The timer of {candidate} ended first, so it starts a new round of voting: [term] {candidate.term}. It votes for itself, and asks the other nodes for their votes.',
         ask: 'How many votes does {candidate} need?',
         answer: 'Three is more than half of five. That is a [majority].',
       },

@@ -12,7 +12,7 @@ export const elections: typeof english = {
         answer: '{candidate} 的圆弧最短。',
       },
       asks: {
-        text: '{candidate} 的计时最先结束。它开始[任期|term]（term）{candidate.term}，先投自己一票，再请其他节点投票。',
+        text: '{candidate} 的计时最先结束，于是它开始新一轮投票：[任期|term]（term）{candidate.term}。它先投自己一票，再请其他节点投票。',
         ask: '{candidate} 需要几票？',
         answer: '三票超过了五个节点的一半。这就是[多数|majority]（majority）。',
       },
