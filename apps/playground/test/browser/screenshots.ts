@@ -29,13 +29,14 @@ console.log(`The pictures are in ${folder}`)
 
 async function picture({ name, query, shows, steps }: PageView): Promise<void> {
   for (const language of languages) {
-    const { page } = await playground.open(`?lang=${language}&${query}`)
+    const address = `?lang=${language}&${query}`
+    const { page } = await playground.open(address)
     for (const colorScheme of colours) {
       for (const width of widths) {
         await page.setViewportSize({ width, height: 900 })
         await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
         await page.evaluate(() => localStorage.clear())
-        await page.reload()
+        await page.goto(new URL(address, page.url()).href)
         await page.locator(shows).first().waitFor()
         await page.waitForLoadState('networkidle')
         await steps?.(page)

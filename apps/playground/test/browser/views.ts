@@ -10,8 +10,8 @@ export interface PageView {
   readonly steps?: (page: Page) => Promise<void>
 }
 
-/** The guide shows a step. */
-const guided = '[data-testid="step"]'
+/** The run has arrived, and its nodes have started. */
+const started = '[data-role="follower"]'
 
 /** A pattern has its code beside it. */
 const code = '[data-testid="code"]'
@@ -34,7 +34,7 @@ const startsLive = async (page: Page): Promise<void> => {
 /** The main views of the page. */
 export const views: readonly PageView[] = [
   { name: 'home', query: '', shows: '[data-experiment]' },
-  { name: 'lesson', query: 'experiment=raft-election', shows: guided },
+  { name: 'lesson', query: 'experiment=raft-election', shows: started },
   { name: 'lesson-2', query: 'experiment=raft-election&step=2', shows: '[data-role="candidate"]' },
   { name: 'lesson-5', query: 'experiment=raft-election&step=5', shows: '[data-role="leader"]' },
   { name: 'seven-nodes', query: 'experiment=raft-figure-7&step=2', shows: '[data-role="leader"]' },
@@ -67,7 +67,7 @@ export const views: readonly PageView[] = [
   {
     name: 'help',
     query: 'experiment=raft-election',
-    shows: guided,
+    shows: started,
     steps: (page) => page.keyboard.press('?'),
   },
 ]
