@@ -73,7 +73,7 @@ export class Timers {
   #arm(slot: Slot, timer: SetTimer): void {
     clearTimeout(slot.handle)
     slot.wakesAt = timer.dueAt
-    const left = (timer.dueAt - this.#clock.local()) / this.#clock.rate
+    const left = Math.max(0, timer.dueAt - this.#clock.local()) / this.#clock.rate
     // Longer waits overflow the system's timers. An early wake does no harm.
     slot.handle = setTimeout(() => this.#wake(slot), Math.min(Math.ceil(left), 0x7fff_ffff))
   }
