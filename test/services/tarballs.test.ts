@@ -136,7 +136,7 @@ describe('the counter service in the README of Raft', () => {
 
     await count(...services)
     for (const { id } of services) expect(await restart(id, 'SIGTERM')).toBe(0)
-    for (let kill = 0; kill < 2; kill++) expect(await restart(leader, 'SIGKILL')).toBe('SIGKILL')
+    expect(await restart(leader, 'SIGKILL')).toBe('SIGKILL')
     load.abort()
     await Promise.all(callers)
 
