@@ -1,0 +1,111 @@
+/** Decorators of a cache. Each of them adds one thing, and leaves the rest to its delegate. */
+import { type Clock, systemClock } from '@lockstep/process'
+import { parse, stringify } from 'devalue'
+import type { Row } from '../data-source.ts'
+import { KeyLocks, type WaitOptions } from '../key-locks.ts'
+import { SqlSessionError } from '../sql-session-error.ts'
+import type { Cache, SharedCache } from './cache.ts'
+
+/** Forgets everything when the last clearing is older than the interval. Each access checks; no timer runs. */
+export function scheduledCache<V>(
+  delegate: Cache<V>,
+  flushIntervalMs: number,
+  clock: Pick<Clock, 'elapsed'> = systemClock,
+): Cache<V> {
+  let clearedAt = clock.elapsed()
+  const clear = (): Promise<void> => {
+    clearedAt = clock.elapsed()
+    return delegate.clear()
+  }
+  const fresh = async <R>(access: () => Promise<R>): Promise<R> => {
+    if (clock.elapsed() - clearedAt <= flushIntervalMs) return access()
+    const [, result] = await Promise.all([clear(), access()])
+    return result
+  }
+  return {
+    get: (key) => fresh(() => delegate.get(key)),
+    put: (key, value) => fresh(() => delegate.put(key, value)),
+    remove: (key) => fresh(() => delegate.remove(key)),
+    clear,
+  }
+}
+
+/**
+ * Keeps values as text, so each reader gets a copy of its own.
+ *
+ * `put` rejects with `not-serializable` for functions and for objects of unknown classes.
+ */
+export function serializedCache<V>(delegate: Cache<string>): Cache<V> {
+  return {
+    async get(key) {
+      const text = await delegate.get(key)
+      return text === undefined ? undefined : (parse(text) as V)
+    },
+    put: async (key, value) => delegate.put(key, textOf(value)),
+    remove: (key) => delegate.remove(key),
+    clear: () => delegate.clear(),
+  }
+}
+
+function textOf(value: unknown): string {
+  try {
+    return stringify(value)
+  } catch (cause) {
+    const message = 'a row is not plain data; select its columns as text, or use a read-only cache'
+    throw new SqlSessionError('not-serializable', message, { cause })
+  }
+}
+
+/** How often a cache was asked, and how often it had the answer. */
+export interface CacheStatistics {
+  readonly requests: number
+  readonly hits: number
+}
+
+/** Counts requests and hits, and gives the sums to `log` after each request. */
+export function loggingCache<V>(
+  delegate: Cache<V>,
+  log: (statistics: CacheStatistics) => void,
+): Cache<V> {
+  let [requests, hits] = [0, 0]
+  return {
+    async get(key) {
+      const value = await delegate.get(key)
+      requests += 1
+      if (value !== undefined) hits += 1
+      log({ requests, hits })
+      return value
+    },
+    put: (key, value) => delegate.put(key, value),
+    remove: (key) => delegate.remove(key),
+    clear: () => delegate.clear(),
+  }
+}
+
+/**
+ * Lets only one session ask the database for a missing key. It is the outermost decorator.
+ *
+ * Other readers of the key wait until the transaction of that session ends, or reject with `timed-out`.
+ */
+export function blockingCache(
+  delegate: Cache<readonly Row[]>,
+  options: WaitOptions = {},
+): SharedCache {
+  const locks = new KeyLocks('a key of the cache', options)
+  return {
+    async get(key, reader) {
+      await locks.acquire(key, reader)
+      let isMiss = false
+      try {
+        const rows = await delegate.get(key)
+        isMiss = rows === undefined
+        return rows
+      } finally {
+        if (!isMiss) locks.release(key, reader)
+      }
+    },
+    put: (key, rows) => delegate.put(key, rows),
+    clear: () => delegate.clear(),
+    release: (key, reader) => locks.release(key, reader),
+  }
+}

@@ -1,0 +1,98 @@
+/** Decorators that keep a cache from growing without end. */
+import type { Cache } from './cache.ts'
+
+/** Keeps the `sizeMax` keys that were used last. @throws {RangeError} if `sizeMax` is below 1. */
+export function lruCache<V>(delegate: Cache<V>, sizeMax: number): Cache<V> {
+  return evicting(delegate, new KeyQueue(sizeMax), true)
+}
+
+/** Keeps the `sizeMax` keys that came last. @throws {RangeError} if `sizeMax` is below 1. */
+export function fifoCache<V>(delegate: Cache<V>, sizeMax: number): Cache<V> {
+  return evicting(delegate, new KeyQueue(sizeMax), false)
+}
+
+function evicting<V>(delegate: Cache<V>, keys: KeyQueue, isRenewedByUse: boolean): Cache<V> {
+  return {
+    get(key) {
+      if (isRenewedByUse && keys.delete(key)) keys.add(key)
+      return delegate.get(key)
+    },
+    async put(key, value) {
+      if (isRenewedByUse) keys.delete(key)
+      const evicted = keys.add(key)
+      await Promise.all([delegate.put(key, value), ...evicted.map((old) => delegate.remove(old))])
+    },
+    remove(key) {
+      keys.delete(key)
+      return delegate.remove(key)
+    },
+    clear() {
+      keys.clear()
+      return delegate.clear()
+    },
+  }
+}
+
+/** Keys in the order of their arrival. */
+class KeyQueue {
+  readonly #keys = new Set<string>()
+  readonly #sizeMax: number
+
+  constructor(sizeMax: number) {
+    if (!(sizeMax >= 1)) throw new RangeError(`sizeMax must be at least 1, not ${sizeMax}`)
+    this.#sizeMax = sizeMax
+  }
+
+  /** Returns the eldest key if it had to leave. A known key keeps its place. */
+  add(key: string): readonly string[] {
+    if (this.#keys.add(key).size <= this.#sizeMax) return []
+    const [eldest = key] = this.#keys
+    this.#keys.delete(eldest)
+    return [eldest]
+  }
+
+  delete(key: string): boolean {
+    return this.#keys.delete(key)
+  }
+
+  clear(): void {
+    this.#keys.clear()
+  }
+}
+
+/**
+ * Lets the garbage collector evict values. The values of the last `hardLinksMax` hits stay.
+ *
+ * JavaScript has no soft references, so this decorator also stands for the `SOFT` of MyBatis.
+ */
+export function weakCache<V>(
+  delegate: Cache<WeakRef<readonly [V]>>,
+  hardLinksMax: number,
+): Cache<V> {
+  // A weak reference needs an object, so each value lies in a box.
+  const hardLinks = new Set<readonly [V]>()
+  const collected: string[] = []
+  const registry = new FinalizationRegistry<string>((key) => collected.push(key))
+  return {
+    async get(key) {
+      const box = (await delegate.get(key))?.deref()
+      if (box === undefined) return undefined
+      hardLinks.delete(box)
+      const [eldest = box] = hardLinks.add(box)
+      if (hardLinks.size > hardLinksMax) hardLinks.delete(eldest)
+      return box[0]
+    },
+    async put(key, value) {
+      const box = [value] as const
+      registry.register(box, key)
+      await delegate.put(key, new WeakRef(box))
+      for (const old of collected.splice(0))
+        if ((await delegate.get(old))?.deref() === undefined) await delegate.remove(old)
+    },
+    remove: (key) => delegate.remove(key),
+    clear() {
+      hardLinks.clear()
+      return delegate.clear()
+    },
+  }
+}

@@ -1,0 +1,94 @@
+import { attemptAll } from '../../ioc/attempts.ts'
+import type { Row } from '../data-source.ts'
+import type { SharedCache } from './cache.ts'
+
+/** What a transaction has yet to tell one cache. */
+interface Pending {
+  readonly results: Map<string, readonly Row[]>
+  readonly misses: Set<string>
+  clearsOnCommit: boolean
+}
+
+/** A logical clock for all sessions of the program. It counts the clearings of caches. */
+let clearings = 0
+const clearedAt = new WeakMap<SharedCache, number>()
+
+/**
+ * The second-level caches as one transaction sees them. Other sessions see nothing before `commit`.
+ *
+ * MyBatis publishes every result at the commit, and so allows this:
+ *
+ * 1. Session a reads the price 5.
+ * 2. Session b sets the price to 6, commits, and clears the cache.
+ * 3. Session a commits, and publishes 5. From now on, all sessions read 5.
+ *
+ * Here a transaction publishes nothing to a cache that another one has cleared since its beginning.
+ */
+export class TransactionalCaches {
+  readonly #begunAt = clearings
+  readonly #pending = new Map<SharedCache, Pending>()
+
+  /** Reads a cache, unless this transaction has made its rows old. */
+  async get(cache: SharedCache, key: string): Promise<readonly Row[] | undefined> {
+    const { clearsOnCommit, misses } = this.#pendingFor(cache)
+    if (clearsOnCommit) return undefined
+    const rows = await cache.get(key, this)
+    if (rows === undefined) misses.add(key)
+    return rows
+  }
+
+  put(cache: SharedCache, key: string, rows: readonly Row[]): void {
+    this.#pendingFor(cache).results.set(key, rows)
+  }
+
+  clear(cache: SharedCache): void {
+    const pending = this.#pendingFor(cache)
+    pending.clearsOnCommit = true
+    pending.results.clear()
+  }
+
+  /** Drops the results, because they may show changes that were undone. The clearings stay. */
+  dropResults(): void {
+    for (const { results } of this.#pending.values()) results.clear()
+  }
+
+  /** Clears and fills all caches, even if some of them fail. Returns their errors. */
+  async commit(): Promise<readonly unknown[]> {
+    const errors = await attemptAll(
+      Array.from(
+        this.#pending,
+        ([cache, pending]) =>
+          () =>
+            this.#publish(cache, pending),
+      ),
+    )
+    this.release()
+    return errors
+  }
+
+  /** Lets the sessions go on that wait for a missed key. */
+  release(): void {
+    for (const [cache, { misses }] of this.#pending)
+      for (const key of misses) cache.release?.(key, this)
+  }
+
+  /** Makes all calls in one turn, so no clearing of another session comes between check and `put`. */
+  async #publish(cache: SharedCache, { results, clearsOnCommit }: Pending): Promise<void> {
+    const isCurrent = (clearedAt.get(cache) ?? 0) <= this.#begunAt
+    if (clearsOnCommit) clearedAt.set(cache, ++clearings)
+    await Promise.all([
+      ...(clearsOnCommit ? [cache.clear()] : []),
+      ...(isCurrent ? Array.from(results, ([key, rows]) => cache.put(key, rows)) : []),
+    ])
+  }
+
+  #pendingFor(cache: SharedCache): Pending {
+    const pending = this.#pending.get(cache) ?? {
+      results: new Map(),
+      misses: new Set(),
+      clearsOnCommit: false,
+    }
+    this.#pending.set(cache, pending)
+    return pending
+  }
+}

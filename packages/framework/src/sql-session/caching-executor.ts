@@ -1,0 +1,104 @@
+/**
+ * Two caches: a query asks the cache of its namespace, then the cache of its session, then the database.
+ *
+ * ```text
+ * SqlSession ──▶ CachingExecutor ──▶ BaseExecutor ──▶ database
+ *                second level        first level
+ *                all sessions        one session
+ * ```
+ *
+ * When not to use it: if other programs write the same tables. The second-level cache does not hear of
+ * their changes.
+ *
+ * Lockstep has decorators here. `CachingExecutor` wraps another executor, and each option of a cache
+ * wraps another cache.
+ */
+import type { Executor } from './base-executor.ts'
+import { TransactionalCaches } from './cache/transactional-caches.ts'
+import type { Row, SqlResult } from './data-source.ts'
+import type { MappedStatement, UpdateStatement } from './mapped-statement.ts'
+import type { BoundSql, Query } from './query.ts'
+import { SqlSessionError } from './sql-session-error.ts'
+
+/** Puts the second-level caches in front of an executor. */
+export class CachingExecutor implements Executor {
+  protected readonly delegate: Executor
+  /** Begins with the first statement of any namespace, as the snapshot of a database does. */
+  #caches: TransactionalCaches | undefined
+
+  constructor(delegate: Executor) {
+    this.delegate = delegate
+  }
+
+  async query(query: Query, key: string): Promise<readonly Row[]> {
+    const caches = this.#flushIfRequired(query.statement)
+    const { cache, useCache } = query.statement
+    if (cache === undefined || !useCache) return this.delegate.query(query, key)
+    const shared = await caches.get(cache, key)
+    if (shared !== undefined) return shared
+    const rows = await this.delegate.query(query, key)
+    caches.put(cache, key, rows)
+    return rows
+  }
+
+  update(statement: UpdateStatement<never>, sql: BoundSql): Promise<SqlResult> {
+    this.#flushIfRequired(statement)
+    return this.delegate.update(statement, sql)
+  }
+
+  async savepoint(): Promise<() => Promise<void>> {
+    const undo = await this.delegate.savepoint()
+    return () => {
+      this.#caches?.dropResults()
+      return undo()
+    }
+  }
+
+  async commit(): Promise<void> {
+    try {
+      await this.delegate.commit()
+    } catch (error) {
+      // The database may have committed. Empty caches are right in both cases.
+      this.#caches?.dropResults()
+      await this.#takeCaches()?.commit()
+      throw error
+    }
+    await this.#publish()
+  }
+
+  async rollback(isDirty: boolean): Promise<void> {
+    await this.delegate.rollback(isDirty)
+    // A session without changes has read committed rows only. It may still publish them.
+    const caches = isDirty ? this.#takeCaches() : this.#caches
+    caches?.release()
+  }
+
+  async close(isDirty: boolean): Promise<void> {
+    await this.delegate.close(isDirty)
+    if (isDirty) this.#takeCaches()?.release()
+    else await this.#publish()
+  }
+
+  clearLocalCache(): void {
+    this.delegate.clearLocalCache()
+  }
+
+  #flushIfRequired({ cache, flushCache }: MappedStatement<never>): TransactionalCaches {
+    this.#caches ??= new TransactionalCaches()
+    if (cache !== undefined && flushCache) this.#caches.clear(cache)
+    return this.#caches
+  }
+
+  async #publish(): Promise<void> {
+    const errors = (await this.#takeCaches()?.commit()) ?? []
+    if (errors.length === 0) return
+    const message = `the transaction has committed, but a second-level cache has failed and may hold old rows: ${String(errors[0])}`
+    throw new SqlSessionError('cache-failed', message, { cause: errors[0] })
+  }
+
+  #takeCaches(): TransactionalCaches | undefined {
+    const caches = this.#caches
+    this.#caches = undefined
+    return caches
+  }
+}

@@ -1,0 +1,29 @@
+export type { LocalCacheScope } from './base-executor.ts'
+export { type Cache, perpetualCache, type SharedCache } from './cache/cache.ts'
+export {
+  blockingCache,
+  type CacheStatistics,
+  loggingCache,
+  scheduledCache,
+  serializedCache,
+} from './cache/decorators.ts'
+export { fifoCache, lruCache, weakCache } from './cache/eviction.ts'
+export { memoryCache, type MemoryCacheOptions } from './cache/memory-cache.ts'
+export { redisCache, type RedisCacheOptions } from './cache/redis-cache.ts'
+export type { DataSource, Row, SqlConnection, SqlResult, SqlValue } from './data-source.ts'
+export type { WaitOptions } from './key-locks.ts'
+export type { MappedStatement, SelectStatement, UpdateStatement } from './mapped-statement.ts'
+export { Namespace, type NamespaceOptions, type SelectOptions } from './namespace.ts'
+export type { RowBounds } from './query.ts'
+export { type MysqlPool, mysqlSource } from './sources/mysql.ts'
+export { type PgliteDatabase, pgliteSource } from './sources/pglite.ts'
+export { type PostgresPool, postgresSource } from './sources/postgres.ts'
+export { type SqliteDatabase, sqliteSource } from './sources/sqlite.ts'
+export {
+  type SessionOptions,
+  type SqlConfiguration,
+  type SqlSession,
+  SqlSessionFactory,
+} from './sql-session.ts'
+export { SqlSessionError, type SqlSessionErrorCode } from './sql-session-error.ts'
+export { SqlSessionTemplate } from './sql-session-template.ts'

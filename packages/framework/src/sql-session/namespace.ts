@@ -1,0 +1,85 @@
+import type { SharedCache } from './cache/cache.ts'
+import type { Row, SqlValue } from './data-source.ts'
+import type { MappedStatement, SelectStatement, UpdateStatement } from './mapped-statement.ts'
+import { SqlSessionError } from './sql-session-error.ts'
+
+/** A namespace has a second-level cache of its own, or shares the cache of the namespace `cacheRef`. */
+export type NamespaceOptions = { readonly cache: SharedCache } | { readonly cacheRef: Namespace }
+
+/** Options of a statement that reads. */
+export interface SelectOptions<R> {
+  /** Makes a result of each row, and may check the row. Caches keep rows, so it runs after hits too. */
+  readonly resultMap?: (row: Row) => R
+  /** Whether the second-level cache answers and keeps the rows. True by default. */
+  readonly useCache?: boolean
+  /** Whether the statement clears both caches first. False by default. */
+  readonly flushCache?: boolean
+}
+
+/**
+ * Statements that belong together, like one mapper file of MyBatis.
+ *
+ * In a statement, `#{name}` stands for a parameter. Its value never becomes a part of the SQL text.
+ */
+export class Namespace {
+  readonly #name: string
+  readonly #cache: SharedCache | undefined
+  readonly #ids = new Set<string>()
+
+  /** Without options there is no second-level cache. @throws {SqlSessionError} `invalid-mapping` */
+  constructor(name: string, options?: NamespaceOptions) {
+    this.#name = name
+    if (options === undefined) return
+    this.#cache = 'cacheRef' in options ? options.cacheRef.#cache : options.cache
+    if (this.#cache !== undefined) return
+    throw new SqlSessionError(
+      'invalid-mapping',
+      `${name} gets no cache; give it one, or let cacheRef name a namespace that has one`,
+    )
+  }
+
+  /** Defines a statement that reads. @throws {SqlSessionError} `invalid-mapping` */
+  select<P = void, R = Row>(
+    name: string,
+    sql: string,
+    { resultMap, useCache = true, flushCache = false }: SelectOptions<R> = {},
+  ): SelectStatement<P, R> {
+    return { type: 'select', ...this.#mapped(name, sql, flushCache), useCache, resultMap }
+  }
+
+  /**
+   * Defines an `insert`, `update` or `delete`. With `flushCache: false`, it leaves the second-level cache alone.
+   *
+   * @throws {SqlSessionError} `invalid-mapping`
+   */
+  update<P = void>(
+    name: string,
+    sql: string,
+    { flushCache = true }: { readonly flushCache?: boolean } = {},
+  ): UpdateStatement<P> {
+    return { type: 'update', ...this.#mapped(name, sql, flushCache) }
+  }
+
+  #mapped(name: string, sql: string, flushCache: boolean): MappedStatement<unknown> {
+    const id = `${this.#name}.${name}`
+    if (this.#ids.has(id))
+      throw new SqlSessionError('invalid-mapping', `${id} is defined twice; choose another name`)
+    const parts = sql.split(/#\{(\w+)\}/)
+    const texts = parts.filter((_, at) => at % 2 === 0)
+    const names = parts.filter((_, at) => at % 2 === 1)
+    if (texts.some((text) => text.includes('#{')))
+      throw new SqlSessionError('invalid-mapping', `${id} has a malformed parameter; write #{name}`)
+    this.#ids.add(id)
+    const valuesOf = (parameters: unknown): readonly SqlValue[] =>
+      names.map((one) => parameterOf(id, one, parameters))
+    return { id, texts, valuesOf, cache: this.#cache, flushCache }
+  }
+}
+
+function parameterOf(id: string, name: string, parameters: unknown): SqlValue {
+  const value: unknown = Reflect.get(Object(parameters) as object, name)
+  if (value === null || value instanceof Date || value instanceof Uint8Array) return value
+  if (['string', 'number', 'bigint', 'boolean'].includes(typeof value)) return value as SqlValue
+  const message = `${id}: #{${name}} is of type ${typeof value}; give a text, a number, a boolean, a date, bytes or null`
+  throw new SqlSessionError('invalid-parameter', message)
+}

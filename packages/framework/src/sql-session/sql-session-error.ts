@@ -1,0 +1,34 @@
+/**
+ * The reasons for which a session refuses something. Errors of the database keep their own class.
+ *
+ * - `invalid-mapping`: a namespace or a statement is defined wrongly.
+ * - `invalid-parameter`: a parameter is missing, or is not an SQL value. Nothing was sent.
+ * - `too-many-results`: `selectOne` found several rows.
+ * - `read-only`: the session was opened for reading. Nothing was sent.
+ * - `rollback-only`: an earlier statement has failed, so the transaction cannot commit. `cause` is its error.
+ * - `timed-out`: another session kept a connection or a cache key for too long. Nothing was sent.
+ * - `not-serializable`: a cache cannot copy a row.
+ * - `cache-failed`: the transaction has committed, but a second-level cache may hold old rows.
+ * - `closed`: the session is closed.
+ */
+export type SqlSessionErrorCode =
+  | 'invalid-mapping'
+  | 'invalid-parameter'
+  | 'too-many-results'
+  | 'read-only'
+  | 'rollback-only'
+  | 'timed-out'
+  | 'not-serializable'
+  | 'cache-failed'
+  | 'closed'
+
+/** A session, a statement or a cache refused something. The message has the remedy. */
+export class SqlSessionError extends Error {
+  override readonly name = 'SqlSessionError'
+  readonly code: SqlSessionErrorCode
+
+  constructor(code: SqlSessionErrorCode, message: string, options?: ErrorOptions) {
+    super(message, options)
+    this.code = code
+  }
+}

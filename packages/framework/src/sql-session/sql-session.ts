@@ -1,0 +1,160 @@
+import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
+import { BaseExecutor, type Executor, type LocalCacheScope } from './base-executor.ts'
+import { CachingExecutor } from './caching-executor.ts'
+import type { DataSource, SqlResult } from './data-source.ts'
+import type { SelectStatement, UpdateStatement } from './mapped-statement.ts'
+import { boundSql, cacheKeyOf, type RowBounds } from './query.ts'
+import { SqlSessionError } from './sql-session-error.ts'
+import { Transaction } from './transaction.ts'
+
+/** What all sessions of one database have in common. */
+export interface SqlConfiguration {
+  /** The name of the database in cache keys. Two databases need two names. */
+  readonly environment: string
+  readonly dataSource: DataSource
+  /** False switches all second-level caches off. True by default. */
+  readonly cacheEnabled?: boolean
+  /** `session` by default. With `statement`, the first-level cache never answers. */
+  readonly localCacheScope?: LocalCacheScope
+}
+
+/** Options of one session. Both are false by default. */
+export interface SessionOptions {
+  /** Whether the database commits each statement. The second-level caches still wait for `commit` or `close`. */
+  readonly isAutoCommit?: boolean
+  /** Whether the session refuses `update`. */
+  readonly isReadOnly?: boolean
+}
+
+/** Opens sessions of one database. */
+export class SqlSessionFactory {
+  readonly #configuration: SqlConfiguration
+
+  constructor(configuration: SqlConfiguration) {
+    this.#configuration = configuration
+  }
+
+  /** Opens a session, which its owner must close. The session takes a connection only when it needs one. */
+  openSession(options: SessionOptions = {}): SqlSession {
+    return new SqlSession(this.#configuration, options)
+  }
+}
+
+/**
+ * Runs mapped statements in one transaction after the other, and has the first-level cache.
+ *
+ * Concurrent calls run in the order of their arrival. Methods reject with `SqlSessionError`, or with the
+ * error of the database or of a cache.
+ */
+export class SqlSession {
+  protected readonly executor: Executor
+  readonly #configuration: SqlConfiguration
+  readonly #options: SessionOptions
+  readonly #queue = new CommandQueue()
+  /** Whether the transaction has changes that are not committed. */
+  #isDirty = false
+  #closing: Promise<void> | undefined
+
+  constructor(configuration: SqlConfiguration, options: SessionOptions) {
+    const { dataSource, cacheEnabled = true, localCacheScope = 'session' } = configuration
+    const transaction = new Transaction(dataSource, options.isAutoCommit === true)
+    const base = new BaseExecutor(transaction, localCacheScope)
+    this.executor = cacheEnabled ? new CachingExecutor(base) : base
+    this.#configuration = configuration
+    this.#options = options
+  }
+
+  /** Returns all results of a statement. Do not change them, because a cache may hold the same objects. */
+  async selectList<P, R>(
+    statement: SelectStatement<P, R>,
+    parameters: P,
+    bounds?: RowBounds,
+  ): Promise<readonly R[]> {
+    const { dataSource, environment } = this.#configuration
+    if (bounds !== undefined && !(bounds.offset >= 0 && bounds.limit >= 0))
+      throw new SqlSessionError(
+        'invalid-parameter',
+        `${statement.id}: offset and limit must be at least 0`,
+      )
+    const query = { statement, bounds, ...boundSql(statement, parameters, dataSource) }
+    const rows = await this.#inTurn(() =>
+      this.executor.query(query, cacheKeyOf(query, environment)),
+    )
+    const { resultMap } = statement
+    return resultMap === undefined ? (rows as readonly R[]) : rows.map((row) => resultMap(row))
+  }
+
+  /** Returns the only result, or undefined. @throws {SqlSessionError} `too-many-results` */
+  async selectOne<P, R>(statement: SelectStatement<P, R>, parameters: P): Promise<R | undefined> {
+    const results = await this.selectList(statement, parameters)
+    if (results.length <= 1) return results[0]
+    throw new SqlSessionError(
+      'too-many-results',
+      `${statement.id} found ${results.length} rows; use selectList`,
+    )
+  }
+
+  /** Runs an `insert`, `update` or `delete`, and clears the first-level cache. */
+  async update<P>(statement: UpdateStatement<P>, parameters: P): Promise<SqlResult> {
+    if (this.#options.isReadOnly === true)
+      throw new SqlSessionError(
+        'read-only',
+        `${statement.id} writes; use a session that is not read-only`,
+      )
+    const sql = boundSql(statement, parameters, this.#configuration.dataSource)
+    return this.#inTurn(() => {
+      this.#isDirty = this.#options.isAutoCommit !== true
+      return this.executor.update(statement, sql)
+    })
+  }
+
+  /** Marks the present state of the transaction. Returns what undoes all later statements. Not for auto-commit. */
+  async savepoint(): Promise<() => Promise<void>> {
+    const undo = await this.#inTurn(() => this.executor.savepoint())
+    return () => this.#inTurn(undo)
+  }
+
+  /**
+   * Commits in the database. Then it clears and fills the second-level caches.
+   *
+   * @throws {SqlSessionError} `rollback-only` after a rollback, and `cache-failed` after the commit. After
+   * an error of the connection, the outcome is unknown.
+   */
+  commit(): Promise<void> {
+    return this.#ending(() => this.executor.commit())
+  }
+
+  /** Undoes the changes of the transaction. No other session sees what was read together with them. */
+  rollback(): Promise<void> {
+    return this.#ending((isDirty) => this.executor.rollback(isDirty))
+  }
+
+  /** Clears the first-level cache. */
+  clearCache(): Promise<void> {
+    return this.#inTurn(() => this.executor.clearLocalCache())
+  }
+
+  /** Undoes changes that are not committed. A session without such changes publishes what it has read. */
+  close(): Promise<void> {
+    this.#closing ??= this.#ending((isDirty) => this.executor.close(isDirty))
+    return this.#closing
+  }
+
+  /** Lets `await using` close the session. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
+  #ending(end: (isDirty: boolean) => Promise<void>): Promise<void> {
+    return this.#inTurn(() => {
+      const isDirty = this.#isDirty
+      this.#isDirty = false
+      return end(isDirty)
+    })
+  }
+
+  #inTurn<R>(work: () => R | Promise<R>): Promise<R> {
+    if (this.#closing === undefined) return this.#queue.run(work)
+    return Promise.reject(new SqlSessionError('closed', 'the session is closed; open a new one'))
+  }
+}

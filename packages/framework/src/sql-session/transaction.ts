@@ -1,0 +1,80 @@
+import type { DataSource, SqlConnection, SqlResult } from './data-source.ts'
+import type { BoundSql } from './query.ts'
+import { SqlSessionError } from './sql-session-error.ts'
+
+/**
+ * The connection of a session. The first statement takes it, and the end of the transaction gives it back.
+ *
+ * After a failed statement, the transaction can only roll back. PostgreSQL would answer a commit with
+ * a silent rollback. After a deadlock, MariaDB would commit each further statement alone.
+ */
+export class Transaction {
+  readonly #source: DataSource
+  readonly #isAutoCommit: boolean
+  #connection: SqlConnection | undefined
+  #refusal: SqlSessionError | undefined
+  #savepoints = 0
+
+  constructor(source: DataSource, isAutoCommit: boolean) {
+    this.#source = source
+    this.#isAutoCommit = isAutoCommit
+  }
+
+  async execute({ sql, values }: BoundSql): Promise<SqlResult> {
+    if (this.#isAutoCommit) return lastOn(await this.#source.connect(), { sql, values })
+    if (this.#refusal !== undefined) throw this.#refusal
+    try {
+      if (this.#connection === undefined) {
+        this.#connection = await this.#source.connect()
+        await this.#connection.execute('begin', [])
+      }
+      return await this.#connection.execute(sql, values)
+    } catch (cause) {
+      const message =
+        'a statement has failed, so the transaction cannot commit; roll back and begin again'
+      this.#refusal = new SqlSessionError('rollback-only', message, { cause })
+      throw cause
+    }
+  }
+
+  /** Returns what undoes all later statements, and their failures too. */
+  async savepoint(): Promise<() => Promise<void>> {
+    const savepoint = `savepoint nested_${++this.#savepoints}`
+    await this.execute({ sql: savepoint, values: [] })
+    return async () => {
+      this.#refusal = undefined
+      await this.execute({ sql: `rollback to ${savepoint}`, values: [] })
+    }
+  }
+
+  async commit(): Promise<void> {
+    const refusal = this.#refusal
+    if (refusal === undefined) return this.#end('commit')
+    await this.rollback()
+    throw refusal
+  }
+
+  /** Never rejects: a database rolls back by itself when a broken connection is closed. */
+  async rollback(): Promise<void> {
+    await this.#end('rollback').catch(() => undefined)
+  }
+
+  async #end(sql: 'commit' | 'rollback'): Promise<void> {
+    const connection = this.#connection
+    this.#connection = undefined
+    this.#refusal = undefined
+    if (connection !== undefined) await lastOn(connection, { sql, values: [] })
+  }
+}
+
+/** Runs a statement, and gives the connection back. */
+async function lastOn(connection: SqlConnection, { sql, values }: BoundSql): Promise<SqlResult> {
+  let isBroken = true
+  try {
+    const result = await connection.execute(sql, values)
+    isBroken = false
+    return result
+  } finally {
+    connection.release(isBroken)
+  }
+}

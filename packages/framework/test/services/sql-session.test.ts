@@ -1,0 +1,91 @@
+import { PGlite } from '@electric-sql/pglite'
+import { hasServer, startServer } from '@lockstep/servers'
+import { createPool } from 'mysql2/promise'
+import { Pool } from 'pg'
+import { createClient } from 'redis'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import {
+  type DataSource,
+  mysqlSource,
+  Namespace,
+  pgliteSource,
+  postgresSource,
+  redisCache,
+  SqlSessionFactory,
+  SqlSessionTemplate,
+} from '../../src/sql-session/index.ts'
+import { Cells, cellStatements } from '../sql-session/cells.ts'
+import { sourceCases } from '../sql-session/source-cases.ts'
+
+describe('PGlite', () => {
+  let source: DataSource
+  beforeAll(async () => {
+    const database = await PGlite.create()
+    source = pgliteSource(database)
+    return () => database.close()
+  })
+  sourceCases(() => source, 'bytea')
+})
+
+describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
+  let pool: Pool
+  beforeAll(async () => {
+    const server = await startServer('postgres')
+    pool = new Pool({ connectionString: server.url, max: 3 }).on('error', () => undefined)
+    return () => pool.end().then(() => server.stop())
+  })
+  sourceCases(() => postgresSource(pool), 'bytea')
+
+  test('a connection that breaks between two statements fails its transaction, and no other', async () => {
+    const backend = new Namespace('server').select<void, { pid: number }>(
+      'backend',
+      'select pg_backend_pid() as pid',
+    )
+    await using session = new SqlSessionFactory({
+      environment: 'test',
+      dataSource: postgresSource(pool),
+    }).openSession()
+    const first = await session.selectOne(backend, undefined)
+    await pool.query('select pg_terminate_backend($1, 60000)', [first?.pid])
+    await expect(session.commit()).rejects.toBeInstanceOf(Error)
+    expect(await session.selectOne(backend, undefined)).not.toEqual(first)
+  })
+})
+
+describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
+  let source: DataSource
+  beforeAll(async () => {
+    const server = await startServer('mariadb')
+    const pool = createPool({ uri: server.url, connectionLimit: 3 })
+    source = mysqlSource(pool)
+    return () => pool.end().then(() => server.stop())
+  })
+  sourceCases(() => source, 'blob')
+})
+
+test.skipIf(!hasServer('redis'))(
+  'two programs share a cache in Redis, which has a size and an end',
+  async () => {
+    const server = await startServer('redis')
+    onTestFinished(() => server.stop())
+    const client = await createClient({ url: server.url }).connect()
+    onTestFinished(() => client.close())
+    const options = { key: 'cells', sizeMax: 2, flushIntervalMs: 600_000 }
+    const program = () =>
+      cellStatements({ cache: redisCache((command) => client.sendCommand(command), options) })
+    const [first, second, cells] = [program(), program(), new Cells()]
+    const sql = new SqlSessionTemplate(
+      new SqlSessionFactory({ environment: 'test', dataSource: cells }),
+    )
+
+    for (const { read } of [first, second])
+      expect(await sql.selectOne(read, { id: 1 })).toEqual({ value: 0 })
+    expect(cells.reads).toBe(1)
+    await sql.update(second.write, { id: 1, value: 7 })
+    expect(await sql.selectOne(first.read, { id: 1 })).toEqual({ value: 7 })
+
+    for (const id of [2, 3, 4]) await sql.selectOne(first.read, { id })
+    expect(await client.hLen('cells')).toBe(2)
+    expect(await client.pTTL('cells')).toBeGreaterThan(0)
+  },
+)

@@ -1,0 +1,98 @@
+import { beforeEach, expect, test } from 'vitest'
+import {
+  type DataSource,
+  memoryCache,
+  Namespace,
+  SqlSessionFactory,
+  SqlSessionTemplate,
+} from '../../src/sql-session/index.ts'
+
+/** What sessions do over every database. `bytesType` is the type of a column of bytes. */
+export function sourceCases(sourceOf: () => DataSource, bytesType: string): void {
+  const items = new Namespace('items', { cache: memoryCache() })
+  const reset = [
+    items.update('drop', 'drop table if exists items'),
+    items.update(
+      'create',
+      `create table items (id integer primary key, name text, picture ${bytesType})`,
+    ),
+  ]
+  const add = items.update<{ id: number }>(
+    'add',
+    'insert into items (id) values (#{id}) returning id',
+  )
+  const fill = items.update<{ name: string; picture: Uint8Array }>(
+    'fill',
+    'update items set name = #{name}, picture = #{picture}',
+  )
+  const byId = items.select<{ id: number }>(
+    'byId',
+    'select * from items where id = #{id} or id = #{id}',
+  )
+  const ids = items.select('ids', 'select id from items order by id', {
+    resultMap: (row) => row['id'],
+  })
+  let factory: SqlSessionFactory
+  let sql: SqlSessionTemplate
+
+  beforeEach(async () => {
+    factory = new SqlSessionFactory({ environment: 'test', dataSource: sourceOf() })
+    sql = new SqlSessionTemplate(factory)
+    for (const statement of reset) await sql.update(statement, undefined)
+  })
+
+  test('values come back as they were sent, from the database and from the cache', async () => {
+    const values = {
+      name: `'); drop table items; -- ? $1 #{id} \\`,
+      picture: Uint8Array.of(0, 39, 255),
+    }
+    for (const id of [1, 2])
+      expect(await sql.update(add, { id })).toEqual({ rows: [{ id }], rowCount: 1 })
+    expect(await sql.update(fill, values)).toEqual({ rows: [], rowCount: 2 })
+    for (const id of [1, 1])
+      expect(await sql.selectOne(byId, { id })).toStrictEqual({ id, ...values })
+    expect(await sql.selectOne(byId, { id: 3 })).toBeUndefined()
+    await expect(sql.selectOne(ids, undefined)).rejects.toMatchObject({ code: 'too-many-results' })
+    expect(await sql.selectList(ids, undefined, { offset: 1, limit: 5 })).toEqual([2])
+  })
+
+  test('concurrent transactions commit or roll back, each for itself', async () => {
+    const work = async (id: number): Promise<void> => {
+      await sql.update(add, { id })
+      await sql.selectList(ids, undefined)
+      if (id % 2 === 1) throw new Error('odd')
+    }
+    await Promise.allSettled([1, 2, 3, 4, 5, 6].map((id) => sql.transactions.run(() => work(id))))
+    expect(await sql.selectList(ids, undefined)).toEqual([2, 4, 6])
+  })
+
+  test('after a failed statement nothing commits, and nothing is published', async () => {
+    await using session = factory.openSession()
+    await session.update(add, { id: 1 })
+    await session.selectList(ids, undefined)
+    const wrong = new Namespace('other').select('wrong', 'select * from nowhere')
+    await expect(session.selectList(wrong, undefined)).rejects.toThrow('nowhere')
+    await expect(session.selectOne(byId, { id: 1 })).rejects.toMatchObject({
+      code: 'rollback-only',
+    })
+    await expect(session.commit()).rejects.toMatchObject({ code: 'rollback-only' })
+    expect(await session.selectList(ids, undefined)).toEqual([])
+  })
+
+  test('nested work is undone alone, in the database and in both caches', async () => {
+    const wrong = new Namespace('other').select('wrong', 'select * from nowhere')
+    const nested = async (): Promise<void> => {
+      await sql.update(add, { id: 2 })
+      await Promise.all([sql.selectList(ids, undefined), sql.selectOne(byId, { id: 2 })])
+      await sql.selectList(wrong, undefined)
+    }
+    await sql.transactions.run(async () => {
+      await sql.update(add, { id: 1 })
+      await expect(sql.transactions.run(nested, { propagation: 'nested' })).rejects.toThrow(
+        'nowhere',
+      )
+      expect(await sql.selectOne(byId, { id: 2 })).toBeUndefined()
+    })
+    expect(await sql.selectList(ids, undefined)).toEqual([1])
+  })
+}
