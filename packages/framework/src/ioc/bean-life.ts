@@ -1,5 +1,5 @@
 /**
- * The life of one bean, step by step, in the order of Spring.
+ * The life of a bean: the container makes it, fills it, initializes it, and destroys it at the end.
  *
  * ```text
  * post-processors: before instantiation        may give a substitute
@@ -8,7 +8,7 @@
  *                                              from here on, a circle gets an early reference
  * post-processors: after instantiation, properties
  * properties                                   fields and setters
- * setBeanName, setBeanFactory
+ * setBeanName, and the other aware methods
  * post-processors: before initialization
  * afterPropertiesSet, initMethod
  * post-processors: after initialization        may give a proxy
@@ -16,10 +16,14 @@
  * post-processors: before destruction
  * Symbol.asyncDispose or Symbol.dispose, destroyMethod
  * ```
+ *
+ * When not to use it: if the constructor can do all the work. Then nobody ever sees an unfinished object.
+ *
+ * Lockstep has a template method here. `createBean` fixes the order of Spring, and post-processors and
+ * callbacks fill its gaps.
  */
 import { attemptAll } from './attempts.ts'
 import { BeanError, destructionFailed } from './bean-error.ts'
-import type { BeanFactory } from './bean-factory.ts'
 import type { BeanPostProcessor } from './bean-post-processor.ts'
 import type { BeanType } from './bean-type.ts'
 import { callback, methodOf } from './callbacks.ts'
@@ -29,8 +33,9 @@ import { Dependency, type Injector, type Wanted } from './dependency.ts'
 import { Ending, isThenable, ready, type Steps } from './steps.ts'
 
 /** What the container lends to the making of a bean. */
-export interface Tools {
-  readonly factory: BeanFactory
+interface Tools {
+  /** The aware methods after `setBeanName`, each with the value that it gets. */
+  readonly awareMethods: ReadonlyMap<string, unknown>
   readonly postProcessors: readonly BeanPostProcessor[]
   /** Finds a bean for the one that is being made. Returns an `Ending` if it is not ready. */
   readonly find: (
@@ -44,27 +49,105 @@ export interface Tools {
 /** The methods of a post-processor that may replace a bean. */
 type Replacing = 'postProcessBeforeInitialization' | 'postProcessAfterInitialization'
 
-/** Makes the bean of a creation. Returns the object that others get, which may be a proxy. */
-export function* makeBean(creation: Creation, tools: Tools): Steps<unknown> {
-  const { definition } = creation
-  for (const name of definition.dependsOn) yield* found(name, creation, tools)
-  const isWatched = tools.postProcessors.length > 0
-  const substitute =
-    isWatched && definition.origin === 'made' ? yield* substituteFor(definition, tools) : undefined
-  if (substitute !== undefined)
-    return yield* replaced(substitute, 'postProcessAfterInitialization', definition, tools)
-  const bean = yield* instantiated(creation, tools)
-  if (definition.origin === 'existing') return bean
-  if (definition.origin === 'product')
-    return yield* replaced(bean, 'postProcessAfterInitialization', definition, tools)
-  for (const processor of tools.postProcessors)
-    yield* ready(processor.postProcessMergedBeanDefinition?.(definition, bean))
-  creation.expose(() => earlyReference(bean, definition, tools))
-  if (isWatched || definition.properties !== noProperties)
-    yield* fillProperties(bean, creation, tools)
-  const finished = yield* initialized(bean, definition, tools)
-  if (creation.home !== undefined) creation.dispose = disposalOf(bean, definition, tools)
-  return shownToAll(creation, bean, finished)
+/** Makes beans. Its steps have the names that they have in Spring. */
+export class BeanCreator {
+  readonly #tools: Tools
+
+  constructor(tools: Tools) {
+    this.#tools = tools
+  }
+
+  /** Makes the bean of a creation. Returns the object that others get, which may be a proxy. */
+  *createBean(creation: Creation): Steps<unknown> {
+    const { definition } = creation
+    const tools = this.#tools
+    for (const name of definition.dependsOn) yield* found(name, creation, tools)
+    const isWatched = tools.postProcessors.length > 0
+    const substitute =
+      isWatched && definition.origin === 'made'
+        ? yield* substituteFor(definition, tools)
+        : undefined
+    const bean = substitute ?? (yield* this.createBeanInstance(creation))
+    if (definition.origin === 'existing') return bean
+    if (substitute !== undefined || definition.origin === 'product')
+      return yield* replaced(bean, 'postProcessAfterInitialization', definition, tools)
+    for (const processor of tools.postProcessors)
+      yield* ready(processor.postProcessMergedBeanDefinition?.(definition, bean))
+    creation.addSingletonFactory(() => this.getEarlyBeanReference(definition, bean))
+    if (isWatched || definition.properties !== noProperties)
+      yield* this.populateBean(creation, bean)
+    const finished = yield* this.initializeBean(definition, bean)
+    if (creation.home !== undefined) creation.dispose = disposalOf(bean, definition, tools)
+    return shownToAll(creation, bean, finished)
+  }
+
+  /** Whether `createBean` has done nothing for this bean but `createBeanInstance`. */
+  isPlain({ dependsOn, properties, initMethod }: BeanDefinition, bean: unknown): boolean {
+    const { postProcessors, awareMethods } = this.#tools
+    if (postProcessors.length + dependsOn.length > 0 || properties !== noProperties) return false
+    const callbacks = ['setBeanName', ...awareMethods.keys(), 'afterPropertiesSet', initMethod]
+    return callbacks.every((name) => methodOf(bean, name) === undefined)
+  }
+
+  protected *createBeanInstance(creation: Creation): Steps<unknown> {
+    const { definition } = creation
+    const dependencies: unknown[] = []
+    for (const wanted of definition.dependencies)
+      dependencies.push(yield* found(wanted, creation, this.#tools))
+    const made = definition.create(...dependencies)
+    const bean = isThenable(made) ? yield made : made
+    if (bean !== undefined && bean !== null) return bean
+    throw new BeanError([], {
+      code: 'creation-failed',
+      problem: `its factory returned ${String(bean)}`,
+      remedy: 'return a bean, or let users ask by optional(…) and do not register it',
+    })
+  }
+
+  protected getEarlyBeanReference(definition: BeanDefinition, bean: unknown): unknown {
+    return this.#tools.postProcessors.reduce(
+      (reference, processor) =>
+        processor.getEarlyBeanReference?.(reference, definition) ?? reference,
+      bean,
+    )
+  }
+
+  protected *populateBean(creation: Creation, bean: unknown): Steps<void> {
+    const { definition } = creation
+    const { postProcessors } = this.#tools
+    for (const processor of postProcessors) {
+      const answer = yield* ready(processor.postProcessAfterInstantiation?.(bean, definition))
+      if (answer === false) return
+    }
+    let { properties } = definition
+    for (const processor of postProcessors) {
+      const others = yield* ready(processor.postProcessProperties?.(properties, bean, definition))
+      properties = (others as BeanDefinition['properties'] | undefined) ?? properties
+    }
+    for (const [name, wanted] of Object.entries(properties)) {
+      const value = yield* found(wanted, creation, this.#tools, name)
+      Reflect.set(bean as object, name, value)
+    }
+  }
+
+  protected *initializeBean(definition: BeanDefinition, bean: unknown): Steps<unknown> {
+    this.invokeAwareMethods(definition, bean)
+    const known = yield* replaced(bean, 'postProcessBeforeInitialization', definition, this.#tools)
+    yield* this.invokeInitMethods(definition, known)
+    return yield* replaced(known, 'postProcessAfterInitialization', definition, this.#tools)
+  }
+
+  protected invokeAwareMethods({ name }: BeanDefinition, bean: unknown): void {
+    callback(bean, 'setBeanName', name)
+    for (const [method, value] of this.#tools.awareMethods) callback(bean, method, value)
+  }
+
+  protected *invokeInitMethods({ initMethod }: BeanDefinition, bean: unknown): Steps<void> {
+    const own = methodOf(bean, 'afterPropertiesSet')
+    if (own !== undefined) yield* ready(own.call(bean))
+    const named = methodOf(bean, initMethod)
+    if (named !== undefined && named !== own) yield* ready(named.call(bean))
+  }
 }
 
 function* substituteFor(definition: BeanDefinition, tools: Tools): Steps<unknown> {
@@ -73,28 +156,6 @@ function* substituteFor(definition: BeanDefinition, tools: Tools): Steps<unknown
     if (substitute !== undefined) return substitute
   }
   return undefined
-}
-
-function* instantiated(creation: Creation, tools: Tools): Steps<unknown> {
-  const { definition } = creation
-  const dependencies: unknown[] = []
-  for (const wanted of definition.dependencies) {
-    if (wanted instanceof Dependency) {
-      dependencies.push(yield* wanted.resolve(tools.injectorFor(creation)))
-      continue
-    }
-    // This is `found` without its generator, because most of the time goes into such steps.
-    const bean = tools.find(wanted, creation)
-    dependencies.push(bean instanceof Ending ? yield bean : bean)
-  }
-  const made = definition.create(...dependencies)
-  const bean = isThenable(made) ? yield made : made
-  if (bean !== undefined && bean !== null) return bean
-  throw new BeanError([], {
-    code: 'creation-failed',
-    problem: `its factory returned ${String(bean)}`,
-    remedy: 'return a bean, or let users ask by optional(…) and do not register it',
-  })
 }
 
 /** Finds a dependency, and waits for it. */
@@ -107,46 +168,6 @@ function* found(
   if (wanted instanceof Dependency) return yield* wanted.resolve(tools.injectorFor(creation))
   const bean = tools.find(wanted, creation, property)
   return bean instanceof Ending ? yield bean : bean
-}
-
-function earlyReference(bean: unknown, definition: BeanDefinition, tools: Tools): unknown {
-  return tools.postProcessors.reduce(
-    (reference, processor) => processor.getEarlyBeanReference?.(reference, definition) ?? reference,
-    bean,
-  )
-}
-
-function* fillProperties(bean: unknown, creation: Creation, tools: Tools): Steps<void> {
-  const { definition } = creation
-  for (const processor of tools.postProcessors) {
-    const answer = yield* ready(processor.postProcessAfterInstantiation?.(bean, definition))
-    if (answer === false) return
-  }
-  let { properties } = definition
-  for (const processor of tools.postProcessors) {
-    const others = yield* ready(processor.postProcessProperties?.(properties, bean, definition))
-    properties = (others as BeanDefinition['properties'] | undefined) ?? properties
-  }
-  for (const [name, wanted] of Object.entries(properties)) {
-    const value = yield* found(wanted, creation, tools, name)
-    Reflect.set(bean as object, name, value)
-  }
-}
-
-function* initialized(bean: unknown, definition: BeanDefinition, tools: Tools): Steps<unknown> {
-  callback(bean, 'setBeanName', definition.name)
-  callback(bean, 'setBeanFactory', tools.factory)
-  const isWatched = tools.postProcessors.length > 0
-  const known = isWatched
-    ? yield* replaced(bean, 'postProcessBeforeInitialization', definition, tools)
-    : bean
-  const own = methodOf(known, 'afterPropertiesSet')
-  if (own !== undefined) yield* ready(own.call(known))
-  const named = methodOf(known, definition.initMethod)
-  if (named !== undefined && named !== own) yield* ready(named.call(known))
-  return isWatched
-    ? yield* replaced(known, 'postProcessAfterInitialization', definition, tools)
-    : known
 }
 
 /** Hands the bean through all post-processors. Each of them may return another object. */

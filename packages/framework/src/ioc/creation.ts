@@ -1,5 +1,5 @@
 /**
- * Which unfinished beans need each other.
+ * Circular dependencies: one bean of a circle gets an early reference to a bean that is not finished.
  *
  * Each bean that is being made is a `Creation`. It needs other creations in one of two ways:
  *
@@ -18,6 +18,12 @@
  * nobody keeps a reference to a broken bean.
  *
  * The result does not depend on who asks first, or on how long a factory takes.
+ *
+ * When not to use it: if a third bean can take what both beans need. A program without circles is easier
+ * to understand.
+ *
+ * Lockstep has the three caches of Spring here. A `BeanStore` keeps the finished beans. Each `Creation`
+ * keeps its early reference, and the factory of this reference.
  */
 import { type AsyncVariable, asyncVariable } from './async-variable.ts'
 import { BeanError } from './bean-error.ts'
@@ -52,7 +58,7 @@ export class Creation {
   #bean: unknown
   #error: BeanError | undefined
   /** Makes the early reference on first use. */
-  #expose: (() => unknown) | undefined
+  #singletonFactory: (() => unknown) | undefined
   #earlyReference: unknown
   readonly #needs = new Map<Creation, 'waits' | 'holds'>()
   readonly #neededBy = new Set<Creation>()
@@ -99,8 +105,8 @@ export class Creation {
   }
 
   /** From now on, beans in a circle with this one may hold the reference that `make` returns. */
-  expose(make: () => unknown): void {
-    this.#expose = make
+  addSingletonFactory(make: () => unknown): void {
+    this.#singletonFactory = make
   }
 
   /**
@@ -226,13 +232,13 @@ export class Creation {
   }
 
   get #canGive(): boolean {
-    return this.#state !== 'making' || this.#expose !== undefined
+    return this.#state !== 'making' || this.#singletonFactory !== undefined
   }
 
   /** The bean, or the early reference, or undefined if neither exists. */
   #reference(): unknown {
     if (!this.isMaking) return this.#bean
-    this.#earlyReference ??= this.#expose?.()
+    this.#earlyReference ??= this.#singletonFactory?.()
     return this.#earlyReference
   }
 

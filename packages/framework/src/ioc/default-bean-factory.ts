@@ -1,6 +1,14 @@
+/**
+ * Dependency injection: a bean says what it needs, and the factory finds or makes these beans.
+ *
+ * When not to use it: for a few dozen objects. Call their constructors in one function.
+ *
+ * Lockstep has a factory method here: `getBean`. The singletons stand in a registry, and a factory
+ * delegates unknown beans to its parent.
+ */
 import { BeanError } from './bean-error.ts'
 import type { BeanFactory } from './bean-factory.ts'
-import { makeBean, type Tools } from './bean-life.ts'
+import { BeanCreator } from './bean-life.ts'
 import type { BeanPostProcessor } from './bean-post-processor.ts'
 import { BeanStore } from './bean-store.ts'
 import { type BeanType, isA } from './bean-type.ts'
@@ -11,6 +19,7 @@ import type { Injector } from './dependency.ts'
 import { type FoundBean, readBeans } from './read-beans.ts'
 import { BeanRegistry, chooseFor, noSuchBean } from './registry.ts'
 import type { Scope } from './scope.ts'
+import { Shortcuts } from './shortcuts.ts'
 import { drive, Ending, promiseOf, type Steps } from './steps.ts'
 
 /** A type or a name, and for a type a name too, if several beans have the type. */
@@ -28,17 +37,20 @@ export class DefaultBeanFactory implements BeanFactory {
   readonly #singletons = new BeanStore()
   readonly #scopes = new Map<string, Scope>()
   readonly #postProcessors: BeanPostProcessor[] = []
-  readonly #tools: Tools
+  readonly #awareMethods = new Map<string, unknown>([['setBeanFactory', this]])
+  readonly #shortcuts: Shortcuts
+  protected readonly creator: BeanCreator
 
   /** A factory looks into `parent` for everything that it does not have itself. */
   constructor(parent?: DefaultBeanFactory) {
     this.#parent = parent
-    this.#tools = {
-      factory: this,
+    this.creator = new BeanCreator({
+      awareMethods: this.#awareMethods,
       postProcessors: this.#postProcessors,
       find: (asked, creation, property) => this.#inject([asked], creation, property),
       injectorFor: (creation) => this.#injectorFor(creation),
-    }
+    })
+    this.#shortcuts = new Shortcuts((asked) => this.#find([asked]), this.#singletons)
   }
 
   /** The definitions of this factory, in the order of their registration. */
@@ -53,11 +65,13 @@ export class DefaultBeanFactory implements BeanFactory {
 
   /** Adds definitions. Nothing is made yet. @throws {BeanError} `taken-name` */
   register(...definitions: readonly BeanDefinition[]): void {
+    this.#shortcuts.forget()
     for (const definition of definitions) this.#registry.register(definition)
   }
 
   /** Replaces the definition with the same name. A bean that is made already stays as it is. */
   replace(definition: BeanDefinition): void {
+    this.#shortcuts.forget()
     this.#registry.replace(definition)
   }
 
@@ -68,13 +82,26 @@ export class DefaultBeanFactory implements BeanFactory {
 
   /** Adds a post-processor behind all others. It sees every bean that is made from now on. */
   addBeanPostProcessor(processor: BeanPostProcessor): void {
+    this.#shortcuts.forget()
     this.#postProcessors.push(processor)
+  }
+
+  /** Each later bean that has this method gets `value` by it, before its initialization. */
+  addAwareMethod(method: string, value: unknown): void {
+    this.#shortcuts.forget()
+    this.#awareMethods.set(method, value)
   }
 
   getBean<T>(type: BeanType<T>, name?: string): T
   getBean(name: string): unknown
-  getBean(...asked: Asked): unknown {
-    return this.#now(asked, runningCreation.getStore())
+  getBean(asked: Asked[0], name?: string): unknown {
+    const asker = runningCreation.getStore()
+    if (asker !== undefined || name !== undefined) return this.#now([asked, name], asker)
+    const shortcut = this.#shortcuts.get(asked)
+    if (shortcut !== undefined) return shortcut()
+    const bean = this.#now([asked], undefined)
+    this.#shortcuts.learn(asked)
+    return bean
   }
 
   getBeanAsync<T>(type: BeanType<T>, name?: string): Promise<T>
@@ -124,6 +151,7 @@ export class DefaultBeanFactory implements BeanFactory {
         remedy: 'do this after the start, as in a listener of ContextRefreshedEvent',
       })
     }
+    this.#shortcuts.close()
     await this.#singletons.close()
   }
 
@@ -146,7 +174,7 @@ export class DefaultBeanFactory implements BeanFactory {
   #give(asked: Asked, asker: Creation | undefined): unknown {
     const definition = this.#find(asked)
     if (definition === undefined) return this.#above(asked).#give(asked, asker)
-    return this.#obtain(definition, asker)
+    return this.doGetBean(definition, asker)
   }
 
   /** Does the same for a dependency that the bean of `creation` will keep. */
@@ -154,7 +182,7 @@ export class DefaultBeanFactory implements BeanFactory {
     const definition = this.#find(asked, property)
     if (definition === undefined) return this.#above(asked).#inject(asked, creation, property)
     refuseNarrowerScope(definition, creation.holder)
-    return this.#obtain(definition, creation)
+    return this.doGetBean(definition, creation)
   }
 
   #above([asked, name]: Asked): DefaultBeanFactory {
@@ -175,15 +203,18 @@ export class DefaultBeanFactory implements BeanFactory {
     })
   }
 
-  #obtain(definition: BeanDefinition, asker: Creation | undefined): unknown {
+  protected doGetBean(definition: BeanDefinition, asker: Creation | undefined): unknown {
     const { name } = definition
     const store = this.#storeOf(definition)
     const holder = asker?.holder
     if (store !== undefined && store === holder?.home) store.noteUse(name, holder.definition.name)
-    const bean = store?.get(name)
-    if (bean !== undefined) return bean
-    const creation = store?.creationOf(name) ?? this.#begin(definition, store, asker)
-    return creation.giveTo(asker)
+    const known = store === undefined ? undefined : this.getSingleton(name, store, asker)
+    return known ?? this.#begin(definition, store, asker).giveTo(asker)
+  }
+
+  /** Looks for the finished bean of a scope, and then for its early reference or its `Ending`. */
+  protected getSingleton(name: string, store: BeanStore, asker: Creation | undefined): unknown {
+    return store.get(name) ?? store.creationOf(name)?.giveTo(asker)
   }
 
   /** Returns where the bean of a definition lives, or undefined for a prototype. */
@@ -219,7 +250,9 @@ export class DefaultBeanFactory implements BeanFactory {
   *#make(creation: Creation): Steps<void> {
     let ended: readonly Creation[] = []
     try {
-      const bean = yield* makeBean(creation, this.#tools)
+      const bean = yield* this.creator.createBean(creation)
+      if (creation.home === undefined && this.creator.isPlain(creation.definition, bean))
+        this.#shortcuts.allow(creation.definition)
       ended = creation.finish(bean)
       for (const one of ended) one.home?.keep(one)
     } catch (error) {

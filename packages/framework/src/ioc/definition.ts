@@ -12,6 +12,8 @@ export interface BeanDefinition {
   /** What `create` gets, in this order. */
   readonly dependencies: readonly Wanted<unknown>[]
   readonly create: (...dependencies: readonly unknown[]) => unknown
+  /** Whether `create` only calls a constructor. Then it never waits, and all its beans are alike. */
+  readonly isConstructed: boolean
   /** What is assigned to the properties of the new bean. A setter is such a property too. */
   readonly properties: Readonly<Record<string, Wanted<unknown>>>
   /** The names of beans that must be finished before this one begins. */
@@ -104,7 +106,7 @@ export function component<
 ): BeanDefinition {
   const create = (...found: readonly unknown[]): T => new type(...(found as unknown as P))
   const wanted = (dependencies ?? []) as readonly Wanted<unknown>[]
-  return definitionOf(type, wanted, create, options as CheckedOptions)
+  return definitionOf(type, wanted, create, options as CheckedOptions, true)
 }
 
 /**
@@ -176,6 +178,7 @@ function definitionOf(
   dependencies: readonly Wanted<unknown>[],
   create: BeanDefinition['create'],
   options: CheckedOptions = {},
+  isConstructed = false,
 ): BeanDefinition {
   return {
     name: options.name ?? nameOf(type),
@@ -184,6 +187,7 @@ function definitionOf(
     scope: options.scope ?? 'singleton',
     dependencies,
     create,
+    isConstructed,
     properties: options.properties ?? noProperties,
     dependsOn: options.dependsOn ?? [],
     isLazy: options.lazy ?? false,

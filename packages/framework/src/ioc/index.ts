@@ -51,6 +51,6 @@ export {
   onProperty,
 } from './context/configuration.ts'
 export { Environment, type PropertySource, property } from './context/environment.ts'
-export { type ApplicationEventPublisher, ApplicationListener } from './context/events.ts'
+export { ApplicationEventPublisher, ApplicationListener } from './context/events.ts'
 export { Lifecycle } from './context/lifecycle.ts'
-export type { Messages, MessageSource } from './context/messages.ts'
+export { type Messages, MessageSource } from './context/messages.ts'

@@ -64,10 +64,12 @@ function byType(
   const found = new Map<object, BeanDefinition[]>()
   for (const definition of definitions.toSorted((one, other) => one.order - other.order)) {
     if (!definition.isCandidate) continue
-    for (const key of new Set(definition.types.flatMap(keysOf))) {
-      const known = found.get(key)
-      if (known === undefined) found.set(key, [definition])
-      else known.push(definition)
+    for (const type of definition.types) {
+      for (const key of keysOf(type)) {
+        const known = found.get(key)
+        if (known === undefined) found.set(key, [definition])
+        else if (known.at(-1) !== definition) known.push(definition)
+      }
     }
   }
   return found

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import {
   ApplicationContext,
+  ApplicationEventPublisher,
   ApplicationListener,
   BeanFactoryPostProcessor,
   BeanPostProcessor,
@@ -15,6 +16,7 @@ import {
   Environment,
   existing,
   Lifecycle,
+  MessageSource,
   onBean,
   onMissingBean,
   onProfile,
@@ -314,4 +316,11 @@ test('a context sees the beans above it, and has its own scopes', async () => {
     'server in ApplicationContext',
     'server destroyed',
   ])
+})
+
+test('the texts and the publisher of a context are beans', async () => {
+  await using context = new ApplicationContext({ messages: { default: { hello: 'hi' } } })
+  await context.refresh()
+  expect(context.getBean(MessageSource).getMessage('hello', 'en')).toBe('hi')
+  expect(context.getBean(ApplicationEventPublisher)).toBe(context)
 })

@@ -1,15 +1,22 @@
+/**
+ * An application context: one call starts a whole program, and another call ends it.
+ *
+ * When not to use it: if you need only beans. `DefaultBeanFactory` has no events, texts and settings.
+ *
+ * Lockstep has a facade here, in front of beans, events, texts and settings. `refresh` is a template
+ * method, and the listeners are observers.
+ */
 import { attemptAll } from '../attempts.ts'
 import { BeanError, destructionFailed } from '../bean-error.ts'
 import type { BeanFactory } from '../bean-factory.ts'
 import { BeanPostProcessor } from '../bean-post-processor.ts'
 import { type BeanClass, type BeanType, Token } from '../bean-type.ts'
-import { callback } from '../callbacks.ts'
 import { DefaultBeanFactory } from '../default-bean-factory.ts'
 import { existing } from '../definition.ts'
 import type { Scope } from '../scope.ts'
 import { type Configuration, load } from './configuration.ts'
 import { Environment, type PropertySource } from './environment.ts'
-import { type ApplicationEventPublisher, ApplicationListener, EventMulticaster } from './events.ts'
+import { ApplicationEventPublisher, ApplicationListener, EventMulticaster } from './events.ts'
 import { Lifecycle, LifecycleProcessor } from './lifecycle.ts'
 import { type Messages, MessageSource } from './messages.ts'
 
@@ -62,7 +69,7 @@ export interface ContextOptions extends Configuration {
 export class ApplicationContext implements BeanFactory, ApplicationEventPublisher {
   readonly environment: Environment
   readonly #options: ContextOptions
-  readonly #factory: DefaultBeanFactory
+  protected readonly beanFactory: DefaultBeanFactory
   readonly #messages: MessageSource
   readonly #events = new EventMulticaster()
   readonly #lifecycles = new LifecycleProcessor()
@@ -73,7 +80,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     const { parent, profiles, properties } = options
     this.#options = options
     this.environment = new Environment(profiles, properties, parent?.environment)
-    this.#factory = new DefaultBeanFactory(parent === undefined ? undefined : parent.#factory)
+    this.beanFactory = new DefaultBeanFactory(parent?.beanFactory)
     this.#messages = new MessageSource(
       options.messages,
       parent === undefined ? undefined : parent.#messages,
@@ -85,15 +92,20 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
    *
    * | step | what happens |
    * |---|---|
-   * | `prepareBeanFactory` | scopes and definitions become known, and conditions are asked |
+   * | `prepareRefresh` | a closed context refuses to start |
+   * | `obtainFreshBeanFactory` | definitions become known, and conditions are asked |
+   * | `prepareBeanFactory` | the context and its environment become beans |
+   * | `postProcessBeanFactory` | scopes become known |
    * | `invokeBeanFactoryPostProcessors` | beans may change definitions, or add some |
    * | `registerBeanPostProcessors` | beans that see all later beans are made |
+   * | `initMessageSource` | the `MessageSource` becomes a bean |
+   * | `initApplicationEventMulticaster` | the `ApplicationEventPublisher` becomes a bean |
    * | `onRefresh` | the program may do something before all other beans |
    * | `registerListeners` | events reach their listeners from now on |
    * | `finishBeanFactoryInitialization` | all singletons are made |
    * | `finishRefresh` | beans with a `Lifecycle` start, and `ContextRefreshedEvent` is published |
    *
-   * If a step fails, everything ends that has begun, and the error is thrown.
+   * A subclass may extend each step. If a step fails, everything ends that has begun, and the error is thrown.
    */
   refresh(): Promise<void> {
     this.#refreshing ??= this.#refresh()
@@ -102,14 +114,18 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
 
   async #refresh(): Promise<void> {
     try {
-      this.#refuseClosed()
-      this.#prepareBeanFactory()
-      await this.#invokeBeanFactoryPostProcessors()
-      await this.#registerBeanPostProcessors()
-      await this.#options.onRefresh?.(this)
-      await this.#registerListeners()
-      await this.#factory.makeSingletons()
-      await this.#finishRefresh()
+      this.prepareRefresh()
+      this.obtainFreshBeanFactory()
+      this.prepareBeanFactory()
+      this.postProcessBeanFactory()
+      await this.invokeBeanFactoryPostProcessors()
+      await this.registerBeanPostProcessors()
+      this.initMessageSource()
+      this.initApplicationEventMulticaster()
+      await this.onRefresh()
+      await this.registerListeners()
+      await this.finishBeanFactoryInitialization()
+      await this.finishRefresh()
     } catch (error) {
       this.#closing ??= this.#end([])
       // The first error explains the others.
@@ -138,21 +154,21 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
   getBean<T>(type: BeanType<T>, name?: string): T
   getBean(name: string): unknown
   getBean(...asked: [asked: never, name?: string]): unknown {
-    return this.#factory.getBean(...asked)
+    return this.beanFactory.getBean(...asked)
   }
 
   getBeanAsync<T>(type: BeanType<T>, name?: string): Promise<T>
   getBeanAsync(name: string): Promise<unknown>
   getBeanAsync(...asked: [asked: never, name?: string]): Promise<unknown> {
-    return this.#factory.getBeanAsync(...asked)
+    return this.beanFactory.getBeanAsync(...asked)
   }
 
   containsBean(asked: string | BeanType<unknown>): boolean {
-    return this.#factory.containsBean(asked)
+    return this.beanFactory.containsBean(asked)
   }
 
   getBeanNamesForType(type: BeanType<unknown>): readonly string[] {
-    return this.#factory.getBeanNamesForType(type)
+    return this.beanFactory.getBeanNamesForType(type)
   }
 
   /** Returns a text in the language of the reader. @throws {BeanError} `no-such-message` */
@@ -178,26 +194,33 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     await this.#options.parent?.publishEvent(event)
   }
 
-  #prepareBeanFactory(): void {
-    for (const [name, scope] of Object.entries(this.#options.scopes ?? {}))
-      this.#factory.registerScope(name, scope)
-    this.#factory.register(
-      existing(ApplicationContext, this),
-      existing(Environment, this.environment),
-    )
-    this.#factory.addBeanPostProcessor({
-      postProcessBeforeInitialization: (bean) => {
-        callback(bean, 'setEnvironment', this.environment)
-        callback(bean, 'setApplicationEventPublisher', this)
-        callback(bean, 'setMessageSource', this.#messages)
-        callback(bean, 'setApplicationContext', this)
-      },
-    })
-    const context = { environment: this.environment, beans: this.#factory }
-    load(this.#options, context, (definitions) => this.#factory.register(...definitions))
+  protected prepareRefresh(): void {
+    this.#refuseClosed()
   }
 
-  async #invokeBeanFactoryPostProcessors(): Promise<void> {
+  protected obtainFreshBeanFactory(): void {
+    const context = { environment: this.environment, beans: this.beanFactory }
+    load(this.#options, context, (definitions) => this.beanFactory.register(...definitions))
+  }
+
+  protected prepareBeanFactory(): void {
+    // The names are written out, because a bundler may give two classes the same short name.
+    this.beanFactory.register(
+      existing(ApplicationContext, this, { name: 'applicationContext' }),
+      existing(Environment, this.environment, { name: 'environment' }),
+    )
+    this.beanFactory.addAwareMethod('setEnvironment', this.environment)
+    this.beanFactory.addAwareMethod('setApplicationEventPublisher', this)
+    this.beanFactory.addAwareMethod('setMessageSource', this.#messages)
+    this.beanFactory.addAwareMethod('setApplicationContext', this)
+  }
+
+  protected postProcessBeanFactory(): void {
+    for (const [name, scope] of Object.entries(this.#options.scopes ?? {}))
+      this.beanFactory.registerScope(name, scope)
+  }
+
+  protected async invokeBeanFactoryPostProcessors(): Promise<void> {
     const done = new Set<string>()
     const next = (): string | undefined =>
       this.#namesFor(BeanFactoryPostProcessor).find((name) => !done.has(name))
@@ -205,17 +228,29 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     for (let name = next(); name !== undefined; name = next()) {
       done.add(name)
       const processor = await this.getBeanAsync(BeanFactoryPostProcessor, name)
-      await processor.postProcessBeanFactory(this.#factory)
+      await processor.postProcessBeanFactory(this.beanFactory)
     }
   }
 
-  async #registerBeanPostProcessors(): Promise<void> {
+  protected async registerBeanPostProcessors(): Promise<void> {
     for (const name of this.#namesFor(BeanPostProcessor))
-      this.#factory.addBeanPostProcessor(await this.getBeanAsync(BeanPostProcessor, name))
+      this.beanFactory.addBeanPostProcessor(await this.getBeanAsync(BeanPostProcessor, name))
   }
 
-  async #registerListeners(): Promise<void> {
-    for (const { name, order } of this.#factory.definitionsFor(ApplicationListener)) {
+  protected initMessageSource(): void {
+    this.beanFactory.register(existing(MessageSource, this.#messages, { name: 'messageSource' }))
+  }
+
+  protected initApplicationEventMulticaster(): void {
+    this.beanFactory.register(existing(ApplicationEventPublisher, this))
+  }
+
+  protected async onRefresh(): Promise<void> {
+    await this.#options.onRefresh?.(this)
+  }
+
+  protected async registerListeners(): Promise<void> {
+    for (const { name, order } of this.beanFactory.definitionsFor(ApplicationListener)) {
       this.#events.listen(async (event) => {
         const listener = await this.getBeanAsync(ApplicationListener, name)
         if (event instanceof listener.eventType) await listener.onApplicationEvent(event)
@@ -224,7 +259,11 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     await this.#events.open()
   }
 
-  async #finishRefresh(): Promise<void> {
+  protected async finishBeanFactoryInitialization(): Promise<void> {
+    await this.beanFactory.makeSingletons()
+  }
+
+  protected async finishRefresh(): Promise<void> {
     const beans: Lifecycle[] = []
     for (const name of this.#namesFor(Lifecycle))
       beans.push(await this.getBeanAsync(Lifecycle, name))
@@ -235,7 +274,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
 
   /** The names of the beans of this context, without those above it. */
   #namesFor(type: BeanType<unknown>): readonly string[] {
-    return this.#factory.definitionsFor(type).map(({ name }) => name)
+    return this.beanFactory.definitionsFor(type).map(({ name }) => name)
   }
 
   #refuseClosed(): void {
@@ -251,7 +290,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     const all = [
       ...errors,
       ...(await this.#lifecycles.stopAll()),
-      ...(await attemptAll([() => this.#factory.close()])),
+      ...(await attemptAll([() => this.beanFactory.close()])),
     ]
     if (all.length > 0) throw destructionFailed('the context', all)
   }

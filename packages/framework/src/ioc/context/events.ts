@@ -16,6 +16,11 @@ export interface ApplicationEventPublisher {
   publishEvent(event: object): Promise<void>
 }
 
+/** By this type a bean gets the publisher of its context. */
+export const ApplicationEventPublisher: Token<ApplicationEventPublisher> = new Token(
+  'ApplicationEventPublisher',
+)
+
 /** Keeps the listeners of a context. Events that come too early wait for the listeners. */
 export class EventMulticaster implements ApplicationEventPublisher {
   readonly #bus = new EventBus<{ event: object }>()
