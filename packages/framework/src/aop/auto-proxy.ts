@@ -1,11 +1,18 @@
+/**
+ * Auto-proxying: a post-processor replaces each bean that has advice by a proxy.
+ *
+ * When not to use it: if only one or two methods need the advice. A plain call is easier to follow.
+ *
+ * Lockstep has both kinds of proxies here: one in front of the object, and one that is a subclass.
+ */
 import { BeanPostProcessor } from '../ioc/bean-post-processor.ts'
 import { type BeanDefinition, beanMethod } from '../ioc/definition.ts'
 import { all } from '../ioc/dependency.ts'
 import { Aspect } from './aspect.ts'
-import { type Interceptor, interceptorsOf, runChain } from './chain.ts'
+import { InterceptorChain } from './chain.ts'
 import { introducing } from './introduction.ts'
 import { methodsOf } from './methods.ts'
-import { interfaceStandIn, type StandIn, subclassStandIn } from './stand-ins.ts'
+import { type Chains, interfaceStandIn, subclassStandIn } from './stand-ins.ts'
 
 /** Options of the auto-proxy creator. */
 export interface AutoProxyOptions {
@@ -20,56 +27,59 @@ export interface AutoProxyOptions {
  * themselves, because they are made first.
  */
 export function autoProxyCreator({ kind = 'interface' }: AutoProxyOptions = {}): BeanDefinition {
-  const standIn = kind === 'interface' ? interfaceStandIn : subclassStandIn
   return beanMethod(
     BeanPostProcessor,
     [all(Aspect)],
-    (aspects) => new AutoProxyCreator(aspects, standIn),
+    (aspects) => new AutoProxyCreator(aspects, kind),
     { name: 'autoProxyCreator' },
   )
 }
 
+type ProxyKind = NonNullable<AutoProxyOptions['kind']>
+
+/** Wraps beans. Its steps have the names that they have in Spring. */
 class AutoProxyCreator implements BeanPostProcessor {
   readonly #aspects: readonly Aspect[]
-  readonly #standIn: StandIn
+  readonly #kind: ProxyKind
   /** Beans that got their proxy early, for a circle. */
   readonly #early = new WeakSet()
 
-  constructor(aspects: readonly Aspect[], standIn: StandIn) {
+  constructor(aspects: readonly Aspect[], kind: ProxyKind) {
     this.#aspects = aspects
-    this.#standIn = standIn
+    this.#kind = kind
   }
 
   getEarlyBeanReference(bean: unknown, definition: BeanDefinition): unknown {
     if (!isObject(bean)) return bean
     this.#early.add(bean)
-    return this.#wrapped(bean, definition)
+    return this.wrapIfNecessary(bean, definition)
   }
 
   postProcessAfterInitialization(bean: unknown, definition: BeanDefinition): unknown {
-    return !isObject(bean) || this.#early.has(bean) ? bean : this.#wrapped(bean, definition)
+    return !isObject(bean) || this.#early.has(bean) ? bean : this.wrapIfNecessary(bean, definition)
   }
 
   /** Returns the bean itself if no aspect has anything for it. */
-  #wrapped(target: object, definition: BeanDefinition): object {
-    const chains = new Map<string, readonly Interceptor[]>()
-    for (const method of methodsOf(target)) {
-      const point = { definition, target, method }
-      const interceptors = this.#aspects
-        .filter(({ pointcut }) => pointcut?.(point) === true)
-        .flatMap(interceptorsOf)
-      if (interceptors.length > 0) chains.set(method, interceptors)
-    }
+  protected wrapIfNecessary(target: object, definition: BeanDefinition): object {
+    const chains = this.findEligibleAdvisors(target, definition)
     const parts = this.#aspects.flatMap((aspect) => aspect.introduce?.(target, definition) ?? [])
     if (chains.size + parts.length === 0) return target
-    const advised = new Set(chains.keys())
-    const proxy = this.#standIn(target, advised, ({ method, parameters, proceed }) => {
-      const interceptors = chains.get(String(method))
-      if (interceptors === undefined) return proceed()
-      const call = { definition, target, method: String(method), parameters }
-      return runChain(interceptors, call, (others) => proceed(...others))
-    })
+    const proxy = this.createAopProxy(this.#kind, target, chains)
     return parts.length === 0 ? proxy : introducing(proxy, parts)
+  }
+
+  protected findEligibleAdvisors(target: object, definition: BeanDefinition): Chains {
+    const chains = new Map<string, InterceptorChain>()
+    for (const method of methodsOf(target)) {
+      const point = { definition, target, method }
+      const aspects = this.#aspects.filter(({ pointcut }) => pointcut?.(point) === true)
+      if (aspects.length > 0) chains.set(method, new InterceptorChain(point, aspects))
+    }
+    return chains
+  }
+
+  protected createAopProxy(kind: ProxyKind, target: object, chains: Chains): object {
+    return (kind === 'interface' ? interfaceStandIn : subclassStandIn)(target, chains)
   }
 }
 

@@ -1,10 +1,20 @@
+/**
+ * A call with advice: each interceptor does its part, and lets the rest of the chain proceed.
+ *
+ * When not to use it: for calls of a bean on itself. These calls never pass the proxy, so they get no advice.
+ *
+ * Lockstep has a chain of responsibility here. `interceptorsOf` is an adapter: it makes interceptors of
+ * all kinds of advice.
+ */
 import type { Advice, MethodCall } from './aspect.ts'
+import { invokeMethod } from './methods.ts'
+import type { JoinPoint } from './pointcut.ts'
 
 /** Runs the rest of a chain. */
 type Proceed = (...parameters: readonly unknown[]) => unknown
 
 /** One link of a chain: advice of one kind. */
-export type Interceptor = (call: MethodCall, proceed: Proceed) => unknown
+type Interceptor = (call: MethodCall, proceed: Proceed) => unknown
 
 /**
  * The interceptors of one aspect, the outermost first.
@@ -13,10 +23,9 @@ export type Interceptor = (call: MethodCall, proceed: Proceed) => unknown
  * around ▶ before ▶ after ▶ afterReturning ▶ afterThrowing ▶ next aspect, or the method
  * ```
  */
-export function interceptorsOf(advice: Advice): readonly Interceptor[] {
+function interceptorsOf(advice: Advice): readonly Interceptor[] {
   const interceptors: Interceptor[] = []
-  if (advice.around !== undefined)
-    interceptors.push((call, proceed) => advice.around?.(call, proceed))
+  if (advice.around !== undefined) interceptors.push(advice.around.bind(advice))
   if (advice.before !== undefined)
     interceptors.push((call, proceed) =>
       followed(
@@ -69,20 +78,31 @@ export function interceptorsOf(advice: Advice): readonly Interceptor[] {
   return interceptors
 }
 
-/** Runs a call through its interceptors. `invoke` calls the method itself. */
-export function runChain(
-  interceptors: readonly Interceptor[],
-  call: MethodCall,
-  invoke: (parameters: readonly unknown[]) => unknown,
-): unknown {
-  const run = (index: number, current: MethodCall): unknown => {
-    const interceptor = interceptors[index]
-    if (interceptor === undefined) return invoke(current.parameters)
-    return interceptor(current, (...parameters) =>
-      run(index + 1, parameters.length === 0 ? current : { ...current, parameters }),
+/** The interceptors of one method of one bean. */
+export class InterceptorChain {
+  readonly #point: JoinPoint
+  readonly #interceptors: readonly Interceptor[]
+
+  /** The first advice is the outermost. */
+  constructor(point: JoinPoint, advice: readonly Advice[]) {
+    this.#point = point
+    this.#interceptors = advice.flatMap(interceptorsOf)
+  }
+
+  /** Runs a call through all interceptors. */
+  invoke(parameters: readonly unknown[]): unknown {
+    const { definition, target, method } = this.#point
+    return this.proceed(0, { definition, target, method, parameters })
+  }
+
+  /** Runs the interceptor at `index`. After the last one, the method runs on the bean itself. */
+  protected proceed(index: number, call: MethodCall): unknown {
+    if (index === this.#interceptors.length)
+      return invokeMethod(call.target, call.method, call.parameters)
+    return this.#interceptors[index]?.(call, (...parameters) =>
+      this.proceed(index + 1, parameters.length === 0 ? call : { ...call, parameters }),
     )
   }
-  return run(0, call)
 }
 
 /** Goes on with the result of `work`, or with its error. Waits only for promises. */

@@ -1,4 +1,5 @@
 import { Expression } from '@lockstep/patterns/behavioral/interpreter/expression'
+import { BeanError } from '../ioc/bean-error.ts'
 import { type BeanType, isA } from '../ioc/bean-type.ts'
 import type { BeanDefinition } from '../ioc/definition.ts'
 import type { Annotation } from './annotation.ts'
@@ -25,8 +26,17 @@ export function within(type: BeanType<unknown>): Pointcut {
  * Chooses methods by the names of class and method, such as `Orders.place`, `*Store.find*` or `get*`.
  *
  * `*` stands for any number of letters. The name of a class above the class of the bean counts too.
+ *
+ * @throws {BeanError} `not-proxyable` for a `#private` method.
  */
 export function execution(pattern: string): Pointcut {
+  if (pattern.includes('#')) {
+    throw new BeanError([pattern], {
+      code: 'not-proxyable',
+      problem: 'no proxy can reach a private method',
+      remedy: 'give the advice to the public method that calls it',
+    })
+  }
   const [method = '', type = '*'] = pattern.split('.').toReversed()
   const [isMethod, isType] = [method, type].map(expressionOf)
   return (point) =>

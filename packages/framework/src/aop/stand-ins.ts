@@ -1,21 +1,26 @@
 import { type InvocationHandler, proxied, targetOf } from '@lockstep/patterns/structural/proxy'
 import { type Constructor, subclassProxy } from '@lockstep/patterns/structural/subclass-proxy'
 import { BeanError } from '../ioc/bean-error.ts'
+import { Annotation } from './annotation.ts'
+import type { InterceptorChain } from './chain.ts'
+import { invokeMethod } from './methods.ts'
 
-/** Returns an object that hands all calls to `handler`, and otherwise looks like the target. */
-export type StandIn = (
-  target: object,
-  advised: ReadonlySet<string>,
-  handler: InvocationHandler,
-) => object
+/** The chains of the methods that have advice, by the names of the methods. */
+export type Chains = ReadonlyMap<string, InterceptorChain>
+
+/** Returns an object that hands calls to their chains, and otherwise looks like the target. */
+type StandIn = (target: object, chains: Chains) => object
+
+/** Marks a method that no subclass proxy may replace: `final.on(Orders, 'place', true)`. */
+export const final: Annotation<true> = new Annotation('final')
 
 /**
  * Stands in front of a bean as a `Proxy` of JavaScript.
  *
  * @throws {BeanError} `not-proxyable` if a method with advice is fixed on the object itself.
  */
-export const interfaceStandIn: StandIn = (target, advised, handler) => {
-  for (const method of advised) {
+export const interfaceStandIn: StandIn = (target, chains) => {
+  for (const method of chains.keys()) {
     const own = Object.getOwnPropertyDescriptor(target, method)
     if (own === undefined || own.configurable === true || own.writable === true) continue
     throw notProxyable(
@@ -23,7 +28,7 @@ export const interfaceStandIn: StandIn = (target, advised, handler) => {
       'do not freeze the object, or make the method a method of its class',
     )
   }
-  return proxied(target, handler)
+  return proxied(target, handlerOf(target, chains))
 }
 
 /**
@@ -32,7 +37,7 @@ export const interfaceStandIn: StandIn = (target, advised, handler) => {
  *
  * @throws {BeanError} `not-proxyable` if a subclass cannot replace a method with advice.
  */
-export const subclassStandIn: StandIn = (target, advised, handler) => {
+export const subclassStandIn: StandIn = (target, chains) => {
   const prototype = Object.getPrototypeOf(target) as object | null
   if (prototype === null || prototype === Object.prototype || targetOf(target) !== undefined) {
     throw notProxyable(
@@ -40,15 +45,10 @@ export const subclassStandIn: StandIn = (target, advised, handler) => {
       'let the auto-proxy creator use the kind interface',
     )
   }
-  for (const method of advised) refuseFinal(target, method)
+  for (const method of chains.keys()) refuseFinal(target, method)
   const subclass = subclassProxy(
     prototype.constructor as Constructor<object, never[]>,
-    ({ method, parameters }) => {
-      const call = Reflect.get(target, method) as (...values: unknown[]) => unknown
-      const proceed = (...others: readonly unknown[]): unknown =>
-        Reflect.apply(call, target, others.length > 0 ? others : parameters)
-      return handler({ method, parameters, proceed })
-    },
+    handlerOf(target, chains),
   )
   // The constructor does not run again, because the target has done its work already.
   const standIn = Object.create(subclass.prototype as object) as object
@@ -65,6 +65,16 @@ export const subclassStandIn: StandIn = (target, advised, handler) => {
   return standIn
 }
 
+function handlerOf(
+  target: object,
+  chains: ReadonlyMap<PropertyKey, InterceptorChain>,
+): InvocationHandler {
+  return ({ method, parameters }) => {
+    const chain = chains.get(method)
+    return chain === undefined ? invokeMethod(target, method, parameters) : chain.invoke(parameters)
+  }
+}
+
 /** The fields of an object, and the getters and setters of its classes. */
 function propertiesOf(target: object): ReadonlySet<PropertyKey> {
   const found = new Set(Reflect.ownKeys(target))
@@ -77,6 +87,11 @@ function propertiesOf(target: object): ReadonlySet<PropertyKey> {
 }
 
 function refuseFinal(target: object, method: string): void {
+  if (final.of(target, method) === true)
+    throw notProxyable(
+      `${method} is marked as final`,
+      'leave it out of the pointcut, or use the kind interface',
+    )
   if (Object.hasOwn(target, method)) {
     throw notProxyable(
       `${method} is a field with a function, and a subclass has no part in it`,

@@ -1,3 +1,3 @@
 export { annotationConfig, Autowired, PostConstruct, PreDestroy } from './members.ts'
 export { beanOf, Component } from './component.ts'
-export { type MethodMark, Transactional } from './method-mark.ts'
+export { Final, type MethodMark, Transactional } from './method-mark.ts'

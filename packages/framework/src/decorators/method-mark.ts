@@ -1,4 +1,5 @@
 import type { Annotation } from '../aop/annotation.ts'
+import { final } from '../aop/stand-ins.ts'
 import { transactional } from '../transactions/transactional.ts'
 import type { TransactionAttributes } from '../transactions/transactions.ts'
 
@@ -20,3 +21,6 @@ export function markBy<V>(annotation: Annotation<V>, value: V): MethodMark {
 export function Transactional(attributes: TransactionAttributes = {}): MethodMark {
   return markBy(transactional, attributes)
 }
+
+/** Marks a method that no subclass proxy may replace. */
+export const Final: MethodMark = markBy(final, true)

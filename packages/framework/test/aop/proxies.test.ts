@@ -7,6 +7,7 @@ import {
   both,
   either,
   execution,
+  final,
   matching,
   not,
   type Pointcut,
@@ -171,6 +172,12 @@ test('what JavaScript does not allow is refused with a remedy', async () => {
   }
   Object.freeze(Final.prototype)
   await refused(new Final(), 'subclass', 'kept is final, because its class is frozen')
+  class Marked {
+    kept(): void {}
+  }
+  final.on(Marked, 'kept', true)
+  await refused(new Marked(), 'subclass', 'kept is marked as final')
+  expect(() => execution('Greeter.#count')).toThrow('no proxy can reach a private method')
 })
 
 test('a pointcut chooses methods by type, name, mark or condition', async () => {

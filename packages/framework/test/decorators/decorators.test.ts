@@ -53,6 +53,7 @@ test.each([
     'commit',
     'tea',
     'close',
+    'final true',
   ])
 })
 
