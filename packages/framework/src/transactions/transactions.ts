@@ -101,7 +101,7 @@ export class Transactions<T> {
       case 'begin':
         return this.#begin(work, isReadOnly, undoes)
       case 'nest':
-        return this.#nest(outer.transaction, work, undoes)
+        return this.#nest(outer, work, undoes)
       case 'leave':
         return this.#units.run(undefined, work)
       case 'refuse':
@@ -130,16 +130,20 @@ export class Transactions<T> {
   }
 
   async #nest<R>(
-    transaction: T,
+    outer: Unit<T>,
     work: () => R | Promise<R>,
     undoes: (error: unknown) => boolean,
   ): Promise<R> {
-    const undo = await this.#manager.savepoint?.(transaction)
+    const undo = await this.#manager.savepoint?.(outer.transaction)
     if (undo === undefined) {
       const message = 'this manager has no savepoints; use requires-new, or add them to the manager'
       throw new TransactionError('no-savepoints', message)
     }
-    return this.#unitOfWork(transaction, work, undoes, { keep: async () => undefined, undo })
+    return this.#unitOfWork(outer.transaction, work, undoes, {
+      keep: async () => undefined,
+      // If the part cannot be undone alone, the whole transaction must be undone.
+      undo: () => joined(outer, undo, () => true),
+    })
   }
 
   async #unitOfWork<R>(

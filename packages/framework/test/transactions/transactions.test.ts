@@ -181,3 +181,18 @@ test('the marked methods of a bean run in transactions', async () => {
   await expect(shop.sell('nothing')).rejects.toThrow('sold out')
   expect(rows.committed).toEqual(['tea'])
 })
+
+test('nested work that cannot be undone alone undoes the whole transaction', async () => {
+  const rows = new Rows()
+  rows.savepoint = async () => () => Promise.reject(new Error('the savepoint is lost'))
+  const transactions = new Transactions(rows)
+  const half = (): never => {
+    rows.insert('half', transactions.current())
+    throw new Error('broken')
+  }
+  const whole = transactions.run(() =>
+    transactions.run(half, { propagation: 'nested' }).catch(() => undefined),
+  )
+  await expect(whole).rejects.toMatchObject({ code: 'rolled-back' })
+  expect(rows.committed).toEqual([])
+})
