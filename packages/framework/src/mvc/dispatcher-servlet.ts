@@ -8,12 +8,24 @@
  * ```
  *
  * The steps and their names are those of Spring's `DispatcherServlet`.
+ *
+ * When not to use it: for a few routes without beans. One function with a `switch` is enough.
+ *
+ * Lockstep has three patterns here. Adapters call the handlers, converters and views are strategies, and
+ * the interceptors are a chain of responsibility.
  */
-import { all, type Configuration, component } from '../ioc/index.ts'
+import { all, beanMethod, type Configuration } from '../ioc/index.ts'
 import type { WebRequest } from './web-request.ts'
 import type { WebAnswer } from './web-answer.ts'
 import { Exchange } from './exchange.ts'
-import { answerOf, HandlerAdapter, HandlerMapping, HandlerMethodAdapter } from './handler.ts'
+import {
+  answerOf,
+  type Handler,
+  HandlerAdapter,
+  HandlerMapping,
+  HandlerMethodAdapter,
+  ReturnValueHandler,
+} from './handler.ts'
 import { HandlerExceptionResolver, problem } from './handler-exception-resolver.ts'
 import { HandlerExecutionChain, HandlerInterceptor } from './handler-interceptor.ts'
 import { ModelAndView } from './handler-result.ts'
@@ -22,30 +34,24 @@ import { Controller, RequestMappingHandlerMapping } from './request-mapping.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 import { ViewResolver } from './view-resolver.ts'
 
+/** The parts of a dispatcher. It asks the parts of each kind in their order. */
+export interface DispatcherStrategies {
+  readonly handlerMappings: readonly HandlerMapping[]
+  readonly handlerAdapters: readonly HandlerAdapter[]
+  readonly interceptors: readonly HandlerInterceptor[]
+  readonly exceptionResolvers: readonly HandlerExceptionResolver[]
+  readonly viewResolvers: readonly ViewResolver[]
+  readonly converters: readonly HttpMessageConverter[]
+}
+
+type Outcome = { readonly result: ModelAndView | WebAnswer } | { readonly error: unknown }
+
 /** Takes all requests of a program. */
 export class DispatcherServlet {
-  readonly #handlerMappings: readonly HandlerMapping[]
-  readonly #handlerAdapters: readonly HandlerAdapter[]
-  readonly #interceptors: readonly HandlerInterceptor[]
-  readonly #exceptionResolvers: readonly HandlerExceptionResolver[]
-  readonly #viewResolvers: readonly ViewResolver[]
-  readonly #converters: readonly HttpMessageConverter[]
+  protected readonly strategies: DispatcherStrategies
 
-  constructor(
-    controllers: readonly Controller[],
-    handlerMappings: readonly HandlerMapping[] = [],
-    handlerAdapters: readonly HandlerAdapter[] = [],
-    interceptors: readonly HandlerInterceptor[] = [],
-    exceptionResolvers: readonly HandlerExceptionResolver[] = [],
-    viewResolvers: readonly ViewResolver[] = [],
-    converters: readonly HttpMessageConverter[] = [],
-  ) {
-    this.#converters = [...converters, ...usualConverters]
-    this.#handlerMappings = [new RequestMappingHandlerMapping(controllers), ...handlerMappings]
-    this.#handlerAdapters = [new HandlerMethodAdapter(this.#converters), ...handlerAdapters]
-    this.#interceptors = interceptors
-    this.#exceptionResolvers = exceptionResolvers
-    this.#viewResolvers = viewResolvers
+  constructor(strategies: DispatcherStrategies) {
+    this.strategies = strategies
   }
 
   /**
@@ -53,23 +59,23 @@ export class DispatcherServlet {
    * server then answers with status 500.
    */
   async service(request: WebRequest): Promise<WebAnswer> {
-    const exchange = new Exchange(request, this.#converters)
-    const answer = await this.#dispatch(exchange)
+    const exchange = new Exchange(request, this.strategies.converters)
+    const answer = await this.doDispatch(exchange)
     return { ...answer, headers: { ...exchange.headers, ...answer.headers } }
   }
 
-  async #dispatch(exchange: Exchange): Promise<WebAnswer> {
+  protected async doDispatch(exchange: Exchange): Promise<WebAnswer> {
     let chain: HandlerExecutionChain | undefined
+    let outcome: Outcome
+    try {
+      chain = this.getHandlerExecutionChain(this.#getHandler(exchange))
+      outcome = { result: await this.#handle(exchange, chain) }
+    } catch (error) {
+      outcome = { error }
+    }
     let answer: WebAnswer
     try {
-      let result: ModelAndView | WebAnswer
-      try {
-        chain = new HandlerExecutionChain(this.#getHandler(exchange), this.#interceptors)
-        result = await this.#handle(exchange, chain)
-      } catch (error) {
-        result = await this.#resolved(error, exchange)
-      }
-      answer = result instanceof ModelAndView ? await this.#render(result) : result
+      answer = await this.processDispatchResult(exchange, outcome)
     } catch (error) {
       await chain?.triggerAfterCompletion(exchange, error)
       throw error
@@ -79,41 +85,67 @@ export class DispatcherServlet {
     return answer
   }
 
-  #getHandler(exchange: Exchange): object {
-    for (const mapping of this.#handlerMappings) {
+  #getHandler(exchange: Exchange): Handler {
+    for (const mapping of this.strategies.handlerMappings) {
       const handler = mapping.getHandler(exchange)
       if (handler !== undefined) return handler
     }
     throw new ResponseStatusError(404, 'there is nothing at this path')
   }
 
+  protected getHandlerExecutionChain(handler: Handler): HandlerExecutionChain {
+    return new HandlerExecutionChain(handler, this.strategies.interceptors)
+  }
+
+  protected getHandlerAdapter(handler: Handler): HandlerAdapter {
+    const adapter = this.strategies.handlerAdapters.find((one) => one.supports(handler))
+    if (adapter === undefined) throw new Error('no handler adapter supports the handler')
+    return adapter
+  }
+
   async #handle(
     exchange: Exchange,
     chain: HandlerExecutionChain,
   ): Promise<ModelAndView | WebAnswer> {
-    const { handler } = chain
-    const adapter = this.#handlerAdapters.find((one) => one.supports(handler))
-    if (adapter === undefined) throw new Error('no handler adapter supports the handler')
+    const adapter = this.getHandlerAdapter(chain.handler)
     const decision = await chain.applyPreHandle(exchange)
-    if (decision !== true) {
-      return answerOf(decision === false ? undefined : decision, exchange, this.#converters)
-    }
-    const result = await adapter.handle(exchange, handler)
+    if (decision !== true)
+      return answerOf(
+        decision === false ? undefined : decision,
+        exchange,
+        this.strategies.converters,
+      )
+    const result = await adapter.handle(exchange, chain.handler)
     await chain.applyPostHandle(exchange, result)
     return result
   }
 
-  async #resolved(error: unknown, exchange: Exchange): Promise<ModelAndView | WebAnswer> {
-    for (const resolver of this.#exceptionResolvers) {
-      const result: unknown = await resolver.resolveException(error, exchange)
-      if (result !== undefined) return answerOf(result, exchange, this.#converters)
-    }
-    if (error instanceof ResponseStatusError) return problem(error)
-    throw error
+  protected async processDispatchResult(exchange: Exchange, outcome: Outcome): Promise<WebAnswer> {
+    const result =
+      'error' in outcome
+        ? await this.processHandlerException(outcome.error, exchange)
+        : outcome.result
+    return result instanceof ModelAndView ? this.render(result) : result
   }
 
-  async #render({ viewName, model, status }: ModelAndView): Promise<WebAnswer> {
-    for (const resolver of this.#viewResolvers) {
+  protected async processHandlerException(
+    error: unknown,
+    exchange: Exchange,
+  ): Promise<ModelAndView | WebAnswer> {
+    try {
+      for (const resolver of this.strategies.exceptionResolvers) {
+        const result: unknown = await resolver.resolveException(error, exchange)
+        if (result !== undefined) return answerOf(result, exchange, this.strategies.converters)
+      }
+    } catch (refusal) {
+      // The client may accept no form of the resolver's answer.
+      return problem(refusal)
+    }
+    return problem(error)
+  }
+
+  protected async render({ viewName, model, status }: ModelAndView): Promise<WebAnswer> {
+    for (const resolver of this.strategies.viewResolvers) {
       const view = await resolver.resolveViewName(viewName)
       if (view === undefined) continue
       return {
@@ -129,14 +161,39 @@ export class DispatcherServlet {
 /** Import this into a configuration, and ask the context for its `DispatcherServlet`. */
 export const webMvc: Configuration = {
   beans: [
-    component(DispatcherServlet, [
-      all(Controller),
-      all(HandlerMapping),
-      all(HandlerAdapter),
-      all(HandlerInterceptor),
-      all(HandlerExceptionResolver),
-      all(ViewResolver),
-      all(HttpMessageConverter),
-    ]),
+    beanMethod(
+      DispatcherServlet,
+      [
+        all(Controller),
+        all(HandlerMapping),
+        all(HandlerAdapter),
+        all(HandlerInterceptor),
+        all(HandlerExceptionResolver),
+        all(ViewResolver),
+        all(HttpMessageConverter),
+        all(ReturnValueHandler),
+      ],
+      (
+        controllers,
+        mappings,
+        adapters,
+        interceptors,
+        exceptionResolvers,
+        viewResolvers,
+        ownConverters,
+        returnValueHandlers,
+      ) => {
+        const converters = [...ownConverters, ...usualConverters]
+        return new DispatcherServlet({
+          handlerMappings: [new RequestMappingHandlerMapping(controllers), ...mappings],
+          handlerAdapters: [new HandlerMethodAdapter(converters, returnValueHandlers), ...adapters],
+          interceptors,
+          exceptionResolvers,
+          viewResolvers,
+          converters,
+        })
+      },
+      { name: 'dispatcherServlet' },
+    ),
   ],
 }

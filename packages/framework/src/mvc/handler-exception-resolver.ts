@@ -32,8 +32,10 @@ export function exceptionHandler<E>(
   return existing(HandlerExceptionResolver, resolver, { name })
 }
 
-/** Says in JSON what was wrong with a request (RFC 9457). */
-export function problem({ status, message, headers }: ResponseStatusError): WebAnswer {
+/** Says in JSON what was wrong with a request (RFC 9457). Throws every other error again. */
+export function problem(error: unknown): WebAnswer {
+  if (!(error instanceof ResponseStatusError)) throw error
+  const { status, message, headers } = error
   return {
     status,
     headers: { 'content-type': 'application/problem+json', ...headers },

@@ -30,6 +30,16 @@ export interface HandlerAdapter {
 /** By this type a dispatcher finds the adapters. */
 export const HandlerAdapter: Token<HandlerAdapter> = new Token('HandlerAdapter')
 
+/** Lets handler methods return values of a new kind. */
+export interface ReturnValueHandler {
+  supports(value: unknown): boolean
+  /** Returns what a method could return in place of the value, such as a `ResponseEntity`, or a promise of it. */
+  handleReturnValue(value: unknown, exchange: Exchange): unknown
+}
+
+/** By this type a dispatcher finds the return-value handlers. The first one that supports a value wins. */
+export const ReturnValueHandler: Token<ReturnValueHandler> = new Token('ReturnValueHandler')
+
 /** A method of a bean, with the arguments that it needs. */
 export class HandlerMethod {
   /** For people: the class and the path. */
@@ -51,9 +61,14 @@ export class HandlerMethod {
 /** Finds the arguments of a method, calls it, and makes an answer of what it returns. */
 export class HandlerMethodAdapter implements HandlerAdapter {
   readonly #converters: readonly HttpMessageConverter[]
+  readonly #returnValueHandlers: readonly ReturnValueHandler[]
 
-  constructor(converters: readonly HttpMessageConverter[]) {
+  constructor(
+    converters: readonly HttpMessageConverter[],
+    returnValueHandlers: readonly ReturnValueHandler[],
+  ) {
     this.#converters = converters
+    this.#returnValueHandlers = returnValueHandlers
   }
 
   supports(handler: Handler): boolean {
@@ -61,10 +76,26 @@ export class HandlerMethodAdapter implements HandlerAdapter {
   }
 
   async handle(exchange: Exchange, handler: Handler): Promise<ModelAndView | WebAnswer> {
-    const { parameters, invoke } = handler as HandlerMethod
+    const returned = await this.invokeHandlerMethod(handler as HandlerMethod, exchange)
+    return this.handleReturnValue(returned, exchange)
+  }
+
+  protected async invokeHandlerMethod(
+    { parameters, invoke }: HandlerMethod,
+    exchange: Exchange,
+  ): Promise<unknown> {
     const values: unknown[] = []
     for (const parameter of parameters) values.push(await parameter.resolve(exchange))
-    return answerOf(await invoke(values), exchange, this.#converters)
+    return invoke(values)
+  }
+
+  protected async handleReturnValue(
+    returned: unknown,
+    exchange: Exchange,
+  ): Promise<ModelAndView | WebAnswer> {
+    const own = this.#returnValueHandlers.find((one) => one.supports(returned))
+    const value = own === undefined ? returned : await own.handleReturnValue(returned, exchange)
+    return answerOf(value, exchange, this.#converters)
   }
 }
 
@@ -76,9 +107,11 @@ export function answerOf(
 ): ModelAndView | WebAnswer {
   if (returned instanceof ModelAndView) return returned
   const isEntity = returned instanceof ResponseEntity
+  // An entity that names its type leaves nothing to negotiate.
+  const isTyped = isEntity && 'content-type' in returned.headers
   const { headers, body } = written(
     isEntity ? returned.body : returned,
-    request.headers['accept'],
+    isTyped ? undefined : request.headers['accept'],
     converters,
   )
   return {

@@ -9,11 +9,17 @@ export {
   type StandardSchema,
   type ValuesOf,
 } from './argument.ts'
-export { DispatcherServlet, webMvc } from './dispatcher-servlet.ts'
+export { DispatcherServlet, type DispatcherStrategies, webMvc } from './dispatcher-servlet.ts'
 export { type WebRequest } from './web-request.ts'
 export { type AnswerBody, type WebAnswer } from './web-answer.ts'
 export { Exchange } from './exchange.ts'
-export { type Handler, HandlerAdapter, HandlerMapping, HandlerMethod } from './handler.ts'
+export {
+  type Handler,
+  HandlerAdapter,
+  HandlerMapping,
+  HandlerMethod,
+  ReturnValueHandler,
+} from './handler.ts'
 export { exceptionHandler, HandlerExceptionResolver } from './handler-exception-resolver.ts'
 export { HandlerInterceptor } from './handler-interceptor.ts'
 export { ModelAndView, redirect, ResponseEntity } from './handler-result.ts'

@@ -8,6 +8,8 @@
  * | `{name}` | at least one character of one segment, as a variable |
  * | `{name:[a-z]+}` | the same, if it has this form |
  * | `/**` at the end | any number of segments, also none |
+ *
+ * A segment with several variables or stars fits at most 255 characters.
  */
 import { ResponseStatusError } from './response-status-error.ts'
 
@@ -131,5 +133,8 @@ function segmentOf(segment: string, pattern: string): string | RegExp {
     if (piece === '*') return '.*'
     return piece === '?' ? '.' : piece.replaceAll(/[\\^$.+|()[\]]/g, '\\$&')
   })
-  return new RegExp(`^(?:${form.join('')})$`, 's')
+  // With k wildcards, a segment of n characters takes up to n^k steps, and the client chooses n.
+  const wildcards = found.filter(([piece, name]) => piece === '*' || name !== undefined).length
+  const bound = wildcards > 1 ? '(?!.{256})' : ''
+  return new RegExp(`^${bound}(?:${form.join('')})$`, 's')
 }

@@ -14,9 +14,9 @@ export interface RequestListenerOptions {
   readonly bodyBytesMax?: number
   /**
    * Runs the work of each request, for example in a scope: `(work) => requests.run(work)`. The work
-   * ends when the answer is complete, before it is sent.
+   * ends when the answer is complete, before it is sent. The request tells which session it belongs to.
    */
-  readonly around?: (work: () => Promise<WebAnswer>) => Promise<WebAnswer>
+  readonly around?: (work: () => Promise<WebAnswer>, request: WebRequest) => Promise<WebAnswer>
   /** Hears every error of the program. The client only sees status 500. Default: `console.error`. */
   readonly onError?: (error: unknown) => void
 }
@@ -38,16 +38,26 @@ export function requestListener(
   const answer = async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
     try {
       const request = requestOf(incoming, bodyBytesMax)
-      await send(await around(() => servlet.service(request)), incoming, outgoing)
+      await send(await around(() => servlet.service(request), request), incoming, outgoing)
     } catch (error) {
-      // A client that has left is no error of the program.
-      if (outgoing.destroyed) return
+      // A client that has left is not an error of the program. A body that fails destroys the answer too.
+      if (outgoing.destroyed && isHangUp(error)) return
       onError(error)
       if (outgoing.headersSent) outgoing.destroy()
       else outgoing.writeHead(500).end()
     }
   }
   return (incoming, outgoing) => void answer(incoming, outgoing)
+}
+
+function isHangUp(error: unknown): boolean {
+  const code = error instanceof Error && 'code' in error ? error.code : undefined
+  return [
+    'ECONNRESET',
+    'EPIPE',
+    'ERR_STREAM_PREMATURE_CLOSE',
+    'ERR_STREAM_UNABLE_TO_PIPE',
+  ].includes(String(code))
 }
 
 function requestOf(incoming: IncomingMessage, bytesMax: number): WebRequest {

@@ -24,6 +24,7 @@ import {
   requestHeader,
   requestParam,
   ResponseEntity,
+  ReturnValueHandler,
   templateViews,
   ViewResolver,
   type WebAnswer,
@@ -60,6 +61,11 @@ const shop: readonly BeanDefinition[] = [
       (_, ...all) => all,
     ),
     getMapping('/language', [requestHeader('Accept-Language')], (_, language) => language),
+    getMapping(
+      '/jars/{group}-{name}-{version}.jar',
+      [],
+      () => new URL('https://example.org/a.jar'),
+    ),
     getMapping('/old', [], () => redirect('/new')),
     getMapping('/page', [], () => new ModelAndView('@hello', { name: '<you>' })),
     getMapping('/lost', [], () => new ModelAndView('nobody knows this')),
@@ -248,4 +254,29 @@ describe('interceptors', () => {
     const refused = new ResponseEntity(401)
     expect((await seen('GET /orders/7', refused)).at(-1)).toBe('401')
   })
+})
+
+test('a return-value handler makes an answer of a new kind of value', async () => {
+  const addresses = existing(ReturnValueHandler, {
+    supports: (value) => value instanceof URL,
+    handleReturnValue: async (value) => redirect(String(value)),
+  })
+  const dispatcher = await servlet(addresses)
+  expect(await dispatcher.service(request('GET /jars/a-b-1.jar'))).toEqual({
+    status: 302,
+    headers: { location: 'https://example.org/a.jar' },
+  })
+  expect(await dispatcher.service(request('GET /orders/7'))).toMatchObject({ body: '{"id":7}' })
+})
+
+test('a long segment does not fit several wildcards, whose search would stop the server', async () => {
+  const long = request(`GET /jars/${'-'.repeat(300)}.jar`)
+  expect(await (await servlet()).service(long)).toMatchObject({ status: 404 })
+})
+
+test('a client that accepts no form of a resolved error gets status 406', async () => {
+  const dispatcher = await servlet(exceptionHandler(Sold, () => new ResponseEntity(409, {})))
+  expect(await dispatcher.service(request('GET /orders/0', { accept: 'image/png' }))).toMatchObject(
+    { status: 406 },
+  )
 })

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
+import { BeanStore, WorkScope } from '../../src/ioc/index.ts'
 import { ResponseStatusError, type WebAnswer, type WebRequest } from '../../src/mvc/index.ts'
 import { requestListener, type RequestListenerOptions } from '../../src/node/request-listener.ts'
 
@@ -112,4 +113,28 @@ test('a client that leaves in the middle disturbs nobody', async () => {
   await once(socket, 'close')
   expect(await (await fetch(url, { method: 'POST', body: 'x' })).text()).toBe('x')
   expect(errors).toEqual([])
+})
+
+test('a body that fails in the middle cuts the answer off, and is an error of the program', async () => {
+  async function* parts(): AsyncGenerator<string> {
+    yield 'a'
+    throw new Error('the disk is gone')
+  }
+  const { promise: heard, resolve: onError } = Promise.withResolvers<unknown>()
+  const url = await served(async () => ({ status: 200, headers: {}, body: parts() }), { onError })
+  await expect(fetch(url).then((answer) => answer.text())).rejects.toBeInstanceOf(Error)
+  expect(await heard).toEqual(new Error('the disk is gone'))
+})
+
+test('the request chooses the session in which its work runs', async () => {
+  const [session, ada] = [new WorkScope(), new BeanStore()]
+  const url = await served(
+    async () => ({ status: session.current() === ada ? 200 : 401, headers: {} }),
+    {
+      around: (work, { headers }) =>
+        headers['cookie'] === 'ada' ? session.runIn(ada, work) : work(),
+    },
+  )
+  expect((await fetch(url, { headers: { cookie: 'ada' } })).status).toBe(200)
+  expect((await fetch(url)).status).toBe(401)
 })

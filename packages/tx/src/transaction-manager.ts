@@ -1,0 +1,64 @@
+import type { Coordinator } from './coordinator.ts'
+import type { RunOptions } from './coordinator-options.ts'
+import type { GlobalTransaction } from './global-transaction.ts'
+import type { Mode, Resources } from './resource.ts'
+import { TxError } from './tx-error.ts'
+
+/** Ends the work of a transaction. Returns what `Coordinator.run` returns. */
+type End = (commits: boolean) => Promise<unknown>
+
+/**
+ * A coordinator as the `TransactionManager` of `@lockstep/framework/transactions`.
+ *
+ * A transactional method then changes several databases, or none. There are no savepoints, so `nested`
+ * work is refused. `isReadOnly` has no effect.
+ */
+export class GlobalTransactionManager<All extends Resources, In extends Mode = 'xa'> {
+  readonly #coordinator: Coordinator<All>
+  readonly #options: RunOptions<In>
+  readonly #ends = new WeakMap<GlobalTransaction<All, In>, End>()
+
+  /** The options hold for every transaction. */
+  constructor(coordinator: Coordinator<All>, options: RunOptions<In> = {}) {
+    this.#coordinator = coordinator
+    this.#options = options
+  }
+
+  /** Begins a transaction. Its time limit runs from now on. @throws {TxError} */
+  begin(): Promise<GlobalTransaction<All, In>> {
+    return new Promise((begun, refused) => {
+      // For the coordinator, the work lasts until `commit` or `rollback` is called.
+      const work = async (transaction: GlobalTransaction<All, In>): Promise<void> => {
+        const commits = await new Promise<boolean>((decide) => {
+          this.#ends.set(transaction, (decision) => {
+            decide(decision)
+            return running
+          })
+          begun(transaction)
+        })
+        if (!commits)
+          throw new TxError('rolled-back', `the program has rolled back ${transaction.id}`)
+      }
+      const running = this.#coordinator.run(work, this.#options)
+      running.catch(refused)
+    })
+  }
+
+  /** Commits in all resources, or in none. @throws {TxError} as `Coordinator.run` does. */
+  async commit(transaction: GlobalTransaction<All, In>): Promise<void> {
+    await this.#takeEnd(transaction)(true)
+  }
+
+  /** Undoes all changes. @throws {TxError} `transaction-over` after `commit` or `rollback`. */
+  async rollback(transaction: GlobalTransaction<All, In>): Promise<void> {
+    await this.#takeEnd(transaction)(false).catch(() => undefined)
+  }
+
+  #takeEnd(transaction: GlobalTransaction<All, In>): End {
+    const end = this.#ends.get(transaction)
+    if (end === undefined)
+      throw new TxError('transaction-over', `${transaction.id} has ended already`)
+    this.#ends.delete(transaction)
+    return end
+  }
+}
