@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { packagesOf } from '../docs/generator/entry-points.ts'
-import { inChinese } from '../docs/generator/explanations/chinese.ts'
+import { inChinese, translations } from '../docs/generator/explanations/chinese.ts'
+import { experiments } from '../docs/generator/explanations/experiments.ts'
 import { explanationOf } from '../docs/generator/explanations/explanation.ts'
 import { pageOf } from '../docs/generator/pages.ts'
-import { type Explanation, experiments, trace } from '../packages/patterns/src/lab.ts'
-import { explanations as translations } from '../packages/patterns/src/lab/words/zh/explanations.ts'
+import { type Explanation, trace } from '../packages/patterns/src/lab.ts'
 
 const root = join(import.meta.dirname, '..')
 const pages = new Set(
@@ -14,12 +14,10 @@ const pages = new Set(
     entryPoints.map(({ specifier }) => pageOf(specifier)),
   ),
 )
-const explained = await Promise.all(
-  experiments.map(async (experiment) => ({
-    experiment,
-    explanation: await explanationOf(root, experiment),
-  })),
-)
+// One after the other, because each run sets the length of stacks for the whole process.
+const explained: { experiment: (typeof experiments)[number]; explanation: Explanation }[] = []
+for (const experiment of experiments)
+  explained.push({ experiment, explanation: await explanationOf(root, experiment) })
 
 /** Calls without a line. Here a promise calls the function, and no code of ours is on the stack. */
 const calledByPromise: Readonly<Record<string, readonly number[]>> = {
@@ -75,7 +73,7 @@ describe.each(explained)('$experiment.id', ({ experiment, explanation }) => {
 
 test('each Chinese text belongs to an English one of today', () => {
   const english = new Set(explained.flatMap(({ explanation }) => wordsOf(explanation)))
-  expect(translations.map(([text]) => text).filter((text) => !english.has(text))).toEqual([])
+  expect([...translations.keys()].filter((text) => !english.has(text))).toEqual([])
 })
 
 test('a call within a component has its line there and the line of the experiment', () => {

@@ -1,3 +1,4 @@
+import * as framework from '@lockstep/framework/lab'
 import { idLab } from '@lockstep/idgen/lab'
 import { lockLab } from '@lockstep/lock/lab'
 import { experiments as patterns, type TracedExperiment, words } from '@lockstep/patterns/lab'
@@ -35,4 +36,10 @@ export interface TracedArea {
 
 export const tracedAreas: readonly TracedArea[] = [
   { name: 'patterns', title: 'Design patterns and principles', experiments: patterns, words },
+  {
+    name: 'framework',
+    title: 'A framework built of the patterns',
+    experiments: framework.experiments,
+    words: framework.words,
+  },
 ]

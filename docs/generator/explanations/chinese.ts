@@ -1,7 +1,9 @@
+import { explanations as framework } from '../../../packages/framework/src/lab/words/zh-explanations.ts'
 import type { Explanation } from '../../../packages/patterns/src/lab.ts'
-import { explanations } from '../../../packages/patterns/src/lab/words/zh/explanations.ts'
+import { explanations as patterns } from '../../../packages/patterns/src/lab/words/zh/explanations.ts'
 
-const translations = new Map(explanations)
+/** The Chinese of each English text. */
+export const translations: ReadonlyMap<string, string> = new Map([...patterns, ...framework])
 
 /** The same explanation with Chinese words. A text without a translation stays English. */
 export function inChinese(explanation: Explanation): Explanation {

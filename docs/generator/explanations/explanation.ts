@@ -9,9 +9,8 @@ import type {
 import { ModuleReader } from '../declarations.ts'
 import { pageOf } from '../pages.ts'
 import { stacksOf } from './call-places.ts'
+import { originOf } from './experiments.ts'
 import { type Declared, ModuleText } from './module-text.ts'
-
-const home = 'packages/patterns/src'
 
 /** Makes the words and the code of an experiment from the sources of a repository. */
 export async function explanationOf(
@@ -19,14 +18,15 @@ export async function explanationOf(
   experiment: TracedExperiment,
 ): Promise<Explanation> {
   const { module } = experiment
+  const { home, entryPoint } = originOf(experiment)
   const stacks = await stacksOf(root, experiment)
-  const sources = excerptsOf(root, experiment, stacks.flat())
+  const sources = excerptsOf(root, experiment, stacks)
   const shown = new Set(
     sources.flatMap(({ path, parts }) => parts.flat().map(({ number }) => `${path}:${number}`)),
   )
   return {
     ...wordsOf(root, `${home}/${module}.ts`),
-    apiPage: pageOf(`@lockstep/patterns/${module}`),
+    apiPage: pageOf(entryPoint),
     sources,
     steps: stacks.map((stack) => {
       const visible = stack.filter(({ path, line }) => shown.has(`${path}:${line}`))
@@ -64,9 +64,15 @@ function wordsOf(
  */
 function excerptsOf(
   root: string,
-  { id, module: pattern }: TracedExperiment,
-  busy: readonly CodePlace[],
+  experiment: TracedExperiment,
+  stacks: readonly (readonly CodePlace[])[],
 ): readonly SourceExcerpt[] {
+  const { id, module: pattern } = experiment
+  const { home, showsInternals } = originOf(experiment)
+  const busy = stacks.flat()
+  const isComponent = (path: string): boolean =>
+    path.startsWith(home) && !path.startsWith(`${home}/lab/`)
+  const callers = stacks.flatMap((stack) => stack.find(({ path }) => isComponent(path))?.path ?? [])
   const read = (path: string): ModuleText =>
     new ModuleText(path, readFileSync(join(root, path), 'utf8'))
   for (const file of globSync(`${home}/lab/experiments/*.ts`, { cwd: root })) {
@@ -77,8 +83,10 @@ function excerptsOf(
     const specifiers = new Map([...module.imported].filter(([name]) => used.has(name)))
     const paths = [...specifiers.values()].map((specifier) => join(file, '..', specifier))
     const own = { path: file, parts: [...partsOf(module, used), module.linesOf(run)] }
-    const components = [...new Set([`${home}/${pattern}.ts`, ...paths])]
-      .filter((path) => !path.startsWith(`${home}/lab/`))
+    const components = [
+      ...new Set([`${home}/${pattern}.ts`, ...(showsInternals ? callers : paths)]),
+    ]
+      .filter(isComponent)
       .map((path): SourceExcerpt => {
         const component = read(path)
         const imported = [...specifiers.keys()].filter((name) => component.declared.has(name))

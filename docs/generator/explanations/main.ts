@@ -4,8 +4,8 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { experiments } from '../../../packages/patterns/src/lab.ts'
 import { inChinese } from './chinese.ts'
+import { experiments } from './experiments.ts'
 import { explanationOf } from './explanation.ts'
 
 const root = join(import.meta.dirname, '..', '..', '..')

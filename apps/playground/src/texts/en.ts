@@ -97,6 +97,7 @@ export const en = {
       structural: 'Structural patterns',
       behavioral: 'Behavioral patterns',
       principles: 'Principles',
+      framework: 'Inside Spring and MyBatis',
     } as Record<string, string>,
     about: 'About this run',
     story: 'Story',

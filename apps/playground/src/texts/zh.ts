@@ -102,6 +102,7 @@ export const zh: Texts = {
       structural: '结构型模式',
       behavioral: '行为型模式',
       principles: '设计原则',
+      framework: '框架：Spring 与 MyBatis 的原理',
     },
     about: '关于这次运行',
     story: '说明',

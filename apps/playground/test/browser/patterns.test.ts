@@ -2,6 +2,7 @@ import { trace, words } from '@lockstep/patterns/lab'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { tracedAreas } from '../../src/areas.ts'
+import { wordsIn } from '../../src/session/cards.ts'
 import { en as texts } from '../../src/texts/en.ts'
 import { findChromium, Playground } from './browser.ts'
 
@@ -155,7 +156,9 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
         .locator(`[data-experiment="${experiment.id}"]`)
         .evaluate((card) => card.dispatchEvent(new Event('click', { bubbles: true })))
       await page
-        .locator('h1', { hasText: words.en.experiments[experiment.id]?.title ?? '' })
+        .locator('h1', {
+          hasText: wordsIn('en', [], tracedAreas).experiments[experiment.id]?.title ?? '',
+        })
         .waitFor()
       await page.locator('figure').first().waitFor()
       const { lines } = await trace(experiment)

@@ -1,6 +1,7 @@
-import { type ClassPicture, experiments, type Relation, trace } from '@lockstep/patterns/lab'
+import { type ClassPicture, type Relation, trace } from '@lockstep/patterns/lab'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { tracedAreas } from '../../src/areas.ts'
 import {
   arrangePicture,
   type Box,
@@ -8,6 +9,7 @@ import {
   type PictureLayout,
 } from '../../src/page/sequence/picture-layout.ts'
 
+const experiments = tracedAreas.flatMap((area) => area.experiments)
 const pictures = await Promise.all(
   experiments.map(
     async (experiment) => [experiment.id, (await trace(experiment)).pictures] as const,
@@ -85,7 +87,8 @@ describe.each(pictures)('the class pictures of %s', (_, all) => {
     for (const room of rooms) {
       for (const picture of all) {
         const { boxes, width, height } = arrangePicture(picture, room)
-        expect(width).toBeLessThanOrEqual(Math.max(room, 218))
+        // Two pictures share a panel, and a single picture has all of it.
+        expect(width).toBeLessThanOrEqual(Math.max(room, all.length === 1 ? 312 : 218))
         expect(boxes.map(({ name }) => name).toSorted()).toEqual(
           picture.types.map(({ name }) => name).toSorted(),
         )

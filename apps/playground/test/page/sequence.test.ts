@@ -1,9 +1,11 @@
-import { experiments, trace } from '@lockstep/patterns/lab'
+import { trace } from '@lockstep/patterns/lab'
 import { describe, expect, test } from 'vitest'
+import { tracedAreas } from '../../src/areas.ts'
 import { callLanes } from '../../src/page/sequence/call-lanes.ts'
 import { arrangeSequence, arrowOf } from '../../src/page/sequence/layout.ts'
 import { TracedRun } from '../../src/page/run/traced-run.ts'
 
+const experiments = tracedAreas.flatMap((area) => area.experiments)
 const runs = await Promise.all(
   experiments.map(async (experiment) => [experiment.id, await trace(experiment)] as const),
 )

@@ -24,8 +24,8 @@ export interface TracedQuestion {
 /** A pattern at work: real components, their participants, and the expected calls. */
 export interface TracedExperiment {
   readonly id: string
-  readonly group: 'creational' | 'structural' | 'behavioral' | 'principles'
-  /** The module of this package that the experiment shows. Its doc comment tells the intent. */
+  readonly group: 'creational' | 'structural' | 'behavioral' | 'principles' | 'framework'
+  /** The module that the experiment shows, from `src` of its package. Its doc comment tells the intent. */
   readonly module: string
   /** How long a reader needs. */
   readonly minutes: number

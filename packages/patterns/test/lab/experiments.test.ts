@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { EventBus } from '../../src/behavioral/observer.ts'
 import { experiments, trace, type TracedExperiment, Tracer, words } from '../../src/lab.ts'
 import { ObjectPool } from '../../src/structural/object-pool.ts'
+import { tracedCases } from './traced-cases.ts'
 
 function named(id: string): TracedExperiment {
   const found = experiments.find((experiment) => experiment.id === id)
@@ -10,70 +11,7 @@ function named(id: string): TracedExperiment {
   return found
 }
 
-describe.each(experiments.map((experiment) => [experiment.id, experiment] as const))(
-  '%s',
-  (id, experiment) => {
-    test('makes the expected calls, and the same ones in each run', async () => {
-      const run = await trace(experiment)
-      expect(run.difference).toBeUndefined()
-      expect(await trace(experiment)).toEqual(run)
-    })
-
-    test('has a guide with words in each language, whose moments come in order', async () => {
-      const { lines } = await trace(experiment)
-      let from = 0
-      for (const { when } of experiment.steps) {
-        if (when === undefined) continue
-        const line = lines.findIndex((text, i) => i >= from && text.trim().startsWith(when))
-        if (line < 0) throw new Error(`no call begins with '${when}' after line ${from}`)
-        from = line
-      }
-      for (const { experiments: told } of Object.values(words)) {
-        const steps = Object.keys(told[id]?.steps ?? {})
-        expect(steps.toSorted()).toEqual(experiment.steps.map((step) => step.id).toSorted())
-      }
-      expect(id).toMatch(/^pattern-[a-z-]+$/)
-    })
-
-    test('asks questions that have words, and one right answer among the choices', () => {
-      for (const { id: step, ask } of experiment.steps) {
-        const { choices = [], right } = ask ?? {}
-        expect(choices.filter((choice) => choice === right)).toHaveLength(ask === undefined ? 0 : 1)
-        const texts = choices.filter((choice) => !/^\d+$/u.test(choice))
-        for (const { experiments: told } of Object.values(words)) {
-          const said = told[id]?.steps[step]
-          expect(said?.ask !== undefined).toBe(ask !== undefined)
-          expect(said?.answer !== undefined).toBe(ask !== undefined)
-          expect(Object.keys(said?.choices ?? {}).toSorted()).toEqual(texts.toSorted())
-        }
-      }
-    })
-
-    test('has no idle participant, and no missing or unrelated type', async () => {
-      const { diagram, pictures } = await trace(experiment)
-      const busy = diagram.steps.flatMap((step) =>
-        step.type === 'scene' ? [] : [step.caller, step.callee],
-      )
-      expect(Object.keys(experiment.participants).filter((name) => !busy.includes(name))).toEqual(
-        [],
-      )
-      for (const { types, relations } of pictures) {
-        const names = types.map(({ name }) => name)
-        const related = relations.flatMap(({ from, to }) => [from, to])
-        expect(related.filter((name) => !names.includes(name))).toEqual([])
-        expect(names.filter((name) => !related.includes(name))).toEqual([])
-      }
-    })
-
-    test('has a picture for each design, with the title of its scene', async () => {
-      const { diagram, pictures } = await trace(experiment)
-      const scenes = diagram.steps.flatMap((step) => (step.type === 'scene' ? [step.title] : []))
-      expect(pictures.map(({ title }) => title)).toEqual(experiment.before ? scenes : [''])
-      const changes = scenes.some((title) => title.startsWith('before'))
-      expect(pictures.length === 2 || !changes).toBe(true)
-    })
-  },
-)
+tracedCases('pattern', experiments, words)
 
 describe('a planted mistake is found', () => {
   test('in the calls: one is missing, doubled, redirected or out of order', async () => {

@@ -39,7 +39,7 @@ export function CodePanel(props: { run: TracedRun; explanation: Explanation }): 
         <For each={props.explanation.sources}>
           {({ path, parts }) => (
             <section aria-label={path}>
-              <h3>{path.replace('packages/patterns/src/', '')}</h3>
+              <h3>{path.replace(/^packages\/\w+\/src\//, '')}</h3>
               <For each={parts}>
                 {(lines) => (
                   <pre>

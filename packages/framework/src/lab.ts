@@ -1,0 +1,24 @@
+/** The lab of the framework: the sequence diagrams of Spring and MyBatis, traced from the running code. */
+import type { words as patternWords, TracedExperiment } from '@lockstep/patterns/lab'
+import { advice } from './lab/experiments/advice.ts'
+import { caches } from './lab/experiments/caches.ts'
+import { container } from './lab/experiments/container.ts'
+import { dispatch } from './lab/experiments/dispatch.ts'
+import { patterns } from './lab/experiments/patterns.ts'
+import { en } from './lab/words/en.ts'
+import { phrases, zh } from './lab/words/zh.ts'
+
+/** All experiments, in the order for a newcomer. `trace` of `@lockstep/patterns/lab` runs them. */
+export const experiments: readonly TracedExperiment[] = [
+  ...container,
+  ...advice,
+  dispatch,
+  caches,
+  ...patterns,
+]
+
+/** What the experiments say to people, by language. */
+export const words: typeof patternWords = {
+  en: { experiments: en },
+  zh: { experiments: zh, phrases },
+}

@@ -1,0 +1,193 @@
+import type { TracedExperiment } from '@lockstep/patterns/lab'
+import { Aspect, type AutoProxyOptions, autoProxyCreator, execution } from '../../aop/index.ts'
+import type { Chains } from '../../aop/stand-ins.ts'
+import {
+  BeanPostProcessor,
+  beanMethod,
+  DefaultBeanFactory,
+  existing,
+  Token,
+} from '../../ioc/index.ts'
+import { onResult, Probe } from '../probe.ts'
+
+/** A factory that gives the advice of one aspect to its beans. */
+function advising(aspect: Aspect, options?: AutoProxyOptions): DefaultBeanFactory {
+  const factory = new DefaultBeanFactory()
+  factory.register(autoProxyCreator(options), existing(Aspect, aspect))
+  factory.addBeanPostProcessor(factory.getBean(BeanPostProcessor))
+  return factory
+}
+
+const autoProxy: TracedExperiment = {
+  id: 'framework-auto-proxy',
+  minutes: 4,
+  group: 'framework',
+  module: 'aop/auto-proxy',
+  steps: [
+    { id: 'problem' },
+    { id: 'usual', when: 'creator -> creator.invokeInitMethods' },
+    { id: 'advisors', when: 'autoProxy -> autoProxy.findEligibleAdvisors' },
+    { id: 'proxy', when: 'autoProxy -> autoProxy.createAopProxy' },
+    {
+      id: 'clock',
+      when: '== a bean without advice',
+      ask: { choices: ['proxy', 'bean'], right: 'bean' },
+    },
+    { id: 'plain', when: 'program <- creator: clock' },
+  ],
+  participants: {
+    program: 'Program',
+    creator: 'BeanCreator',
+    autoProxy: 'AutoProxyCreator',
+    processor: 'BeanPostProcessor',
+  },
+  types: {
+    BeanCreator: { kind: 'class', has: ['BeanPostProcessor'] },
+    AutoProxyCreator: { kind: 'class', implements: ['BeanPostProcessor'] },
+    BeanPostProcessor: { kind: 'interface' },
+  },
+  run(trace) {
+    const probe = new Probe(trace)
+    const factory = advising({ pointcut: execution('sell'), before() {} })
+    factory.addBeanPostProcessor(
+      probe.watch('processor', { postProcessBeforeInitialization() {} }, [
+        'postProcessBeforeInitialization',
+      ]),
+    )
+    factory.register(
+      beanMethod(new Token('Shop'), [], () => probe.called('shop', { sell() {}, sweep() {} })),
+      beanMethod(new Token('Clock'), [], () => probe.called('clock', { tick() {} })),
+    )
+    const proxies = factory.getBean(BeanPostProcessor)
+    onResult(proxies, 'createAopProxy', (proxy) => probe.called('proxy', proxy))
+    probe.watch('autoProxy', proxies, [
+      'postProcessAfterInitialization',
+      'wrapIfNecessary',
+      'findEligibleAdvisors',
+      'createAopProxy',
+    ])
+    probe.watch('creator', factory['creator'], [
+      'initializeBean',
+      'invokeAwareMethods',
+      'invokeInitMethods',
+    ])
+    factory.getBean('shop')
+    trace.scene('a bean without advice')
+    factory.getBean('clock')
+  },
+  calls: `
+    program -> creator.initializeBean('shop')
+      creator -> creator.invokeAwareMethods('shop')
+      creator -> processor.postProcessBeforeInitialization(shop)
+      creator -> creator.invokeInitMethods('shop')
+      creator -> autoProxy.postProcessAfterInitialization(shop)
+        autoProxy -> autoProxy.wrapIfNecessary(shop)
+          autoProxy -> autoProxy.findEligibleAdvisors(shop): ['sell']
+          autoProxy -> autoProxy.createAopProxy('interface'): proxy
+        autoProxy <- autoProxy: proxy
+      creator <- autoProxy: proxy
+    program <- creator: proxy
+    == a bean without advice ==
+    program -> creator.initializeBean('clock')
+      creator -> creator.invokeAwareMethods('clock')
+      creator -> processor.postProcessBeforeInitialization(clock)
+      creator -> creator.invokeInitMethods('clock')
+      creator -> autoProxy.postProcessAfterInitialization(clock)
+        autoProxy -> autoProxy.wrapIfNecessary(clock)
+          autoProxy -> autoProxy.findEligibleAdvisors(clock): []
+        autoProxy <- autoProxy: clock
+      creator <- autoProxy: clock
+    program <- creator: clock
+  `,
+}
+
+const proxiedCall: TracedExperiment = {
+  id: 'framework-proxied-call',
+  minutes: 5,
+  group: 'framework',
+  module: 'aop/chain',
+  steps: [
+    { id: 'problem' },
+    { id: 'chain', when: 'proxy -> chain.proceed(0)' },
+    { id: 'proceed', when: 'aspect -> chain.proceed(1)' },
+    { id: 'target', when: 'chain -> shop.sell', ask: { choices: ['yes', 'no'], right: 'no' } },
+    { id: 'back', when: 'program <- proxy' },
+    { id: 'subclass', when: '== a proxy of the kind subclass' },
+  ],
+  participants: {
+    program: 'Program',
+    proxy: 'Proxy',
+    chain: 'InterceptorChain',
+    aspect: 'Aspect',
+    shop: 'Shop',
+  },
+  types: {
+    Proxy: { kind: 'object', has: ['InterceptorChain'] },
+    InterceptorChain: { kind: 'class', has: ['Aspect', 'Shop'] },
+    Aspect: { kind: 'interface' },
+    Shop: { kind: 'class' },
+  },
+  run(trace) {
+    const probe = new Probe(trace)
+    class Shop {
+      sell(count: number): number {
+        return count * this.price()
+      }
+      price(): number {
+        return 5
+      }
+    }
+    const aspect: Aspect = {
+      pointcut: execution('*'),
+      around: (_, proceed) => proceed(),
+      before() {},
+    }
+    probe.watch('shop', Shop.prototype, ['sell', 'price'])
+    probe.watch('aspect', aspect, ['around', 'before'])
+    for (const kind of ['interface', 'subclass'] as const) {
+      trace.scene(`a proxy of the kind ${kind}`)
+      const factory = advising(aspect, { kind })
+      factory.register(beanMethod(Shop, [], () => new Shop(), { name: 'shop' }))
+      onResult(factory.getBean(BeanPostProcessor), 'findEligibleAdvisors', (chains) => {
+        for (const chain of (chains as Chains).values()) probe.watch('chain', chain, ['proceed'])
+      })
+      const proxy = factory.getBean(Shop)
+      probe.wrap('proxy', 'sell', (count: number) => proxy.sell(count))(3)
+    }
+  },
+  calls: `
+    == a proxy of the kind interface ==
+    program -> proxy.sell(3)
+      proxy -> chain.proceed(0)
+        chain -> aspect.around()
+          aspect -> chain.proceed(1)
+            chain -> aspect.before()
+            chain -> chain.proceed(2)
+              chain -> shop.sell(3)
+                shop -> shop.price(): 5
+              chain <- shop: 15
+            chain <- chain: 15
+          aspect <- chain: 15
+        chain <- aspect: 15
+      proxy <- chain: 15
+    program <- proxy: 15
+    == a proxy of the kind subclass ==
+    program -> proxy.sell(3)
+      proxy -> chain.proceed(0)
+        chain -> aspect.around()
+          aspect -> chain.proceed(1)
+            chain -> aspect.before()
+            chain -> chain.proceed(2)
+              chain -> shop.sell(3)
+                shop -> shop.price(): 5
+              chain <- shop: 15
+            chain <- chain: 15
+          aspect <- chain: 15
+        chain <- aspect: 15
+      proxy <- chain: 15
+    program <- proxy: 15
+  `,
+}
+
+/** How a bean gets a proxy, and how a call passes it. */
+export const advice: readonly TracedExperiment[] = [autoProxy, proxiedCall]

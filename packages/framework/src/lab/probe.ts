@@ -1,0 +1,122 @@
+import type { Tracer } from '@lockstep/patterns/lab'
+import { shortFormOf } from './short-forms.ts'
+
+type Method = (...parameters: unknown[]) => unknown
+
+/**
+ * Shows a tracer the calls inside of the framework. It wraps methods of single objects, protected ones
+ * too, so the framework has no code for tracing.
+ *
+ * The caller is the participant whose call began last, and at first `program`. So an experiment must
+ * not run two things at once. A call shows one argument at most.
+ */
+export class Probe {
+  readonly #trace: Tracer
+  readonly #busy: string[] = []
+  readonly #named = new WeakSet()
+
+  constructor(trace: Tracer) {
+    this.#trace = trace
+  }
+
+  /** Gives an object the name that it has as an argument or a result. */
+  called<T extends object>(name: string, object: T): T {
+    this.#named.add(object)
+    return this.#trace.called(name, object)
+  }
+
+  /** Records the calls of some methods of an object. */
+  watch<T extends object>(callee: string, object: T, methods: readonly string[]): T {
+    for (const method of methods) {
+      replaceMethod(object, method, (inner) =>
+        Reflect.get(inner, Symbol.toStringTag) === 'GeneratorFunction'
+          ? asSteps(this.wrap(callee, method, withinOneCall(inner)))
+          : this.wrap(callee, method, inner),
+      )
+    }
+    return this.called(callee, object)
+  }
+
+  /** Records the calls of a function, as if it were a method of `callee`. */
+  wrap<P extends unknown[], R>(
+    callee: string,
+    method: string,
+    inner: (...parameters: P) => R,
+  ): (...parameters: P) => R {
+    return (...parameters) => {
+      let result!: R
+      const run = (_argument: unknown): unknown => {
+        result = this.#asBusy(callee, () => inner(...parameters))
+        return result instanceof Promise
+          ? result.then((value) => this.#shown(value))
+          : this.#shown(result)
+      }
+      const argument = parameters.map((one) => this.#shown(one)).find((one) => one !== undefined)
+      const recorded = this.#trace.calling(
+        this.#busy.at(-1) ?? 'program',
+        callee,
+        run,
+        method,
+      )(argument)
+      return recorded instanceof Promise ? (recorded.then(() => result) as R) : result
+    }
+  }
+
+  #asBusy<R>(callee: string, work: () => R): R {
+    let isOver = true
+    this.#busy.push(callee)
+    try {
+      const result = work()
+      if (!(result instanceof Promise)) return result
+      isOver = false
+      return result.finally(() => this.#busy.pop()) as R
+    } finally {
+      if (isOver) this.#busy.pop()
+    }
+  }
+
+  #shown(value: unknown): unknown {
+    // A long text, such as a cache key, would hide the arrows.
+    if (typeof value === 'function' || (typeof value === 'string' && value.length > 30))
+      return undefined
+    return !isObject(value) || this.#named.has(value) ? value : shortFormOf(value)
+  }
+}
+
+/** Lets an experiment reach the objects that a method returns. Nothing is recorded. */
+export function onResult(object: object, method: string, see: (result: object) => void): void {
+  replaceMethod(object, method, (inner) => (...parameters) => {
+    const result = inner(...parameters)
+    if (isObject(result)) see(result)
+    return result
+  })
+}
+
+/** The old method keeps the `this` of each call. So a diagram shows whether a call passes a proxy. */
+function replaceMethod(object: object, name: string, wrapper: (inner: Method) => Method): void {
+  const method: unknown = Reflect.get(object, name)
+  if (typeof method !== 'function') throw new RangeError(`there is no method ${name}`)
+  Reflect.set(object, name, function (this: unknown, ...parameters: unknown[]) {
+    return wrapper((method as Method).bind(this))(...parameters)
+  })
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null
+}
+
+/** Runs the steps of a bean within one call, so that the call encloses them in the diagram. */
+function withinOneCall(method: Method): Method {
+  return (...parameters) => {
+    const last = (method(...parameters) as Generator<unknown, unknown>).next()
+    if (last.done !== true) throw new RangeError('a traced bean must not be asynchronous')
+    return last.value
+  }
+}
+
+function asSteps(method: Method): Method {
+  // oxlint-disable-next-line require-yield -- the container expects steps
+  return function* (...parameters) {
+    return method(...parameters)
+  }
+}

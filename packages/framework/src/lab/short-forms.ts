@@ -1,0 +1,15 @@
+import { Creation } from '../ioc/creation.ts'
+import { Exchange, ModelAndView } from '../mvc/index.ts'
+
+/** What a diagram shows of the objects of the framework: a name, a path, a status or a row. */
+export function shortFormOf(value: object): unknown {
+  if (value instanceof Error) return value
+  if (value instanceof Creation) return value.definition.name
+  if (value instanceof Exchange) return value.request.path
+  if (value instanceof ModelAndView) return value.viewName
+  if (value instanceof Map) return [...value.keys()]
+  if (Array.isArray(value)) return value[0]
+  if ('status' in value) return value.status
+  if ('price' in value) return value
+  return 'name' in value ? value.name : undefined
+}

@@ -1,0 +1,86 @@
+import { describe, expect, test } from 'vitest'
+import { type words as patternWords, trace, type TracedExperiment } from '../../src/lab.ts'
+
+/** The tests of all traced experiments of a package. Their ids begin with `prefix`. */
+export function tracedCases(
+  prefix: string,
+  experiments: readonly TracedExperiment[],
+  words: typeof patternWords,
+): void {
+  describe.each(experiments.map((experiment) => [experiment.id, experiment] as const))(
+    '%s',
+    (id, experiment) => {
+      test('makes the expected calls, and the same ones in each run', async () => {
+        const run = await trace(experiment)
+        expect(run.difference).toBeUndefined()
+        expect(await trace(experiment)).toEqual(run)
+      })
+
+      test('has a guide with words in each language, whose moments come in order', async () => {
+        const { lines } = await trace(experiment)
+        let from = 0
+        for (const { when } of experiment.steps) {
+          if (when === undefined) continue
+          const line = lines.findIndex((text, i) => i >= from && text.trim().startsWith(when))
+          if (line < 0) throw new Error(`no call begins with '${when}' after line ${from}`)
+          from = line
+        }
+        for (const { experiments: told } of Object.values(words)) {
+          const steps = Object.keys(told[id]?.steps ?? {})
+          expect(steps.toSorted()).toEqual(experiment.steps.map((step) => step.id).toSorted())
+        }
+        expect(id).toMatch(new RegExp(`^${prefix}-[a-z-]+$`))
+      })
+
+      test('asks questions that have words, and one right answer among the choices', () => {
+        for (const { id: step, ask } of experiment.steps) {
+          const { choices = [], right } = ask ?? {}
+          expect(choices.filter((choice) => choice === right)).toHaveLength(
+            ask === undefined ? 0 : 1,
+          )
+          const texts = choices.filter((choice) => !/^\d+$/u.test(choice))
+          for (const { experiments: told } of Object.values(words)) {
+            const said = told[id]?.steps[step]
+            expect(said?.ask !== undefined).toBe(ask !== undefined)
+            expect(said?.answer !== undefined).toBe(ask !== undefined)
+            expect(Object.keys(said?.choices ?? {}).toSorted()).toEqual(texts.toSorted())
+          }
+        }
+      })
+
+      test('has no idle participant, and no missing or unrelated type', async () => {
+        const { diagram, pictures } = await trace(experiment)
+        const busy = diagram.steps.flatMap((step) =>
+          step.type === 'scene' ? [] : [step.caller, step.callee],
+        )
+        expect(Object.keys(experiment.participants).filter((name) => !busy.includes(name))).toEqual(
+          [],
+        )
+        for (const { types, relations } of pictures) {
+          const names = types.map(({ name }) => name)
+          const related = relations.flatMap(({ from, to }) => [from, to])
+          expect(related.filter((name) => !names.includes(name))).toEqual([])
+          expect(names.filter((name) => !related.includes(name))).toEqual([])
+        }
+      })
+
+      test('has a picture for each design, with the title of its scene', async () => {
+        const { diagram, pictures } = await trace(experiment)
+        const scenes = diagram.steps.flatMap((step) => (step.type === 'scene' ? [step.title] : []))
+        expect(pictures.map(({ title }) => title)).toEqual(experiment.before ? scenes : [''])
+        const changes = scenes.some((title) => title.startsWith('before'))
+        expect(pictures.length === 2 || !changes).toBe(true)
+      })
+    },
+  )
+
+  test('each title of a scene has its Chinese, and there is none without a scene', async () => {
+    const runs = await Promise.all(experiments.map(trace))
+    const titles = runs.flatMap(({ diagram }) =>
+      diagram.steps.flatMap((step) => (step.type === 'scene' ? [step.title] : [])),
+    )
+    const translated = new Map(words.zh?.phrases)
+    expect([...translated.keys()].toSorted()).toEqual([...new Set(titles)].toSorted())
+    for (const text of translated.values()) expect(text).toMatch(/\p{Script=Han}/u)
+  })
+}
