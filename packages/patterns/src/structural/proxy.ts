@@ -214,10 +214,11 @@ function standIn<T extends object>(
   handler: InvocationHandler,
   shape: object = {},
 ): T {
-  const methods = new WeakMap<object, unknown>()
+  // By name, because one function can have two names, and the handler must hear the right one.
+  const methods = new Map<PropertyKey, { readonly method: unknown; readonly through: unknown }>()
   const methodOf = (key: PropertyKey, method: (...parameters: unknown[]) => unknown): unknown => {
-    const known = methods.get(method)
-    if (known !== undefined) return known
+    const known = methods.get(key)
+    if (known?.method === method) return known.through
     const through = (...parameters: unknown[]): unknown =>
       handler({
         method: key,
@@ -225,12 +226,12 @@ function standIn<T extends object>(
         proceed: (...others) =>
           Reflect.apply(method, target(), others.length > 0 ? others : parameters),
       })
-    methods.set(method, through)
+    methods.set(key, { method, through })
     return through
   }
   return new Proxy(shape as T, {
     get: (_, key) => {
-      const value: unknown = Reflect.get(target(), key, target())
+      const value = (target() as Readonly<Record<PropertyKey, unknown>>)[key]
       const plain = typeof value !== 'function' || key === 'constructor'
       return plain ? value : methodOf(key, value as (...parameters: unknown[]) => unknown)
     },

@@ -203,3 +203,8 @@ test('a remote stand-in sends each call, gives promises, and can be awaited itse
   // @ts-expect-error a remote object has no data properties
   expect(typeof there.label).toBe('function')
 })
+
+test('a function with two names reaches the handler under the name of each call', () => {
+  const set = proxied(new Set(), ({ method }) => method)
+  expect([set.keys(), set.values()]).toEqual(['keys', 'values'])
+})
