@@ -8,7 +8,8 @@ import type { Contest } from '../patterns/contest.ts'
 import { chainOf, graph, type PartClass, top } from './graph.ts'
 
 type Needs = ReadonlyMap<PartClass, readonly PartClass[]>
-type Scope = 'singleton' | 'prototype'
+/** A post-processor sees a `watched` prototype. The peers have none, and make a plain prototype. */
+type Scope = 'singleton' | 'prototype' | 'watched'
 
 /** Makes a container with some classes. Returns the function that asks it for one of them. */
 type Build = (needs: Needs, scope: Scope) => (type: PartClass) => { count(): number }
@@ -16,9 +17,10 @@ type Build = (needs: Needs, scope: Scope) => (type: PartClass) => { count(): num
 const builds: Readonly<Record<string, Build>> = {
   Lockstep: (needs, scope) => {
     const factory = new DefaultBeanFactory()
+    if (scope === 'watched') factory.addBeanPostProcessor({})
     for (const [type, parts] of needs) {
       const definition = component(type as new (...parts: unknown[]) => object, [...parts], {
-        scope,
+        scope: scope === 'singleton' ? scope : 'prototype',
       })
       factory.register(definition)
     }
@@ -73,9 +75,9 @@ function contestOf(work: string, runOf: (build: Build) => (times: number) => unk
 const asking = (scope: Scope) => (build: Build) => {
   const get = build(graph, scope)
   return (times: number): unknown => {
-    let count = 0
-    for (let time = 0; time < times; time++) count = get(top).count()
-    return count
+    let part = get(top)
+    for (let time = 1; time < times; time++) part = get(top)
+    return part.count()
   }
 }
 
@@ -86,6 +88,7 @@ const lastLink = [...links.keys()].at(-1) as PartClass
 export const containerContests: readonly Contest[] = [
   contestOf('give a singleton', asking('singleton')),
   contestOf('make a tree of seven prototypes', asking('prototype')),
+  contestOf('make the tree, ours with a post-processor', asking('watched')),
   contestOf('start with 1,000 singletons', (build) => (times) => {
     let count = 0
     for (let time = 0; time < times; time++) {

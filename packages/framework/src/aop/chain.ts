@@ -7,7 +7,6 @@
  * all kinds of advice.
  */
 import type { Advice, MethodCall } from './aspect.ts'
-import { invokeMethod } from './methods.ts'
 import type { JoinPoint } from './pointcut.ts'
 
 /** Runs the rest of a chain. */
@@ -25,7 +24,8 @@ type Interceptor = (call: MethodCall, proceed: Proceed) => unknown
  */
 function interceptorsOf(advice: Advice): readonly Interceptor[] {
   const interceptors: Interceptor[] = []
-  if (advice.around !== undefined) interceptors.push(advice.around.bind(advice))
+  if (advice.around !== undefined)
+    interceptors.push((call, proceed) => advice.around?.(call, proceed))
   if (advice.before !== undefined)
     interceptors.push((call, proceed) =>
       followed(
@@ -81,11 +81,13 @@ function interceptorsOf(advice: Advice): readonly Interceptor[] {
 /** The interceptors of one method of one bean. */
 export class InterceptorChain {
   readonly #point: JoinPoint
+  readonly #method: () => unknown
   readonly #interceptors: readonly Interceptor[]
 
   /** The first advice is the outermost. */
   constructor(point: JoinPoint, advice: readonly Advice[]) {
     this.#point = point
+    this.#method = Reflect.get(point.target, point.method) as () => unknown
     this.#interceptors = advice.flatMap(interceptorsOf)
   }
 
@@ -98,7 +100,7 @@ export class InterceptorChain {
   /** Runs the interceptor at `index`. After the last one, the method runs on the bean itself. */
   protected proceed(index: number, call: MethodCall): unknown {
     if (index === this.#interceptors.length)
-      return invokeMethod(call.target, call.method, call.parameters)
+      return Reflect.apply(this.#method, call.target, call.parameters)
     return this.#interceptors[index]?.(call, (...parameters) =>
       this.proceed(index + 1, parameters.length === 0 ? call : { ...call, parameters }),
     )

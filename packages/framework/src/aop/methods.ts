@@ -8,13 +8,3 @@ export function methodsOf(target: object): ReadonlySet<string> {
   }
   return names
 }
-
-/** Calls a method of an object by its name. */
-export function invokeMethod(
-  target: object,
-  method: PropertyKey,
-  parameters: readonly unknown[],
-): unknown {
-  const methods = target as Readonly<Record<PropertyKey, (...values: unknown[]) => unknown>>
-  return methods[method]?.(...parameters)
-}

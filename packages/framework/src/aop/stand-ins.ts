@@ -3,7 +3,6 @@ import { type Constructor, subclassProxy } from '@lockstep/patterns/structural/s
 import { BeanError } from '../ioc/bean-error.ts'
 import { Annotation } from './annotation.ts'
 import type { InterceptorChain } from './chain.ts'
-import { invokeMethod } from './methods.ts'
 
 /** The chains of the methods that have advice, by the names of the methods. */
 export type Chains = ReadonlyMap<string, InterceptorChain>
@@ -71,7 +70,8 @@ function handlerOf(
 ): InvocationHandler {
   return ({ method, parameters }) => {
     const chain = chains.get(method)
-    return chain === undefined ? invokeMethod(target, method, parameters) : chain.invoke(parameters)
+    if (chain !== undefined) return chain.invoke(parameters)
+    return Reflect.apply(Reflect.get(target, method) as () => unknown, target, parameters)
   }
 }
 

@@ -132,9 +132,14 @@ export class BeanCreator {
 
   protected *initializeBean(definition: BeanDefinition, bean: unknown): Steps<unknown> {
     this.invokeAwareMethods(definition, bean)
-    const known = yield* replaced(bean, 'postProcessBeforeInitialization', definition, this.#tools)
+    const isWatched = this.#tools.postProcessors.length > 0
+    const known = isWatched
+      ? yield* replaced(bean, 'postProcessBeforeInitialization', definition, this.#tools)
+      : bean
     yield* this.invokeInitMethods(definition, known)
-    return yield* replaced(known, 'postProcessAfterInitialization', definition, this.#tools)
+    return isWatched
+      ? yield* replaced(known, 'postProcessAfterInitialization', definition, this.#tools)
+      : known
   }
 
   protected invokeAwareMethods({ name }: BeanDefinition, bean: unknown): void {
@@ -165,7 +170,8 @@ function* found(
   tools: Tools,
   property?: string,
 ): Steps<unknown> {
-  if (wanted instanceof Dependency) return yield* wanted.resolve(tools.injectorFor(creation))
+  if (typeof wanted === 'object' && wanted instanceof Dependency)
+    return yield* wanted.resolve(tools.injectorFor(creation))
   const bean = tools.find(wanted, creation, property)
   return bean instanceof Ending ? yield bean : bean
 }
@@ -206,13 +212,12 @@ function disposalOf(
 ): (() => Promise<void>) | undefined {
   const processors = postProcessors.filter((one) => one.postProcessBeforeDestruction !== undefined)
   const own = methodOf(bean, Symbol.asyncDispose) ?? methodOf(bean, Symbol.dispose)
-  const methods = new Set([own, methodOf(bean, definition.destroyMethod)])
-  methods.delete(undefined)
-  if (processors.length + methods.size === 0) return undefined
+  const named = methodOf(bean, definition.destroyMethod)
+  if (processors.length === 0 && (own ?? named) === undefined) return undefined
   return async () => {
     const errors = await attemptAll([
       ...processors.map((one) => () => one.postProcessBeforeDestruction?.(bean, definition)),
-      ...Array.from(methods, (method) => () => method?.call(bean)),
+      ...Array.from(new Set([own, named]), (method) => () => method?.call(bean)),
     ])
     if (errors.length > 0) throw destructionFailed(definition.name, errors)
   }

@@ -43,6 +43,13 @@ interface Waiter {
   readonly ending: Ending
 }
 
+/** What connects an unfinished bean with others. */
+class Ties {
+  readonly needs = new Map<Creation, 'waits' | 'holds'>()
+  readonly neededBy = new Set<Creation>()
+  readonly waiters = new Set<Waiter>()
+}
+
 const none: readonly Creation[] = []
 
 /** One bean on its way from nothing to a finished bean. */
@@ -60,9 +67,8 @@ export class Creation {
   /** Makes the early reference on first use. */
   #singletonFactory: (() => unknown) | undefined
   #earlyReference: unknown
-  readonly #needs = new Map<Creation, 'waits' | 'holds'>()
-  readonly #neededBy = new Set<Creation>()
-  readonly #waiters = new Set<Waiter>()
+  /** Made on first use, because most beans need only finished beans. */
+  #ties: Ties | undefined
   /** Counts all beans, so that the order of two beans is known. */
   static #madeCount = 0
   #madeAt = 0
@@ -95,7 +101,9 @@ export class Creation {
 
   /** The names of the beans that hold this one before it is finished. */
   get holders(): readonly string[] {
-    const holders = Array.from(this.#neededBy).filter((one) => one.#needs.get(this) === 'holds')
+    const holders = Array.from(this.#tied.neededBy).filter(
+      (one) => one.#tied.needs.get(this) === 'holds',
+    )
     return holders.map(({ definition }) => definition.name)
   }
 
@@ -119,7 +127,7 @@ export class Creation {
     if (this.#error !== undefined) throw this.#error
     const ending = new Ending()
     if (asker?.isMaking !== true) {
-      this.#waiters.add({ asker: undefined, ending })
+      this.#tied.waiters.add({ asker: undefined, ending })
       return ending
     }
     const circle = this.#wayTo(asker, true)
@@ -130,7 +138,7 @@ export class Creation {
     }
     const giver = circle === undefined ? undefined : Creation.#giverIn(circle)
     asker.#link(this, 'waits')
-    this.#waiters.add({ asker, ending })
+    this.#tied.waiters.add({ asker, ending })
     if (giver !== undefined) giver.needed.#tellWaiters(giver.user)
     return ending
   }
@@ -144,9 +152,10 @@ export class Creation {
   finish(bean: unknown): readonly Creation[] {
     if (this.#error !== undefined) throw this.#error
     this.#bean = bean
-    this.#state = 'made'
+    this.#state = this.#ties === undefined ? 'settled' : 'made'
+    if (this.#ties === undefined) return [this]
     this.#madeAt = Creation.#madeCount++
-    for (const [other, how] of this.#needs) if (how === 'waits') this.#unlink(other)
+    for (const [other, how] of this.#tied.needs) if (how === 'waits') this.#unlink(other)
     const settled: Creation[] = []
     const open: Creation[] = [this]
     for (let one = open.pop(); one !== undefined; one = open.pop()) {
@@ -154,7 +163,7 @@ export class Creation {
       settled.push(...group)
       for (const member of group) {
         member.#state = 'settled'
-        for (const user of member.#neededBy) {
+        for (const user of member.#tied.neededBy) {
           if (user.#state === 'made') open.push(user)
           user.#unlink(member)
         }
@@ -176,9 +185,9 @@ export class Creation {
       if (one !== this && one.isMaking) continue
       if (one !== this) lost.push(one)
       one.#state = 'failed'
-      for (const other of one.#needs.keys()) one.#unlink(other)
-      for (const user of one.#neededBy) {
-        if (user.#needs.get(one) === 'holds') {
+      for (const other of one.#tied.needs.keys()) one.#unlink(other)
+      for (const user of one.#tied.neededBy) {
+        if (user.#tied.needs.get(one) === 'holds') {
           user.#error ??= BeanError.in(user.definition.name, one.#error)
           open.push(user)
         }
@@ -190,25 +199,25 @@ export class Creation {
 
   /** Tells the end to all who wait and may know it now. Their creations go on at once. */
   tell(): void {
-    if (this.#waiters.size + this.#neededBy.size === 0) return
+    if (this.#ties === undefined) return
     const open = new Set<Creation>([this])
     for (const one of open) {
       one.#tellWaiters()
       // A made bean that holds this one may have waiters in a circle that has closed only now.
-      for (const user of one.#neededBy) if (user.#state === 'made') open.add(user)
+      for (const user of one.#tied.neededBy) if (user.#state === 'made') open.add(user)
     }
   }
 
   /** With `only`, just this creation gets the bean or its early reference. */
   #tellWaiters(only?: Creation): void {
-    for (const waiter of this.#waiters) {
+    for (const waiter of this.#tied.waiters) {
       const { asker, ending } = waiter
       if (only !== undefined && asker !== only) continue
       if (this.#state === 'making' || this.#state === 'made') {
         if (asker?.isMaking !== true || this.#wayTo(asker) === undefined) continue
         asker.#link(this, 'holds')
       }
-      this.#waiters.delete(waiter)
+      this.#tied.waiters.delete(waiter)
       if (this.#state === 'failed') ending.reject(this.#error)
       else ending.resolve(this.#reference())
     }
@@ -225,10 +234,14 @@ export class Creation {
   } {
     for (const [at, needed] of circle.entries()) {
       const user = circle[at - 1]
-      if (user !== undefined && needed.#canGive && user.#needs.get(needed) === 'waits')
+      if (user !== undefined && needed.#canGive && user.#tied.needs.get(needed) === 'waits')
         return { user, needed }
     }
     throw circleOf(circle)
+  }
+
+  get #tied(): Ties {
+    return (this.#ties ??= new Ties())
   }
 
   get #canGive(): boolean {
@@ -243,13 +256,13 @@ export class Creation {
   }
 
   #link(other: Creation, how: 'waits' | 'holds'): void {
-    this.#needs.set(other, how)
-    other.#neededBy.add(this)
+    this.#tied.needs.set(other, how)
+    other.#tied.neededBy.add(this)
   }
 
   #unlink(other: Creation): void {
-    this.#needs.delete(other)
-    other.#neededBy.delete(this)
+    this.#tied.needs.delete(other)
+    other.#tied.neededBy.delete(this)
   }
 
   /**
@@ -261,7 +274,7 @@ export class Creation {
     const cameFrom = new Map<Creation, Creation | undefined>([[this, undefined]])
     for (const one of cameFrom.keys()) {
       if (one === goal) break
-      for (const [next, how] of one.#needs) {
+      for (const [next, how] of one.#tied.needs) {
         const counts = !isBlocked || how === 'waits' || one.#state === 'made'
         if (counts && !cameFrom.has(next)) cameFrom.set(next, one)
       }
@@ -274,11 +287,11 @@ export class Creation {
 
   /** This creation and everything that it holds. Empty if one of them is not made yet. */
   #group(): readonly Creation[] {
-    if (this.#needs.size === 0) return [this]
+    if (this.#tied.needs.size === 0) return [this]
     const group = new Set<Creation>([this])
     for (const one of group) {
       if (one.isMaking) return []
-      for (const held of one.#needs.keys()) group.add(held)
+      for (const held of one.#tied.needs.keys()) group.add(held)
     }
     return [...group]
   }

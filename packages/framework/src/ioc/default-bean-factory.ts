@@ -39,6 +39,8 @@ export class DefaultBeanFactory implements BeanFactory {
   readonly #postProcessors: BeanPostProcessor[] = []
   readonly #awareMethods = new Map<string, unknown>([['setBeanFactory', this]])
   readonly #shortcuts: Shortcuts
+  /** While a bean is being made, it may be the caller. Then the factory must note what it gets. */
+  #makingCount = 0
   protected readonly creator: BeanCreator
 
   /** A factory looks into `parent` for everything that it does not have itself. */
@@ -95,13 +97,9 @@ export class DefaultBeanFactory implements BeanFactory {
   getBean<T>(type: BeanType<T>, name?: string): T
   getBean(name: string): unknown
   getBean(asked: Asked[0], name?: string): unknown {
-    const asker = runningCreation.getStore()
-    if (asker !== undefined || name !== undefined) return this.#now([asked, name], asker)
-    const shortcut = this.#shortcuts.get(asked)
-    if (shortcut !== undefined) return shortcut()
-    const bean = this.#now([asked], undefined)
-    this.#shortcuts.learn(asked)
-    return bean
+    if (this.#makingCount > 0 || name !== undefined)
+      return this.#now([asked, name], runningCreation.getStore())
+    return this.#shortcuts.give(asked) ?? this.#learning(asked)
   }
 
   getBeanAsync<T>(type: BeanType<T>, name?: string): Promise<T>
@@ -164,6 +162,13 @@ export class DefaultBeanFactory implements BeanFactory {
       problem: 'it is still being made',
       remedy: 'wait for it by getBeanAsync',
     })
+  }
+
+  /** Takes the long way, and looks for a shortcut for the next time. */
+  #learning(asked: Asked[0]): unknown {
+    const bean = this.#now([asked], runningCreation.getStore())
+    this.#shortcuts.learn(asked)
+    return bean
   }
 
   async #soon(asked: Asked, asker: Creation | undefined): Promise<unknown> {
@@ -249,6 +254,7 @@ export class DefaultBeanFactory implements BeanFactory {
 
   *#make(creation: Creation): Steps<void> {
     let ended: readonly Creation[] = []
+    this.#makingCount += 1
     try {
       const bean = yield* this.creator.createBean(creation)
       if (creation.home === undefined && this.creator.isPlain(creation.definition, bean))
@@ -259,6 +265,7 @@ export class DefaultBeanFactory implements BeanFactory {
       ended = creation.fail(error)
       for (const one of [creation, ...ended]) one.home?.forget(one)
     }
+    this.#makingCount -= 1
     for (const one of ended) one.tell()
     if (!ended.includes(creation)) creation.tell()
   }

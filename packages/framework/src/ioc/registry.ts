@@ -1,5 +1,5 @@
 import { BeanError } from './bean-error.ts'
-import { type BeanType, Token } from './bean-type.ts'
+import type { BeanType } from './bean-type.ts'
 import type { BeanDefinition } from './definition.ts'
 
 /** The definitions of a container, by name and by type. */
@@ -7,7 +7,7 @@ export class BeanRegistry {
   readonly #definitions = new Map<string, BeanDefinition>()
   readonly #namesByAlias = new Map<string, string>()
   /**
-   * What a search by type finds, for tokens and for the prototypes of classes. Made by the first search
+   * What a search by type finds, for tokens and for classes. Made by the first search
    * after a change.
    */
   #candidates: ReadonlyMap<object, readonly BeanDefinition[]> | undefined
@@ -30,8 +30,8 @@ export class BeanRegistry {
   }
 
   #set(definition: BeanDefinition, old: BeanDefinition | undefined): void {
-    const names = [definition.name, ...definition.aliases]
-    const taken = names.find((name) => ![old, undefined].includes(this.find(name)))
+    const isTaken = (name: string): boolean => (this.find(name) ?? old) !== old
+    const taken = isTaken(definition.name) ? definition.name : definition.aliases.find(isTaken)
     if (taken !== undefined) {
       throw new BeanError([definition.name], {
         code: 'taken-name',
@@ -53,7 +53,7 @@ export class BeanRegistry {
   /** Returns the definitions that a search by type finds, in their order. */
   candidatesFor(type: BeanType<unknown>): readonly BeanDefinition[] {
     this.#candidates ??= byType(this.definitions)
-    return this.#candidates.get(type instanceof Token ? type : (type.prototype as object)) ?? []
+    return this.#candidates.get(type) ?? []
   }
 }
 
@@ -75,13 +75,12 @@ function byType(
   return found
 }
 
-/** A token, or the prototypes of a class and of all classes above it. */
+/** A token, or a class and all classes above it. */
 function keysOf(type: BeanType<unknown>): readonly object[] {
-  if (type instanceof Token) return [type]
-  const keys: object[] = []
-  for (let one: unknown = type.prototype; one !== null; one = Object.getPrototypeOf(one)) {
-    keys.push(one as object)
-  }
+  const keys: object[] = [type]
+  if (typeof type !== 'function') return keys
+  let above = Reflect.getPrototypeOf(type.prototype as object)
+  for (; above !== null; above = Reflect.getPrototypeOf(above)) keys.push(above.constructor)
   return keys
 }
 

@@ -7,7 +7,10 @@ import { Dependency } from './dependency.ts'
 type Asked = string | BeanType<unknown>
 
 /** Gives a bean without a search, and without a `Creation`. */
-type Shortcut = () => unknown
+interface Shortcut {
+  readonly singleton: unknown
+  readonly construct: (() => unknown) | undefined
+}
 
 /**
  * Remembers how a factory has answered, as Spring remembers a resolved constructor.
@@ -27,8 +30,10 @@ export class Shortcuts {
     this.#singletons = singletons
   }
 
-  get(asked: Asked): Shortcut | undefined {
-    return this.#known.get(asked)
+  /** Returns the bean, or undefined if no shortcut is known. */
+  give(asked: Asked): unknown {
+    const shortcut = this.#known.get(asked)
+    return shortcut === undefined ? undefined : beanBy(shortcut)
   }
 
   /** Notes that a prototype of this definition had no properties and no callbacks. */
@@ -60,25 +65,31 @@ export class Shortcuts {
   #shortcutTo(definition: BeanDefinition): Shortcut | undefined {
     if (definition.scope === 'singleton') {
       const bean = this.#singletons.get(definition.name)
-      return bean === undefined ? undefined : () => bean
+      return bean === undefined ? undefined : { singleton: bean, construct: undefined }
     }
     if (!definition.isConstructed || !this.#plain.has(definition)) return undefined
     const parts = definition.dependencies.map((wanted) =>
-      wanted instanceof Dependency ? undefined : (this.get(wanted) ?? this.learn(wanted)),
+      wanted instanceof Dependency ? undefined : (this.#known.get(wanted) ?? this.learn(wanted)),
     )
-    return parts.every((part) => part !== undefined) ? constructing(definition, parts) : undefined
+    return parts.every((part) => part !== undefined)
+      ? { singleton: undefined, construct: constructing(definition, parts) }
+      : undefined
   }
 }
 
-function constructing({ name, create }: BeanDefinition, parts: readonly Shortcut[]): Shortcut {
+function beanBy({ singleton, construct }: Shortcut): unknown {
+  return construct === undefined ? singleton : construct()
+}
+
+function constructing({ name, create }: BeanDefinition, parts: readonly Shortcut[]): () => unknown {
   const [first, second, third] = parts
   return () => {
     try {
       // A list of arguments would cost as much as most constructors.
       if (first === undefined) return create()
-      if (second === undefined) return create(first())
-      if (third === undefined) return create(first(), second())
-      return create(...parts.map((part) => part()))
+      if (second === undefined) return create(beanBy(first))
+      if (third === undefined) return create(beanBy(first), beanBy(second))
+      return create(...parts.map(beanBy))
     } catch (error) {
       throw BeanError.in(name, error)
     }
