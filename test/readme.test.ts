@@ -10,6 +10,7 @@ const read = (name: string): string => readFileSync(join(root, name), 'utf8')
 /** The examples that are whole programs and need no server: the document, and their place in it. */
 const examples = [
   ['framework', 0],
+  ['framework', 5],
   ['idgen', 0],
   ['lock', 0],
   ['raft', 0],
