@@ -174,7 +174,10 @@ const peerMessage = oneOfTypes(fromPeers)
 const results: Readonly<Record<ClientResult['type'], KnownFields>> = {
   opened: { session: positive, founding: optional(positive) },
   applied: { value: opaque },
-  'not-leader': { leader: (value) => (value === null ? undefined : name(value)) },
+  'not-leader': {
+    leader: (value) => (value === null ? undefined : name(value)),
+    address: optional(address),
+  },
   transferring: { to: name },
   changed: { configuration },
   'change-refused': { code: text, text },
@@ -207,7 +210,7 @@ export function isWellFormed(message: Message, format: Format): message is ToNod
 /**
  * What is wrong with a client's request, as the end of a sentence; `undefined` if nothing is.
  */
-function wrongWithRequest(message: unknown, format: Format): string | undefined {
+export function wrongWithRequest(message: unknown, format: Format): string | undefined {
   const wrong = request(message)
   if (wrong !== undefined) return wrong
   const { type, op } = message as Fields
