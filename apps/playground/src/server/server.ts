@@ -77,6 +77,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
       response.writeHead(301, { Location: folder }).end()
       return
     }
+    // `sirv` throws for a range that ends before it begins. The page needs no ranges.
+    delete request.headers.range
     files(request, response, () => {
       response.writeHead(404).end('Not found.\n')
     })

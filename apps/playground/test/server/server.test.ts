@@ -183,3 +183,8 @@ test('a port that is taken, and a page that is not built, are said in one line',
     )
   })
 })
+
+test('a malformed range gets the whole file, and does not end the server', async () => {
+  const answer = await fetch(new URL('api/', server.url), { headers: { range: 'bytes=5-2' } })
+  expect([answer.status, await answer.text()]).toEqual([200, '<title>API</title>'])
+})
