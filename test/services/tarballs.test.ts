@@ -106,16 +106,19 @@ describe('the counter service in the README of Raft', () => {
 
     const answers: { readonly by: CounterService; readonly count: number }[] = []
     let unknown = 0
+    let isStarting = false
     let leader: string | undefined
     const callers = services.map(async (by) => {
       by.start()
       while (!load.signal.aborted) {
         const answer = await by.ask('POST')
         if (answer === 'unknown') unknown++
-        if (typeof answer === 'string') await sleep(20)
+        if (typeof answer === 'string') await sleep(100)
         else {
           answers.push({ by, count: answer.count })
           leader = answer.leader ?? leader
+          // A process that starts needs the processor more than the callers do.
+          if (isStarting) await sleep(50)
         }
       }
     })
@@ -130,6 +133,9 @@ describe('the counter service in the README of Raft', () => {
       const end = await service?.end(signal)
       await count(...services.filter((one) => one !== service))
       service?.start()
+      isStarting = true
+      await count(...services)
+      isStarting = false
       await count(...services)
       return end
     }
