@@ -11,6 +11,7 @@ const read = (name: string): string => readFileSync(join(root, name), 'utf8')
 const examples = [
   ['cluster', 2],
   ['framework', 0],
+  ['framework', 5],
   ['host', 0],
   ['idgen', 0],
   ['idgen', 1],
