@@ -18,7 +18,7 @@ export const benches: Readonly<Record<string, Bench>> = {
   },
   campaign: async () => {
     const { benchWorkerSpeed } = await import('./campaigns/worker-speed.ts')
-    return benchWorkerSpeed({ lab: 'raft', runs: 1_200, rounds: 2 })
+    return benchWorkerSpeed({ lab: 'zab', runs: 2_000, rounds: 2 })
   },
   'guidance-first': async () => {
     const { benchGuidance, runsToFind } = await import('./campaigns/guidance.ts')
