@@ -37,6 +37,18 @@ export class FollowerDisks {
     this.#new.add(follower)
   }
 
+  /**
+   * A new follower has no log. It may have been a member before, so it is whole only with the entry
+   * `addedAt`, which added it. Otherwise:
+   *
+   * 1. n2 and n3 commit that n3 is the only voter. n1 is cut off, and still knows three voters.
+   * 2. n2 loses its disk, and n3 adds it again. n2 gets the first few entries.
+   * 3. n2 votes for n1, whose log is longer. n1 leads beside n3.
+   */
+  cameEmpty(follower: NodeId, addedAt: LogIndex): void {
+    if (!this.#learning.has(follower)) this.#learning.set(follower, addedAt)
+  }
+
   /** A follower lost entries. `next` is the entry that the leader appends now. */
   lose(follower: NodeId, next: LogIndex): void {
     this.forget(follower)

@@ -260,7 +260,10 @@ export class Replication {
     { id, match }: Progress,
     result: AppendResult & { readonly success: false },
   ): boolean {
-    if (!this.#rules.hasLostEntries(this.#disks.refused(id, match, result))) return false
+    const refused = this.#disks.refused(id, match, result)
+    if (refused.isBlank && refused.isNew)
+      this.#disks.cameEmpty(id, this.#state.log.configurationIndex)
+    if (!this.#rules.hasLostEntries(refused)) return false
     const next = asIndex(this.#state.log.last + 1)
     this.#disks.lose(id, next)
     this.#context.mark('found a lost disk', { follower: id })

@@ -1,4 +1,4 @@
-import { swarm, swarmScenario, swarmVerdict } from '@lockstep/sim'
+import { run, swarm, swarmScenario, swarmVerdict } from '@lockstep/sim'
 import { labCases } from '@lockstep/sim/testing'
 import { describe, expect, it } from 'vitest'
 import type { Mark } from '../../src/index.ts'
@@ -24,7 +24,12 @@ const rareMarks: readonly Mark[] = [
 
 describe('the lab of Raft', () => {
   const depth = long ? { runs: 3000, flawRuns: 3000, shrinkRuns: 5000 } : { runs: 120 }
-  it.each(labCases(raftLab, { ...depth, rareMarks }))('$name', ({ run }) => run(), 600_000)
+  it.each(labCases(raftLab, { ...depth, rareMarks }))('$name', (one) => one.run(), 600_000)
+
+  it('holds when a removed node loses its disk and is added again', async () => {
+    const { verdict } = await run(raftLab, { ...raftLab.scenario, seed: 1756 })
+    expect(verdict).toMatchObject({ is: 'holds' })
+  })
 
   it('holds while a minority loses its disks, strangers intrude, and nodes work slowly', async () => {
     const scenario = swarmScenario(raftLab, [], ['lose-disk', 'intrude', 'throttle'])
