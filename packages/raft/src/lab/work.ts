@@ -2,6 +2,7 @@ import type { Milliseconds, NodeId } from '@lockstep/process'
 import {
   type ClientSeat,
   type Draw,
+  finalReaderId,
   type GeneratedWork,
   type ScriptedOperation,
   type ScriptedWork,
@@ -97,7 +98,10 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
     if (connection.client.nodes.founding === undefined && (await client.members()).type !== 'ok')
       return record.fail(id, 'no answer')
     const watcher = connection.watcher(everyKey, {}, from)
-    const answer = await watcher.ask()
+    // One slow message is no sign of a dead watch, so the final reader asks again.
+    const until = port.elapsed() + (port.id === finalReaderId ? scenario.work.timeoutMs : 0)
+    let answer = await watcher.ask()
+    while (answer === undefined && port.elapsed() < until) answer = await watcher.ask()
     if (answer === undefined) return record.fail(id, 'no answer')
     if (answer.type === 'refused') return record.fail(id, answer.text)
     if (answer.type === 'compacted') {
