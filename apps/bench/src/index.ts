@@ -16,6 +16,18 @@ export const benches: Readonly<Record<string, Bench>> = {
       milliseconds: Math.round(row.milliseconds),
     }))
   },
+  campaign: async () => {
+    const { benchWorkerSpeed } = await import('./campaigns/worker-speed.ts')
+    return benchWorkerSpeed({ lab: 'raft', runs: 1_200, rounds: 2 })
+  },
+  'guidance-first': async () => {
+    const { benchGuidance, runsToFind } = await import('./campaigns/guidance.ts')
+    return benchGuidance(runsToFind, 40)
+  },
+  'guidance-rate': async () => {
+    const { benchGuidance, violationsInRange } = await import('./campaigns/guidance.ts')
+    return benchGuidance(violationsInRange, 4)
+  },
   patterns: async () => {
     const { benchPatterns } = await import('./patterns/patterns.ts')
     return benchPatterns({ rounds: 31, roundMs: 8 })

@@ -1,7 +1,7 @@
 import { runNode } from '@lockstep/cluster'
+import { loadLab } from '@lockstep/playground/load-lab'
 import type { NodeId } from '@lockstep/process'
 import { type Command, InvalidArgumentError } from 'commander'
-import { labNamed } from './target.ts'
 import { port, wholeNumber } from './terminal/arguments.ts'
 import { type LiveChoices, withLiveChoices } from './terminal/live-options.ts'
 
@@ -19,13 +19,14 @@ interface NodeCommandOptions extends LiveChoices {
   readonly join?: boolean
   readonly cluster?: string
   readonly metricsPort?: number
+  readonly metricsHost: string
 }
 
 export function addNode(program: Command): void {
   const node = program
     .command('node')
     .description('Runs one node of a live cluster in this process, with its log in a directory.')
-    .argument('<lab>', 'a lab that runs live, such as raft')
+    .argument('<lab>', 'a lab that runs live, such as raft, or its file')
     .requiredOption('--id <id>', 'which node it is: n1, n2, …')
     .requiredOption('--dir <directory>', 'where it keeps its log')
     .option(
@@ -40,9 +41,10 @@ export function addNode(program: Command): void {
   withLiveChoices(node)
     .option(
       '--metrics-port <number>',
-      'serves /metrics, /health and /ready on 127.0.0.1; port 0 takes any free one',
+      'serves /metrics, /health and /ready; port 0 takes any free one',
       port,
     )
+    .option('--metrics-host <address>', 'the address of that port', '127.0.0.1')
     .addHelpText(
       'after',
       '\nExample:\n  lockstep node raft --id n1 --dir ./n1 --listen 127.0.0.1:7001 --nodes 3',
@@ -50,10 +52,16 @@ export function addNode(program: Command): void {
     .action(nodeCommand)
 }
 
-async function nodeCommand(name: string, options: NodeCommandOptions): Promise<void> {
-  const lab = labNamed(name)
-  const { dir: directory, cluster = name, join: joins, flaw: flaws = [], set: settings } = options
-  const { id, peers: others, listen, secretFile, metricsPort, logLevel } = options
+async function nodeCommand(source: string, options: NodeCommandOptions): Promise<void> {
+  const lab = await loadLab(source)
+  const {
+    dir: directory,
+    cluster = lab.name,
+    join: joins,
+    flaw: flaws = [],
+    set: settings,
+  } = options
+  const { id, peers: others, listen, secretFile, metricsPort, metricsHost, logLevel } = options
   await runNode(lab, {
     id,
     cluster,
@@ -66,6 +74,7 @@ async function nodeCommand(name: string, options: NodeCommandOptions): Promise<v
     flaws,
     settings,
     metricsPort,
+    metricsHost,
     logLevel,
   })
 }

@@ -1,36 +1,26 @@
 import { writeFileSync } from 'node:fs'
-import { availableParallelism } from 'node:os'
+import { isLabFile } from '@lockstep/playground/load-lab'
 import type { Verdict } from '@lockstep/process'
 import {
   encodeLink,
-  type FaultKind,
-  faultKinds,
   type Lab,
   type Scenario,
   type Size,
   shrink,
   type SwarmReport,
-  swarmScenario,
   swarmVerdict,
 } from '@lockstep/sim'
-import { type Command, InvalidArgumentError } from 'commander'
-import { repeated, seed, wholeNumber } from './terminal/arguments.ts'
+import type { Command } from 'commander'
 import { expectationOf } from './terminal/expectation.ts'
 import { counted, document, say, table } from './terminal/output.ts'
 import { pageUrl } from './page-url.ts'
 import { progressBar } from './terminal/progress-bar.ts'
 import { swarmInPool } from './swarm-pool.ts'
-import { checkFlaws, labNamed } from './target.ts'
+import { chosenSwarm, type SwarmChoices, withSwarmChoices } from './swarm-options.ts'
 import { exit, UsageError } from './terminal/usage.ts'
 
-interface SwarmCommandOptions {
-  readonly runs: number
-  readonly seed: number
-  readonly flaw?: readonly string[]
-  readonly fault?: readonly FaultKind[]
-  readonly workers: number
+interface SwarmCommandOptions extends SwarmChoices {
   readonly out?: string
-  readonly json?: boolean
 }
 
 /** A violation that the swarm found, shrunk and written to a file. */
@@ -42,45 +32,26 @@ interface Found {
   readonly shrinkingRuns: number
   readonly file: string
   readonly command: string
+  /** The command that serves the page for the link, if the lab is in a file. */
+  readonly page?: string
   readonly link: string
 }
 
 export function addSwarm(program: Command): void {
-  program
-    .command('swarm')
+  withSwarmChoices(program.command('swarm'), 300)
     .description('Runs a lab under many seeds, each with faults of its own, and judges every run.')
-    .argument('<lab>', "a lab; 'lockstep list' shows them")
-    .option('--runs <number>', 'how many runs', wholeNumber(1, 10_000_000), 300)
-    .option('--seed <number>', 'the first seed', seed, 0)
-    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
-    .option('--fault <kind>', 'add a kind of fault; may be given more than once', faultKind)
-    .option('--workers <number>', 'threads', wholeNumber(1, 256), availableParallelism())
     .option('--out <file>', 'where to write a violating scenario')
-    .option('--json', 'print one JSON document')
     .addHelpText('after', '\nExample:\n  lockstep swarm raft --runs 1000 --flaw vote-twice')
     .action(swarmCommand)
 }
 
-/** Collects kinds of faults. */
-function faultKind(text: string, before: readonly FaultKind[] | undefined): readonly FaultKind[] {
-  const kind = faultKinds.find((one) => one === text)
-  if (kind === undefined) {
-    throw new InvalidArgumentError(`Choose one of: ${faultKinds.join(', ')}.`)
-  }
-  return [...(before ?? []), kind]
-}
-
-async function swarmCommand(name: string, options: SwarmCommandOptions): Promise<void> {
+async function swarmCommand(source: string, options: SwarmCommandOptions): Promise<void> {
   const { runs, workers, flaw: flaws = [] } = options
-  const lab = labNamed(name)
-  checkFlaws(lab, flaws)
-  if (options.seed + runs > 2 ** 32) {
-    throw new UsageError('Seeds end at 4294967295. Choose a smaller --seed or fewer --runs.')
-  }
-  const scenario = swarmScenario(lab, flaws, options.fault)
+  const { lab, scenario } = await chosenSwarm(source, options)
   const began = performance.now()
   const bar = progressBar('runs', runs)
   const report = await swarmInPool({
+    source,
     scenario,
     firstSeed: options.seed,
     runs,
@@ -88,7 +59,7 @@ async function swarmCommand(name: string, options: SwarmCommandOptions): Promise
     onProgress: (done) => bar.update(done),
   }).finally(() => bar.stop())
   const seconds = (performance.now() - began) / 1000
-  const found = await smallest(lab, scenario, report, options)
+  const found = await smallest(lab, source, scenario, report, options)
   const verdict = found?.verdict ?? swarmVerdict(report)
   const expected = expectationOf(flaws)
   const asExpected = verdict.is === expected.is
@@ -129,6 +100,7 @@ function summary(lab: Lab, options: SwarmCommandOptions, report: SwarmReport): o
 /** Shrinks the first violation of a swarm and writes it to a file. */
 async function smallest(
   lab: Lab,
+  source: string,
   scenario: Scenario,
   { violation }: SwarmReport,
   options: SwarmCommandOptions,
@@ -154,7 +126,8 @@ async function smallest(
     after: shrunk.after,
     shrinkingRuns: shrunk.runs,
     file,
-    command: `npx lockstep run ${file}`,
+    command: `npx lockstep run ${file}${isLabFile(source) ? ` --lab ${source}` : ''}`,
+    ...(isLabFile(source) && { page: `npx lockstep play ${source}` }),
     link: encodeLink(shrunk.scenario),
   }
 }
@@ -194,7 +167,7 @@ function lines(
   ]
 }
 
-function foundRows({ seed: from, before, after, file, command, link }: Found): string[][] {
+function foundRows({ seed: from, before, after, file, command, page, link }: Found): string[][] {
   const sizeOf = ({ faults, operations, nodes }: Size): string =>
     [counted(faults, 'fault'), counted(operations, 'operation'), counted(nodes, 'node')].join(', ')
   return [
@@ -202,6 +175,7 @@ function foundRows({ seed: from, before, after, file, command, link }: Found): s
     ['Shrunk', `to ${sizeOf(after)}`],
     ['File', file],
     ['Replay', command],
+    ...(page === undefined ? [] : [['Page', page]]),
     ['Link', pageUrl(link)],
   ]
 }
