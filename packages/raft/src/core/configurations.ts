@@ -1,5 +1,5 @@
+import type { Groups } from '@lockstep/process/replication'
 import { type Configuration, noConfiguration } from './configuration.ts'
-import type { Groups } from './quorum.ts'
 import type { Rules } from './rules.ts'
 import { type LogIndex, noIndex } from './term.ts'
 

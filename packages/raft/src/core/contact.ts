@@ -1,5 +1,5 @@
 import type { Context, Milliseconds, NodeId } from '@lockstep/process'
-import { type Groups, quorumIndex } from './quorum.ts'
+import { type Groups, quorumIndex } from '@lockstep/process/replication'
 
 /**
  * When other nodes were heard last, by this node's own clock: a follower notes its leader, a leader

@@ -15,7 +15,7 @@ import type { Founding } from './founding.ts'
 import type { Marking } from './marks.ts'
 import type { PreVote, RequestPreVote, RequestVote, TimeoutNow, Vote } from './messages.ts'
 import type { NodeState } from './node-state.ts'
-import { Ballot } from './quorum.ts'
+import { Ballot } from './ballot.ts'
 import type { Rules } from './rules.ts'
 import { asTerm, noIndex, type Term } from './term.ts'
 

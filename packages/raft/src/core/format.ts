@@ -1,4 +1,4 @@
-import { textBytes } from './text-bytes.ts'
+import { textBytes } from '@lockstep/process/validation'
 
 /**
  * How the core handles commands, results and states, which it does not understand.

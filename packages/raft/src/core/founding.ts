@@ -6,14 +6,12 @@
  * the same name and the same nodes have different numbers.
  */
 import type { Context } from '@lockstep/process'
+import { drawFounding } from '@lockstep/process/replication'
 import type { Command } from './command.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import { type LogIndex, noIndex } from './term.ts'
 import type { VoterDisk } from './voter-disk.ts'
-
-/** Numbers are drawn from 1 to this one. */
-const foundingMax = 2 ** 32
 
 /** The founding that one node belongs to, or would begin. */
 export class Founding {
@@ -36,7 +34,7 @@ export class Founding {
   /** The cluster in whose name this node asks for votes: its own, or the one that it would found. */
   get asked(): number | undefined {
     if (this.#state.log.last > noIndex) return this.id
-    this.#drawn ??= 1 + Math.floor(this.#context.random('founding') * foundingMax)
+    this.#drawn ??= drawFounding(this.#context)
     return this.#drawn
   }
 

@@ -1,4 +1,5 @@
 import type { Context, Milliseconds, NodeId } from '@lockstep/process'
+import { hasQuorum } from '@lockstep/process/replication'
 import type { RaftConfig } from './config.ts'
 import { isVoter } from './configuration.ts'
 import type { Contact } from './contact.ts'
@@ -6,7 +7,6 @@ import type { Marking } from './marks.ts'
 import type { TimeoutNow } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { Progress } from './progress.ts'
-import { hasQuorum } from './quorum.ts'
 import type { Replication } from './replication.ts'
 
 type Out = Pick<Context<TimeoutNow>, 'id' | 'send' | 'setTimer' | 'clearTimer' | 'elapsed'> &

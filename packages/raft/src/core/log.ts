@@ -1,10 +1,10 @@
 import { assert } from '@lockstep/process'
+import type { Groups } from '@lockstep/process/replication'
 import type { Entry } from './command.ts'
 import type { Configuration } from './configuration.ts'
 import { Configurations, type Placed } from './configurations.ts'
 import { bytesOf } from './entry-bytes.ts'
 import { type Format, plainFormat } from './format.ts'
-import type { Groups } from './quorum.ts'
 import { paper, type Rules } from './rules.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from './term.ts'
 

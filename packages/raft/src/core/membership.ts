@@ -18,6 +18,7 @@
  * configuration (Ongaro's correction of 2015).
  */
 import type { Context, NodeId } from '@lockstep/process'
+import { hasQuorum } from '@lockstep/process/replication'
 import type { RaftConfig } from './config.ts'
 import {
   changed,
@@ -36,7 +37,6 @@ import {
 import type { Contact } from './contact.ts'
 import type { Marking } from './marks.ts'
 import type { NodeState } from './node-state.ts'
-import { hasQuorum } from './quorum.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
 import { type LogIndex, noTerm } from './term.ts'

@@ -26,6 +26,7 @@
  * nodes that have its term on disk, and one of them would have to answer.
  */
 import type { Context, Milliseconds, NodeId } from '@lockstep/process'
+import { hasQuorum, quorumIndex } from '@lockstep/process/replication'
 import type { RaftConfig } from './config.ts'
 import { votersOf } from './configuration.ts'
 import type { Contact } from './contact.ts'
@@ -33,7 +34,6 @@ import type { LeadershipTransfer } from './leadership-transfer.ts'
 import type { Mark } from './marks.ts'
 import type { ConfirmLeader, LeaderConfirmed, ReadIndex, ReadIndexResult } from './messages.ts'
 import type { NodeState } from './node-state.ts'
-import { hasQuorum, quorumIndex } from './quorum.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
 import { noTerm, type Term } from './term.ts'

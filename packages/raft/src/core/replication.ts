@@ -8,6 +8,7 @@
  * disk, which writes while the followers do (thesis §10.2.1).
  */
 import { bundled, type Context, type NodeId } from '@lockstep/process'
+import { hasQuorum, quorumIndex } from '@lockstep/process/replication'
 import type { Entry } from './command.ts'
 import type { RaftConfig } from './config.ts'
 import type { Contact } from './contact.ts'
@@ -17,7 +18,6 @@ import type { Marking } from './marks.ts'
 import type { AppendEntries, AppendResult, InstallSnapshot, SnapshotResult } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import { Progress, type WindowLimits } from './progress.ts'
-import { hasQuorum, quorumIndex } from './quorum.ts'
 import type { Rules } from './rules.ts'
 import { questionOf, sizeOf, type Snapshot } from './snapshot.ts'
 import { SnapshotTransfer } from './snapshot-transfer.ts'

@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import { type Groups, hasQuorum } from '@lockstep/process/replication'
 import { type Configuration, groupsOf } from './configuration.ts'
 import type { Refused } from './follower-disks.ts'
-import { type Groups, hasQuorum } from './quorum.ts'
 import { asIndex, type LogIndex, type Term } from './term.ts'
 import type { VoterDisk } from './voter-disk.ts'
 

@@ -1,8 +1,7 @@
 import type { Message, NodeId, Reply } from '@lockstep/process'
-import type { Format } from './format.ts'
-import type { ClientMessage, ClientReply, ClientResult, PeerMessage, ToNode } from './messages.ts'
-import { depthMax, isPlain } from './plain.ts'
 import {
+  depthMax,
+  isPlain,
   type Check,
   count,
   type Fields,
@@ -24,7 +23,9 @@ import {
   text,
   where,
   wrongIn,
-} from './shape.ts'
+} from '@lockstep/process/validation'
+import type { Format } from './format.ts'
+import type { ClientMessage, ClientReply, ClientResult, PeerMessage, ToNode } from './messages.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
 /** The most members of a cluster, and the most steps of a change. */

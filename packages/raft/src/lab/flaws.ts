@@ -1,7 +1,7 @@
 import type { Message } from '@lockstep/process'
+import { hasQuorum } from '@lockstep/process/replication'
 import { brokenContext } from '@lockstep/sim'
 import type { ClientRequest, RaftMessage } from '../core/messages.ts'
-import { hasQuorum } from '../core/quorum.ts'
 import { paper, type Rules } from '../core/rules.ts'
 import { noSessions } from '../core/sessions.ts'
 import { completeStoreConfig, type StoreOptions } from '../store/config.ts'

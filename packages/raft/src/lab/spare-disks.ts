@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
+import { hasQuorum } from '@lockstep/process/replication'
 import { groupsOf } from '../core/configuration.ts'
-import { hasQuorum } from '../core/quorum.ts'
 import type { RaftView } from '../core/view.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { type Milliseconds, unreachable } from '@lockstep/process'
+import { count, oneOfTypes, optional, passes, positive } from '@lockstep/process/validation'
 import type { Format, Pieces } from '../core/format.ts'
-import { count, oneOfTypes, optional, passes, positive } from '../core/shape.ts'
 import { pairsOf } from '../core/tree.ts'
 import { changesOf, History, type SavedHistory } from './history.ts'
 import type { Change, KeyValue, Revision } from './key-value.ts'

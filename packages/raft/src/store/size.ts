@@ -1,5 +1,5 @@
 import { unreachable } from '@lockstep/process'
-import { textBytes } from '../core/text-bytes.ts'
+import { textBytes } from '@lockstep/process/validation'
 import type { Change, KeyValue } from './key-value.ts'
 import type { Compare, StoreOp, StoreValue, TxnOp, TxnStep, TxnStepResult } from './operation.ts'
 

@@ -12,7 +12,7 @@ import {
   text,
   where,
   wrongIn,
-} from '../core/shape.ts'
+} from '@lockstep/process/validation'
 import type { Watch, WatchReply, WatchResult } from './messages.ts'
 import { keyRange, watchEvent, watchFilter } from './well-formed.ts'
 

@@ -17,7 +17,7 @@ import {
   text,
   textOrNull,
   whole,
-} from '../core/shape.ts'
+} from '@lockstep/process/validation'
 
 /** How deep transactions may be nested, the outermost one included. */
 export const txnDepthMax = 8

@@ -1,4 +1,5 @@
 import type { NodeId } from '@lockstep/process'
+import { hasQuorum } from '@lockstep/process/replication'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
@@ -14,7 +15,6 @@ import {
   noConfiguration,
   votersOf,
 } from '../../src/core/configuration.ts'
-import { hasQuorum } from '../../src/core/quorum.ts'
 import { steps } from './membership/script.ts'
 import { mutant } from '../mutant.ts'
 

@@ -1,6 +1,6 @@
+import type { Groups } from '@lockstep/process/replication'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Groups } from '../../src/core/quorum.ts'
 import { paper, type Rules } from '../../src/core/rules.ts'
 import { Cluster, type ClusterOptions, figure2Rules, Host } from '../../src/core/testing/index.ts'
 import type { VoterDisk } from '../../src/core/voter-disk.ts'

@@ -1,13 +1,13 @@
-import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
 import {
-  Ballot,
   type Groups,
   hasQuorum,
   majority,
   majorityIndex,
   quorumIndex,
-} from '../../src/core/quorum.ts'
+} from '@lockstep/process/replication'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { Ballot } from '../../src/core/ballot.ts'
 import { paper } from '../../src/core/rules.ts'
 import { asIndex, type LogIndex, noIndex } from '../../src/core/term.ts'
 import { mutant } from '../mutant.ts'

@@ -1,6 +1,6 @@
+import { isPlain } from '@lockstep/process/validation'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { isPlain } from '../../src/core/plain.ts'
 import { storeFormat } from '../../src/store/format.ts'
 import { mutant } from '../mutant.ts'
 

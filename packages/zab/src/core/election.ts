@@ -9,11 +9,11 @@
  * depend on it, because the leader must still get a majority for its epoch.
  */
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import { majority } from '@lockstep/process/replication'
 import type { ZabConfig, ZabOptions } from './config.ts'
 import { ensembleOf, type Memory } from './founding.ts'
 import type { Notification, Vote } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
-import { majority } from './quorum.ts'
 import type { Rules } from './rules.ts'
 import { isSameZxid } from './zxid.ts'
 

@@ -10,10 +10,6 @@
  * promised nothing that it still knows, and does not count. `Rules.remembers` and `Rules.mayFound`
  * decide this, and `Leading` brings such a server back.
  */
-import type { Context } from '@lockstep/process'
-
-/** Foundings are drawn from 1 to this number. */
-const foundingMax = 2 ** 32
 
 /** What the disk of a server remembers. */
 export interface Memory {
@@ -23,11 +19,6 @@ export interface Memory {
   readonly currentEpoch: number
   /** The ensemble to which it made the last promise; `null` on an empty disk. */
   readonly founding: number | null
-}
-
-/** Draws the number of a new ensemble. */
-export function drawFounding(context: Pick<Context, 'random'>): number {
-  return 1 + Math.floor(context.random('founding') * foundingMax)
 }
 
 /** The ensemble that a server belongs to; `null` before its first epoch. */

@@ -1,12 +1,12 @@
 import { assert, type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
+import { drawFounding, majority, majorityIndex } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
 import { Feed } from './feed.ts'
-import { drawFounding, ensembleOf, type Memory } from './founding.ts'
+import { ensembleOf, type Memory } from './founding.ts'
 import type { Leaps } from './leaps.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
-import { majority, majorityReached } from './quorum.ts'
 import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import { Settled } from './settled.ts'
@@ -476,7 +476,7 @@ export class Leading {
     const acked = this.#config.voters.map((id) =>
       id === this.#context.id ? own : (this.#followers.get(id)?.acked ?? -1),
     )
-    const reached = majorityReached(acked)
+    const reached = majorityIndex(acked)
     if (reached < 0) return
     if (this.#phase === 'synchronization') {
       this.#phase = 'broadcast'

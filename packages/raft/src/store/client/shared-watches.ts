@@ -1,6 +1,6 @@
 import type { Milliseconds, Port } from '@lockstep/process'
+import { textBytes } from '@lockstep/process/validation'
 import type { Abort } from '../../core/client/abort.ts'
-import { textBytes } from '../../core/text-bytes.ts'
 import type { Revision } from '../key-value.ts'
 import { isIn, type KeyRange } from '../range.ts'
 import { revisionOf, type WatchEvent, type WatchFilter } from '../watch-event.ts'

@@ -1,0 +1,30 @@
+/** Checks for messages of unknown origin. They copy nothing, so they suit the path of every request. */
+export { depthMax, isPlain } from './plain.ts'
+export {
+  type Check,
+  count,
+  type Fields,
+  flag,
+  hasFields,
+  isCount,
+  isPositive,
+  isRecord,
+  isText,
+  type KnownFields,
+  listOf,
+  oneOf,
+  oneOfTypes,
+  type Optional,
+  optional,
+  passes,
+  positive,
+  record,
+  shortText,
+  such,
+  text,
+  textOrNull,
+  where,
+  whole,
+  wrongIn,
+} from './shape.ts'
+export { textBytes } from './text-bytes.ts'
