@@ -29,6 +29,7 @@ export interface IncarnationOptions {
     'append' | 'saveSnapshot' | 'compact' | 'writes' | 'durableWrites'
   >
   send(to: NodeId, message: Message, cause: number): void
+  addressOf(client: NodeId): string | undefined
   /** The process threw. No more steps follow. */
   onFailed(error: HostError): void
 }
@@ -170,6 +171,10 @@ export class Incarnation implements Context {
     const { writes, durableWrites } = this.#options.log
     if (writes === durableWrites) this.send(to, message)
     else if (!this.#over) this.#held.push({ to, message, cause: this.#cause, writes })
+  }
+
+  addressOf(client: NodeId): string | undefined {
+    return this.#options.addressOf(client)
   }
 
   setTimer(name: string, after: Milliseconds): void {

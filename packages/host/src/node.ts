@@ -270,6 +270,7 @@ class HostNode implements RunningNode {
       turn: this.#turn,
       log,
       send: (to, message, cause) => this.#router.send(to, message, cause),
+      addressOf: (client) => this.#router.addressOf(client),
       onFailed: (error) => this.fail(error),
     })
     this.#current = current

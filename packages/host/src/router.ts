@@ -35,6 +35,7 @@ export interface RouterOptions {
 
 interface Client {
   readonly socket: WebSocket
+  readonly address: string | undefined
   readonly outbox: Outbox
 }
 
@@ -85,6 +86,11 @@ export class Router {
   /** The traffic with all clients together. */
   get clientTraffic(): Traffic {
     return this.#clientTraffic.total
+  }
+
+  /** The IP address from which a client is connected. */
+  addressOf(client: NodeId): string | undefined {
+    return this.#clients.get(client)?.address
   }
 
   /** Connects to new and moved peers, and disconnects from peers that are no longer in the list. */
@@ -210,7 +216,7 @@ export class Router {
     this.#links.clear()
   }
 
-  #acceptClient(id: NodeId, { socket, refuse }: AcceptedLink): Handler {
+  #acceptClient(id: NodeId, { socket, address, refuse }: AcceptedLink): Handler {
     const sink = {
       write: (frame: Uint8Array, messages: number): void => {
         if (socket.readyState !== WebSocket.OPEN) return
@@ -228,7 +234,7 @@ export class Router {
       const notice = why && unanswered(message)
       if (notice !== undefined) outbox.push(number, notice)
     })
-    const client = { socket, outbox }
+    const client = { socket, address, outbox }
     // Of two connections of one client, the newer one gets the replies.
     this.#clients.set(id, client)
     return {

@@ -48,6 +48,11 @@ export interface Context<Out extends Message = Message, Entry = unknown, Snapsho
    */
   sendOnceSynced(to: NodeId, message: Out): void
   /**
+   * The IP address from which a client is connected now; `undefined` if it is not connected. A world
+   * without addresses leaves this out.
+   */
+  addressOf?(client: NodeId): string | undefined
+  /**
    * Sets the timer `name`. A timer of the same name is replaced. Timers end with the incarnation.
    */
   setTimer(name: string, after: Milliseconds): void

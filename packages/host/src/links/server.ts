@@ -27,6 +27,8 @@ import {
 export interface AcceptedLink {
   readonly hello: Hello
   readonly socket: WebSocket
+  /** The IP address of the other side. */
+  readonly address: string | undefined
   /** Tells the other side why, closes the connection and counts the refusal. */
   readonly refuse: (code: RefusalCode, text: string) => void
 }
@@ -152,11 +154,11 @@ export class LinkServer {
     if (request.headers.origin !== undefined) return turnAway(socket, '403 Forbidden')
     if (path !== linkPath && path !== controlPath) return turnAway(socket, '404 Not Found')
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) =>
-      this.#connected(webSocket, path),
+      this.#connected(webSocket, path, request.socket.remoteAddress),
     )
   }
 
-  #connected(socket: WebSocket, path: string): void {
+  #connected(socket: WebSocket, path: string, address: string | undefined): void {
     let handler: Handler | undefined
     let hello: Hello | undefined
     let handshake: ListenerHandshake | undefined
@@ -196,7 +198,7 @@ export class LinkServer {
         return refuse('wrong-secret', secretTexts['wrong-secret'])
       }
       clearTimeout(patience)
-      handler = this.#options.accept({ hello, socket, refuse })
+      handler = this.#options.accept({ hello, socket, address, refuse })
       if (hello.role !== 'control') codec = codecOf(hello.shapes)
       const { shapes } = this.#options
       const welcome: Welcome = {

@@ -1,0 +1,72 @@
+import type { TreeEvent } from './event.ts'
+import type { Watch, WatchKind } from './messages.ts'
+import { parentOf, root } from './path.ts'
+import { concerns, isOneShot } from './watch.ts'
+
+/** Watches by their path. An `Owner` is a connection of a server, or a listener of a client. */
+export class Watches<Owner> {
+  readonly #byPath = new Map<string, Map<Owner, Set<WatchKind>>>()
+  readonly #byOwner = new Map<Owner, Set<string>>()
+
+  add(owner: Owner, { kind, path }: Watch): void {
+    const owners = this.#byPath.get(path) ?? new Map<Owner, Set<WatchKind>>()
+    this.#byPath.set(path, owners)
+    owners.set(owner, (owners.get(owner) ?? new Set()).add(kind))
+    this.#byOwner.set(owner, (this.#byOwner.get(owner) ?? new Set()).add(path))
+  }
+
+  /** Every watch that somebody has, each once. */
+  get all(): readonly Watch[] {
+    return [...this.#byPath].flatMap(([path, owners]) => {
+      const kinds = new Set([...owners.values()].flatMap((own) => Array.from(own)))
+      return Array.from(kinds, (kind) => ({ kind, path }))
+    })
+  }
+
+  /** Whether somebody has this watch. */
+  has({ kind, path }: Watch): boolean {
+    return [...(this.#byPath.get(path)?.values() ?? [])].some((kinds) => kinds.has(kind))
+  }
+
+  /** On how many nodes an owner has watches. */
+  count(owner: Owner): number {
+    return this.#byOwner.get(owner)?.size ?? 0
+  }
+
+  remove(owner: Owner, { kind, path }: Watch): void {
+    const owners = this.#byPath.get(path)
+    const kinds = owners?.get(owner)
+    if (owners === undefined || kinds === undefined) return
+    kinds.delete(kind)
+    if (kinds.size > 0) return
+    owners.delete(owner)
+    if (owners.size === 0) this.#byPath.delete(path)
+    this.#byOwner.get(owner)?.delete(path)
+    if (this.count(owner) === 0) this.#byOwner.delete(owner)
+  }
+
+  /** Removes all watches of an owner, and returns them. */
+  removeAll(owner: Owner): readonly Watch[] {
+    const watches = [...(this.#byOwner.get(owner) ?? [])].flatMap((path) =>
+      Array.from(this.#byPath.get(path)?.get(owner) ?? [], (kind) => ({ kind, path })),
+    )
+    for (const watch of watches) this.remove(owner, watch)
+    return watches
+  }
+
+  /** The owners that hear an event, each once. Their watches for a single event are over. */
+  fire(event: TreeEvent, mayHear: (owner: Owner) => boolean = () => true): ReadonlySet<Owner> {
+    const hearing = new Set<Owner>()
+    for (let path = event.path; ; path = parentOf(path)) {
+      for (const [owner, kinds] of this.#byPath.get(path) ?? []) {
+        for (const kind of kinds) {
+          const watch = { kind, path }
+          if (!concerns(watch, event) || !mayHear(owner)) continue
+          hearing.add(owner)
+          if (isOneShot(watch)) this.remove(owner, watch)
+        }
+      }
+      if (path === root) return hearing
+    }
+  }
+}
