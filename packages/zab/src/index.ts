@@ -2,18 +2,34 @@ export { type Outcome, ZabClient, type ZabClientOptions } from './core/client.ts
 export { type ZabConfig, zabDefaults, type ZabOptions } from './core/config.ts'
 export { broadcast, ZabNode } from './core/node.ts'
 export type { NodeContext } from './core/node-context.ts'
+export { type EnsembleRefounding, refoundEnsemble } from './core/refounding.ts'
 export type { Now, Primary, StateMachine } from './core/state-machine.ts'
-export type { Zxid } from './core/zxid.ts'
+export { compareZxids, type Zxid, zxidHex, zxidText } from './core/zxid.ts'
+export { waitAtBarrier } from './recipes/barrier.ts'
+export { type Leadership, lead } from './recipes/election.ts'
+export { Group, type GroupMember } from './recipes/group.ts'
+export { Queue } from './recipes/queue.ts'
+export {
+  type Acl,
+  type AclEntry,
+  allPermissions,
+  digestOf,
+  openAcl,
+  type Permission,
+} from './tree/acl.ts'
 export {
   type CreateOptions,
+  type NodeAcl,
   type NodeContent,
+  type TreeCallOptions,
   TreeClient,
   type TreeClientOptions,
 } from './tree/client/client.ts'
 export type { Listener } from './tree/client/listeners.ts'
-export type { TreeFailure, TreeOutcome } from './tree/client/outcome.ts'
+export { orThrow, TreeError, type TreeFailure, type TreeOutcome } from './tree/client/outcome.ts'
 export type { TreeConfig } from './tree/config.ts'
 export type { TreeEvent } from './tree/event.ts'
 export type { Mode, Write, Written } from './tree/operation.ts'
 export { treeServer, type TreeOptions } from './tree/server.ts'
-export type { SessionId, Stat } from './tree/znode.ts'
+export { treeShapes } from './tree/shapes.ts'
+export type { Quota, QuotaLimits, SessionId, Stat } from './tree/znode.ts'

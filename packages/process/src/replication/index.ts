@@ -1,3 +1,5 @@
 /** What protocols share that replicate a state over a majority of nodes. */
+export { Backoff } from './backoff.ts'
 export { drawFounding } from './founding.ts'
+export { inTurn } from './in-turn.ts'
 export { type Groups, hasQuorum, majority, majorityIndex, quorumIndex } from './quorum.ts'

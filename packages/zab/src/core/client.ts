@@ -1,5 +1,8 @@
 import type { Message, Milliseconds, NodeId, Port } from '@lockstep/process'
+import { Backoff, inTurn } from '@lockstep/process/replication'
+import { operationBytesMax } from './config.ts'
 import type { ClientResult, RefusalCode } from './messages.ts'
+import { fits } from './size.ts'
 import { resultIn } from './validate.ts'
 import { compareZxids, noZxid, type Zxid } from './zxid.ts'
 
@@ -37,7 +40,6 @@ const unknown = { type: 'unknown', text: 'the server gave no answer in time' } a
 
 /** The mean pause after all servers refused. It doubles while they have too much to do. */
 const pauseMs = 20
-const pauseMaxMs = 640
 
 /**
  * A client of a replicated machine. It uses one server, and goes to the next one when that server is
@@ -71,6 +73,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   read(query: Query): Promise<Outcome<Answer>> {
     return this.#inTurn(() =>
       this.#until(async (left) => {
+        if (!fits(query, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
         const read = { type: 'Read', seen: this.#seen, query }
         return (await this.#ask(read, left)) ?? { type: 'refused', code: 'no-answer' }
       }),
@@ -86,7 +89,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   /** Tries one server after the other, until one does not refuse. */
   async #until(attempt: (left: Milliseconds) => Promise<Result>): Promise<Outcome<Answer>> {
     const deadline = this.#port.elapsed() + this.#options.timeoutMs
-    let pause = pauseMs
+    const backoff = new Backoff(this.#port, pauseMs)
     for (let refusals = 1; ; refusals++) {
       const result = await attempt(deadline - this.#port.elapsed())
       if (result.type === 'ok') {
@@ -97,11 +100,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
       const { code } = result
       this.#connection = undefined
       if (code !== 'not-connected') this.#node++
-      if (refusals % this.#options.nodes.length === 0) {
-        // A random part keeps clients from asking in step.
-        await this.#port.sleep(pause * (0.5 + this.#port.random('pause')))
-        if (code === 'overloaded') pause = Math.min(pauseMaxMs, 2 * pause)
-      }
+      if (refusals % this.#options.nodes.length === 0) await backoff.after(code)
       if (code === 'bad-operation' || this.#port.elapsed() >= deadline) {
         return { type: 'failed', code, text: texts[code] }
       }
@@ -109,6 +108,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   }
 
   async #write(op: Operation, left: Milliseconds): Promise<Result> {
+    if (!fits(op, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
     if (this.#connection === undefined) {
       const connected = await this.#ask({ type: 'Connect' }, left)
       if (connected === undefined) return { type: 'refused', code: 'no-answer' }
@@ -125,7 +125,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
 
   async #ask(request: Question, left: Milliseconds): Promise<ClientResult | undefined> {
     const { nodes, attemptTimeoutMs } = this.#options
-    const node = nodes[this.#node % nodes.length] as NodeId
+    const node = inTurn(nodes, this.#node)
     const reply = await this.#port.call(
       node,
       request,

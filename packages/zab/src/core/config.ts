@@ -1,6 +1,9 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { halfMax } from './zxid.ts'
 
+/** No server takes a larger operation, so no client sends one. */
+export const operationBytesMax: number = 1024 * 1024
+
 /** Settings of a server. All servers of an ensemble have the same. */
 export interface ZabConfig {
   /** How often the two ends of a channel say that they are there. */
@@ -26,7 +29,7 @@ export interface ZabConfig {
   readonly inFlightBytesMax: number
   /** The most transactions in one packet. */
   readonly batchTxns: number
-  /** About the most bytes of the operations in one packet. A larger operation travels alone. */
+  /** About the most bytes of the transactions in one packet. A larger operation travels alone. */
   readonly batchBytesMax: number
   /** The most requests that a server has open, and the most transactions that a leader has not committed. */
   readonly pendingMax: number
@@ -34,16 +37,21 @@ export interface ZabConfig {
   readonly pendingBytesMax: number
   /** The most transactions that a server applies in one turn. */
   readonly applyTxns: number
-  /** The most bytes of an operation as JSON. */
+  /** About the most bytes of an operation: 1 MiB, or less. */
   readonly operationBytesMax: number
   /** The most clients that a server knows. The client that was silent longest must connect again. */
   readonly connectionsMax: number
-  /** How many transactions are applied between two snapshots. */
+  /** How many transactions are applied between two snapshots of a small state. */
   readonly snapshotTxns: number
   /** How many transactions stay in the history behind a snapshot, for followers that are late. */
   readonly keepTxns: number
   /** About how many bytes of transactions are applied at the most between two snapshots. */
   readonly snapshotBytes: number
+  /**
+   * The log stays as long as it is smaller than this share of the state. So a late follower of a large
+   * state gets DIFF from the log, and not SNAP. The machine must tell its `bytes`.
+   */
+  readonly snapshotSizeFactor: number
   /** The last number in an epoch. The leader then makes room for a new epoch. */
   readonly counterMax: number
 }
@@ -59,6 +67,11 @@ export interface ZabOptions extends Partial<ZabConfig> {
 /** Whether a server belongs to the ensemble. */
 export function isMember({ voters, observers = [] }: ZabOptions, id: NodeId): boolean {
   return voters.includes(id) || observers.includes(id)
+}
+
+/** Whether two lists name the same voters, in any order. */
+export function areSameVoters(own: readonly NodeId[], others: readonly NodeId[]): boolean {
+  return own.length === others.length && own.every((id) => others.includes(id))
 }
 
 /** Defaults for an ensemble in one place, with disks that sync in a few milliseconds. */
@@ -77,15 +90,19 @@ export const zabDefaults: ZabConfig = {
   pendingMax: 4096,
   pendingBytesMax: 32 * 1024 * 1024,
   applyTxns: 1000,
-  operationBytesMax: 1024 * 1024,
+  operationBytesMax,
   connectionsMax: 10_000,
   snapshotTxns: 10_000,
   keepTxns: 500,
   snapshotBytes: 64 * 1024 * 1024,
+  snapshotSizeFactor: 0.33,
   counterMax: halfMax,
 }
 
-const least: Readonly<Partial<Record<keyof ZabConfig, number>>> = { keepTxns: 0 }
+const least: Readonly<Partial<Record<keyof ZabConfig, number>>> = {
+  keepTxns: 0,
+  snapshotSizeFactor: 0,
+}
 
 /**
  * Fills in the defaults.
@@ -94,7 +111,7 @@ const least: Readonly<Partial<Record<keyof ZabConfig, number>>> = { keepTxns: 0 
  */
 export function completeConfig(options: ZabOptions): ZabConfig & ZabOptions {
   const config = { ...zabDefaults, ...options }
-  const { voters, observers = [], tickMs, syncLimitMs, counterMax } = config
+  const { voters, observers = [], tickMs, syncLimitMs } = config
   if (voters.length === 0) throw new RangeError('voters must name at least one server')
   const members = [...voters, ...observers]
   if (new Set(members).size !== members.length) {
@@ -114,8 +131,10 @@ export function completeConfig(options: ZabOptions): ZabConfig & ZabOptions {
       `finalizeWaitMs (${config.finalizeWaitMs}) must be below voteMs (${config.voteMs})`,
     )
   }
-  if (counterMax > halfMax) {
-    throw new RangeError(`counterMax (${counterMax}) must be at most ${halfMax}`)
+  for (const name of ['counterMax', 'operationBytesMax'] as const) {
+    if (config[name] > zabDefaults[name]) {
+      throw new RangeError(`${name} (${config[name]}) must be at most ${zabDefaults[name]}`)
+    }
   }
   return config
 }

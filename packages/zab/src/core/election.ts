@@ -10,7 +10,7 @@
  */
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { majority } from '@lockstep/process/replication'
-import type { ZabConfig, ZabOptions } from './config.ts'
+import { areSameVoters, type ZabConfig, type ZabOptions } from './config.ts'
 import { ensembleOf, type Memory } from './founding.ts'
 import type { Notification, Vote } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
@@ -107,12 +107,13 @@ export class Election {
     const { voters } = this.#config
     if (!voters.includes(from) || heard.vote === null) return undefined
     const { leader, founding } = heard.vote
-    if (!voters.includes(leader)) return undefined
-    if (!this.#rules.isSameEnsemble(this.#own?.founding ?? null, founding)) {
+    const isSameFounding = this.#rules.isSameEnsemble(this.#own?.founding ?? null, founding)
+    if (!isSameFounding || !areSameVoters(voters, heard.voters)) {
       if (!this.#strangers.has(from)) this.#context.mark('met another ensemble', { from })
       this.#strangers.add(from)
       return undefined
     }
+    if (!voters.includes(leader)) return undefined
     if (heard.standing !== 'looking') return this.#onSettled(from, heard)
     this.#onVote(from, heard)
     return undefined
@@ -202,7 +203,13 @@ export class Election {
   }
 
   #notification(standing: Notification['standing']): Notification {
-    return { type: 'Notification', standing, round: this.#round, vote: this.#vote }
+    return {
+      type: 'Notification',
+      standing,
+      round: this.#round,
+      vote: this.#vote,
+      voters: this.voters,
+    }
   }
 }
 

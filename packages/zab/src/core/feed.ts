@@ -1,10 +1,10 @@
+import { bundled } from '@lockstep/process'
 import type { Channel } from './channel.ts'
 import type { ZabConfig } from './config.ts'
 import type { History, Place } from './history.ts'
 import type { Synchronization } from './rules.ts'
-import { sizeOf } from './shape.ts'
+import { countWithin, sizeOf } from './size.ts'
 import type { MachineState } from './storage.ts'
-import type { Txn } from './txn.ts'
 
 /** The epoch of a leader, and how far its history is committed. */
 export interface Progress {
@@ -90,15 +90,20 @@ export class Feed {
   #sendPart(all: readonly unknown[]): void {
     const parts = all.slice(this.#partsSent, ++this.#partsSent)
     const isLast = this.#partsSent >= all.length
-    const bytes = sizeOf(parts, Number.POSITIVE_INFINITY)
+    const bytes = sizeOf(parts)
     this.#channel.send({ type: 'Snap', at: this.#begin, parts, isLast }, bytes)
     if (isLast) this.#parts = undefined
   }
 
   #sendTxns(history: History, upTo: number): void {
     const most = Math.min(this.#config.batchTxns, upTo - this.#sent)
-    const txns = firstOf(history.after(this.#sent, most), this.#config.batchBytesMax)
-    const bytes = history.bytesAfter(this.#sent) - history.bytesAfter(this.#sent + txns.length)
+    const sent = this.#sent
+    const next = history.after(sent, most)
+    const count = countWithin(next, this.#config.batchBytesMax, (_, i) =>
+      history.bytesBetween(sent + i, sent + i + 1),
+    )
+    const txns = bundled(next.slice(0, count))
+    const bytes = history.bytesBetween(sent, sent + count)
     const isNews = this.#told !== undefined && !this.#isVoter
     this.#channel.send({ type: isNews ? 'Inform' : 'Proposal', txns }, bytes)
     this.#sent += txns.length
@@ -119,14 +124,4 @@ export class Feed {
     this.#channel.send({ type: this.#told === undefined ? 'UpToDate' : 'Commit', zxid })
     this.#told = committed
   }
-}
-
-/** The first transactions whose operations take at most `most` bytes, but at least one. */
-function firstOf(txns: readonly Txn[], most: number): readonly Txn[] {
-  let left = most
-  const end = txns.findIndex(({ op }, i) => {
-    left -= sizeOf(op, Number.POSITIVE_INFINITY) ?? 0
-    return left < 0 && i > 0
-  })
-  return end === -1 ? txns : txns.slice(0, end)
 }

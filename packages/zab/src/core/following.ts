@@ -4,11 +4,12 @@ import type { ZabConfig } from './config.ts'
 import { ensembleOf } from './founding.ts'
 import type { Ending, Parts } from './leading.ts'
 import type { Leaps } from './leaps.ts'
-import type { LeaderInfo, NewLeader, Packet, Snap } from './messages.ts'
+import type { Forwarded, LeaderInfo, NewLeader, Packet, Snap } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import { Settled } from './settled.ts'
+import { countWithin, sizeOf } from './size.ts'
 import type { Storage } from './storage.ts'
 import type { Txn } from './txn.ts'
 import { follows, isSameZxid, type Zxid, zxidText } from './zxid.ts'
@@ -30,6 +31,9 @@ export class Following {
   readonly #replica: Replica
   readonly #leaps: Leaps
   #held: Held[] = []
+  /** The operations of clients that are not sent yet. */
+  readonly #unsent: { readonly request: Forwarded; readonly bytes: number }[] = []
+  #unsentBytes = 0
   #parts: unknown[] = []
   #committed: number
   #beginning: number | undefined
@@ -126,8 +130,28 @@ export class Following {
     this.channel.close()
   }
 
-  /** Sends what waited for the disk. */
+  /** Passes an operation on to the leader, at the end of the turn. Returns false if too much waits. */
+  forward(request: Forwarded): boolean {
+    if (this.#unsentBytes >= this.#config.pendingBytesMax) return false
+    const bytes = sizeOf(request.op)
+    this.#unsent.push({ request, bytes })
+    this.#unsentBytes += bytes
+    return true
+  }
+
+  /** Sends what waited for the disk, and then the operations of clients. */
   flush(): void {
+    this.#acknowledge()
+    while (this.#unsent.length > 0 && this.channel.hasRoom) {
+      const count = countWithin(this.#unsent, this.#config.batchBytesMax, (one) => one.bytes)
+      const batch = this.#unsent.splice(0, count)
+      const bytes = batch.reduce((sum, one) => sum + one.bytes, 0)
+      this.#unsentBytes -= bytes
+      this.channel.send({ type: 'Request', requests: batch.map(({ request }) => request) }, bytes)
+    }
+  }
+
+  #acknowledge(): void {
     const { syncedTo, durable, history } = this.#storage
     const isReady = ({ position }: Held): boolean => this.#rules.mayAnswer(position, syncedTo)
     const ready = this.#held.filter(isReady)
@@ -175,7 +199,7 @@ export class Following {
   }
 
   #onSnap({ at, parts, isLast }: Snap): Ending {
-    this.#parts.push(...parts)
+    for (const part of parts) this.#parts.push(part)
     if (!isLast) return undefined
     const state = { at, parts: this.#parts }
     this.#parts = []

@@ -18,6 +18,8 @@ export interface Front {
   settle(one: Settlement): void
   /** The server lost its leader. Nobody knows what becomes of the open requests. */
   leave(): void
+  /** The turn ends. */
+  flush?(): void
   /** A timer fired. Timers of the protocol come here too. */
   timeout?(timer: string): void
 }

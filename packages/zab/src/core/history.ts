@@ -1,5 +1,5 @@
 import { assert } from '@lockstep/process'
-import { sizeOf } from './shape.ts'
+import { sizeOf } from './size.ts'
 import type { Txn } from './txn.ts'
 import { compareZxids, follows, isSameZxid, noZxid, type Zxid } from './zxid.ts'
 
@@ -77,11 +77,23 @@ export class History {
     return (this.#ends.at(-1) ?? this.#baseEnd) - this.#endOf(after)
   }
 
+  /** About how many bytes the transactions after one index take, up to another one. */
+  bytesBetween(after: number, upTo: number): number {
+    return this.#endOf(upTo) - this.#endOf(after)
+  }
+
+  /** How many of the last transactions up to an index take at most so many bytes together. */
+  countBack(upTo: number, bytesMax: number): number {
+    let after = upTo
+    while (after > this.#base.index && this.bytesBetween(after - 1, upTo) <= bytesMax) after--
+    return upTo - after
+  }
+
   append(txn: Txn): void {
     assert(follows(txn.zxid, this.last.zxid), 'a transaction follows the one before it')
     const before = this.#ends.at(-1) ?? this.#baseEnd
     this.#txns.push(txn)
-    this.#ends.push(before + headBytes + (sizeOf(txn.op, Number.POSITIVE_INFINITY) ?? 0))
+    this.#ends.push(before + headBytes + sizeOf(txn.op))
   }
 
   /** Removes the transactions after an index; `base.index <= index`. */

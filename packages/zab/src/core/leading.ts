@@ -3,7 +3,8 @@ import { drawFounding, majority, majorityIndex } from '@lockstep/process/replica
 import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
 import { Feed } from './feed.ts'
-import { ensembleOf, type Memory } from './founding.ts'
+import { type Follower, type FollowerView, viewOfFollower } from './follower.ts'
+import { ensembleOf } from './founding.ts'
 import type { Leaps } from './leaps.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
@@ -15,24 +16,6 @@ import type { Storage } from './storage.ts'
 import type { Origin } from './txn.ts'
 import { halfMax, noZxid, type Zxid } from './zxid.ts'
 
-/** A server that wants to follow this leader. */
-interface Follower {
-  readonly id: NodeId
-  readonly isVoter: boolean
-  readonly channel: Channel
-  /** What its disk remembered when it came. */
-  memory: Memory | undefined
-  /** It lost its disk, and takes part again once this transaction is committed. */
-  returnsAt: number | undefined
-  isInvited: boolean
-  /** Its answer to the new epoch. */
-  recency: AckEpoch | undefined
-  /** What it gets, once the epoch is sure. */
-  feed: Feed | undefined
-  /** The last transaction that it has on disk; `undefined` until it belongs to the epoch. */
-  acked: number | undefined
-}
-
 /**
  * The phases of a leader (§4 of the paper). It proposes an epoch to a majority, brings the followers to
  * its own history, and then broadcasts.
@@ -41,19 +24,6 @@ export type Phase = 'discovery' | 'synchronization' | 'broadcast'
 
 /** Why a server cannot go on with its leader, or as one; `undefined` if it can. */
 export type Ending = string | undefined
-
-/** What a leader knows of a follower. */
-export interface FollowerView {
-  readonly id: NodeId
-  /** Whether it has the history with which the epoch began. */
-  readonly isInEpoch: boolean
-  /** The index up to which its disk has everything. */
-  readonly acked: number
-  /** The index of the last transaction that was sent to it. */
-  readonly sent: number
-  /** How long ago it said something. */
-  readonly silenceMs: Milliseconds
-}
 
 /** The parts of a server that a leader and a follower work with. */
 export interface Parts {
@@ -73,6 +43,8 @@ export class Leading {
   readonly #replica: Replica
   readonly #leaps: Leaps
   readonly #followers = new Map<NodeId, Follower>()
+  /** The last view of each follower that is gone, and when it was taken. */
+  readonly #gone = new Map<NodeId, { readonly view: FollowerView; readonly at: Milliseconds }>()
   #phase: Phase = 'discovery'
   #epoch = 0
   /** The ensemble that this server leads, or begins now. */
@@ -124,15 +96,14 @@ export class Leading {
     return this.#committed
   }
 
-  /** The followers, with the last transaction that they have on disk. */
+  /** The followers, also those that are gone: people want to see these most. */
   get followers(): readonly FollowerView[] {
-    return Array.from(this.#followers.values(), ({ id, acked, feed, channel }) => ({
-      id,
-      isInEpoch: acked !== undefined,
-      acked: acked ?? 0,
-      sent: feed?.sent ?? 0,
-      silenceMs: channel.silence,
+    const gone = Array.from(this.#gone.values(), ({ view, at }) => ({
+      ...view,
+      isInEpoch: false,
+      silenceMs: view.silenceMs + this.#context.elapsed() - at,
     }))
+    return [...Array.from(this.#followers.values(), viewOfFollower), ...gone]
   }
 
   /** How many more voters may fail before this leader has no majority; negative if it has none. */
@@ -153,6 +124,7 @@ export class Leading {
   /** A server opened a channel. An earlier channel of it is over. */
   open(channel: Channel): void {
     const { peer: id } = channel
+    this.#gone.delete(id)
     this.#followers.set(id, {
       id,
       isVoter: this.#config.voters.includes(id),
@@ -173,6 +145,9 @@ export class Leading {
 
   /** The other end of a channel is gone. */
   close(id: NodeId): void {
+    const follower = this.#followers.get(id)
+    if (follower === undefined) return
+    this.#gone.set(id, { view: viewOfFollower(follower), at: this.#context.elapsed() })
     this.#followers.delete(id)
   }
 
@@ -215,7 +190,8 @@ export class Leading {
       if (channel.silence > syncLimitMs) this.close(id)
       else channel.tick()
     }
-    const heard = 1 + this.#countVoters(() => true)
+    // A voter without its disk can acknowledge nothing until the others have let it in.
+    const heard = 1 + this.#countVoters((one) => one.isInvited || !this.#isBlank(one))
     if (this.#phase === 'broadcast') {
       return heard < majority(voters.length) ? 'it hears no majority' : this.#proposeDue()
     }
@@ -272,7 +248,7 @@ export class Leading {
     const change = origin === null ? op : this.#prepare(op, zxid)
     if (change !== undefined) {
       this.#last = zxid
-      this.#storage.append({ zxid, op: change, origin })
+      this.#storage.append({ type: 'txn', zxid, op: change, origin })
     } else if (origin !== null) this.#settle(origin)
     return undefined
   }
@@ -460,11 +436,14 @@ export class Leading {
     return undefined
   }
 
-  #onRequest({ id, channel }: Follower, { request, op }: Request): Ending {
-    const code = this.refusalOf(op)
-    const ending = code === undefined ? this.propose(op, { server: id, request }) : undefined
-    const refusal = ending === undefined ? code : 'not-serving'
-    if (refusal !== undefined) channel.send({ type: 'Declined', request, code: refusal })
+  #onRequest({ id, channel }: Follower, { requests }: Request): Ending {
+    let ending: Ending
+    for (const { request, op } of requests) {
+      const code = this.refusalOf(op)
+      if (code === undefined) ending ??= this.propose(op, { server: id, request })
+      const refusal = ending === undefined ? code : 'not-serving'
+      if (refusal !== undefined) channel.send({ type: 'Declined', request, code: refusal })
+    }
     return ending
   }
 

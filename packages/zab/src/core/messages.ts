@@ -32,6 +32,8 @@ export interface Notification {
   readonly round: number
   /** `null` from a server that has no vote, and asks for those of others. */
   readonly vote: Vote | null
+  /** The voters in the settings of the sender. With other voters it would count other majorities. */
+  readonly voters: readonly NodeId[]
 }
 
 /** CEPOCH: a server wants to follow, and says what its disk remembers. */
@@ -118,11 +120,16 @@ interface Commit {
   readonly zxid: Zxid
 }
 
-/** A follower passes the operation of a client on to the leader. */
-export interface Request {
-  readonly type: 'Request'
+/** The operation of a client, with the number that its server gave it. */
+export interface Forwarded {
   readonly request: number
   readonly op: unknown
+}
+
+/** A follower passes the operations of one turn on to the leader. */
+export interface Request {
+  readonly type: 'Request'
+  readonly requests: readonly Forwarded[]
 }
 
 /** The leader did not take a request. */
@@ -219,18 +226,22 @@ export type ClientResult =
   /** The server lost its leader. The operation may have happened, or may still happen. */
   | { readonly type: 'unknown' }
 
+/** Every reason why a server may do nothing. */
+export const refusalCodes = [
+  // The server has no leader, or is not up to date with it.
+  'not-serving',
+  // The server does not know the connection.
+  'not-connected',
+  // Too many requests are open.
+  'overloaded',
+  // The state of the server is older than what the client has seen.
+  'behind',
+  // This is not an operation of the machine, or it is too large.
+  'bad-operation',
+] as const
+
 /** Why a server did nothing. */
-export type RefusalCode =
-  /** The server has no leader, or is not up to date with it. */
-  | 'not-serving'
-  /** The server does not know the connection. */
-  | 'not-connected'
-  /** Too many requests are open. */
-  | 'overloaded'
-  /** The state of the server is older than what the client has seen. */
-  | 'behind'
-  /** This is not an operation of the machine, or it is too large. */
-  | 'bad-operation'
+export type RefusalCode = (typeof refusalCodes)[number]
 
 /** The answer to a client. */
 interface ClientReply extends Reply {

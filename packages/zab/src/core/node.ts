@@ -7,7 +7,7 @@ import { Requests } from './requests.ts'
 import { type Rules, zab } from './rules.ts'
 import type { StateMachine } from './state-machine.ts'
 import type { DiskRecord, SavedSnapshot } from './storage.ts'
-import { isFromServer, isLinked } from './validate.ts'
+import { isFromServer } from './validate.ts'
 import { type ZabView, viewOf } from './view.ts'
 import { Zab } from './zab.ts'
 
@@ -53,7 +53,7 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
       if (this.#front.receive(from, message)) return
       this.#refused++
       this.#context.mark('refused a message', { from })
-    } else if (isLinked(message)) this.zab.onLinked(from, message)
+    } else if (message.type !== 'Notification') this.zab.onLinked(from, message)
     else this.zab.onNotification(from, message)
   }
 
@@ -75,6 +75,7 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
     this.#front.answer(this.zab.takeDelivered())
     for (const one of this.zab.takeSettled()) this.#front.settle(one)
     if (!this.zab.isServing) this.#front.leave()
+    this.#front.flush?.()
     if (this.#front.open === 0 && this.zab.isDone) this.#finished?.()
   }
 
@@ -100,8 +101,7 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
 export function broadcast<Operation, Answer, Query>(
   machine: () => StateMachine<Operation, Answer, Query>,
   options: ZabOptions,
-  rules: Rules = zab,
 ): (context: NodeContext) => ZabNode {
   const config = completeConfig(options)
-  return (context) => new ZabNode(context, config, rules, machine())
+  return (context) => new ZabNode(context, config, zab, machine())
 }

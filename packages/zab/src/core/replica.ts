@@ -1,7 +1,7 @@
 import type { History, Place } from './history.ts'
 import { start } from './history.ts'
 import type { ZabConfig } from './config.ts'
-import { sizeOf } from './shape.ts'
+import { fits } from './size.ts'
 import type { Now, Primary, StateMachine } from './state-machine.ts'
 import type { MachineState } from './storage.ts'
 import type { Txn } from './txn.ts'
@@ -28,6 +28,11 @@ export class Replica {
     return this.#applied
   }
 
+  /** About how many bytes a snapshot would take; 0 if the machine does not tell. */
+  get bytes(): number {
+    return this.#machine.bytes ?? 0
+  }
+
   get state(): MachineState {
     return { at: this.#applied, parts: this.#machine.snapshot() }
   }
@@ -38,13 +43,13 @@ export class Replica {
    * (ZOOKEEPER-2623).
    */
   isOperation(op: unknown): boolean {
-    const isPlain = sizeOf(op, this.#config.operationBytesMax) !== undefined
+    const isPlain = fits(op, this.#config.operationBytesMax)
     return isPlain && this.#machine.isOperation?.(op) !== false
   }
 
   /** Whether the machine can answer a question. */
   isQuery(query: unknown): boolean {
-    const isPlain = sizeOf(query, this.#config.operationBytesMax) !== undefined
+    const isPlain = fits(query, this.#config.operationBytesMax)
     return isPlain && this.#machine.isQuery?.(query) !== false
   }
 

@@ -6,10 +6,10 @@ export type Settlement = Declined | Unchanged
 
 /** The requests of one server's clients that the leader answered without a transaction. */
 export class Settled {
-  #all: readonly Settlement[] = []
+  #all: Settlement[] = []
 
   add(one: Settlement): void {
-    this.#all = [...this.#all, one]
+    this.#all.push(one)
   }
 
   /** Takes those whose answer is due, now that the server has applied everything up to `applied`. */

@@ -50,10 +50,12 @@ export interface StateMachine<
   /** Answers a question from the state of this server, and changes nothing. */
   query(query: Query): Answer
   /**
-   * The state as it is now, in parts. Each part travels in a message of its own. Later calls of
-   * `apply` must not change what was returned.
+   * The state as it is now, in parts. Each part travels in a message of its own, so it should stay below
+   * 1 MB. Later calls of `apply` must not change what was returned.
    */
   snapshot(): readonly unknown[]
+  /** About how many bytes a snapshot takes now. A large state gets fewer snapshots, and a longer log. */
+  readonly bytes?: number
   /** Goes on from the parts of a snapshot that this server or another one took. */
   restore(parts: readonly unknown[]): void
   /** Whether this is an operation of the machine. Any plain data is one if this is not given. */

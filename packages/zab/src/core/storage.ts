@@ -1,4 +1,5 @@
-import { assert, type Context, type RecoveredState } from '@lockstep/process'
+import { assert, type Context, type NodeId, type RecoveredState, Refusal } from '@lockstep/process'
+import { isRecord } from '@lockstep/process/validation'
 import type { Memory } from './founding.ts'
 import { History, type Place } from './history.ts'
 import type { Txn } from './txn.ts'
@@ -6,9 +7,14 @@ import { follows, type Zxid, zxidText } from './zxid.ts'
 
 /** A record of the write-ahead log. */
 export type DiskRecord =
-  | { readonly type: 'accepted-epoch'; readonly epoch: number; readonly founding: number }
+  | {
+      readonly type: 'accepted-epoch'
+      readonly epoch: number
+      readonly founding: number
+      readonly voters: readonly NodeId[]
+    }
   | { readonly type: 'current-epoch'; readonly epoch: number }
-  | { readonly type: 'txn'; readonly txn: Txn }
+  | Txn
   /** Every transaction after this one is gone. */
   | { readonly type: 'truncate'; readonly after: Zxid }
 
@@ -23,11 +29,19 @@ export interface SavedSnapshot extends MachineState {
   readonly acceptedEpoch: number
   readonly currentEpoch: number
   readonly founding: number
+  readonly voters: readonly NodeId[]
   /** The history begins after this place. */
   readonly base: Place
 }
 
 const replace = 'records are lost, so this server must get an empty disk'
+
+const recordTypes: ReadonlySet<unknown> = new Set<DiskRecord['type']>([
+  'accepted-epoch',
+  'current-epoch',
+  'txn',
+  'truncate',
+])
 
 type Disk = Pick<Context<never, DiskRecord, SavedSnapshot>, 'append' | 'saveSnapshot' | 'compact'>
 
@@ -47,12 +61,20 @@ export class Storage {
   #acceptedEpoch = 0
   #currentEpoch = 0
   #founding: number | null = null
+  #voters: readonly NodeId[]
   #end = 0
   #syncedTo = -1
   #durable = 0
 
-  constructor(disk: Disk) {
+  /** An empty disk gets these `voters`. */
+  constructor(disk: Disk, voters: readonly NodeId[]) {
     this.#disk = disk
+    this.#voters = voters
+  }
+
+  /** The voters of the ensemble that the disk belongs to. */
+  get voters(): readonly NodeId[] {
+    return this.#voters
   }
 
   /** The last epoch that this server accepted: it follows no leader of an earlier one (`f.p`). */
@@ -81,9 +103,22 @@ export class Storage {
     return this.#syncedTo
   }
 
-  /** Reads what the disk kept. Returns the state of the machine, if there is one. */
+  /**
+   * Reads what the disk kept.
+   *
+   * @throws {Refusal} `foreign-disk` if another protocol wrote the disk.
+   */
   replay({ snapshot, first, entries }: RecoveredState<DiskRecord, SavedSnapshot>): void {
+    const isOwnSnapshot =
+      snapshot === undefined || (isRecord(snapshot) && 'acceptedEpoch' in snapshot)
+    if (!isOwnSnapshot || !entries.every((one) => isRecord(one) && recordTypes.has(one.type))) {
+      throw new Refusal(
+        'foreign-disk',
+        'no server of ZAB wrote this disk. Choose another directory.',
+      )
+    }
     if (snapshot !== undefined) {
+      this.#voters = snapshot.voters
       this.#acceptedEpoch = snapshot.acceptedEpoch
       this.#currentEpoch = snapshot.currentEpoch
       this.#founding = snapshot.founding
@@ -102,7 +137,7 @@ export class Storage {
   acceptEpoch(epoch: number, founding: number): number {
     this.#acceptedEpoch = epoch
     this.#founding = founding
-    return this.#write({ type: 'accepted-epoch', epoch, founding })
+    return this.#write({ type: 'accepted-epoch', epoch, founding, voters: this.#voters })
   }
 
   /** Belongs to an epoch from now on. Everything that was written before is a part of its history. */
@@ -113,7 +148,7 @@ export class Storage {
 
   append(txn: Txn): void {
     this.history.append(txn)
-    this.#positions.push(this.#write({ type: 'txn', txn }))
+    this.#positions.push(this.#write(txn))
   }
 
   /** Removes the transactions after a place of the history. */
@@ -154,15 +189,16 @@ export class Storage {
     if (record.type === 'accepted-epoch') {
       this.#acceptedEpoch = Math.max(this.#acceptedEpoch, record.epoch)
       this.#founding = record.founding
+      this.#voters = record.voters
     } else if (record.type === 'current-epoch') {
       this.#currentEpoch = Math.max(this.#currentEpoch, record.epoch)
     } else if (record.type === 'txn') {
-      const { zxid } = record.txn
+      const { zxid } = record
       const { zxid: last } = this.history.last
       if (!follows(zxid, last)) {
         throw new Error(`the disk has ${zxidText(zxid)} after ${zxidText(last)}: ${replace}`)
       }
-      this.history.append(record.txn)
+      this.history.append(record)
       this.#positions.push(this.#end)
     } else {
       const place = this.history.placeOf(record.after)
@@ -179,11 +215,7 @@ export class Storage {
   }
 
   #promiseAgain(): number {
-    return this.#write({
-      type: 'accepted-epoch',
-      epoch: this.#acceptedEpoch,
-      founding: this.#foundingKnown,
-    })
+    return this.acceptEpoch(this.#acceptedEpoch, this.#foundingKnown)
   }
 
   get #foundingKnown(): number {
@@ -192,9 +224,9 @@ export class Storage {
   }
 
   #snapshotOf({ at, parts }: MachineState): SavedSnapshot {
-    const { acceptedEpoch, currentEpoch } = this
+    const { acceptedEpoch, currentEpoch, voters } = this
     const founding = this.#foundingKnown
-    return { acceptedEpoch, currentEpoch, founding, base: this.history.base, at, parts }
+    return { acceptedEpoch, currentEpoch, founding, voters, base: this.history.base, at, parts }
   }
 
   #write(record: DiskRecord): number {

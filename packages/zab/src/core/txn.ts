@@ -10,6 +10,8 @@ export interface Origin {
 
 /** A transaction: a change with its place in the order of all changes. */
 export interface Txn {
+  /** A transaction is a record of the log too, so one encoding serves the followers and the disk. */
+  readonly type: 'txn'
   readonly zxid: Zxid
   /** The operation itself, or what the leader made of it. */
   readonly op: unknown

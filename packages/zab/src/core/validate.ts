@@ -1,126 +1,112 @@
 import type { Message, Reply } from '@lockstep/process'
-import type { ClientMessage, ClientResult, Linked, Notification } from './messages.ts'
-import { hasShape, listOf, type Shape, sizeOf } from './shape.ts'
+import {
+  type Check,
+  count,
+  flag,
+  isCount,
+  isPlain,
+  listOf,
+  oneOf,
+  oneOfTypes,
+  type Optional,
+  passes,
+  record,
+  shortText,
+  such,
+} from '@lockstep/process/validation'
+import {
+  type ClientMessage,
+  type ClientResult,
+  type Linked,
+  type Notification,
+  refusalCodes,
+} from './messages.ts'
 import { halfMax } from './zxid.ts'
 
 /** What servers say to each other. */
 type FromServer = Notification | Linked
 
-const numberMax = 2 ** 52
-const isCount = (value: unknown): boolean =>
-  Number.isInteger(value) && (value as number) >= 0 && (value as number) < numberMax
-const isHalf = (value: unknown): boolean => isCount(value) && (value as number) <= halfMax
-const isName = (value: unknown): boolean => typeof value === 'string' && value !== ''
-const isFlag = (value: unknown): boolean => typeof value === 'boolean'
-const isPlain = (value: unknown): boolean => sizeOf(value, Number.POSITIVE_INFINITY) !== undefined
-const orNull =
-  (isValue: (value: unknown) => boolean) =>
-  (value: unknown): boolean =>
-    value === null || isValue(value)
-const of =
-  (shape: Shape) =>
-  (value: unknown): boolean =>
-    hasShape(value, shape)
-
-const isZxid = of({ epoch: isHalf, counter: isHalf })
-const isTxns = listOf(
-  of({ zxid: isZxid, op: isPlain, origin: orNull(of({ server: isName, request: isCount })) }),
-)
-const standings: readonly unknown[] = ['looking', 'following', 'leading', 'observing']
-
-type Shapes<Of extends { readonly type: string }> = {
+/** A check for each field of each record of a union. The compiler finds a field without a check. */
+export type ChecksOf<Of extends { readonly type: string }> = {
   readonly [Type in Of['type']]: {
-    readonly [Field in Exclude<keyof Extract<Of, { readonly type: Type }>, 'type'>]: Shape[string]
+    readonly [Field in Exclude<keyof Extract<Of, { readonly type: Type }>, 'type'>]:
+      | Check
+      | Optional
   }
 }
 
-const link = of({ from: isCount, to: isCount, number: isCount, received: isCount })
+/** A good value, or `null`. */
+export function orNull(check: Check): Check {
+  return (value) => (value === null ? undefined : check(value))
+}
 
-/** Messages between servers. Each belongs to a channel, except for votes. */
-const linked: Shapes<Linked> = {
-  FollowerInfo: {
-    link,
-    acceptedEpoch: isHalf,
-    currentEpoch: isHalf,
-    founding: orNull(isCount),
+const half = such((value) => isCount(value) && value <= halfMax, ' must fit into 32 bits')
+const name = shortText(200)
+const plain = such((value) => isPlain(value), ' must be plain data')
+/** The server looks at such a value later, and tells the client what is wrong with it. */
+const given = such((value) => value !== undefined, ' must be given')
+const code = oneOf(...refusalCodes)
+
+/** The name of a transaction. */
+export const zxid: Check = record({ epoch: half, counter: half })
+
+const origin = orNull(record({ server: name, request: count }))
+const txns = listOf(record({ type: oneOf('txn'), zxid, op: plain, origin }))
+const link = record({ from: count, to: count, number: count, received: count })
+
+const fromServer = oneOfTypes({
+  Notification: {
+    standing: oneOf('looking', 'following', 'leading', 'observing'),
+    round: count,
+    vote: orNull(record({ leader: name, epoch: half, zxid, founding: orNull(count) })),
+    voters: listOf(name),
   },
-  LeaderInfo: { link, epoch: isHalf, founding: isCount },
-  AckEpoch: { link, currentEpoch: orNull(isHalf), last: isZxid, needsSnapshot: isFlag },
-  Diff: { link, after: isZxid },
-  Trunc: { link, after: isZxid },
-  Snap: {
-    link,
-    at: of({ index: isCount, zxid: isZxid }),
-    parts: listOf(isPlain),
-    isLast: isFlag,
-  },
-  Proposal: { link, txns: isTxns },
-  Inform: { link, txns: isTxns },
-  NewLeader: { link, epoch: isHalf },
-  AckNewLeader: { link, zxid: isZxid },
-  UpToDate: { link, zxid: isZxid },
-  Ack: { link, zxid: isZxid },
-  Commit: { link, zxid: isZxid },
-  Request: { link, request: isCount, op: isPlain },
-  Declined: { link, request: isCount, code: isName },
-  Unchanged: { link, request: isCount, after: isZxid },
+  FollowerInfo: { link, acceptedEpoch: half, currentEpoch: half, founding: orNull(count) },
+  LeaderInfo: { link, epoch: half, founding: count },
+  AckEpoch: { link, currentEpoch: orNull(half), last: zxid, needsSnapshot: flag },
+  Diff: { link, after: zxid },
+  Trunc: { link, after: zxid },
+  Snap: { link, at: record({ index: count, zxid }), parts: listOf(plain), isLast: flag },
+  Proposal: { link, txns },
+  Inform: { link, txns },
+  NewLeader: { link, epoch: half },
+  AckNewLeader: { link, zxid },
+  UpToDate: { link, zxid },
+  Ack: { link, zxid },
+  Commit: { link, zxid },
+  Request: { link, requests: listOf(record({ request: count, op: given })) },
+  Declined: { link, request: count, code },
+  Unchanged: { link, request: count, after: zxid },
   Ping: { link },
   Closed: { link },
-}
+} satisfies ChecksOf<FromServer>)
 
-const votes: Shapes<Notification> = {
-  Notification: {
-    standing: (value) => standings.includes(value),
-    round: isCount,
-    vote: orNull(of({ leader: isName, epoch: isHalf, zxid: isZxid, founding: orNull(isCount) })),
-  },
-}
+const fromClient = oneOfTypes({
+  Connect: { id: count },
+  Write: { id: count, connection: count, op: given },
+  Read: { id: count, seen: zxid, query: given },
+} satisfies ChecksOf<ClientMessage>)
 
-const requests: Shapes<ClientMessage> = {
-  Connect: { id: isCount },
-  // The server looks at the operation itself, and tells the client what is wrong with it.
-  Write: { id: isCount, connection: isCount, op: () => true },
-  Read: { id: isCount, seen: isZxid, query: () => true },
-}
-
-/** The shapes of messages by type, which is a field too. */
-function typed(all: Readonly<Record<string, Shape>>): ReadonlyMap<string, Shape> {
-  return new Map(Object.entries(all).map(([type, shape]) => [type, { ...shape, type: isName }]))
-}
-
-const fromServers = typed({ ...linked, ...votes })
-const fromClients = typed(requests)
+const clientResult = oneOfTypes({
+  connected: { connection: count },
+  ok: { value: () => undefined, zxid },
+  refused: { code },
+  unknown: {},
+} satisfies ChecksOf<ClientResult>)
 
 /** Whether a message of a server has all of its fields and no others. */
 export function isFromServer(message: Message): message is FromServer {
-  return isOneOf(fromServers, message)
+  // Only the calls of clients have an `id`, and most messages are such calls.
+  return !('id' in message) && passes(fromServer, message)
 }
 
 /** Whether a message of a client has all of its fields and no others. */
 export function isFromClient(message: Message): message is ClientMessage {
-  return isOneOf(fromClients, message)
+  return passes(fromClient, message)
 }
-
-function isOneOf(shapes: ReadonlyMap<string, Shape>, message: Message): boolean {
-  const shape = shapes.get(message.type)
-  return shape !== undefined && hasShape(message, shape)
-}
-
-/** Whether a message belongs to a channel. */
-export function isLinked(message: FromServer): message is Linked {
-  return Object.hasOwn(linked, message.type)
-}
-
-const results = typed({
-  connected: { connection: isCount },
-  ok: { value: () => true, zxid: isZxid },
-  refused: { code: isName },
-  unknown: {},
-} satisfies Shapes<ClientResult>)
 
 /** The result that a reply carries; `undefined` if no client understands it. */
 export function resultIn(reply: Reply): ClientResult | undefined {
-  const { result } = reply as Reply & { readonly result?: Partial<ClientResult> | null }
-  const shape = results.get(result?.type ?? '')
-  return shape !== undefined && hasShape(result, shape) ? (result as ClientResult) : undefined
+  const { result } = reply as Reply & { readonly result?: unknown }
+  return passes(clientResult, result) ? (result as ClientResult) : undefined
 }

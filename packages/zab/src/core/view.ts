@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import type { Standing } from './messages.ts'
-import type { FollowerView, Phase } from './leading.ts'
+import type { FollowerView } from './follower.ts'
+import type { Phase } from './leading.ts'
 import type { Zab } from './zab.ts'
 import { type Zxid, zxidText } from './zxid.ts'
 

@@ -11,9 +11,9 @@
  * systems', 2011. As in ZooKeeper, the election finds the server with the latest history, so that
  * history is the leader's own and travels in one direction only.
  */
-import { assert, type NodeId, type RecoveredState } from '@lockstep/process'
+import { assert, type NodeId, type RecoveredState, Refusal } from '@lockstep/process'
 import { Channel } from './channel.ts'
-import { isMember, type ZabConfig, type ZabOptions } from './config.ts'
+import { areSameVoters, isMember, type ZabConfig, type ZabOptions } from './config.ts'
 import { decideTimer, Election, voteTimer } from './election.ts'
 import { Following } from './following.ts'
 import { ensembleOf } from './founding.ts'
@@ -24,7 +24,6 @@ import type { NodeContext } from './node-context.ts'
 import type { Delivered, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import type { Settlement } from './settled.ts'
-import { sizeOf } from './shape.ts'
 import { type DiskRecord, type SavedSnapshot, Storage } from './storage.ts'
 
 /** The timer of all channels. */
@@ -64,7 +63,7 @@ export class Zab {
     this.#rules = rules
     this.#replica = replica
     this.#leaps = new Leaps(context, rules)
-    this.storage = new Storage(context)
+    this.storage = new Storage(context, config.voters)
     this.election = new Election(context, config, rules)
     // After the loss of a disk the incarnations begin anew, so each one begins at a place of its own.
     const first = Math.floor((context.random('channels') * channelsMax) / 2)
@@ -101,6 +100,11 @@ export class Zab {
 
   start(saved: RecoveredState<DiskRecord, SavedSnapshot>): void {
     this.storage.replay(saved)
+    const { voters } = this.storage
+    if (!areSameVoters(voters, this.#config.voters)) {
+      const text = `this disk belongs to an ensemble of the voters ${voters.join(', ')}. Start the server with these voters.`
+      throw new Refusal('other-voters', text)
+    }
     if (saved.snapshot !== undefined) this.#replica.restore(saved.snapshot)
     this.#snapshotAt = this.#replica.applied.index
     this.#look()
@@ -170,9 +174,7 @@ export class Zab {
     if (work === undefined || !this.isServing || this.#isRetired) return 'not-serving'
     if (work instanceof Following) {
       if (!this.#replica.isOperation(op)) return 'bad-operation'
-      if (!work.channel.hasRoom) return 'overloaded'
-      work.channel.send({ type: 'Request', request, op }, sizeOf(op, Number.POSITIVE_INFINITY))
-      return undefined
+      return work.forward({ request, op }) ? undefined : 'overloaded'
     }
     const code = work.refusalOf(op)
     if (code !== undefined) return code
@@ -273,13 +275,15 @@ export class Zab {
 
   #compact(): void {
     const { index } = this.#replica.applied
-    const { snapshotTxns, snapshotBytes, keepTxns } = this.#config
+    const { snapshotTxns, snapshotBytes, snapshotSizeFactor, keepTxns } = this.#config
     const { history } = this.storage
     const since = Math.max(this.#snapshotAt, history.base.index)
-    const bytes = history.bytesAfter(since) - history.bytesAfter(index)
-    if (index - since < snapshotTxns && bytes < snapshotBytes) return
+    const bytes = history.bytesBetween(since, index)
+    const logBytes = Math.min(snapshotBytes, snapshotSizeFactor * this.#replica.bytes)
+    if (bytes < (index - since < snapshotTxns ? snapshotBytes : logBytes)) return
     this.#snapshotAt = index
-    this.storage.compact(this.#replica.state, bytes < snapshotBytes ? keepTxns : 0)
+    const keep = Math.max(bytes < snapshotBytes ? keepTxns : 0, history.countBack(index, logBytes))
+    this.storage.compact(this.#replica.state, keep)
     this.#context.mark('took a snapshot', { index })
   }
 }

@@ -36,7 +36,12 @@ export function follows(zxid: Zxid, previous: Zxid): boolean {
     : zxid.epoch > previous.epoch && zxid.counter === 1
 }
 
-/** A name as text: '3:7' is the seventh transaction of epoch 3. */
+/** A name as text: '3:7' is the seventh transaction of epoch 3. Use it as the key of a map. */
 export function zxidText({ epoch, counter }: Zxid): string {
   return `${epoch}:${counter}`
+}
+
+/** A name as ZooKeeper prints it: all 64 bits in hexadecimal digits, so 3:7 is '0x300000007'. */
+export function zxidHex({ epoch, counter }: Zxid): string {
+  return `0x${((BigInt(epoch) << 32n) | BigInt(counter)).toString(16)}`
 }

@@ -39,13 +39,25 @@ export function measuresOf(seen: unknown): Measures {
 }
 
 /** How many voters the leader can lose, and how late each follower is. */
-function leadership({ followers, last, spare }: ZabView): readonly Measure[] {
+function leadership({ followers, voters, leader, last, spare }: ZabView): readonly Measure[] {
+  const others = new Set([
+    ...voters.filter((id) => id !== leader),
+    ...followers.map(({ id }) => id),
+  ])
   return [
     gauge(
       'zab_spare_voters',
       'How many more voters may fail before the leader has no majority.',
       spare,
     ),
+    ...Array.from(others, (follower) => ({
+      ...gauge(
+        'zab_follower_synchronized',
+        '1 for a server that is connected and belongs to the epoch, 0 for the others.',
+        Number(followers.some(({ id, isInEpoch }) => id === follower && isInEpoch)),
+      ),
+      labels: { follower },
+    })),
     ...followers.flatMap(({ id, acked, silenceMs }) => [
       {
         ...gauge(

@@ -27,6 +27,7 @@ export const configEntries: Readonly<Record<keyof ZabLabConfig, v.GenericSchema>
   snapshotTxns: limit,
   keepTxns: count,
   snapshotBytes: limit,
+  snapshotSizeFactor: v.pipe(v.number(), v.finite(), v.minValue(0)),
   counterMax: limit,
   attemptTimeoutMs: span,
   observers: count,

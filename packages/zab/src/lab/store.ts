@@ -1,6 +1,6 @@
 import type { KvOp, KvValue } from '@lockstep/check'
 import { unreachable } from '@lockstep/process'
-import { hasShape, type Shape } from '../core/shape.ts'
+import { oneOfTypes, passes, text, textOrNull } from '@lockstep/process/validation'
 import type { StateMachine } from '../core/state-machine.ts'
 
 /** Reads a key from the state of one server. */
@@ -12,24 +12,13 @@ export interface Peek {
 /** The most keys in one part of a snapshot. */
 const partKeys = 1
 
-const isText = (value: unknown): boolean => typeof value === 'string'
-const is =
-  (name: string) =>
-  (value: unknown): boolean =>
-    value === name
-
-/** The fields of each operation. */
-const operations: Readonly<Record<KvOp['type'], Shape>> = {
-  get: { type: is('get'), key: isText },
-  put: { type: is('put'), key: isText, value: isText },
-  delete: { type: is('delete'), key: isText },
-  cas: {
-    type: is('cas'),
-    key: isText,
-    from: (value) => value === null || isText(value),
-    to: isText,
-  },
-}
+const operation = oneOfTypes({
+  get: { key: text },
+  put: { key: text, value: text },
+  delete: { key: text },
+  cas: { key: text, from: textOrNull, to: text },
+})
+const peek = oneOfTypes({ peek: { key: text } })
 
 type Pair = readonly [key: string, value: string]
 
@@ -38,11 +27,11 @@ export class LabStore implements StateMachine<KvOp, KvValue, Peek> {
   readonly #values = new Map<string, string>()
 
   isOperation(value: unknown): boolean {
-    return Object.values(operations).some((shape) => hasShape(value, shape))
+    return passes(operation, value)
   }
 
   isQuery(value: unknown): boolean {
-    return hasShape(value, { type: is('peek'), key: isText })
+    return passes(peek, value)
   }
 
   apply(op: KvOp): KvValue {

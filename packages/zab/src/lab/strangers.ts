@@ -1,4 +1,4 @@
-import type { Stranger } from '@lockstep/sim'
+import { nodeIds, type Stranger } from '@lockstep/sim'
 import type { Linked, Notification } from '../core/messages.ts'
 import { halfMax } from '../core/zxid.ts'
 
@@ -17,6 +17,7 @@ export const strangers: readonly Stranger[] = [
       type: 'Notification',
       standing: 'looking',
       round: farRound,
+      voters: nodeIds(3),
       vote: {
         leader: from,
         epoch: halfMax,

@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import type { Identity } from './acl.ts'
 import type { TreeQuery, TreeRefusal } from './operation.ts'
 import type { SessionId, Znode } from './znode.ts'
 
@@ -9,6 +10,8 @@ export interface Session {
   readonly secret: string
   /** The transaction of the last connection, as text. Earlier connections are over. */
   readonly connection: string
+  /** The client of this connection. */
+  readonly who: Identity
 }
 
 /** New content for some fields of a node, or for all of a new one; `null` deletes the node. */
@@ -38,7 +41,7 @@ export type TreeChange =
       readonly session: Session | null
       readonly nodes: readonly NodeChange[]
     }
-  | { readonly type: 'read'; readonly query: TreeQuery }
+  | { readonly type: 'read'; readonly query: TreeQuery; readonly who: Identity }
   | { readonly type: 'refused'; readonly code: TreeRefusal; readonly write: number }
   /** The leader deletes a node that nobody needs. */
   | { readonly type: 'reap'; readonly nodes: readonly NodeChange[] }

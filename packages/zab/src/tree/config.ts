@@ -1,36 +1,42 @@
 import type { Milliseconds } from '@lockstep/process'
+import { isDigest } from './acl.ts'
 
 /** Settings of the tree. All servers of an ensemble have the same. */
 export interface TreeConfig {
   /** The shortest time after which a silent session ends. It must be longer than an election. */
   readonly sessionMinMs: Milliseconds
   readonly sessionMaxMs: Milliseconds
+  /** The most open sessions of the ensemble. */
+  readonly sessionsMax: number
   /** The most ephemeral nodes of a session. One transaction deletes all of them. */
   readonly ephemeralsMax: number
   /** How often the leader looks for containers and nodes with a time to live that nobody needs. */
   readonly reapEveryMs: Milliseconds
-  /** The most characters of an answer. A question with a longer answer is refused. */
+  /** About the most bytes of a reply. A longer list of children is refused. */
   readonly answerMax: number
   /** The most requests of one connection that a server has open. */
   readonly openMax: number
-  /** The most watches of one connection. */
+  /** The most nodes that one connection watches. */
   readonly watchesMax: number
   /** The most events that a server keeps for a client that does not confirm them. */
   readonly newsMax: number
   /** How many events a server remembers for clients that come from another server. */
   readonly eventsKept: number
+  /** The `digestOf` a user whom no ACL stops, and who can so mend a wrong ACL. Nobody by default. */
+  readonly superDigest?: string
 }
 
 /** Defaults for clients in the same data centre. */
 const treeDefaults: TreeConfig = {
   sessionMinMs: 4000,
   sessionMaxMs: 60_000,
+  sessionsMax: 20_000,
   ephemeralsMax: 1000,
   reapEveryMs: 10_000,
   answerMax: 1024 * 1024,
   openMax: 256,
   watchesMax: 10_000,
-  newsMax: 1000,
+  newsMax: 10_000,
   eventsKept: 10_000,
 }
 
@@ -41,10 +47,13 @@ const treeDefaults: TreeConfig = {
  */
 export function completeTreeConfig(options: Partial<TreeConfig>): TreeConfig {
   const config = { ...treeDefaults, ...options }
-  for (const name of Object.keys(treeDefaults) as (keyof TreeConfig)[]) {
+  for (const name of Object.keys(treeDefaults) as Exclude<keyof TreeConfig, 'superDigest'>[]) {
     if (!(config[name] >= 1)) throw new RangeError(`${name} (${config[name]}) must be at least 1`)
   }
-  const { sessionMinMs, sessionMaxMs } = config
+  const { sessionMinMs, sessionMaxMs, superDigest } = config
+  if (superDigest !== undefined && !isDigest(superDigest)) {
+    throw new RangeError(`superDigest must be the result of digestOf('user:password')`)
+  }
   if (sessionMinMs > sessionMaxMs) {
     throw new RangeError(
       `sessionMinMs (${sessionMinMs}) must be at most sessionMaxMs (${sessionMaxMs})`,

@@ -1,4 +1,5 @@
 import { changed, type NodeChange } from './change.ts'
+import { isWithin } from './path.ts'
 import type { TreeView } from './tree.ts'
 import type { SessionId, Znode } from './znode.ts'
 
@@ -19,6 +20,14 @@ export class Draft {
 
   node(path: string): Znode | undefined {
     return this.#nodes.has(path) ? this.#nodes.get(path) : this.#below.node(path)
+  }
+
+  /** A node and all nodes below it. */
+  *subtree(top: string): Iterable<readonly [string, Znode]> {
+    for (const one of this.#below.subtree(top)) if (!this.#nodes.has(one[0])) yield one
+    for (const [path, node] of this.#nodes) {
+      if (node !== undefined && isWithin(path, top)) yield [path, node]
+    }
   }
 
   /** How many ephemeral nodes a session has. */

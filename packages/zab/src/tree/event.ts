@@ -1,4 +1,5 @@
 import type { Zxid } from '../core/zxid.ts'
+import type { Acl } from './acl.ts'
 import type { Znode } from './znode.ts'
 
 /** What happened to a node. ZooKeeper's names are NodeCreated and so on. */
@@ -13,6 +14,12 @@ export interface TreeEvent {
   readonly path: string
   /** The transaction that did it. */
   readonly zxid: Zxid
+}
+
+/** An event with the ACL of its node. Only clients that may read the node hear of it. */
+export interface GuardedEvent {
+  readonly event: TreeEvent
+  readonly acl: Acl | null
 }
 
 /** What a watcher of a node hears when one record takes the place of another. */

@@ -1,11 +1,26 @@
 import type { Message } from '@lockstep/process'
-import { hasShape, listOf, type Shape } from '../core/shape.ts'
-import type { Ask, TreeRequest, Watch } from './messages.ts'
-import type { TreeOperation, TreeQuery, Write } from './operation.ts'
+import {
+  type Check,
+  count,
+  flag,
+  isText,
+  listOf,
+  oneOf,
+  oneOfTypes,
+  optional,
+  passes,
+  positive,
+  record,
+  shortText,
+  such,
+  text,
+  wrongIn,
+} from '@lockstep/process/validation'
+import { type ChecksOf, orNull, zxid } from '../core/validate.ts'
+import { allPermissions, entriesMax } from './acl.ts'
+import type { Ask, TreeRequest } from './messages.ts'
+import type { TreeOperation, Write } from './operation.ts'
 import { problemOfPath } from './path.ts'
-
-/** The longest secret of a session. */
-const secretMax = 256
 
 /** The most writes in one operation. */
 const writesMax = 1000
@@ -13,120 +28,133 @@ const writesMax = 1000
 /** The most watches in one message. */
 export const watchesInMessage = 500
 
-type Check = (value: unknown) => boolean
+/** The most requests in one message. */
+export const asksInMessage = 64
 
-const isText: Check = (value) => typeof value === 'string'
-const isName: Check = (value) => typeof value === 'string' && value !== '' && value.length <= 64
-const isSecret: Check = (value) => typeof value === 'string' && value.length <= secretMax
-const isFlag: Check = (value) => typeof value === 'boolean'
-const isSpan: Check = (value) =>
-  typeof value === 'number' && value >= 1 && value <= Number.MAX_SAFE_INTEGER
-const isVersion: Check = (value) =>
-  value === null || (Number.isInteger(value) && Number(value) >= 0)
-const isMode: Check = (value) =>
-  value === 'persistent' ||
-  value === 'ephemeral' ||
-  value === 'container' ||
-  hasShape(value, { ttlMs: isSpan })
+const name = shortText(64)
+const span = such(
+  (value) => typeof value === 'number' && value >= 1 && value <= Number.MAX_SAFE_INTEGER,
+  ' must be at least 1 millisecond',
+)
+const version = orNull(count)
+const ttl = record({ ttlMs: span })
+const plainMode = oneOf('persistent', 'ephemeral', 'container')
+const acl = listOf(
+  record({
+    scheme: oneOf('world', 'digest', 'auth', 'ip'),
+    id: such((id) => isText(id) && id.length <= 129, ' must be a text of at most 129 characters'),
+    permissions: listOf(oneOf(...allPermissions), allPermissions.length),
+  }),
+  entriesMax,
+)
 
-type ShapesOf<Of extends { readonly type: string }> = {
-  readonly [Type in Of['type']]: {
-    readonly [Field in Exclude<keyof Extract<Of, { readonly type: Type }>, 'type'>]: Check
-  }
+const anyWrites = listOf(
+  oneOfTypes({
+    create: {
+      path: text,
+      data: text,
+      mode: (mode) => (typeof mode === 'string' ? plainMode(mode) : ttl(mode)),
+      sequential: flag,
+      acl: optional(acl),
+    },
+    delete: { path: text, version },
+    set: { path: text, data: text, version },
+    'set-acl': { path: text, acl, version },
+    'set-quota': {
+      path: text,
+      limits: orNull(record({ nodesMax: orNull(count), bytesMax: orNull(count) })),
+    },
+    check: { path: text, version },
+  } satisfies ChecksOf<Write>),
+  writesMax,
+)
+const oneQuota = such(
+  (all) => (all as readonly Write[]).filter(({ type }) => type === 'set-quota').length <= 1,
+  ' must set at most one quota',
+)
+const writes: Check = (value) => anyWrites(value) ?? oneQuota(value)
+
+const path: Check = (value) => {
+  const problem = typeof value === 'string' ? problemOfPath(value) : 'a path is a text'
+  return problem && ` is not valid: ${problem}`
 }
+const query = record({ type: oneOf('get', 'exists', 'children', 'acl', 'quota'), path })
+const watch = record({ kind: oneOf('data', 'children', 'persistent', 'recursive'), path })
+const who = record({ digests: listOf(text, entriesMax), address: orNull(name), isSuper: flag })
+const ofSession = { session: name, connection: name }
 
-/** A check for records of several types. */
-function oneOf(shapes: Readonly<Record<string, Shape>>): Check {
-  const typed = new Map(
-    Object.entries(shapes).map(([type, shape]) => [type, { ...shape, type: isName }]),
-  )
-  return (value) => {
-    const type = (value as { readonly type?: unknown } | null | undefined)?.type
-    const shape = typeof type === 'string' ? typed.get(type) : undefined
-    return shape !== undefined && hasShape(value, shape)
-  }
-}
+const operation = oneOfTypes({
+  open: { secret: text, timeoutMs: span, who },
+  attach: { session: name, secret: text, who },
+  close: ofSession,
+  write: { ...ofSession, writes },
+  read: { ...ofSession, query },
+  touch: { sessions: listOf(name) },
+  sync: {},
+} satisfies ChecksOf<TreeOperation>)
 
-const write = { path: isText, version: isVersion }
-const isWrite = oneOf({
-  create: { path: isText, data: isText, mode: isMode, sequential: isFlag },
-  delete: write,
-  set: { ...write, data: isText },
-  check: write,
-} satisfies ShapesOf<Write>)
+const ask = oneOfTypes({
+  write: { writes },
+  read: { query, watch: flag },
+  'read-latest': { query },
+  sync: {},
+  watch: { watch },
+  rewatch: { watches: listOf(watch, watchesInMessage), since: orNull(zxid) },
+  unwatch: { watch },
+  close: {},
+} satisfies ChecksOf<Ask>)
 
-const query = { path: isText }
+const secret = shortText(256)
+const credentials = listOf(
+  such(
+    (value) => isText(value) && /^[\w.@-]{1,64}:.{1,256}$/.test(value),
+    ' must be user:password, with only letters, digits and _.@- in the user',
+  ),
+  entriesMax,
+)
 
-/** Whether a value from outside is a question for the tree, without other fields. */
-export const isTreeQuery: Check = oneOf({
-  get: query,
-  exists: query,
-  children: query,
-} satisfies ShapesOf<TreeQuery>)
+const request = oneOfTypes({
+  TreeConnect: { id: count, session: orNull(name), secret, timeoutMs: span, credentials },
+  TreeAsk: {
+    id: count,
+    connection: name,
+    turn: positive,
+    heard: count,
+    asks: listOf(ask, asksInMessage),
+  },
+  TreeListen: { id: count, connection: name, heard: count, waitMs: span, again: flag },
+} satisfies ChecksOf<TreeRequest>)
 
-const isSomeOf =
-  (isElement: Check, most: number): Check =>
-  (value) =>
-    listOf(isElement)(value) && (value as readonly unknown[]).length <= most
-
-const areWrites: Check = isSomeOf(isWrite, writesMax)
-
-const ofSession = { session: isName, connection: isName }
+const settings = record({
+  nodes: such(
+    (nodes) => Array.isArray(nodes) && nodes.length > 0,
+    ' must name at least one server',
+  ),
+  sessionTimeoutMs: span,
+  timeoutMs: span,
+  attemptTimeoutMs: span,
+  secret,
+  credentials,
+})
 
 /** Whether a value from a server is an operation on the tree, without other fields. */
-export const isTreeOperation: Check = oneOf({
-  open: { secret: isSecret, timeoutMs: isSpan },
-  attach: { session: isName, secret: isSecret },
-  close: ofSession,
-  write: { ...ofSession, writes: areWrites },
-  read: { ...ofSession, query: isTreeQuery },
-  touch: { sessions: listOf(isName) },
-  sync: {},
-} satisfies ShapesOf<TreeOperation>)
-
-const kinds: Readonly<Record<Watch['kind'], true>> = {
-  data: true,
-  children: true,
-  persistent: true,
-  recursive: true,
+export function isTreeOperation(value: unknown): boolean {
+  return passes(operation, value)
 }
-const isPath: Check = (value) => isText(value) && problemOfPath(value as string) === undefined
-const isWatch: Check = (value) =>
-  hasShape(value, { kind: (kind) => Object.hasOwn(kinds, String(kind)), path: isPath })
-const isCount: Check = (value) => Number.isSafeInteger(value) && Number(value) >= 0
-const isZxid: Check = (value) => hasShape(value, { epoch: isCount, counter: isCount })
-
-const isAsk = oneOf({
-  write: { writes: areWrites },
-  read: { query: isTreeQuery, watch: isFlag },
-  'read-latest': { query: isTreeQuery },
-  sync: {},
-  watch: {
-    watches: isSomeOf(isWatch, watchesInMessage),
-    since: (value) => value === null || isZxid(value),
-  },
-  unwatch: { watch: isWatch },
-  close: {},
-} satisfies ShapesOf<Ask>)
-
-const isRequest = oneOf({
-  TreeConnect: {
-    id: isCount,
-    session: (value) => value === null || isName(value),
-    secret: isSecret,
-    timeoutMs: isSpan,
-  },
-  TreeAsk: {
-    id: isCount,
-    connection: isName,
-    turn: isCount,
-    heard: isCount,
-    ask: isAsk,
-  },
-  TreeListen: { id: isCount, connection: isName, heard: isCount, waitMs: isSpan, again: isFlag },
-} satisfies ShapesOf<TreeRequest>)
 
 /** Whether a message of a client has all of its fields and no others. */
 export function isTreeRequest(message: Message): message is TreeRequest {
-  return isRequest(message)
+  return passes(request, message)
+}
+
+/** Why a server would drop a request; `undefined` if it would not. */
+export function problemOfAsk(value: Ask): string | undefined {
+  const found = ask(value)
+  return found && wrongIn('the request', found)
+}
+
+/** Why a client cannot work with its settings; `undefined` if it can. */
+export function problemOfSettings(value: unknown): string | undefined {
+  const found = settings(value)
+  return found && wrongIn('the options', found)
 }

@@ -1,19 +1,21 @@
 import { unreachable } from '@lockstep/process'
+import { sizeOf } from '../core/size.ts'
 import type { Now, Primary, StateMachine } from '../core/state-machine.ts'
 import { noZxid, type Zxid } from '../core/zxid.ts'
+import { aclSeenBy, allows } from './acl.ts'
 import type { NodeChange, Session, TreeChange } from './change.ts'
 import { completeTreeConfig, type TreeConfig } from './config.ts'
-import type { TreeEvent } from './event.ts'
-import { isTreeOperation, isTreeQuery } from './format.ts'
-import type { DueOperation, TreeAnswer, TreeOperation, TreeQuery, Written } from './operation.ts'
+import type { GuardedEvent } from './event.ts'
+import { isTreeOperation } from './format.ts'
+import type { DueOperation, Reading, TreeAnswer, TreeOperation, Written } from './operation.ts'
 import { TreePrimary } from './primary.ts'
 import { Tree } from './tree.ts'
-import { type SessionId, statOf, type Znode } from './znode.ts'
+import { type SessionId, sizeOfNode, statOf, type Znode } from './znode.ts'
 
 /** What a server gets when it applies a change: the answer for its client, and the events for watchers. */
 export interface Applied {
   readonly answer: TreeAnswer
-  readonly events: readonly TreeEvent[]
+  readonly events: readonly GuardedEvent[]
 }
 
 /** A part of a snapshot. */
@@ -21,12 +23,12 @@ type Part =
   | { readonly nodes: readonly (readonly [path: string, node: Znode])[] }
   | { readonly sessions: readonly (readonly [id: SessionId, session: Session])[] }
 
-/** The most nodes, or sessions, in one part of a snapshot. */
-const partMax = 256
+/** A part of a snapshot ends once it has so many bytes. */
+const partBytes = 64 * 1024
 
 /** The tree of ZooKeeper as a state machine for ZAB. */
 export class TreeMachine
-  implements StateMachine<TreeOperation | DueOperation, Applied, TreeQuery, TreeChange>
+  implements StateMachine<TreeOperation | DueOperation, Applied, Reading, TreeChange>
 {
   readonly #config: TreeConfig
   #tree = new Tree()
@@ -40,39 +42,39 @@ export class TreeMachine
     return this.#tree
   }
 
+  get bytes(): number {
+    return this.#tree.bytes
+  }
+
   lead(now: Now): Primary<TreeOperation | DueOperation, TreeChange> {
     return new TreePrimary(this.#tree, () => this.#zxid, this.#config, now)
   }
 
   apply(change: TreeChange, zxid: Zxid): Applied {
     this.#zxid = zxid
-    const events: TreeEvent[] = []
+    const events: GuardedEvent[] = []
     const redo = (nodes: readonly NodeChange[]): void => {
       for (const one of nodes) {
-        const type = this.#tree.redo(one)
-        if (type !== undefined) events.push({ type, path: one.path, zxid })
+        const event = this.#tree.redo(one, zxid)
+        if (event !== undefined) events.push(event)
       }
     }
     return { answer: this.#answer(change, redo), events }
   }
 
-  query(query: TreeQuery): Applied {
-    return { answer: this.#find(query), events: [] }
+  query(reading: Reading): Applied {
+    return { answer: this.#find(reading), events: [] }
   }
 
   isOperation(value: unknown): boolean {
     return isTreeOperation(value)
   }
 
-  isQuery(value: unknown): boolean {
-    return isTreeQuery(value)
-  }
-
   snapshot(): readonly Part[] {
     const { sessions, nodes } = this.#tree
     return [
-      ...inParts(sessions).map((part) => ({ sessions: part })),
-      ...inParts(nodes).map((part) => ({ nodes: part })),
+      ...inParts(sessions, (_, session) => sizeOf(session)).map((part) => ({ sessions: part })),
+      ...inParts(nodes, sizeOfNode).map((part) => ({ nodes: part })),
     ]
   }
 
@@ -106,7 +108,7 @@ export class TreeMachine
         redo(change.nodes)
         return { type: 'closed' }
       case 'read':
-        return this.#find(change.query)
+        return this.#find(change)
       case 'refused':
         return change
       default:
@@ -114,20 +116,41 @@ export class TreeMachine
     }
   }
 
-  #find({ type, path }: TreeQuery): TreeAnswer {
+  #find({ query: { type, path }, who }: Reading): TreeAnswer {
     const node = this.#tree.node(path)
     if (type === 'exists') return { type: 'stat', stat: node === undefined ? null : statOf(node) }
     if (node === undefined) return { type: 'refused', code: 'no-node', write: 0 }
+    const isAllowed =
+      allows(node.acl, who, 'read') || (type === 'acl' && allows(node.acl, who, 'admin'))
+    if (!isAllowed) return { type: 'refused', code: 'no-auth', write: 0 }
+    if (type === 'quota') return { type, quota: node.quota }
     const stat = statOf(node)
+    if (type === 'acl') return { type, acl: aclSeenBy(node.acl, who), stat }
     if (type === 'get') return { type: 'node', data: node.data, stat }
-    return { type, names: [...this.#tree.childrenOf(path)].toSorted(), stat }
+    const names: string[] = []
+    let left = this.#config.answerMax
+    for (const name of this.#tree.childrenOf(path)) {
+      left -= sizeOf(name)
+      if (left < 0) return { type: 'refused', code: 'too-large', write: 0 }
+      names.push(name)
+    }
+    return { type, names: names.toSorted(), stat }
   }
 }
 
 function inParts<Key, Value>(
   all: ReadonlyMap<Key, Value>,
+  bytesOf: (key: Key, value: Value) => number,
 ): readonly (readonly (readonly [Key, Value])[])[] {
-  const pairs = [...all]
-  const count = Math.ceil(pairs.length / partMax)
-  return Array.from({ length: count }, (_, i) => pairs.slice(i * partMax, (i + 1) * partMax))
+  const parts: (readonly [Key, Value])[][] = []
+  let left = 0
+  for (const pair of all) {
+    if (left <= 0) {
+      parts.push([])
+      left = partBytes
+    }
+    parts.at(-1)?.push(pair)
+    left -= bytesOf(pair[0], pair[1])
+  }
+  return parts
 }

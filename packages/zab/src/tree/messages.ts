@@ -32,11 +32,12 @@ export type Ask =
   | { readonly type: 'read-latest'; readonly query: TreeQuery }
   /** The answer comes after all changes that the leader knows of. */
   | { readonly type: 'sync' }
+  | { readonly type: 'watch'; readonly watch: Watch }
   /**
-   * Watches from now on. With `since`, the client first hears what happened after that transaction,
-   * because it had these watches at another server.
+   * A part of the watches that the client had at another server. The last part has `since`. The client
+   * then hears what happened after that transaction.
    */
-  | { readonly type: 'watch'; readonly watches: readonly Watch[]; readonly since: Zxid | null }
+  | { readonly type: 'rewatch'; readonly watches: readonly Watch[]; readonly since: Zxid | null }
   | { readonly type: 'unwatch'; readonly watch: Watch }
   /** Ends the session. */
   | { readonly type: 'close' }
@@ -49,18 +50,20 @@ export interface TreeConnect extends Message {
   readonly session: SessionId | null
   readonly secret: string
   readonly timeoutMs: Milliseconds
+  /** Each is `user:password`. Only their digests go into the log. */
+  readonly credentials: readonly string[]
 }
 
-/** A request over a connection. */
+/** Requests over a connection. The reply comes when the last one is done. */
 export interface TreeAsk extends Message {
   readonly type: 'TreeAsk'
   readonly id: number
   readonly connection: string
-  /** The place of the request among all requests of the connection, from 1. A repeated one has the same. */
+  /** The place of the first request among all requests of the connection, from 1. A repeated one has the same. */
   readonly turn: number
   /** The client has all news up to this number. */
   readonly heard: number
-  readonly ask: Ask
+  readonly asks: readonly Ask[]
 }
 
 /** Waits for events. This is also the sign of life of a session. */
@@ -70,7 +73,7 @@ export interface TreeListen extends Message {
   readonly connection: string
   readonly heard: number
   readonly waitMs: Milliseconds
-  /** Some news got lost. The server sends everything again that the client has not confirmed. */
+  /** Some news may be lost. The server answers at once, with everything that the client has not confirmed. */
   readonly again: boolean
 }
 
@@ -78,7 +81,7 @@ export interface TreeListen extends Message {
 export type TreeRequest = TreeConnect | TreeAsk | TreeListen
 
 /** Why a server did not work on a request. */
-export type ServerRefusal = RefusalCode | 'too-large'
+export type ServerRefusal = RefusalCode | 'too-many-watches'
 
 /** How a request ended. */
 export type TreeResult =

@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
-import type { SessionId, Stat } from './znode.ts'
+import type { Acl, Identity } from './acl.ts'
+import type { Quota, QuotaLimits, SessionId, Stat } from './znode.ts'
 
 /** How long a new node stays. */
 export type Mode = 'persistent' | 'ephemeral' | 'container' | { readonly ttlMs: Milliseconds }
@@ -13,6 +14,8 @@ export type Write =
       readonly mode: Mode
       /** Whether the path gets a number that no other child of this parent ever had. */
       readonly sequential: boolean
+      /** Without an ACL, everybody may do everything with the node. */
+      readonly acl?: Acl
     }
   | { readonly type: 'delete'; readonly path: string; readonly version: number | null }
   | {
@@ -21,14 +24,29 @@ export type Write =
       readonly data: string
       readonly version: number | null
     }
+  /** Here `version` is compared with the `aversion` of the node. */
+  | {
+      readonly type: 'set-acl'
+      readonly path: string
+      readonly acl: Acl
+      readonly version: number | null
+    }
+  /** `null` removes the quota. An operation has at most one such write, because it counts a whole subtree. */
+  | { readonly type: 'set-quota'; readonly path: string; readonly limits: QuotaLimits | null }
   /** Writes nothing. The other writes of the same operation need this version. */
   | { readonly type: 'check'; readonly path: string; readonly version: number | null }
 
 /** A question that the state of one server answers. */
-export type TreeQuery =
-  | { readonly type: 'get'; readonly path: string }
-  | { readonly type: 'exists'; readonly path: string }
-  | { readonly type: 'children'; readonly path: string }
+export interface TreeQuery {
+  readonly type: 'get' | 'exists' | 'children' | 'acl' | 'quota'
+  readonly path: string
+}
+
+/** A question, and the client that asks it. */
+export interface Reading {
+  readonly query: TreeQuery
+  readonly who: Identity
+}
 
 /** Why the leader did not carry out an operation. Each code has an error of ZooKeeper as its model. */
 export type TreeRefusal =
@@ -42,6 +60,15 @@ export type TreeRefusal =
   | 'bad-arguments'
   /** The session has too many ephemeral nodes. One transaction must be able to delete all of them. */
   | 'too-many-ephemerals'
+  | 'too-many-sessions'
+  /** The names of the children do not fit into one answer. */
+  | 'too-large'
+  /** The ACL does not allow this. */
+  | 'no-auth'
+  | 'invalid-acl'
+  | 'quota-exceeded'
+  /** A node above or below has a quota. */
+  | 'nested-quota'
   /** The session is over, or its secret is another one. */
   | 'session-expired'
   /** The session uses another connection now. */
@@ -61,6 +88,8 @@ export type TreeAnswer =
   /** `null` if there is no such node. */
   | { readonly type: 'stat'; readonly stat: Stat | null }
   | { readonly type: 'children'; readonly names: readonly string[]; readonly stat: Stat }
+  | { readonly type: 'acl'; readonly acl: Acl; readonly stat: Stat }
+  | { readonly type: 'quota'; readonly quota: Quota | null }
   /** The session uses this connection from now on. */
   | {
       readonly type: 'session'
@@ -81,9 +110,19 @@ interface OfSession {
 /** What a server hands to its leader for the clients. */
 export type TreeOperation =
   /** Opens a session. */
-  | { readonly type: 'open'; readonly secret: string; readonly timeoutMs: Milliseconds }
+  | {
+      readonly type: 'open'
+      readonly secret: string
+      readonly timeoutMs: Milliseconds
+      readonly who: Identity
+    }
   /** A session comes to another server, or back. Its earlier connection is over. */
-  | { readonly type: 'attach'; readonly session: SessionId; readonly secret: string }
+  | {
+      readonly type: 'attach'
+      readonly session: SessionId
+      readonly secret: string
+      readonly who: Identity
+    }
   | ({ readonly type: 'close' } & OfSession)
   /** All writes happen, or none of them. */
   | ({ readonly type: 'write'; readonly writes: readonly Write[] } & OfSession)

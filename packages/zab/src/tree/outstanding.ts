@@ -1,5 +1,6 @@
 import { compareZxids, type Zxid } from '../core/zxid.ts'
 import type { Session } from './change.ts'
+import { isWithin } from './path.ts'
 import type { Tree, TreeView } from './tree.ts'
 import type { SessionId, Znode } from './znode.ts'
 
@@ -46,6 +47,18 @@ export class Outstanding implements TreeView {
     for (const [path, { value }] of this.#nodes) {
       if (value?.lifetime.type === 'ephemeral' && value.lifetime.session === session) yield path
     }
+  }
+
+  *subtree(top: string): Iterable<readonly [string, Znode]> {
+    for (const one of this.#tree.subtree(top)) if (!this.#nodes.has(one[0])) yield one
+    for (const [path, { value }] of this.#nodes) {
+      if (value !== undefined && isWithin(path, top)) yield [path, value]
+    }
+  }
+
+  /** At least as many as the sessions that there will be. */
+  get sessionsBound(): number {
+    return this.#tree.sessions.size + this.#sessions.size
   }
 
   /** Adds a change that was just proposed. */

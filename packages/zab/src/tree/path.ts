@@ -1,4 +1,6 @@
-/** The most characters of a path. */
+import { textBytes } from '@lockstep/process/validation'
+
+/** The most bytes of a path. */
 const pathMax = 1024
 
 /**
@@ -14,7 +16,7 @@ export const root = '/'
 export function problemOfPath(path: string): string | undefined {
   if (path === root) return undefined
   if (!path.startsWith('/')) return `a path begins with '/'`
-  if (path.length > pathMax) return `a path has at most ${pathMax} characters`
+  if (textBytes(path) > pathMax) return `a path has at most ${pathMax} bytes`
   if (forbidden.test(path)) return 'a path has no control characters, and no special ones'
   const names = path.slice(1).split('/')
   if (names.includes('')) return `a path has a name between two '/', and does not end with one`

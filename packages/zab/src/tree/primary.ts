@@ -1,6 +1,7 @@
 import { unreachable } from '@lockstep/process'
 import type { Now, Primary } from '../core/state-machine.ts'
 import { type Zxid, zxidText } from '../core/zxid.ts'
+import type { Identity } from './acl.ts'
 import type { NodeChange, Session, TreeChange, WriteChange } from './change.ts'
 import type { TreeConfig } from './config.ts'
 import { Draft } from './draft.ts'
@@ -73,18 +74,19 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   // Sessions
 
   #open(op: Extract<TreeOperation, { type: 'open' }>, zxid: Zxid, now: Now): TreeChange {
-    const { sessionMinMs, sessionMaxMs } = this.#config
+    const { sessionMinMs, sessionMaxMs, sessionsMax } = this.#config
+    if (this.#outstanding.sessionsBound >= sessionsMax) return refused('too-many-sessions')
     const timeoutMs = Math.min(sessionMaxMs, Math.max(sessionMinMs, op.timeoutMs))
     const id = zxidText(zxid)
     this.#clocks.touch(id, now.elapsed)
-    return this.#session(id, { timeoutMs, secret: op.secret, connection: id }, zxid)
+    return this.#session(id, { timeoutMs, secret: op.secret, connection: id, who: op.who }, zxid)
   }
 
   #attach(op: Extract<TreeOperation, { type: 'attach' }>, zxid: Zxid, now: Now): TreeChange {
     const session = this.#outstanding.session(op.session)
     if (session === undefined || session.secret !== op.secret) return refused('session-expired')
     this.#clocks.touch(op.session, now.elapsed)
-    return this.#session(op.session, { ...session, connection: zxidText(zxid) }, zxid)
+    return this.#session(op.session, { ...session, connection: zxidText(zxid), who: op.who }, zxid)
   }
 
   #session(id: SessionId, session: Session, zxid: Zxid): TreeChange {
@@ -108,18 +110,22 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     if (session.connection !== op.connection) return refused('session-moved')
     this.#clocks.touch(op.session, now.elapsed)
     if (op.type === 'close') return this.#end(op.session, zxid)
-    return op.type === 'read' ? { type: 'read', query: op.query } : this.#write(op, zxid, now)
+    const { who } = session
+    return op.type === 'read'
+      ? { type: 'read', query: op.query, who }
+      : this.#write(op, who, zxid, now)
   }
 
   // Nodes
 
   #write(
     { writes, session }: Extract<TreeOperation, { type: 'write' }>,
+    who: Identity,
     zxid: Zxid,
     { wall }: Now,
   ): TreeChange {
     const draft = new Draft(this.#outstanding)
-    const occasion = { zxid, wall, session, ephemeralsMax: this.#config.ephemeralsMax }
+    const occasion = { zxid, wall, session, who, ephemeralsMax: this.#config.ephemeralsMax }
     const changes: WriteChange[] = []
     for (const [i, write] of writes.entries()) {
       const result = carryOut(draft, write, occasion)
@@ -130,10 +136,10 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     return { type: 'write', writes: changes }
   }
 
-  /** Deletes a container or a node with a time to live, unless it has got a child meanwhile. */
+  /** Deletes a container or a node with a time to live, unless a change of it is outstanding. */
   #reap(path: string, zxid: Zxid): TreeChange | undefined {
     const node = this.#outstanding.node(path)
-    if (node === undefined || node.children > 0) return undefined
+    if (node === undefined || node.children > 0 || node !== this.#tree.node(path)) return undefined
     const draft = new Draft(this.#outstanding)
     removeFrom(draft, path, zxid)
     const nodes: readonly NodeChange[] = draft.takeChanges()

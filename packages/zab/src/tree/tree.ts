@@ -1,8 +1,8 @@
-import { noZxid } from '../core/zxid.ts'
+import { noZxid, type Zxid } from '../core/zxid.ts'
 import { changed, type NodeChange, type Session } from './change.ts'
-import { changeOf, type TreeEvent } from './event.ts'
+import { changeOf, type GuardedEvent } from './event.ts'
 import { nameOf, parentOf, root } from './path.ts'
-import type { SessionId, Znode } from './znode.ts'
+import { type SessionId, sizeOfNode, type Znode } from './znode.ts'
 
 /** What a leader must know of a tree to check operations. */
 export interface TreeView {
@@ -10,6 +10,8 @@ export interface TreeView {
   session(id: SessionId): Session | undefined
   /** The paths of the ephemeral nodes of a session. */
   ephemeralsOf(session: SessionId): Iterable<string>
+  /** A node and all nodes below it, by path and in no order. */
+  subtree(top: string): Iterable<readonly [string, Znode]>
 }
 
 const rootNode: Znode = {
@@ -23,6 +25,9 @@ const rootNode: Znode = {
   version: 0,
   created: 0,
   children: 0,
+  acl: null,
+  aversion: 0,
+  quota: null,
 }
 
 const none: ReadonlySet<string> = new Set()
@@ -39,6 +44,7 @@ export class Tree implements TreeView {
   readonly #ephemerals = new Map<SessionId, Set<string>>()
   /** The containers, and the nodes with a time to live. */
   readonly #mortal = new Set<string>()
+  #bytes = 0
 
   constructor() {
     this.put(root, rootNode)
@@ -50,6 +56,11 @@ export class Tree implements TreeView {
 
   get sessions(): ReadonlyMap<SessionId, Session> {
     return this.#sessions
+  }
+
+  /** About how many bytes the nodes take in a snapshot. */
+  get bytes(): number {
+    return this.#bytes
   }
 
   get mortal(): ReadonlySet<string> {
@@ -73,18 +84,31 @@ export class Tree implements TreeView {
     return this.#children.get(path) ?? none
   }
 
-  /** Applies a change. Returns what a watcher of the node hears. */
-  redo({ path, node }: NodeChange): TreeEvent['type'] | undefined {
+  *subtree(top: string): Iterable<readonly [string, Znode]> {
+    const paths = [top]
+    for (const path of paths) {
+      const node = this.#nodes.get(path)
+      if (node !== undefined) yield [path, node]
+      for (const name of this.childrenOf(path)) paths.push(`${path === root ? '' : path}/${name}`)
+    }
+  }
+
+  /** Applies a change of a transaction. Returns what a watcher of the node hears. */
+  redo({ path, node }: NodeChange, zxid: Zxid): GuardedEvent | undefined {
     const before = this.#nodes.get(path)
     const after = changed(before, node)
     if (after === undefined) this.#delete(path)
     else this.put(path, after)
-    return changeOf(before, after)
+    const type = changeOf(before, after)
+    return type && { event: { type, path, zxid }, acl: (after ?? before)?.acl ?? null }
   }
 
   put(path: string, node: Znode): void {
-    this.#unlist(path)
+    const before = this.#nodes.get(path)
     this.#nodes.set(path, node)
+    this.#bytes += sizeOfNode(path, node) - (before === undefined ? 0 : sizeOfNode(path, before))
+    if (before?.lifetime === node.lifetime) return
+    if (before !== undefined) this.#unlist(path, before)
     if (path !== root) setIn(this.#children, parentOf(path)).add(nameOf(path))
     const { lifetime } = node
     if (lifetime.type === 'ephemeral') setIn(this.#ephemerals, lifetime.session).add(path)
@@ -97,14 +121,17 @@ export class Tree implements TreeView {
   }
 
   #delete(path: string): void {
-    this.#unlist(path)
-    if (this.#nodes.delete(path)) dropFrom(this.#children, parentOf(path), nameOf(path))
+    const node = this.#nodes.get(path)
+    if (node === undefined) return
+    this.#unlist(path, node)
+    this.#nodes.delete(path)
+    this.#bytes -= sizeOfNode(path, node)
+    dropFrom(this.#children, parentOf(path), nameOf(path))
   }
 
   /** Removes a node from the lists of its lifetime. */
-  #unlist(path: string): void {
-    const lifetime = this.#nodes.get(path)?.lifetime
-    if (lifetime?.type === 'ephemeral') dropFrom(this.#ephemerals, lifetime.session, path)
+  #unlist(path: string, { lifetime }: Znode): void {
+    if (lifetime.type === 'ephemeral') dropFrom(this.#ephemerals, lifetime.session, path)
     else this.#mortal.delete(path)
   }
 }

@@ -1,5 +1,6 @@
 import type { TreeEvent } from './event.ts'
 import type { Watch, WatchKind } from './messages.ts'
+import type { TreeQuery } from './operation.ts'
 import { isWithin } from './path.ts'
 
 const eventsOf: Readonly<Record<WatchKind, readonly TreeEvent['type'][]>> = {
@@ -18,4 +19,9 @@ export function concerns({ kind, path }: Watch, event: TreeEvent): boolean {
 /** Whether a watch ends with its first event. */
 export function isOneShot({ kind }: Watch): boolean {
   return kind === 'data' || kind === 'children'
+}
+
+/** The watch that hears when a question gets another answer. */
+export function watchOf({ type, path }: TreeQuery): Watch {
+  return { kind: type === 'children' ? 'children' : 'data', path }
 }

@@ -1,5 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
+import { textBytes } from '@lockstep/process/validation'
 import type { Zxid } from '../core/zxid.ts'
+import type { Acl } from './acl.ts'
 
 /** The name of a session: the transaction that opened it, as text. */
 export type SessionId = string
@@ -13,6 +15,21 @@ export type Lifetime =
   | { readonly type: 'container' }
   /** After so long without a change and without children. */
   | { readonly type: 'ttl'; readonly ms: Milliseconds }
+
+/** What a node and all nodes below it may take together. With `null` the usage is only counted. */
+export interface QuotaLimits {
+  readonly nodesMax: number | null
+  readonly bytesMax: number | null
+}
+
+/** A number of nodes, and the bytes of their data in UTF-8. */
+export interface Usage {
+  readonly nodes: number
+  readonly bytes: number
+}
+
+/** The limits of a subtree, and what the subtree takes now. */
+export interface Quota extends QuotaLimits, Usage {}
 
 /** A node of the tree. Records never change; a new one takes their place. */
 export interface Znode {
@@ -32,6 +49,10 @@ export interface Znode {
   readonly created: number
   /** How many children there are. */
   readonly children: number
+  /** `null` if everybody may do everything. */
+  readonly acl: Acl | null
+  readonly aversion: number
+  readonly quota: Quota | null
 }
 
 /** What clients see of a node beside its data. The names are those of ZooKeeper. */
@@ -45,9 +66,11 @@ export interface Stat {
   readonly version: number
   /** How many children were created and deleted. */
   readonly cversion: number
+  /** How often the ACL was set after the creation. */
+  readonly aversion: number
   /** The session with which the node disappears; `null` for all other nodes. */
   readonly ephemeralOwner: SessionId | null
-  /** In characters. */
+  /** In bytes of UTF-8. */
   readonly dataLength: number
   readonly numChildren: number
 }
@@ -63,8 +86,14 @@ export function statOf(node: Znode): Stat {
     mtime,
     version,
     cversion: 2 * created - children,
+    aversion: node.aversion,
     ephemeralOwner: lifetime.type === 'ephemeral' ? lifetime.session : null,
-    dataLength: data.length,
+    dataLength: textBytes(data),
     numChildren: children,
   }
+}
+
+/** About how many bytes a node takes in a snapshot. */
+export function sizeOfNode(path: string, { data, acl }: Znode): number {
+  return 100 + textBytes(path) + textBytes(data) + 200 * (acl?.length ?? 0)
 }

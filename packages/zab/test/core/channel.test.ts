@@ -36,7 +36,7 @@ class Wire {
   }
 }
 
-const packet = (request: number): Packet => ({ type: 'Request', request, op: null })
+const packet = (request: number): Packet => ({ type: 'Request', requests: [{ request, op: null }] })
 
 describe('a channel', () => {
   it('delivers each packet once and in order, whatever the network does', () => {

@@ -13,6 +13,7 @@ type Said = Packet | { readonly type: 'Ping' }
 /** Keeps the operations that it got. */
 class Pile implements StateMachine {
   readonly operations: unknown[] = []
+  bytes = 0
 
   apply(operation: unknown): number {
     return this.operations.push(operation)
@@ -96,10 +97,10 @@ export class Driven {
 
   /** All others vote for n1, which then leads. */
   elect(): void {
-    const { round } = this.node.view()
+    const { round, voters } = this.node.view()
     const vote = { leader: 'n1', epoch: 0, zxid: noZxid, founding: null }
     for (const from of ['n2', 'n3']) {
-      const message: ZabMessage = { type: 'Notification', standing: 'looking', round, vote }
+      const message: ZabMessage = { type: 'Notification', standing: 'looking', round, vote, voters }
       this.receive(from, message)
     }
     this.pass(100)

@@ -52,7 +52,7 @@ describe('a follower gets from its leader', () => {
   })
 
   it('large operations in packets of their own', () => {
-    expect(feeding(true, { batchBytesMax: 12 }).pump(undefined, false)).toEqual([
+    expect(feeding(true, { batchBytesMax: 80 }).pump(undefined, false)).toEqual([
       'Proposal 2',
       'Proposal 1',
       'NewLeader',

@@ -3,7 +3,12 @@ import { History } from '../../src/core/history.ts'
 
 /** A transaction that says only where it stands. */
 export function txn(epoch: number, counter: number): Txn {
-  return { zxid: { epoch, counter }, op: null, origin: { server: 'n1', request: counter } }
+  return {
+    type: 'txn',
+    zxid: { epoch, counter },
+    op: null,
+    origin: { server: 'n1', request: counter },
+  }
 }
 
 /** The transactions 1 to `count` of an epoch. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { halfMax } from '../../src/core/zxid.ts'
 import type { DiskRecord } from '../../src/core/storage.ts'
 import type { Linked } from '../../src/core/messages.ts'
+import { zab } from '../../src/core/rules.ts'
 import { Driven } from './driven.ts'
 import { epochOf } from './histories.ts'
 
@@ -41,6 +42,49 @@ describe('a leader', () => {
     expect(n1.pile.operations).toEqual([])
   })
 
+  it('does not take a voter with an empty disk for a part of its majority', () => {
+    const n1 = new Driven()
+    n1.elect()
+    n1.follow()
+    const first: Linked = { ...blank, link: { from: 8, to: 0, number: 1, received: 0 } }
+    n1.receive('n3', first)
+    n1.node.hungUp('n2')
+    n1.pass(100)
+    expect(n1.node.view()).toMatchObject({ standing: 'looking', isServing: false })
+  })
+
+  it('still shows a follower that is gone, and for how long', () => {
+    const n1 = new Driven()
+    n1.elect()
+    n1.follow()
+    n1.node.hungUp('n3')
+    n1.pass(500)
+    const followers = [
+      { id: 'n2', isInEpoch: true },
+      { id: 'n3', isInEpoch: false, silenceMs: 500 },
+    ]
+    expect(n1.node.view()).toMatchObject({ spare: 0, followers })
+  })
+
+  it.each([
+    { bytes: 0, has: 95, way: 'snap' },
+    { bytes: 10_000, has: 80, way: 'diff' },
+    { bytes: 10_000, has: 30, way: 'snap' },
+  ])(
+    'with a state of $bytes bytes sends $way after $has of 100 transactions',
+    ({ bytes, has, way }) => {
+      const alone = new Driven({ voters: ['n1'], snapshotTxns: 10, keepTxns: 0 })
+      alone.pile.bytes = bytes
+      alone.pass(100)
+      for (let request = 1; request <= 100; request++) {
+        alone.node.zab.submit('x'.repeat(100), request)
+        alone.pass(100)
+      }
+      const follower = { last: { epoch: 1, counter: has }, needsSnapshot: false }
+      expect(zab.synchronize(alone.node.zab.storage.history, follower).way).toBe(way)
+    },
+  )
+
   it('refuses operations at once while too many bytes wait for a majority', () => {
     const n1 = new Driven({ pendingBytesMax: 1000 })
     n1.elect()
@@ -68,9 +112,9 @@ describe('a leader', () => {
   })
 
   it('applies a long history in turns, and takes operations after that', () => {
-    const accept: DiskRecord = { type: 'accepted-epoch', epoch: 1, founding: 5 }
+    const accept: DiskRecord = { type: 'accepted-epoch', epoch: 1, founding: 5, voters: ['n1'] }
     const entries: DiskRecord[] = [accept, { type: 'current-epoch', epoch: 1 }]
-    for (const one of epochOf(1, 10)) entries.push({ type: 'txn', txn: one })
+    entries.push(...epochOf(1, 10))
     const saved = { snapshot: undefined, first: 0, entries }
     const alone = new Driven({ voters: ['n1'], applyTxns: 4 }, saved)
     alone.pass(100)
@@ -121,7 +165,7 @@ describe('a leader', () => {
     n1.elect()
     n1.follow()
     n1.node.zab.submit('last', 1)
-    n1.say('n2', { type: 'Request', request: 7, op: 'more' })
+    n1.say('n2', { type: 'Request', requests: [{ request: 7, op: 'more' }] })
     const declined = { type: 'Declined', request: 7, code: 'not-serving' }
     expect(n1.heard('n2').slice(-2)).toMatchObject([declined, { type: 'Closed' }])
     expect(n1.heard('n3').at(-1)).toMatchObject({ type: 'Closed' })

@@ -30,9 +30,9 @@ class Disk {
   }
 }
 
-function stateOf({ history, memory }: Storage): unknown {
+function stateOf({ history, memory, voters }: Storage): unknown {
   const { base, last } = history
-  return { memory, base, last, txns: history.after(base.index) }
+  return { memory, voters, base, last, txns: history.after(base.index) }
 }
 
 describe('the storage', () => {
@@ -53,7 +53,7 @@ describe('the storage', () => {
     fc.assert(
       fc.property(fc.array(act, { maxLength: 40 }), (acts) => {
         const disk = new Disk()
-        const storage = new Storage(disk)
+        const storage = new Storage(disk, ['n1'])
         storage.acceptEpoch(1, 7)
         const { history } = storage
         for (const { what, by } of acts) {
@@ -70,7 +70,7 @@ describe('the storage', () => {
             else storage.compact({ at: place, parts: ['compacted'] }, by % 3)
           }
         }
-        const again = new Storage(new Disk())
+        const again = new Storage(new Disk(), [])
         again.replay(disk.saved)
         expect(stateOf(again)).toEqual(stateOf(storage))
         expect(again.durable).toBe(storage.history.last.index)
@@ -79,7 +79,7 @@ describe('the storage', () => {
   })
 
   it('counts no sync of a removed transaction for the one that took its place', () => {
-    const storage = new Storage(new Disk())
+    const storage = new Storage(new Disk(), [])
     storage.append(txn(1, 1))
     storage.append(txn(1, 2))
     storage.truncate(storage.history.place(1))
@@ -92,13 +92,13 @@ describe('the storage', () => {
 
   it('does not start from a disk that lost what another record needs', () => {
     const entries: DiskRecord[] = [{ type: 'truncate', after: { epoch: 3, counter: 1 } }]
-    const storage = new Storage(new Disk())
+    const storage = new Storage(new Disk(), [])
     expect(() => storage.replay({ snapshot: undefined, first: 0, entries })).toThrow(
       /3:1.*empty disk/,
     )
-    const hole = [txn(1, 1), txn(1, 3)].map((one): DiskRecord => ({ type: 'txn', txn: one }))
+    const hole = [txn(1, 1), txn(1, 3)]
     expect(() => {
-      new Storage(new Disk()).replay({ snapshot: undefined, first: 0, entries: hole })
+      new Storage(new Disk(), []).replay({ snapshot: undefined, first: 0, entries: hole })
     }).toThrow(/1:3 after 1:1.*empty disk/)
   })
 })

@@ -2,7 +2,7 @@ import type { Message } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ZabMessage } from '../../src/core/messages.ts'
-import { sizeOf } from '../../src/core/shape.ts'
+import { fits, sizeOf } from '../../src/core/size.ts'
 import { isFromClient, isFromServer } from '../../src/core/validate.ts'
 
 const isWellFormed = (message: Message) => isFromServer(message) || isFromClient(message)
@@ -10,12 +10,12 @@ const isWellFormed = (message: Message) => isFromServer(message) || isFromClient
 const link = { from: 1, to: 2, number: 1, received: 0 }
 const zxid = { epoch: 1, counter: 1 }
 const good: readonly ZabMessage[] = [
-  { type: 'Notification', standing: 'looking', round: 1, vote: null },
+  { type: 'Notification', standing: 'looking', round: 1, vote: null, voters: ['n1'] },
   { type: 'FollowerInfo', link, acceptedEpoch: 0, currentEpoch: 0, founding: null },
   {
     type: 'Proposal',
     link,
-    txns: [{ zxid, op: { a: [1] }, origin: { server: 'n1', request: 1 } }],
+    txns: [{ type: 'txn', zxid, op: { a: [1] }, origin: { server: 'n1', request: 1 } }],
   },
   { type: 'Snap', link, at: { index: 1, zxid }, parts: [[]], isLast: true },
   { type: 'Write', id: 1, connection: 1, op: {} },
@@ -55,7 +55,7 @@ describe('the size of data', () => {
     fc.assert(
       fc.property(fc.array(fc.string({ unit: 'grapheme' })), (texts) => {
         const bytes = texts.reduce((sum, text) => sum + new TextEncoder().encode(text).length, 0)
-        expect(sizeOf(texts, Number.POSITIVE_INFINITY)).toBeGreaterThanOrEqual(bytes)
+        expect(sizeOf(texts)).toBeGreaterThanOrEqual(bytes)
       }),
     )
   })
@@ -63,14 +63,14 @@ describe('the size of data', () => {
   it('is unknown for what an encoder changes', () => {
     const half = '\ud83d'
     const values: readonly unknown[] = [half, { [half]: 1 }, JSON.parse('{"__proto__":1}')]
-    for (const value of values) expect(sizeOf(value, 1e9)).toBeUndefined()
+    for (const value of values) expect(fits(value, 1e9)).toBe(false)
   })
 
   it('is unknown for what is too deep, too large, or not plain', () => {
     let deep: unknown = 1
     for (let i = 0; i < 100_000; i++) deep = [deep]
     const values = [deep, new Map(), () => 1, undefined, Number.NaN, 1n]
-    for (const value of values) expect(sizeOf(value, 1e9)).toBeUndefined()
-    expect(sizeOf(['x'.repeat(50)], 40)).toBeUndefined()
+    for (const value of values) expect(fits(value, 1e9)).toBe(false)
+    expect(fits(['x'.repeat(50)], 40)).toBe(false)
   })
 })

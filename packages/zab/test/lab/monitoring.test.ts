@@ -22,6 +22,7 @@ test('the servers of a quiet run become ready, and their leader sees no follower
   const of = (name: string) => values.filter((one) => one.name === name).map(({ value }) => value)
   expect(of('zab_follower_lag')).toEqual([0, 0])
   expect(of('zab_committed_index')).toEqual(of('zab_last_index'))
+  expect(of('zab_follower_synchronized')).toEqual([1, 1])
   expect(of('zab_epoch')).toEqual([1])
   expect(of('zab_spare_voters')).toEqual([1])
   expect(Math.max(...of('zab_follower_silence_seconds'))).toBeLessThan(1)

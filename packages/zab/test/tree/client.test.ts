@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
-import type { TreeEvent } from '../../src/index.ts'
-import { ids, play, valueOf } from './ensemble.ts'
+import { orThrow, TreeClient, type TreeEvent } from '../../src/index.ts'
+import { ids, play } from './ensemble.ts'
 
 test('a client writes and reads nodes', async () => {
   await play([
     async (client) => {
-      expect(valueOf(await client.create('/a', 'one'))).toMatchObject({ path: '/a' })
-      const { stat } = valueOf(await client.set('/a', 'two', 0))
+      expect(orThrow(await client.create('/a', 'one'))).toMatchObject({ path: '/a' })
+      const { stat } = orThrow(await client.set('/a', 'two', 0))
       expect(stat).toMatchObject({ version: 1, dataLength: 3, ephemeralOwner: null })
-      expect(valueOf(await client.get('/a'))).toMatchObject({ data: 'two', stat })
+      expect(orThrow(await client.get('/a'))).toMatchObject({ data: 'two', stat })
       const options = { sequential: true, mode: 'ephemeral' } as const
-      expect(valueOf(await client.create('/a/n-', '', options)).path).toBe('/a/n-0000000000')
-      expect(valueOf(await client.children('/a'))).toEqual(['n-0000000000'])
+      expect(orThrow(await client.create('/a/n-', '', options)).path).toBe('/a/n-0000000000')
+      expect(orThrow(await client.children('/a'))).toEqual(['n-0000000000'])
       expect(await client.delete('/a')).toMatchObject({ type: 'failed', code: 'not-empty' })
-      expect(valueOf(await client.exists('/b'))).toBeNull()
-      expect(valueOf(await client.getLatest('/a'))).toMatchObject({ data: 'two' })
+      expect(orThrow(await client.exists('/b'))).toBeNull()
+      expect(orThrow(await client.getLatest('/a'))).toMatchObject({ data: 'two' })
     },
   ])
 })
@@ -23,11 +23,11 @@ test('writes that do not wait for each other happen in their order, and a read s
   await play(
     [
       async (client) => {
-        valueOf(await client.create('/a'))
+        orThrow(await client.create('/a'))
         const writes = Array.from({ length: 50 }, (_, i) => client.set('/a', String(i), i))
         const read = client.get('/a')
-        for (const outcome of await Promise.all(writes)) valueOf(outcome)
-        expect(valueOf(await read)).toMatchObject({ data: '49' })
+        for (const outcome of await Promise.all(writes)) orThrow(outcome)
+        expect(orThrow(await read)).toMatchObject({ data: '49' })
       },
     ],
     { net: { loss: 0.1, duplicate: 0.1, delaySpreadMs: 30 } },
@@ -37,13 +37,13 @@ test('writes that do not wait for each other happen in their order, and a read s
 test('all writes of one operation happen, or none', async () => {
   await play([
     async (client) => {
-      valueOf(await client.create('/a'))
+      orThrow(await client.create('/a'))
       const outcome = await client.multi([
         { type: 'set', path: '/a', data: 'lost', version: null },
         { type: 'check', path: '/a', version: 7 },
       ])
       expect(outcome).toMatchObject({ type: 'failed', code: 'bad-version', write: 1 })
-      expect(valueOf(await client.get('/a'))).toMatchObject({ data: '' })
+      expect(orThrow(await client.get('/a'))).toMatchObject({ data: '' })
     },
   ])
 })
@@ -55,9 +55,9 @@ test('a session outlives its servers, with its ephemeral node and its watch', as
   await play(
     [
       async (client, port) => {
-        valueOf(await client.create('/alive', '', { mode: 'ephemeral' }))
+        orThrow(await client.create('/alive', '', { mode: 'ephemeral' }))
         const { session } = client
-        valueOf(await client.get('/alive', (event) => events.push(event)))
+        orThrow(await client.get('/alive', (event) => events.push(event)))
         while (events.length === 0) {
           servers.add(client.server)
           await port.sleep(100)
@@ -65,12 +65,12 @@ test('a session outlives its servers, with its ephemeral node and its watch', as
         expect(client.session).toBe(session)
       },
       async (client, port) => {
-        while (valueOf(await client.exists('/alive')) === null) await port.sleep(50)
+        while (orThrow(await client.exists('/alive')) === null) await port.sleep(50)
         while (port.elapsed() < 22_000) {
           await port.sleep(100)
-          seen.add(valueOf(await client.exists('/alive')) !== null)
+          seen.add(orThrow(await client.exists('/alive')) !== null)
         }
-        valueOf(await client.set('/alive', 'new'))
+        orThrow(await client.set('/alive', 'new'))
       },
     ],
     {
@@ -88,12 +88,13 @@ test('a client that is gone loses its session, and its ephemeral node disappears
   await play(
     [
       async (client, port) => {
-        valueOf(await client.create('/alive', '', { mode: 'ephemeral' }))
-        await port.sleep(30_000)
+        orThrow(await client.create('/alive', '', { mode: 'ephemeral' }))
+        await port.sleep(20_000)
+        expect(client.ended.reason).toMatchObject({ code: 'session-expired' })
         expect(await client.get('/')).toMatchObject({ type: 'failed', code: 'session-expired' })
       },
       async (client, port) => {
-        while (valueOf(await client.exists('/alive')) === null) await port.sleep(50)
+        while (orThrow(await client.exists('/alive')) === null) await port.sleep(50)
         const gone = new Promise<void>((resolve) => {
           void client.exists('/alive', () => resolve())
         })
@@ -115,29 +116,119 @@ test('a watch hears of nothing that happened before it', async () => {
   const events: TreeEvent[] = []
   await play([
     async (client) => {
-      valueOf(await client.create('/a'))
-      valueOf(await client.create('/ready'))
-      valueOf(await client.create('/a/b'))
+      orThrow(await client.create('/a'))
+      orThrow(await client.create('/ready'))
+      orThrow(await client.create('/a/b'))
     },
     async (client, port) => {
       await port.sleep(3000)
-      valueOf(await client.watch('/', (event) => events.push(event), { recursive: true }))
-      valueOf(await client.set('/a', 'new'))
+      orThrow(await client.watch('/', (event) => events.push(event), { recursive: true }))
+      orThrow(await client.set('/a', 'new'))
     },
   ])
   expect(events).toMatchObject([{ type: 'data-changed', path: '/a' }])
 })
 
 test('a client that is told to stop says so', async () => {
-  const signal = { aborted: false }
+  const stop = new AbortController()
   await play(
     [
       async (client) => {
-        valueOf(await client.create('/a'))
-        signal.aborted = true
+        orThrow(await client.create('/a'))
+        const open = client.get('/a')
+        stop.abort()
+        expect(await open).toMatchObject({ type: 'failed', code: 'aborted' })
         expect(await client.get('/a')).toMatchObject({ type: 'failed', code: 'aborted' })
       },
     ],
-    { client: { signal } },
+    { client: { signal: stop.signal } },
   )
+})
+
+test('an aborted call ends at once, says whether it may have happened, and harms no other call', async () => {
+  await play([
+    async (client, port) => {
+      orThrow(await client.sync())
+      const stop = new AbortController()
+      const sent = client.create('/sent', '', { signal: stop.signal })
+      await port.sleep(1)
+      const unsent = client.create('/unsent', '', { signal: stop.signal })
+      const at = port.elapsed()
+      stop.abort()
+      expect([await sent, await unsent]).toMatchObject([{ type: 'unknown' }, { code: 'aborted' }])
+      expect(port.elapsed()).toBe(at)
+      expect(orThrow(await client.children('/'))).toEqual(['sent'])
+    },
+  ])
+})
+
+test('a listener that throws keeps no other listener from its event', async () => {
+  const heard: unknown[] = []
+  const error = new Error('mine')
+  await play(
+    [
+      async (client) => {
+        await client.exists('/a', () => {
+          throw error
+        })
+        await client.exists('/a', ({ type }) => heard.push(type))
+        orThrow(await client.create('/a'))
+      },
+    ],
+    { client: { onError: (thrown) => heard.push(thrown) } },
+  )
+  expect(heard).toEqual([error, 'created'])
+})
+
+test('a watch hears equal events of one transaction, so its last event is the truth', async () => {
+  await play([
+    async (client) => {
+      const heard: string[] = []
+      const create = {
+        type: 'create',
+        path: '/a',
+        data: '',
+        mode: 'persistent',
+        sequential: false,
+      } as const
+      orThrow(await client.watch('/a', ({ type }) => heard.push(type)))
+      orThrow(await client.multi([create, { type: 'delete', path: '/a', version: null }, create]))
+      expect(heard).toEqual(['created', 'deleted', 'created'])
+    },
+  ])
+})
+
+test('a listener that leaves does not take along the watch that another one has just asked for', async () => {
+  await play([
+    async (client) => {
+      const heard: string[] = []
+      const leaving = (): number => heard.push('leaving')
+      await client.exists('/a', leaving)
+      await Promise.all([client.exists('/a', () => heard.push('staying')), client.unwatch(leaving)])
+      orThrow(await client.create('/a'))
+      expect(heard).toEqual(['staying'])
+    },
+  ])
+})
+
+test('more watches than one message holds move with the session, and their events keep their order', async () => {
+  const paths = Array.from({ length: 1200 }, (_, i) => `/n${i}`)
+  const heard: string[] = []
+  await play(
+    [
+      async (client, port) => {
+        await Promise.all(paths.map((path) => client.exists(path, () => heard.push(path))))
+        await port.sleep(9000)
+        expect(client.server).not.toBe('n1')
+      },
+      async (_, port) => {
+        await port.sleep(3000)
+        const other = new TreeClient(port, { nodes: ['n2'] })
+        for (const path of ['/n1199', '/n0', '/n600']) orThrow(await other.create(path))
+        await other.close()
+      },
+    ],
+    { faults: [{ do: 'crash', node: 'n1', at: 2900, for: 9000 }] },
+  )
+  expect(heard).toEqual(['/n1199', '/n0', '/n600'])
 })

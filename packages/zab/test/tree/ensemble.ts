@@ -1,6 +1,19 @@
-import type { Port } from '@lockstep/process'
-import { defineLab, fixedOperations, nodeIds, run, type Scenario } from '@lockstep/sim'
-import { TreeClient, type TreeClientOptions, type TreeConfig, treeServer } from '../../src/index.ts'
+import type { Message, Port } from '@lockstep/process'
+import {
+  brokenContext,
+  defineLab,
+  run,
+  fixedOperations,
+  nodeIds,
+  type Scenario,
+} from '@lockstep/sim'
+import {
+  TreeClient,
+  type TreeClientOptions,
+  type TreeConfig,
+  treeServer,
+  type ZabConfig,
+} from '../../src/index.ts'
 
 /** The names of the servers. */
 export const ids = nodeIds(3)
@@ -10,6 +23,9 @@ export type Script = (client: TreeClient, port: Port) => Promise<void>
 
 interface Setting extends Partial<Pick<Scenario, 'faults' | 'net' | 'seed' | 'disk'>> {
   readonly tree?: Partial<TreeConfig>
+  readonly zab?: Partial<ZabConfig>
+  /** Sees every message that a server sends. */
+  readonly onSend?: (message: Message) => void
   readonly client?: Partial<TreeClientOptions>
   /** How long the run goes on at most. */
   readonly lastsMs?: number
@@ -17,22 +33,33 @@ interface Setting extends Partial<Pick<Scenario, 'faults' | 'net' | 'seed' | 'di
 
 /** Runs clients on simulated servers, and closes them. Fails if a server throws or a client does not end. */
 export async function play(scripts: readonly Script[], setting: Setting = {}): Promise<void> {
-  const { tree, client: options, lastsMs = 60_000, ...world } = setting
+  const { tree = {}, zab, onSend, client: options, lastsMs = 30_000, ...world } = setting
   const errors: unknown[] = []
+  const server = treeServer({ voters: ids, tickMs: 50, ...zab, tree })
+  const build: typeof server = (context) => {
+    const send: typeof context.send = (to, message) => {
+      onSend?.(message)
+      context.send(to, message)
+    }
+    return server(onSend === undefined ? context : brokenContext(context, { send }))
+  }
+  let running = scripts.length
   const lab = defineLab({
     name: 'tree',
     title: 'a tree',
     ...fixedOperations({ go: { type: 'go' } }),
-    servers: () =>
-      ids.map((id) => ({ id, build: treeServer({ voters: ids, tickMs: 50, tree: tree ?? {} }) })),
+    servers: () => ids.map((id) => ({ id, build })),
     client: async ({ port }) => {
+      const own = scripts[Number(port.id.slice(1)) - 1]
+      if (own === undefined) return
       const client = new TreeClient(port, { nodes: ids, attemptTimeoutMs: 300, ...options })
       try {
-        await scripts[Number(port.id.slice(1)) - 1]?.(client, port)
+        await own(client, port)
       } catch (error) {
         errors.push(error)
       }
       await client.close()
+      running--
     },
     judges: [],
   })
@@ -46,12 +73,5 @@ export async function play(scripts: readonly Script[], setting: Setting = {}): P
   })
   if (errors.length > 0) throw errors[0]
   if (verdict.is === 'violated') throw new Error(verdict.text)
-}
-
-/** The value of an outcome that must be good. */
-export function valueOf<Value>(
-  outcome: { readonly type: 'ok'; readonly value: Value } | { readonly type: 'failed' | 'unknown' },
-): Value {
-  if (outcome.type === 'ok') return outcome.value
-  throw new Error(`not ok: ${JSON.stringify(outcome)}`)
+  if (running > 0) throw new Error(`${running} clients did not end`)
 }

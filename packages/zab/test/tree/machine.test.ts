@@ -2,26 +2,41 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Primary } from '../../src/core/state-machine.ts'
 import type { Zxid } from '../../src/core/zxid.ts'
-import type { TreeChange } from '../../src/tree/change.ts'
+import type { NodeChange, TreeChange } from '../../src/tree/change.ts'
 import { TreeMachine } from '../../src/tree/machine.ts'
 import type { DueOperation, TreeOperation, Write } from '../../src/tree/operation.ts'
-import { briefly, NaiveTree } from './naive-tree.ts'
+import { type Acl, allPermissions } from '../../src/index.ts'
+import { briefly, digestOfSession, NaiveTree } from './naive-tree.ts'
+import { planted, who } from './solo.ts'
 
 const now = { wall: 1000, elapsed: 0 }
 const sessions = ['1:1', '1:2', '1:3']
 
 const path = fc.constantFrom('/a', '/a', '/a/x', '/a/x', '/a/x/deep', '/')
 const version = fc.constantFrom(null, null, null, 0, 1)
-const data = fc.constantFrom('', 'one', 'two')
+const data = fc.constantFrom('', 'one', '二三')
+const permissions = fc.subarray([...allPermissions], { minLength: 2 })
+const acl = fc.tuple(permissions, permissions, fc.constantFrom(...sessions)).map(
+  ([ofAll, ofOne, one]): Acl => [
+    { scheme: 'world', id: 'anyone', permissions: ofAll },
+    { scheme: 'digest', id: digestOfSession(one), permissions: ofOne },
+  ],
+)
+const limits = fc.option(
+  fc.record({ nodesMax: fc.option(fc.nat(4)), bytesMax: fc.option(fc.nat(12)) }),
+)
 const create: fc.Arbitrary<Write> = fc.record({
   type: fc.constant('create' as const),
-  path: path.filter((one) => one !== '/'),
+  path,
   data,
   mode: fc.constantFrom('persistent', 'ephemeral', 'container'),
   sequential: fc.nat(4).map((one) => one === 0),
 })
 const write: fc.Arbitrary<Write> = fc.oneof(
   { weight: 4, arbitrary: create },
+  fc.tuple(create, acl).map(([one, own]) => ({ ...one, acl: own })),
+  fc.record({ type: fc.constant('set-acl' as const), path, acl, version }),
+  fc.record({ type: fc.constant('set-quota' as const), path, limits }),
   { weight: 3, arbitrary: fc.record({ type: fc.constant('delete' as const), path, version }) },
   { weight: 2, arbitrary: fc.record({ type: fc.constant('set' as const), path, data, version }) },
   fc.record({ type: fc.constant('check' as const), path, version }),
@@ -67,7 +82,10 @@ class Ensemble {
   #counter = 0
 
   constructor() {
-    for (const _ of sessions) this.propose({ type: 'open', secret: '', timeoutMs: 5000 })
+    for (const id of sessions) {
+      const digests = [digestOfSession(id)]
+      this.propose({ type: 'open', secret: '', timeoutMs: 5000, who: { ...who, digests } })
+    }
     this.commit(sessions.length)
   }
 
@@ -93,8 +111,10 @@ class Ensemble {
 }
 
 /** Runs events on an ensemble and on the naive tree. Answers must be equal. */
-function play(events: readonly Event[]): { ensemble: Ensemble; naive: NaiveTree } {
-  const ensemble = new Ensemble()
+function play(
+  events: readonly Event[],
+  ensemble = new Ensemble(),
+): { ensemble: Ensemble; naive: NaiveTree } {
   /** By index of the log: the tree after that change, and its answer. */
   const after: { readonly tree: NaiveTree; readonly answer: unknown }[] = sessions.map(() => ({
     tree: new NaiveTree(),
@@ -146,18 +166,56 @@ function seenIn({ tree }: TreeMachine): ReturnType<NaiveTree['seen']> {
 
 const history = fc.array(event, { minLength: 5, maxLength: 50, size: 'max' })
 
-/** Enough for each planted mistake that was tried. They take a second. */
-const numRuns = 500
+const numRuns = 200
+
+/** `spoil` changes what the machine applies. */
+function answersAsOneCopy(spoil: (change: TreeChange) => TreeChange) {
+  return fc.property(history, (events) => {
+    const ensemble = new Ensemble()
+    const { machine } = ensemble
+    const apply = machine.apply.bind(machine)
+    machine.apply = (change, zxid) => apply(spoil(change), zxid)
+    const { naive } = play(events, ensemble)
+    expect(seenIn(machine)).toEqual(naive.seen())
+    const quotas = [...machine.tree.nodes].flatMap(([at, { quota }]) =>
+      quota === null ? [] : [[at, quota] as const],
+    )
+    expect(new Map(quotas)).toEqual(naive.quotas())
+  })
+}
+
+const without = (field: string, nodes: readonly NodeChange[]): readonly NodeChange[] =>
+  nodes.filter(({ node }) => node === null || 'czxid' in node || !(field in node))
 
 describe('the tree', () => {
   test('answers as one copy does, although the leader checks operations before their turn', () => {
     fc.assert(
-      fc.property(history, (events) => {
-        const { ensemble, naive } = play(events)
-        expect(seenIn(ensemble.machine)).toEqual(naive.seen())
-      }),
-      { numRuns },
+      answersAsOneCopy((change) => change),
+      { numRuns: 2 * numRuns },
     )
+  })
+
+  test.each<[string, (change: TreeChange) => TreeChange]>([
+    [
+      'the end of a session frees no quota',
+      (change) =>
+        change.type === 'session' ? { ...change, nodes: without('quota', change.nodes) } : change,
+    ],
+    [
+      'a new ACL is forgotten',
+      (change) =>
+        change.type === 'write'
+          ? {
+              ...change,
+              writes: change.writes.map(({ path: at, nodes }) => ({
+                path: at,
+                nodes: without('acl', nodes),
+              })),
+            }
+          : change,
+    ],
+  ])('does not when %s', (_, spoil) => {
+    expect(fc.check(answersAsOneCopy(spoil), planted).failed).toBe(true)
   })
 
   test('is the same after a snapshot at any point and the changes behind it', () => {
@@ -170,6 +228,8 @@ describe('the tree', () => {
         late.restore(structuredClone(early.snapshot()))
         for (const { zxid, change } of log.slice(at)) late.apply(change, zxid)
         expect(late.snapshot()).toEqual(ensemble.machine.snapshot())
+        late.restore(late.snapshot())
+        expect(late.bytes).toBe(ensemble.machine.bytes)
       }),
       { numRuns },
     )

@@ -1,3 +1,4 @@
+import type { Acl, Permission, QuotaLimits } from '../../src/index.ts'
 import type { TreeAnswer, TreeRefusal, Write } from '../../src/tree/operation.ts'
 
 /** A node as a person would write it down. */
@@ -7,6 +8,20 @@ interface NaiveNode {
   /** The session that owns the node. */
   owner: string | null
   created: number
+  acl?: Acl | undefined
+  aversion?: number
+  limits?: QuotaLimits | undefined
+}
+
+/** Each session has a user of its own. */
+export const digestOfSession = (session: string): string => `user:${session.slice(-1).repeat(64)}`
+
+const isBelow = (path: string, top: string): boolean =>
+  `${path}/`.startsWith(top === '/' ? top : `${top}/`)
+
+function may(session: string, { acl }: NaiveNode, permission: Permission): boolean {
+  const own = acl?.filter(({ id }) => id === 'anyone' || id === digestOfSession(session))
+  return own?.flatMap(({ permissions }) => permissions).includes(permission) ?? true
 }
 
 /** An ensemble as one copy without transactions: every operation happens at once, and nothing is ever redone. */
@@ -36,7 +51,16 @@ export class NaiveTree {
     const before = structuredClone(this.nodes)
     const paths: string[] = []
     for (const [i, write] of writes.entries()) {
-      const result = this.#one(session, write)
+      const quotas = this.quotas()
+      const done = this.#one(session, write)
+      const isBeyond = [...this.quotas()].some(([top, now]) => {
+        const { nodes, bytes } = quotas.get(top) ?? now
+        return (
+          now.nodes > Math.max(nodes, now.nodesMax ?? Infinity) ||
+          now.bytes > Math.max(bytes, now.bytesMax ?? Infinity)
+        )
+      })
+      const result = isBeyond ? 'quota-exceeded' : done
       if (!result.startsWith('/')) {
         this.nodes = before
         return { code: result as TreeRefusal, write: i }
@@ -44,6 +68,23 @@ export class NaiveTree {
       paths.push(result)
     }
     return paths
+  }
+
+  /** Each quota, with a usage that is counted anew. */
+  quotas() {
+    const all = [...this.nodes]
+    return new Map(
+      all.flatMap(([top, { limits }]) => {
+        if (limits === undefined) return []
+        const texts = all.flatMap(([path, { data }]) => (isBelow(path, top) ? [data] : []))
+        return [
+          [
+            top,
+            { ...limits, nodes: texts.length, bytes: Buffer.byteLength(texts.join('')) },
+          ] as const,
+        ]
+      }),
+    )
   }
 
   end(session: string): void {
@@ -59,22 +100,44 @@ export class NaiveTree {
 
   #one(session: string, write: Write): string {
     const { path } = write
+    const parent = this.nodes.get(path.slice(0, path.lastIndexOf('/')) || '/')
+    const node = this.nodes.get(path)
+    if (write.type === 'delete' && path === '/') return 'bad-arguments'
+    const needs = {
+      create: [parent, 'create'],
+      delete: [parent, 'delete'],
+      'set-quota': [parent, 'admin'],
+      'set-acl': [node, 'admin'],
+      set: [node, 'write'],
+      check: [node, 'read'],
+    } as const
+    const [guard, permission] = needs[write.type]
+    if (guard === undefined || parent === undefined) return 'no-node'
+    if (!may(session, guard, permission)) return 'no-auth'
     if (write.type === 'create') {
-      const parent = this.nodes.get(path.slice(0, path.lastIndexOf('/')) || '/')
-      if (parent === undefined) return 'no-node'
       const name = write.sequential ? path + String(parent.created).padStart(10, '0') : path
       if (this.nodes.has(name)) return 'node-exists'
       if (parent.owner !== null) return 'no-children-for-ephemerals'
       parent.created++
       const owner = write.mode === 'ephemeral' ? session : null
-      this.nodes.set(name, { data: write.data, version: 0, owner, created: 0 })
+      this.nodes.set(name, { data: write.data, version: 0, owner, created: 0, acl: write.acl })
       return name
     }
-    const node = this.nodes.get(path)
-    if (write.type === 'delete' && path === '/') return 'bad-arguments'
     if (node === undefined) return 'no-node'
-    if (write.version !== null && write.version !== node.version) return 'bad-version'
-    if (write.type === 'set') {
+    if (write.type === 'set-quota') {
+      const isNested = [...this.quotas().keys()].some(
+        (top) => isBelow(top, path) !== isBelow(path, top),
+      )
+      if (isNested && write.limits !== null) return 'nested-quota'
+      node.limits = write.limits ?? undefined
+      return path
+    }
+    const version = write.type === 'set-acl' ? (node.aversion ?? 0) : node.version
+    if (write.version !== null && write.version !== version) return 'bad-version'
+    if (write.type === 'set-acl') {
+      node.acl = write.acl
+      node.aversion = version + 1
+    } else if (write.type === 'set') {
       node.data = write.data
       node.version++
     } else if (write.type === 'delete') {

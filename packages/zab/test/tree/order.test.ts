@@ -1,7 +1,7 @@
 import type { Port } from '@lockstep/process'
 import { expect, test } from 'vitest'
-import type { TreeClient, TreeEvent } from '../../src/index.ts'
-import { ids, play, valueOf } from './ensemble.ts'
+import { orThrow, type TreeClient, type TreeEvent } from '../../src/index.ts'
+import { ids, play } from './ensemble.ts'
 
 const writes = 60
 
@@ -12,7 +12,7 @@ async function create(client: TreeClient, path: string): Promise<void> {
 
 /** Writes one node again and again, and says when it is done. */
 async function write(client: TreeClient, port: Port): Promise<void> {
-  while (valueOf(await client.exists('/ready')) === null);
+  while (orThrow(await client.exists('/ready')) === null);
   for (let i = 0; i < writes; i++) {
     await client.set('/a', String(i))
     await port.sleep(50 * port.random('pause'))
@@ -32,8 +32,8 @@ function read(versions: Set<number>) {
     while ((await client.watch('/a', hear)).type !== 'ok');
     await create(client, '/ready')
     for (let isDone = false; !isDone; ) {
-      isDone = valueOf(await client.exists('/done')) !== null
-      const { version } = valueOf(await client.get('/a')).stat
+      isDone = orThrow(await client.exists('/done')) !== null
+      const { version } = orThrow(await client.get('/a')).stat
       expect(heard).toBeGreaterThanOrEqual(version)
       versions.add(version)
       const isExact = heard === version || heard >= writes

@@ -3,6 +3,7 @@ import type { Primary } from '../../src/core/state-machine.ts'
 import type { TreeChange } from '../../src/tree/change.ts'
 import { TreeMachine } from '../../src/tree/machine.ts'
 import type { DueOperation, Mode, TreeAnswer, TreeOperation } from '../../src/tree/operation.ts'
+import { who } from './solo.ts'
 
 let machine: TreeMachine
 let primary: Primary<TreeOperation | DueOperation, TreeChange>
@@ -33,7 +34,7 @@ beforeEach(() => {
   counter = 0
   machine = new TreeMachine({ ephemeralsMax: 2, reapEveryMs: 100 })
   primary = machine.lead({ elapsed: 0, wall: 0 })
-  carryOut({ type: 'open', secret: 'mine', timeoutMs: 5000 })
+  carryOut({ type: 'open', secret: 'mine', timeoutMs: 5000, who })
 })
 
 describe('a session', () => {
@@ -58,13 +59,13 @@ describe('a session', () => {
       [1, 4000],
       [1e9, 60_000],
     ] as const) {
-      const answer = carryOut({ type: 'open', secret: '', timeoutMs: asked })
+      const answer = carryOut({ type: 'open', secret: '', timeoutMs: asked, who })
       expect(answer).toMatchObject({ type: 'session', timeoutMs })
     }
   })
 
   test('moves to whoever knows its secret, and its earlier connection is over', () => {
-    const attach = { type: 'attach', session: '1:1' } as const
+    const attach = { type: 'attach', session: '1:1', who } as const
     expect(carryOut({ ...attach, secret: 'guess' })).toMatchObject({ code: 'session-expired' })
     expect(carryOut({ ...attach, secret: 'mine' })).toMatchObject({ type: 'session' })
     expect(carryOut(create('/a', 'persistent'))).toMatchObject({ code: 'session-moved' })
@@ -102,4 +103,18 @@ test('a node that gets a child while its end is decided stays', () => {
   carryOut(create('/box/a', 'persistent'))
   expect(carryOut({ type: 'reap', path: '/box' })).toBeUndefined()
   expect(machine.tree.node('/box')).toBeDefined()
+})
+
+test('a node whose time is up stays if a write to it is outstanding', () => {
+  carryOut(create('/a', { ttlMs: 100 }))
+  passTime(100)
+  const writes = [{ type: 'set', path: '/a', data: 'fresh', version: null }] as const
+  const now = { elapsed: 300, wall: 0 }
+  primary.prepare(
+    { type: 'write', session: '1:1', connection: '1:1', writes },
+    { epoch: 1, counter: ++counter },
+    now,
+  )
+  expect(passTime(300)).toEqual([{ type: 'reap', path: '/a' }])
+  expect(machine.tree.node('/a')).toBeDefined()
 })

@@ -33,6 +33,42 @@ export const recovery: ZabExperiment = {
   ],
 }
 
+/** A leader commits with one follower, and crashes. The other follower has never heard of the write. */
+export const crashInBroadcast: ZabExperiment = {
+  id: 'zab-crash-in-broadcast',
+  minutes: 3,
+  after: ['zab-recovery'],
+  expect: { is: 'holds' },
+  scenario: {
+    ...steady,
+    work: {
+      script: [
+        [0, 200, put('x', '1')],
+        [0, 400, put('x', '2')],
+        [1, 1200, { type: 'get', key: 'x' }],
+      ],
+      timeoutMs: 2000,
+    },
+    faults: [
+      { do: 'cut', from: 'n3', to: 'n2', at: 390, for: 100 },
+      { do: 'crash', node: 'n3', at: 435, for: 1000 },
+    ],
+    healMs: 1600,
+  },
+  steps: [
+    { id: 'cut', when: { kind: 'cut' }, look: ['n3', 'n2'] },
+    { id: 'saved', when: { kind: 'ok', node: 'c1' }, look: ['c1', 'logs'] },
+    {
+      id: 'crash',
+      when: { kind: 'crash' },
+      look: ['n3', 'logs'],
+      ask: { choices: ['n1', 'n2'], right: 'n1' },
+    },
+    { id: 'new', when: { mark: 'became leader', node: 'n1' }, look: ['n1', 'logs'] },
+    { id: 'reads', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'verdict'] },
+  ],
+}
+
 /** A leader stands still, as in a long garbage collection, and wakes up in another epoch. */
 export const pausedLeader: ZabExperiment = {
   id: 'zab-paused-leader',

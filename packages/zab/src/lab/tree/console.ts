@@ -10,6 +10,7 @@ const usages = {
   get: ['get PATH', 1],
   watch: ['watch PATH', 1],
   latest: ['latest PATH', 1],
+  synced: ['synced PATH', 1],
   sync: ['sync', 0],
 } as const
 
@@ -22,6 +23,7 @@ export const consoleExamples: readonly string[] = [
   'watch /a',
   'latest /a',
   'sync',
+  'synced /a',
   'delete /a',
 ]
 

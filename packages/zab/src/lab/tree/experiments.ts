@@ -59,6 +59,47 @@ const staleRead: TreeExperiment = {
   ],
 }
 
+/** ZOOKEEPER-1675: a deposed leader answers a sync without asking anybody. No rule is broken here. */
+const syncHole: TreeExperiment = {
+  id: 'zk-sync-hole',
+  minutes: 4,
+  after: ['zk-stale-read'],
+  expect: { is: 'violated', by: 'linearizability' },
+  scenario: {
+    ...steady,
+    work: {
+      script: [
+        [0, 200, create('/price', '10')],
+        [2, 300, { type: 'get', path: '/price' }],
+        [0, 900, { type: 'set', path: '/price', data: '20' }],
+        [2, 1200, { type: 'synced', path: '/price' }],
+        [2, 1300, { type: 'latest', path: '/price' }],
+      ],
+      timeoutMs: 2000,
+    },
+    faults: [
+      { do: 'clock', node: 'n3', rate: 0.3, at: 400, for: 1200 },
+      { do: 'partition', groups: [['n3'], ['n1', 'n2']], at: 400, for: 1200 },
+    ],
+    config: { sessionTimeoutMs: 6000 },
+    healMs: 2400,
+  },
+  steps: [
+    { id: 'reads', when: { kind: 'ok', node: 'c3' }, look: ['c3', 'n3'] },
+    { id: 'cut', when: { kind: 'cut' }, look: ['n3'] },
+    { id: 'new', when: { mark: 'became leader', as: 'leader' }, look: ['leader', 'n3'] },
+    { id: 'writes', when: { kind: 'ok', node: 'c1' }, look: ['c1', 'logs'] },
+    {
+      id: 'syncs',
+      when: { kind: 'invoke', node: 'c3' },
+      look: ['c3', 'n3'],
+      ask: { choices: ['10', '20'], right: '10' },
+    },
+    { id: 'old', when: { kind: 'ok', node: 'c3' }, look: ['c3', 'verdict'] },
+    { id: 'latest', when: { kind: 'ok', node: 'c3' }, look: ['c3', 'logs'] },
+  ],
+}
+
 /** A session goes on at another server, and ends only when its client is silent. */
 const sessionMoves: TreeExperiment = {
   id: 'zk-session-moves',
@@ -138,4 +179,9 @@ const watchOrder: TreeExperiment = {
 }
 
 /** The experiments as a course. */
-export const experiments: readonly TreeExperiment[] = [staleRead, sessionMoves, watchOrder]
+export const experiments: readonly TreeExperiment[] = [
+  staleRead,
+  syncHole,
+  sessionMoves,
+  watchOrder,
+]

@@ -4,9 +4,9 @@ import { ZabNode } from '../../core/node.ts'
 import type { NodeContext } from '../../core/node-context.ts'
 import { zab } from '../../core/rules.ts'
 import { completeTreeConfig, type TreeConfig } from '../../tree/config.ts'
-import type { TreeEvent } from '../../tree/event.ts'
+import type { GuardedEvent } from '../../tree/event.ts'
 import { type Applied, TreeMachine } from '../../tree/machine.ts'
-import type { TreeAsk } from '../../tree/messages.ts'
+import type { Ask, TreeAsk } from '../../tree/messages.ts'
 import { TreeFront } from '../../tree/serving/front.ts'
 
 /** A promise of the tree that is broken from outside. So no code of the tree knows of flaws. */
@@ -21,7 +21,7 @@ export const flaws: readonly TreeFlaw[] = [
     text: 'A server tells its clients of a change only after the next one (ZooKeeper guide, watches).',
     spoils: (_node, machine) => {
       const apply = machine.apply.bind(machine)
-      let late: readonly TreeEvent[] = []
+      let late: readonly GuardedEvent[] = []
       machine.apply = (change, zxid) => {
         const { answer, events } = apply(change, zxid)
         const told = late
@@ -36,10 +36,13 @@ export const flaws: readonly TreeFlaw[] = [
     spoils: (node) => {
       const receive = node.receive.bind(node)
       node.receive = (from, message) => {
-        const ask = message.type === 'TreeAsk' ? (message as TreeAsk).ask : undefined
-        if (ask?.type !== 'read-latest') return receive(from, message)
-        const read = { type: 'read', query: ask.query, watch: false }
-        return receive(from, { ...message, ask: read } as TreeAsk)
+        if (message.type !== 'TreeAsk') return receive(from, message)
+        const asks = (message as TreeAsk).asks.map(
+          (ask): Ask =>
+            ask.type === 'read-latest' ? { type: 'read', query: ask.query, watch: false } : ask,
+        )
+        const local: TreeAsk = { ...(message as TreeAsk), asks }
+        return receive(from, local)
       }
     },
   },
@@ -50,7 +53,7 @@ export const flaws: readonly TreeFlaw[] = [
       const query = machine.query.bind(machine)
       const kept = new Map<string, Applied>()
       machine.query = (asked) => {
-        const name = `${asked.type} ${asked.path}`
+        const name = `${asked.query.type} ${asked.query.path}`
         const answer = kept.get(name) ?? query(asked)
         if (answer.answer.type !== 'refused') kept.set(name, answer)
         return answer

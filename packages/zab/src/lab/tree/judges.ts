@@ -52,7 +52,7 @@ function judgeOrdered(history: LabHistory): Verdict | undefined {
     if (op.type === 'get' || op.type === 'watch' || op.type === 'sync') continue
     if (mortal.has(op.path)) continue
     ordered.add(event.id)
-    events.push({ ...event, op })
+    events.push({ ...event, op: op.type === 'synced' ? { ...op, type: 'latest' } : op })
   }
   return events.length === 0 ? undefined : judgeLinearizable(nodeModel, events)
 }

@@ -1,4 +1,5 @@
 import { defineLab, type Lab, nodeIds, type ResolvedScenario } from '@lockstep/sim'
+import { treeShapes } from '../../tree/shapes.ts'
 import { ZabInvariants } from '../invariants.ts'
 import { zabLab } from '../lab.ts'
 import { settings } from '../settings.ts'
@@ -44,6 +45,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   messagesPerOperationMax: 30,
   flaws: flaws.map(({ name, text }) => ({ name, text })),
   marks,
+  shapes: treeShapes,
   settings,
   knobs,
   generate,

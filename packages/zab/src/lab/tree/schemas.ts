@@ -18,6 +18,6 @@ export const configSchema: v.GenericSchema = v.partial(
 export const operationSchema: v.GenericSchema = v.variant('type', [
   v.strictObject({ type: v.literal('create'), path, data: text, ephemeral: v.boolean() }),
   v.strictObject({ type: v.literal('set'), path, data: text }),
-  v.strictObject({ type: v.picklist(['delete', 'get', 'watch', 'latest']), path }),
+  v.strictObject({ type: v.picklist(['delete', 'get', 'watch', 'latest', 'synced']), path }),
   v.strictObject({ type: v.literal('sync') }),
 ])

@@ -38,7 +38,9 @@ function changeText(change: TreeChange): string {
     case 'refused':
       return 'refused'
     case 'reap':
-      return change.nodes.map(({ path }) => `delete ${path}`).join(', ')
+      return change.nodes
+        .flatMap(({ path, node }) => (node === null ? [`delete ${path}`] : []))
+        .join(', ')
     default:
       return unreachable(change)
   }
@@ -47,5 +49,6 @@ function changeText(change: TreeChange): string {
 function writeText(path: string, nodes: readonly NodeChange[]): string {
   const own = nodes.find((one) => one.path === path)
   if (own === undefined) return `check ${path}`
-  return own.node === null ? `delete ${path}` : `${path} = ${own.node.data ?? ''}`
+  if (own.node === null) return `delete ${path}`
+  return own.node.data === undefined ? `set ${path}` : `${path} = ${own.node.data}`
 }

@@ -1,4 +1,5 @@
-import { type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
+import { type Milliseconds, unreachable } from '@lockstep/process'
+import { inTurn } from '@lockstep/process/replication'
 import {
   type ClientSeat,
   type Draw,
@@ -38,6 +39,8 @@ export type TreeLabOp =
   | { readonly type: 'watch'; readonly path: string }
   /** Reads the newest state. */
   | { readonly type: 'latest'; readonly path: string }
+  /** Reads after a sync, and takes that for the newest state. No swarm draws this, because it can be wrong. */
+  | { readonly type: 'synced'; readonly path: string }
   | { readonly type: 'sync' }
 
 /** A node as a client saw it. */
@@ -96,7 +99,7 @@ export async function client(seat: Seat): Promise<void> {
   const { attemptTimeoutMs, sessionTimeoutMs } = scenario.config
   // Each client begins at another server, as real ones do.
   const first = Number(/\d+/.exec(port.id)?.[0] ?? 1) - 1
-  const turned = nodes.map((_, i) => nodes[(first + i) % nodes.length] as NodeId)
+  const turned = nodes.map((_, i) => inTurn(nodes, first + i))
   const open = (): TreeClient =>
     new TreeClient(port, { nodes: turned, timeoutMs, attemptTimeoutMs, sessionTimeoutMs })
   let tree = open()
@@ -139,6 +142,10 @@ function carryOut(
       return tree.get(op.path, hear)
     case 'latest':
       return tree.getLatest(op.path)
+    case 'synced':
+      return tree
+        .sync()
+        .then<TreeOutcome<Content>>((synced) => (synced.type === 'ok' ? tree.get(op.path) : synced))
     case 'sync':
       return tree.sync()
     default:

@@ -24,6 +24,25 @@ export const running: Readonly<Record<string, ExperimentWords>> = {
       answers: { text: 'The write of c1 is saved. c1 had to wait, but nothing was lost.' },
     },
   },
+  'zab-crash-in-broadcast': {
+    title: 'The leader crashes during a broadcast',
+    summary: 'Only one follower has the last write. Does the write survive its leader?',
+    steps: {
+      cut: { text: '{n3} leads three servers. Its messages to {n2} get lost from now on.' },
+      saved: {
+        text: 'c1 writes x = 2. {n3} and {n1} are a [majority], so c1 hears that the write is saved.',
+      },
+      crash: {
+        text: '{n3} crashes before {n2} has the write.',
+        ask: 'Which server must lead next?',
+        answer: 'Only {n1} has the write. The server with the highest [zxid] wins the election.',
+      },
+      new: { text: '{n1} leads the next [epoch]. First it has sent the missing write to {n2}.' },
+      reads: {
+        text: 'c2 reads x = 2. A committed write reaches every server, even without its leader.',
+      },
+    },
+  },
   'zab-surplus-and-gap': {
     title: 'One write too many, and one too few',
     summary: 'An old leader comes back. Its history is wrong in two ways.',

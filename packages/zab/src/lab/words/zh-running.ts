@@ -23,6 +23,23 @@ export const running: Readonly<Record<string, ExperimentWords>> = {
       answers: { text: 'c1 的写入已经保存。c1 等了一会儿，但没有丢失任何数据。' },
     },
   },
+  'zab-crash-in-broadcast': {
+    title: '领导者在广播途中崩溃',
+    summary: '只有一个跟随者有最后一次写入。领导者崩溃后，这次写入还在吗？',
+    steps: {
+      cut: { text: '{n3} 领导三台服务器。从现在起，它发给 {n2} 的消息都会丢失。' },
+      saved: {
+        text: 'c1 写入 x = 2。{n3} 和 {n1} 构成[多数|majority]（majority），所以 c1 得知写入已经保存。',
+      },
+      crash: {
+        text: '{n2} 还没有收到这次写入，{n3} 就崩溃了。',
+        ask: '接下来必须由哪一台服务器领导？',
+        answer: '只有 {n1} 有这次写入。[事务编号|zxid]（zxid）最大的服务器赢得选举。',
+      },
+      new: { text: '{n1} 领导下一个[纪元|epoch]（epoch）。在此之前，它把缺少的写入发给了 {n2}。' },
+      reads: { text: 'c2 读到 x = 2。已提交的写入会到达每台服务器，即使原来的领导者不在了。' },
+    },
+  },
   'zab-surplus-and-gap': {
     title: '多了一次写入，又少了一次',
     summary: '旧的领导者回来了。它的历史有两处错误。',

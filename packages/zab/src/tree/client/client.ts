@@ -1,25 +1,13 @@
 import type { Milliseconds, NodeId, Port, Signal } from '@lockstep/process'
-import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
-import type { TreeEvent } from '../event.ts'
-import { watchesInMessage } from '../format.ts'
-import type { Ask, TurnAnswer, Watch } from '../messages.ts'
+import type { Acl } from '../acl.ts'
+import { problemOfSettings } from '../format.ts'
+import type { Ask, Watch } from '../messages.ts'
 import type { Mode, TreeAnswer, TreeQuery, Write, Written } from '../operation.ts'
-import type { SessionId, Stat } from '../znode.ts'
-import { Line } from './line.ts'
-import { type Listener, Listeners } from './listeners.ts'
-import {
-  failed,
-  isPassing,
-  outcomeOf,
-  outcomeOfResult,
-  type TreeFailure,
-  type TreeOutcome,
-  unknown,
-} from './outcome.ts'
-import { asTreeReply } from './reply.ts'
-
-/** The pause before a client asks the next server. */
-const pauseMs = 20
+import { watchOf } from '../watch.ts'
+import type { Quota, QuotaLimits, SessionId, Stat } from '../znode.ts'
+import { type Listener, Listeners, type Wish } from './listeners.ts'
+import { failed, type TreeOutcome, unknown } from './outcome.ts'
+import { ClientSession } from './session.ts'
 
 /** The servers that a client may use, and how patient it is. */
 export interface TreeClientOptions {
@@ -33,21 +21,34 @@ export interface TreeClientOptions {
   readonly attemptTimeoutMs?: Milliseconds
   /** Whoever knows this text can take the session over. Drawn from the port if it is missing. */
   readonly secret?: string
-  /** Once this is aborted, the client sends nothing more. Its session ends by itself. */
-  readonly signal?: Pick<Signal, 'aborted'>
+  /** Who the client is for ACLs. Each credential is `user:password`. */
+  readonly credentials?: readonly string[]
+  /** Once this is aborted, all calls end and the client sends nothing more. Its session ends by itself. */
+  readonly signal?: Signal
+  /** Gets what a listener throws. By default the error becomes an unhandled rejection. */
+  readonly onError?: (error: unknown) => void
+}
+
+/** The limits of one call. */
+export interface TreeCallOptions {
+  /** Ends the call at once: with `unknown` if a write has left, and otherwise with `aborted`. */
+  readonly signal?: Signal | undefined
 }
 
 /** How a node is created. */
-export interface CreateOptions {
+export interface CreateOptions extends TreeCallOptions {
+  /** `openAcl` by default, whatever the parent has. */
+  readonly acl?: Acl
   /** `persistent` by default. */
   readonly mode?: Mode
   /** Adds a number to the path that no other child of this parent ever had. */
   readonly sequential?: boolean
 }
 
-interface Session {
-  readonly id: SessionId
-  readonly timeoutMs: Milliseconds
+/** The ACL of a node. `stat.aversion` is its version. */
+export interface NodeAcl {
+  readonly acl: Acl
+  readonly stat: Stat
 }
 
 /** A node with its data. */
@@ -60,76 +61,118 @@ export interface NodeContent {
  * A client of the tree. It has one session and uses one server at a time. When that server is gone, the
  * session goes on at another one, with its ephemeral nodes and watches.
  *
- * Operations take effect in the order of the calls, and need not wait for each other. No method rejects.
+ * Operations take effect in the order of the calls, and need not wait for each other. Only a read that
+ * lost its answer is repeated, and may then see later writes. No method rejects.
  */
 export class TreeClient {
-  readonly #port: Port
-  readonly #options: Required<Omit<TreeClientOptions, 'signal'>>
-  readonly #signal: TreeClientOptions['signal']
-  readonly #listeners = new Listeners()
-  #node = 0
-  #session: Session | undefined
-  #line: Line | undefined
-  #connecting: Promise<void> | undefined
-  /** Ends when the last request has a line. */
-  #order: Promise<Line | undefined> = Promise.resolve(undefined)
-  /** How many requests there were. */
-  #asked = 0
-  #listening: Promise<void> | undefined
-  /** Why the session is over. */
-  #ended: TreeFailure | undefined
-  /** The client has every event up to this transaction. */
-  #seen: Zxid = noZxid
-  /** The events after that one that the client has too. */
-  readonly #heard = new Map<string, Zxid>()
+  readonly #listeners: Listeners
+  readonly #session: ClientSession
 
-  constructor(port: Port, { signal, ...options }: TreeClientOptions) {
-    this.#port = port
-    this.#signal = signal
-    this.#options = {
-      sessionTimeoutMs: 10_000,
-      timeoutMs: 10_000,
-      attemptTimeoutMs: 1000,
-      secret: `${port.random('secret')} ${port.random('secret')}`,
-      ...options,
+  /** @throws {RangeError} when the options cannot work. */
+  constructor(port: Port, options: TreeClientOptions) {
+    const { signal, onError = (thrown) => void Promise.reject(thrown) } = options
+    const settings = {
+      nodes: options.nodes,
+      sessionTimeoutMs: options.sessionTimeoutMs ?? 10_000,
+      timeoutMs: options.timeoutMs ?? 10_000,
+      attemptTimeoutMs: options.attemptTimeoutMs ?? 1000,
+      secret: options.secret ?? `${port.random('secret')} ${port.random('secret')}`,
+      credentials: options.credentials ?? [],
     }
+    const problem = problemOfSettings(settings)
+    if (problem !== undefined) throw new RangeError(problem)
+    this.#listeners = new Listeners(onError)
+    this.#session = new ClientSession(port, settings, this.#listeners)
+    const abort = (): void => this.#session.end(failed('aborted'))
+    signal?.addEventListener('abort', abort)
+    this.ended.addEventListener('abort', () => signal?.removeEventListener('abort', abort))
+    if (signal?.aborted === true) abort()
   }
 
   /** The name of the session; `undefined` before the first answer of a server. */
   get session(): SessionId | undefined {
-    return this.#session?.id
+    return this.#session.id
   }
 
-  /** The server that the client uses now. */
+  /** The timeout that the servers granted; `undefined` before the first answer of a server. */
+  get sessionTimeoutMs(): Milliseconds | undefined {
+    return this.#session.line?.sessionTimeoutMs
+  }
+
+  /** The server that the client uses now, or used last. */
   get server(): NodeId | undefined {
-    return this.#line?.node
+    return this.#session.line?.node
+  }
+
+  /** Aborted when the client knows that its session is over. The reason is a `TreeError`. */
+  get ended(): Signal {
+    return this.#session.ended
+  }
+
+  /**
+   * Aborted when the client leaves its present server; `undefined` before the first one. The session
+   * may then expire, and a client that reaches no server does not hear of that.
+   */
+  get disconnected(): Signal | undefined {
+    return this.#session.line?.broken
   }
 
   // Writes
 
   /** Creates a node. The path in the answer has the number of a sequential node. */
-  create(
-    path: string,
-    data = '',
-    { mode = 'persistent', sequential = false }: CreateOptions = {},
-  ): Promise<TreeOutcome<Written>> {
-    return this.#writeOne({ type: 'create', path, data, mode, sequential })
+  create(path: string, data = '', options: CreateOptions = {}): Promise<TreeOutcome<Written>> {
+    const { mode = 'persistent', sequential = false, acl } = options
+    const write = { type: 'create', path, data, mode, sequential } as const
+    return this.#write(acl === undefined ? write : { ...write, acl }, options)
   }
 
   /** Writes the data of a node. With a version, the node must have that one. */
-  set(path: string, data: string, version: number | null = null): Promise<TreeOutcome<Written>> {
-    return this.#writeOne({ type: 'set', path, data, version })
+  set(
+    path: string,
+    data: string,
+    version: number | null = null,
+    options?: TreeCallOptions,
+  ): Promise<TreeOutcome<Written>> {
+    return this.#write({ type: 'set', path, data, version }, options)
   }
 
   /** Deletes a node without children. */
-  delete(path: string, version: number | null = null): Promise<TreeOutcome<Written>> {
-    return this.#writeOne({ type: 'delete', path, version })
+  delete(
+    path: string,
+    version: number | null = null,
+    options?: TreeCallOptions,
+  ): Promise<TreeOutcome<Written>> {
+    return this.#write({ type: 'delete', path, version }, options)
   }
 
-  /** Does all writes in one transaction, or none of them. */
-  async multi(writes: readonly Write[]): Promise<TreeOutcome<readonly Written[]>> {
-    const outcome = await this.#ask({ type: 'write', writes })
-    return mapped(outcome, (answer) => (answer.type === 'written' ? answer.results : undefined))
+  /** Replaces the ACL of a node. With a version, the node must have that `aversion`. */
+  setAcl(
+    path: string,
+    acl: Acl,
+    version: number | null = null,
+    options?: TreeCallOptions,
+  ): Promise<TreeOutcome<Written>> {
+    return this.#write({ type: 'set-acl', path, acl, version }, options)
+  }
+
+  /**
+   * Bounds a node together with all nodes below it; `null` removes the quota. The client needs the
+   * permission `admin` of the parent. The leader counts the subtree once, and does nothing else meanwhile.
+   */
+  setQuota(
+    path: string,
+    limits: QuotaLimits | null,
+    options?: TreeCallOptions,
+  ): Promise<TreeOutcome<Written>> {
+    return this.#write({ type: 'set-quota', path, limits }, options)
+  }
+
+  /** Does up to 1000 writes in one transaction, or none of them. */
+  multi(
+    writes: readonly Write[],
+    options?: TreeCallOptions,
+  ): Promise<TreeOutcome<readonly Written[]>> {
+    return this.#ask({ type: 'write', writes }, 'written', ({ results }) => results, options)
   }
 
   // Reads
@@ -138,30 +181,53 @@ export class TreeClient {
    * The data of a node, as the client's server knows it. The state may be older than that of other
    * servers. It is never older than what this client has seen. `watch` hears of the next change.
    */
-  async get(path: string, watch?: Listener): Promise<TreeOutcome<NodeContent>> {
-    const outcome = await this.#read({ type: 'get', path }, watch)
-    return mapped(outcome, (answer) => (answer.type === 'node' ? answer : undefined))
+  get(
+    path: string,
+    watch?: Listener,
+    options?: TreeCallOptions,
+  ): Promise<TreeOutcome<NodeContent>> {
+    return this.#read({ type: 'get', path }, 'node', (node) => node, options, watch)
   }
 
-  /** What is known of a node; `null` if there is none. `watch` hears when this changes. */
-  async exists(path: string, watch?: Listener): Promise<TreeOutcome<Stat | null>> {
-    const outcome = await this.#read({ type: 'exists', path }, watch)
-    return mapped(outcome, (answer) => (answer.type === 'stat' ? answer.stat : undefined))
+  /** What is known of a node, whatever its ACL says; `null` if there is none. `watch` hears when this changes. */
+  exists(
+    path: string,
+    watch?: Listener,
+    options?: TreeCallOptions,
+  ): Promise<TreeOutcome<Stat | null>> {
+    return this.#read({ type: 'exists', path }, 'stat', ({ stat }) => stat, options, watch)
   }
 
   /** The names of the children in the order of the alphabet. `watch` hears when there are others. */
-  async children(path: string, watch?: Listener): Promise<TreeOutcome<readonly string[]>> {
-    const outcome = await this.#read({ type: 'children', path }, watch)
-    return mapped(outcome, (answer) => (answer.type === 'children' ? answer.names : undefined))
+  children(
+    path: string,
+    watch?: Listener,
+    options?: TreeCallOptions,
+  ): Promise<TreeOutcome<readonly string[]>> {
+    return this.#read({ type: 'children', path }, 'children', ({ names }) => names, options, watch)
+  }
+
+  /** The ACL of a node. A client without the permission `admin` sees each digest as `user:x`. */
+  getAcl(path: string, options?: TreeCallOptions): Promise<TreeOutcome<NodeAcl>> {
+    return this.#read({ type: 'acl', path }, 'acl', ({ acl, stat }) => ({ acl, stat }), options)
+  }
+
+  /** The quota of a node with its usage; `null` if the node itself has none. */
+  getQuota(path: string, options?: TreeCallOptions): Promise<TreeOutcome<Quota | null>> {
+    return this.#read({ type: 'quota', path }, 'quota', ({ quota }) => quota, options)
   }
 
   /**
    * The data of a node in the newest state. The answer sees every write that was answered before, to any
    * client. It costs as much as a write.
    */
-  async getLatest(path: string): Promise<TreeOutcome<NodeContent>> {
-    const outcome = await this.#ask({ type: 'read-latest', query: { type: 'get', path } })
-    return mapped(outcome, (answer) => (answer.type === 'node' ? answer : undefined))
+  getLatest(path: string, options?: TreeCallOptions): Promise<TreeOutcome<NodeContent>> {
+    return this.#ask(
+      { type: 'read-latest', query: { type: 'get', path } },
+      'node',
+      (node) => node,
+      options,
+    )
   }
 
   /**
@@ -169,189 +235,91 @@ export class TreeClient {
    * There is one exception, which ZooKeeper has too: a leader that was just deposed, and does not know it,
    * also answers. `getLatest` has no such exception.
    */
-  async sync(): Promise<TreeOutcome<undefined>> {
-    const outcome = await this.#ask({ type: 'sync' })
-    return outcome.type === 'ok' ? { ...outcome, value: undefined } : outcome
+  sync(options?: TreeCallOptions): Promise<TreeOutcome<undefined>> {
+    return this.#ask({ type: 'sync' }, 'written', nothing, options)
   }
 
   // Watches
 
   /**
    * Hears of every change of a node and of its children, until `unwatch`. With `recursive`, the listener
-   * hears of the node and of all nodes below it.
+   * hears of the node and of all nodes below it. No watch hears of a node that the client may not read.
    */
-  async watch(
+  watch(
     path: string,
     listener: Listener,
-    { recursive = false }: { readonly recursive?: boolean } = {},
+    options: TreeCallOptions & { readonly recursive?: boolean } = {},
   ): Promise<TreeOutcome<undefined>> {
-    const watch: Watch = { kind: recursive ? 'recursive' : 'persistent', path }
-    this.#listeners.add(watch, listener)
-    const outcome = await this.#ask({ type: 'watch', watches: [watch], since: null })
-    if (outcome.type === 'ok') return { ...outcome, value: undefined }
-    this.#listeners.remove(listener)
-    return outcome
+    const watch: Watch = { kind: options.recursive === true ? 'recursive' : 'persistent', path }
+    return this.#ask({ type: 'watch', watch }, 'written', nothing, options, { watch, listener })
   }
 
   /** The listener hears of nothing more. */
   async unwatch(listener: Listener): Promise<void> {
-    for (const watch of this.#listeners.remove(listener)) {
-      await this.#ask({ type: 'unwatch', watch })
-    }
+    const unused = this.#listeners.remove(listener)
+    await Promise.all(
+      unused.map((watch) => this.#ask({ type: 'unwatch', watch }, 'written', nothing)),
+    )
   }
 
-  /** Ends the session. Its ephemeral nodes disappear at once. */
+  /** Ends the session, after all earlier calls. Its ephemeral nodes disappear at once. */
   async close(): Promise<void> {
-    if (this.#session !== undefined && this.#ended === undefined) await this.#ask({ type: 'close' })
-    this.#ended ??= 'session-expired'
-    this.#line?.break()
-    await this.#listening
+    if (this.#session.isInUse) await this.#ask({ type: 'close' }, 'closed', nothing)
+    this.#session.end(failed('session-expired'))
   }
 
   // Requests
 
-  async #writeOne(write: Write): Promise<TreeOutcome<Written>> {
-    return mapped(await this.multi([write]), ([result]) => result)
+  #write(write: Write, options: TreeCallOptions | undefined): Promise<TreeOutcome<Written>> {
+    return this.#ask(
+      { type: 'write', writes: [write] },
+      'written',
+      ({ results }) => results[0] as Written,
+      options,
+    )
   }
 
-  async #read(query: TreeQuery, listener: Listener | undefined): Promise<TreeOutcome<TreeAnswer>> {
-    const ask: Ask = { type: 'read', query, watch: listener !== undefined }
-    return this.#ask(ask, ({ result }) => {
-      if (listener === undefined || result.type !== 'ok') return
-      if (result.answer.type === 'refused') return
-      const kind = query.type === 'children' ? 'children' : 'data'
-      this.#listeners.add({ kind, path: query.path }, listener)
-    })
+  #read<Type extends TreeAnswer['type'], Value>(
+    query: TreeQuery,
+    type: Type,
+    valueOf: (answer: AnswerOf<Type>) => Value,
+    options?: TreeCallOptions,
+    listener?: Listener,
+  ): Promise<TreeOutcome<Value>> {
+    const wish = listener && { watch: watchOf(query), listener }
+    return this.#ask(
+      { type: 'read', query, watch: wish !== undefined },
+      type,
+      valueOf,
+      options,
+      wish,
+    )
   }
 
-  async #ask(ask: Ask, take?: (answer: TurnAnswer) => void): Promise<TreeOutcome<TreeAnswer>> {
-    const deadline = this.#port.elapsed() + this.#options.timeoutMs
-    const isOver = (): boolean => this.#isStopped || this.#port.elapsed() >= deadline
-    const isWrite = ask.type === 'write' || ask.type === 'close'
-    const place = ++this.#asked
-    for (;;) {
-      // Requests leave in the order of the calls, also if they wait for a connection.
-      this.#order = this.#order.then(() => this.#connect(isOver))
-      const line = await this.#order
-      if (line === undefined) return failed(this.#reason)
-      const outcome = outcomeOf(await line.ask(ask, isOver, take))
-      // A later request may be on its way already, and a write must not come after it.
-      const mayRepeat = !isWrite || (outcome.type === 'failed' && place === this.#asked)
-      if (!mayRepeat || !isPassing(outcome)) return this.#understand(outcome, line)
-      if (isOver()) return failed(this.#reason)
-      await this.#port.sleep(pauseMs)
-    }
-  }
-
-  /** Draws the consequences of a refusal. */
-  #understand(outcome: TreeOutcome<TreeAnswer>, line: Line): TreeOutcome<TreeAnswer> {
-    if (outcome.type === 'failed' && outcome.code === 'session-expired') this.#end(outcome.code)
-    if (outcome.type === 'failed' && outcome.code === 'session-moved') line.break()
-    return outcome
-  }
-
-  get #isStopped(): boolean {
-    return this.#ended !== undefined || this.#signal?.aborted === true
-  }
-
-  get #reason(): TreeFailure {
-    return this.#ended ?? (this.#signal?.aborted === true ? 'aborted' : 'no-answer')
-  }
-
-  #end(reason: TreeFailure): void {
-    this.#ended = reason
-    this.#line?.break()
-  }
-
-  // Connections
-
-  /** The line to a server. All requests that need one wait for the same. */
-  async #connect(isOver: () => boolean): Promise<Line | undefined> {
-    while (!isOver()) {
-      if (this.#line?.isBroken === false) return this.#line
-      this.#connecting ??= this.#open().finally(() => {
-        this.#connecting = undefined
+  /** Asks for an answer of one type. An answer of another type is not understood. */
+  #ask<Type extends TreeAnswer['type'], Value>(
+    ask: Ask,
+    type: Type,
+    valueOf: (answer: AnswerOf<Type>) => Value,
+    options?: TreeCallOptions,
+    wish?: Wish,
+  ): Promise<TreeOutcome<Value>> {
+    if (wish !== undefined) this.#listeners.wish(wish)
+    return new Promise((resolve) => {
+      this.#session.ask(ask, options?.signal, (outcome) => {
+        if (wish !== undefined) this.#listeners.settle(wish, outcome.type === 'ok')
+        if (outcome.type !== 'ok') return resolve(outcome)
+        const { value, zxid } = outcome
+        resolve(
+          value.type === type
+            ? { type: 'ok', value: valueOf(value as AnswerOf<Type>), zxid }
+            : unknown,
+        )
       })
-      await this.#connecting
-    }
-    return undefined
-  }
-
-  /** Asks one server to take the session. */
-  async #open(): Promise<void> {
-    const { nodes, secret, sessionTimeoutMs, attemptTimeoutMs } = this.#options
-    const node = nodes[this.#node % nodes.length] as NodeId
-    const session = this.#session?.id ?? null
-    const request = { type: 'TreeConnect', session, secret, timeoutMs: sessionTimeoutMs }
-    const reply = asTreeReply(await this.#port.call(node, request, attemptTimeoutMs))
-    const outcome = reply && outcomeOfResult(reply.result, reply.zxid)
-    if (outcome?.type === 'ok' && outcome.value.type === 'session') {
-      await this.#begin(node, outcome.value)
-      return
-    }
-    if (outcome?.type === 'failed' && outcome.code === 'session-expired') this.#end(outcome.code)
-    this.#node++
-    await this.#port.sleep(pauseMs)
-  }
-
-  /** Goes on at a server, which first gets to know the watches. */
-  async #begin(node: NodeId, given: Extract<TreeAnswer, { type: 'session' }>): Promise<void> {
-    const { session: id, connection, timeoutMs } = given
-    const { attemptTimeoutMs } = this.#options
-    // The requests that open a session set its first watches themselves.
-    const watches = this.#session === undefined ? [] : this.#listeners.watches
-    this.#session = { id, timeoutMs }
-    const options = { node, connection, attemptTimeoutMs, patienceMs: timeoutMs / 3 }
-    const line: Line = new Line(this.#port, options, {
-      event: (event) => this.#hear(event),
-      complete: (upTo) => {
-        // Before it knows the watches, a server leaves events out.
-        if (this.#line === line) this.#complete(upTo)
-      },
     })
-    const since = this.#seen
-    for (let i = 0; i < watches.length; i += watchesInMessage) {
-      const part = watches.slice(i, i + watchesInMessage)
-      await line.ask({ type: 'watch', watches: part, since }, () => this.#isStopped)
-    }
-    this.#line = line
-    this.#listening ??= this.#listen()
-  }
-
-  /** The next server tells the events after `#seen` again, and some of them are known already. */
-  #hear(event: TreeEvent): void {
-    const { type, path, zxid } = event
-    const name = `${zxidText(zxid)} ${type} ${path}`
-    if (this.#heard.has(name)) return
-    this.#heard.set(name, zxid)
-    this.#listeners.tell(event)
-  }
-
-  /** The client has every event up to a transaction. */
-  #complete(upTo: Zxid): void {
-    if (compareZxids(upTo, this.#seen) <= 0) return
-    this.#seen = upTo
-    for (const [name, zxid] of this.#heard) {
-      if (compareZxids(zxid, upTo) <= 0) this.#heard.delete(name)
-    }
-  }
-
-  /** Keeps the session alive, and hears of events, until the client is closed. */
-  async #listen(): Promise<void> {
-    const isOver = (): boolean => this.#isStopped
-    while (!isOver()) {
-      const line = await this.#connect(isOver)
-      await line?.listen((this.#session?.timeoutMs ?? 0) / 4, isOver)
-    }
   }
 }
 
-/** The outcome with the value that an answer holds. An answer of another kind is not understood. */
-function mapped<From, To>(
-  outcome: TreeOutcome<From>,
-  valueOf: (value: From) => To | undefined,
-): TreeOutcome<To> {
-  if (outcome.type !== 'ok') return outcome
-  const value = valueOf(outcome.value)
-  return value === undefined ? unknown : { ...outcome, value }
-}
+type AnswerOf<Type> = Extract<TreeAnswer, { readonly type: Type }>
+
+const nothing = (): undefined => undefined

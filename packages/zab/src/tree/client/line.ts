@@ -1,11 +1,20 @@
-import type { Message, Milliseconds, NodeId, Port } from '@lockstep/process'
-import type { Zxid } from '../../core/zxid.ts'
-import type { TreeEvent } from '../event.ts'
+import {
+  Cancellation,
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Port,
+} from '@lockstep/process'
+import { Backoff } from '@lockstep/process/replication'
 import type { Ask, News, TreeReply, TurnAnswer } from '../messages.ts'
+import type { Listeners } from './listeners.ts'
 import { asTreeReply } from './reply.ts'
 
-/** The pause before a server is asked again. */
-const pauseMs = 20
+/** The mean pause before a server is asked again. */
+export const pauseMs = 20
+
+/** The most requests without an answer. Later ones wait in the client. */
+const openMax = 256
 
 /** Who is at the other end, and how patient the client is. */
 export interface LineOptions {
@@ -13,96 +22,109 @@ export interface LineOptions {
   readonly connection: string
   /** How long the client waits for one answer. */
   readonly attemptTimeoutMs: Milliseconds
-  /** A server that could not work for so long is left. */
-  readonly patienceMs: Milliseconds
+  readonly sessionTimeoutMs: Milliseconds
+  /** A call has ended, so the line may have room again. */
+  readonly onProgress: () => void
 }
 
-/** What the owner of a line hears. */
-export interface LineListener {
-  event(event: TreeEvent): void
-  /** The client has every event up to a transaction. */
-  complete(upTo: Zxid): void
+/** A request over a line. */
+export interface Sent {
+  readonly ask: Ask
+  /** A request that is open after this time breaks the line, because later ones wait for it. */
+  readonly deadline: Milliseconds
+  /** Gets the answer before any later event, or `undefined` if the line broke. */
+  readonly take: (answer: TurnAnswer | undefined) => void
 }
-
-/** How a request over a line ended. */
-export type LineAnswer =
-  | TurnAnswer
-  /** The line broke. `maybe` says whether the server may have worked on the request. */
-  | { readonly type: 'broken'; readonly maybe: boolean }
 
 /**
- * The client's end of a connection. It repeats a request until the server has answered, and takes events
+ * The client's end of a connection. It repeats requests until the server has answered, and takes events
  * and answers in their order.
  */
 export class Line {
   readonly node: NodeId
+  readonly sessionTimeoutMs: Milliseconds
+  readonly broken: Cancellation = new Cancellation()
   readonly #port: Port
   readonly #options: LineOptions
-  readonly #listener: LineListener
+  readonly #listeners: Listeners
   #turn = 0
-  readonly #open = new Map<number, (answer: TurnAnswer) => void>()
+  readonly #open = new Map<number, Sent>()
   /** The number of the last news in order. */
   #heard = 0
   /** News that came before those in front of them. */
   readonly #early = new Map<number, News>()
+  /** How many parts of the watches the server lacks. Until it has all, it leaves events out. */
+  #lacking = 0
   #servedAt: Milliseconds
-  #isBroken = false
+  #isServed = true
 
-  constructor(port: Port, options: LineOptions, listener: LineListener) {
+  constructor(port: Port, options: LineOptions, listeners: Listeners) {
     this.node = options.node
+    this.sessionTimeoutMs = options.sessionTimeoutMs
     this.#port = port
     this.#options = options
-    this.#listener = listener
+    this.#listeners = listeners
     this.#servedAt = port.elapsed()
   }
 
-  get isBroken(): boolean {
-    return this.#isBroken
+  /** How many requests may leave now. A server without a leader gets none, so they can go to the next one. */
+  get room(): number {
+    return this.#isServed && !this.broken.aborted ? openMax - this.#open.size : 0
+  }
+
+  /** Brings the watches to the server, and hears of events. Resolves when the line breaks. */
+  run(): Promise<void> {
+    const take = (answer: TurnAnswer | undefined): void => {
+      if (answer?.result.type === 'ok') this.#lacking--
+      else this.break()
+    }
+    for (const ask of this.#listeners.move()) {
+      this.#lacking++
+      void this.send([{ ask, deadline: Number.POSITIVE_INFINITY, take }])
+    }
+    void this.#listen()
+    return new Promise((resolve) => this.broken.addEventListener('abort', resolve))
   }
 
   /** No request uses this line any more. */
   break(): void {
-    this.#isBroken = true
+    const open = [...this.#open.values()]
+    this.#open.clear()
+    this.broken.cancel('disconnected')
+    for (const { take } of open) take(undefined)
   }
 
-  /**
-   * Asks until the server answers. `take` gets the answer at once, before any later event. A request that
-   * is given up breaks the line, because later ones wait for it.
-   */
-  async ask(
-    ask: Ask,
-    isOver: () => boolean,
-    take: (answer: TurnAnswer) => void = () => undefined,
-  ): Promise<LineAnswer> {
-    const turn = ++this.#turn
-    const answered = new Promise<TurnAnswer>((resolve) => {
-      this.#open.set(turn, (answer) => {
-        take(answer)
-        resolve(answer)
-      })
-    })
-    let maybe = false
-    while (!this.#isBroken && !isOver()) {
-      const reply = await Promise.race([answered, this.#call({ type: 'TreeAsk', turn, ask }, 0)])
-      if (reply?.type === 'answer') return reply
-      if (reply?.result?.type !== 'refused') maybe = true
-      // The answer may be here already, and wait for news in front of it.
-      const late = await Promise.race([answered, this.#port.sleep(pauseMs)])
-      if (late !== undefined) return late
+  /** Sends requests in one message, again and again until each has its answer. */
+  async send(requests: readonly Sent[]): Promise<void> {
+    const { connection } = this.#options
+    const turn = this.#turn + 1
+    for (const request of requests) this.#open.set(++this.#turn, request)
+    const asks = requests.map(({ ask }) => ask)
+    const oldest = (): Sent | undefined => requests.find((_, i) => this.#open.has(turn + i))
+    const backoff = new Backoff(this.#port, pauseMs)
+    while (oldest() !== undefined) {
+      const reply = await this.#call(
+        { type: 'TreeAsk', connection, turn, heard: this.#heard, asks },
+        0,
+      )
+      const open = oldest()
+      if (open === undefined) return
+      if (this.#port.elapsed() >= open.deadline) return this.break()
+      await backoff.after(refusalIn(reply))
     }
-    this.#isBroken = true
-    return { type: 'broken', maybe }
   }
 
-  /** Waits for events until the line breaks. */
-  async listen(waitMs: Milliseconds, isOver: () => boolean): Promise<void> {
-    let again = false
-    while (!this.#isBroken && !isOver()) {
-      // After a loss, a quick question shows whether the server is still there.
-      const patience = again ? 1 : waitMs
-      const reply = await this.#call({ type: 'TreeListen', waitMs: patience, again }, patience)
-      again = reply === undefined || this.#early.size > 0
-      if ((again || reply?.result !== null) && !this.#isBroken) await this.#port.sleep(pauseMs)
+  async #listen(): Promise<void> {
+    const { connection, sessionTimeoutMs } = this.#options
+    const waitMs = Math.ceil(sessionTimeoutMs / 4)
+    const backoff = new Backoff(this.#port, pauseMs)
+    for (let again = false; !this.broken.aborted; ) {
+      const request = { type: 'TreeListen', connection, heard: this.#heard, waitMs, again }
+      const reply = await this.#call(request, again ? 0 : waitMs)
+      this.#isServed = refusalIn(reply) === undefined
+      again = reply?.result !== null || this.#early.size > 0
+      this.#options.onProgress()
+      if (again && !this.broken.aborted) await backoff.after(refusalIn(reply))
     }
   }
 
@@ -110,13 +132,19 @@ export class Line {
     request: Message & Readonly<Record<string, unknown>>,
     waitMs: Milliseconds,
   ): Promise<TreeReply | undefined> {
-    const { node, connection, attemptTimeoutMs } = this.#options
-    const message = { ...request, connection, heard: this.#heard }
-    const reply = asTreeReply(await this.#port.call(node, message, waitMs + attemptTimeoutMs))
+    const { node, attemptTimeoutMs, sessionTimeoutMs, onProgress } = this.#options
+    const began = this.#port.elapsed()
+    const reply = asTreeReply(await this.#port.call(node, request, waitMs + attemptTimeoutMs))
     // What comes late over a broken line would mix with the events of the next one.
-    if (this.#isBroken) return undefined
+    if (this.broken.aborted) return undefined
     if (reply !== undefined) this.#accept(reply)
-    this.#check(reply)
+    const now = this.#port.elapsed()
+    if (reply?.result === null) this.#servedAt = now
+    // A port gives up early only if its connection has closed.
+    const hasHungUp = reply === undefined && now - began < waitMs + attemptTimeoutMs / 2
+    const isLate = now - this.#servedAt >= sessionTimeoutMs / 3
+    if (hasHungUp || isLate || refusalIn(reply) === 'not-connected') this.break()
+    onProgress()
     return reply
   }
 
@@ -125,25 +153,23 @@ export class Line {
     for (const [i, one] of news.entries()) {
       if (first + i > this.#heard) this.#early.set(first + i, one)
     }
-    for (;;) {
+    while (!this.broken.aborted) {
       const next = this.#early.get(this.#heard + 1)
       if (next === undefined) break
       this.#early.delete(++this.#heard)
-      if (next.type === 'event') this.#listener.event(next.event)
+      if (next.type === 'event') this.#listeners.tell(next.event)
       else {
-        this.#open.get(next.turn)?.(next)
+        const request = this.#open.get(next.turn)
         this.#open.delete(next.turn)
+        request?.take(next)
+        if (this.#lacking === 0) this.#listeners.complete(next.zxid)
       }
     }
-    if (this.#heard >= first + news.length - 1) this.#listener.complete(zxid)
+    if (this.#lacking === 0 && this.#heard >= first + news.length - 1)
+      this.#listeners.complete(zxid)
   }
+}
 
-  /** Leaves a server that does not know this connection, or that could not work for too long. */
-  #check(reply: TreeReply | undefined): void {
-    const now = this.#port.elapsed()
-    if (reply?.result === null) this.#servedAt = now
-    const isForgotten = reply?.result?.type === 'refused' && reply.result.code === 'not-connected'
-    const isLate = now - this.#servedAt >= this.#options.patienceMs
-    if (isForgotten || isLate) this.#isBroken = true
-  }
+function refusalIn(reply: TreeReply | undefined): string | undefined {
+  return reply?.result?.type === 'refused' ? reply.result.code : undefined
 }

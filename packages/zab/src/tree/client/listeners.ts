@@ -1,49 +1,95 @@
+import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
 import type { TreeEvent } from '../event.ts'
-import type { Watch } from '../messages.ts'
-import { concerns, isOneShot } from '../watch.ts'
+import { watchesInMessage } from '../format.ts'
+import type { Ask, Watch } from '../messages.ts'
+import { Watches } from '../watches.ts'
 
 /** Hears of an event. */
 export type Listener = (event: TreeEvent) => void
 
-interface Listening {
+/** A watch that a request asks for. */
+export interface Wish {
   readonly watch: Watch
   readonly listener: Listener
 }
 
-/** The watches of a client, with those who hear of their events. */
-export class Listeners {
-  readonly #all = new Set<Listening>()
-
-  /** The watches that a server must know, each once. */
-  get watches(): readonly Watch[] {
-    const byName = new Map(Array.from(this.#all, ({ watch }) => [nameOf(watch), watch]))
-    return [...byName.values()]
-  }
-
-  add(watch: Watch, listener: Listener): void {
-    this.#all.add({ watch, listener })
-  }
-
-  /** Removes a listener. Returns the watches that nobody needs any more. */
-  remove(listener: Listener): readonly Watch[] {
-    const removed = [...this.#all].filter((one) => one.listener === listener)
-    for (const one of removed) this.#all.delete(one)
-    const left = new Set(this.watches.map(nameOf))
-    return removed.map(({ watch }) => watch).filter((watch) => !left.has(nameOf(watch)))
-  }
-
-  /** Tells all whose watch gets the event. */
-  tell(event: TreeEvent): void {
-    // A listener may add another one, which does not hear of this event.
-    const all = [...this.#all]
-    for (const listening of all) {
-      if (!concerns(listening.watch, event)) continue
-      if (isOneShot(listening.watch)) this.#all.delete(listening)
-      listening.listener(event)
-    }
-  }
+/** How often an event came. One transaction can cause equal events. */
+interface Heard {
+  readonly zxid: Zxid
+  ever: number
+  fromThisServer: number
 }
 
-function nameOf({ kind, path }: Watch): string {
-  return `${kind} ${path}`
+/** The watches of a client. Their listeners hear of each event once, also when the session moves. */
+export class Listeners {
+  readonly #onError: (error: unknown) => void
+  readonly #watches = new Watches<Listener>()
+  readonly #wishes = new Set<Wish>()
+  /** The client has every event up to this transaction. */
+  #seen: Zxid = noZxid
+  /** The events after that one that the client has too. */
+  readonly #heard = new Map<string, Heard>()
+
+  constructor(onError: (error: unknown) => void) {
+    this.#onError = onError
+  }
+
+  /** A request for a watch is under way. */
+  wish(wish: Wish): void {
+    this.#wishes.add(wish)
+  }
+
+  /** That request has ended. */
+  settle(wish: Wish, isGranted: boolean): void {
+    if (this.#wishes.delete(wish) && isGranted) this.#watches.add(wish.listener, wish.watch)
+  }
+
+  /** Removes a listener. Returns the watches that nobody has or wishes any more. */
+  remove(listener: Listener): readonly Watch[] {
+    const wished = [...this.#wishes].filter((one) => one.listener === listener)
+    for (const wish of wished) this.settle(wish, true)
+    const others = Array.from(this.#wishes, ({ watch }) => watch)
+    const isNeeded = (watch: Watch): boolean =>
+      this.#watches.has(watch) ||
+      others.some(({ kind, path }) => kind === watch.kind && path === watch.path)
+    return this.#watches.removeAll(listener).filter((watch) => !isNeeded(watch))
+  }
+
+  /** The session has a new connection. Returns the requests that bring the watches there. */
+  move(): readonly Ask[] {
+    for (const heard of this.#heard.values()) heard.fromThisServer = 0
+    const { all } = this.#watches
+    const length = Math.ceil(all.length / watchesInMessage)
+    return Array.from({ length }, (_, i) => ({
+      type: 'rewatch',
+      watches: all.slice(i * watchesInMessage, (i + 1) * watchesInMessage),
+      since: i === length - 1 ? this.#seen : null,
+    }))
+  }
+
+  /** Tells all whose watch gets the event, unless an earlier server has sent the event. */
+  tell(event: TreeEvent): void {
+    const { type, path, zxid } = event
+    const name = `${zxidText(zxid)} ${type} ${path}`
+    const heard = this.#heard.get(name) ?? { zxid, ever: 0, fromThisServer: 0 }
+    this.#heard.set(name, heard)
+    if (++heard.fromThisServer <= heard.ever) return
+    heard.ever++
+    for (const listener of this.#watches.fire(event)) {
+      try {
+        listener(event)
+      } catch (error) {
+        this.#onError(error)
+      }
+    }
+  }
+
+  /** The client has every event up to a transaction. */
+  complete(upTo: Zxid): void {
+    if (compareZxids(upTo, this.#seen) <= 0) return
+    this.#seen = upTo
+    for (const [name, { zxid }] of this.#heard) {
+      if (compareZxids(zxid, upTo) <= 0) this.#heard.delete(name)
+    }
+  }
 }

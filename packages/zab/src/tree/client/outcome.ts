@@ -1,7 +1,6 @@
 import type { Zxid } from '../../core/zxid.ts'
 import type { ServerRefusal, TreeResult } from '../messages.ts'
 import type { TreeAnswer, TreeRefusal } from '../operation.ts'
-import type { LineAnswer } from './line.ts'
 
 /** Why an operation certainly had no effect. */
 export type TreeFailure = TreeRefusal | ServerRefusal | 'no-answer' | 'aborted'
@@ -28,6 +27,12 @@ const texts: Readonly<Record<TreeFailure, string>> = {
   'no-children-for-ephemerals': 'an ephemeral node cannot have children',
   'bad-arguments': 'this is not a valid path, or nobody may delete this node',
   'too-many-ephemerals': 'the session has too many ephemeral nodes',
+  'too-many-sessions': 'the ensemble has too many sessions',
+  'too-many-watches': 'the session watches too many nodes',
+  'no-auth': 'the ACL does not allow this client to do that',
+  'invalid-acl': `the ACL is empty or too long, has a wrong id, or says 'auth' for a client without credentials`,
+  'quota-exceeded': 'the write would exceed a quota',
+  'nested-quota': 'a node above or below this one has a quota already',
   'session-expired': 'the session is over, and its ephemeral nodes are gone',
   'session-moved': 'the session uses another connection now',
   'not-serving': 'no server has a leader',
@@ -35,16 +40,43 @@ const texts: Readonly<Record<TreeFailure, string>> = {
   overloaded: 'the servers have too many open requests',
   behind: 'every server is older than what this client has seen',
   'bad-operation': 'the operation is too large, or not valid',
-  'too-large': 'the answer is too large for one message',
+  'too-large': 'the names of the children are longer than the setting answerMax allows',
   'no-answer': 'no server answers',
   aborted: 'the client was told to stop',
 }
 
-export function failed(code: TreeFailure, write = 0): TreeOutcome<never> {
+/** An outcome without a value. */
+export type Setback = Exclude<TreeOutcome<never>, { readonly type: 'ok' }>
+
+/** A recipe, or an operation in `orThrow`, did not succeed. */
+export class TreeError extends Error {
+  override readonly name = 'TreeError'
+  readonly code: TreeFailure | 'unknown'
+  /** Whether the write may have happened, or may still happen. */
+  readonly maybeApplied: boolean
+
+  constructor(outcome: Setback) {
+    super(outcome.text)
+    this.code = outcome.type === 'failed' ? outcome.code : 'unknown'
+    this.maybeApplied = outcome.type === 'unknown'
+  }
+}
+
+/**
+ * The value of an outcome.
+ *
+ * @throws {TreeError} if the outcome has none.
+ */
+export function orThrow<Value>(outcome: TreeOutcome<Value>): Value {
+  if (outcome.type === 'ok') return outcome.value
+  throw new TreeError(outcome)
+}
+
+export function failed(code: TreeFailure, write = 0): Setback {
   return { type: 'failed', code, text: texts[code], write }
 }
 
-export const unknown: TreeOutcome<never> = {
+export const unknown: Setback = {
   type: 'unknown',
   text: 'the connection broke before the answer came',
 }
@@ -58,13 +90,7 @@ export function outcomeOfResult(result: TreeResult | null, zxid: Zxid): TreeOutc
   return { type: 'ok', value: answer, zxid }
 }
 
-/** How a request over a line ended. */
-export function outcomeOf(answer: LineAnswer): TreeOutcome<TreeAnswer> {
-  if (answer.type === 'answer') return outcomeOfResult(answer.result, answer.zxid)
-  return answer.maybe ? unknown : failed('not-connected')
-}
-
-const passing: readonly TreeFailure[] = ['not-connected', 'not-serving', 'overloaded']
+const passing: readonly TreeFailure[] = ['not-connected', 'not-serving', 'overloaded', 'no-answer']
 
 /** Whether the same request may have another outcome soon. */
 export function isPassing(outcome: TreeOutcome<unknown>): boolean {

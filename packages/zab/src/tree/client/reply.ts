@@ -1,18 +1,45 @@
 import type { Reply } from '@lockstep/process'
-import { hasShape } from '../../core/shape.ts'
-import type { TreeReply } from '../messages.ts'
+import {
+  count,
+  isRecord,
+  listOf,
+  oneOf,
+  oneOfTypes,
+  passes,
+  record,
+  such,
+  text,
+} from '@lockstep/process/validation'
+import { type ChecksOf, orNull, zxid } from '../../core/validate.ts'
+import type { News, TreeReply, TreeResult } from '../messages.ts'
 
-const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null
+const result = oneOfTypes({
+  ok: { answer: such(isRecord, ' must be an object') },
+  refused: { code: text },
+  unknown: {},
+} satisfies ChecksOf<TreeResult>)
+
+const news = oneOfTypes({
+  event: {
+    event: record({
+      type: text,
+      path: such((path) => typeof path === 'string' && path.startsWith('/'), ' must be a path'),
+      zxid,
+    }),
+  },
+  answer: { turn: count, result, zxid },
+} satisfies ChecksOf<News>)
+
+const treeReply = record({
+  type: oneOf('TreeReply'),
+  re: count,
+  result: orNull(result),
+  first: count,
+  news: listOf(news),
+  zxid,
+})
 
 /** The reply of a server; `undefined` if there is none that a client understands. */
 export function asTreeReply(reply: Reply | undefined): TreeReply | undefined {
-  const isKnown = hasShape(reply, {
-    type: (type) => type === 'TreeReply',
-    re: Number.isInteger,
-    result: (result) => result === null || isObject(result),
-    first: Number.isInteger,
-    news: (news) => Array.isArray(news) && news.every(isObject),
-    zxid: isObject,
-  })
-  return isKnown ? (reply as TreeReply) : undefined
+  return passes(treeReply, reply) ? (reply as TreeReply) : undefined
 }

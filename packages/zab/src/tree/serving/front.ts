@@ -6,8 +6,8 @@ import { type Message, type NodeId, unreachable } from '@lockstep/process'
 import type { Backstage, Front } from '../../core/front.ts'
 import type { Delivered } from '../../core/replica.ts'
 import type { Settlement } from '../../core/settled.ts'
-import { sizeOf } from '../../core/shape.ts'
 import { noZxid, type Zxid } from '../../core/zxid.ts'
+import { digestOf, type Identity } from '../acl.ts'
 import type { TreeChange } from '../change.ts'
 import type { TreeConfig } from '../config.ts'
 import type { TreeEvent } from '../event.ts'
@@ -21,24 +21,32 @@ import type {
   TreeListen,
   TreeReply,
   TreeResult,
-  Watch,
 } from '../messages.ts'
 import type { TreeOperation } from '../operation.ts'
-import { isOneShot } from '../watch.ts'
+import { watchOf } from '../watch.ts'
 import type { SessionId } from '../znode.ts'
-import { type Connection, connectionOf } from './connection.ts'
-import { RecentEvents } from './recent-events.ts'
-import { replay, Watches } from './watches.ts'
+import type { Connection } from './connection.ts'
+import { Outbox } from './outbox.ts'
+import { Turns } from './turns.ts'
+import { Watchers } from './watchers.ts'
 
 /** The timer that ends the waiting of clients, and tells the leader which sessions are alive. */
 const clientsTimer = 'clients'
+
+/** The timer of one more turn, which sends the writes that began while a turn ended. */
+const forwardTimer = 'forward'
 
 /** The numbers of requests begin below this one, so that all of them stay exact. */
 const numbersMax = 2 ** 51
 
 /** A request that waits for the leader. */
 type Waiting =
-  | { readonly type: 'connect'; readonly client: NodeId; readonly id: number }
+  | {
+      readonly type: 'connect'
+      readonly client: NodeId
+      readonly id: number
+      readonly who: Identity
+    }
   | { readonly type: 'ask'; readonly connection: Connection; readonly turn: number }
 
 /** The clients of the tree at one server. */
@@ -49,8 +57,9 @@ export class TreeFront implements Front {
   /** A session has one connection. */
   readonly #bySession = new Map<SessionId, Connection>()
   readonly #waiting = new Map<number, Waiting>()
-  readonly #watches = new Watches<Connection>()
-  #recent: RecentEvents
+  #watchers: Watchers
+  /** The connections that got news in this turn. */
+  readonly #told = new Set<Connection>()
   /** The sessions that were heard since the leader was told. */
   #heard = new Set<SessionId>()
   /** The index up to which clients have the events. */
@@ -58,9 +67,10 @@ export class TreeFront implements Front {
   /** The last transaction whose events the clients have. */
   #zxid: Zxid
   /** The connections whose writes are done. */
-  #resumed = new Set<Connection>()
+  readonly #resumed = new Set<Connection>()
   #last: number
   #isTicking = false
+  #wasServing = false
 
   constructor(stage: Backstage, config: TreeConfig) {
     this.#stage = stage
@@ -68,7 +78,7 @@ export class TreeFront implements Front {
     const { index, zxid } = stage.replica.applied
     this.#seen = index
     this.#zxid = zxid
-    this.#recent = new RecentEvents(zxid, config.eventsKept)
+    this.#watchers = new Watchers(config, zxid)
     // A server that lost its disk must not take an old answer for a new one.
     this.#last = Math.floor(stage.context.random('requests') * numbersMax)
   }
@@ -100,29 +110,38 @@ export class TreeFront implements Front {
     if (index !== this.#seen + delivered.length) {
       // A snapshot took the place of some changes, and nobody knows their events.
       for (const connection of this.#connections.values()) this.#close(connection)
-      this.#recent = new RecentEvents(zxid, this.#config.eventsKept)
+      this.#watchers = new Watchers(this.#config, zxid)
       this.#zxid = zxid
     }
     this.#seen = index
     for (const one of delivered) this.#show(one)
-    if (delivered.length === 0) return
-    this.#zxid = zxid
-    this.#resume()
-    for (const connection of this.#connections.values()) {
-      if (connection.outbox.isWaiting) this.#endListening(connection)
-    }
   }
 
   settle(one: Settlement): void {
     this.#settle(one.request, one.type === 'Declined' ? refused(one.code) : done)
-    this.#resume()
+  }
+
+  flush(): void {
+    // Nobody may read before the events of all applied transactions are there, so reads go on only now.
+    const last = this.#last
+    for (const connection of this.#resumed) this.#work(connection)
+    if (this.#last > last) this.#stage.context.setTimer(forwardTimer, 0)
+    if (this.#resumed.size > 0) this.#resumed.clear()
+    for (const connection of this.#told)
+      if (connection.outbox.isWaiting) this.#endListening(connection)
+    if (this.#told.size > 0) this.#told.clear()
+    const { isServing } = this.#stage.zab
+    if (this.#wasServing && !isServing) {
+      // The clients hold their next requests back, so these can still go to another server.
+      for (const connection of this.#connections.values()) this.#endListening(connection)
+    }
+    this.#wasServing = isServing
   }
 
   leave(): void {
     if (this.#waiting.size === 0) return
     this.#stage.context.mark('left requests open', { open: this.#waiting.size })
     for (const request of this.#waiting.keys()) this.#settle(request, { type: 'unknown' })
-    this.#resume()
   }
 
   timeout(timer: string): void {
@@ -141,10 +160,19 @@ export class TreeFront implements Front {
 
   // Connections
 
-  #connect(client: NodeId, { id, session, secret, timeoutMs }: TreeConnect): void {
+  #connect(client: NodeId, message: TreeConnect): void {
+    const { id, session, timeoutMs, credentials } = message
+    const { context, zab } = this.#stage
+    const digests = credentials.map(digestOf)
+    const isSuper = digests.some((one) => one === this.#config.superDigest)
+    const who = { digests, address: context.addressOf?.(client) ?? null, isSuper }
+    // An ensemble that was founded anew may lack writes of a session, so the session must not go on there.
+    const secret = `${zab.storage.memory.founding} ${message.secret}`
     const op: TreeOperation =
-      session === null ? { type: 'open', secret, timeoutMs } : { type: 'attach', session, secret }
-    const code = this.#begin(op, { type: 'connect', client, id })
+      session === null
+        ? { type: 'open', secret, timeoutMs, who }
+        : { type: 'attach', session, secret, who }
+    const code = this.#begin(op, { type: 'connect', client, id, who })
     if (code !== undefined) this.#reply(client, id, refused(code))
   }
 
@@ -152,7 +180,8 @@ export class TreeFront implements Front {
     this.#endListening(connection)
     connection.listening = { id, dueAt: this.#stage.context.elapsed() + waitMs }
     if (again) connection.outbox.rewind()
-    if (connection.outbox.isWaiting || !this.#stage.zab.isServing) this.#endListening(connection)
+    if (again || connection.outbox.isWaiting || !this.#stage.zab.isServing)
+      this.#endListening(connection)
   }
 
   #endListening(connection: Connection): void {
@@ -164,12 +193,15 @@ export class TreeFront implements Front {
   }
 
   #close(connection: Connection): void {
-    this.#connections.delete(connection.id)
-    this.#bySession.delete(connection.session)
-    this.#watches.removeAll(connection)
-    const { listening, client } = connection
-    if (listening === undefined) return
-    this.#reply(client, listening.id, refused('not-connected'))
+    const { name, session, listening, client, turns } = connection
+    this.#connections.delete(name)
+    if (this.#bySession.get(session) === connection) this.#bySession.delete(session)
+    this.#watchers.forget(connection)
+    this.#resumed.delete(connection)
+    connection.listening = undefined
+    // No answer follows, because the events in front of it would be missing.
+    const ids = [...turns.takeIds(0), ...(listening === undefined ? [] : [listening.id])]
+    for (const id of ids) this.#reply(client, id, refused('not-connected'))
   }
 
   #tick(): void {
@@ -181,7 +213,11 @@ export class TreeFront implements Front {
   // Requests
 
   #take(connection: Connection, ask: TreeAsk): void {
-    if (!connection.turns.hasRoomFor(ask.turn, this.#config.openMax)) {
+    const { openMax, newsMax } = this.#config
+    if (
+      !connection.turns.hasRoomFor(ask.turn, openMax) ||
+      connection.outbox.size > newsMax + openMax
+    ) {
       return this.#reply(connection.client, ask.id, refused('overloaded'))
     }
     if (connection.turns.take(ask)) return this.#work(connection)
@@ -196,17 +232,17 @@ export class TreeFront implements Front {
       const { ask, turn } = next
       const op = operationOf(ask, connection)
       // A client reads its own writes.
-      if (op === undefined && connection.writing > 0) return
+      if (op === undefined && turns.begun > 0) return
       const code = this.#begin(op, { type: 'ask', connection, turn })
       if (code !== undefined && code !== 'bad-operation') {
-        turns.postpone()
-        return this.#reply(connection.client, next.id, refused(code), connection)
+        for (const id of turns.takeIds(turn))
+          this.#reply(connection.client, id, refused(code), connection)
+        return
       }
       turns.begin()
       if (code !== undefined) this.#finish(connection, turn, refused(code))
       else if (op === undefined)
         this.#finish(connection, turn, this.#serve(connection, ask as Local))
-      else connection.writing++
     }
   }
 
@@ -225,45 +261,28 @@ export class TreeFront implements Front {
   #serve(connection: Connection, ask: Local): TreeResult {
     switch (ask.type) {
       case 'read': {
-        const { answer } = this.#stage.replica.query(ask.query) as Applied
-        if (ask.watch && answer.type !== 'refused') {
-          const kind = ask.query.type === 'children' ? 'children' : 'data'
-          const code = this.#watch(connection, [{ kind, path: ask.query.path }], null)
-          if (code !== undefined) return refused(code)
+        const { query, watch } = ask
+        const { answer } = this.#stage.replica.query({ query, who: connection.who }) as Applied
+        if (watch && answer.type !== 'refused' && !this.#watchers.add(connection, watchOf(query))) {
+          return refused('too-many-watches')
         }
         return { type: 'ok', answer }
       }
-      case 'watch': {
-        const code = this.#watch(connection, ask.watches, ask.since)
-        return code === undefined ? done : refused(code)
-      }
+      case 'watch':
+        return this.#watchers.add(connection, ask.watch) ? done : refused('too-many-watches')
+      case 'rewatch':
+        if (!this.#watchers.bring(connection, ask.watches)) return refused('too-many-watches')
+        if (ask.since === null) return done
+        for (const event of this.#watchers.resume(connection, ask.since, this.#zxid)) {
+          connection.outbox.add({ type: 'event', event })
+        }
+        return done
       case 'unwatch':
-        this.#watches.remove(connection, ask.watch)
+        this.#watchers.remove(connection, ask.watch)
         return done
       default:
         return unreachable(ask)
     }
-  }
-
-  /** Watches from now on, after the events since a transaction. */
-  #watch(
-    connection: Connection,
-    watches: readonly Watch[],
-    since: Zxid | null,
-  ): ServerRefusal | undefined {
-    const { watchesMax, newsMax } = this.#config
-    if (this.#watches.count(connection) + watches.length > watchesMax) return 'overloaded'
-    const known = since === null ? [] : this.#recent.since(since)
-    const { events, left } = replay(watches, known ?? [])
-    const isTooMuch = known === undefined || events.length > newsMax
-    const news = isTooMuch
-      ? watches.map(({ path }) => ({ type: 'missed', path, zxid: this.#zxid }) as const)
-      : events
-    for (const event of news) connection.outbox.add({ type: 'event', event })
-    for (const watch of isTooMuch ? watches.filter((one) => !isOneShot(one)) : left) {
-      this.#watches.add(connection, watch)
-    }
-    return undefined
   }
 
   /** A request of this server was answered by the leader, or by a transaction. */
@@ -272,40 +291,34 @@ export class TreeFront implements Front {
     if (waiting === undefined) return
     this.#waiting.delete(request)
     if (waiting.type === 'ask') {
-      waiting.connection.writing--
+      if (!this.#connections.has(waiting.connection.name)) return
       this.#resumed.add(waiting.connection)
       return this.#finish(waiting.connection, waiting.turn, result)
     }
-    const { client, id } = waiting
-    if (result.type === 'ok' && result.answer.type === 'session') {
-      const { session, connection: name } = result.answer
-      const connection = connectionOf(name, client, session)
-      this.#connections.set(name, connection)
-      this.#bySession.set(session, connection)
-      this.#tick()
+    const { client, who } = waiting
+    if (result.type !== 'ok' || result.answer.type !== 'session')
+      return this.#reply(client, waiting.id, result)
+    const { session, connection: id } = result.answer
+    const name = request.toString(36)
+    const connection = {
+      id,
+      name,
+      who,
+      client,
+      session,
+      turns: new Turns(),
+      outbox: new Outbox(),
+      listening: undefined,
     }
-    this.#reply(client, id, result)
-  }
-
-  /**
-   * Works on the requests that waited for writes. Nobody may read before the events of all applied
-   * transactions are there.
-   */
-  #resume(): void {
-    const resumed = this.#resumed
-    this.#resumed = new Set()
-    for (const connection of resumed) {
-      if (this.#connections.has(connection.id)) this.#work(connection)
-    }
+    this.#connections.set(name, connection)
+    this.#bySession.set(session, connection)
+    this.#tick()
+    this.#reply(client, waiting.id, { type: 'ok', answer: { ...result.answer, connection: name } })
   }
 
   #finish(connection: Connection, turn: number, result: TreeResult): void {
-    const isLong =
-      result.type === 'ok' &&
-      result.answer.type === 'children' &&
-      sizeOf(result.answer, this.#config.answerMax) === undefined
-    const bounded = isLong ? refused('too-large') : result
-    connection.outbox.add({ type: 'answer', turn, result: bounded, zxid: this.#zxid })
+    connection.outbox.add({ type: 'answer', turn, result, zxid: this.#zxid })
+    this.#told.add(connection)
     const id = connection.turns.finish(turn)
     if (id !== undefined) this.#reply(connection.client, id, null, connection)
   }
@@ -318,20 +331,18 @@ export class TreeFront implements Front {
     if (txn.origin === null) return
     const change = txn.op as TreeChange
     const { answer, events } = value as Applied
-    for (const event of events) {
-      this.#recent.add(event)
-      for (const connection of this.#watches.fire(event)) this.#tell(connection, event)
+    for (const one of events) {
+      for (const connection of this.#watchers.fire(one)) this.#tell(connection, one.event)
     }
-    if (change.type === 'session') {
-      const connection = this.#bySession.get(change.id)
-      if (connection !== undefined) this.#close(connection)
-    }
+    const over = change.type === 'session' ? this.#bySession.get(change.id) : undefined
     if (txn.origin.server === this.#stage.context.id) {
       this.#settle(txn.origin.request, { type: 'ok', answer })
     }
+    if (over !== undefined) this.#close(over)
   }
 
   #tell(connection: Connection, event: TreeEvent): void {
+    this.#told.add(connection)
     if (connection.outbox.size < this.#config.newsMax)
       connection.outbox.add({ type: 'event', event })
     // The client does not listen. It may come back, and hear that it has missed something.
@@ -339,16 +350,18 @@ export class TreeFront implements Front {
   }
 
   #reply(to: NodeId, re: number, result: TreeResult | null, connection?: Connection): void {
-    const batch = connection?.outbox.take() ?? { first: 1, news: [] }
-    // Events come only over the connection that the session has now.
-    const zxid = this.#connections.has(connection?.id ?? '') ? this.#zxid : noZxid
-    const reply: TreeReply = { type: 'TreeReply', re, result, ...batch, zxid }
+    const { first, news } = connection?.outbox.take(this.#config.answerMax) ?? {
+      first: 1,
+      news: [],
+    }
+    const zxid = connection?.outbox.isWaiting === false ? this.#zxid : noZxid
+    const reply: TreeReply = { type: 'TreeReply', re, result, first, news, zxid }
     this.#stage.context.send(to, reply)
   }
 }
 
 /** What a server can do without its leader. */
-type Local = Extract<Ask, { readonly type: 'read' | 'watch' | 'unwatch' }>
+type Local = Extract<Ask, { readonly type: 'read' | 'watch' | 'rewatch' | 'unwatch' }>
 
 const done: TreeResult = { type: 'ok', answer: { type: 'written', results: [] } }
 
@@ -369,6 +382,7 @@ function operationOf(ask: Ask, { session, id: connection }: Connection): TreeOpe
       return { type: 'close', session, connection }
     case 'read':
     case 'watch':
+    case 'rewatch':
     case 'unwatch':
       return undefined
     default:

@@ -1,3 +1,4 @@
+import { countWithin, sizeOf } from '../../core/size.ts'
 import type { News } from '../messages.ts'
 
 /** What a client hears over a connection, until it confirms that. */
@@ -31,11 +32,12 @@ export class Outbox {
     this.#news.splice(0, count)
   }
 
-  /** What was not sent yet, and the number of the first one. */
-  take(): { readonly first: number; readonly news: readonly News[] } {
+  /** What was not sent yet and fits into one reply, and the number of the first one. */
+  take(bytesMax: number): { readonly first: number; readonly news: readonly News[] } {
     const first = this.#first + this.#sent
-    const news = this.#news.slice(this.#sent)
-    this.#sent = this.#news.length
+    const unsent = this.#news.slice(this.#sent)
+    const news = unsent.slice(0, countWithin(unsent, bytesMax, sizeOfNews))
+    this.#sent += news.length
     return { first, news }
   }
 
@@ -43,4 +45,16 @@ export class Outbox {
   rewind(): void {
     this.#sent = 0
   }
+}
+
+/** About the size of an event or an answer, without its paths and data. */
+const headBytes = 200
+
+function sizeOfNews(news: News): number {
+  if (news.type === 'event') return headBytes + sizeOf(news.event.path)
+  if (news.result.type !== 'ok') return headBytes
+  const { answer } = news.result
+  if (answer.type !== 'written')
+    return headBytes + sizeOf(answer.type === 'node' ? answer.data : answer)
+  return answer.results.reduce((sum, { path }) => sum + headBytes + sizeOf(path), 0)
 }

@@ -1,33 +1,33 @@
 import { compareZxids, type Zxid } from '../../core/zxid.ts'
-import type { TreeEvent } from '../event.ts'
+import type { GuardedEvent } from '../event.ts'
 
 /** The last events of a server, for clients that were at another server when they happened. */
 export class RecentEvents {
   readonly #most: number
   /** All events after this transaction are here. */
   #after: Zxid
-  #events: TreeEvent[] = []
+  #events: GuardedEvent[] = []
 
   constructor(after: Zxid, most: number) {
     this.#after = after
     this.#most = most
   }
 
-  add(event: TreeEvent): void {
+  add(event: GuardedEvent): void {
     this.#events.push(event)
     // The array shrinks rarely, because that copies it.
     if (this.#events.length < 2 * this.#most) return
-    this.#after = (this.#events[this.#most - 1] as TreeEvent).zxid
+    this.#after = (this.#events[this.#most - 1] as GuardedEvent).event.zxid
     this.#events = this.#events.slice(this.#most)
   }
 
   /** The events after a transaction; `undefined` if some of them are forgotten. */
-  since(zxid: Zxid): readonly TreeEvent[] | undefined {
+  since(zxid: Zxid): readonly GuardedEvent[] | undefined {
     if (compareZxids(zxid, this.#after) < 0) return undefined
     return this.#events.slice(this.#events.findLastIndex((one) => isUpTo(one, zxid)) + 1)
   }
 }
 
-function isUpTo(event: TreeEvent, zxid: Zxid): boolean {
+function isUpTo({ event }: GuardedEvent, zxid: Zxid): boolean {
   return compareZxids(event.zxid, zxid) <= 0
 }

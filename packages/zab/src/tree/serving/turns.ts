@@ -1,46 +1,58 @@
-import type { TreeAsk } from '../messages.ts'
+import type { Ask, TreeAsk } from '../messages.ts'
 
 /** The requests of a connection. The network may double and reorder them, but each has its turn once. */
 export class Turns {
   /** Requests whose turn has not come. */
-  readonly #early = new Map<number, TreeAsk>()
-  /** The message to answer, by the turn of an open request. A repeated request has a new one. */
+  readonly #early = new Map<number, Ask>()
+  readonly #begun = new Set<number>()
+  /** The messages without a reply, by the turn of their last request. */
   readonly #ids = new Map<number, number>()
   #next = 1
 
-  /** Whether there is room for a request. The next one always has room, so the others get their turn. */
-  hasRoomFor(turn: number, most: number): boolean {
-    return turn <= this.#next || this.#early.size + this.#ids.size < most
-  }
-
-  /** Takes a request. Returns false if it was answered before. */
-  take(ask: TreeAsk): boolean {
-    if (ask.turn >= this.#next) this.#early.set(ask.turn, ask)
-    else if (!this.#ids.has(ask.turn)) return false
-    this.#ids.set(ask.turn, ask.id)
-    return true
+  /** How many requests have begun and are not done. They wait for the leader. */
+  get begun(): number {
+    return this.#begun.size
   }
 
   /** The request whose turn it is; `undefined` if it is not there. */
-  get next(): TreeAsk | undefined {
-    return this.#early.get(this.#next)
+  get next(): { readonly turn: number; readonly ask: Ask } | undefined {
+    const ask = this.#early.get(this.#next)
+    return ask && { turn: this.#next, ask }
   }
 
-  /** Forgets the next request, and waits until it comes again. Later ones cannot overtake it. */
-  postpone(): void {
-    this.#early.delete(this.#next)
-    this.#ids.delete(this.#next)
+  /** Whether there is room for the message that begins with a turn. The oldest open one always has room. */
+  hasRoomFor(turn: number, most: number): boolean {
+    return turn < this.#next - this.#begun.size + most
+  }
+
+  /** Takes the requests of a message. Returns false if the last one was done before. */
+  take({ id, turn, asks }: TreeAsk): boolean {
+    const last = turn + asks.length - 1
+    if (last < this.#next && !this.#begun.has(last)) return false
+    for (const [i, ask] of asks.entries())
+      if (turn + i >= this.#next) this.#early.set(turn + i, ask)
+    this.#ids.set(last, id)
+    return true
   }
 
   /** Begins to work on the next request. */
   begin(): void {
+    this.#begun.add(this.#next)
     this.#early.delete(this.#next++)
   }
 
-  /** A request is done. Returns the message to answer. */
+  /** A request is done. Returns the message that now gets its reply, if there is one. */
   finish(turn: number): number | undefined {
     const id = this.#ids.get(turn)
     this.#ids.delete(turn)
+    this.#begun.delete(turn)
     return id
+  }
+
+  /** Takes the messages that wait for a request from this turn on. The requests keep their turns. */
+  takeIds(from: number): readonly number[] {
+    const waiting = [...this.#ids].filter(([last]) => last >= from)
+    for (const [last] of waiting) this.#ids.delete(last)
+    return waiting.map(([, id]) => id)
   }
 }

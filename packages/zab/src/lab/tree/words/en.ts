@@ -28,6 +28,35 @@ export const en: AreaWords = {
         },
       },
     },
+    'zk-sync-hole': {
+      title: 'An old price, even after sync',
+      summary:
+        'A sync asks only the leader. What if that leader was deposed, and does not know it?',
+      steps: {
+        reads: {
+          text: 'The [node|znode] /price has the data 10. c3 reads it from {n3}, which is the leader.',
+        },
+        cut: {
+          text: 'The network cuts {n3} off from the other servers. The clock of {n3} is slow, so {n3} notices this late.',
+        },
+        new: { text: 'The other two servers elect {leader}. {n3} still believes that it leads.' },
+        writes: {
+          text: 'c1 sets the price to 20. Two of three servers have the change, so it is saved.',
+        },
+        syncs: {
+          text: 'c3 wants the newest price. It calls sync at {n3}, and then reads.',
+          ask: 'Which price does c3 get?',
+          answer:
+            'A leader answers a sync alone. It does not check that a majority still follows it.',
+        },
+        old: {
+          text: 'c3 gets 10, although 20 was saved before. ZooKeeper has this hole too (ZOOKEEPER-1675).',
+        },
+        latest: {
+          text: 'c3 has asked again, with latest. This read needs a majority, as a write does. So c3 had to wait, and gets 20.',
+        },
+      },
+    },
     'zk-session-moves': {
       title: 'A server dies, and a session lives',
       summary: 'A node disappears with the session of its client. When does a session end?',

@@ -17,7 +17,7 @@ const phrases: Phrases = [
     'alive PATH DATA，节点会随你的会话消失',
   ],
   ["a path begins with '/'", '路径以“/”开头'],
-  ['a path has at most {#n} characters', '路径最多 {n} 个字符'],
+  ['a path has at most {#n} bytes', '路径最多 {n} 个字节'],
   ['a path has no control characters, and no special ones', '路径不能有控制字符和特殊字符'],
   [
     "a path has a name between two '/', and does not end with one",
@@ -40,6 +40,9 @@ const phrases: Phrases = [
     'A server keeps its answers, and does not notice that the node has changed (ZooKeeper guide, sequential consistency).',
     '服务器保留自己的回答，没有发现节点已经改变（ZooKeeper 指南，顺序一致性）。',
   ],
+  ['create {data} by {client}', 'create {data}（{client}）'],
+  ['set {data} by {client}', 'set {data}（{client}）'],
+  ['delete by {client}', 'delete（{client}）'],
   ['one history', '同一历史'],
   ['watch order', '监视顺序'],
   [
@@ -81,6 +84,25 @@ export const zh: AreaWords = {
         },
         fresh: {
           text: '现在 c2 读到 20。大多数读取不需要 sync。如果有人告诉你数据变了，就先调用它。',
+        },
+      },
+    },
+    'zk-sync-hole': {
+      title: 'sync 之后仍是旧价格',
+      summary: 'sync 只询问领导者。如果领导者已被取代，自己却不知道，会怎么样？',
+      steps: {
+        reads: { text: '[节点|znode]（znode）/price 的数据是 10。c3 从领导者 {n3} 读取它。' },
+        cut: { text: '网络把 {n3} 与其他服务器隔开。{n3} 的时钟走得慢，所以它很晚才会发现。' },
+        new: { text: '另外两台服务器选出了 {leader}。{n3} 仍然以为自己是领导者。' },
+        writes: { text: 'c1 把价格改为 20。三台服务器中有两台有了这次修改，所以它已经保存。' },
+        syncs: {
+          text: 'c3 想要最新的价格。它先在 {n3} 调用 sync，然后读取。',
+          ask: 'c3 会得到哪个价格？',
+          answer: '领导者独自回答 sync，不检查多数服务器是否还跟随自己。',
+        },
+        old: { text: '20 早已保存，c3 却得到 10。ZooKeeper 也有这个漏洞（ZOOKEEPER-1675）。' },
+        latest: {
+          text: 'c3 改用 latest 再次询问。这种读取和写入一样需要多数服务器，所以 c3 等了一会儿，得到 20。',
         },
       },
     },

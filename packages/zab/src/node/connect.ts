@@ -1,0 +1,52 @@
+import { randomInt, randomUUID } from 'node:crypto'
+import { connectClient } from '@lockstep/host'
+import type { NodeId } from '@lockstep/process'
+import { inTurn } from '@lockstep/process/replication'
+import { TreeClient, type TreeClientOptions } from '../tree/client/client.ts'
+import { orThrow } from '../tree/client/outcome.ts'
+import { treeShapes } from '../tree/shapes.ts'
+
+/** Where an ensemble is, and how patient its client is. */
+export interface ConnectTreeOptions extends Omit<TreeClientOptions, 'nodes' | 'secret'> {
+  /** The name that the servers got as `cluster`. */
+  readonly cluster: string
+  /** The WebSocket addresses of the servers, by id. */
+  readonly nodes: Readonly<Record<NodeId, string>>
+  /** The secret of the cluster, if it has one. */
+  readonly secret?: string
+}
+
+/**
+ * Connects to an ensemble and opens a session at a random server. The connections close when the session
+ * ends. The client gets a name that nobody can guess, because servers know a client by its name.
+ *
+ * @throws {TreeError} if no server opens a session within `timeoutMs`.
+ * @throws {RangeError} when the options cannot work.
+ */
+export async function connectTree({
+  cluster,
+  nodes,
+  secret,
+  ...options
+}: ConnectTreeOptions): Promise<TreeClient> {
+  const port = connectClient({
+    id: randomUUID(),
+    cluster,
+    nodes,
+    shapes: treeShapes,
+    ...(secret !== undefined && { secret }),
+  })
+  let client: TreeClient | undefined
+  try {
+    const first = randomInt(2 ** 32)
+    const turned = Object.keys(nodes).map((_, i, ids) => inTurn(ids, first + i))
+    client = new TreeClient(port, { ...options, nodes: turned, secret: randomUUID() })
+    client.ended.addEventListener('abort', () => void port.close())
+    orThrow(await client.exists('/'))
+    return client
+  } catch (error) {
+    await port.close()
+    await client?.close()
+    throw error
+  }
+}

@@ -1,0 +1,32 @@
+import type { TreeCallOptions, TreeClient } from '../tree/client/client.ts'
+import { orThrow } from '../tree/client/outcome.ts'
+import { ensure, enter, insist, leave, waitFor } from './steps.ts'
+
+/**
+ * Waits until `count` callers wait at this path. A caller that gave up, or whose session ended, no longer
+ * counts. The barrier then stays open, so take another path for the next round.
+ *
+ * @throws {TreeError} if the session ends, or the tree refuses a step. Throws the reason of an aborted signal.
+ */
+export async function waitAtBarrier(
+  client: TreeClient,
+  path: string,
+  count: number,
+  { signal }: TreeCallOptions = {},
+): Promise<void> {
+  if (!Number.isInteger(count) || count < 1)
+    throw new RangeError(`count (${count}) must be a whole number from 1 on`)
+  const [waiting, open] = [`${path}/waiting`, `${path}/open`]
+  const own = await enter(client, waiting, '', signal)
+  try {
+    const names = orThrow(await insist(() => client.children(waiting), signal))
+    if (names.length >= count) await ensure(client, open, signal)
+    await waitFor(
+      client,
+      signal,
+      async (watch) => orThrow(await insist(() => client.exists(open, watch), signal)) ?? undefined,
+    )
+  } finally {
+    void leave(client, own)
+  }
+}

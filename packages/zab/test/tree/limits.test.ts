@@ -1,0 +1,159 @@
+/** What went wrong for users of other stores, tried on the tree. */
+import type { Message, Port } from '@lockstep/process'
+import { expect, test, vi } from 'vitest'
+import { sizeOf } from '../../src/core/size.ts'
+import { orThrow, TreeClient, treeShapes, type Write } from '../../src/index.ts'
+import { isTreeRequest } from '../../src/tree/format.ts'
+import { ids, play } from './ensemble.ts'
+
+const check: Write = { type: 'check', path: '/', version: null }
+const deep: unknown = JSON.parse(`${'['.repeat(2000)}${']'.repeat(2000)}`)
+const smuggling = { ...check, deep }
+
+test('what a server would drop is refused at once, with the reason', async () => {
+  await play([
+    async (client, port) => {
+      const began = port.elapsed()
+      const quota: Write = { type: 'set-quota', path: '/', limits: null }
+      const refused = [
+        [client.set('/', 'a\ud83d'), /data must be well-formed/],
+        [client.set('/', '', 10 / 3), /version must be a whole number/],
+        [client.set('/', '字'.repeat(400_000)), /has 1200\d+ bytes, and may have 1048576/],
+        [client.create('/a', '', { mode: { ttlMs: 0 } }), /ttlMs must be at least 1/],
+        [client.exists('a', () => {}), /begins with/],
+        [client.multi([smuggling]), /deep is not a known field/],
+        [client.multi(Array.from({ length: 1001 }, () => check)), /at most 1000/],
+        [client.multi([quota, quota]), /one quota/],
+      ] as const
+      for (const [call, reason] of refused) {
+        const outcome = await call
+        expect(outcome.type === 'failed' && outcome.text).toMatch(reason)
+      }
+      expect(port.elapsed()).toBe(began)
+      expect(() => new TreeClient(port, { nodes: [] })).toThrow(/at least one server/)
+      expect(() => new TreeClient(port, { nodes: ids, credentials: ['ann'] })).toThrow(
+        /user:password/,
+      )
+    },
+  ])
+})
+
+test('a server takes no unknown field from a client that skips these checks', () => {
+  const asking = (write: Write) => ({
+    type: 'TreeAsk',
+    id: 1,
+    connection: 'c',
+    turn: 1,
+    heard: 0,
+    asks: [{ type: 'write', writes: [write] }],
+  })
+  expect([check, smuggling].map((write) => isTreeRequest(asking(write)))).toEqual([true, false])
+})
+
+test('large nodes travel in parts: to the leader, to a reader, and in a snapshot', async () => {
+  const data = 'x'.repeat(900_000)
+  const paths = Array.from({ length: 5 }, (_, i) => `/n${i}`)
+  const largest = new Map<string, number>()
+  await play(
+    [
+      async (client, port) => {
+        for (const made of await Promise.all(paths.map((path) => client.create(path, data))))
+          orThrow(made)
+        await port.sleep(4000)
+        const reader = new TreeClient(port, { nodes: ['n2'] })
+        const read = await Promise.all(paths.map((path) => reader.get(path)))
+        expect(read.map((one) => orThrow(one).data === data)).toEqual(paths.map(() => true))
+        await reader.close()
+      },
+    ],
+    {
+      zab: { snapshotTxns: 1, keepTxns: 0 },
+      faults: [{ do: 'lose-disk', node: 'n2', at: 3000, for: 100 }],
+      onSend: (message) =>
+        largest.set(message.type, Math.max(sizeOf(message), largest.get(message.type) ?? 0)),
+    },
+  )
+  expect(largest.get('Snap')).toBeGreaterThan(data.length)
+  expect(Math.max(...largest.values())).toBeLessThan(2 * data.length)
+})
+
+test('each limit has a refusal of its own, and the session goes on', async () => {
+  await play(
+    [
+      async (client, port) => {
+        orThrow(await client.create(`/${'a'.repeat(600)}`))
+        expect(await client.children('/')).toMatchObject({ code: 'too-large' })
+        orThrow(await client.exists('/a', () => {}))
+        expect(await client.exists('/b', () => {})).toMatchObject({ code: 'too-many-watches' })
+        expect(await new TreeClient(port, { nodes: ids }).get('/')).toMatchObject({
+          code: 'too-many-sessions',
+        })
+        orThrow(await client.setQuota('/', { nodesMax: 2, bytesMax: null }))
+        expect(await client.create('/b')).toMatchObject({ code: 'quota-exceeded' })
+        expect(orThrow(await client.getQuota('/'))).toMatchObject({ nodes: 2, nodesMax: 2 })
+      },
+    ],
+    { tree: { answerMax: 500, watchesMax: 1, sessionsMax: 1 } },
+  )
+})
+
+/** Notes what a client sends from now on. */
+function sentBy(port: Port): () => readonly Message[] {
+  const call = vi.spyOn(port, 'call')
+  return () => call.mock.calls.map(([, request]) => request)
+}
+
+test('thousands of calls at once share few messages, and keep their order', async () => {
+  await play([
+    async (client, port) => {
+      const sent = sentBy(port)
+      const writes = Array.from({ length: 2000 }, (_, version) => client.set('/', '', version))
+      for (const outcome of await Promise.all(writes)) orThrow(outcome)
+      expect(sent().length).toBeLessThan(300)
+    },
+  ])
+})
+
+test('a client that hears overloaded asks less and less often', async () => {
+  await play(
+    [
+      async (client, port) => {
+        orThrow(await client.sync())
+        await port.sleep(2100 - port.elapsed())
+        const sent = sentBy(port)
+        for (const outcome of await Promise.all([client.create('/a'), client.create('/b')]))
+          orThrow(outcome)
+        expect(port.elapsed()).toBeGreaterThan(4000)
+        expect(sent().length).toBeLessThan(20)
+      },
+    ],
+    {
+      zab: { pendingMax: 1 },
+      faults: ids.map((node) => ({ do: 'stall', node, by: 2000, at: 2000, for: 1000 })),
+    },
+  )
+})
+
+test('the shapes name every object of a create, a set and a get', async () => {
+  const seen = new Set<string>()
+  const note = (value: unknown): void => {
+    if (typeof value !== 'object' || value === null) return
+    if (!Array.isArray(value)) seen.add(Object.keys(value).join())
+    for (const field of Object.values(value)) note(field)
+  }
+  await play(
+    [
+      async (client, port) => {
+        orThrow(await client.sync())
+        await port.sleep(1000)
+        seen.clear()
+        const sent = sentBy(port)
+        await Promise.all([client.create('/a'), client.set('/a', '1'), client.get('/a')])
+        await port.sleep(3000)
+        for (const request of sent()) note({ ...request, id: 1 })
+        expect(seen).toEqual(new Set(treeShapes.map((keys) => keys.join())))
+      },
+    ],
+    { onSend: note },
+  )
+})
