@@ -25,6 +25,7 @@ import { UsageError } from './terminal/usage.ts'
 
 interface ClusterCommandOptions extends LiveChoices {
   readonly nodes: number
+  readonly observers?: number
   readonly dir?: string
   readonly restart?: boolean
 }
@@ -37,6 +38,11 @@ export function addCluster(program: Command): void {
     )
     .argument('<lab>', 'a lab that runs live, such as raft')
     .option('--nodes <number>', 'how many nodes', wholeNumber(1, 9), 3)
+    .option(
+      '--observers <number>',
+      'how many more nodes without a vote, if the lab has such',
+      wholeNumber(1, 6),
+    )
     .option(
       '--dir <directory>',
       'the directory for the disks of the nodes; by default .lockstep/<lab>',
@@ -70,7 +76,9 @@ async function runCluster(
   options: ClusterCommandOptions,
 ): Promise<void> {
   const { name } = lab
-  const { nodes, flaw: flaws = [], set: settings = {} } = options
+  const { observers, flaw: flaws = [] } = options
+  const nodes = options.nodes + (observers ?? 0)
+  const settings = { ...options.set, ...(observers !== undefined && { observers }) }
   const scenario = liveScenario(lab, { nodes, flaws, settings })
   const secret = await readSecret(options.secretFile)
   const ending = endingSignal()

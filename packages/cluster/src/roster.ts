@@ -33,13 +33,16 @@ const nameOf = (directory: string): string => join(directory, 'roster.json')
 export async function keepOnly(directory: string, id: NodeId): Promise<readonly string[]> {
   const lock = await lockDirectory(directory)
   try {
-    return await setAside(directory, id)
+    const aside = await setOthersAside(directory, id)
+    await writeRoster(directory, { v: 1, founders: 1, nodes: [{ id, joins: true }] })
+    return aside
   } finally {
     await lock.release()
   }
 }
 
-async function setAside(directory: string, id: NodeId): Promise<readonly string[]> {
+/** Gives the folders of all other nodes names that no node has, and returns these. Lock the directory first. */
+export async function setOthersAside(directory: string, id: NodeId): Promise<readonly string[]> {
   const folders = await readdir(directory, { withFileTypes: true })
   const others = folders.filter(
     (one) => one.isDirectory() && isNodeName(one.name) && one.name !== id,
@@ -50,7 +53,6 @@ async function setAside(directory: string, id: NodeId): Promise<readonly string[
     await rename(join(directory, name), join(directory, to))
     aside.push(to)
   }
-  await writeRoster(directory, { v: 1, founders: 1, nodes: [{ id, joins: true }] })
   return aside
 }
 

@@ -1,4 +1,6 @@
-import { TreeClient, type TreeOutcome } from '@lockstep/zab'
+import { randomUUID } from 'node:crypto'
+import { readSecret } from '@lockstep/cluster'
+import { TreeClient, type TreeOutcome, treeShapes } from '@lockstep/zab'
 import type { Command } from 'commander'
 import { wholeNumber } from '../terminal/arguments.ts'
 import { secretFileOption } from '../terminal/live-options.ts'
@@ -9,6 +11,7 @@ import { exit } from '../terminal/usage.ts'
 /** The options that every command of `zk` takes. */
 export interface ZkOptions extends ClusterOptions {
   readonly timeout: number
+  readonly authFile?: string
   readonly json?: boolean
 }
 
@@ -20,18 +23,28 @@ export function zkCommand(zk: Command, usage: string, text: string, example: str
     .option('--cluster <directory>', 'the directory of the cluster', '.lockstep/zk')
     .option('--timeout <ms>', 'how long to go on trying', wholeNumber(1, 600_000), 10_000)
     .addOption(secretFileOption())
+    .option('--auth-file <file>', 'holds a line user:password for each identity in ACLs; chmod 600')
     .option('--json', 'print JSON')
     .addHelpText('after', `\nExample:\n  lockstep zk ${example}`)
 }
 
 /** Does some work in a session of its own, which ends with the work. */
-export function withTree<Value>(
+export async function withTree<Value>(
   options: ZkOptions,
   work: (tree: TreeClient) => Promise<Value>,
 ): Promise<Value> {
-  return withCluster(options, { lab: 'zk', name: 'zk' }, async ({ port, file, signal }) => {
+  const credentials = (await readSecret(options.authFile))?.text.split(/\r?\n/) ?? []
+  // Servers know a client by its name, so nobody may guess the name.
+  const visitor = { lab: 'zk', name: `zk-${randomUUID()}`, shapes: treeShapes }
+  return withCluster(options, visitor, async ({ port, file, signal }) => {
     const nodes = file.nodes.map(({ id }) => id)
-    const tree = new TreeClient(port, { nodes, timeoutMs: options.timeout, signal })
+    const tree = new TreeClient(port, {
+      nodes,
+      timeoutMs: options.timeout,
+      secret: randomUUID(),
+      credentials,
+      signal,
+    })
     try {
       return await work(tree)
     } finally {

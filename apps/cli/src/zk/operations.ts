@@ -1,7 +1,8 @@
-import type { CreateOptions, Stat } from '@lockstep/zab'
+import { type Acl, type CreateOptions, type Stat, type Zxid, zxidHex } from '@lockstep/zab'
 import type { Command } from 'commander'
 import { wholeNumber } from '../terminal/arguments.ts'
 import { table } from '../terminal/output.ts'
+import { aclEntries } from './access.ts'
 import { operate, type ZkOptions, zkCommand } from './connection.ts'
 
 const version = wholeNumber(0, Number.MAX_SAFE_INTEGER)
@@ -10,6 +11,7 @@ interface CreateCommandOptions extends ZkOptions {
   readonly sequential?: boolean
   readonly container?: boolean
   readonly ttl?: number
+  readonly acl?: Acl
 }
 
 interface VersionOptions extends ZkOptions {
@@ -22,6 +24,11 @@ export function addOperations(zk: Command): void {
     .option('--sequential', 'add a number that no other child of the parent ever had')
     .option('--container', 'the node disappears after its last child')
     .option('--ttl <ms>', 'the node disappears after so long without a change', version)
+    .option(
+      '--acl <entry>',
+      'who may do what, such as auth::cdrwa; may be given more than once',
+      aclEntries,
+    )
     .action((path: string, data: string | undefined, options: CreateCommandOptions) =>
       operate(
         options,
@@ -93,16 +100,20 @@ function versioned(command: Command): Command {
   return command.option('--if <version>', 'only if the node has this version', version)
 }
 
-function createOptionsOf({ sequential, container, ttl }: CreateCommandOptions): CreateOptions {
+function createOptionsOf({ sequential, container, ttl, acl }: CreateCommandOptions): CreateOptions {
   const mode = container === true ? 'container' : 'persistent'
-  return { sequential: sequential === true, mode: ttl === undefined ? mode : { ttlMs: ttl } }
+  return {
+    sequential: sequential === true,
+    mode: ttl === undefined ? mode : { ttlMs: ttl },
+    ...(acl && { acl }),
+  }
 }
 
 function statLines(stat: Stat): readonly string[] {
   return table(
     Object.entries(stat).map(([name, value]) => [
       name,
-      typeof value === 'object' && value !== null ? Object.values(value).join(':') : String(value),
+      typeof value === 'object' && value !== null ? zxidHex(value as Zxid) : String(value),
     ]),
   )
 }

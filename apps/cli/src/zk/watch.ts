@@ -30,7 +30,11 @@ async function watch(path: string, options: WatchOptions): Promise<void> {
     const outcome = await tree.watch(path, show, { recursive })
     if (outcome.type === 'ok') {
       note(`Watching ${path}.`)
-      await ending
+      const over = new Promise<void>((resolve) => tree.ended.addEventListener('abort', resolve))
+      await Promise.race([ending, over])
+      if (!tree.ended.aborted) return
+      note('The session is over, so no more events come.')
+      process.exitCode = exit.unexpected
     } else {
       note(`${outcome.text}.`)
       process.exitCode = exit.unexpected

@@ -1,5 +1,7 @@
 import type { Command } from 'commander'
+import { addAccess } from './access.ts'
 import { addOperations } from './operations.ts'
+import { addRefounding } from './recover.ts'
 import { addWatch } from './watch.ts'
 
 export function addZk(program: Command): void {
@@ -12,4 +14,6 @@ export function addZk(program: Command): void {
     )
   addOperations(zk)
   addWatch(zk)
+  addAccess(zk)
+  addRefounding(zk)
 }
