@@ -1,7 +1,10 @@
 export type { Abort } from './core/client/abort.ts'
-export { RaftClient, type RaftClientOptions } from './core/client/client.ts'
+export type { CallOptions, ChangeOptions, ReadOptions } from './core/client/call-options.ts'
+export { RaftClient } from './core/client/client.ts'
 export type { MembershipOutcome } from './core/client/membership-outcome.ts'
-export type { FailureCode, Outcome } from './core/client/outcome.ts'
+export type { Failure, FailureCode, Outcome, UnknownCode } from './core/client/outcome.ts'
+export { RaftError } from './core/client/raft-error.ts'
+export type { RaftClientOptions, TryRaftClient } from './core/client/try-client.ts'
 export type { Command, Entry, Session } from './core/command.ts'
 export type {
   Address,
@@ -43,23 +46,26 @@ export type {
   TransferLeadership,
   Vote,
 } from './core/messages.ts'
-export { RaftNode, replicated } from './core/node.ts'
+export { type RaftNode, replicated } from './core/node.ts'
 export type { NodeContext } from './core/node-context.ts'
 export type { Role } from './core/node-state.ts'
 export type { WalEntry } from './core/persistent-state.ts'
 export { type Refounding, refound } from './core/refounding.ts'
-export { paper, type Rules } from './core/rules.ts'
 export type { SavedSnapshot } from './core/snapshot.ts'
 export type { StateMachine } from './core/state-machine.ts'
 export type { LogIndex, Term } from './core/term.ts'
 export type { RaftView } from './core/view.ts'
-export { StoreClient, type StoreClientOptions } from './store/client.ts'
+export { StoreClient, type WatchBatch } from './store/client.ts'
+export { bytesOfText, type TextOrBytes, textOfBytes } from './store/client/bytes.ts'
+export type { StoreClientOptions } from './store/client/connection.ts'
+export type { KeptLease, LeaseOptions } from './store/client/kept-lease.ts'
 export type { StoreOutcome } from './store/client/refused.ts'
-export type { WatchAnswer, Watching, WatchOptions } from './store/client/watching.ts'
+export type { Grant, GrantOptions, TryStoreClient } from './store/client/try-client.ts'
+export type { WatchAnswer, WatchOptions } from './store/client/watching.ts'
 export { type StoreConfig, storeDefaults, type StoreOptions } from './store/config.ts'
 export type { Change, KeyValue, Revision } from './store/key-value.ts'
 export type { Watch, WatchReply, WatchResult } from './store/messages.ts'
-export { replicatedStore, type StoreContext, StoreNode } from './store/node.ts'
+export { replicatedStore, type StoreContext, type StoreNode } from './store/node.ts'
 export type {
   AnswerTo,
   Compare,

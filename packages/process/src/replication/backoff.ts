@@ -1,5 +1,6 @@
 import type { Milliseconds } from '../context.ts'
 import type { Port } from '../ports.ts'
+import { type Signal, unlessAborted } from '../signal.ts'
 
 /** The longest pause is so many times the usual one. */
 const growthMax = 64
@@ -10,18 +11,23 @@ const growthMax = 64
  * step.
  */
 export class Backoff {
-  readonly #port: Pick<Port, 'sleep' | 'random'>
+  readonly #port: Port
   readonly #meanMs: Milliseconds
+  readonly #deadline: Milliseconds
   #growth = 1
 
-  constructor(port: Pick<Port, 'sleep' | 'random'>, meanMs: Milliseconds) {
+  /** No pause lasts beyond the deadline. */
+  constructor(port: Port, meanMs: Milliseconds, deadline: Milliseconds = Number.POSITIVE_INFINITY) {
+    this.#deadline = deadline
     this.#port = port
     this.#meanMs = meanMs
   }
 
   /** Waits after an answer of this type, or after none. */
-  async after(answer: string | undefined): Promise<void> {
+  async after(answer: string | undefined, signal?: Signal): Promise<void> {
     this.#growth = answer === 'overloaded' ? Math.min(growthMax, 2 * this.#growth) : 1
-    await this.#port.sleep(this.#growth * this.#meanMs * (0.5 + this.#port.random('backoff')))
+    const pauseMs = this.#growth * this.#meanMs * (0.5 + this.#port.random('backoff'))
+    const leftMs = Math.max(0, this.#deadline - this.#port.elapsed())
+    await unlessAborted(this.#port.sleep(Math.min(pauseMs, leftMs)), signal)
   }
 }

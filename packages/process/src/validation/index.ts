@@ -10,6 +10,7 @@ export {
   isPositive,
   isRecord,
   isText,
+  isWhole,
   type KnownFields,
   listOf,
   oneOf,
