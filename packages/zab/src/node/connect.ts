@@ -20,7 +20,7 @@ export interface ConnectTreeOptions extends Omit<TreeClientOptions, 'nodes' | 's
  * Connects to an ensemble and opens a session at a random server. The connections close when the session
  * ends. The client gets a name that nobody can guess, because servers know a client by its name.
  *
- * @throws {TreeError} if no server opens a session within `timeoutMs`.
+ * @throws {TreeError} if all servers refuse the client, or if none opens a session within `timeoutMs`.
  * @throws {RangeError} when the options cannot work.
  */
 export async function connectTree({

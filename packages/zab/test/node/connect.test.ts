@@ -1,9 +1,9 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { startNode } from '@lockstep/host'
+import { connectClient, startNode } from '@lockstep/host'
 import { temporaryDirectory } from '@lockstep/servers'
 import { expect, onTestFinished, test } from 'vitest'
-import { orThrow, treeServer, treeShapes } from '../../src/index.ts'
+import { orThrow, TreeClient, treeServer, treeShapes } from '../../src/index.ts'
 import { connectTree } from '../../src/node/index.ts'
 
 const patient = {
@@ -45,6 +45,20 @@ test('an ACL knows the address from which a client connects', async () => {
     { code: 'no-auth' },
   ])
   await client.close()
+})
+
+test('a client of another cluster hears why it is refused', async () => {
+  const connecting = connectTree({ ...patient, cluster: 'other', nodes: (await started()).nodes })
+  await expect(connecting).rejects.toThrow(/every server refuses this client: .*other/)
+})
+
+test('a session ends with its port', async () => {
+  const port = connectClient({ id: 'app', cluster: 'test', nodes: (await started()).nodes })
+  const client = new TreeClient(port, { ...patient, nodes: ['n1'] })
+  orThrow(await client.sync())
+  await port.close()
+  expect(await client.get('/')).toMatchObject({ code: 'closed' })
+  expect(client.ended.aborted).toBe(true)
 })
 
 test('old logs and snapshots are purged', async () => {

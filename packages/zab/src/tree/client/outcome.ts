@@ -3,7 +3,13 @@ import type { ServerRefusal, TreeResult } from '../messages.ts'
 import type { TreeAnswer, TreeRefusal } from '../operation.ts'
 
 /** Why an operation certainly had no effect. */
-export type TreeFailure = TreeRefusal | ServerRefusal | 'no-answer' | 'aborted'
+export type TreeFailure =
+  | TreeRefusal
+  | ServerRefusal
+  | 'no-answer'
+  | 'aborted'
+  | 'closed'
+  | 'refused'
 
 /** How an operation on the tree ended. */
 export type TreeOutcome<Value> =
@@ -42,6 +48,8 @@ const texts: Readonly<Record<TreeFailure, string>> = {
   'bad-operation': 'the operation is too large, or not valid',
   'too-large': 'the names of the children are longer than the setting answerMax allows',
   'no-answer': 'no server answers',
+  closed: 'the port of the client is closed',
+  refused: 'every server refuses this client',
   aborted: 'the client was told to stop',
 }
 

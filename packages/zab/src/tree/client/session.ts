@@ -147,6 +147,7 @@ export class ClientSession {
     while (!this.ended.aborted && this.isInUse) {
       const refusal = await this.#use(inTurn(this.#settings.nodes, this.#turn++))
       if (refusal === undefined || this.ended.aborted) continue
+      if (this.#port.isClosed === true) return this.end(failed('closed'))
       if (refusal.type === 'failed') {
         if (refusal.code === 'session-expired') return this.end(refusal)
         this.#reason = refusal
@@ -168,7 +169,8 @@ export class ClientSession {
       credentials,
     }
     const reply = asTreeReply(await this.#port.call(node, request, attemptTimeoutMs))
-    const outcome = reply === undefined ? unknown : outcomeOfResult(reply.result, reply.zxid)
+    const outcome =
+      reply === undefined ? this.#silence() : outcomeOfResult(reply.result, reply.zxid)
     if (outcome.type !== 'ok') return outcome
     if (outcome.value.type !== 'session' || this.ended.aborted) return unknown
     const { session, connection, timeoutMs: sessionTimeoutMs } = outcome.value
@@ -185,6 +187,14 @@ export class ClientSession {
     this.#sendSoon()
     await this.#line.run()
     return undefined
+  }
+
+  /** What it means that a server did not answer. If all refuse the connection, it is no use to wait. */
+  #silence(): Setback {
+    const refusals = this.#settings.nodes.map((node) => this.#port.refusalBy?.(node))
+    if (refusals.includes(undefined)) return unknown
+    const outcome = failed('refused')
+    return { ...outcome, text: `${outcome.text}: ${refusals[0]?.message}` }
   }
 
   /** Sends once the running code has made all of its calls, so that they share a message. */
