@@ -1,6 +1,6 @@
 export { type Outcome, ZabClient, type ZabClientOptions } from './core/client.ts'
 export { type ZabConfig, zabDefaults, type ZabOptions } from './core/config.ts'
-export { broadcast, ZabNode } from './core/node.ts'
+export { broadcast, type ZabNode } from './core/node.ts'
 export type { NodeContext } from './core/node-context.ts'
 export { type EnsembleRefounding, refoundEnsemble } from './core/refounding.ts'
 export type { Now, Primary, StateMachine } from './core/state-machine.ts'

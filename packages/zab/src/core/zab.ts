@@ -46,6 +46,8 @@ export class Zab {
   readonly #leaps: Leaps
   /** What the server does with others; `undefined` while it looks for a leader. */
   #work: Leading | Following | undefined
+  /** The first packets of servers that chose this one before it knew that it won. */
+  readonly #early = new Map<NodeId, Linked>()
   #needsSnapshot = false
   #channels: number
   #delivered: Delivered[] = []
@@ -209,6 +211,7 @@ export class Zab {
     const { currentEpoch: epoch, history, memory } = this.storage
     const { zxid } = history.last
     const own: Vote = { leader: this.#context.id, epoch, zxid, founding: ensembleOf(memory) }
+    this.#early.clear()
     this.#context.clearTimer(tickTimer)
     this.election.begin(this.#isVoter ? own : null)
   }
@@ -224,6 +227,7 @@ export class Zab {
       if (this.#isRetired) this.#work.retire()
       // Without others, this server is a majority.
       this.#end(this.#work.begin())
+      for (const [from, first] of this.#early) this.onLinked(from, first)
       return
     }
     const channel = this.#open(leader, 0)
@@ -252,7 +256,8 @@ export class Zab {
   }
 
   /** The channel of a message. A first packet opens one if this server leads. */
-  #channelOf(from: NodeId, { type, link }: Linked): Channel | undefined {
+  #channelOf(from: NodeId, message: Linked): Channel | undefined {
+    const { type, link } = message
     const work = this.#work
     const known = work instanceof Leading ? work.channelTo(from) : work?.channel
     if (known !== undefined && known.peer === from && known.isFor(link)) return known
@@ -263,8 +268,8 @@ export class Zab {
       work.open(channel)
       return channel
     }
-    // The other server may have chosen its leader earlier than this one. It will ask again.
-    if (type !== 'Closed' && !(isFirst && work === undefined)) this.#refuse(from, link)
+    if (isFirst && work === undefined) this.#early.set(from, message)
+    else if (type !== 'Closed') this.#refuse(from, link)
     return undefined
   }
 

@@ -18,6 +18,13 @@ describe('a leader', () => {
     expect(n1.heard('n2').at(-1)).toMatchObject({ type: 'LeaderInfo', epoch: 1 })
   })
 
+  it('answers followers that chose it before its own election was over', () => {
+    const n1 = new Driven()
+    for (const peer of ['n2', 'n3']) n1.say(peer, blank)
+    n1.elect()
+    expect(n1.heard('n2')).toMatchObject([{ type: 'LeaderInfo' }])
+  })
+
   it('believes no follower that has accepted an epoch which nobody can have reached', () => {
     const n1 = new Driven()
     n1.elect()

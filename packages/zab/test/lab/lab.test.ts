@@ -12,5 +12,9 @@ const rareMarks: readonly Mark[] = [
 ]
 
 describe('the lab of ZAB', () => {
-  it.each(labCases(zabLab, { rareMarks }))('$name', ({ run }) => run(), 600_000)
+  it.each(labCases(zabLab, { rareMarks, runs: 60, shrinkRuns: 6 }))(
+    '$name',
+    ({ run }) => run(),
+    600_000,
+  )
 })

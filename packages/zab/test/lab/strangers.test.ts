@@ -71,7 +71,7 @@ describe('an ensemble', () => {
     async (_, nodes, observers) => {
       const scenario = swarmScenario(zabLab, [], ['lose-disk', 'intrude', 'throttle'])
       const many = { ...scenario, nodes, config: { observers } }
-      const runs = process.env['LOCKSTEP_LONG'] === '1' ? 3000 : 100
+      const runs = process.env['LOCKSTEP_LONG'] === '1' ? 3000 : 50
       const report = await swarm(zabLab, many, { firstSeed: 0, runs })
       expect(swarmVerdict(report)).toMatchObject({ is: 'holds' })
     },

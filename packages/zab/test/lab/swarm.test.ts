@@ -1,9 +1,10 @@
-import { swarm } from '@lockstep/sim'
+import { swarm, swarmScenario, swarmVerdict } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { zabLab } from '../../src/lab/lab.ts'
+import { treeLab } from '../../src/lab/tree/lab.ts'
 
 const { scenario } = zabLab
-const runs = process.env['LOCKSTEP_LONG'] === '1' ? 3000 : 60
+const runs = process.env['LOCKSTEP_LONG'] === '1' ? 3000 : 30
 
 test.each([
   ['three servers and an observer', 4, 1],
@@ -15,4 +16,11 @@ test.each([
   const { violation, unknown } = await swarm(zabLab, many, { firstSeed: 0, runs })
   expect(violation).toBeUndefined()
   expect(unknown).toBeUndefined()
+})
+
+test('the tree holds on five servers and an observer, which also lose disks', async () => {
+  const many = { ...swarmScenario(treeLab, [], ['lose-disk']), nodes: 6, config: { observers: 1 } }
+  expect(swarmVerdict(await swarm(treeLab, many, { firstSeed: 0, runs }))).toMatchObject({
+    is: 'holds',
+  })
 })

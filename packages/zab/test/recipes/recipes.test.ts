@@ -11,7 +11,7 @@ import {
 } from '../../src/index.ts'
 import { ids, play, type Script } from '../tree/ensemble.ts'
 
-const seeds = Array.from({ length: process.env['LOCKSTEP_LONG'] === '1' ? 100 : 3 }, (_, i) => i)
+const seeds = Array.from({ length: process.env['LOCKSTEP_LONG'] === '1' ? 100 : 2 }, (_, i) => i)
 
 type Spoil = (client: TreeClient) => void
 

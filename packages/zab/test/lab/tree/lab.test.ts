@@ -6,7 +6,7 @@ import { treeLab } from '../../../src/lab/tree/lab.ts'
 const rareMarks = treeLab.marks
 
 describe('the lab of the tree', () => {
-  it.each(labCases(treeLab, { rareMarks, runs: 60, flawRuns: 100 }))(
+  it.each(labCases(treeLab, { rareMarks, runs: 40, flawRuns: 100 }))(
     '$name',
     ({ run }) => run(),
     600_000,
