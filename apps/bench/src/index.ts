@@ -79,9 +79,10 @@ export const benches: Readonly<Record<string, Bench>> = {
       connections: 4,
       keys: 10_000,
       rounds: 5,
-      warmUpMs: 300,
-      measureMs: 800,
-      failOvers: 5,
+      warmUpMs: 150,
+      measureMs: 550,
+      // ZooKeeper needs its whole timeout to notice a leader that stands still.
+      failOvers: { crash: 5, pause: 1 },
     })
   },
   'raft-core': async () => {

@@ -10,8 +10,10 @@ const nodes = 3
 /** A replicated store of ours, and how a client uses it. */
 export interface LiveProgram {
   readonly lab: Lab
+  /** The program of a node, if it is not that of the playground. */
+  readonly file?: string
   readonly shapes?: ClientOptions['shapes']
-  /** Makes a lane with a session of its own. */
+  /** Makes a lane over a connection. */
   laneOf(port: LiveClient, ids: readonly string[]): Lane
 }
 
@@ -33,10 +35,10 @@ export class LiveStore {
     program: LiveProgram,
     settings: Readonly<Record<string, unknown>> = {},
   ): Promise<LiveStore> {
-    const { lab } = program
+    const { lab, file } = program
     const directory = await temporaryDirectory('lockstep-bench-')
     const cluster = await Cluster.start({
-      program: nodeProgram(lab.name),
+      program: { ...nodeProgram(lab.name), ...(file !== undefined && { file }) },
       lab,
       cluster: 'bench',
       nodes,
@@ -46,7 +48,7 @@ export class LiveStore {
     return new LiveStore(program, cluster, directory)
   }
 
-  /** Opens connections, and lanes that share them. Each lane has a session of its own. */
+  /** Opens connections, and lanes that share them. */
   async open(connections: number, lanes: number): Promise<readonly Lane[]> {
     const ports = Array.from({ length: connections }, () => this.#connect())
     const opened: Lane[] = []
@@ -63,9 +65,13 @@ export class LiveStore {
    * Kills the leader, or lets it stand still. Resolves with the time until the next put of a lane is
    * acknowledged.
    */
-  async failOver(lane: Lane, how: 'crash' | 'pause' = 'crash'): Promise<number> {
+  async failOver(lane: Pick<Lane, 'put'>, how: 'crash' | 'pause' = 'crash'): Promise<number> {
     const leader = await holderOf(this.#cluster, this.#program.lab, 'leader')
-    if (leader === undefined) throw new Error('nobody leads')
+    if (leader === undefined) {
+      // A busy machine has caused an election. A put ends when it is over.
+      await lane.put('before', how)
+      return this.failOver(lane, how)
+    }
     const began = performance.now()
     await this.#cluster.apply({ do: how, node: leader })
     await lane.put('after', how)

@@ -2,8 +2,10 @@
 export interface Lane {
   /** Resolves when the write is acknowledged, and rejects if that is unknown. */
   put(key: string, value: string): Promise<void>
-  /** A linearizable read. */
+  /** The usual read of the store. */
   get(key: string): Promise<void>
+  /** Adds a node whose name begins with the key. Only a tree has this. */
+  create?(key: string, value: string): Promise<void>
 }
 
 export type Operation = keyof Lane
@@ -61,11 +63,12 @@ export async function measure(
   const over = edge(warmUpMs + measureMs, () => edges.ends())
   let next = 0
   const loop = async (lane: Lane): Promise<void> => {
+    const operate = lane[operation]?.bind(lane)
+    if (operate === undefined) throw new Error(`this store has no ${operation}`)
     for (let began = performance.now(); began < until; ) {
       // A fixed stride through the keys spreads them out, and is the same for every store.
       next = (next + 61_803) % keys
-      const key = keyAt(next)
-      await (operation === 'put' ? lane.put(key, value) : lane.get(key))
+      await operate(keyAt(next), value)
       const ended = performance.now()
       if (ended >= from && ended <= until) latencies.push(ended - began)
       began = ended

@@ -10,14 +10,14 @@ import type { Answer, Asked, Load, Round, SideOptions } from './side.ts'
 const answer = (message: Answer): void => void process.send?.(message)
 
 async function serve(options: SideOptions): Promise<void> {
-  const { of, lanes: most, connections, keys, span } = options
+  const { of, lanes: most, ownLanes, connections, keys, span } = options
   const store = await stores[of]()
   const end = (): void => void store.stop().finally(() => process.exit())
   process.once('disconnect', end)
   // The process that asked may be gone by the time the store runs.
   if (!process.connected) return end()
   const lanes = {
-    own: await store.open(most, most),
+    own: await store.open(ownLanes, ownLanes),
     pipelined: await store.open(connections, most),
   }
   await fill(lanes.pipelined, keys)

@@ -9,6 +9,8 @@ export interface SideOptions {
   readonly of: StoreName
   /** The most operations under way. */
   readonly lanes: number
+  /** The most operations under way that each have a connection of their own. */
+  readonly ownLanes: number
   /** How many connections share the operations when they are pipelined. */
   readonly connections: number
   readonly keys: number

@@ -1,5 +1,5 @@
 import { isInstalled, type ServerKind } from '@lockstep/servers'
-import type { Span } from './load.ts'
+import type { Operation, Span } from './load.ts'
 import { median, medianRatio } from './rounds.ts'
 import { type Load, type Round, Side } from './side.ts'
 import type { StoreName } from './stores.ts'
@@ -38,6 +38,14 @@ export interface LoadsOptions extends Span {
   readonly rounds: number
 }
 
+/** What differs between the benches. */
+interface Plan {
+  /** How more than one operation is under way. */
+  readonly shapes: readonly Load['shape'][]
+  /** Operations that make the store grow. They come after the memory, so both sides then hold the same. */
+  readonly growing: readonly Operation[]
+}
+
 type Measuring = Omit<Load, 'others'>
 
 /** The rounds of one load, for each side. */
@@ -55,28 +63,45 @@ export async function benchLoads(
   ours: StoreName,
   theirs: StoreName & ServerKind,
   options: LoadsOptions,
+  { shapes, growing }: Plan = { shapes: ['pipelined', 'own'], growing: [] },
 ): Promise<readonly Compared[]> {
   const { outstanding: depths, connections, keys, warmUpMs, measureMs } = options
-  const of = { lanes: Math.max(...depths), connections, keys, span: { warmUpMs, measureMs } }
+  const of = {
+    lanes: Math.max(...depths),
+    ownLanes: shapes.includes('own') ? Math.max(...depths) : 1,
+    connections,
+    keys,
+    span: { warmUpMs, measureMs },
+  }
   const sides = [await Side.start({ of: ours, ...of })]
   try {
     if (isInstalled(theirs)) sides.push(await Side.start({ of: theirs, ...of }))
-    const outcomes = loadsOf(depths).map((load): Outcome => ({ load, ours: [], theirs: [] }))
-    for (let round = 0; round <= options.rounds; round++)
-      for (const outcome of outcomes) await measureOnce(sides, outcome, round)
-    const rows = outcomes.flatMap((outcome) => comparisonsOf(outcome, connections))
-    return [...rows, ...memoryOf(await Promise.all(sides.map((side) => side.memory())))]
+    const compare = async (operations: readonly Operation[]): Promise<readonly Compared[]> => {
+      const outcomes = loadsOf(operations, depths, shapes).map(
+        (load): Outcome => ({ load, ours: [], theirs: [] }),
+      )
+      for (let round = 0; round <= options.rounds; round++)
+        for (const outcome of outcomes) await measureOnce(sides, outcome, round)
+      return outcomes.flatMap((outcome) => comparisonsOf(outcome, connections))
+    }
+    const rows = await compare(['put', 'get'])
+    const memory = memoryOf(await Promise.all(sides.map((side) => side.memory())))
+    return [...rows, ...(await compare(growing)), ...memory]
   } finally {
     await Promise.all(sides.map((side) => side.stop()))
   }
 }
 
-function loadsOf(depths: readonly number[]): readonly Measuring[] {
-  return (['put', 'get'] as const).flatMap((operation) =>
+function loadsOf(
+  operations: readonly Operation[],
+  depths: readonly number[],
+  shapes: Plan['shapes'],
+): readonly Measuring[] {
+  return operations.flatMap((operation) =>
     depths.flatMap((outstanding): readonly Measuring[] => {
       const own = { shape: 'own', operation, outstanding } as const
       // Both shapes are the same for one operation at a time.
-      return outstanding === 1 ? [own] : [{ ...own, shape: 'pipelined' }, own]
+      return outstanding === 1 ? [own] : shapes.map((shape) => ({ shape, operation, outstanding }))
     }),
   )
 }

@@ -1,6 +1,9 @@
+import { fileURLToPath } from 'node:url'
 import { StoreClient, storeShapes } from '@lockstep/raft'
 import { labNamed } from '@lockstep/playground/areas'
-import { TreeClient, type TreeOutcome } from '@lockstep/zab'
+import type { Port } from '@lockstep/process'
+import { inTurn } from '@lockstep/process/replication'
+import { orThrow, TreeClient, treeShapes } from '@lockstep/zab'
 import { EtcdStore } from './etcd-store.ts'
 import { type LiveProgram, LiveStore } from './live-store.ts'
 import type { Lane } from './load.ts'
@@ -21,23 +24,48 @@ export const raftProgram = (): LiveProgram => ({
   },
 })
 
-/** The tree of ZAB. A read is answered by one server from its own state, as in ZooKeeper. */
-export const treeProgram = (): LiveProgram => ({
-  lab: labNamed('zk'),
-  laneOf: (port, nodes) => {
-    const client = new TreeClient(port, { nodes, timeoutMs })
-    return {
-      put: async (key, value) => {
+/**
+ * The tree of ZAB, used as ZooKeeper is: each connection is one session at one server, and that server
+ * answers reads from its own state.
+ */
+export function treeProgram(): LiveProgram {
+  const sessions = new Map<Port, TreeClient>()
+  return {
+    lab: labNamed('zk'),
+    file: fileURLToPath(new URL('./tree-node.ts', import.meta.url)),
+    shapes: treeShapes,
+    laneOf: (port, nodes) => {
+      const options = {
+        nodes: [inTurn(nodes, sessions.size)],
+        timeoutMs,
+        sessionTimeoutMs: timeoutMs,
+      }
+      const client = sessions.get(port) ?? new TreeClient(port, options)
+      sessions.set(port, client)
+      return laneOfTree(client)
+    },
+  }
+}
+
+function laneOfTree(client: TreeClient): Lane {
+  return {
+    async put(key, value) {
+      for (;;) {
         const outcome = await client.set(`/${key}`, value)
-        const isMissing = outcome.type === 'failed' && outcome.code === 'no-node'
-        const made = isMissing ? await client.create(`/${key}`, value) : outcome
-        const isThere = made.type === 'failed' && made.code === 'node-exists'
-        if (!isThere) acknowledged(made)
-      },
-      get: async (key) => acknowledged(await client.get(`/${key}`)),
-    }
-  },
-})
+        if (outcome.type === 'ok') return
+        if (outcome.type === 'unknown') continue
+        if (outcome.code !== 'no-node') throw new Error(outcome.text)
+        if ((await client.create(`/${key}`, value)).type === 'ok') return
+      }
+    },
+    get: async (key) => void orThrow(await client.get(`/${key}`)),
+    async create(key, value) {
+      const outcome = await client.create(`/${key}-`, value, { sequential: true })
+      if (outcome.type === 'unknown') await this.create?.(key, value)
+      else orThrow(outcome)
+    },
+  }
+}
 
 /** Three processes of a store, and lanes to them. */
 export interface Store {
@@ -56,7 +84,3 @@ export const stores = {
 
 /** The name of a store. */
 export type StoreName = keyof typeof stores
-
-function acknowledged(outcome: TreeOutcome<unknown>): void {
-  if (outcome.type !== 'ok') throw new Error(`not acknowledged: ${outcome.text}`)
-}

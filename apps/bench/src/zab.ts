@@ -6,7 +6,8 @@ import { treeProgram } from './stores.ts'
 import { ZooKeeperStore } from './zookeeper-store.ts'
 
 export interface ZabBenchOptions extends LoadsOptions {
-  readonly failOvers: number
+  /** How often the leader is killed, and how often it stands still. */
+  readonly failOvers: { readonly crash: number; readonly pause: number }
 }
 
 /** What happens to the leader, for each side. */
@@ -16,29 +17,42 @@ const failures = [
 ] as const
 
 /**
- * Compares three of our processes with three ZooKeepers on this machine: writes, reads from one
- * server, the memory of a node, and the time from the loss of the leader to the next write. Both
+ * Compares three of our processes with three ZooKeepers on this machine: puts (sets), reads from
+ * one server, creates, the memory of a node, and the time from the loss of the leader to the next write. Both
  * sides sync before they acknowledge.
  */
 export async function benchZab(
   options: ZabBenchOptions,
 ): Promise<readonly StoreRow<'zookeeper'>[]> {
-  const loads = await benchLoads('zab', 'zookeeper', options)
+  const loads = await benchLoads('zab', 'zookeeper', options, {
+    shapes: ['pipelined'],
+    growing: ['create'],
+  })
   const ours = await LiveStore.start(treeProgram())
-  const theirs = isInstalled('zookeeper') ? await ZooKeeperStore.start() : undefined
+  let theirs: ZooKeeperStore | undefined
   try {
-    const [lane] = await ours.open(1, 1)
-    if (lane === undefined) throw new Error('no lane was opened')
+    if (isInstalled('zookeeper')) theirs = await ZooKeeperStore.start()
+    // Each server has a client, and the first answer counts.
+    const lanes = await ours.open(3, 3)
+    const puts = (key: string, value: string) => lanes.map((one) => one.put(key, value))
+    const lane = { put: (key: string, value: string) => Promise.any(puts(key, value)) }
     const rows = [...loads]
     for (const failure of failures) {
       const own: number[] = []
       const other: number[] = []
-      for (let trial = 0; trial < options.failOvers; trial++) {
+      for (let trial = 0; trial < options.failOvers[failure.ours]; trial++) {
         own.push(await ours.failOver(lane, failure.ours))
+        await Promise.allSettled(puts('after', 'all are back'))
         if (theirs !== undefined) other.push(await theirs.failOver(failure.theirs))
       }
       const theirMedian = theirs === undefined ? undefined : median(other)
-      rows.push(compared(`${failure.figure} to next put, ms`, median(own), theirMedian))
+      rows.push(
+        compared(
+          `${failure.figure} to next put, each with its defaults, ms`,
+          median(own),
+          theirMedian,
+        ),
+      )
     }
     return rowsOf(rows, 'zookeeper')
   } finally {

@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type RunningServer, startZooKeepers, zooKeeperLeader } from '@lockstep/servers'
-import { type Client, createClient, Exception } from 'node-zookeeper-client'
+import { type Client, CreateMode, createClient, Exception } from 'node-zookeeper-client'
 import type { Lane } from './load.ts'
 
+/** The pause between two attempts. By default the client waits up to a second, which is not ZooKeeper's time. */
 const probeMs = 5
 
 /** Three members of the ZooKeeper that is installed, and lanes that share connections to them. */
@@ -14,9 +15,9 @@ export class ZooKeeperStore {
     this.#members = members
   }
 
-  /** The members have the tick of ZooKeeper's own example, on which its timeouts rest. */
+  /** The members have the timeouts of ZooKeeper's own example, and the Java of its own start script. */
   static async start(): Promise<ZooKeeperStore> {
-    const settings = { tickTime: '2000', initLimit: '10', syncLimit: '5' }
+    const settings = { tickTime: '2000', initLimit: '10', syncLimit: '5', JVMFLAGS: '-Xmx1000m' }
     return new ZooKeeperStore(await startZooKeepers(3, { settings }))
   }
 
@@ -41,20 +42,15 @@ export class ZooKeeperStore {
     const lanes = await Promise.all(others.map(async ({ url }) => laneOf(await this.#connect(url))))
     const began = performance.now()
     process.kill(leader.pid, signal)
-    const writing = lanes.map(async (lane) => {
-      for (;;) {
-        try {
-          return await lane.put('after the crash', signal)
-        } catch {
-          await sleep(probeMs)
-        }
-      }
-    })
+    const writing = lanes.map(putAtLast)
     await Promise.race(writing)
     const took = performance.now() - began
     if (signal === 'SIGSTOP') process.kill(leader.pid, 'SIGCONT')
     else await leader.restart()
     await Promise.all(writing)
+    // The next trial begins with three members that agree on their leader.
+    await putAtLast(laneOf(await this.#connect(leader.url)))
+    for (const client of this.#clients.splice(0)) client.close()
     return took
   }
 
@@ -74,8 +70,18 @@ export class ZooKeeperStore {
   }
 }
 
+async function putAtLast(lane: Lane): Promise<void> {
+  for (;;) {
+    try {
+      return await lane.put('after', 'a failure')
+    } catch {
+      await sleep(probeMs)
+    }
+  }
+}
+
 async function connected(url: string): Promise<Client> {
-  const client = createClient(url, { sessionTimeout: 30_000 })
+  const client = createClient(url, { sessionTimeout: 40_000, spinDelay: probeMs })
   await new Promise<void>((resolve) => {
     client.once('connected', resolve)
     client.connect()
@@ -105,6 +111,13 @@ function laneOf(client: Client): Lane {
         })
       })
     },
+    create: (key, value) =>
+      new Promise((resolve, reject) => {
+        client.create(`/${key}-`, Buffer.from(value), CreateMode.PERSISTENT_SEQUENTIAL, (error) => {
+          if (error === null || error === undefined) resolve()
+          else reject(error)
+        })
+      }),
     get: (key) =>
       new Promise((resolve, reject) => {
         client.getData(`/${key}`, (error) => {

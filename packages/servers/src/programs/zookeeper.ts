@@ -14,10 +14,12 @@ const archives = ['/usr/share/java/zookeeper.jar', '/usr/share/java/slf4j-simple
 const sessions = { tickTime: '100', maxSessionTimeout: '120000' }
 /** Members of an ensemble may take ten seconds to find each other, and be silent for five. */
 const patience = { initLimit: '100', syncLimit: '50' }
+/** This Java starts quickly and stays small. It never reaches its full speed, so it suits no bench. */
+const light = '-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1'
 
 /**
  * A ZooKeeper. Its settings are those of `zoo.cfg`, and `myid`, which makes it a member of an
- * ensemble.
+ * ensemble. `JVMFLAGS` replaces the options of Java.
  */
 export const zookeeper: ServerProgram = {
   ports: 1,
@@ -27,7 +29,11 @@ export const zookeeper: ServerProgram = {
     findProgram('java'),
     ...archives.map((path) => (existsSync(path) ? path : undefined)),
   ],
-  command: async ({ directory, ports: [port], settings: { myid, ...settings } }) => {
+  command: async ({
+    directory,
+    ports: [port],
+    settings: { myid, JVMFLAGS = light, ...settings },
+  }) => {
     const configuration = join(directory, 'zoo.cfg')
     const dataDir = join(directory, 'data')
     await mkdir(dataDir, { recursive: true })
@@ -45,7 +51,7 @@ export const zookeeper: ServerProgram = {
     return {
       file: findProgram('java') ?? 'java',
       arguments: [
-        ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', archives.join(':')],
+        [...JVMFLAGS.split(' '), '-cp', archives.join(':')],
         ['-Dorg.slf4j.simpleLogger.defaultLogLevel=warn'],
         ['org.apache.zookeeper.server.quorum.QuorumPeerMain', configuration],
       ].flat(),
