@@ -18,7 +18,7 @@ test.each<[disks: string, views: Record<string, object>, areThey: boolean]>([
 )
 
 test('a swarm leaves three voters enough disks, although two of them are a minority of all servers', async () => {
-  const faults = { everyMs: 100, kinds: { 'lose-disk': 1 } }
+  const faults = { everyMs: 100, kinds: { 'lose-disk': 1 }, settings: false }
   const scenario = { ...zabLab.scenario, nodes: 5, config: { observers: 2 }, faults }
   const verdictOf = async (lab: typeof zabLab) =>
     swarmVerdict(await swarm(lab, scenario, { firstSeed: 0, runs: 15 })).is
