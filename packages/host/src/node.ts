@@ -270,6 +270,7 @@ class HostNode implements RunningNode {
       turn: this.#turn,
       log,
       send: (to, message, cause) => this.#router.send(to, message, cause),
+      addressOf: (client) => this.#router.addressOf(client),
       locate: (addresses) => this.#router.locate(addresses),
       onFailed: (error) => this.fail(error),
     })

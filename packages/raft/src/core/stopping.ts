@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
+import { hasQuorum } from '@lockstep/process/replication'
 import { isMember } from './configuration.ts'
-import { hasQuorum } from './quorum.ts'
 import type { Raft } from './raft.ts'
 
 type Stopped = Pick<Raft, 'role' | 'leader' | 'log' | 'transferTarget' | 'transfer'>

@@ -1,4 +1,4 @@
-import { hasQuorum } from '../core/quorum.ts'
+import { hasQuorum } from '@lockstep/process/replication'
 import { paper, type Rules } from '../core/rules.ts'
 
 /**

@@ -11,9 +11,9 @@
  * systems', 2011. As in ZooKeeper, the election finds the server with the latest history, so that
  * history is the leader's own and travels in one direction only.
  */
-import { assert, type NodeId, type RecoveredState } from '@lockstep/process'
+import { assert, type NodeId, type RecoveredState, Refusal } from '@lockstep/process'
 import { Channel } from './channel.ts'
-import { isMember, type ZabConfig, type ZabOptions } from './config.ts'
+import { areSameVoters, isMember, type ZabConfig, type ZabOptions } from './config.ts'
 import { decideTimer, Election, voteTimer } from './election.ts'
 import { Following } from './following.ts'
 import { ensembleOf } from './founding.ts'
@@ -24,7 +24,6 @@ import type { NodeContext } from './node-context.ts'
 import type { Delivered, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import type { Settlement } from './settled.ts'
-import { sizeOf } from './shape.ts'
 import { type DiskRecord, type SavedSnapshot, Storage } from './storage.ts'
 
 /** The timer of all channels. */
@@ -47,6 +46,8 @@ export class Zab {
   readonly #leaps: Leaps
   /** What the server does with others; `undefined` while it looks for a leader. */
   #work: Leading | Following | undefined
+  /** The first packets of servers that chose this one before it knew that it won. */
+  readonly #early = new Map<NodeId, Linked>()
   #needsSnapshot = false
   #channels: number
   #delivered: Delivered[] = []
@@ -64,7 +65,7 @@ export class Zab {
     this.#rules = rules
     this.#replica = replica
     this.#leaps = new Leaps(context, rules)
-    this.storage = new Storage(context)
+    this.storage = new Storage(context, config.voters)
     this.election = new Election(context, config, rules)
     // After the loss of a disk the incarnations begin anew, so each one begins at a place of its own.
     const first = Math.floor((context.random('channels') * channelsMax) / 2)
@@ -101,6 +102,11 @@ export class Zab {
 
   start(saved: RecoveredState<DiskRecord, SavedSnapshot>): void {
     this.storage.replay(saved)
+    const { voters } = this.storage
+    if (!areSameVoters(voters, this.#config.voters)) {
+      const text = `this disk belongs to an ensemble of the voters ${voters.join(', ')}. Start the server with these voters.`
+      throw new Refusal('other-voters', text)
+    }
     if (saved.snapshot !== undefined) this.#replica.restore(saved.snapshot)
     this.#snapshotAt = this.#replica.applied.index
     this.#look()
@@ -170,9 +176,7 @@ export class Zab {
     if (work === undefined || !this.isServing || this.#isRetired) return 'not-serving'
     if (work instanceof Following) {
       if (!this.#replica.isOperation(op)) return 'bad-operation'
-      if (!work.channel.hasRoom) return 'overloaded'
-      work.channel.send({ type: 'Request', request, op }, sizeOf(op, Number.POSITIVE_INFINITY))
-      return undefined
+      return work.forward({ request, op }) ? undefined : 'overloaded'
     }
     const code = work.refusalOf(op)
     if (code !== undefined) return code
@@ -207,6 +211,7 @@ export class Zab {
     const { currentEpoch: epoch, history, memory } = this.storage
     const { zxid } = history.last
     const own: Vote = { leader: this.#context.id, epoch, zxid, founding: ensembleOf(memory) }
+    this.#early.clear()
     this.#context.clearTimer(tickTimer)
     this.election.begin(this.#isVoter ? own : null)
   }
@@ -222,6 +227,7 @@ export class Zab {
       if (this.#isRetired) this.#work.retire()
       // Without others, this server is a majority.
       this.#end(this.#work.begin())
+      for (const [from, first] of this.#early) this.onLinked(from, first)
       return
     }
     const channel = this.#open(leader, 0)
@@ -250,7 +256,8 @@ export class Zab {
   }
 
   /** The channel of a message. A first packet opens one if this server leads. */
-  #channelOf(from: NodeId, { type, link }: Linked): Channel | undefined {
+  #channelOf(from: NodeId, message: Linked): Channel | undefined {
+    const { type, link } = message
     const work = this.#work
     const known = work instanceof Leading ? work.channelTo(from) : work?.channel
     if (known !== undefined && known.peer === from && known.isFor(link)) return known
@@ -261,8 +268,8 @@ export class Zab {
       work.open(channel)
       return channel
     }
-    // The other server may have chosen its leader earlier than this one. It will ask again.
-    if (type !== 'Closed' && !(isFirst && work === undefined)) this.#refuse(from, link)
+    if (isFirst && work === undefined) this.#early.set(from, message)
+    else if (type !== 'Closed') this.#refuse(from, link)
     return undefined
   }
 
@@ -273,13 +280,15 @@ export class Zab {
 
   #compact(): void {
     const { index } = this.#replica.applied
-    const { snapshotTxns, snapshotBytes, keepTxns } = this.#config
+    const { snapshotTxns, snapshotBytes, snapshotSizeFactor, keepTxns } = this.#config
     const { history } = this.storage
     const since = Math.max(this.#snapshotAt, history.base.index)
-    const bytes = history.bytesAfter(since) - history.bytesAfter(index)
-    if (index - since < snapshotTxns && bytes < snapshotBytes) return
+    const bytes = history.bytesBetween(since, index)
+    const logBytes = Math.min(snapshotBytes, snapshotSizeFactor * this.#replica.bytes)
+    if (bytes < (index - since < snapshotTxns ? snapshotBytes : logBytes)) return
     this.#snapshotAt = index
-    this.storage.compact(this.#replica.state, bytes < snapshotBytes ? keepTxns : 0)
+    const keep = Math.max(bytes < snapshotBytes ? keepTxns : 0, history.countBack(index, logBytes))
+    this.storage.compact(this.#replica.state, keep)
     this.#context.mark('took a snapshot', { index })
   }
 }

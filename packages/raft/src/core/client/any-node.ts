@@ -1,7 +1,7 @@
-import type { Message, Milliseconds, Port } from '@lockstep/process'
-import { type Abort, unlessAborted } from './abort.ts'
-import { Backoff } from './backoff.ts'
-import { inTurn, type KnownNodes } from './known-nodes.ts'
+import { type Message, type Milliseconds, type Port, unlessAborted } from '@lockstep/process'
+import { Backoff, inTurn } from '@lockstep/process/replication'
+import type { Abort } from './abort.ts'
+import type { KnownNodes } from './known-nodes.ts'
 import type { Asking } from './leader-search.ts'
 import type { Answer } from './outcome.ts'
 

@@ -1,12 +1,12 @@
 import type { Milliseconds, Port } from '@lockstep/process'
+import { Backoff, inTurn } from '@lockstep/process/replication'
 import type { Revision } from '../key-value.ts'
 import type { KeyRange } from '../range.ts'
 import type { WatchEvent, WatchFilter } from '../watch-event.ts'
 import type { Watch, WatchResult } from '../messages.ts'
 import { watchedIn, wrongWithWatch } from '../validate.ts'
 import type { Abort } from '../../core/client/abort.ts'
-import { Backoff } from '../../core/client/backoff.ts'
-import { inTurn, type KnownNodes } from '../../core/client/known-nodes.ts'
+import type { KnownNodes } from '../../core/client/known-nodes.ts'
 import type { Obstacles } from '../../core/client/obstacles.ts'
 
 /** How keys are watched. */

@@ -1,5 +1,6 @@
-import type { Milliseconds, Port } from '@lockstep/process'
-import { type Abort, unlessAborted } from './abort.ts'
+import type { Milliseconds } from '../context.ts'
+import type { Port } from '../ports.ts'
+import { type Signal, unlessAborted } from '../signal.ts'
 
 /** The longest pause is so many times the usual one. */
 const growthMax = 64
@@ -23,7 +24,7 @@ export class Backoff {
   }
 
   /** Waits after an answer of this type, or after none. */
-  async after(answer: string | undefined, signal?: Abort): Promise<void> {
+  async after(answer: string | undefined, signal?: Signal): Promise<void> {
     this.#growth = answer === 'overloaded' ? Math.min(growthMax, 2 * this.#growth) : 1
     const pauseMs = this.#growth * this.#meanMs * (0.5 + this.#port.random('backoff'))
     const leftMs = Math.max(0, this.#deadline - this.#port.elapsed())
