@@ -5,7 +5,10 @@ import { defaultServerConditions } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { closingLine } from './closing-line.ts'
 
-const conditions = ['@lockstep/source', ...defaultServerConditions]
+// The condition `module` leads to files for bundlers, which Node cannot load.
+const conditions = ['@lockstep/source', ...defaultServerConditions].filter(
+  (condition) => condition !== 'module',
+)
 
 /** The packages of a folder. A new one is found by its manifest. */
 const roomsIn = (folder: string): readonly string[] =>

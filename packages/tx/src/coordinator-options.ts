@@ -1,12 +1,14 @@
 import type { InterruptibleClock, Milliseconds, Signal } from '@lockstep/process'
 import type { Decision, DecisionLog } from './decision-log.ts'
+import type { WithLabRules } from './lab-rules.ts'
 import type { TxObserver } from './observer.ts'
 import type { Recovered } from './recovery.ts'
 import type { Mode, Resources } from './resource.ts'
 import type { TxRules } from './rules.ts'
+import type { Tracer } from './tracing.ts'
 
 /** Says what a coordinator works with. */
-export interface CoordinatorOptions<All extends Resources> {
+export interface CoordinatorOptions<All extends Resources> extends WithLabRules<TxRules> {
   /**
    * The name of this coordinator. It must be the same after a restart. No two running coordinators
    * may share a name.
@@ -26,8 +28,8 @@ export interface CoordinatorOptions<All extends Resources> {
   readonly unfinishedMax?: number
   readonly clock?: InterruptibleClock
   readonly observer?: TxObserver
-  /** Only experiments change the rules. */
-  readonly rules?: TxRules
+  /** A tracer of OpenTelemetry. Each transaction gets a span, and each of its phases gets a child. */
+  readonly tracer?: Tracer
 }
 
 /** Options of one transaction. */

@@ -36,12 +36,19 @@ import type {
 import { deadlineOf, endsWithin, mistakeIn } from './deadline.ts'
 import { DecidedTransactions } from './decided.ts'
 import type { DecidedBranch, Decision, Remembered } from './decision-log.ts'
-import { type Ballot, type GlobalTransaction, Participants } from './global-transaction.ts'
+import {
+  type Ballot,
+  type GlobalTransaction,
+  Participants,
+  type UnpreparedBranch,
+} from './global-transaction.ts'
+import { labRules } from './lab-rules.ts'
 import { guarded, type TxObserver } from './observer.ts'
 import { type Recovered, recoverOnce } from './recovery.ts'
 import { resourcesByName } from './participants-by-mode.ts'
 import type { BranchEnd, Mode, Resource, Resources } from './resource.ts'
 import { soundRules, type TxRules } from './rules.ts'
+import { traced } from './tracing.ts'
 import { checkCoordinatorName, checkResourceName, transactionText } from './transaction-id.ts'
 import { textOf, TxError } from './tx-error.ts'
 
@@ -83,7 +90,7 @@ export class Coordinator<All extends Resources> {
     const resources = resourcesByName(options.resources)
     for (const name of resources.keys()) checkResourceName(name)
     const remembered = await options.log.begin()
-    const needed = remembered.decisions.flatMap(({ branches }) => branches)
+    const needed = remembered.decisions.flatMap(({ branches, last }) => branches.concat(last ?? []))
     const missing = needed.find(({ resource }) => !resources.has(resource))
     if (missing === undefined) return new Coordinator(options, resources, remembered)
     await options.log.close()
@@ -96,11 +103,11 @@ export class Coordinator<All extends Resources> {
     resources: ReadonlyMap<string, Resource>,
     remembered: Remembered,
   ) {
-    const { clock = systemClock, rules = soundRules, observer = {}, log } = options
+    const { clock = systemClock, observer = {}, log } = options
     this.#options = options
     this.#resources = resources
     this.#clock = clock
-    this.#rules = rules
+    this.#rules = options[labRules] ?? soundRules
     this.#observer = guarded(observer)
     this.#life = remembered.life
     this.#lives = new Set([...remembered.lives, remembered.life])
@@ -125,7 +132,7 @@ export class Coordinator<All extends Resources> {
     options: RunOptions<In> = {},
   ): Promise<Committed<Value>> {
     if (this.#refusal !== undefined) return Promise.reject(this.#refusal)
-    const { timeoutMs = 60_000 } = options
+    const { timeoutMs = 60_000, mode = 'xa' as In } = options
     const mistake = mistakeIn(timeoutMs)
     if (mistake !== undefined) return Promise.reject(mistake)
     const { name: coordinator, unfinishedMax = 10_000 } = this.#options
@@ -134,7 +141,9 @@ export class Coordinator<All extends Resources> {
       return Promise.reject(new TxError('overloaded', text))
     }
     const transaction = transactionText({ coordinator, life: this.#life, number: this.#next++ })
-    const running = this.#carryOut(transaction, work, { ...options, timeoutMs })
+    const running = traced(this.#options.tracer, 'transaction', { transaction, mode }, () =>
+      this.#carryOut(transaction, work, { ...options, mode, timeoutMs }),
+    )
     this.#active.set(transaction, running)
     return running
   }
@@ -144,14 +153,17 @@ export class Coordinator<All extends Resources> {
    * does this by itself, again and again.
    */
   async recover(): Promise<RecoveryReport> {
-    const names = [...this.#resources.keys()]
-    const results = await Promise.allSettled(names.map((name) => this.#recover(name)))
-    return Object.fromEntries(
-      results.map((one, at) => [
-        names[at],
-        one.status === 'fulfilled' ? one.value : { error: one.reason as unknown },
-      ]),
-    )
+    const reportsOf = (isLast: boolean) =>
+      Promise.all(
+        [...this.#resources]
+          .filter(([, resource]) => (resource.isLast ?? false) === isLast)
+          .map(
+            async ([name]) =>
+              [name, await this.#recover(name).catch((error: unknown) => ({ error }))] as const,
+          ),
+      )
+    // The end of a last resource says what the others must do.
+    return Object.fromEntries([...(await reportsOf(true)), ...(await reportsOf(false))])
   }
 
   /**
@@ -176,17 +188,23 @@ export class Coordinator<All extends Resources> {
   async #carryOut<Value, In extends Mode>(
     transaction: string,
     work: (transaction: GlobalTransaction<All, In>) => Promise<Value>,
-    { mode = 'xa' as In, timeoutMs, signal }: RunOptions<In> & { readonly timeoutMs: Milliseconds },
+    {
+      mode,
+      timeoutMs,
+      signal,
+    }: RunOptions<In> & { readonly mode: In; readonly timeoutMs: Milliseconds },
   ): Promise<Committed<Value>> {
     const deadline = deadlineOf(this.#clock, timeoutMs, signal)
-    const { resources } = this.#options
+    const { resources, tracer } = this.#options
     const options = { mode, timeoutMs, signal: deadline.signal }
     const participants = new Participants(transaction, resources, options)
     let value: Value
     let ballot: Ballot
     try {
       value = await orAborted(work(participants), deadline.signal)
-      ballot = await orAborted(participants.vote(this.#rules), deadline.signal)
+      ballot = await traced(tracer, 'prepare', {}, () =>
+        orAborted(participants.vote(this.#rules), deadline.signal),
+      )
     } catch (error) {
       const reason = deadline.reasonOf(error)
       await this.#undo(participants)
@@ -202,21 +220,24 @@ export class Coordinator<All extends Resources> {
     const { id: transaction } = participants
     if (ballot.is === 'single') {
       // If nobody can tell the end, recovery may undo what still waits. There is nobody to contradict.
-      await this.#commitSingle(ballot).finally(() => this.#active.delete(transaction))
+      await this.#commitInOnePhase(ballot.last).finally(() => this.#active.delete(transaction))
     }
     if (ballot.is === 'prepared') {
-      const decision = { transaction, branches: ballot.branches }
+      const { branches, last } = ballot
+      const decision = { transaction, branches, ...(last && { last: last.key }) }
       await this.#save(decision, participants)
+      if (last !== undefined) await this.#commitLast(last, participants)
+      this.#observer.decided(transaction)
       await this.#patiently(this.#complete(decision))
     }
     this.#active.delete(transaction)
     return !this.#decided.has(transaction)
   }
 
-  /** Makes the decision durable. This is the moment of the commit. */
+  /** Makes the decision durable. Without a last resource, this is the moment of the commit. */
   async #save(decision: Decision, participants: Undoable): Promise<void> {
     try {
-      await this.#options.log.save(decision)
+      await traced(this.#options.tracer, 'decide', {}, () => this.#options.log.save(decision))
     } catch (cause) {
       if (cause instanceof TxError && cause.code === 'taken-over') {
         this.#refusal = cause
@@ -224,22 +245,43 @@ export class Coordinator<All extends Resources> {
         await this.#undo(participants)
         throw cause
       }
-      // The transaction stays active, so that no recovery of this life rolls it back: the log may
-      // hold the decision. The next life reads the log and knows.
       const text = `the decision log failed: ${textOf(cause)}`
       this.#refusal = new TxError('log-failed', `${text}. Open the coordinator again`, { cause })
+      if (decision.last !== undefined) {
+        // The last part never commits now. So the decision is void, even if the log holds it.
+        await this.#undo(participants)
+        throw this.#refusal
+      }
+      // The transaction stays active, so that no recovery of this life rolls it back: the log may
+      // hold the decision. The next life reads the log and knows.
       const unknown = `nobody knows whether ${decision.transaction} committed, because ${text}`
       throw new TxError('outcome-unknown', unknown, { cause })
     }
     this.#decided.add(decision)
-    this.#observer.decided(decision.transaction)
+  }
+
+  /** Commits the part that cannot promise. If nobody can tell its end, the others wait for recovery. */
+  async #commitLast(last: UnpreparedBranch, participants: Undoable): Promise<void> {
+    const { id: transaction } = participants
+    try {
+      await this.#commitInOnePhase(last)
+      this.#decided.lastEnded(transaction, 'committed')
+    } catch (error) {
+      if (error instanceof TxError && error.code === 'rolled-back') {
+        this.#decided.lastEnded(transaction, 'rolled-back')
+        await this.#undo(participants)
+      } else this.#active.delete(transaction)
+      throw error
+    }
   }
 
   /** Tells every participant to commit. Recovery tells those again that do not answer. */
   async #complete({ transaction, branches }: Decision): Promise<void> {
     await Promise.allSettled(
       branches.map(async ({ resource, ...branch }) => {
-        const end = await this.#resource(resource).finish(branch, 'commit')
+        const end = await traced(this.#options.tracer, 'commit', { resource }, () =>
+          this.#resource(resource).finish(branch, 'commit'),
+        )
         if (end === 'rolled-back' || end === 'unknown')
           this.#observer.damaged(transaction, resource, end)
         await this.#decided.ended(transaction, resource, end)
@@ -247,10 +289,12 @@ export class Coordinator<All extends Resources> {
     )
   }
 
-  /** Commits in the only resource that was changed. If the answer is lost, its evidence decides. */
-  async #commitSingle({ branch, key }: Extract<Ballot, { is: 'single' }>): Promise<void> {
+  /** Commits a part without a promise. If the answer is lost, its evidence decides. */
+  async #commitInOnePhase({ branch, key }: UnpreparedBranch): Promise<void> {
     try {
-      await branch.commit()
+      await traced(this.#options.tracer, 'commit', { resource: key.resource }, () =>
+        branch.commit(),
+      )
     } catch (cause) {
       const end = await this.#endOf(key)
       if (end === 'committed') return
@@ -277,7 +321,9 @@ export class Coordinator<All extends Resources> {
   }
 
   async #undo(participants: Undoable): Promise<void> {
-    await this.#patiently(participants.rollback())
+    await this.#patiently(
+      traced(this.#options.tracer, 'rollback', {}, () => participants.rollback()),
+    )
     this.#active.delete(participants.id)
   }
 
@@ -304,6 +350,7 @@ export class Coordinator<All extends Resources> {
       decided: this.#decided,
       rules: this.#rules,
       observer: this.#observer,
+      tracer: this.#options.tracer,
     }
     return recoverOnce(recovery, {
       coordinator: this.#options.name,

@@ -47,9 +47,27 @@ export class DecidedTransactions {
     this.#entries.set(decision.transaction, { decision, ends: new Map() })
   }
 
+  /** The last parts in one resource of which nobody has heard whether they committed. */
+  lastIn(resource: string): readonly (DecidedBranch & { readonly transaction: string })[] {
+    return Array.from(this.#entries.values()).flatMap(({ decision: { last, transaction } }) =>
+      last?.resource === resource ? [{ ...last, transaction }] : [],
+    )
+  }
+
+  /** Notes how the last part ended. After a rollback the decision is void. */
+  lastEnded(transaction: string, end: BranchEnd): void {
+    const decision = this.#entries.get(transaction)?.decision
+    if (decision?.last === undefined) return
+    if (end === 'committed') this.add({ transaction, branches: decision.branches })
+    else if (end === 'rolled-back') this.#remove(transaction)
+  }
+
   /** The parts in one resource that must still commit. */
   waitingIn(resource: string): readonly (DecidedBranch & { readonly transaction: string })[] {
-    return Array.from(this.#entries.values()).flatMap(({ decision, ends }) =>
+    const certain = [...this.#entries.values()].filter(
+      ({ decision }) => decision.last === undefined,
+    )
+    return certain.flatMap(({ decision, ends }) =>
       decision.branches
         .filter((branch) => branch.resource === resource && !ends.has(resource))
         .map((branch) => ({ ...branch, transaction: decision.transaction })),
@@ -68,10 +86,8 @@ export class DecidedTransactions {
     const { decision, ends } = entry
     ends.set(resource, end)
     if (ends.size < decision.branches.length) return
-    if ([...ends.values()].every((one) => one === 'committed')) {
-      this.#entries.delete(transaction)
-      this.#log.remove(transaction)
-    } else await this.#log.save({ ...decision, ends: Object.fromEntries(ends) })
+    if ([...ends.values()].every((one) => one === 'committed')) this.#remove(transaction)
+    else await this.#log.save({ ...decision, ends: Object.fromEntries(ends) })
   }
 
   /**
@@ -85,6 +101,10 @@ export class DecidedTransactions {
       const text = `there is no damaged transaction '${transaction}'`
       throw new TxError('no-such-transaction', text)
     }
+    this.#remove(transaction)
+  }
+
+  #remove(transaction: string): void {
     this.#entries.delete(transaction)
     this.#log.remove(transaction)
   }

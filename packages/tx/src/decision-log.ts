@@ -10,9 +10,11 @@ export interface DecidedBranch extends BranchKey {
 export interface Decision {
   readonly transaction: string
   readonly branches: readonly DecidedBranch[]
+  /** The part that cannot promise. The decision holds only if this part has committed. */
+  readonly last?: DecidedBranch
   /**
    * How each part ended, by resource, once one of them did not commit. An operator must have ended
-   * that part by hand. The decision stays in the log until a person has seen it.
+   * that part by hand: a heuristic outcome. The decision stays in the log until a person has seen it.
    */
   readonly ends?: Readonly<Record<string, BranchEnd>>
 }

@@ -17,19 +17,30 @@ export interface GlobalTransaction<All extends Resources, In extends Mode = 'xa'
   on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>>
 }
 
+/** A part that commits without a promise. */
+export interface UnpreparedBranch {
+  readonly branch: Branch
+  readonly key: DecidedBranch
+}
+
 /** How the participants stand when all of them have voted. */
 export type Ballot =
   /** Nobody changed anything. */
   | { readonly is: 'read-only' }
   /** Only one resource was changed. So its own commit is the decision. */
-  | { readonly is: 'single'; readonly branch: Branch; readonly key: DecidedBranch }
-  /** All have promised to commit. */
-  | { readonly is: 'prepared'; readonly branches: readonly DecidedBranch[] }
+  | { readonly is: 'single'; readonly last: UnpreparedBranch }
+  /** All have promised to commit, except for a last resource. */
+  | {
+      readonly is: 'prepared'
+      readonly branches: readonly DecidedBranch[]
+      readonly last: UnpreparedBranch | undefined
+    }
 
 interface Enlisted {
   readonly resource: string
   readonly id: string
   readonly branch: Branch
+  readonly isLast: boolean
 }
 
 interface ParticipantsOptions<In extends Mode> {
@@ -71,7 +82,8 @@ export class Participants<All extends Resources, In extends Mode>
 
   async #enlist({ name, resource }: NamedResource): Promise<Enlisted> {
     const id = branchText(this.id, name)
-    return { resource: name, id, branch: await resource.begin({ id, timeoutMs: this.#timeoutMs }) }
+    const branch = await resource.begin({ id, timeoutMs: this.#timeoutMs })
+    return { resource: name, id, branch, isLast: resource.isLast === true }
   }
 
   /**
@@ -83,39 +95,44 @@ export class Participants<All extends Resources, In extends Mode>
     this.#isOver = true
     const parts = await Promise.all(
       [...this.#enlisted.values()].map(async (enlisted) => {
-        const { resource, id, branch } = await enlisted
-        const evidence = await answerOf(resource, branch.changes())
-        return { resource, branch, key: evidence === undefined ? undefined : { id, evidence } }
+        const { id, ...part } = await enlisted
+        const evidence = await answerOf(part.resource, part.branch.changes())
+        return { ...part, key: evidence === undefined ? undefined : { id, evidence } }
       }),
     )
     // The time ran out meanwhile, and everything is rolled back.
     throwIfAborted(this.#signal)
-    const written = parts.flatMap(({ resource, branch, key }) =>
-      key === undefined ? [] : [{ branch, key: { resource, ...key } }],
+    const written = parts.flatMap(({ resource, key, ...part }) =>
+      key === undefined ? [] : [{ ...part, key: { resource, ...key } }],
     )
-    const [first, ...others] = written
-    const isSingle = others.length === 0
+    const [last, rival] = written.filter(({ isLast }) => isLast || written.length === 1)
+    if (last !== undefined && rival !== undefined) {
+      const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${rival.key.resource}'`
+      throw new TxError('invalid-option', text)
+    }
     const answers = await Promise.allSettled(
       parts.map(async ({ resource, branch, key }) => {
         if (key === undefined) await answerOf(resource, branch.commit())
-        else if (!isSingle) await answerOf(resource, branch.prepare())
+        else if (branch !== last?.branch) await answerOf(resource, branch.prepare())
       }),
     )
     const votes = answers.map(({ status }): Vote => (status === 'fulfilled' ? 'yes' : 'no'))
     if (rules.decide(votes) === 'rollback') {
       throw answers.find((answer) => answer.status === 'rejected')?.reason
     }
-    if (first === undefined) return { is: 'read-only' }
-    if (isSingle) return { is: 'single', ...first }
-    return { is: 'prepared', branches: written.map(({ key }) => key) }
+    const branches = written.filter((one) => one !== last).map(({ key }) => key)
+    if (branches.length > 0) return { is: 'prepared', branches, last }
+    return last === undefined ? { is: 'read-only' } : { is: 'single', last }
   }
 
   /** Undoes every part. Resolves when all participants have been told, or cannot be reached. */
   async rollback(): Promise<void> {
     this.#isOver = true
-    const begun = await Promise.allSettled(this.#enlisted.values())
-    const branches = begun.flatMap((one) => (one.status === 'fulfilled' ? [one.value.branch] : []))
-    await Promise.all(branches.map((branch) => branch.rollback()))
+    // No part waits for another one. A part may still wait for a connection that a second transaction
+    // holds, while that transaction waits for one of ours.
+    await Promise.allSettled(
+      Array.from(this.#enlisted.values(), async (enlisted) => (await enlisted).branch.rollback()),
+    )
   }
 }
 

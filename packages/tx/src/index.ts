@@ -1,4 +1,7 @@
-export { type PostgresAtOptions, PostgresAtResource } from './at/postgres/postgres-at-resource.ts'
+export type { AtOptions } from './at/lock-wait.ts'
+export { MariadbAtResource } from './at/mariadb/mariadb-at-resource.ts'
+export { PostgresAtResource } from './at/postgres/postgres-at-resource.ts'
+export { SqliteAtResource } from './at/sqlite/sqlite-at-resource.ts'
 export { Coordinator } from './coordinator.ts'
 export type {
   Committed,
@@ -13,6 +16,7 @@ export type { LogRecord, LogSnapshot } from './log-record.ts'
 export { MysqlDatabase } from './mysql/mysql-database.ts'
 export { type MysqlPool, MysqlResource } from './mysql/mysql-resource.ts'
 export type { MysqlConnection, MysqlSession } from './mysql/mysql-session.ts'
+export { idempotentConsumer } from './outbox/idempotent-consumer.ts'
 export {
   Outbox,
   type OutgoingMessage,
@@ -40,7 +44,6 @@ export type {
   Resources,
   SessionOf,
 } from './resource.ts'
-export type { Knowledge, TxRules, Vote } from './rules.ts'
 export {
   type PartOptions,
   Saga,
@@ -49,17 +52,17 @@ export {
 } from './saga/definition.ts'
 export type { SagaObserver } from './saga/observer.ts'
 export type { PlannedStep, StepCall } from './saga/planned-step.ts'
-export type { SagaRules } from './saga/rules.ts'
 export type { SagaRecord, SagaStore, UnfinishedSaga } from './saga/saga-log.ts'
 export { type SagaAction, type SagaActions, SagaResource } from './saga/saga-resource.ts'
 export { type Finished, type SagaOptions, Sagas, type SagasOptions } from './saga/sagas.ts'
-export { StepFence } from './saga/step-fence.ts'
+export { Barrier } from './saga/barrier.ts'
+export { LastResource } from './sql/last-resource.ts'
 export type { SqlDatabase, SqlDialect, Statement } from './sql/sql-database.ts'
+export { type SqliteClient, SqliteDatabase, type SqliteSession } from './sqlite/sqlite-database.ts'
 export type { AnyAction, TccAction, TccActions, TccCalls } from './tcc/action.ts'
 export type { Fence, FenceChange, Fences, TriedCall } from './tcc/fence.ts'
 export { TccParticipant, type Try } from './tcc/participant.ts'
-export type { Handling, TccRules } from './tcc/rules.ts'
 export { SqlFences } from './tcc/sql-fences.ts'
 export { TccResource } from './tcc/tcc-resource.ts'
-export type { TransactionId } from './transaction-id.ts'
+export type { Span, Tracer } from './tracing.ts'
 export { TxError, type TxErrorCode } from './tx-error.ts'

@@ -15,9 +15,11 @@ export interface LogSnapshot {
 }
 
 const end = v.picklist(['committed', 'rolled-back', 'open', 'unknown'])
+const branch = v.strictObject({ resource: v.string(), id: v.string(), evidence: v.string() })
 const decision: v.GenericSchema<Decision> = v.strictObject({
   transaction: v.string(),
-  branches: v.array(v.strictObject({ resource: v.string(), id: v.string(), evidence: v.string() })),
+  branches: v.array(branch),
+  last: v.exactOptional(branch),
   ends: v.exactOptional(v.record(v.string(), end)),
 })
 const record: v.GenericSchema<LogRecord> = v.variant('type', [

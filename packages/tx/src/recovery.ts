@@ -1,11 +1,16 @@
 import type { DecidedTransactions } from './decided.ts'
 import type { TxObserver } from './observer.ts'
-import type { BranchKey, Resource } from './resource.ts'
+import type { BranchEnd, BranchKey, Resource } from './resource.ts'
 import type { Knowledge, TxRules } from './rules.ts'
+import { traced, type Tracer } from './tracing.ts'
 import { parseBranch, prefixOf } from './transaction-id.ts'
 
 /** The number of parts that end at the same time. */
 const atOnce = 16
+
+interface FoundBranch extends BranchKey {
+  readonly transaction: string
+}
 
 /** What recovery did in one resource. */
 export interface Recovered {
@@ -24,53 +29,67 @@ export interface Recovery {
   readonly decided: DecidedTransactions
   readonly rules: TxRules
   readonly observer: Required<TxObserver>
+  readonly tracer: Tracer | undefined
 }
 
 /**
- * Looks once at everything that is prepared, and at everything that must still commit.
+ * Looks once at a resource. Forward recovery repeats each commit that the log holds. Backward recovery
+ * rolls back what is prepared and has no decision.
  *
  * `known` must be from before this call. A part that is prepared later can then never be taken for
  * one that was left behind.
  */
 export async function recoverOnce(
-  { name, resource, names, decided, rules, observer }: Recovery,
+  { name, resource, names, decided, rules, observer, tracer }: Recovery,
   known: Knowledge,
 ): Promise<Recovered> {
   const found = await resource.prepared(prefixOf(known.coordinator))
-  const waiting = decided
-    .waitingIn(name)
-    .filter(({ transaction }) => !known.active.has(transaction))
-  const commits = await outcomesOf(waiting, async ({ transaction, ...branch }) => {
-    const end = await resource.finish(branch, 'commit')
-    if (end === 'committed') observer.recovered(transaction, name, end)
-    else if (end !== 'open') observer.damaged(transaction, name, end)
-    await decided.ended(transaction, name, end)
+  const isLeftBehind = ({ transaction }: FoundBranch): boolean =>
+    known.committed.has(transaction) && !known.active.has(transaction)
+  const ended = { committed: 0, 'rolled-back': 0 }
+  const finish = async (
+    { transaction, ...branch }: FoundBranch,
+    decision: 'commit' | 'rollback',
+  ): Promise<BranchEnd> => {
+    const about = { transaction, resource: name, decision }
+    const end = await traced(tracer, 'recover', about, () => resource.finish(branch, decision))
+    const wanted = decision === 'commit' ? 'committed' : 'rolled-back'
+    if (end === wanted) {
+      ended[wanted]++
+      observer.recovered(transaction, name, wanted)
+    }
+    return end
+  }
+  const lasts = await failuresOf(decided.lastIn(name).filter(isLeftBehind), async (branch) => {
+    decided.lastEnded(branch.transaction, await resource.endOf(branch))
   })
-  const left = found.flatMap((id): readonly (BranchKey & { readonly transaction: string })[] => {
+  const forward = await failuresOf(decided.waitingIn(name).filter(isLeftBehind), async (branch) => {
+    const end = await finish(branch, 'commit')
+    if (end === 'rolled-back' || end === 'unknown') observer.damaged(branch.transaction, name, end)
+    await decided.ended(branch.transaction, name, end)
+  })
+  const left = found.flatMap((id): readonly FoundBranch[] => {
     const parsed = parseBranch(id)
     // Another resource of the same database ends its own parts, in its own way.
     if (parsed === undefined || (parsed.resource !== name && names.has(parsed.resource))) return []
     if (!rules.mayRollBack(parsed.transaction, parsed.id, known)) return []
     return [{ id, evidence: '', transaction: parsed.transaction }]
   })
-  const rollbacks = await outcomesOf(left, async ({ transaction, ...branch }) => {
-    await resource.finish(branch, 'rollback')
-    observer.recovered(transaction, name, 'rolled-back')
-  })
-  const failures = [...commits.failures, ...rollbacks.failures]
+  const backward = await failuresOf(left, (branch) => finish(branch, 'rollback'))
+  const failures = [...lasts, ...forward, ...backward]
   for (const error of failures) observer.failed(name, error)
-  return { committed: commits.done, rolledBack: rollbacks.done, failed: failures.length }
+  return { committed: ended.committed, rolledBack: ended['rolled-back'], failed: failures.length }
 }
 
 /** Handles all items, some at the same time. One that fails does not stop the others. */
-async function outcomesOf<Item>(
+async function failuresOf<Item>(
   items: readonly Item[],
-  handle: (item: Item) => Promise<void>,
-): Promise<{ readonly done: number; readonly failures: readonly unknown[] }> {
+  handle: (item: Item) => Promise<unknown>,
+): Promise<readonly unknown[]> {
   const failures: unknown[] = []
   for (let at = 0; at < items.length; at += atOnce) {
     const results = await Promise.allSettled(items.slice(at, at + atOnce).map(handle))
     for (const one of results) if (one.status === 'rejected') failures.push(one.reason)
   }
-  return { done: items.length - failures.length, failures }
+  return failures
 }

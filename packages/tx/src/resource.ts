@@ -59,6 +59,11 @@ export interface Branch<Session = unknown> {
  * Every method may be called again after a lost answer, and rejects while the database is away.
  */
 export interface Resource<Session = unknown> {
+  /**
+   * True if the resource cannot promise a commit. Its part commits after all others have promised, and
+   * that commit is the decision. An answer of `endOf` must then be final.
+   */
+  readonly isLast?: boolean
   begin(options: BranchOptions): Promise<Branch<Session>>
   /** The names of all prepared parts that begin with the prefix. */
   prepared(prefix: string): Promise<readonly string[]>

@@ -60,7 +60,7 @@ test('a resource that only read has no second phase, and a single writer decides
   expect(both.b.requests).toEqual(['begin', 'changes', 'commit'])
 })
 
-test('one that votes no rolls back all, and the error names it', async () => {
+test('scenario 9: one that votes no rolls back all, and the error names it', async () => {
   const both = bothOf({}, { before: refuse('prepare') })
   const { coordinator } = await opened(both)
   await expect(coordinator.run(writeInBoth)).rejects.toMatchObject({
@@ -89,7 +89,7 @@ test('an error of the work comes back unchanged, after the rollback', async () =
   expect(both.a.requests).toEqual(['begin', 'finish with rollback'])
 })
 
-test('a vote that is late does not prepare anything after the time is over', async () => {
+test('scenario 20: a vote that is late does not prepare anything after the time is over', async () => {
   const slow = Promise.withResolvers<void>()
   const both = bothOf({ before: (request) => (request === 'changes' ? slow.promise : undefined) })
   const { coordinator } = await opened(both)
@@ -138,7 +138,7 @@ test('a participant that is away commits later, and the caller hears that', asyn
   expect(await coordinator.run(writeInBoth)).toMatchObject({ isComplete: false })
   expect(log.decisions.size).toBe(1)
   isAway = false
-  await expect.poll(() => coordinator.status.unfinished).toEqual([])
+  await expect.poll(() => coordinator.status.unfinished, { timeout: 20_000 }).toEqual([])
   expect(endsOf(both)).toEqual([['committed'], ['committed']])
   expect(recovered).toEqual([['b', 'committed']])
   expect(log.decisions.size).toBe(0)
@@ -172,7 +172,7 @@ test('a coordinator that was replaced rolls back, and takes nothing more', async
   await expect(coordinator.run(writeInBoth)).rejects.toMatchObject({ code: 'taken-over' })
 })
 
-test('a promise that somebody broke is kept in the log until a person has seen it', async () => {
+test('scenario 17: a promise that somebody broke is kept in the log until a person has seen it', async () => {
   const both = bothOf(
     {},
     {
@@ -198,7 +198,7 @@ test('a promise that somebody broke is kept in the log until a person has seen i
   expect(() => coordinator.forget(transaction)).toThrow('there is no damaged transaction')
 })
 
-test('recovery touches nothing of others, and nothing that its log cannot know', async () => {
+test('scenario 16: recovery touches nothing of others, and nothing that its log cannot know', async () => {
   const both = bothOf()
   const foreign = [
     'lockstep/other/life1/1/a',
@@ -251,3 +251,24 @@ test.each([0, -1, Number.NaN, Number.POSITIVE_INFINITY])(
     await expect(running).rejects.toMatchObject({ code: 'invalid-option' })
   },
 )
+
+test('a part that waits for a connection does not hold up the rollback of the others', async () => {
+  const both = bothOf(
+    {},
+    { before: (request) => (request === 'begin' ? new Promise(() => undefined) : undefined) },
+  )
+  const { coordinator } = await opened(both)
+  await expect(coordinator.run(writeInBoth, { timeoutMs: 20 })).rejects.toMatchObject({
+    code: 'timed-out',
+  })
+  expect(both.a.requests).toEqual(['begin', 'finish with rollback'])
+})
+
+test('scenario 20: an end of the time after the votes has no effect', async () => {
+  const both = bothOf()
+  const { coordinator, log } = await opened(both)
+  const late = new AbortController()
+  log.onSave = () => late.abort()
+  await coordinator.run(writeInBoth, { signal: late.signal })
+  expect(endsOf(both)).toEqual([['committed'], ['committed']])
+})

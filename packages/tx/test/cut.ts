@@ -1,5 +1,8 @@
 /** Runs an effect of a program. A test can count effects, or withhold them. */
-export type Effect = <Value>(begin: () => Promise<Value>) => Promise<Value>
+export type Effect = <Value>(
+  begin: () => Promise<Value>,
+  statement?: { readonly sql: string; readonly connection: object },
+) => Promise<Value>
 
 /**
  * Lets the first effects of a program through, and withholds all others. So the program stops between
@@ -39,4 +42,11 @@ export class Cut {
   #reachIfIdle(): void {
     if (this.#hasWithheld && this.#running === 0) this.#reach()
   }
+}
+
+/** Hides what is prepared. Searches of recovery would make the number of effects a matter of time. */
+export function withoutSearches<All extends Readonly<Record<string, object>>>(resources: All): All {
+  for (const one of Object.values(resources))
+    Object.assign(one, { prepared: () => Promise.resolve([]) })
+  return resources
 }

@@ -58,7 +58,7 @@ describe('a fence in an HTTP server', () => {
   beforeEach(async () => {
     log = []
     slow = undefined
-    directory = await mkdtemp(join(tmpdir(), 'lockstep-fence-'))
+    directory = await mkdtemp(join(tmpdir(), 'lockbarrier-'))
     await start()
   })
   afterEach(async () => {

@@ -1,10 +1,11 @@
-import type { Clock, Milliseconds } from '@lockstep/process'
+import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
 import { textOf, TxError } from '../tx-error.ts'
 
-/** How long a statement waits for rows that another transaction has changed. */
-export interface LockWait {
-  readonly clock: Clock
-  readonly lockWaitMs: Milliseconds
+/** Options of a database whose changes can be undone. */
+export interface AtOptions {
+  /** How long a statement waits for a row that another transaction has changed. Default: 1 s. */
+  readonly lockWaitMs?: Milliseconds
+  readonly clock?: Clock
 }
 
 /** A statement that can be tried again. */
@@ -13,7 +14,7 @@ export interface Attempt<Value> {
   /** Whether the statement failed because another transaction has changed a row and has not ended. */
   isLocked(error: unknown): boolean
   /** Takes back what the statement did, with its database locks: the other one may need them. */
-  undo(): Promise<void>
+  undo?(): Promise<void>
 }
 
 const pauseMsFirst: Milliseconds = 5
@@ -27,7 +28,7 @@ const pauseMsMax: Milliseconds = 100
  */
 export async function whenUnlocked<Value>(
   attempt: Attempt<Value>,
-  { clock, lockWaitMs }: LockWait,
+  { clock = systemClock, lockWaitMs = 1_000 }: AtOptions,
 ): Promise<Value> {
   const until = clock.elapsed() + lockWaitMs
   for (let pauseMs = pauseMsFirst; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
@@ -39,7 +40,7 @@ export async function whenUnlocked<Value>(
         const text = `gave up after ${lockWaitMs} ms: ${textOf(cause)}`
         throw new TxError('row-locked', text, { cause })
       }
-      await attempt.undo()
+      await attempt.undo?.()
       await clock.sleep(pauseMs)
     }
   }

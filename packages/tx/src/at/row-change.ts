@@ -9,3 +9,8 @@ export interface RowChange {
   readonly before: Image
   readonly after: Image
 }
+
+/** The most rows that one branch may change: a rollback must read them all. */
+export const rowsMax = 10_000
+/** The most bytes of all images of one branch. */
+export const bytesMax: number = 64 * 2 ** 20

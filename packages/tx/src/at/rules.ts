@@ -18,3 +18,13 @@ export const soundAtRules: AtRules = {
     return now === after ? 'restore' : 'refuse'
   },
 }
+
+/** The rules after a person has decided what happens to the rows with a dirty write. */
+export function resolvingRules(dirtyRows: 'keep' | 'restore'): AtRules {
+  return {
+    undo: (change, now) => {
+      const todo = soundAtRules.undo(change, now)
+      return todo === 'refuse' ? dirtyRows : todo
+    },
+  }
+}

@@ -1,6 +1,7 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
+import { labRules } from '../lab-rules.ts'
 import type { BranchEnd } from '../resource.ts'
-import { StepFence } from '../saga/step-fence.ts'
+import { Barrier } from '../saga/barrier.ts'
 import type { Fence, TriedCall } from '../tcc/fence.ts'
 import { TccParticipant } from '../tcc/participant.ts'
 import type { TccRules } from '../tcc/rules.ts'
@@ -29,12 +30,12 @@ export class FencedBank implements Process<Message, BookEntry> {
     this.#context = context
     this.#rules = rules
     this.#book = new FencedBook(context, [])
-    this.#participant = new TccParticipant(this.#book, { move }, rules)
+    this.#participant = new TccParticipant(this.#book, { move }, { [labRules]: rules })
   }
 
   start({ entries }: RecoveredState<BookEntry, unknown>): void {
     this.#book = new FencedBook(this.#context, entries)
-    this.#participant = new TccParticipant(this.#book, { move }, this.#rules)
+    this.#participant = new TccParticipant(this.#book, { move }, { [labRules]: this.#rules })
   }
 
   receive(from: NodeId, message: Message): void {
@@ -82,7 +83,7 @@ export class FencedBank implements Process<Message, BookEntry> {
       }
       case 'Move': {
         const { branch, account, amount } = request
-        await new StepFence(this.#book).run(branch, async (accounts): Promise<Move> => {
+        await new Barrier(this.#book).run(branch, async (accounts): Promise<Move> => {
           checkMoney(accounts, { account, amount })
           moveNow(accounts, { account, amount })
           return { account, amount }
@@ -91,7 +92,7 @@ export class FencedBank implements Process<Message, BookEntry> {
       }
       case 'MoveBack':
         // An undoing must succeed. If the money is spent already, the account has a debt.
-        await new StepFence(this.#book).undo(
+        await new Barrier(this.#book).undo(
           request.branch,
           async (accounts, { account, amount }: Move) =>
             moveNow(accounts, { account, amount: -amount }),

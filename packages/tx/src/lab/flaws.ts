@@ -1,5 +1,5 @@
 import type { Flaw } from '@lockstep/sim'
-import { soundAtRules } from '../at/rules.ts'
+import { resolvingRules, soundAtRules } from '../at/rules.ts'
 import { soundRules, type TxRules } from '../rules.ts'
 import { type SagaRules, soundSagaRules } from '../saga/rules.ts'
 import { soundTccRules, type TccRules } from '../tcc/rules.ts'
@@ -93,12 +93,7 @@ export const flaws: readonly LabFlaw[] = [
     name: 'dirty-write-destroyed',
     text: 'A bank undoes a change although somebody else has changed the account since.',
     where: only('at'),
-    at: {
-      undo: (change, now) => {
-        const todo = soundAtRules.undo(change, now)
-        return todo === 'refuse' ? 'restore' : todo
-      },
-    },
+    at: resolvingRules('restore'),
   },
   {
     name: 'global-lock-ignored',

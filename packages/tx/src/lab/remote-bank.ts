@@ -41,8 +41,6 @@ export class RemoteBank implements Resource<BankSession> {
           const change = {
             run: () => askBank(this.#port, this.#bank, request),
             isLocked: (error: unknown) => error instanceof BankRefusal && error.isLocked,
-            // A refused change has left nothing.
-            undo: () => Promise.resolve(),
           }
           await whenUnlocked(change, { clock: this.#port, lockWaitMs: this.#lockWaitMs })
         },

@@ -6,6 +6,7 @@ import {
   ProcessPort,
   type RecoveredState,
 } from '@lockstep/process'
+import { labRules } from '../lab-rules.ts'
 import { Saga } from '../saga/definition.ts'
 import type { SagaRules } from '../saga/rules.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
@@ -70,7 +71,7 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
       store: contextStore(context, this.#port, saved),
       clock: this.#port,
       patienceMs: this.#options.config.timeoutMs,
-      rules: this.#options.rules,
+      [labRules]: this.#options.rules,
       observer: {
         undoing: (transaction) => context.mark('decided to undo', { transaction }),
         ended: (transaction, end) => {

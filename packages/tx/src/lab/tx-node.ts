@@ -8,6 +8,7 @@ import {
   type RecoveredState,
 } from '@lockstep/process'
 import { Coordinator } from '../coordinator.ts'
+import { labRules } from '../lab-rules.ts'
 import type { LogRecord, LogSnapshot } from '../log-record.ts'
 import type { TxObserver } from '../observer.ts'
 import { RecordedDecisions } from '../recorded-decisions.ts'
@@ -91,7 +92,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
       recoverEveryMs: config.recoverEveryMs,
       patienceMs: config.timeoutMs,
       observer: this.#observer(),
-      rules,
+      [labRules]: rules,
     })
     return this.#coordinator
   }

@@ -1,6 +1,7 @@
 import type { Branch } from '../resource.ts'
+import { StatementGuard } from '../sql/statement-guard.ts'
 import { TxError } from '../tx-error.ts'
-import { type MysqlConnection, type MysqlSession, WatchedSession } from './mysql-session.ts'
+import { guardedSession, type MysqlConnection, type MysqlSession } from './mysql-session.ts'
 
 /** What a part needs of its resource. */
 interface Home {
@@ -22,10 +23,11 @@ export function xidOf(id: string): string {
 export class MysqlBranch<Connection extends MysqlConnection>
   implements Branch<MysqlSession<Connection>>
 {
+  readonly session: MysqlSession<Connection>
   readonly #connection: Connection
   readonly #id: string
   readonly #home: Home
-  readonly #watched: WatchedSession<Connection>
+  readonly #guard: StatementGuard
   #isEnded = false
   #preparing: Promise<unknown> | undefined
 
@@ -33,19 +35,15 @@ export class MysqlBranch<Connection extends MysqlConnection>
     this.#connection = connection
     this.#id = id
     this.#home = home
-    this.#watched = new WatchedSession(connection, id)
+    this.#guard = new StatementGuard(id)
+    this.session = guardedSession(connection, this.#guard)
   }
 
-  get session(): MysqlSession<Connection> {
-    return this.#watched.session
-  }
-
+  /** Even a `select` can write, by a function. So the part never votes 'read only'. */
   async changes(): Promise<string> {
-    this.#watched.throwIfClosed()
-    this.#watched.close()
-    this.#watched.throwIfFailed()
+    this.#guard.closeForCommit()
     await this.#connection.query(`xa end ${xidOf(this.#id)}`)
-    return this.#watched.hasWritten ? 'wrote' : 'read'
+    return ''
   }
 
   async prepare(): Promise<void> {
@@ -72,7 +70,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
   }
 
   async rollback(): Promise<void> {
-    this.#watched.close()
+    this.#guard.close()
     if (this.#preparing !== undefined) {
       await this.#preparing.catch(() => undefined)
       await this.#home.rollback().catch(() => undefined)
@@ -81,7 +79,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
     if (this.#isEnded) return
     this.#isEnded = true
     // A statement may wait for a lock. The server rolls back what a closed connection left.
-    if (this.#watched.isBusy) return this.#connection.destroy()
+    if (this.#guard.isBusy) return this.#connection.destroy()
     const xid = xidOf(this.#id)
     // The work may have ended already, by `changes` or by an error such as a deadlock.
     await this.#connection.query(`xa end ${xid}`).catch(() => undefined)

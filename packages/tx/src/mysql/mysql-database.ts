@@ -1,13 +1,15 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { SqlDatabase, SqlDialect, Statement } from '../sql/sql-database.ts'
+import { StatementGuard } from '../sql/statement-guard.ts'
 import type { MysqlPool } from './mysql-resource.ts'
-import { type MysqlConnection, type MysqlSession, WatchedSession } from './mysql-session.ts'
+import { guardedSession, type MysqlConnection, type MysqlSession } from './mysql-session.ts'
 
 const dialect: SqlDialect = {
   now: 'unix_timestamp()',
   name: 'varchar(191) character set ascii collate ascii_bin',
   counter: 'bigint auto_increment',
   text: 'longtext',
+  forUpdate: 'for update',
   unlessExists: (key) => `on duplicate key update ${key} = ${key}`,
 }
 
@@ -17,8 +19,14 @@ export class MysqlDatabase<Connection extends MysqlConnection = MysqlConnection>
 {
   readonly dialect: SqlDialect = dialect
   readonly #pool: MysqlPool<Connection>
+  readonly #isReadCommitted: boolean
 
-  constructor(pool: MysqlPool<Connection>) {
+  /** Without `isolation`, transactions have the level of their connection. */
+  constructor(
+    pool: MysqlPool<Connection>,
+    options: { readonly isolation?: 'read committed' } = {},
+  ) {
+    this.#isReadCommitted = options.isolation !== undefined
     this.#pool = pool
   }
 
@@ -28,24 +36,30 @@ export class MysqlDatabase<Connection extends MysqlConnection = MysqlConnection>
     work: (session: MysqlSession<Connection>, run: Statement) => Promise<Value>,
   ): Promise<Value> {
     const connection = await this.#pool.getConnection()
-    const watched = new WatchedSession(connection, 'the local transaction of this session')
+    const guard = new StatementGuard()
+    const session = guardedSession(connection, guard)
     try {
-      await connection.query('start transaction')
-      const value = await work(watched.session, async (text, values) => {
-        // After some errors the server has ended the transaction, and would commit this statement alone.
-        watched.throwIfFailed()
-        const [rows] = await connection.query(text, values)
+      if (this.#isReadCommitted)
+        await session.query('set transaction isolation level read committed')
+      await session.query('start transaction')
+      const value = await work(session, async (text, values) => {
+        const [rows] = await session.query(text, values)
         return (Array.isArray(rows) ? rows : []) as Awaited<ReturnType<Statement>>
       })
-      watched.close()
-      watched.throwIfFailed()
+      guard.closeForCommit()
       await connection.query('commit')
       connection.release()
       return value
     } catch (error) {
-      watched.close()
-      // The server rolls back what a closed connection left. A statement may still wait for a lock.
-      connection.destroy()
+      guard.close()
+      // The server rolls back what a closed connection left. A statement may still wait for a lock, and
+      // after a failure the work could not reset its variables.
+      if (guard.isBusy || guard.hasFailed) connection.destroy()
+      else
+        await connection.query('rollback').then(
+          () => connection.release(),
+          () => connection.destroy(),
+        )
       throw error
     }
   }

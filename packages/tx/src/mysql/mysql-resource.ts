@@ -11,8 +11,8 @@ export interface MysqlPool<Connection extends MysqlConnection = MysqlConnection>
 const xaErrors = {
   /** The server has no such transaction, or its owner is still connected. */
   unknown: 1397,
-  /** The server has rolled the transaction back. */
-  rolledBack: 1402,
+  /** The prepared part had changed no row, so the server rolled it back when its owner left. */
+  unchanged: 1402,
 } as const
 
 /** A prepared transaction, as `XA RECOVER` lists it. */
@@ -84,10 +84,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
       if (owner === undefined) connection.release()
       else connection.destroy()
       const { errno } = error as { readonly errno?: unknown }
-      if (errno === xaErrors.rolledBack) {
-        // The server also says this of a part that has only read.
-        return branch.evidence === 'read' ? done : 'rolled-back'
-      }
+      if (errno === xaErrors.unchanged) return done
       if (errno !== xaErrors.unknown) throw error
       return (await this.endOf(branch)) === 'open' ? 'open' : done
     }

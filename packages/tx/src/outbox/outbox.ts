@@ -3,7 +3,7 @@
  *
  * The message is a row that commits with the change. Later a relay hands it to the message broker, and
  * deletes the row. A crash in between repeats the message, so its consumer must recognise it: see
- * `StepFence.run`.
+ * `idempotentConsumer`.
  */
 import {
   type InterruptibleClock,
@@ -11,7 +11,7 @@ import {
   type Signal,
   systemClock,
 } from '@lockstep/process'
-import type { SqlDatabase, Statement } from '../sql/sql-database.ts'
+import type { SqlDatabase, SqlDialect, Statement } from '../sql/sql-database.ts'
 import { asStored } from '../stored-value.ts'
 
 /** A message in the outbox. */
@@ -103,7 +103,7 @@ export class Outbox<Session> {
   async publishOnce(publish: Publish): Promise<number> {
     let failure: { readonly error: unknown } | undefined
     const published = await this.#database.transaction(relayTimeoutMs, async (_, run) => {
-      const messages = await firstMessages(run)
+      const messages = await firstMessages(run, this.#database.dialect)
       let count = 0
       for (const { position, ...message } of messages) {
         try {
@@ -125,8 +125,9 @@ export class Outbox<Session> {
 
 async function firstMessages(
   run: Statement,
+  { forUpdate }: SqlDialect,
 ): Promise<readonly (OutgoingMessage & { readonly position: string })[]> {
-  const sql = `select position, id, topic, body from lockstep_outbox order by position limit ${batchMax} for update`
+  const sql = `select position, id, topic, body from lockstep_outbox order by position limit ${batchMax} ${forUpdate}`
   return (await run(sql)).map(({ position, id, topic, body }) => ({
     position: String(position),
     id: String(id),

@@ -1,3 +1,4 @@
+import { Turns } from '../turns.ts'
 import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
 
 /** The functions of a PGlite that this package uses. */
@@ -16,24 +17,20 @@ export interface PgliteClient {
  */
 export class PglitePool implements PostgresPool {
   readonly #client: PgliteClient
-  /** Ends when the connection is free again. */
-  #turn: Promise<void> = Promise.resolve()
+  readonly #turns = new Turns()
 
   constructor(client: PgliteClient) {
     this.#client = client
   }
 
   async connect(): Promise<PostgresConnection> {
-    const before = this.#turn
-    const { promise, resolve } = settledLater()
-    this.#turn = promise
-    await before
+    const endTurn = await this.#turns.take()
     return {
       query: (sql, values) => this.#run(sql, values),
       release: (isBroken = false) => {
         // The connection stays, so the next transaction must not find the rest of this one.
-        if (isBroken) void this.#client.exec('rollback').then(resolve, resolve)
-        else resolve()
+        if (isBroken) void this.#client.exec('rollback').then(endTurn, endTurn)
+        else endTurn()
       },
       on: () => undefined,
       removeListener: () => undefined,
@@ -59,13 +56,4 @@ export class PglitePool implements PostgresPool {
     const [command = ''] = sql.trim().split(/\s/)
     return { command: command.toUpperCase(), rows: result?.rows ?? [] }
   }
-}
-
-/** A promise that is kept from outside. */
-function settledLater(): { readonly promise: Promise<void>; readonly resolve: () => void } {
-  let resolve = (): void => undefined
-  const promise = new Promise<void>((done) => {
-    resolve = done
-  })
-  return { promise, resolve }
 }

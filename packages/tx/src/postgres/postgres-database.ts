@@ -9,6 +9,7 @@ const dialect: SqlDialect = {
   name: 'text',
   counter: 'bigint generated always as identity',
   text: 'text',
+  forUpdate: 'for update',
   unlessExists: (key) => `on conflict (${key}) do nothing`,
 }
 

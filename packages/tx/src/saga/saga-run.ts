@@ -6,6 +6,7 @@ import {
   throwIfAborted,
 } from '@lockstep/process'
 import { asStored } from '../stored-value.ts'
+import { traced, type Tracer } from '../tracing.ts'
 import { textOf } from '../tx-error.ts'
 import type { SagaObserver } from './observer.ts'
 import type { PlannedStep, StepCall } from './planned-step.ts'
@@ -18,6 +19,7 @@ export interface SagaWorld {
   readonly clock: InterruptibleClock
   readonly rules: SagaRules
   readonly observer: Required<SagaObserver>
+  readonly tracer: Tracer | undefined
   /** Is aborted when the engine closes. A saga then stops where it is, and the next life goes on. */
   readonly closing: Signal
 }
@@ -113,7 +115,8 @@ export class SagaRun {
   async #run(step: PlannedStep, over: Signal): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {
-        const result = asStored(await step.run(this.#callOf(step)))
+        const run = (): Promise<unknown> => step.run(this.#callOf(step))
+        const result = asStored(await traced(this.#world.tracer, 'step', { step: step.name }, run))
         // The answer is too late: the step is being undone already.
         if (over.aborted) return
         return await this.#world.log.write({ type: 'done', id: this.#id, step: step.name, result })
@@ -128,11 +131,13 @@ export class SagaRun {
   }
 
   async #undo(step: PlannedStep): Promise<void> {
-    const { log, observer, closing } = this.#world
+    const { log, observer, closing, tracer } = this.#world
     for (let attempt = 1; ; attempt++) {
       try {
         const { results } = log.saga(this.#id)
-        await step.undo?.(this.#callOf(step), results[step.name])
+        await traced(tracer, 'undo', { step: step.name }, async () =>
+          step.undo?.(this.#callOf(step), results[step.name]),
+        )
         break
       } catch (error) {
         observer.failed(this.#id, step.name, error)

@@ -17,8 +17,10 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { deadlineOf, endsWithin, mistakeIn } from '../deadline.ts'
+import { labRules, type WithLabRules } from '../lab-rules.ts'
 import { quietly } from '../observer.ts'
 import { asStored } from '../stored-value.ts'
+import { traced, type Tracer } from '../tracing.ts'
 import { checkCoordinatorName, transactionText } from '../transaction-id.ts'
 import { textOf, TxError } from '../tx-error.ts'
 import type { Saga } from './definition.ts'
@@ -29,7 +31,7 @@ import { SagaLog, SagaLogFailure, type SagaStore, type UnfinishedSaga } from './
 import { SagaRun, type SagaWorld } from './saga-run.ts'
 
 /** Says what an engine works with. */
-export interface SagasOptions {
+export interface SagasOptions extends WithLabRules<SagaRules> {
   /** The name of this engine. No two running engines may share a name. */
   readonly name: string
   /** Every saga that may run, and every one that an earlier life has not finished. */
@@ -42,8 +44,8 @@ export interface SagasOptions {
   readonly runningMax?: number
   readonly clock?: InterruptibleClock
   readonly observer?: SagaObserver
-  /** Only experiments change the rules. */
-  readonly rules?: SagaRules
+  /** A tracer of OpenTelemetry. Each saga gets a span, and each call of a step gets a child. */
+  readonly tracer?: Tracer
 }
 
 /** Options of one saga. */
@@ -83,13 +85,14 @@ export class Sagas {
    */
   constructor(options: SagasOptions) {
     checkCoordinatorName(options.name)
-    const { clock = systemClock, rules = soundSagaRules, observer = {}, store } = options
+    const { clock = systemClock, observer = {}, store, tracer } = options
+    const rules = options[labRules] ?? soundSagaRules
     this.#options = options
     this.#clock = clock
     this.#life = store.newLife()
     const log = new SagaLog(store)
     const closing = this.#closing
-    this.#world = { log, clock, rules, observer: guarded(observer), closing }
+    this.#world = { log, clock, rules, observer: guarded(observer), closing, tracer }
     const left = log.sagas.map((saga) => ({ saga, steps: this.#stepsOf(saga) }))
     for (const { saga, steps } of left) {
       // Nobody waits for the end. The observer hears of it.
@@ -146,7 +149,17 @@ export class Sagas {
   }
 
   /** Brings a saga to its end, and returns the results of its steps. */
-  async #carryOut(
+  #carryOut(
+    id: string,
+    steps: readonly PlannedStep[],
+    options: SagaOptions,
+  ): Promise<UnfinishedSaga['results']> {
+    const { log, tracer } = this.#world
+    const about = { transaction: id, saga: log.saga(id).saga }
+    return traced(tracer, 'saga', about, () => this.#forwardOrBackward(id, steps, options))
+  }
+
+  async #forwardOrBackward(
     id: string,
     steps: readonly PlannedStep[],
     { timeoutMs = 60_000, signal }: SagaOptions,

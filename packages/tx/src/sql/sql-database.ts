@@ -16,6 +16,8 @@ export interface SqlDialect {
   readonly counter: string
   /** The type of a long text. */
   readonly text: string
+  /** The end of a `select` that locks its rows. */
+  readonly forUpdate: string
   /** The end of an `insert` that does nothing if the key exists. It waits for whoever writes that row. */
   unlessExists(key: string): string
 }

@@ -9,6 +9,7 @@
  * Source: Pat Helland, 'Life beyond distributed transactions', 2007, section 5 (tentative operations).
  */
 import type { Milliseconds } from '@lockstep/process'
+import { labRules, type WithLabRules } from '../lab-rules.ts'
 import { asStored } from '../stored-value.ts'
 import { TxError } from '../tx-error.ts'
 import type { AnyAction, TccActions } from './action.ts'
@@ -37,11 +38,11 @@ export class TccParticipant<Session> {
   constructor(
     fences: Fences<Session>,
     actions: TccActions<Session>,
-    rules: TccRules = soundTccRules,
+    options: WithLabRules<TccRules> = {},
   ) {
     this.#fences = fences
     this.#actions = actions
-    this.#rules = rules
+    this.#rules = options[labRules] ?? soundTccRules
   }
 
   /**

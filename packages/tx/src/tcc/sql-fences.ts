@@ -77,7 +77,8 @@ export class SqlFences<Session> implements Fences<Session> {
   }
 
   async trying(prefix: string): Promise<readonly string[]> {
-    const sql = "select branch from lockstep_fence where state = 'trying' and left(branch, ?) = ?"
+    const sql =
+      "select branch from lockstep_fence where state = 'trying' and substr(branch, 1, ?) = ?"
     const rows = await this.#quickly((run) => run(sql, [prefix.length, prefix]))
     return rows.map(({ branch }) => String(branch))
   }
@@ -95,7 +96,7 @@ export class SqlFences<Session> implements Fences<Session> {
     await run(`insert into lockstep_fence (branch, state, calls, changed) ${row} ${unlessExists}`, [
       branch,
     ])
-    const sql = 'select state, calls from lockstep_fence where branch = ? for update'
+    const sql = `select state, calls from lockstep_fence where branch = ? ${dialect.forUpdate}`
     const [found] = await run(sql, [branch])
     return found === undefined ? nothingYet : fenceOf(branch, found)
   }

@@ -80,7 +80,7 @@ describe('a rollback by images', () => {
     for (const sql of statements) await query(sql)
   }
 
-  test('restores every row exactly, whatever happened to it', async () => {
+  test('scenario 30: restores every row exactly, whatever happened to it', async () => {
     let number = 0
     const rows = fc.array(anyValue, { maxLength: 4 })
     const columns = fc.array(columnType, { minLength: 1, maxLength: 5 })
@@ -175,7 +175,7 @@ describe('a rollback by images', () => {
         (row) => (row as { readonly balance: unknown }).balance,
       )
 
-    test('refuses a dirty write, and leaves everything as it is until a person decides', async () => {
+    test('scenario 27: refuses a dirty write, and leaves everything as it is until a person decides', async () => {
       const spend = 'update account set balance = balance - 30'
       for (const [choice, expected] of [
         ['keep', [100, 7]],
@@ -198,7 +198,7 @@ describe('a rollback by images', () => {
       }
     })
 
-    test('is not in the way of others once the branch has ended', async () => {
+    test('scenario 28: is not in the way of others once the branch has ended', async () => {
       const spend = 'update account set balance = balance - 30 where id = 1'
       await promised('first', spend)
       await expect(promised('second', spend)).rejects.toMatchObject({
@@ -234,7 +234,7 @@ describe('a rollback by images', () => {
       }
     })
 
-    test('comes before the part, which can then never commit', async () => {
+    test('scenario 29: comes before the part, which can then never commit', async () => {
       await undo('late')
       await expect(promised('late', 'delete from account')).rejects.toThrow(
         'the transaction was rolled back before this part could commit',

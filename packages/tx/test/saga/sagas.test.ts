@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { Saga } from '../../src/saga/definition.ts'
 import { Sagas, type SagasOptions } from '../../src/saga/sagas.ts'
-import { StepFence } from '../../src/saga/step-fence.ts'
+import { Barrier } from '../../src/saga/barrier.ts'
 import { Cut, type Effect } from '../cut.ts'
 import { MemoryFences } from '../tcc/memory-fences.ts'
 import { SagaDisk } from './memory-saga-store.ts'
@@ -30,7 +30,7 @@ function tripTo(
 ) {
   const order: string[] = []
   const booking = (name: keyof Places) => {
-    const fence = new StepFence(where[name])
+    const fence = new Barrier(where[name])
     return {
       run: async ({ key, input }: { readonly key: string; readonly input: { count: number } }) => {
         await run[name]?.()
@@ -121,7 +121,7 @@ test('a step whose answer was lost is undone too', async () => {
   expect(leftIn(where)).toEqual([100, 100, 100])
 })
 
-test('an undoing that fails is repeated, and the steps before it wait', async () => {
+test('scenario 25: an undoing that fails is repeated, and the steps before it wait', async () => {
   const where = founded()
   let failures = 2
   const { trip, order } = tripTo(where, {
@@ -158,7 +158,7 @@ test('a step that takes too long is undone, and its late effect is refused', asy
   await expect.poll(() => leftIn(where)).toEqual([100, 100, 100])
 })
 
-test('a program that vanishes between any two effects is continued, forwards or backwards', async () => {
+test('scenario 26: a program that vanishes between any two effects is continued, forwards or backwards', async () => {
   for (const run of [{}, { car: refuse }]) {
     let isWhole = false
     for (let effects = 0; !isWhole; effects++) {

@@ -1,5 +1,6 @@
-import { createPool, type PoolConnection } from 'mysql2/promise'
+import { createPool, type Pool as MysqlPool, type PoolConnection } from 'mysql2/promise'
 import { Pool, type PoolClient } from 'pg'
+import { MariadbAtResource } from '../../src/at/mariadb/mariadb-at-resource.ts'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
 import type { GlobalTransaction } from '../../src/global-transaction.ts'
 import { MysqlDatabase } from '../../src/mysql/mysql-database.ts'
@@ -47,11 +48,11 @@ export type BankResources = Readonly<Record<Name, Resource<Session>>>
 const atOnce: Effect = (begin) => begin()
 
 /** The kinds of servers that can hold banks. */
-export type BankKind = 'postgres' | 'postgres-at' | 'mariadb'
+export type BankKind = 'postgres' | 'postgres-at' | 'mariadb' | 'mariadb-at'
 
 /** The server of a kind. */
 export function serverOf(kind: BankKind): 'postgres' | 'mariadb' {
-  return kind === 'mariadb' ? kind : 'postgres'
+  return kind.startsWith('mariadb') ? 'mariadb' : 'postgres'
 }
 
 /** A bank in PostgreSQL. `prepared` lists the parts that wait for a decision. */
@@ -92,6 +93,35 @@ function postgresBank(
   }
 }
 
+function mariadbBank(
+  uri: string,
+  effect: Effect,
+  resourceOf: (pool: MysqlPool) => Resource<Session>,
+  prepared: string,
+): Bank {
+  const pool = createPool({ uri, connectionLimit: 16 })
+  const seen = counted(pool, effect)
+  const used = new Set<PoolConnection>()
+  pool.on('acquire', (connection) => used.add(connection))
+  pool.on('release', (connection) => used.delete(connection))
+  const list = async (sql: string): Promise<readonly string[]> =>
+    ((await pool.query(sql))[0] as { name: string }[]).map(({ name }) => name)
+  return {
+    resource: resourceOf(seen),
+    database: new MysqlDatabase(seen),
+    query: (sql) => pool.query(sql),
+    state: async () => ({
+      balance: Number((await list('select balance as name from account'))[0]),
+      transfers: await list('select name from transfer order by name'),
+      prepared: ((await pool.query(prepared))[0] as { data: string }[]).map(({ data }) => data),
+    }),
+    close: async () => {
+      for (const connection of used) connection.destroy()
+      await pool.end()
+    },
+  }
+}
+
 const kinds: Readonly<Record<BankKind, (url: string, effect: Effect) => Bank>> = {
   postgres: (url, effect) =>
     postgresBank(
@@ -107,31 +137,15 @@ const kinds: Readonly<Record<BankKind, (url: string, effect: Effect) => Bank>> =
       (pool) => new PostgresAtResource(pool, { lockWaitMs: 20_000 }),
       'select distinct branch as name from lockstep.change',
     ),
-  mariadb: (uri, effect) => {
-    const pool = createPool({ uri, connectionLimit: 16 })
-    const seen = counted(pool, effect)
-    const used = new Set<PoolConnection>()
-    pool.on('acquire', (connection) => used.add(connection))
-    pool.on('release', (connection) => used.delete(connection))
-    const list = async (sql: string): Promise<readonly string[]> =>
-      ((await pool.query(sql))[0] as { name: string }[]).map(({ name }) => name)
-    return {
-      resource: new MysqlResource(seen),
-      database: new MysqlDatabase(seen),
-      query: (sql) => pool.query(sql),
-      state: async () => ({
-        balance: Number((await list('select balance as name from account'))[0]),
-        transfers: await list('select name from transfer order by name'),
-        prepared: ((await pool.query('xa recover'))[0] as { data: string }[]).map(
-          ({ data }) => data,
-        ),
-      }),
-      close: async () => {
-        for (const connection of used) connection.destroy()
-        await pool.end()
-      },
-    }
-  },
+  mariadb: (url, effect) =>
+    mariadbBank(url, effect, (pool) => new MysqlResource(pool), 'xa recover'),
+  'mariadb-at': (url, effect) =>
+    mariadbBank(
+      url,
+      effect,
+      (pool) => new MariadbAtResource(pool, { lockWaitMs: 20_000 }),
+      'select distinct branch as data from lockstep_change',
+    ),
 }
 
 /** The same pool or connection, with an effect for each statement. */
@@ -142,7 +156,8 @@ function counted<Target extends object>(target: Target, effect: Effect): Target 
       if (typeof found !== 'function') return found
       const run = found.bind(target) as (...values: readonly unknown[]) => Promise<object>
       if (name === 'query' || name === 'execute')
-        return (...values: readonly unknown[]) => effect(() => run(...values))
+        return (...values: readonly unknown[]) =>
+          effect(() => run(...values), { sql: String(values[0]), connection: target })
       if (name === 'connect' || name === 'getConnection')
         return async () => counted(await run(), effect)
       return run
@@ -169,6 +184,8 @@ export async function foundBanks(kind: BankKind, server: string): Promise<Banks>
     await banks[name].query(`insert into account (id, balance) values (1, ${balance})`)
     await banks[name].query('create table transfer (name varchar(100) primary key)')
     if (kind === 'postgres-at') await makeUndoable(server, name)
+    const { resource } = banks[name]
+    if (resource instanceof MariadbAtResource) await resource.enable()
   }
   return banks
 }

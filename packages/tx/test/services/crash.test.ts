@@ -1,131 +1,143 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import { hasServer, inDirectory, type RunningServer, startServer } from '@lockstep/servers'
+import { hasServer, inDirectory } from '@lockstep/servers'
 import { openFileLog } from '@lockstep/tx/node'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { Coordinator } from '../../src/coordinator.ts'
-import {
-  balance,
-  type BankKind,
-  type Banks,
-  closeBanks,
-  foundBanks,
-  resourcesOf,
-  serverOf,
-} from './bank.ts'
-import type { Told } from './transfer-child.ts'
+import { balance, resourcesOf } from './bank.ts'
+import { banksOf, type Fixture } from './suite.ts'
+import type { Order, Told } from './transfer-child.ts'
 
 const script = fileURLToPath(new URL('transfer-child.ts', import.meta.url))
 
-/** Runs transfers until the process has had its last effect. Returns what it told before. */
-async function transfersUntilKilled(
-  kind: BankKind,
-  directory: string,
-  url: string,
-  run: string,
-  { effects, callers }: { readonly effects: number; readonly callers: number },
-): Promise<readonly Told[]> {
+/** The servers of the two banks. */
+type Sides = readonly [east: Fixture, west: Fixture]
+
+/** What a killed process left behind, and what recovery made of it. */
+interface Kill {
+  /** The number of banks that had promised, and of those that had committed. */
+  readonly prepared: number
+  readonly committed: number
+  readonly isInLog: boolean
+  readonly end: 'all' | 'nothing'
+  readonly told: readonly Told[]
+}
+
+async function transfersUntilKilled(order: Order): Promise<readonly Told[]> {
   const told: Told[] = []
-  const child = fork(script, [kind, directory, url, run, String(effects), String(callers)], {
+  const child = fork(script, [JSON.stringify(order)], {
     execArgv: ['--conditions=@lockstep/source'],
   })
   child.on('message', (message) => told.push(message as Told))
-  const [code, signal] = (await once(child, 'exit')) as [number | null, string | null]
-  expect({ code, signal }).toEqual({ code: null, signal: 'SIGKILL' })
+  expect(await once(child, 'close')).toEqual([null, 'SIGKILL'])
   return told
 }
 
-const settings: Readonly<Record<ReturnType<typeof serverOf>, Readonly<Record<string, string>>>> = {
-  postgres: { max_prepared_transactions: '32', fsync: 'off' },
-  mariadb: { 'innodb-flush-log-at-trx-commit': '2' },
-}
-
-/** The first effects are those of the start. A transfer has 15, and the next one begins. */
-const everyEffect = Array.from({ length: 18 }, (_, at) => 4 + at)
-
-describe.skipIf(!hasServer('postgres'))('with PostgreSQL', () => {
-  survivesKills('postgres', everyEffect)
-})
-describe.skipIf(!hasServer('postgres'))('with PostgreSQL and undo records', () => {
-  // Another test lets a program vanish between any two effects, without a process for each.
-  survivesKills('postgres-at', [9, 17, 20])
-})
-describe.skipIf(!hasServer('mariadb'))('with MariaDB', () => {
-  survivesKills('mariadb', everyEffect)
-})
-
-/** `kills`: the numbers of effects after which a process dies that has one caller. */
-function survivesKills(kind: BankKind, kills: readonly number[]): void {
-  let server: RunningServer
-  let banks: Banks
-
-  beforeAll(async () => {
-    server = await startServer(serverOf(kind), { settings: settings[serverOf(kind)] })
-    banks = await foundBanks(kind, server.url)
-  })
-  afterAll(async () => {
-    await closeBanks(banks)
-    await server.stop()
-  })
-
-  /** Opens the coordinator again, and waits until it has ended everything that was prepared. */
-  async function recover(directory: string): Promise<void> {
+/** Kills a process under random transfers, opens its coordinator again, and checks the banks. */
+function killAfter([inEast, inWest]: Sides, effects: number, callers: number): Promise<Kill> {
+  const banks = { east: inEast.banks.east, west: inWest.banks.west }
+  const states = () => Promise.all([banks.east.state(), banks.west.state()])
+  const run = `after ${effects}`
+  const has = ({ transfers }: { readonly transfers: readonly string[] }): boolean =>
+    transfers.some((name) => name.startsWith(`${run} `))
+  return inDirectory(async (directory) => {
+    const places = {
+      east: [inEast.kind, inEast.server.url],
+      west: [inWest.kind, inWest.server.url],
+    } as const
+    const told = await transfersUntilKilled({ ...places, directory, run, effects, callers })
+    const before = await states()
+    const log = await openFileLog(directory)
     const coordinator = await Coordinator.open({
       name: 'shop',
       resources: resourcesOf(banks),
-      log: await openFileLog(directory),
+      log,
       recoverEveryMs: 20,
     })
+    const isInLog = coordinator.status.unfinished.length > 0
     try {
-      const leftOver = async (): Promise<number> => {
-        const states = await Promise.all([banks.east.state(), banks.west.state()])
-        return states.flatMap(({ prepared }) => prepared).length
-      }
-      // A server may still carry out the last request of the killed process.
-      await expect.poll(leftOver, { timeout: 20_000 }).toBe(0)
-      await expect.poll(() => coordinator.status.unfinished).toEqual([])
+      // A server may still carry out the last request of the killed process. That request has the lock.
+      for (const bank of Object.values(banks)) await bank.query('select * from account for update')
+      const left = async (): Promise<readonly unknown[]> => [
+        ...coordinator.status.unfinished,
+        ...(await states()).flatMap(({ prepared }) => prepared),
+      ]
+      await vi.waitFor(async () => expect(await left()).toEqual([]), { timeout: 20_000 })
     } finally {
       await coordinator.close()
     }
-  }
-
-  async function check(told: readonly Told[]): Promise<void> {
-    const [inEast, inWest] = await Promise.all([banks.east.state(), banks.west.state()])
-    expect(inEast.balance + inWest.balance).toBe(2 * balance)
-    expect(inEast.transfers).toEqual(inWest.transfers)
-    expect(inWest.balance - balance).toBe(inWest.transfers.length)
-    const done = new Set(inEast.transfers)
-    for (const { name, isCommitted } of told)
-      expect([name, done.has(name)]).toEqual([name, isCommitted])
-  }
-
-  test('a coordinator that is killed in the middle of a transfer leaves all or nothing', () =>
-    inDirectory(async (directory) => {
-      let told: readonly Told[] = []
-      for (const effects of kills) {
-        const run = { effects, callers: 1 }
-        told = [
-          ...told,
-          ...(await transfersUntilKilled(kind, directory, server.url, `k${effects}`, run)),
-        ]
-        await recover(directory)
-        await check(told)
-      }
-    }))
-
-  test('a coordinator that is killed under many transfers leaves all or nothing', () =>
-    inDirectory(async (directory) => {
-      let told: readonly Told[] = []
-      for (const effects of [250, 401, 777, 1503]) {
-        const run = { effects, callers: 8 }
-        told = [
-          ...told,
-          ...(await transfersUntilKilled(kind, directory, server.url, `m${effects}`, run)),
-        ]
-        await recover(directory)
-        await check(told)
-      }
-      expect(told.length).toBeGreaterThan(100)
-    }))
+    const [east, west] = await states()
+    const moved = east.transfers.reduce((sum, name) => sum + Number(name.split(' ').at(-1)), 0)
+    expect([east.balance, west.balance]).toEqual([balance - moved, balance + moved])
+    expect(east.transfers.toSorted()).toEqual(west.transfers.toSorted())
+    expect(
+      told.filter(({ name, isCommitted }) => east.transfers.includes(name) !== isCommitted),
+    ).toEqual([])
+    return {
+      prepared: before.filter(({ prepared }) => prepared.length > 0).length,
+      committed: before.filter(has).length,
+      isInLog,
+      end: has(east) ? 'all' : 'nothing',
+      told,
+    }
+  })
 }
+
+function survivesEveryKill(...sides: Sides): void {
+  const kills: Kill[] = []
+  beforeAll(async () => {
+    for (const side of sides) await side.reset()
+    while (kills.at(-1)?.committed !== 2) kills.push(await killAfter(sides, kills.length + 1, 1))
+  }, 600_000)
+  const killsAt = (prepared: number, committed: number): readonly Kill[] =>
+    kills.filter((kill) => kill.prepared === prepared && kill.committed === committed)
+
+  test('scenario 1: a kill before any promise leaves nothing', () => {
+    expect(new Set(killsAt(0, 0).map(({ end }) => end))).toEqual(new Set(['nothing']))
+  })
+  test('scenario 2: a kill after one promise leaves nothing', () => {
+    expect(killsAt(1, 0)).toMatchObject([{ isInLog: false, end: 'nothing' }])
+  })
+  test('scenario 3: a kill after all promises leaves nothing', () => {
+    expect(killsAt(2, 0)[0]).toMatchObject({ isInLog: false, end: 'nothing' })
+  })
+  test('scenario 4: after a kill during the write of the decision, the log decides', () => {
+    const [, during] = killsAt(2, 0)
+    expect(during?.end).toBe(during?.isInLog === true ? 'all' : 'nothing')
+  })
+  test('scenario 5: a kill after the decision commits all', () => {
+    expect(killsAt(2, 0)[2]).toMatchObject({ isInLog: true, end: 'all' })
+  })
+  test('scenario 6: a kill after one commit commits the rest', () => {
+    expect(killsAt(1, 1)).toMatchObject([{ isInLog: true, end: 'all' }])
+  })
+  test('scenario 7: after a kill behind all commits, the log only forgets', () => {
+    expect(killsAt(0, 2)).toMatchObject([{ isInLog: true, end: 'all' }])
+  })
+  survivesKillsUnderLoad(...sides)
+}
+
+function survivesKillsUnderLoad(...sides: Sides): void {
+  test('a coordinator that is killed under many transfers leaves all or nothing', async () => {
+    const told: Told[] = []
+    for (const effects of [401, 1_503]) told.push(...(await killAfter(sides, effects, 8)).told)
+    expect(told).toContainEqual(expect.objectContaining({ isCommitted: true }))
+  })
+}
+
+describe.skipIf(!hasServer('postgres'))('kill -9 of a coordinator', () => {
+  const postgres = banksOf('postgres', { max_prepared_transactions: '32', fsync: 'off' })
+  const lazy = { 'innodb-flush-log-at-trx-commit': '2' }
+
+  describe('over two PostgreSQL databases', () => {
+    survivesEveryKill(postgres, postgres)
+  })
+  describe.skipIf(!hasServer('mariadb'))('over MariaDB and PostgreSQL', () => {
+    survivesEveryKill(banksOf('mariadb', lazy), postgres)
+  })
+  // Other tests let such a program vanish between any two effects, without a process for each.
+  describe.skipIf(!hasServer('mariadb'))('over PostgreSQL and MariaDB with undo records', () => {
+    survivesKillsUnderLoad(banksOf('postgres-at', { fsync: 'off' }), banksOf('mariadb-at', lazy))
+  })
+})

@@ -1,14 +1,16 @@
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
-import { transfer } from './bank.ts'
+import { closeBanks, openBanks, type Session, transfer } from './bank.ts'
+import { prepareIn, promisesHold } from './promises.ts'
 import { banksOf, transactionsHold } from './suite.ts'
 
 describe.skipIf(!hasServer('mariadb'))('in two MariaDB databases', () => {
-  const fixture = banksOf('mariadb', { 'innodb-lock-wait-timeout': '1' })
+  const fixture = banksOf('mariadb', { 'innodb-flush-log-at-trx-commit': '2' })
   const { withCoordinator, expectOnly } = fixture
   transactionsHold(fixture)
+  promisesHold(fixture)
 
-  test('a lock that was not free in time rolls back everything, and not only one statement', () =>
+  test('trap: a lock that was not free in time rolls back everything, and not only one statement', () =>
     withCoordinator(async (coordinator) => {
       const held = Promise.withResolvers<void>()
       const hasLock = Promise.withResolvers<void>()
@@ -22,7 +24,9 @@ describe.skipIf(!hasServer('mariadb'))('in two MariaDB databases', () => {
         const session = await global.on('east')
         await session.query("insert into transfer values ('half')")
         // MariaDB undoes only this statement, and would commit the first one.
-        await session.query('update account set balance = 0').catch(() => undefined)
+        await session
+          .query('set statement innodb_lock_wait_timeout = 0 for update account set balance = 0')
+          .catch(() => undefined)
         await (await global.on('west')).query("insert into transfer values ('half')")
       })
       await expect(waiting).rejects.toMatchObject({ code: 'rolled-back', cause: { errno: 1205 } })
@@ -31,17 +35,84 @@ describe.skipIf(!hasServer('mariadb'))('in two MariaDB databases', () => {
       await expectOnly('holder')
     }))
 
-  test('a part that only read is completed after a crash of the server', () =>
-    withCoordinator(
-      async (coordinator) => {
-        await coordinator.run(async (global) => {
-          await (await global.on('east')).query('select * from account')
-          await (await global.on('west')).query("insert into transfer values ('beside a reader')")
+  test.each([
+    ['writes', "insert into transfer values ('owned')", ['owned']],
+    ['only reads', 'select * from account', []],
+    ['changes no row', 'update account set balance = 0 where id = 7', []],
+  ])(
+    'trap: a part that %s can be ended by others only after its owner has left',
+    async (_, statement, transfers) => {
+      const { west } = fixture.banks
+      const owner = openBanks('mariadb', fixture.server.url)
+      const key = await prepareIn(owner.west.resource, 'owned/west', statement)
+      // The server answers as for a part that has committed.
+      expect(await west.resource.finish(key, 'commit')).toBe('open')
+      await closeBanks(owner)
+      let end = 'open'
+      while (end === 'open') end = await west.resource.finish(key, 'commit')
+      expect([end, await west.resource.finish(key, 'commit')]).toEqual(['committed', 'committed'])
+      expect(await west.state()).toMatchObject({ transfers, prepared: [] })
+    },
+  )
+
+  test('trap: the connection of a prepared part serves no other transaction', async () => {
+    const { resource } = fixture.banks.west
+    const keys = []
+    for (const name of ['a', 'b'])
+      keys.push(
+        await prepareIn(resource, `${name}/west`, `insert into transfer values ('${name}')`),
+      )
+    for (const key of keys) expect(await resource.finish(key, 'rollback')).toBe('rolled-back')
+    await expectOnly()
+  })
+
+  test.each(['commit', 'create table more (id int)'])(
+    'trap: %s is refused inside of a transaction',
+    (statement) =>
+      withCoordinator(async (coordinator) => {
+        const running = coordinator.run(async (global) => {
+          await transfer(global, 'early')
+          await (await global.on('west')).query(statement)
         })
-        await fixture.server.restart()
-        await expect.poll(() => coordinator.status.unfinished, { timeout: 20_000 }).toEqual([])
-        expect((await fixture.banks.west.state()).transfers).toEqual(['beside a reader'])
-      },
-      { afterDecision: () => fixture.server.kill(), patienceMs: 500 },
-    ))
+        await expect(running).rejects.toMatchObject({ errno: 1399 })
+        await expectOnly()
+      }),
+  )
+
+  /** Two transactions insert two rows in opposite orders. The victim ignores its error, and goes on. */
+  async function deadlock(
+    inTransaction: (work: (session: Session) => Promise<void>) => Promise<unknown>,
+  ): Promise<readonly string[]> {
+    const locked = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+    const ends = await Promise.allSettled(
+      [0, 1].map((side) =>
+        inTransaction(async (session) => {
+          await session.query(`insert into transfer values ('row ${side}')`)
+          locked[side]?.resolve()
+          await locked[1 - side]?.promise
+          await session
+            .query(`insert into transfer values ('row ${1 - side}')`)
+            .catch(() => undefined)
+          await session.query(`insert into transfer values ('by ${side}')`)
+        }),
+      ),
+    )
+    expect(ends.filter(({ status }) => status === 'rejected')).toMatchObject([
+      { reason: { errno: 1213 } },
+    ])
+    return (await fixture.banks.west.state()).transfers
+  }
+
+  test('trap: the victim of a deadlock can only roll back', () =>
+    withCoordinator(async (coordinator) => {
+      const rows = await deadlock((work) =>
+        coordinator.run(async (global) => work(await global.on('west'))),
+      )
+      expect(rows).toHaveLength(3)
+    }))
+
+  test('trap: after a deadlock in a local transaction, no further statement commits alone', async () => {
+    const rows = await deadlock((work) => fixture.banks.west.database.transaction(60_000, work))
+    expect(rows).toHaveLength(3)
+  })
 })

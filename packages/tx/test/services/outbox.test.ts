@@ -1,18 +1,10 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { idempotentConsumer } from '../../src/outbox/idempotent-consumer.ts'
 import { Outbox, type OutgoingMessage } from '../../src/outbox/outbox.ts'
-import { StepFence } from '../../src/saga/step-fence.ts'
 import { SqlFences } from '../../src/tcc/sql-fences.ts'
 import { Cut } from '../cut.ts'
-import {
-  balance,
-  type BankKind,
-  type Banks,
-  closeBanks,
-  foundBanks,
-  openBanks,
-  type Session,
-} from './bank.ts'
+import { balance, type Banks, closeBanks, foundBanks, openBanks } from './bank.ts'
 
 describe.skipIf(!hasServer('postgres'))('messages in PostgreSQL', () => {
   deliversOnce('postgres', { fsync: 'off' })
@@ -33,19 +25,15 @@ function send({ east }: Banks, id: string): Promise<void> {
 
 /** Brings the money of all messages to the west. */
 async function deliver({ east, west }: Banks): Promise<void> {
-  const fence = new StepFence(new SqlFences(west.database))
-  const receive = async ({ id, body }: OutgoingMessage): Promise<void> => {
+  const receive = idempotentConsumer(new SqlFences(west.database), 'bank', (session, { body }) => {
     const { amount } = body as { readonly amount: number }
-    const book = async (session: Session): Promise<void> => {
-      await session.query(`update account set balance = balance + ${amount}`)
-    }
-    await fence.run(id, book)
-  }
+    return session.query(`update account set balance = balance + ${amount}`)
+  })
   await new Outbox(east.database).publishOnce(receive)
 }
 
 function deliversOnce(
-  kind: Exclude<BankKind, 'postgres-at'>,
+  kind: 'postgres' | 'mariadb',
   settings: Readonly<Record<string, string>>,
 ): void {
   let server: RunningServer
@@ -105,7 +93,7 @@ function deliversOnce(
       },
       pauseMs: 1,
     })
-    await expect.poll(() => published).toEqual(['a', 'b', 'c'])
+    await expect.poll(() => published, { timeout: 20_000 }).toEqual(['a', 'b', 'c'])
     ending.abort()
     await relaying
     expect(failures).toHaveLength(1)

@@ -62,7 +62,10 @@ describe('in two databases of PGlite', () => {
       await note(transaction, 'ignored')
       await (await transaction.on('b')).query('select 1 / 0').catch(() => undefined)
     })
-    await expect(running).rejects.toMatchObject({ code: 'rolled-back', message: /'b'/ })
+    await expect(running).rejects.toMatchObject({
+      code: 'rolled-back',
+      message: expect.stringContaining("'b'"),
+    })
     await coordinator.run((transaction) => note(transaction, 'next'))
     expect(await notes()).toEqual([['next'], ['next']])
   })

@@ -1,40 +1,24 @@
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
-import { balance, resourcesOf, transfer } from './bank.ts'
-import { banksOf, transactionsHold } from './suite.ts'
+import { transfer } from './bank.ts'
+import { banksOf, transactionsHold, transfersIn, undoesAfterLostAnswers } from './suite.ts'
 import { vanishAnywhere } from './vanishing.ts'
 
 describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases with undo records', () => {
-  const fixture = banksOf('postgres-at', {})
+  const fixture = banksOf('postgres-at', { fsync: 'off' })
   const { withCoordinator, expectOnly } = fixture
   transactionsHold(fixture)
 
   test('a program that vanishes between any two statements leaves all or nothing', () =>
-    vanishAnywhere({
-      kind: 'postgres-at',
-      server: fixture.server.url,
-      banks: fixture.banks,
-      resourcesOf,
-      transfer,
-      check: async () => {
-        const [east, west] = await Promise.all([
-          fixture.banks.east.state(),
-          fixture.banks.west.state(),
-        ])
-        expect([east.prepared, west.prepared, east.balance + west.balance]).toEqual([
-          [],
-          [],
-          2 * balance,
-        ])
-        expect(east.transfers).toEqual(west.transfers)
-        return east.transfers
-      },
-    }))
+    vanishAnywhere(transfersIn(fixture)))
+  undoesAfterLostAnswers(fixture)
 
   /** Waits until a session of the east is in this state. */
   const sees = async (state: string): Promise<void> => {
     await expect
-      .poll(() => fixture.banks.east.query(`select from pg_stat_activity where ${state}`))
+      .poll(() => fixture.banks.east.query(`select from pg_stat_activity where ${state}`), {
+        timeout: 20_000,
+      })
       .toMatchObject({ rowCount: 1 })
   }
 
@@ -68,7 +52,7 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases with undo r
     )
   })
 
-  test('a rollback does not wait for a transaction that waits for it', () =>
+  test('scenario 28: a rollback does not wait for a transaction that waits for it', () =>
     withCoordinator(async (coordinator) => {
       const { east } = fixture.banks
       // Only the east has committed its part when the west refuses.

@@ -108,7 +108,7 @@ describe.skipIf(!hasServer('postgres'))('a decision log in PostgreSQL', () => {
     expect(await next[0]).toMatchObject({ decisions: [decision] })
   })
 
-  test('a second coordinator takes over, and the first one cannot commit any more', async () => {
+  test('scenario 15: a second coordinator takes over, and the first one cannot commit any more', async () => {
     const resources = { a: new MemoryResource(), b: new MemoryResource() }
     const open = () => Coordinator.open({ name: 'shop', resources, log: logOf() })
     const first = await open()

@@ -1,39 +1,92 @@
-import { hasServer, inDirectory, startServer } from '@lockstep/servers'
-import { openFileLog } from '@lockstep/tx/node'
-import { Pool, type PoolClient } from 'pg'
+import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
-import { Coordinator } from '../../src/coordinator.ts'
 import type { Decision } from '../../src/decision-log.ts'
-import type { PostgresPool } from '../../src/postgres/postgres-pool.ts'
-import { PostgresResource } from '../../src/postgres/postgres-resource.ts'
 import type { TxError } from '../../src/tx-error.ts'
-import { transfer } from './bank.ts'
-import { banksOf, transactionsHold } from './suite.ts'
+import type { Effect } from '../cut.ts'
+import { balance, transfer } from './bank.ts'
+import { promisesHold } from './promises.ts'
+import { banksOf, losingAnswerTo, transactionsHold, withWest } from './suite.ts'
 
 /** The number of transactions that the server can keep prepared. */
 const places = 8
 
+const losingCommits: Effect = (begin, statement) =>
+  statement?.sql === 'commit' ? Promise.reject(new Error('the connection was closed')) : begin()
+
 describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
-  const fixture = banksOf('postgres', { max_prepared_transactions: String(places) })
+  const fixture = banksOf('postgres', { max_prepared_transactions: String(places), fsync: 'off' })
   const { withCoordinator, expectOnly } = fixture
   transactionsHold(fixture)
+  promisesHold(fixture)
 
-  test('a transaction that PostgreSQL cannot prepare is rolled back, with the reason', () =>
+  test.each([
+    ['create temporary table scratch (id int) on commit drop', 'temporary'],
+    ['listen news', 'LISTEN'],
+    ['notify news', 'NOTIFY'],
+    ['declare kept cursor with hold for select 1', 'WITH HOLD'],
+  ])('trap: a transaction cannot be prepared after %s', (statement, reason) =>
     withCoordinator(async (coordinator) => {
       const running = coordinator.run(async (global) => {
-        await transfer(global, 'temporary')
-        const session = await global.on('west')
-        await session.query('create temporary table scratch (id int) on commit drop')
+        await transfer(global, 'unprepared')
+        await (await global.on('west')).query(statement)
       })
-      await expect(running).rejects.toMatchObject({
-        code: 'rolled-back',
-        message: /'west'.*temporary/,
-        cause: { code: '0A000' },
-      })
+      await expect(running).rejects.toMatchObject({ code: 'rolled-back', cause: { code: '0A000' } })
+      await expect(running).rejects.toThrow(new RegExp(`'west'.*${reason}`))
       await expectOnly()
-    }))
+    }),
+  )
 
-  test('a server without a place for a promise leaves nothing behind', () =>
+  test('trap: after a failed statement, PREPARE succeeds and says ROLLBACK', async () => {
+    const part = await fixture.banks.west.resource.begin({ id: 'failed/west', timeoutMs: 60_000 })
+    await part.session.query('select 1 / 0').catch(() => undefined)
+    await expect(part.prepare()).rejects.toMatchObject({ code: 'rolled-back' })
+  })
+
+  test('trap: a part that only read would get a name too, so it votes read-only', () =>
+    withCoordinator(
+      async (coordinator) => {
+        await coordinator.run(async (global) => {
+          await (await global.on('east')).query('select * from account')
+          await (await global.on('west')).query("insert into transfer values ('alone')")
+        })
+        expect(await fixture.banks.west.state()).toMatchObject({
+          transfers: ['alone'],
+          prepared: [],
+        })
+      },
+      { afterDecision: () => expect.unreachable('a single writer needs no decision') },
+    ))
+
+  test('trap: the server lists the parts of all databases, and only their own can end them', async () => {
+    const { east, west } = fixture.banks
+    const key = { id: 'elsewhere/west', evidence: '' }
+    await west.query(`begin; prepare transaction '${key.id}'`)
+    expect(await east.resource.prepared('elsewhere')).toEqual([])
+    await expect(east.resource.finish(key, 'commit')).rejects.toMatchObject({ code: '0A000' })
+    expect(await west.resource.finish(key, 'commit')).toBe('committed')
+  })
+
+  test('trap: a name that the server does not know is not a commit', async () => {
+    const key = { id: 'never prepared', evidence: '' }
+    expect(await fixture.banks.west.resource.finish(key, 'commit')).toBe('unknown')
+  })
+
+  test('trap: an advisory lock stays with the prepared part, until its end', () => {
+    const locks = (): Promise<unknown> =>
+      fixture.banks.west.query("select pid from pg_locks where locktype = 'advisory'")
+    return withCoordinator(
+      async (coordinator) => {
+        await coordinator.run(async (global) => {
+          await transfer(global, 'advisory')
+          await (await global.on('west')).query('select pg_advisory_xact_lock(7)')
+        })
+        expect(await locks()).toMatchObject({ rows: [] })
+      },
+      { afterDecision: async () => expect(await locks()).toMatchObject({ rows: [{ pid: null }] }) },
+    )
+  })
+
+  test('scenario 19: a server without a place for a promise leaves nothing behind', () =>
     withCoordinator(async (coordinator) => {
       const { west } = fixture.banks
       const names = Array.from({ length: places }, (_, index) => `somebody else ${index}`)
@@ -57,7 +110,7 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
     return fixture.banks.west.query(`${how} prepared '${id}'`)
   }
 
-  test('a commit whose answer was lost is no damage', () =>
+  test('scenario 12: a commit whose answer was lost is no damage', () =>
     withCoordinator(
       async (coordinator) => {
         const { isComplete } = await coordinator.run((global) => transfer(global, 'lost'))
@@ -67,7 +120,7 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
       { afterDecision: (decision) => endInWest(decision, 'commit') },
     ))
 
-  test('a part that an operator rolled back is reported until a person has seen it', () =>
+  test('scenario 17: a part that an operator rolled back is reported until a person has seen it', () =>
     withCoordinator(
       async (coordinator) => {
         const { transaction, isComplete } = await coordinator.run((global) =>
@@ -88,56 +141,28 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
     ))
 })
 
-describe.skipIf(!hasServer('postgres'))('in one PostgreSQL database', () => {
+describe.skipIf(!hasServer('postgres'))('in PostgreSQL without prepared transactions', () => {
+  const fixture = banksOf('postgres', { max_prepared_transactions: '0', fsync: 'off' })
+
+  test('trap: two databases cannot commit, and the error says why', () =>
+    fixture.withCoordinator(async (coordinator) => {
+      const running = coordinator.run((global) => transfer(global, 'disabled'))
+      await expect(running).rejects.toThrow('prepared transactions are disabled')
+      await fixture.expectOnly()
+    }))
+
   test.each([
-    { name: 'committed', statement: 'commit', isCommitted: true },
-    { name: 'was rolled back', statement: 'rollback', isCommitted: false },
-  ])(
-    'a transaction that $name is known after a lost answer',
-    async ({ statement, isCommitted }) => {
-      const server = await startServer('postgres')
-      const own = new Pool({ connectionString: server.url })
-      try {
-        await own.query('create table note (text text)')
-        const pool: PostgresPool<PoolClient> = {
-          query: (sql, values) => own.query(sql, values),
-          connect: async () => losingCommits(await own.connect(), statement),
-        }
-        await inDirectory(async (directory) => {
-          const log = await openFileLog(directory)
-          const resources = { own: new PostgresResource(pool) }
-          const coordinator = await Coordinator.open({ name: 'shop', resources, log })
-          const running = coordinator.run(async (global) => {
-            const session = await global.on('own')
-            await session.query("insert into note values ('alone')")
-          })
-          const code = await running.then(
-            () => 'committed',
-            (error: unknown) => (error as TxError).code,
-          )
-          expect(code).toBe(isCommitted ? 'committed' : 'rolled-back')
-          expect((await own.query('select * from note')).rows).toHaveLength(isCommitted ? 1 : 0)
-          await coordinator.close()
-        })
-      } finally {
-        await own.end()
-        await server.stop()
-      }
-    },
+    { lost: 'answer', effect: losingAnswerTo(/^commit/), end: 'committed', money: 0 },
+    { lost: 'request', effect: losingCommits, end: 'rolled-back', money: balance },
+  ])('one database commits in one phase, and a lost $lost means $end', ({ effect, end, money }) =>
+    withWest(fixture, effect, async (coordinator) => {
+      const told = await coordinator
+        .run(async (global) => (await global.on('west')).query('update account set balance = 0'))
+        .then(
+          () => 'committed',
+          (error: unknown) => (error as TxError).code,
+        )
+      expect([told, (await fixture.banks.west.state()).balance]).toEqual([end, money])
+    }),
   )
 })
-
-/** A connection that breaks while it commits. The server has carried out `statement` then. */
-function losingCommits(client: PoolClient, statement: string): PoolClient {
-  const query = async (sql: string, values?: string[]): Promise<unknown> => {
-    if (sql !== 'commit') return await client.query(sql, values)
-    await client.query(statement)
-    throw new Error('the connection was closed')
-  }
-  return new Proxy(client, {
-    get: (target, name) => {
-      const found: unknown = name === 'query' ? query : Reflect.get(target, name)
-      return typeof found === 'function' ? (found.bind(target) as unknown) : found
-    },
-  })
-}

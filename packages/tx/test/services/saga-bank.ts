@@ -1,5 +1,5 @@
 import { Saga } from '../../src/saga/definition.ts'
-import { StepFence } from '../../src/saga/step-fence.ts'
+import { Barrier } from '../../src/saga/barrier.ts'
 import { SqlFences } from '../../src/tcc/sql-fences.ts'
 import type { Banks, Session } from './bank.ts'
 
@@ -21,8 +21,8 @@ async function bookBack(session: Session, name: string, amount: number): Promise
 
 /** Moves 1 from the east to the west, and then asks whether the west wants it. */
 export function transferBetween({ east, west }: Banks): Saga<Order> {
-  const inEast = new StepFence(new SqlFences(east.database))
-  const inWest = new StepFence(new SqlFences(west.database))
+  const inEast = new Barrier(new SqlFences(east.database))
+  const inWest = new Barrier(new SqlFences(west.database))
   return Saga.named<Order>('transfer')
     .step('east', {
       run: ({ key, input }) => inEast.run(key, (session) => book(session, input.name, -1)),

@@ -57,7 +57,7 @@ function survive(kind: BankKind, settings: Readonly<Record<string, string>>): vo
   }
 
   test.each([true, false])(
-    'a program that vanishes between any two effects is continued, if it succeeds: %s',
+    'scenario 26: a program that vanishes between any two effects is continued, if it succeeds: %s',
     async (isWanted) => {
       let isWhole = false
       for (let effects = 1; !isWhole; effects++) {

@@ -4,21 +4,28 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { Coordinator } from '../../src/coordinator.ts'
 import type { CoordinatorOptions } from '../../src/coordinator-options.ts'
 import type { Decision } from '../../src/decision-log.ts'
+import type { Effect } from '../cut.ts'
 import {
+  balance,
   type BankKind,
   type BankResources,
   type Banks,
   closeBanks,
   foundBanks,
+  openBanks,
   resourcesOf,
   serverOf,
   transfer,
 } from './bank.ts'
+import type { Program } from './vanishing.ts'
 
 /** What a test of a coordinator can do. */
 export interface Fixture {
+  readonly kind: BankKind
   readonly server: RunningServer
   readonly banks: Banks
+  /** Gives both banks their first state. This happens before each test. */
+  readonly reset: () => Promise<void>
   /** Opens a coordinator for one test. `afterDecision` runs when a decision is durable. */
   readonly withCoordinator: (
     body: (coordinator: Coordinator<BankResources>) => Promise<void>,
@@ -42,10 +49,16 @@ export function banksOf(kind: BankKind, settings: Readonly<Record<string, string
     await closeBanks(banks)
     await server.stop()
   })
-  beforeEach(async () => {
-    for (const bank of [banks.east, banks.west]) await bank.query('delete from transfer')
-  })
+  const reset = async (): Promise<void> => {
+    for (const bank of [banks.east, banks.west]) {
+      await bank.query('delete from transfer')
+      await bank.query(`update account set balance = ${balance}`)
+    }
+  }
+  beforeEach(reset)
   return {
+    kind,
+    reset,
     get server() {
       return server
     },
@@ -100,14 +113,17 @@ export function transactionsHold(fixture: Fixture): void {
       await expectOnly('first')
     }))
 
-  test('a failed statement that the program ignored stops the commit', () =>
+  test('scenario 9: a failed statement that the program ignored stops the commit', () =>
     withCoordinator(async (coordinator) => {
       const running = coordinator.run(async (global) => {
         await transfer(global, 'ignored')
         const session = await global.on('west')
         await session.query("insert into transfer values ('ignored')").catch(() => undefined)
       })
-      await expect(running).rejects.toMatchObject({ code: 'rolled-back', message: /'west'/ })
+      await expect(running).rejects.toMatchObject({
+        code: 'rolled-back',
+        message: expect.stringContaining("'west'"),
+      })
       await expectOnly()
     }))
 
@@ -117,7 +133,7 @@ export function transactionsHold(fixture: Fixture): void {
       await expect(value.query('select 1')).rejects.toMatchObject({ code: 'transaction-over' })
     }))
 
-  test('a transaction gives up while it waits for a lock, and others go on', () =>
+  test('scenario 20: a transaction gives up while it waits for a lock, and others go on', () =>
     withCoordinator(async (coordinator) => {
       const held = Promise.withResolvers<void>()
       const hasLock = Promise.withResolvers<void>()
@@ -135,7 +151,7 @@ export function transactionsHold(fixture: Fixture): void {
       await expectOnly('holder', 'later')
     }))
 
-  test('a server that crashes after the decision commits when it is back', () =>
+  test('scenario 11: a server that crashes after the decision commits when it is back', () =>
     withCoordinator(
       async (coordinator) => {
         const { isComplete } = await coordinator.run((global) => transfer(global, 'crashed'))
@@ -146,4 +162,56 @@ export function transactionsHold(fixture: Fixture): void {
       },
       { afterDecision: () => fixture.server.kill(), patienceMs: 500 },
     ))
+}
+
+/** Transfers by statements. Both banks must have the same ones, and all their money. */
+export function transfersIn({ kind, server, banks }: Fixture): Program<BankResources> {
+  const check = async (): Promise<readonly string[]> => {
+    const [east, west] = await Promise.all([banks.east.state(), banks.west.state()])
+    expect(east.balance + west.balance).toBe(2 * balance)
+    expect(east.transfers).toEqual(west.transfers)
+    return east.transfers
+  }
+  return { kind, server: server.url, banks, resourcesOf, transfer, check }
+}
+
+/** Runs a test in which each statement to the west passes the effect. */
+export async function withWest(
+  { kind, server, banks, withCoordinator }: Fixture,
+  effect: Effect,
+  body: (coordinator: Coordinator<BankResources>) => Promise<void>,
+  resourcesIn: (banks: Banks) => BankResources = resourcesOf,
+): Promise<void> {
+  const disturbed = openBanks(kind, server.url, effect)
+  try {
+    const resources = resourcesIn({ east: banks.east, west: disturbed.west })
+    await withCoordinator(body, { resources, patienceMs: 20_000 })
+  } finally {
+    await closeBanks(disturbed)
+  }
+}
+
+/** Loses the answer to the first statement that fits, on a connection that has changed an account. */
+export function losingAnswerTo(statement: RegExp): Effect {
+  let writer: object | undefined
+  let isLost = false
+  return async (begin, { sql, connection } = { sql: '', connection: {} }) => {
+    if (sql.startsWith('update account')) writer = connection
+    const answer = await begin()
+    if (isLost || connection !== writer || !statement.test(sql)) return answer
+    isLost = true
+    throw new Error('the connection was closed')
+  }
+}
+
+/** What holds for the databases with undo records. */
+export function undoesAfterLostAnswers(fixture: Fixture): void {
+  test('a local commit whose answer was lost is found by its undo records, and undone', () =>
+    withWest(fixture, losingAnswerTo(/^commit/), async (coordinator) => {
+      await expect(coordinator.run((global) => transfer(global, 'lost'))).rejects.toThrow(
+        'the connection was closed',
+      )
+      await fixture.expectOnly()
+      expect(await fixture.banks.west.state()).toMatchObject({ balance })
+    }))
 }

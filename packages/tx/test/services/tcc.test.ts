@@ -40,6 +40,13 @@ function reserves(kind: BankKind, settings: Readonly<Record<string, string>>): v
     return inEast.transfers
   }
 
+  test('trap: cancels without a try that come at the same time do not deadlock', async () => {
+    const { east } = tccResourcesOf(banks)
+    const ids = Array.from({ length: 12 }, (_, at) => `empty ${at % 6}`)
+    const ends = await Promise.all(ids.map((id) => east.finish({ id, evidence: '' }, 'rollback')))
+    expect(ends).toEqual(ids.map(() => 'rolled-back'))
+  })
+
   test('a program that vanishes between any two statements leaves all or nothing', () =>
     vanishAnywhere({
       kind,

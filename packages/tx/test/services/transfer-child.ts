@@ -2,10 +2,13 @@
  * Transfers money until it kills itself, after a number of effects: statements in a database, and
  * writes to the decision log.
  */
+import { randomInt } from 'node:crypto'
+import { setImmediate } from 'node:timers/promises'
 import type { DecisionLog } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
 import { Coordinator } from '../../src/coordinator.ts'
-import { type BankKind, openBanks, resourcesOf, transfer } from './bank.ts'
+import { withoutSearches } from '../cut.ts'
+import { type BankKind, openBanks, transfer } from './bank.ts'
 
 /** What the child tells its parent of a transfer that ended. */
 export interface Told {
@@ -13,9 +16,19 @@ export interface Told {
   readonly isCommitted: boolean
 }
 
-const [kind = '', directory = '', url = '', run = '', effects = '0', callers = '1'] =
-  process.argv.slice(2)
-let left = Number(effects)
+/** What the parent tells the child. */
+export interface Order {
+  readonly east: readonly [kind: BankKind, server: string]
+  readonly west: readonly [kind: BankKind, server: string]
+  readonly directory: string
+  /** The beginning of the names of all transfers. The amount is their end. */
+  readonly run: string
+  readonly effects: number
+  readonly callers: number
+}
+
+const { east, west, directory, run, effects, callers } = JSON.parse(process.argv[2] ?? '') as Order
+let left = effects
 let running = 0
 
 /**
@@ -40,31 +53,37 @@ async function effect<Value>(begin: () => Promise<Value>): Promise<Value> {
 }
 
 function dieIfIdle(): void {
-  if (left === 0 && (running === 0 || Number(callers) > 1)) process.kill(process.pid, 'SIGKILL')
+  if (left === 0 && (running === 0 || callers > 1)) process.kill(process.pid, 'SIGKILL')
 }
 
 const log = await openFileLog(directory)
 const countedLog: DecisionLog = {
   begin: () => log.begin(),
-  save: (decision) => effect(() => log.save(decision)),
+  // The write and its sync are two effects.
+  save: async (decision) => {
+    const { synced } = await effect(() => setImmediate({ synced: log.save(decision) }))
+    await effect(() => synced)
+  },
   remove: (transaction) => log.remove(transaction),
   close: () => log.close(),
 }
+const resources = {
+  east: openBanks(...east, effect).east.resource,
+  west: openBanks(...west, effect).west.resource,
+}
 const coordinator = await Coordinator.open({
   name: 'shop',
-  resources: resourcesOf(openBanks(kind as BankKind, url, effect)),
+  resources: withoutSearches(resources),
   log: countedLog,
-  // Recovery of this process would make the number of effects a matter of time.
-  recoverEveryMs: 60_000,
 })
-await coordinator.recover()
 process.on('disconnect', () => process.exit())
 
 async function work(caller: number): Promise<void> {
   for (let number = 1; ; number++) {
-    const name = `${run}-${caller}-${number}`
+    const amount = randomInt(1, 50) * (randomInt(2) === 0 ? -1 : 1)
+    const name = `${run} ${caller} ${number} ${amount}`
     const told = await coordinator
-      .run((global) => transfer(global, name))
+      .run((global) => transfer(global, name, amount))
       .then(
         (): Told => ({ name, isCommitted: true }),
         (): Told => ({ name, isCommitted: false }),
@@ -73,4 +92,4 @@ async function work(caller: number): Promise<void> {
   }
 }
 
-await Promise.all(Array.from({ length: Number(callers) }, (_, caller) => work(caller)))
+await Promise.all(Array.from({ length: callers }, (_, caller) => work(caller)))

@@ -3,12 +3,12 @@ import { Coordinator } from '../../src/coordinator.ts'
 import type { DecisionLog } from '../../src/decision-log.ts'
 import type { GlobalTransaction } from '../../src/global-transaction.ts'
 import type { Resources } from '../../src/resource.ts'
-import { Cut } from '../cut.ts'
+import { Cut, withoutSearches } from '../cut.ts'
 import { MemoryLog } from '../memory-resource.ts'
 import { type BankKind, type Banks, closeBanks, openBanks } from './bank.ts'
 
 /** What a program does with the banks, and what must hold whenever it has vanished. */
-interface Program<All extends Resources> {
+export interface Program<All extends Resources> {
   readonly kind: BankKind
   readonly server: string
   readonly banks: Banks
@@ -25,14 +25,14 @@ interface Program<All extends Resources> {
 export async function vanishAnywhere<All extends Resources>(program: Program<All>): Promise<void> {
   const { kind, server, banks, resourcesOf, transfer, check } = program
   const open = (resources: All, log: DecisionLog): Promise<Coordinator<All>> =>
-    Coordinator.open({ name: 'shop', resources, log, recoverEveryMs: 60_000 })
+    Coordinator.open({ name: 'vanishing', resources, log, recoverEveryMs: 60_000 })
   const log = new MemoryLog()
   const found: boolean[] = []
   let isWhole = false
   for (let effects = 1; !isWhole; effects++) {
     const cut = new Cut(effects)
     const lost = openBanks(kind, server, cut.effect)
-    const vanishing = await open(resourcesOf(lost), {
+    const vanishing = await open(withoutSearches(resourcesOf(lost)), {
       begin: () => log.begin(),
       save: (decision) => cut.effect(() => log.save(decision)),
       remove: (transaction) => log.remove(transaction),
@@ -44,8 +44,13 @@ export async function vanishAnywhere<All extends Resources>(program: Program<All
     await closeBanks(lost)
 
     const next = await open(resourcesOf(banks), log)
-    await next.recover()
-    expect(next.status.unfinished).toEqual([])
+    // A server needs a moment to notice that the connections of the program are gone.
+    const left = async (): Promise<readonly unknown[]> => {
+      await next.recover()
+      const states = await Promise.all([banks.east.state(), banks.west.state()])
+      return [...next.status.unfinished, ...states.flatMap(({ prepared }) => prepared)]
+    }
+    await expect.poll(left, { timeout: 20_000 }).toEqual([])
     await next.close()
     found.push((await check()).includes(name))
   }

@@ -11,13 +11,13 @@ function opened(): { fences: MemoryFences; participant: TccParticipant<MemoryFen
   return { fences, participant: new TccParticipant(fences, stockActions) }
 }
 
-test('a cancel without a try succeeds, and changes no business data', async () => {
+test('scenario 22: a cancel without a try succeeds, and changes no business data', async () => {
   const { fences, participant } = opened()
   expect(await participant.cancel('t')).toBe('cancelled')
   expect(fences.stock).toEqual({ free: 100, reserved: 0, sold: 0 })
 })
 
-test('a try after its cancel is refused, and reserves nothing', async () => {
+test('scenario 23: a try after its cancel is refused, and reserves nothing', async () => {
   const { fences, participant } = opened()
   await participant.cancel('t')
   await expect(participant.try('t', sell(1), 100)).rejects.toMatchObject({ code: 'suspended' })
@@ -57,7 +57,7 @@ test('what one part may store has a limit', async () => {
 const request = fc.constantFrom('try 1', 'try 2', 'confirm', 'cancel')
 
 property.prop([fc.array(request, { maxLength: 12 })])(
-  'requests that come any number of times and in any order end the part once',
+  'scenario 21: requests that come any number of times and in any order end the part once',
   async (requests) => {
     const { fences, participant } = opened()
     const answers: unknown[] = []

@@ -74,7 +74,7 @@ test('what a dead program has tried is cancelled by its next life', async () => 
   expect(shop.stock).toEqual(untouched)
 })
 
-test('a confirm that fails is repeated until it succeeds, and nothing is cancelled', async () => {
+test('scenario 24: a confirm that fails is repeated until it succeeds, and nothing is cancelled', async () => {
   const { shop, store } = founded()
   let failures = 3
   const { sell } = stockActions

@@ -2,16 +2,13 @@ import type { LocalTransaction } from '../../postgres/local-transaction.ts'
 import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
 import type { Branch } from '../../resource.ts'
-import { type LockWait, whenUnlocked } from '../lock-wait.ts'
+import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
+import { bytesMax, rowsMax } from '../row-change.ts'
 import { checkedReading, checkForm, textOfStatement } from './checked-reading.ts'
 import { sqlStates } from './schema.ts'
 
 /** The name of the savepoint before the latest statement. */
 export const savepoint = 'lockstep_statement'
-
-/** The most that one branch may change: a rollback must read it all. */
-const rowsMax = 10_000
-const bytesMax = 64 * 2 ** 20
 
 /** The part of a transaction in one PostgreSQL database, as a local transaction that can be undone. */
 export class PostgresAtBranch<Connection extends PostgresConnection>
@@ -20,7 +17,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   readonly session: PostgresSession<Connection>
   readonly #local: LocalTransaction<Connection>
   readonly #id: string
-  readonly #lockWait: LockWait
+  readonly #lockWait: AtOptions
   /** Undoes what may have committed. */
   readonly #undo: () => Promise<unknown>
   /** Ends when the last statement of the program has ended. */
@@ -36,7 +33,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   constructor(
     local: LocalTransaction<Connection>,
     id: string,
-    lockWait: LockWait,
+    lockWait: AtOptions,
     undo: () => Promise<unknown>,
   ) {
     this.#local = local
@@ -71,7 +68,12 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   }
 
   async commit(): Promise<void> {
-    await this.#local.connection.query('select lockstep.forget($1)', [this.#id])
+    try {
+      await this.#local.connection.query('select lockstep.forget($1)', [this.#id])
+    } catch (error) {
+      await this.rollback()
+      throw error
+    }
     await this.prepare()
   }
 

@@ -1,22 +1,15 @@
-import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
+import type { Milliseconds } from '@lockstep/process'
 import { LocalTransaction, literal } from '../../postgres/local-transaction.ts'
 import type { PostgresConnection, PostgresPool } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../resource.ts'
-import type { LockWait } from '../lock-wait.ts'
-import { type AtRules, soundAtRules } from '../rules.ts'
+import type { AtOptions } from '../lock-wait.ts'
+import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { undoChanges } from '../undo.ts'
 import { enableTables } from './enable.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
 import { PostgresUndo } from './postgres-undo.ts'
 import { imageSettings } from './schema.ts'
-
-/** Options of a database whose changes can be undone. */
-export interface PostgresAtOptions {
-  /** How long a statement waits for a row that another transaction has changed. Default: 1 s. */
-  readonly lockWaitMs?: Milliseconds
-  readonly clock?: Clock
-}
 
 /** A rollback waits so long for the local transactions of others. Then recovery tries again. */
 const undoTimeoutMs: Milliseconds = 10_000
@@ -37,12 +30,11 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   implements Resource<PostgresSession<Connection>>
 {
   readonly #pool: PostgresPool<Connection>
-  readonly #lockWait: LockWait
+  readonly #lockWait: AtOptions
 
-  constructor(pool: PostgresPool<Connection>, options: PostgresAtOptions = {}) {
-    const { lockWaitMs = 1_000, clock = systemClock } = options
+  constructor(pool: PostgresPool<Connection>, options: AtOptions = {}) {
     this.#pool = pool
-    this.#lockWait = { lockWaitMs, clock }
+    this.#lockWait = options
   }
 
   /**
@@ -103,12 +95,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
    * written since.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
-    await this.#undo(branch, {
-      undo: (change, now) => {
-        const todo = soundAtRules.undo(change, now)
-        return todo === 'refuse' ? dirtyRows : todo
-      },
-    })
+    await this.#undo(branch, resolvingRules(dirtyRows))
   }
 
   async #statusOf(transaction: string): Promise<string | undefined> {

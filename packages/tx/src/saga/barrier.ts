@@ -10,10 +10,9 @@ const timeoutMs: Milliseconds = 60_000
  * Lets the steps of sagas change a business database exactly once, whatever comes twice or late. A note
  * of each step changes together with the business data.
  *
- * It also serves alone. A consumer of messages calls `run` with the name of each message, and handles no
- * message twice.
+ * A barrier needs no coordinator. A service can call `run` with the idempotency key of each request.
  */
-export class StepFence<Session> {
+export class Barrier<Session> {
   readonly #fences: Fences<Session>
 
   constructor(fences: Fences<Session>) {

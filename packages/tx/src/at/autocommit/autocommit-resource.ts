@@ -1,0 +1,149 @@
+/**
+ * AT for databases in which a waiting transaction would block the transaction that it waits for.
+ *
+ * 1. T1 commits a change of a row, and keeps the global lock of the row.
+ * 2. T2 changes the row, finds the global lock, and goes back to a savepoint.
+ * 3. MariaDB still keeps the row locked for T2, and SQLite the whole database. So T1 cannot be undone.
+ *
+ * Therefore each statement is a local transaction of its own, and waits without any lock of the database.
+ * Triggers write the undo records, and an undo record is the global lock of its row.
+ */
+import { type Milliseconds, systemClock } from '@lockstep/process'
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../resource.ts'
+import { Markers } from '../../sql/markers.ts'
+import type { SqlDatabase, Statement } from '../../sql/sql-database.ts'
+import { TxError } from '../../tx-error.ts'
+import type { AtOptions } from '../lock-wait.ts'
+import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
+import { undoChanges } from '../undo.ts'
+import { AutocommitStatements } from './autocommit-statements.ts'
+import type { Engine, Execute, Table } from './engine.ts'
+import { LiteralUndo } from './literal-undo.ts'
+import { setTriggers, watchedTables } from './triggers.ts'
+
+/** The catalog is slow. So a new branch trusts an earlier look at the tables for this time. */
+const catalogMs: Milliseconds = 1_000
+
+/** A database that commits each statement at once, and can undo it later. */
+export abstract class AutocommitResource<Session> implements Resource<Session> {
+  readonly #database: SqlDatabase<Session>
+  readonly #engine: Engine
+  readonly #options: AtOptions
+  readonly #markers: Markers
+  #catalog: { readonly tables: readonly Table[]; readonly until: Milliseconds } | undefined
+
+  constructor(database: SqlDatabase<Session>, engine: Engine, options: AtOptions) {
+    this.#database = database
+    this.#engine = engine
+    this.#options = options
+    this.#markers = new Markers(database)
+  }
+
+  /** The session of a branch. It hands each statement to `execute`. */
+  protected abstract sessionOf(execute: Execute<Session>): Session
+
+  /**
+   * Gives every table of the database its triggers. Run this after each migration.
+   *
+   * Returns why some changes will be refused, such as `note has no primary key`.
+   */
+  async enable(): Promise<readonly string[]> {
+    await this.#markers.create()
+    for (const sql of this.#engine.schema) await this.#markers.transaction((run) => run(sql))
+    return await this.#setTriggers('on')
+  }
+
+  /** Removes the triggers. Run this before a migration that removes or renames anything. */
+  async disable(): Promise<void> {
+    await this.#setTriggers('off')
+  }
+
+  async begin({ id, timeoutMs }: BranchOptions): Promise<Branch<Session>> {
+    const statements = new AutocommitStatements({
+      ...this.#options,
+      id,
+      timeoutMs,
+      database: this.#database,
+      engine: this.#engine,
+      markers: this.#markers,
+      tables: await this.#tables(),
+    })
+    return {
+      session: this.sessionOf(statements.execute),
+      changes: async () => {
+        statements.guard.closeForCommit()
+        return statements.mayHaveChanges ? '' : undefined
+      },
+      // The statements have committed with their undo records. That is the promise.
+      prepare: () => Promise.resolve(),
+      commit: async () => {
+        if (!statements.mayHaveChanges || (await this.#keep(id)) === 'committed') return
+        throw new TxError('rolled-back', 'somebody else has undone the changes')
+      },
+      rollback: async () => {
+        statements.guard.close()
+        if (statements.mayHaveChanges) await this.#undo(id, soundAtRules).catch(() => undefined)
+      },
+    }
+  }
+
+  prepared(prefix: string): Promise<readonly string[]> {
+    return this.#markers.search(prefix)
+  }
+
+  finish({ id }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
+    return decision === 'commit' ? this.#keep(id) : this.#undo(id, soundAtRules)
+  }
+
+  endOf({ id }: BranchKey): Promise<BranchEnd> {
+    return this.#markers.transaction((run) => this.#markers.lock(run, id))
+  }
+
+  /**
+   * Ends a rollback that found a dirty write. `keep` leaves the dirty rows as they are now, and
+   * `restore` overwrites them. All other rows of the branch are restored.
+   */
+  async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
+    await this.#undo(branch, resolvingRules(dirtyRows))
+  }
+
+  #keep(branch: string): Promise<BranchEnd> {
+    return this.#markers.transaction(async (run) => {
+      const marker = await this.#markers.lock(run, branch)
+      return marker === 'open' ? await this.#end(run, branch, 'committed') : marker
+    })
+  }
+
+  #undo(branch: string, rules: AtRules): Promise<BranchEnd> {
+    const engine = this.#engine
+    const { forUpdate } = this.#database.dialect
+    return this.#markers.transaction(async (run) => {
+      const marker = await this.#markers.fence(run, branch)
+      if (marker !== 'open') return marker
+      const options = { engine, forUpdate, branch, tables: await engine.tables(run) }
+      await undoChanges(new LiteralUndo({ ...options, run: await engine.undoing(run) }), rules)
+      return await this.#end(run, branch, 'rolled-back')
+    })
+  }
+
+  /** Frees the global locks. */
+  async #end(run: Statement, branch: string, end: 'committed' | 'rolled-back'): Promise<BranchEnd> {
+    await run('delete from lockstep_change where branch = ?', [branch])
+    await this.#markers.end(run, branch, end)
+    return end
+  }
+
+  async #setTriggers(state: 'on' | 'off'): Promise<readonly string[]> {
+    const refusals = await this.#markers.transaction((run) => setTriggers(this.#engine, run, state))
+    this.#catalog = undefined
+    return refusals
+  }
+
+  async #tables(): Promise<readonly Table[]> {
+    const now = (this.#options.clock ?? systemClock).elapsed()
+    if (this.#catalog !== undefined && now < this.#catalog.until) return this.#catalog.tables
+    const tables = await this.#markers.transaction((run) => watchedTables(this.#engine, run))
+    this.#catalog = { tables, until: now + catalogMs }
+    return tables
+  }
+}

@@ -1,0 +1,118 @@
+import type { BranchOptions } from '../../resource.ts'
+import type { Markers } from '../../sql/markers.ts'
+import type { SqlDatabase, Statement } from '../../sql/sql-database.ts'
+import { StatementGuard } from '../../sql/statement-guard.ts'
+import { TxError } from '../../tx-error.ts'
+import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
+import { bytesMax, rowsMax } from '../row-change.ts'
+import { type Engine, type Execute, quoted, type Table } from './engine.ts'
+import { type LockingRead, lockingReadIn } from './locking-read.ts'
+import { typedRefusal } from './triggers.ts'
+
+interface StatementsOptions<Session> extends BranchOptions, AtOptions {
+  readonly database: SqlDatabase<Session>
+  readonly engine: Engine
+  readonly markers: Markers
+  readonly tables: readonly Table[]
+}
+
+/** The statement that restores a row must fit into one packet of MariaDB. */
+const imageBytesMax = 4 * 2 ** 20
+
+const newChanges = `
+select count(*) as count, max(position) as position,
+  sum(coalesce(length(image_before), 0) + coalesce(length(image_after), 0)) as bytes,
+  sum(length(image_before) not between 1 and ${imageBytesMax}
+    or length(image_after) not between 1 and ${imageBytesMax}) as misfits
+from lockstep_change where branch = ? and position > ?`
+
+/** The database keeps our rows locked. So every other note of these rows is committed, and visible. */
+const conflicts = `
+select other.branch, other.relation, other.row_key from lockstep_change own
+join lockstep_change other on other.relation = own.relation and other.row_key = own.row_key
+where own.branch = ? and own.position > ? and other.branch <> own.branch limit 1`
+
+/** Runs the statements of one branch, each in a local transaction of its own. */
+export class AutocommitStatements<Session> {
+  readonly guard: StatementGuard
+  readonly #options: StatementsOptions<Session>
+  /** The undo records that may have committed, and the position of the last one. */
+  #noted = { rows: 0, bytes: 0, position: 0 }
+
+  constructor(options: StatementsOptions<Session>) {
+    this.#options = options
+    this.guard = new StatementGuard(options.id)
+  }
+
+  /** Is true before the first change commits, because the answer to that commit can be lost. */
+  get mayHaveChanges(): boolean {
+    return this.#noted.rows > 0
+  }
+
+  readonly execute: Execute<Session> = (sql, values, send) =>
+    this.guard.run(() => {
+      const { engine, database } = this.#options
+      if (typeof sql !== 'string')
+        throw new TxError('invalid-option', 'a session with undo records takes a text and values')
+      const read = lockingReadIn(sql, values, engine.quotes)
+      if (read === undefined) return this.#commit((session) => send(session, sql, values))
+      const lock = this.#lockOf(read)
+      return this.#commit(async (session) => {
+        const result = await send(session, read.select + database.dialect.forUpdate, values)
+        await send(session, lock, read.values)
+        return result
+      })
+    })
+
+  /** An update that changes nothing. Its undo records are the global locks of the rows that were read. */
+  #lockOf({ table, target, where }: LockingRead): string {
+    const { tables } = this.#options
+    const column = tables.find(({ name }) => name.toLowerCase() === table.toLowerCase())?.columns[0]
+    if (column === undefined)
+      throw new TxError('cannot-undo', `${table} is not a table, so nobody can lock its rows`)
+    return `update ${target} set ${quoted(column.name)} = ${quoted(column.name)} ${where}`
+  }
+
+  async #commit<Result>(work: (session: Session) => Promise<Result>): Promise<Result> {
+    const { database, engine, id, timeoutMs } = this.#options
+    const attempt = {
+      run: () =>
+        database.transaction(timeoutMs, async (session, run) => {
+          this.guard.throwIfOver()
+          const result = await engine.noting(run, id, () => work(session))
+          await this.#admit(run)
+          return result
+        }),
+      isLocked: (error: unknown) => error instanceof TxError && error.code === 'row-locked',
+    }
+    try {
+      return await whenUnlocked(attempt, this.#options)
+    } catch (error) {
+      throw typedRefusal(error)
+    }
+  }
+
+  /** Throws unless the changes of the latest statement may commit. */
+  async #admit(run: Statement): Promise<void> {
+    const { id, markers } = this.#options
+    const latest = [id, this.#noted.position]
+    const [added = {}] = await run(newChanges, latest)
+    if (Number(added['count']) === 0) return
+    const rows = this.#noted.rows + Number(added['count'])
+    const bytes = this.#noted.bytes + Number(added['bytes'])
+    if (rows > rowsMax || bytes > bytesMax || Number(added['misfits']) > 0) {
+      const limits = `${rowsMax} rows with ${bytesMax} bytes, and ${imageBytesMax} in one image`
+      const text = `the transaction changes ${rows} rows with ${bytes} bytes, and may change ${limits}`
+      throw new TxError('cannot-undo', text)
+    }
+    const [conflict] = await run(conflicts, latest)
+    if (conflict !== undefined) {
+      const [holder, table, key] = Object.values(conflict).map(String)
+      throw new TxError('row-locked', `${holder} has changed the row ${key} of ${table}`)
+    }
+    await markers.open(run, id)
+    // A rollback in the meantime may have found nothing to undo.
+    this.guard.throwIfOver()
+    this.#noted = { rows, bytes, position: Number(added['position']) }
+  }
+}

@@ -1,0 +1,70 @@
+import type { Statement } from '../../sql/sql-database.ts'
+
+/** What a statement can do to a row. */
+export const events = ['insert', 'update', 'delete'] as const
+export type RowEvent = (typeof events)[number]
+
+/** A column that is not generated. */
+export interface Column {
+  readonly name: string
+  readonly isKey: boolean
+  /** What the engine must know to write a value of the column as a literal. */
+  readonly type: string
+}
+
+/** What the catalog says of a table. */
+export interface Table {
+  readonly name: string
+  readonly columns: readonly Column[]
+  /** The names of all its triggers, ours too. */
+  readonly triggers: readonly string[]
+  /** Why an event could not be undone in this kind of database. */
+  refusalOf?(event: RowEvent): string | undefined
+}
+
+/** Carries out a statement of the program. `send` passes a text to the driver as the program would. */
+export type Execute<Session> = <Result>(
+  sql: unknown,
+  values: unknown,
+  send: (session: Session, sql: string, values: unknown) => Promise<Result>,
+) => Promise<Result>
+
+/** What differs between MariaDB and SQLite when triggers take the images of rows. */
+export interface Engine {
+  /** Statements that create `lockstep_change` and everything else that the triggers need. */
+  readonly schema: readonly string[]
+  /** Finds strings, quoted names and comments. The first group has the comments. */
+  readonly quotes: RegExp
+  /** An expression for the branch that runs the statement. It is null for all other programs. */
+  readonly branch: string
+  tables(run: Statement): Promise<readonly Table[]>
+  /** An expression that writes values as exact literals, with commas between them and none within. */
+  literals(values: readonly { readonly value: string; readonly type: string }[]): string
+  /** A text in a statement. */
+  text(text: string): string
+  /** The end of a `create trigger`. The statements run only for a branch. */
+  triggerBody(statements: readonly string[]): string
+  /** A statement of a trigger that fails with the text, if the condition holds. */
+  failIf(condition: string, text: string): string
+  /** Lets the triggers note for the branch what the work changes. */
+  noting<Value>(run: Statement, branch: string, work: () => Promise<Value>): Promise<Value>
+  /** Readies a local transaction for a rollback. Returns what runs the statements of the rollback. */
+  undoing(run: Statement): Promise<Statement>
+}
+
+/** A name in a statement. Both databases understand backticks. */
+export function quoted(name: string): string {
+  return `\`${name.replaceAll('`', '``')}\``
+}
+
+/** An expression for the image of some columns of a row, such as `old`. */
+export function imageOf(engine: Engine, row: string, columns: readonly Column[]): string {
+  const values = columns.map(({ name, type }) => ({ value: `${row}.${quoted(name)}`, type }))
+  // An image that is too long for the server is null, and must not look like a missing row.
+  return `coalesce(${engine.literals(values)}, '')`
+}
+
+/** The columns of the primary key. */
+export function keyOf({ columns }: Table): readonly Column[] {
+  return columns.filter(({ isKey }) => isKey)
+}

@@ -1,0 +1,87 @@
+/**
+ * Reads as much of a statement as the triggers cannot know: its kind, and the rows of a locking read.
+ *
+ * This is not a parser. Strings, comments and brackets are blanked out, and patterns read the rest.
+ * Every statement that the patterns do not understand is refused.
+ */
+import { TxError } from '../../tx-error.ts'
+
+/** The parts of a `SELECT … FOR UPDATE`. */
+export interface LockingRead {
+  /** The statement without its `FOR UPDATE`. */
+  readonly select: string
+  /** The name of the table, without quotes. */
+  readonly table: string
+  /** The table with its alias, as an `update` takes it. */
+  readonly target: string
+  /** With the word `where`, or empty. */
+  readonly where: string
+  /** The values of `where`. */
+  readonly values: readonly unknown[]
+}
+
+const undoable = /^[\s(]*(?:select|insert|update|delete|replace|with)\b[^;]*(?:;\s*)?$/i
+const locking = /\bfor\s+(?:update|share)\b|\block\s+in\s+share\s+mode\b/gi
+const oneTable = /^\s*(?<table>[\p{L}\w$]+|"+)(?:\s+(?:as\s+)?(?<alias>[\p{L}\w$]+|"+))?\s*$/diu
+
+/**
+ * Checks a statement, and returns its parts if it is a locking read.
+ *
+ * @throws {TxError} `cannot-undo`.
+ */
+export function lockingReadIn(
+  sql: string,
+  values: unknown,
+  quotes: RegExp,
+): LockingRead | undefined {
+  const bare = sql.replace(quotes, (found, comment) =>
+    (comment === undefined ? '"' : ' ').repeat(found.length),
+  )
+  // A comment that is left is one that MariaDB would run.
+  if (!undoable.test(bare) || bare.includes('/*')) {
+    const text =
+      'only a single SELECT, INSERT, UPDATE, DELETE or REPLACE can be undone. DDL and TRUNCATE have no undo'
+    throw new TxError('cannot-undo', text)
+  }
+  const locks = bare.match(locking)?.length ?? 0
+  if (locks === 0) return undefined
+  const read = locks === 1 ? partsOf(sql, bare, values ?? []) : undefined
+  if (read !== undefined) return read
+  const text =
+    "a locking read must be 'SELECT … FROM table … FOR UPDATE', with one table and a ? for each value"
+  throw new TxError('cannot-undo', text)
+}
+
+/** `bare` is as long as `sql`, so a place in one is a place in the other. */
+function partsOf(sql: string, bare: string, values: unknown): LockingRead | undefined {
+  const outer = withoutBrackets(bare)
+  const from = outer.search(/(?<=\bfrom)\b/i)
+  const end = outer.search(/\bfor\s+update[\s;]*$/i)
+  const isSelect = /^\s*select\b/i.test(outer) && !/\b(?:union|intersect|except)\b/i.test(outer)
+  if (!isSelect || from < 0 || end < 0) return undefined
+  const tail = outer.search(/(?<![.@$])\b(?:group\s+by|having|order\s+by|limit|for\s+update)\b/i)
+  const where = outer.slice(0, tail).search(/\bwhere\b|$/i)
+  const { table, alias } = oneTable.exec(outer.slice(from, where))?.indices?.groups ?? {}
+  const valuesBefore = (place: number): number => bare.slice(0, place).match(/\?+/g)?.length ?? 0
+  const isPositional =
+    Array.isArray(values) && values.length === valuesBefore(end) && !/\?\d/.test(bare)
+  if (table === undefined || !isPositional) return undefined
+  const name = sql.slice(from).slice(...table)
+  return {
+    select: sql.slice(0, end),
+    table: /^["`[]/.test(name) ? name.slice(1, -1) : name,
+    target: alias === undefined ? name : `${name} as ${sql.slice(from).slice(...alias)}`,
+    where: sql.slice(where, tail),
+    values: values.slice(valuesBefore(where), valuesBefore(tail)),
+  }
+}
+
+function withoutBrackets(bare: string): string {
+  let depth = 0
+  return bare.replace(/[()]|[^()]+/g, (part) => {
+    if (part === '(') depth++
+    else if (part === ')') depth--
+    else if (depth > 0) return ' '.repeat(part.length)
+    return part
+  })
+}

@@ -1,0 +1,109 @@
+import type { Statement } from '../../sql/sql-database.ts'
+import { textOf, TxError } from '../../tx-error.ts'
+import { type Engine, events, imageOf, keyOf, quoted, type RowEvent, type Table } from './engine.ts'
+
+/** A trigger that notes an event or refuses it. Its name has a hash of its definition. */
+interface Trigger {
+  readonly name: string
+  readonly definition: string
+}
+
+const refusalMark = 'cannot undo: '
+const isOurs = (name: string): boolean => name.startsWith('lockstep_')
+
+/**
+ * Gives each table the triggers that fit its present columns, or takes all of ours away. Returns the
+ * reasons for which triggers refuse changes.
+ */
+export async function setTriggers(
+  engine: Engine,
+  run: Statement,
+  state: 'on' | 'off',
+): Promise<readonly string[]> {
+  const tables = await businessTables(engine, run)
+  const wanted = state === 'on' ? tables.flatMap((table) => triggersOf(engine, table)) : []
+  const present = new Set(tables.flatMap(({ triggers }) => triggers.filter(isOurs)))
+  for (const name of present)
+    if (!wanted.some((one) => one.name === name)) await run(`drop trigger ${quoted(name)}`)
+  for (const { name, definition } of wanted)
+    if (!present.has(name)) await run(`create trigger ${name} ${definition}`)
+  const reasons = tables.flatMap((table) =>
+    events.flatMap((event) => refusalOf(table, event) ?? []),
+  )
+  return [...new Set(reasons)]
+}
+
+/**
+ * The tables of the program.
+ *
+ * @throws {TxError} `cannot-undo` if the triggers of a table would miss a change.
+ */
+export async function watchedTables(engine: Engine, run: Statement): Promise<readonly Table[]> {
+  const tables = await businessTables(engine, run)
+  const stale = tables.find((table) =>
+    triggersOf(engine, table).some(({ name }) => !table.triggers.includes(name)),
+  )
+  if (stale === undefined) return tables
+  throw new TxError('cannot-undo', `the table ${stale.name} is new or has changed. Call enable()`)
+}
+
+/** Gives the refusal of a trigger its type. Other errors stay as they are. */
+export function typedRefusal(cause: unknown): unknown {
+  const text = textOf(cause)
+  return text.startsWith(refusalMark)
+    ? new TxError('cannot-undo', text.slice(refusalMark.length), { cause })
+    : cause
+}
+
+async function businessTables(engine: Engine, run: Statement): Promise<readonly Table[]> {
+  return (await engine.tables(run)).filter(({ name }) => !isOurs(name))
+}
+
+function refusalOf(table: Table, event: RowEvent): string | undefined {
+  if (keyOf(table).length === 0) return `${table.name} has no primary key`
+  const foreign = table.triggers.toSorted().find((trigger) => !isOurs(trigger))
+  if (foreign === undefined) return table.refusalOf?.(event)
+  return `the trigger ${foreign} of ${table.name} would run during a rollback too`
+}
+
+function triggersOf(engine: Engine, table: Table): readonly Trigger[] {
+  return events.map((event) => {
+    const refusal = refusalOf(table, event)
+    const [time, statements] =
+      refusal === undefined
+        ? ['after', notingStatements(engine, table, event)]
+        : ['before', [engine.failIf('true', refusalMark + refusal)]]
+    const definition = `${time} ${event} on ${quoted(table.name)} for each row ${engine.triggerBody(statements)}`
+    return { name: `lockstep_${event}_${hashOf(definition)}`, definition }
+  })
+}
+
+function notingStatements(engine: Engine, table: Table, event: RowEvent): readonly string[] {
+  const row = event === 'insert' ? 'new' : 'old'
+  const key = imageOf(engine, row, keyOf(table))
+  const values = [
+    engine.branch,
+    engine.text(table.name),
+    key,
+    event === 'insert' ? 'null' : imageOf(engine, 'old', table.columns),
+    event === 'delete' ? 'null' : imageOf(engine, 'new', table.columns),
+  ]
+  // SQLite allows null in some primary keys.
+  const faults = keyOf(table).map(({ name }) => `${row}.${quoted(name)} is null`)
+  if (event === 'update') faults.push(`${key} <> ${imageOf(engine, 'new', keyOf(table))}`)
+  return [
+    engine.failIf(
+      faults.join(' or '),
+      `${refusalMark}the primary key of ${table.name} must not change or be null`,
+    ),
+    `insert into lockstep_change (branch, relation, row_key, image_before, image_after) values (${values.join(', ')})`,
+  ]
+}
+
+/** A polynomial hash of 40 bits. It tells definitions apart, and need not resist an attacker. */
+function hashOf(text: string): string {
+  const prime = 2 ** 40 - 87
+  let hash = 0
+  for (let at = 0; at < text.length; at++) hash = (hash * 4_099 + text.charCodeAt(at)) % prime
+  return hash.toString(36)
+}

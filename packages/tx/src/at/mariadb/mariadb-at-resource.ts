@@ -1,0 +1,32 @@
+import { MysqlDatabase } from '../../mysql/mysql-database.ts'
+import type { MysqlPool } from '../../mysql/mysql-resource.ts'
+import type { MysqlConnection, MysqlSession } from '../../mysql/mysql-session.ts'
+import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
+import type { Execute } from '../autocommit/engine.ts'
+import type { AtOptions } from '../lock-wait.ts'
+import { mariadbEngine } from './mariadb-engine.ts'
+
+/**
+ * A MariaDB database that commits each statement at once, and can undo it later (AT). `enable` makes
+ * the database ready, and `resolve` ends a rollback that found a dirty write.
+ *
+ * The pool is one of `mysql2/promise`. Two statements of a session can run on different connections.
+ */
+export class MariadbAtResource<
+  Connection extends MysqlConnection = MysqlConnection,
+> extends AutocommitResource<MysqlSession<Connection>> {
+  constructor(pool: MysqlPool<Connection>, options: AtOptions = {}) {
+    // An older snapshot would hide the global locks of others.
+    super(new MysqlDatabase(pool, { isolation: 'read committed' }), mariadbEngine, options)
+  }
+
+  protected override sessionOf(
+    execute: Execute<MysqlSession<Connection>>,
+  ): MysqlSession<Connection> {
+    const session: MysqlSession<MysqlConnection> = {
+      query: (sql, values) => execute(sql, values, (local, ...sent) => local.query(...sent)),
+      execute: (sql, values) => execute(sql, values, (local, ...sent) => local.execute(...sent)),
+    }
+    return session as MysqlSession<Connection>
+  }
+}

@@ -1,0 +1,105 @@
+import type { Statement } from '../../sql/sql-database.ts'
+import type { Engine, Table } from '../autocommit/engine.ts'
+
+const text = (value: string): string => `'${value.replace(/['\\]/g, '$&$&')}'`
+const branch = '@lockstep_branch'
+
+/** Under these settings every stored value can be written again, also a zero in a counter or a date. */
+const exactly =
+  "set statement time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES' for"
+
+/** Triggers and catalog of MariaDB. */
+export const mariadbEngine: Engine = {
+  schema: [
+    `create table if not exists lockstep_change (
+      position bigint auto_increment,
+      branch varchar(191) not null,
+      relation varchar(64) collate utf8mb4_bin not null,
+      row_key text not null,
+      image_before longtext,
+      image_after longtext,
+      primary key (branch, position),
+      key (position),
+      key (relation, row_key(191))
+    ) engine InnoDB collate ascii_bin`,
+  ],
+  quotes:
+    /((?:#|--(?=\s))[^\n]*|\/\*(?!M?!)[\s\S]*?\*\/)|'[^'\\]*(?:\\[\s\S][^'\\]*)*'|"[^"\\]*(?:\\[\s\S][^"\\]*)*"|`[^`]*`/g,
+  branch,
+  tables,
+  literals: (values) => {
+    const all = values.map(
+      ({ value, type }) => `if(${value} is null, 'null', concat(${literalParts(value, type)}))`,
+    )
+    return `concat(${all.join(", ',', ")})`
+  },
+  text,
+  triggerBody: (statements) => `if ${branch} is not null then ${statements.join('; ')}; end if`,
+  failIf: (condition, reason) =>
+    `if ${condition} then signal sqlstate '45000' set message_text = ${text(reason)}; end if`,
+  noting: async (run, id, work) => {
+    await run(`set ${branch} = ?`, [id])
+    // If a statement of the work fails, `MysqlDatabase` closes the connection with its variables.
+    const value = await work()
+    await run(`set ${branch} = null`)
+    return value
+  },
+  undoing: (run) => Promise.resolve((sql, values) => run(`${exactly} ${sql}`, values)),
+}
+
+/** The arguments of a `concat` that writes a value. `type` is a data type, and then a character set. */
+function literalParts(value: string, type: string): string {
+  const [name = '', charset] = type.split(' ')
+  // The text of a `float` has too few digits.
+  if (name === 'float' || name === 'double') return `${value} + 0e0`
+  if (/^(?:(?:tiny|small|medium|big)?int|decimal|year|bit)$/.test(name)) return `${value} + 0`
+  // The text of a `timestamp` depends on the time zone of the connection.
+  if (name === 'timestamp')
+    return `if(${value} = 0, '0', concat('from_unixtime(', unix_timestamp(${value}), ')'))`
+  if (/^(?:date|time|uuid|inet)/.test(name))
+    return `'_ascii x''', hex(convert(${value} using ascii)), ''''`
+  return `'_${charset ?? 'binary'} x''', hex(${value}), ''''`
+}
+
+const catalog = {
+  tables: `select table_name as relation, engine = 'InnoDB' and table_type = 'BASE TABLE' as plain
+    from information_schema.tables
+    where table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED') order by table_name`,
+  columns: `select table_name as relation, column_name as name, column_key as role,
+      concat_ws(' ', data_type, character_set_name) as type
+    from information_schema.columns
+    where table_schema = database() and is_generated = 'NEVER' order by ordinal_position`,
+  triggers: `select event_object_table as relation, trigger_name as name
+    from information_schema.triggers where event_object_schema = database()`,
+  // A primary key never changes, so an update can cascade only from another key.
+  cascades: `select referenced_table_name as relation, table_name as name,
+      delete_rule in ('CASCADE', 'SET NULL') as on_delete,
+      update_rule in ('CASCADE', 'SET NULL') and not unique_constraint_name <=> 'PRIMARY' as on_update
+    from information_schema.referential_constraints where constraint_schema = database() order by table_name`,
+}
+
+async function tables(run: Statement): Promise<readonly Table[]> {
+  const columns = await run(catalog.columns)
+  const triggers = await run(catalog.triggers)
+  const cascades = await run(catalog.cascades)
+  return (await run(catalog.tables)).map(({ relation, plain }) => {
+    const name = String(relation)
+    const own = (rows: typeof columns): typeof columns =>
+      rows.filter((row) => row['relation'] === name)
+    return {
+      name,
+      columns: own(columns).map((one) => ({
+        name: String(one['name']),
+        isKey: one['role'] === 'PRI',
+        type: String(one['type']),
+      })),
+      triggers: own(triggers).map((one) => String(one['name'])),
+      refusalOf: (event) => {
+        if (Number(plain) !== 1) return `${name} is not a plain table of InnoDB`
+        const child = own(cascades).find((row) => Number(row[`on_${event}`]) === 1)
+        if (child === undefined) return undefined
+        return `each ${event} in ${name} cascades to ${String(child['name'])}, and MariaDB runs no trigger for that`
+      },
+    }
+  })
+}

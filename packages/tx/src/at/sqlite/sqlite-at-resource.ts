@@ -1,0 +1,24 @@
+import type { SqliteDatabase, SqliteSession } from '../../sqlite/sqlite-database.ts'
+import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
+import type { Execute } from '../autocommit/engine.ts'
+import type { AtOptions } from '../lock-wait.ts'
+import { sqliteEngine } from './sqlite-engine.ts'
+
+/**
+ * An SQLite database that commits each statement at once, and can undo it later (AT). `enable` makes
+ * the database ready, and `resolve` ends a rollback that found a dirty write.
+ *
+ * Its sessions understand `SELECT … FOR UPDATE` on one table, although SQLite itself does not.
+ */
+export class SqliteAtResource extends AutocommitResource<SqliteSession> {
+  constructor(database: SqliteDatabase, options: AtOptions = {}) {
+    super(database, sqliteEngine, options)
+  }
+
+  protected override sessionOf(execute: Execute<SqliteSession>): SqliteSession {
+    return {
+      query: (sql, values) =>
+        execute(sql, values, (local, text, given) => local.query(text, given as typeof values)),
+    }
+  }
+}

@@ -1,0 +1,79 @@
+import type { Statement } from '../../sql/sql-database.ts'
+import { TxError } from '../../tx-error.ts'
+import type { Engine, Table } from '../autocommit/engine.ts'
+
+const text = (value: string): string => `'${value.replaceAll("'", "''")}'`
+
+/** The row of `lockstep_writer` never commits. So only the connection of the branch sees it. */
+const branch = '(select branch from lockstep_writer)'
+
+/** Any column can hold any type. `quote` would cut a text at its first NUL. */
+const literalOf = (value: string): string =>
+  `iif(typeof(${value}) = 'text', 'cast(x''' || hex(${value}) || ''' as text)', quote(${value}))`
+
+/** Triggers and catalog of SQLite. */
+export const sqliteEngine: Engine = {
+  schema: [
+    'create table if not exists lockstep_writer (branch text not null)',
+    // A position never comes again. Else a late statement of an undone branch could hide its changes.
+    `create table if not exists lockstep_change (
+      position integer primary key autoincrement,
+      branch text not null,
+      relation text not null,
+      row_key text not null,
+      image_before text,
+      image_after text
+    )`,
+    'create index if not exists lockstep_change_branch on lockstep_change (branch)',
+    'create index if not exists lockstep_change_row on lockstep_change (relation, row_key)',
+  ],
+  quotes: /(--[^\n]*|\/\*[\s\S]*?\*\/)|'[^']*'|"[^"]*"|`[^`]*`|\[[^\]]*\]/g,
+  branch,
+  tables,
+  literals: (values) => values.map(({ value }) => literalOf(value)).join(" || ',' || "),
+  text,
+  triggerBody: (statements) => `when exists ${branch} begin ${statements.join('; ')}; end`,
+  failIf: (condition, reason) => `select raise(abort, ${text(reason)}) where ${condition}`,
+  noting: async (run, id, work) => {
+    // Without this setting, `REPLACE` deletes rows and runs no trigger. It stays on for the connection.
+    await run('pragma recursive_triggers = on')
+    await run('insert into lockstep_writer values (?)', [id])
+    const value = await work()
+    await run('delete from lockstep_writer')
+    return value
+  },
+  undoing: async (run) => {
+    await run('pragma defer_foreign_keys = on')
+    // A table with `on conflict replace` would destroy the row of somebody else.
+    return (sql, values) => run(sql.replace(/^(?:insert|update)/, '$& or abort'), values)
+  },
+}
+
+async function tables(run: Statement): Promise<readonly Table[]> {
+  const listed = await run(
+    "select schema, name, type from pragma_table_list where type in ('table', 'virtual') and name not glob 'sqlite_*'",
+  )
+  const found: Table[] = []
+  for (const row of listed) {
+    const name = String(row['name'])
+    if (row['type'] === 'virtual' || row['schema'] !== 'main') {
+      const reason = `the table ${name} is virtual, temporary or attached, so no trigger sees its changes`
+      throw new TxError('cannot-undo', reason)
+    }
+    const columns = await run('select name, pk from pragma_table_info(?) order by cid', [name])
+    const triggers = await run(
+      "select name from sqlite_schema where type = 'trigger' and tbl_name = ? collate nocase",
+      [name],
+    )
+    found.push({
+      name,
+      columns: columns.map((one) => ({
+        name: String(one['name']),
+        isKey: Number(one['pk']) > 0,
+        type: 'any',
+      })),
+      triggers: triggers.map((one) => String(one['name'])),
+    })
+  }
+  return found
+}

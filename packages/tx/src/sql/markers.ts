@@ -1,0 +1,94 @@
+import type { Milliseconds } from '@lockstep/process'
+import * as v from 'valibot'
+import { readStored } from '../log-record.ts'
+import type { BranchEnd } from '../resource.ts'
+import { TxError } from '../tx-error.ts'
+import type { SqlDatabase, Statement } from './sql-database.ts'
+
+/** `open`: the part has committed in this database, and its transaction has not ended. */
+type Marker = Exclude<BranchEnd, 'unknown'>
+
+const markerSchema = v.picklist(['open', 'committed', 'rolled-back'])
+const timeoutMs: Milliseconds = 60_000
+/** The marker of a part that has ended answers late questions for a week. */
+const keptSeconds = 7 * 86_400
+/** One of this many searches also removes old markers. */
+const sweepEvery = 100
+
+/**
+ * The marker rows of a database, in its table `lockstep_marker`. A marker commits together with the
+ * changes of its part, so it tells whether a commit without an answer has happened.
+ */
+export class Markers {
+  readonly #database: SqlDatabase<unknown>
+  #searches = 0
+
+  constructor(database: SqlDatabase<unknown>) {
+    this.#database = database
+  }
+
+  async create(): Promise<void> {
+    const table = `create table if not exists lockstep_marker (
+      branch ${this.#database.dialect.name} primary key,
+      state varchar(11) not null,
+      changed bigint not null,
+      unique (state, changed, branch)
+    )`
+    await this.transaction((run) => run(table))
+  }
+
+  /** Runs statements of this package in one local transaction. */
+  transaction<Value>(work: (run: Statement) => Promise<Value>): Promise<Value> {
+    return this.#database.transaction(timeoutMs, (_, run) => work(run))
+  }
+
+  /** The names of the open parts that begin with the prefix. */
+  async search(prefix: string): Promise<readonly string[]> {
+    if (this.#searches++ % sweepEvery === 0) await this.transaction((run) => this.#sweep(run))
+    const sql =
+      "select branch from lockstep_marker where state = 'open' and substr(branch, 1, ?) = ?"
+    const rows = await this.transaction((run) => run(sql, [prefix.length, prefix]))
+    return rows.map(({ branch }) => String(branch))
+  }
+
+  /**
+   * Adds the marker to the local transaction of a part.
+   *
+   * @throws {TxError} `suspended` if the part has ended already.
+   */
+  async open(run: Statement, branch: string): Promise<void> {
+    if ((await this.#lockOrInsert(run, branch, 'open')) === 'open') return
+    throw new TxError('suspended', 'the transaction was rolled back before this part could commit')
+  }
+
+  /** Locks the marker. A part without a marker is rolled back from now on, and can never commit. */
+  fence(run: Statement, branch: string): Promise<BranchEnd> {
+    return this.#lockOrInsert(run, branch, 'rolled-back')
+  }
+
+  /** Locks the marker, if the part has one. */
+  async lock(run: Statement, branch: string): Promise<BranchEnd> {
+    const sql = `select state from lockstep_marker where branch = ? ${this.#database.dialect.forUpdate}`
+    const [row] = await run(sql, [branch])
+    return row === undefined ? 'unknown' : readStored('lockstep_marker', markerSchema, row['state'])
+  }
+
+  async end(run: Statement, branch: string, end: Exclude<Marker, 'open'>): Promise<void> {
+    const changes = `state = ?, changed = ${this.#database.dialect.now}`
+    await run(`update lockstep_marker set ${changes} where branch = ?`, [end, branch])
+  }
+
+  async #lockOrInsert(run: Statement, branch: string, marker: Marker): Promise<BranchEnd> {
+    const { dialect } = this.#database
+    const insert = `insert into lockstep_marker (branch, state, changed) values (?, ?, ${dialect.now})`
+    await run(`${insert} ${dialect.unlessExists('branch')}`, [branch, marker])
+    return await this.lock(run, branch)
+  }
+
+  /** In MariaDB even a `delete` that finds nothing locks gaps. So a plain read comes first. */
+  async #sweep(run: Statement): Promise<void> {
+    const age = `changed < ${this.#database.dialect.now} - ${keptSeconds}`
+    const old = `from lockstep_marker where state in ('committed', 'rolled-back') and ${age}`
+    if ((await run(`select 1 ${old} limit 1`)).length > 0) await run(`delete ${old}`)
+  }
+}

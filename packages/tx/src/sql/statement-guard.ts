@@ -1,0 +1,63 @@
+import { Turns } from '../turns.ts'
+import { TxError } from '../tx-error.ts'
+
+/**
+ * Stands before the statements of one transaction, and refuses all of them after the first failure.
+ *
+ * After some errors MariaDB and SQLite keep the earlier changes, and would commit them. After other
+ * errors they end the transaction, and would commit each further statement alone.
+ */
+export class StatementGuard {
+  readonly #name: string
+  readonly #turns = new Turns()
+  #isOpen = true
+  #running = 0
+  #failure: { readonly error: unknown } | undefined
+
+  /** `name` says in errors which transaction has ended. */
+  constructor(name = 'the local transaction of this session') {
+    this.#name = name
+  }
+
+  /** Whether a statement has no answer yet. */
+  get isBusy(): boolean {
+    return this.#running > 0
+  }
+
+  get hasFailed(): boolean {
+    return this.#failure !== undefined
+  }
+
+  /** Refuses every further statement. */
+  close(): void {
+    this.#isOpen = false
+  }
+
+  /** Closes before a commit. Throws unless every statement has succeeded. */
+  closeForCommit(): void {
+    this.throwIfOver()
+    this.close()
+    if (this.isBusy) throw new TxError('rolled-back', 'the work ended before one of its statements')
+  }
+
+  throwIfOver(): void {
+    if (!this.#isOpen) throw new TxError('transaction-over', `${this.#name} has ended already`)
+    if (this.#failure !== undefined) throw this.#failure.error
+  }
+
+  /** Runs a statement after those before it have succeeded. */
+  async run<Value>(statement: () => Promise<Value>): Promise<Value> {
+    this.#running++
+    const endTurn = await this.#turns.take()
+    try {
+      this.throwIfOver()
+      return await statement()
+    } catch (error) {
+      this.#failure ??= { error }
+      throw error
+    } finally {
+      this.#running--
+      endTurn()
+    }
+  }
+}

@@ -1,0 +1,47 @@
+import { DatabaseSync } from 'node:sqlite'
+import { afterAll, expect, test } from 'vitest'
+import { SqliteAtResource, SqliteDatabase } from '../../src/index.ts'
+import { autocommitHolds, promised, undo } from './autocommit-cases.ts'
+
+const client = new DatabaseSync(':memory:')
+const database = new SqliteDatabase(client)
+afterAll(() => client.close())
+
+const rows = async (sql: string) => {
+  const statement = client.prepare(sql)
+  statement.setReadBigInts(true)
+  return statement.all()
+}
+
+autocommitHolds({
+  resource: (lockWaitMs) => new SqliteAtResource(database, { lockWaitMs }),
+  rows,
+  rowsIn: (answer) => (answer as { readonly rows: unknown }).rows,
+  upsert: 'on conflict do update set',
+  types: {
+    integer: ['9007199254740993', '-9223372036854775808', "'not a number'"],
+    real: ['0.1 + 0.2', '1e-300', '9e999', '-9e999', '1.0 / 3'],
+    text: ["''", "'NULL'", "'a,''b'", "'汉字 🙂'", "'a' || char(0) || 'b'"],
+    'text collate nocase': ["'a'", "'A'"],
+    blob: ["x''", "x'00ff27'", '1', '1.0', "'1'"],
+  },
+})
+
+test('rows that a cascade or a REPLACE has deleted come back', async () => {
+  client.exec(`
+    create table family (id integer primary key, name unique, parent references family on delete cascade);
+    insert into family values (1, 'a', null), (2, 'b', 1), (3, 'c', 2)`)
+  const at = new SqliteAtResource(database)
+  await at.enable()
+  const before = await rows('select * from family')
+  const id = await promised(at, "replace into family values (9, 'a', null)")
+  expect(await rows('select * from family')).toHaveLength(1)
+  await undo(at, id)
+  expect(await rows('select * from family')).toEqual(before)
+})
+
+test('a database with a table that no trigger can watch is refused', async () => {
+  client.exec('create temporary table scratch (id primary key)')
+  await expect(new SqliteAtResource(database).enable()).rejects.toThrow('no trigger sees')
+  client.exec('drop table scratch')
+})
