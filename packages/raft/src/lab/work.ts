@@ -146,7 +146,7 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
 
 async function awaitEndOfLeases(
   { scenario, port, record }: ClientSeat<RaftLabConfig, LabOp, LabValue>,
-  client: StoreClient,
+  client: TryStoreClient,
 ): Promise<void> {
   const id = record.invoke({ type: 'leases-end' })
   const until = port.elapsed() + scenario.work.timeoutMs + drawnTtlMsMax
