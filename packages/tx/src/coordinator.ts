@@ -48,6 +48,7 @@ import { type Recovered, recoverOnce } from './recovery.ts'
 import { resourcesByName } from './participants-by-mode.ts'
 import type { BranchEnd, Mode, Resource, Resources } from './resource.ts'
 import { soundRules, type TxRules } from './rules.ts'
+import { takenOver } from './taken-over.ts'
 import { traced } from './tracing.ts'
 import { checkCoordinatorName, checkResourceName, transactionText } from './transaction-id.ts'
 import { textOf, TxError } from './tx-error.ts'
@@ -131,6 +132,8 @@ export class Coordinator<All extends Resources> {
     work: (transaction: GlobalTransaction<All, In>) => Promise<Value>,
     options: RunOptions<In> = {},
   ): Promise<Committed<Value>> {
+    if (this.#options.log.lease === 'lost')
+      return Promise.reject(takenOver(this.#options.name, false))
     if (this.#refusal !== undefined) return Promise.reject(this.#refusal)
     const { timeoutMs = 60_000, mode = 'xa' as In } = options
     const mistake = mistakeIn(timeoutMs)
@@ -343,6 +346,11 @@ export class Coordinator<All extends Resources> {
   }
 
   #recover(name: string): Promise<Recovered> {
+    const { lease = 'held' } = this.#options.log
+    if (lease !== 'held') {
+      const text = `recovery rests, because the lease of this process is ${lease}`
+      return Promise.reject(new TxError(lease === 'lost' ? 'taken-over' : 'log-failed', text))
+    }
     const recovery = {
       name,
       resource: this.#resource(name),

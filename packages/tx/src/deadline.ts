@@ -22,10 +22,10 @@ export interface Deadline {
 /** The longest time that timers and databases can measure. */
 const timeoutMsMax: Milliseconds = 2 ** 31 - 1
 
-/** Says why a transaction cannot have this limit, if it cannot. */
-export function mistakeIn(timeoutMs: Milliseconds): TxError | undefined {
+/** Says why an option cannot be this time, if it cannot. */
+export function mistakeIn(timeoutMs: Milliseconds, option = 'timeoutMs'): TxError | undefined {
   if (timeoutMs > 0 && timeoutMs <= timeoutMsMax) return undefined
-  const text = `timeoutMs must be above 0 and at most ${timeoutMsMax}, not ${timeoutMs}`
+  const text = `${option} must be above 0 and at most ${timeoutMsMax}, not ${timeoutMs}`
   return new TxError('invalid-option', text)
 }
 

@@ -1,3 +1,4 @@
+import type { LeaseState } from './lease.ts'
 import type { BranchEnd, BranchKey } from './resource.ts'
 
 /** The part of a decided transaction in one resource. */
@@ -34,6 +35,8 @@ export interface Remembered {
  * rolled back.
  */
 export interface DecisionLog {
+  /** How the lease of this life stands, if the log has leases. Recovery needs a lease that is `held`. */
+  readonly lease?: LeaseState
   /** Begins a life. From then on, no earlier life can save a decision. */
   begin(): Promise<Remembered>
   /**

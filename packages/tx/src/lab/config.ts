@@ -1,4 +1,4 @@
-import type { Milliseconds } from '@lockstep/process'
+import type { Milliseconds, NodeId } from '@lockstep/process'
 import * as v from 'valibot'
 
 /**
@@ -11,16 +11,24 @@ import * as v from 'valibot'
  * | `at` | commits, and notes how the accounts were |
  | `saga` | moves the money at once, and moves it back if the other bank cannot |
  */
-export const modes = ['xa', 'tcc', 'at', 'saga'] as const
+export const modes = ['xa', 'at', 'tcc', 'saga'] as const
 export type LabMode = (typeof modes)[number]
 
 /** Settings of the lab. */
 export interface TxLabConfig {
-  readonly mode: LabMode
+  /** With `all`, n1 to n4 have one mode each, and each bank has a book of accounts for each mode. */
+  readonly mode: LabMode | 'all'
+  /**
+   * With `raft`, all nodes share one decision log in a cluster of Raft. One node coordinates, and the
+   * others stand by. Sagas, and runs of all modes, keep their logs on disk.
+   */
+  readonly log: 'disk' | 'raft'
   /** A transaction without a decision is rolled back after this time. */
   readonly timeoutMs: Milliseconds
   /** The time between two searches of a node for what was left behind. */
   readonly recoverEveryMs: Milliseconds
+  /** With the log in Raft, a node takes over if the coordinator was silent for this time. */
+  readonly leaseMs: Milliseconds
   /** A bank rolls back changes without a promise if it hears nothing for this time. */
   readonly idleMs: Milliseconds
 }
@@ -28,8 +36,10 @@ export interface TxLabConfig {
 /** Short enough that everything happens while a person looks. */
 export const txLabConfig: TxLabConfig = {
   mode: 'xa',
+  log: 'disk',
   timeoutMs: 400,
   recoverEveryMs: 150,
+  leaseMs: 450,
   idleMs: 600,
 }
 
@@ -37,8 +47,15 @@ const ms = v.pipe(v.number(), v.minValue(1), v.maxValue(60_000))
 
 /** Reads settings of unknown origin. */
 export const configSchema: v.GenericSchema = v.strictObject({
-  mode: v.optional(v.picklist(modes)),
+  mode: v.optional(v.picklist([...modes, 'all'])),
+  log: v.optional(v.picklist(['disk', 'raft'])),
   timeoutMs: v.optional(ms),
   recoverEveryMs: v.optional(ms),
+  leaseMs: v.optional(ms),
   idleMs: v.optional(ms),
 })
+
+/** The mode of the transactions of one node. */
+export function modeOf(node: NodeId, mode: TxLabConfig['mode']): LabMode {
+  return mode === 'all' ? (modes[(Number(node.slice(1)) - 1) % modes.length] ?? 'xa') : mode
+}

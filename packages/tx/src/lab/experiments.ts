@@ -1,4 +1,5 @@
 import { atExperiments } from './experiments/at.ts'
+import { coordinatorExperiments } from './experiments/coordinators.ts'
 import { sagaExperiments } from './experiments/saga.ts'
 import type { TxExperiment } from './experiments/steady.ts'
 import { tccExperiments } from './experiments/tcc.ts'
@@ -10,4 +11,5 @@ export const experiments: readonly TxExperiment[] = [
   ...tccExperiments,
   ...atExperiments,
   ...sagaExperiments,
+  ...coordinatorExperiments,
 ]

@@ -7,8 +7,25 @@ import { type BankRules, soundBank } from './bank.ts'
 import type { LabMode } from './config.ts'
 import type { NotingRules } from './noting-bank.ts'
 
+/** What a program must do for its coordinator. */
+export interface ProgramRules {
+  /** When a decision counts: once the disk holds it, or at once. */
+  readonly whenToCommit: 'synced' | 'now'
+  /** The name of the coordinator. It must not depend on the incarnation. */
+  nameOf(node: string, incarnation: number): string
+  /** Whether a shared log refuses the decisions of a coordinator that was replaced. */
+  readonly isFenced: boolean
+}
+
+const soundProgram: ProgramRules = {
+  whenToCommit: 'synced',
+  nameOf: (node) => node,
+  isFenced: true,
+}
+
 interface LabFlaw extends Flaw {
   readonly coordinator?: Partial<TxRules>
+  readonly program?: Partial<ProgramRules>
   readonly bank?: Partial<BankRules>
   readonly tcc?: Partial<TccRules>
   readonly at?: Partial<NotingRules>
@@ -16,15 +33,16 @@ interface LabFlaw extends Flaw {
 }
 
 /** The flaw shows only if the banks take part in this way. */
-const only = (mode: LabMode): Pick<NonNullable<Flaw['where']>, 'config'> => ({ config: { mode } })
-
-const hastyLog = 'commit-before-log'
+const only = (mode: LabMode): Pick<NonNullable<Flaw['where']>, 'config'> => ({
+  config: { mode, log: 'disk' },
+})
 
 /** Rules broken on purpose. Each one makes a half transaction possible. */
 export const flaws: readonly LabFlaw[] = [
   {
-    name: hastyLog,
+    name: 'commit-before-log',
     text: 'A coordinator tells the banks to commit before its disk holds the decision.',
+    program: { whenToCommit: 'now' },
     // The node must crash while its disk writes, and after some of the banks have heard.
     where: {
       ...only('xa'),
@@ -50,6 +68,31 @@ export const flaws: readonly LabFlaw[] = [
           next: Number.POSITIVE_INFINITY,
         }),
     },
+  },
+  {
+    name: 'abort-after-decision',
+    text: 'Recovery rolls back a promise although the log holds the decision to commit.',
+    where: { ...only('xa'), net: { loss: 0.1 } },
+    coordinator: {
+      mayRollBack: (transaction, id, known) =>
+        soundRules.mayRollBack(transaction, id, { ...known, committed: new Set() }),
+    },
+  },
+  {
+    name: 'recovery-under-another-name',
+    text: 'A coordinator has another name after each restart, and does not find its promises.',
+    where: only('xa'),
+    program: { nameOf: (node, incarnation) => `${node}.${incarnation}` },
+  },
+  {
+    name: 'log-without-fence',
+    text: 'The shared log takes a decision from a coordinator that was replaced.',
+    where: {
+      config: { mode: 'xa', log: 'raft', timeoutMs: 2_000, leaseMs: 60 },
+      work: { clients: 8, operations: 240, thinkMs: 60, timeoutMs: 1_200 },
+      faults: { everyMs: 250, kinds: { isolate: 1 }, settings: false },
+    },
+    program: { isFenced: false },
   },
   {
     name: 'promise-before-sync',
@@ -145,9 +188,13 @@ export function sagaRules(broken: readonly string[]): SagaRules {
   return Object.assign({}, soundSagaRules, ...chosen(broken).map((flaw) => flaw.saga)) as SagaRules
 }
 
-/** When the coordinators take a decision for durable. */
-export function whenToCommit(broken: readonly string[]): 'synced' | 'now' {
-  return broken.includes(hastyLog) ? 'now' : 'synced'
+/** The rules of the programs, with some of them broken. */
+export function programRules(broken: readonly string[]): ProgramRules {
+  return Object.assign(
+    {},
+    soundProgram,
+    ...chosen(broken).map((flaw) => flaw.program),
+  ) as ProgramRules
 }
 
 function chosen(broken: readonly string[]): readonly LabFlaw[] {

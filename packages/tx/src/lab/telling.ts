@@ -1,9 +1,8 @@
-import { type TraceEvent, unreachable } from '@lockstep/process'
+import { type Message, type TraceEvent, unreachable } from '@lockstep/process'
 import { commonTelling } from '@lockstep/sim'
 import type { BranchEnd } from '../resource.ts'
-import type { LabMessage } from './messages.ts'
 import { shortName } from './transaction-text.ts'
-import { sentence } from './views.ts'
+import { isOfLab, sentence } from './views.ts'
 
 /** What reached a participant, and what it did: one short sentence each. */
 export function tell(events: readonly TraceEvent[]): string {
@@ -29,7 +28,7 @@ function sentText({ node, peer, data }: TraceEvent): string {
     : `${node} sends a message to ${peer}`
 }
 
-function isMessage(data: unknown): data is LabMessage {
+function isMessage(data: unknown): data is Message {
   return typeof data === 'object' && data !== null && 'type' in data
 }
 
@@ -40,7 +39,8 @@ const endTexts: Readonly<Record<BranchEnd, string>> = {
   unknown: 'the answer that the end is unknown',
 }
 
-function messageText(message: LabMessage): string {
+function messageText(message: Message): string {
+  if (!isOfLab(message)) return 'a message about the decision log'
   switch (message.type) {
     case 'Transfer':
       return `a transfer of ${message.amount}`

@@ -10,7 +10,7 @@ export function shortName(name: string): string {
 export function colourOf(name: string): number {
   const id = idOf(name)
   if (id === undefined) return 0
-  return 1 + id.number * 4 + (Number(id.coordinator.slice(1)) % 4)
+  return 1 + id.number * 4 + (Number(/\d+/.exec(id.coordinator)?.[0] ?? 0) % 4)
 }
 
 function idOf(name: string): { readonly coordinator: string; readonly number: number } | undefined {

@@ -8,6 +8,7 @@ import {
   type RecoveredState,
 } from '@lockstep/process'
 import { Coordinator } from '../coordinator.ts'
+import type { DecisionLog } from '../decision-log.ts'
 import { labRules } from '../lab-rules.ts'
 import type { LogRecord, LogSnapshot } from '../log-record.ts'
 import type { TxObserver } from '../observer.ts'
@@ -17,8 +18,10 @@ import type { TxRules } from '../rules.ts'
 import { textOf, TxError } from '../tx-error.ts'
 import type { TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
+import type { ProgramRules } from './flaws.ts'
 import type { Doubtful, Transfer, Transferred } from './messages.ts'
 import type { BankSession } from './remote-bank.ts'
+import { sharedLog, sharedName } from './shared-log.ts'
 
 /** What a node of this lab needs besides its world. */
 export interface TxNodeOptions {
@@ -27,8 +30,9 @@ export interface TxNodeOptions {
   readonly resource: (port: Port, bank: NodeId) => Resource<BankSession>
   readonly config: TxLabConfig
   readonly rules: TxRules
-  /** When a decision counts: once the disk holds it, or at once. */
-  readonly whenToCommit: 'synced' | 'now'
+  readonly program: ProgramRules
+  /** Whether all nodes share one log in a cluster of Raft. */
+  readonly isShared: boolean
 }
 
 type NodeContext = Context<Message, LogRecord, LogSnapshot>
@@ -39,7 +43,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   readonly #context: NodeContext
   readonly #options: TxNodeOptions
   readonly #port: ProcessPort
-  #opening: Promise<Coordinator<Readonly<Record<NodeId, Resource<BankSession>>>>> | undefined
+  #opening: Promise<void> | undefined
   #coordinator: Coordinator<Readonly<Record<NodeId, Resource<BankSession>>>> | undefined
   #committed = 0
   #rolledBack = 0
@@ -51,7 +55,11 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   }
 
   start(saved: RecoveredState<LogRecord, LogSnapshot>): void {
-    this.#opening = this.#open(saved)
+    const { isShared, program } = this.#options
+    if (isShared) return void this.#standBy()
+    const { id, incarnation } = this.#context
+    const store = contextStore(this.#context, this.#port, saved, program.whenToCommit)
+    this.#opening = this.#open(program.nameOf(id, incarnation), new RecordedDecisions(store))
   }
 
   receive(from: NodeId, message: Message): void {
@@ -71,6 +79,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     const { active = [], unfinished = [] } = this.#coordinator?.status ?? {}
     return {
       is: 'node',
+      isStandby: this.#options.isShared && this.#coordinator === undefined,
       active,
       unfinished: unfinished.map(({ transaction }) => transaction),
       committed: this.#committed,
@@ -78,23 +87,36 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     }
   }
 
-  async #open(
-    saved: RecoveredState<LogRecord, LogSnapshot>,
-  ): Promise<Coordinator<Readonly<Record<NodeId, Resource<BankSession>>>>> {
+  /** Stands by until the lease is free, coordinates until the lease is lost, and stands by again. */
+  async #standBy(): Promise<void> {
+    const { config, program } = this.#options
+    // The first node begins first.
+    await this.#port.sleep((Number(this.#context.id.slice(1)) - 1) * config.leaseMs)
+    for (;;) {
+      const log = sharedLog(this.#port, config.leaseMs, program)
+      // While Raft has no leader, the log cannot be opened.
+      await this.#open(sharedName, log).catch(() => undefined)
+      const coordinator = this.#coordinator
+      if (coordinator !== undefined) this.#context.mark('took the lease')
+      do await this.#port.sleep(config.recoverEveryMs)
+      while (this.#coordinator !== undefined && log.lease !== 'lost')
+      this.#coordinator = undefined
+      await coordinator?.close()
+    }
+  }
+
+  async #open(name: string, log: DecisionLog): Promise<void> {
     const { banks, resource, config, rules } = this.#options
     this.#coordinator = await Coordinator.open({
-      name: this.#context.id,
+      name,
       resources: Object.fromEntries(banks.map((bank) => [bank, resource(this.#port, bank)])),
-      log: new RecordedDecisions(
-        contextStore(this.#context, this.#port, saved, this.#options.whenToCommit),
-      ),
+      log,
       clock: this.#port,
       recoverEveryMs: config.recoverEveryMs,
       patienceMs: config.timeoutMs,
       observer: this.#observer(),
       [labRules]: rules,
     })
-    return this.#coordinator
   }
 
   #observer(): TxObserver {
@@ -118,8 +140,9 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   async #answer({ id: re, from, to, account, amount }: Transfer): Promise<Transferred | Doubtful> {
     let transaction = ''
     try {
-      const coordinator = await this.#opening
-      if (coordinator === undefined) throw new Error('the node has not started')
+      await this.#opening
+      const coordinator = this.#coordinator
+      if (coordinator === undefined) throw new Error('the node stands by')
       await coordinator.run(
         async (global) => {
           transaction = global.id
@@ -147,6 +170,7 @@ const recoveries = {
 /** How a node stands, for people. */
 export interface TxNodeView {
   readonly is: 'node'
+  readonly isStandby: boolean
   /** The transactions that it works on. */
   readonly active: readonly string[]
   /** Committed transactions in which a bank must still commit. */

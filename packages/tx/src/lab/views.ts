@@ -1,21 +1,30 @@
 import type { Message, TraceEvent } from '@lockstep/process'
+import type { RaftView } from '@lockstep/raft'
 import type { BoardRow, Glyph, Legend, Summary } from '@lockstep/sim'
 import { commonSentence } from '@lockstep/sim'
 import type { BankView } from './bank.ts'
 import type { FencedBankView } from './fenced-bank.ts'
+import type { FourBooksView } from './four-books.ts'
 import type { LabMessage } from './messages.ts'
 import { colourOf, shortName } from './transaction-text.ts'
 import type { SagaNodeView } from './saga-node.ts'
 import type { TxNodeView } from './tx-node.ts'
 
 /** What the processes of this lab tell people of themselves. */
-type View = TxNodeView | SagaNodeView | BankView | FencedBankView
+type View =
+  | TxNodeView
+  | SagaNodeView
+  | BankView
+  | FencedBankView
+  | FourBooksView
+  | (RaftView & { readonly is?: undefined })
 
 /** What the pictures of this lab mean. */
 export const legend: Legend = {
   epoch: 'transaction',
   shapes: {
     circle: 'program that runs transactions, with a log of its decisions',
+    square: 'node of Raft, with a copy of the shared decision log',
     drum: 'bank, with accounts that a transaction can lock or reserve',
   },
   glyphs: {
@@ -23,7 +32,7 @@ export const legend: Legend = {
     square: 'change or try on an account, or its answer',
     triangle: 'request for a promise, or the promise',
     diamond: 'decision, or its answer',
-    dot: 'search for what was left behind, or an audit',
+    dot: 'search for what was left behind, an audit, or a message of Raft',
     disc: 'refusal',
   },
 }
@@ -58,16 +67,32 @@ const shapes: Readonly<Record<LabMessage['type'], Glyph['shape']>> = {
   Refused: 'disc',
 }
 
+/** All other messages are those of Raft. */
+export function isOfLab(message: Message): message is LabMessage {
+  return Object.hasOwn(shapes, message.type)
+}
+
 /** How a message is drawn. The transaction gives the colour. */
 export function glyph(message: Message): Glyph {
-  const one = message as LabMessage
-  const epoch = 'branch' in one ? colourOf(one.branch) : undefined
-  return { shape: shapes[one.type], epoch }
+  if (!isOfLab(message)) return { shape: 'dot', epoch: undefined }
+  const epoch = 'branch' in message ? colourOf(message.branch) : undefined
+  return { shape: shapes[message.type], epoch }
 }
 
 /** What the stage shows of a participant. */
 export function summary(view: unknown): Summary {
   const one = view as View
+  if (one.is === undefined)
+    return {
+      shape: 'square',
+      role: 'decision log',
+      epoch: 0,
+      note: one.role === 'leader' ? 'leader' : 'replica',
+    }
+  if (one.is === 'four books') {
+    const locked = one.books.filter(({ hold }) => hold === 'row lock' || hold === 'global lock')
+    return { shape: 'drum', role: 'bank', epoch: 0, note: `${locked.length} locked` }
+  }
   if (one.is === 'bank') {
     const locked = one.accounts.filter(({ lockedBy }) => lockedBy !== null)
     const first = one.promised[0] ?? locked[0]?.lockedBy
@@ -85,6 +110,7 @@ export function summary(view: unknown): Summary {
     const epoch = current === undefined ? 0 : colourOf(current)
     return { shape: 'circle', role: 'program', epoch, note: `${one.done} done` }
   }
+  if (one.isStandby) return { shape: 'circle', role: 'program', epoch: 0, note: 'stands by' }
   const { active, unfinished, committed } = one
   const [current] = [...active, ...unfinished]
   const epoch = current === undefined ? 0 : colourOf(current)
@@ -94,6 +120,8 @@ export function summary(view: unknown): Summary {
 /** The accounts of a bank, and the transactions of a program that have not ended. */
 export function board(view: unknown): readonly BoardRow[] {
   const one = view as View
+  if (one.is === undefined) return []
+  if (one.is === 'four books') return booksBoard(one)
   if (one.is === 'bank') {
     const cells = one.accounts.map(({ balance, lockedBy }, index) => ({
       text: `${balance}`,
@@ -118,6 +146,28 @@ export function board(view: unknown): readonly BoardRow[] {
 
 function cellsOf(names: readonly string[], label: string): BoardRow['cells'] {
   return names.slice(0, 6).map((name) => ({ text: shortName(name), label, epoch: colourOf(name) }))
+}
+
+/** What each mode can hold back. */
+const holdRows = [
+  ['XA: row lock', 'xa', 'row lock'],
+  ['AT: row lock', 'at', 'row lock'],
+  ['AT: global lock', 'at', 'global lock'],
+  ['TCC: reservation', 'tcc', 'reservation'],
+  ['Saga: no lock', 'saga', 'row lock'],
+] as const
+
+/** The money in the first account of each mode, and how long the mode has held it back. */
+function booksBoard({ books }: FourBooksView): readonly BoardRow[] {
+  return holdRows.flatMap(([title, mode, hold]) => {
+    const book = books.find((one) => one.mode === mode)
+    if (book === undefined) return []
+    const time =
+      book.hold === hold
+        ? { text: '…', label: 'held now', epoch: 1 + books.indexOf(book) }
+        : { text: `${Math.round(book.heldMs[hold])} ms`, label: 'held so far', epoch: 0 }
+    return [{ title, cells: [{ text: `${book.balance}`, label: 'account 1', epoch: 0 }, time] }]
+  })
 }
 
 function fencedBoard({ accounts, tried }: FencedBankView): readonly BoardRow[] {
@@ -169,6 +219,8 @@ const marked: Readonly<Record<string, (node: string, data: Marked) => string>> =
   'found a dirty write': (node, { branch = '' }) =>
     `${node} cannot undo ${shortName(branch)}, because somebody else has changed the account`,
   deposited: (node) => `${node} takes a deposit`,
+  'took the lease': (node) => `${node} takes the lease, and is the coordinator now`,
+  'became leader': (node) => `${node} leads the decision log now`,
   decided: (node, { transaction = '' }) => `${node} decides to commit ${shortName(transaction)}`,
   'committed a part after a failure': (node, { transaction = '', bank }) =>
     `${node} makes sure that ${bank} commits ${shortName(transaction)}`,

@@ -1,6 +1,8 @@
 import type { Words } from '@lockstep/sim'
 import * as atEn from './words/at-en.ts'
 import * as atZh from './words/at-zh.ts'
+import * as coordinatorsEn from './words/coordinators-en.ts'
+import * as coordinatorsZh from './words/coordinators-zh.ts'
 import * as en from './words/en.ts'
 import { phrases } from './words/phrases-zh.ts'
 import * as sagaEn from './words/saga-en.ts'
@@ -17,8 +19,15 @@ export const words: Words = {
       ...tccEn.experiments,
       ...atEn.experiments,
       ...sagaEn.experiments,
+      ...coordinatorsEn.experiments,
     },
-    glossary: { ...en.glossary, ...tccEn.glossary, ...atEn.glossary, ...sagaEn.glossary },
+    glossary: {
+      ...en.glossary,
+      ...tccEn.glossary,
+      ...atEn.glossary,
+      ...sagaEn.glossary,
+      ...coordinatorsEn.glossary,
+    },
   },
   zh: {
     experiments: {
@@ -26,8 +35,15 @@ export const words: Words = {
       ...tccZh.experiments,
       ...atZh.experiments,
       ...sagaZh.experiments,
+      ...coordinatorsZh.experiments,
     },
-    glossary: { ...zh.glossary, ...tccZh.glossary, ...atZh.glossary, ...sagaZh.glossary },
+    glossary: {
+      ...zh.glossary,
+      ...tccZh.glossary,
+      ...atZh.glossary,
+      ...sagaZh.glossary,
+      ...coordinatorsZh.glossary,
+    },
     phrases,
   },
 }

@@ -17,7 +17,7 @@ import {
 } from '@lockstep/sim'
 import * as v from 'valibot'
 import { accounts } from './bank.ts'
-import type { TxLabConfig } from './config.ts'
+import { modeOf, type TxLabConfig } from './config.ts'
 import type { Audit, BankReply, Counted, Doubtful, Found, Transferred } from './messages.ts'
 
 /** The banks of this lab. */
@@ -97,7 +97,7 @@ const perform: Perform<TxLabConfig, TxOp, TxValue> = async (op, { port, nodes, s
   if (op.type === 'audit') {
     // Other clients may still work when the final reader begins.
     // Only the programs know which sagas are half done.
-    const programs = scenario.config.mode === 'saga' ? nodes : []
+    const programs = nodes.filter((one) => modeOf(one, scenario.config.mode) === 'saga')
     const patienceMs = port.id === finalReaderId ? 2 * timeoutMs : timeoutMs
     const value = await audit(port, programs, patienceMs)
     return value === undefined ? { type: 'info', why: 'no answer' } : { type: 'ok', value }

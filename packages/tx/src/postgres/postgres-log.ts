@@ -1,11 +1,12 @@
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import type { Decision, DecisionLog, Remembered } from '../decision-log.ts'
+import { Lease, type LeaseOptions, type LeaseState } from '../lease.ts'
 import { readDecision } from '../log-record.ts'
 import { takenOver } from '../taken-over.ts'
 import type { PostgresPool } from './postgres-pool.ts'
 
 /** Says where a log is kept. */
-export interface PostgresLogOptions {
+export interface PostgresLogOptions extends LeaseOptions {
   readonly pool: Pick<PostgresPool, 'query'>
   /** The name of the coordinator. Each one has a row of its own. */
   readonly name: string
@@ -20,7 +21,8 @@ const againMs: Milliseconds = 100
 const tables = `
   create table if not exists lockstep_coordinator (
     name text primary key,
-    lives text[] not null
+    lives text[] not null,
+    version bigint not null default 1
   );
   create table if not exists lockstep_decision (
     transaction text primary key,
@@ -33,8 +35,15 @@ const begin = `
   insert into lockstep_coordinator as known (name, lives)
   values ($1, array[substr(replace(gen_random_uuid()::text, '-', ''), 1, 12)])
   on conflict (name) do update
-  set lives = (known.lives || excluded.lives)[greatest(1, cardinality(known.lives) - 998):]
+  set lives = (known.lives || excluded.lives)[greatest(1, cardinality(known.lives) - 998):],
+    version = known.version + 1
+  where known.version = $2
   returning lives`
+
+const renew = `
+  update lockstep_coordinator set version = version + 1
+  where name = $1 and lives[cardinality(lives)] = $2
+  returning name`
 
 /** Writes nothing if another life has begun. A life that begins at the same time waits for this row. */
 const save = `
@@ -48,19 +57,25 @@ const save = `
 /**
  * A decision log in two tables of a PostgreSQL database, for programs without a disk of their own.
  *
- * Another process can take over the name of a coordinator at any time, and completes its
+ * Another process can take over the name of a coordinator, and completes its
  * transactions. The former coordinator cannot commit any more, and its `run` rejects with
  * `taken-over`.
  */
 export class PostgresLog implements DecisionLog {
   readonly #options: PostgresLogOptions
   readonly #clock: InterruptibleClock
+  readonly #lease: Lease
   readonly #removing = new Set<Promise<unknown>>()
   #life = ''
 
   constructor(options: PostgresLogOptions) {
     this.#options = options
     this.#clock = options.clock ?? systemClock
+    this.#lease = new Lease(this.#clock, options)
+  }
+
+  get lease(): LeaseState {
+    return this.#lease.state
   }
 
   /** Creates the tables if they do not exist. Call this once, before the first start. */
@@ -68,12 +83,28 @@ export class PostgresLog implements DecisionLog {
     await pool.query(tables)
   }
 
-  async begin(): Promise<Remembered> {
+  begin(): Promise<Remembered> {
     const { pool, name } = this.#options
-    const [row] = (await pool.query(begin, [name])).rows as readonly {
+    return this.#lease.acquire({
+      version: async () => {
+        const sql = 'select version from lockstep_coordinator where name = $1'
+        const [row] = (await pool.query(sql, [name])).rows as readonly {
+          readonly version: string
+        }[]
+        return Number(row?.version ?? 0)
+      },
+      begin: (version) => this.#begin(version),
+      renew: async () => (await pool.query(renew, [name, this.#life])).rows.length > 0,
+    })
+  }
+
+  async #begin(version: number): Promise<Remembered | undefined> {
+    const { pool, name } = this.#options
+    const [row] = (await pool.query(begin, [name, String(version)])).rows as readonly {
       readonly lives: readonly string[]
     }[]
-    const lives = row?.lives ?? []
+    if (row === undefined) return undefined
+    const { lives } = row
     this.#life = lives.at(-1) ?? ''
     // The earlier life can save nothing any more, so this is everything that it decided.
     const found = await pool.query(
@@ -105,6 +136,7 @@ export class PostgresLog implements DecisionLog {
 
   /** Waits for what is being removed. The pool stays open. */
   async close(): Promise<void> {
+    await this.#lease.end()
     await Promise.all(this.#removing)
   }
 

@@ -1,5 +1,6 @@
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import type { Decision, DecisionLog, Remembered } from '../decision-log.ts'
+import { Lease, type LeaseOptions, type LeaseState } from '../lease.ts'
 import { readDecision, readSnapshot } from '../log-record.ts'
 import { takenOver } from '../taken-over.ts'
 import { TxError } from '../tx-error.ts'
@@ -40,7 +41,7 @@ export interface RaftStore {
 }
 
 /** Says where a replicated log is kept. */
-export interface RaftLogOptions {
+export interface RaftLogOptions extends LeaseOptions {
   /** A `StoreClient`. */
   readonly store: { readonly try: RaftStore }
   /** The name of the coordinator. Each one has keys of its own. */
@@ -59,12 +60,13 @@ const againMs: Milliseconds = 100
  * A decision log in a store that Raft replicates. It survives the loss of a minority of its nodes, with
  * their disks.
  *
- * Another process can take over the name of a coordinator at any time, and completes its transactions.
+ * Another process can take over the name of a coordinator, and completes its transactions.
  * The former coordinator cannot commit any more, and its `run` rejects with `taken-over`.
  */
 export class RaftLog implements DecisionLog {
   readonly #options: RaftLogOptions
   readonly #clock: InterruptibleClock
+  readonly #lease: Lease
   readonly #removing = new Set<Promise<unknown>>()
   /** The revision that wrote the present life. Each later life has another one. */
   #revision = 0
@@ -72,26 +74,44 @@ export class RaftLog implements DecisionLog {
   constructor(options: RaftLogOptions) {
     this.#options = options
     this.#clock = options.clock ?? systemClock
+    this.#lease = new Lease(this.#clock, options)
   }
 
-  async begin(): Promise<Remembered> {
+  get lease(): LeaseState {
+    return this.#lease.state
+  }
+
+  begin(): Promise<Remembered> {
+    return this.#lease.acquire({
+      version: async () =>
+        valueOf(await this.#options.store.try.keyValue(this.#leaseKey))?.modRevision ?? 0,
+      begin: (version) => this.#begin(version),
+      renew: async () => valueOf(await this.#write(this.#leaseKey, '')).succeeded,
+    })
+  }
+
+  async #begin(version: number): Promise<Remembered | undefined> {
     const store = this.#options.store.try
-    for (;;) {
-      const known = valueOf(await store.keyValue(this.#livesKey))
-      const lives = readLives(known?.value)
-      const life = `r${1 + Number(lives.at(-1)?.slice(1) ?? 0)}`
-      const value = JSON.stringify([...lives, life].slice(-livesMax))
-      const written = valueOf(await this.#write(known?.modRevision ?? 0, this.#livesKey, value))
-      // Somebody else began at the same moment.
-      if (!written.succeeded) continue
-      this.#revision = written.revision
-      // The earlier life can save nothing any more, so this is everything that it decided.
-      const prefix = this.#decisionKey('')
-      const range = { key: prefix, end: `${prefix.slice(0, -1)}0` }
-      const { kvs } = valueOf(await store.range(range))
-      const decisions = kvs.map((one) => readDecision(JSON.parse(one.value)))
-      return { life, lives, decisions }
-    }
+    const known = valueOf(await store.keyValue(this.#livesKey))
+    const lives = readLives(known?.value)
+    const life = `r${1 + Number(lives.at(-1)?.slice(1) ?? 0)}`
+    const value = JSON.stringify([...lives, life].slice(-livesMax))
+    // Each new life writes the lease. So an unchanged lease means unchanged lives.
+    const written = valueOf(
+      await store.txn({
+        compare: [{ key: this.#leaseKey, is: 'equal', target: 'modRevision', than: version }],
+        success: [
+          { type: 'put', key: this.#livesKey, value },
+          { type: 'put', key: this.#leaseKey, value: '' },
+        ],
+      }),
+    )
+    if (!written.succeeded) return undefined
+    this.#revision = written.revision
+    // The earlier life can save nothing any more, so this is everything that it decided.
+    const prefix = this.#decisionKey('')
+    const { kvs } = valueOf(await store.range({ key: prefix, end: `${prefix.slice(0, -1)}0` }))
+    return { life, lives, decisions: kvs.map((one) => readDecision(JSON.parse(one.value))) }
   }
 
   async save(decision: Decision): Promise<void> {
@@ -99,7 +119,7 @@ export class RaftLog implements DecisionLog {
     let mayBeSaved = false
     for (;;) {
       const key = this.#decisionKey(decision.transaction)
-      const outcome = await this.#write(this.#revision, key, JSON.stringify(decision))
+      const outcome = await this.#write(key, JSON.stringify(decision))
       if (outcome.type === 'ok') {
         if (outcome.value.succeeded) return
         throw takenOver(this.#options.name, mayBeSaved)
@@ -120,7 +140,12 @@ export class RaftLog implements DecisionLog {
 
   /** Waits for what is being removed. The client of the store stays open. */
   async close(): Promise<void> {
+    await this.#lease.end()
     await Promise.all(this.#removing)
+  }
+
+  get #leaseKey(): string {
+    return `lockstep/tx/${this.#options.name}/lease`
   }
 
   get #livesKey(): string {
@@ -131,13 +156,12 @@ export class RaftLog implements DecisionLog {
     return `lockstep/tx/${this.#options.name}/decision/${transaction}`
   }
 
-  /** Writes a key if the lives are still those of a revision. */
+  /** Writes a key unless another life has begun. */
   #write(
-    revision: number,
     key: string,
     value: string,
   ): Promise<Outcome<{ readonly revision: number; readonly succeeded: boolean }>> {
-    const than = { is: 'equal', target: 'modRevision', than: revision } as const
+    const than = { is: 'equal', target: 'modRevision', than: this.#revision } as const
     return this.#options.store.try.txn({
       compare: [{ key: this.#livesKey, ...than }],
       success: [{ type: 'put', key, value }],

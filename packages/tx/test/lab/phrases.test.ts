@@ -10,7 +10,7 @@ const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])
 
 /** Names, and what people type in every language. */
 const kept =
-  /\b(?:lockstep\/[\w/]+|Saga|east|west|north|transfer|deposit|audit|AMOUNT|ACCOUNT|FROM|TO|NODE|final|you|[cn]\d+)\b/g
+  /\b(?:lockstep\/[\w/]+|Saga|Raft|XA|AT|TCC|shop|east|west|north|transfer|deposit|audit|AMOUNT|ACCOUNT|FROM|TO|NODE|final|you|[cnr]\d+)\b/g
 
 /** The texts in which English is left after the translation. */
 function english(texts: readonly string[]): readonly string[] {

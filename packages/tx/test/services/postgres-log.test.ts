@@ -108,6 +108,37 @@ describe.skipIf(!hasServer('postgres'))('a decision log in PostgreSQL', () => {
     expect(await next[0]).toMatchObject({ decisions: [decision] })
   })
 
+  test('a standby begins once the holder of the lease has stopped to renew it', async () => {
+    const first = logOf({ leaseMs: 30 })
+    const { life } = await first.begin()
+    const version = async (): Promise<number> =>
+      Number((await pool.query('select version from lockstep_coordinator')).rows[0].version)
+    await expect.poll(version, { timeout: 20_000 }).toBeGreaterThan(2)
+    const waiting = logOf({ leaseMs: 60_000, signal: AbortSignal.timeout(100) })
+    await expect(waiting.begin()).rejects.toMatchObject({ name: 'TimeoutError' })
+    await first.close()
+    const second = logOf({ leaseMs: 30 })
+    expect(await second.begin()).toMatchObject({ lives: [life] })
+    await second.close()
+  })
+
+  test('scenario 15: a coordinator that has lost its lease leaves recovery to the new one', async () => {
+    const a = new MemoryResource()
+    const options = { name: 'shop', resources: { a }, recoverEveryMs: 60_000 }
+    const log = logOf({ leaseMs: 300 })
+    const first = await Coordinator.open({ ...options, log })
+    const { transaction } = await first.run(() => Promise.resolve())
+    const second = await Coordinator.open({ ...options, log: logOf() })
+    await expect.poll(() => log.lease, { timeout: 20_000 }).toBe('lost')
+    a.open.add(`${transaction}/a`)
+    expect(await Promise.all([first.recover(), second.recover()])).toMatchObject([
+      { a: { error: { code: 'taken-over' } } },
+      { a: { rolledBack: 1 } },
+    ])
+    await expect(first.run(() => Promise.resolve())).rejects.toMatchObject({ code: 'taken-over' })
+    await Promise.all([first.close(), second.close()])
+  })
+
   test('scenario 15: a second coordinator takes over, and the first one cannot commit any more', async () => {
     const resources = { a: new MemoryResource(), b: new MemoryResource() }
     const open = () => Coordinator.open({ name: 'shop', resources, log: logOf() })

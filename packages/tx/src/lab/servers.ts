@@ -1,0 +1,64 @@
+import type { Build, Message, NodeId, Port } from '@lockstep/process'
+import { replicatedStore } from '@lockstep/raft'
+import { nodeIds, type ResolvedScenario, type ServerDefinition } from '@lockstep/sim'
+import type { LogRecord, LogSnapshot } from '../log-record.ts'
+import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
+import { type BankEntry, BankServer } from './bank.ts'
+import { modeOf, type TxLabConfig } from './config.ts'
+import { FencedBank } from './fenced-bank.ts'
+import type { BookEntry } from './fenced-book.ts'
+import {
+  bankRules,
+  coordinatorRules,
+  notingRules,
+  programRules,
+  sagaRules,
+  tccRules,
+} from './flaws.ts'
+import { FourBooks, type ModeEntry } from './four-books.ts'
+import type { NotedEntry } from './noted-book.ts'
+import { NotingBank } from './noting-bank.ts'
+import { RemoteBank } from './remote-bank.ts'
+import { RemoteFencedBank } from './remote-fenced-bank.ts'
+import { SagaNode } from './saga-node.ts'
+import { logNodes } from './shared-log.ts'
+import { TxNode } from './tx-node.ts'
+import { banks, type TxOp } from './work.ts'
+
+/** Programs that run transactions, the banks that take part, and the nodes of a shared log. */
+export function servers({
+  nodes,
+  config,
+  flaws,
+}: ResolvedScenario<TxLabConfig, TxOp>): readonly ServerDefinition[] {
+  const { mode, idleMs, timeoutMs } = config
+  const isShared = config.log === 'raft' && mode !== 'saga' && mode !== 'all'
+  const options = {
+    banks,
+    resource: (port: Port, bank: NodeId) =>
+      modeOf(port.id, mode) === 'tcc'
+        ? new RemoteFencedBank(port, bank)
+        : new RemoteBank(port, bank, timeoutMs),
+    config,
+    rules: coordinatorRules(flaws),
+    program: programRules(flaws),
+    isShared,
+  }
+  const node: Build<Message, LogRecord, LogSnapshot> = (context) => new TxNode(context, options)
+  const sagaNode: Build<Message, SagaRecord, readonly UnfinishedSaga[]> = (context) =>
+    new SagaNode(context, { config, rules: sagaRules(flaws) })
+  const locking: Build<Message, BankEntry> = (context) =>
+    new BankServer(context, idleMs, bankRules(flaws))
+  const fenced: Build<Message, BookEntry> = (context) => new FencedBank(context, tccRules(flaws))
+  const noting: Build<Message, NotedEntry> = (context) =>
+    new NotingBank(context, idleMs, notingRules(flaws))
+  const books = { xa: locking, tcc: fenced, at: noting, saga: fenced }
+  const all: Build<Message, ModeEntry> = (context) => new FourBooks(context, books)
+  const bank = { ...books, all }[mode]
+  const log = replicatedStore({ nodes: logNodes })
+  return [
+    ...nodeIds(nodes).map((id) => ({ id, build: modeOf(id, mode) === 'saga' ? sagaNode : node })),
+    ...banks.map((id) => ({ id, is: 'service', build: bank }) as const),
+    ...(isShared ? logNodes : []).map((id) => ({ id, is: 'service', build: log }) as const),
+  ]
+}

@@ -1,0 +1,40 @@
+import type { Milliseconds, NodeId, ProcessPort } from '@lockstep/process'
+import { StoreClient } from '@lockstep/raft'
+import { RaftLog, type RaftStore } from '../raft/raft-log.ts'
+import type { ProgramRules } from './flaws.ts'
+
+/** The cluster of Raft that holds the shared decision log. */
+export const logNodes: readonly NodeId[] = ['r1', 'r2', 'r3']
+
+/** The name of the coordinator, whichever node has the lease. */
+export const sharedName = 'shop'
+
+/** The shared log as one life of a node sees it. */
+export function sharedLog(
+  port: ProcessPort,
+  leaseMs: Milliseconds,
+  { isFenced }: ProgramRules,
+): RaftLog {
+  const store = new StoreClient(port, { nodes: logNodes, attemptTimeoutMs: 150, timeoutMs: 600 })
+    .try
+  return new RaftLog({
+    store: { try: isFenced ? store : unfenced(store) },
+    name: sharedName,
+    leaseMs,
+    retryMs: Number.POSITIVE_INFINITY,
+    clock: port,
+  })
+}
+
+/** A store that takes every decision, from whichever life. */
+function unfenced(store: RaftStore): RaftStore {
+  return {
+    keyValue: (key) => store.keyValue(key),
+    range: (range) => store.range(range),
+    delete: (key) => store.delete(key),
+    txn: ({ compare, success }) => {
+      const isDecision = success.some(({ key }) => key.includes('/decision/'))
+      return store.txn({ compare: isDecision ? [] : compare, success })
+    },
+  }
+}
