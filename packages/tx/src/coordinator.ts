@@ -51,6 +51,7 @@ import { soundRules, type TxRules } from './rules.ts'
 import { takenOver } from './taken-over.ts'
 import { traced } from './tracing.ts'
 import { checkCoordinatorName, checkResourceName, transactionText } from './transaction-id.ts'
+import { Turns } from './turns.ts'
 import { textOf, TxError } from './tx-error.ts'
 
 /** The pause before a participant that is not sure yet is asked again. */
@@ -72,6 +73,7 @@ export class Coordinator<All extends Resources> {
   readonly #decided: DecidedTransactions
   /** The transactions whose end recovery must leave to `run`. */
   readonly #active = new Map<string, Promise<unknown>>()
+  readonly #searches: ReadonlyMap<string, Turns>
   readonly #closing = new Cancellation()
   readonly #watching: Promise<unknown>
   #next = 1
@@ -92,10 +94,13 @@ export class Coordinator<All extends Resources> {
     for (const name of resources.keys()) checkResourceName(name)
     const remembered = await options.log.begin()
     const needed = remembered.decisions.flatMap(({ branches, last }) => branches.concat(last ?? []))
-    const missing = needed.find(({ resource }) => !resources.has(resource))
+    const missing = needed.find(
+      ({ resource, kind = 'xa' }) =>
+        !resources.has(resource) || (resources.get(resource)?.kind ?? 'xa') !== kind,
+    )
     if (missing === undefined) return new Coordinator(options, resources, remembered)
     await options.log.close()
-    const text = `a committed transaction waits for the resource '${missing.resource}': add it to the resources`
+    const text = `a committed transaction waits for the resource '${missing.resource}' of the kind ${missing.kind ?? 'xa'}: add it to the resources`
     throw new TxError('invalid-option', text)
   }
 
@@ -113,6 +118,7 @@ export class Coordinator<All extends Resources> {
     this.#life = remembered.life
     this.#lives = new Set([...remembered.lives, remembered.life])
     this.#decided = new DecidedTransactions(log, remembered.decisions)
+    this.#searches = new Map(Array.from(resources.keys(), (name) => [name, new Turns()]))
     this.#watching = Promise.all(Array.from(resources.keys(), (name) => this.#watch(name)))
   }
 
@@ -159,7 +165,7 @@ export class Coordinator<All extends Resources> {
     const reportsOf = (isLast: boolean) =>
       Promise.all(
         [...this.#resources]
-          .filter(([, resource]) => (resource.isLast ?? false) === isLast)
+          .filter(([, resource]) => (resource.kind === 'last') === isLast)
           .map(
             async ([name]) =>
               [name, await this.#recover(name).catch((error: unknown) => ({ error }))] as const,
@@ -341,11 +347,18 @@ export class Coordinator<All extends Resources> {
     const pause = { signal: this.#closing, background: true }
     while (!this.#closing.aborted) {
       await this.#recover(name).catch((error: unknown) => this.#observer.failed(name, error))
+      this.#options.log.flush?.()
       await this.#clock.sleep(recoverEveryMs, pause).catch(() => undefined)
     }
   }
 
-  #recover(name: string): Promise<Recovered> {
+  /** Two searches of one resource take turns. Else both would end the same parts. */
+  async #recover(name: string): Promise<Recovered> {
+    const endTurn = await this.#searches.get(name)?.take()
+    return await this.#search(name).finally(endTurn)
+  }
+
+  #search(name: string): Promise<Recovered> {
     const { lease = 'held' } = this.#options.log
     if (lease !== 'held') {
       const text = `recovery rests, because the lease of this process is ${lease}`

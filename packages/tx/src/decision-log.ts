@@ -1,10 +1,12 @@
 import type { LeaseState } from './lease.ts'
-import type { BranchEnd, BranchKey } from './resource.ts'
+import type { BranchEnd, BranchKey, ResourceKind } from './resource.ts'
 
 /** The part of a decided transaction in one resource. */
 export interface DecidedBranch extends BranchKey {
   /** The name of the resource in the coordinator's options. */
   readonly resource: string
+  /** Default: `xa`. */
+  readonly kind?: ResourceKind
 }
 
 /** A decision to commit, with everything that is needed to carry it out after a crash. */
@@ -48,5 +50,7 @@ export interface DecisionLog {
   save(decision: Decision): Promise<void>
   /** Forgets a decision, at any later time. Never rejects. */
   remove(transaction: string): void
+  /** Writes the removals that still wait. The coordinator calls this regularly. */
+  flush?(): void
   close(): Promise<void>
 }

@@ -1,7 +1,7 @@
 import { type Milliseconds, orAborted, type Signal, throwIfAborted } from '@lockstep/process'
 import type { DecidedBranch } from './decision-log.ts'
 import { type NamedResource, resourceIn } from './participants-by-mode.ts'
-import type { Branch, Mode, Resources, SessionOf } from './resource.ts'
+import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resource.ts'
 import type { TxRules, Vote } from './rules.ts'
 import { branchText } from './transaction-id.ts'
 import { textOf, TxError } from './tx-error.ts'
@@ -40,7 +40,7 @@ interface Enlisted {
   readonly resource: string
   readonly id: string
   readonly branch: Branch
-  readonly isLast: boolean
+  readonly kind: ResourceKind
 }
 
 interface ParticipantsOptions<In extends Mode> {
@@ -83,7 +83,7 @@ export class Participants<All extends Resources, In extends Mode>
   async #enlist({ name, resource }: NamedResource): Promise<Enlisted> {
     const id = branchText(this.id, name)
     const branch = await resource.begin({ id, timeoutMs: this.#timeoutMs })
-    return { resource: name, id, branch, isLast: resource.isLast === true }
+    return { resource: name, id, branch, kind: resource.kind ?? 'xa' }
   }
 
   /**
@@ -102,10 +102,10 @@ export class Participants<All extends Resources, In extends Mode>
     )
     // The time ran out meanwhile, and everything is rolled back.
     throwIfAborted(this.#signal)
-    const written = parts.flatMap(({ resource, key, ...part }) =>
-      key === undefined ? [] : [{ ...part, key: { resource, ...key } }],
+    const written = parts.flatMap(({ resource, kind, branch, key }) =>
+      key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
     )
-    const [last, rival] = written.filter(({ isLast }) => isLast || written.length === 1)
+    const [last, rival] = written.filter(({ key }) => key.kind === 'last' || written.length === 1)
     if (last !== undefined && rival !== undefined) {
       const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${rival.key.resource}'`
       throw new TxError('invalid-option', text)

@@ -12,7 +12,7 @@ export type {
 } from './coordinator-options.ts'
 export type { DecidedBranch, Decision, DecisionLog, Remembered } from './decision-log.ts'
 export type { GlobalTransaction } from './global-transaction.ts'
-export type { LeaseOptions } from './lease.ts'
+export type { LeaseOptions, LeaseState } from './lease.ts'
 export type { LogRecord, LogSnapshot } from './log-record.ts'
 export { MysqlDatabase } from './mysql/mysql-database.ts'
 export { type MysqlPool, MysqlResource } from './mysql/mysql-resource.ts'
@@ -42,6 +42,7 @@ export type {
   InModes,
   Mode,
   Resource,
+  ResourceKind,
   Resources,
   SessionOf,
 } from './resource.ts'

@@ -15,7 +15,12 @@ export interface LogSnapshot {
 }
 
 const end = v.picklist(['committed', 'rolled-back', 'open', 'unknown'])
-const branch = v.strictObject({ resource: v.string(), id: v.string(), evidence: v.string() })
+const branch = v.strictObject({
+  resource: v.string(),
+  kind: v.exactOptional(v.picklist(['xa', 'at', 'tcc', 'saga', 'last'])),
+  id: v.string(),
+  evidence: v.string(),
+})
 const decision: v.GenericSchema<Decision> = v.strictObject({
   transaction: v.string(),
   branches: v.array(branch),

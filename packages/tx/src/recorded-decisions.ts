@@ -23,6 +23,7 @@ const compactAfter = 1_000
 export class RecordedDecisions implements DecisionLog {
   readonly #store: RecordStore
   readonly #decisions = new Map<string, Decision>()
+  readonly #removed: string[] = []
   #lives: readonly string[] = []
   /** The number of records since the last snapshot. */
   #records = 0
@@ -43,15 +44,23 @@ export class RecordedDecisions implements DecisionLog {
   }
 
   save(decision: Decision): Promise<void> {
+    this.flush()
     return this.#write({ type: 'decision', decision })
   }
 
+  /** A removal waits for the next decision, and shares its sync. */
   remove(transaction: string): void {
+    this.#removed.push(transaction)
+  }
+
+  flush(): void {
     // A lost removal costs one more look at participants that have ended.
-    this.#write({ type: 'removed', transaction }).catch(() => undefined)
+    for (const transaction of this.#removed.splice(0))
+      this.#write({ type: 'removed', transaction }).catch(() => undefined)
   }
 
   close(): Promise<void> {
+    this.flush()
     return this.#store.close()
   }
 

@@ -59,11 +59,8 @@ export interface Branch<Session = unknown> {
  * Every method may be called again after a lost answer, and rejects while the database is away.
  */
 export interface Resource<Session = unknown> {
-  /**
-   * True if the resource cannot promise a commit. Its part commits after all others have promised, and
-   * that commit is the decision. An answer of `endOf` must then be final.
-   */
-  readonly isLast?: boolean
+  /** Default: `xa`. The log notes the kind, because only a resource of the same kind can end a part. */
+  readonly kind?: ResourceKind
   begin(options: BranchOptions): Promise<Branch<Session>>
   /** The names of all prepared parts that begin with the prefix. */
   prepared(prefix: string): Promise<readonly string[]>
@@ -84,6 +81,14 @@ export interface Resource<Session = unknown> {
  * | `saga` | has committed, and can undo that by code of the program |
  */
 export type Mode = 'xa' | 'at' | 'tcc' | 'saga'
+
+/**
+ * How a resource ends its parts.
+ *
+ * A `last` resource cannot promise. Its part commits after all others have promised, and that commit is
+ * the decision. An answer of its `endOf` must be final.
+ */
+export type ResourceKind = Mode | 'last'
 
 /** One participant in several modes. Each transaction chooses one. */
 export type InModes = { readonly [One in Mode]?: Resource }

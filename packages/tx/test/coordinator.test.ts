@@ -272,3 +272,12 @@ test('scenario 20: an end of the time after the votes has no effect', async () =
   await coordinator.run(writeInBoth, { signal: late.signal })
   expect(endsOf(both)).toEqual([['committed'], ['committed']])
 })
+
+test('a resource of another kind cannot end a part, although it has the same name', async () => {
+  const both = bothOf({}, { before: refuse('finish with commit') })
+  Object.assign(both.b, { kind: 'at' })
+  const { coordinator, log } = await opened(both)
+  await coordinator.run(writeInBoth)
+  const opening = Coordinator.open({ name: 'test', resources: bothOf(), log })
+  await expect(opening).rejects.toThrow("waits for the resource 'b' of the kind at")
+})

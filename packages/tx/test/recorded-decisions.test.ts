@@ -36,6 +36,9 @@ test('the next life finds every decision that was not removed, also after many o
     await first.save(decisionOf(`t${number}`))
     first.remove(`t${number}`)
   }
+  // The last removal costs no write of its own.
+  expect(store.saved.entries.at(-1)).toMatchObject({ type: 'decision' })
+  first.flush()
   expect(store.saved.entries.length).toBeLessThan(1_100)
   const { life, lives, decisions } = await new RecordedDecisions(store).begin()
   expect({ life, lives, decisions }).toEqual({

@@ -1,10 +1,17 @@
 import { existsSync } from 'node:fs'
 import {
   type DecisionLog,
+  LastResource,
+  MariadbAtResource,
+  MysqlDatabase,
   MysqlResource,
+  PostgresAtResource,
+  PostgresDatabase,
   PostgresLog,
   PostgresResource,
   type Resource,
+  SqliteAtResource,
+  SqliteDatabase,
 } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
 import { UsageError } from '../terminal/usage.ts'
@@ -30,8 +37,10 @@ export async function waitingIn(
   coordinator?: string,
 ): Promise<readonly Waiting[]> {
   const prefix = coordinator === undefined ? 'lockstep/' : `lockstep/${coordinator}/`
+  // The parts of a last resource have committed, and wait for nobody.
+  const promising = Object.entries(resources).filter(([, { kind }]) => kind !== 'last')
   const found = await Promise.all(
-    Object.entries(resources).map(async ([database, resource]) =>
+    promising.map(async ([database, resource]) =>
       (await resource.prepared(prefix)).map((id) => ({
         database,
         coordinator: id.split('/')[1] ?? '',
@@ -42,30 +51,60 @@ export async function waitingIn(
   return found.flat()
 }
 
-/** Opens databases that are given as `name=url`. Each driver is loaded only when it is needed. */
+/** Opens databases that are given as `name=url` or `name=kind:url`. */
 export async function openDatabases(texts: readonly string[]): Promise<Databases> {
-  const resources: Record<string, Resource> = {}
+  const resources = new Map<string, Resource>()
   const ends: (() => Promise<void>)[] = []
   for (const text of texts) {
-    const [, name, url, scheme] =
-      /^([\w.-]+)=((postgres|postgresql|mysql|mariadb):.+)$/.exec(text) ?? []
+    const [, name, kind = 'xa', url] =
+      /^([\w.-]+)=(?:(xa|at|last):)?((?:postgres|postgresql|mysql|mariadb|sqlite):.+)$/.exec(
+        text,
+      ) ?? []
     if (name === undefined || url === undefined) {
-      const example = 'NAME=postgres://USER@HOST/DATABASE or NAME=mysql://USER@HOST/DATABASE'
+      const example = 'NAME=postgres://USER@HOST/DATABASE, NAME=mysql://… or NAME=at:sqlite:FILE'
       throw new UsageError(`'${text}' names no database. Write ${example}.`)
     }
-    if (scheme === 'mysql' || scheme === 'mariadb') {
-      const { createPool } = await import('mysql2/promise')
-      const uri = url.replace(/^mariadb:/, 'mysql:')
-      const pool = createPool({ uri, connectionLimit: connections })
-      resources[name] = new MysqlResource(pool)
-      ends.push(() => pool.end())
-    } else {
-      const pool = await postgresPool(url)
-      resources[name] = new PostgresResource(pool)
-      ends.push(() => pool.end())
-    }
+    const { kinds, end } = await connect(url)
+    const resource = kinds[kind]
+    if (resource === undefined)
+      throw new UsageError(`SQLite cannot promise. Write ${name}=at:${url} or ${name}=last:${url}.`)
+    resources.set(name, resource)
+    ends.push(end)
   }
-  return { resources, close: async () => void (await Promise.all(ends.map((end) => end()))) }
+  return {
+    resources: Object.fromEntries(resources),
+    close: async () => void (await Promise.all(ends.map((end) => end()))),
+  }
+}
+
+/** One database as each kind of resource that it can be. */
+interface Connected {
+  readonly kinds: Readonly<Record<string, Resource>>
+  readonly end: () => Promise<void>
+}
+
+/** Each driver is loaded only when it is needed. */
+async function connect(url: string): Promise<Connected> {
+  if (url.startsWith('postgres')) {
+    const pool = await postgresPool(url)
+    const last = new LastResource(new PostgresDatabase(pool))
+    const kinds = { xa: new PostgresResource(pool), at: new PostgresAtResource(pool), last }
+    return { kinds, end: () => pool.end() }
+  }
+  if (url.startsWith('sqlite:')) {
+    const file = url.slice('sqlite:'.length)
+    if (!existsSync(file)) throw new UsageError(`There is no database at '${file}'.`)
+    const { DatabaseSync } = await import('node:sqlite')
+    const client = new DatabaseSync(file, { timeout: 5_000 })
+    const database = new SqliteDatabase(client)
+    const kinds = { at: new SqliteAtResource(database), last: new LastResource(database) }
+    return { kinds, end: async () => client.close() }
+  }
+  const { createPool } = await import('mysql2/promise')
+  const pool = createPool({ uri: url.replace(/^mariadb:/, 'mysql:'), connectionLimit: connections })
+  const last = new LastResource(new MysqlDatabase(pool))
+  const kinds = { xa: new MysqlResource(pool), at: new MariadbAtResource(pool), last }
+  return { kinds, end: () => pool.end() }
 }
 
 /** Opens the log of a coordinator: a directory, or a PostgreSQL database. */

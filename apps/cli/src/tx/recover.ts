@@ -1,6 +1,6 @@
-import { Coordinator, type Decision } from '@lockstep/tx'
+import { Coordinator, type Decision, TxError } from '@lockstep/tx'
 import { document, note, say, table } from '../terminal/output.ts'
-import { exit } from '../terminal/usage.ts'
+import { exit, UsageError } from '../terminal/usage.ts'
 import { type Databases, openDatabases, openLog, type Waiting, waitingIn } from './databases.ts'
 
 interface RecoverOptions {
@@ -56,6 +56,10 @@ async function recovered({ name, log }: RecoverOptions, databases: Databases): P
         failed[database] = error instanceof Error ? error.message : String(error)
       },
     },
+  }).catch((error: unknown) => {
+    throw error instanceof TxError && error.code === 'invalid-option'
+      ? new UsageError(error.message)
+      : error
   })
   try {
     for (const [database, result] of Object.entries(await coordinator.recover()))
@@ -73,7 +77,11 @@ function tell({ ended, unfinished, unknown, failed }: Result): void {
   const rows = ended.map(({ transaction, database, end }) => [transaction, database, end])
   if (rows.length > 0)
     for (const line of table([['transaction', 'database', 'end'], ...rows])) say(line)
-  for (const { transaction, branches, ends = {} } of unfinished) {
+  for (const { transaction, branches, last, ends = {} } of unfinished) {
+    if (last !== undefined) {
+      say(`${transaction} is in doubt until ${last.resource} answers.`)
+      continue
+    }
     const parts = branches.map(({ resource }) => `${resource}: ${ends[resource] ?? 'no answer'}`)
     say(`${transaction} must commit, but not all databases have (${parts.join(', ')}).`)
   }

@@ -6,7 +6,7 @@ import { status } from './status.ts'
 
 const database = [
   '--database <name=url>',
-  'a database that takes part, with the name that the program gives it; may be given more than once',
+  'a database that takes part, with the name that the program gives it; at: or last: before the url says how; may be given more than once',
   repeated,
 ] as const
 const name = ['--name <coordinator>', 'the name of the coordinator'] as const

@@ -1,4 +1,6 @@
+import { DatabaseSync } from 'node:sqlite'
 import { hasServer, inDirectory, startServer } from '@lockstep/servers'
+import { SqliteAtResource, SqliteDatabase } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
 import { Client } from 'pg'
 import { expect, test } from 'vitest'
@@ -77,3 +79,39 @@ test.skipIf(!hasServer('postgres'))(
       }
     }),
 )
+
+test('parts with undo records are kept or undone, and only as what they are', () =>
+  inDirectory(async (directory) => {
+    const file = `${directory}/east.db`
+    const client = new DatabaseSync(file)
+    client.exec('create table note (number int primary key)')
+    const east = new SqliteAtResource(new SqliteDatabase(client))
+    await east.enable()
+    const log = await openFileLog(`${directory}/log`)
+    const { life } = await log.begin()
+    for (const number of [1, 2]) {
+      const transaction = `lockstep/web-1/${life}/${number}`
+      const branch = {
+        resource: 'east',
+        kind: 'at',
+        id: `${transaction}/east`,
+        evidence: '',
+      } as const
+      const { session } = await east.begin({ id: branch.id, timeoutMs: 60_000 })
+      await session.query('insert into note values (?)', [number])
+      if (number === 1) await log.save({ transaction, branches: [branch] })
+    }
+    await log.close()
+    const recover = ['tx', 'recover', '--name', 'web-1', '--log', `${directory}/log`, '--database']
+    expect(await lockstep([...recover, `east=last:sqlite:${file}`])).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("'east' of the kind at"),
+    })
+    const { code, stdout } = await lockstep([...recover, `east=at:sqlite:${file}`, '--json'])
+    expect([code, JSON.parse(stdout)]).toMatchObject([
+      0,
+      { ended: [{ end: 'committed' }, { end: 'rolled-back' }] },
+    ])
+    expect(client.prepare('select * from note').all()).toEqual([{ number: 1 }])
+    client.close()
+  }))

@@ -40,6 +40,7 @@ type Tried<Actions extends SagaActions<never>> = {
 export class SagaResource<Session, Actions extends SagaActions<Session>>
   implements Resource<TccCalls<Tried<Actions>>>
 {
+  readonly kind = 'saga'
   readonly #tried: TccResource<Session, Tried<Actions>>
 
   constructor(fences: Fences<Session>, actions: Actions) {

@@ -16,13 +16,13 @@ import type { SqlDatabase } from './sql-database.ts'
  * tradeoffs in the commercial environment', 1993.
  */
 export class LastResource<Session> implements Resource<Session> {
-  readonly isLast = true
+  readonly kind = 'last'
   readonly #database: SqlDatabase<Session>
   readonly #markers: Markers
 
   constructor(database: SqlDatabase<Session>) {
     this.#database = database
-    this.#markers = new Markers(database)
+    this.#markers = new Markers(database, 'lockstep_marker')
   }
 
   /** Creates the table `lockstep_marker` if it does not exist. Call this before the first transaction. */

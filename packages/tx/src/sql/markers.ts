@@ -16,19 +16,21 @@ const keptSeconds = 7 * 86_400
 const sweepEvery = 100
 
 /**
- * The marker rows of a database, in its table `lockstep_marker`. A marker commits together with the
+ * The marker rows of a database, in a table for each kind of resource. A marker commits together with the
  * changes of its part, so it tells whether a commit without an answer has happened.
  */
 export class Markers {
   readonly #database: SqlDatabase<unknown>
+  readonly #table: string
   #searches = 0
 
-  constructor(database: SqlDatabase<unknown>) {
+  constructor(database: SqlDatabase<unknown>, table: `lockstep_${string}`) {
+    this.#table = table
     this.#database = database
   }
 
   async create(): Promise<void> {
-    const table = `create table if not exists lockstep_marker (
+    const table = `create table if not exists ${this.#table} (
       branch ${this.#database.dialect.name} primary key,
       state varchar(11) not null,
       changed bigint not null,
@@ -45,8 +47,7 @@ export class Markers {
   /** The names of the open parts that begin with the prefix. */
   async search(prefix: string): Promise<readonly string[]> {
     if (this.#searches++ % sweepEvery === 0) await this.transaction((run) => this.#sweep(run))
-    const sql =
-      "select branch from lockstep_marker where state = 'open' and substr(branch, 1, ?) = ?"
+    const sql = `select branch from ${this.#table} where state = 'open' and substr(branch, 1, ?) = ?`
     const rows = await this.transaction((run) => run(sql, [prefix.length, prefix]))
     return rows.map(({ branch }) => String(branch))
   }
@@ -68,19 +69,19 @@ export class Markers {
 
   /** Locks the marker, if the part has one. */
   async lock(run: Statement, branch: string): Promise<BranchEnd> {
-    const sql = `select state from lockstep_marker where branch = ? ${this.#database.dialect.forUpdate}`
+    const sql = `select state from ${this.#table} where branch = ? ${this.#database.dialect.forUpdate}`
     const [row] = await run(sql, [branch])
-    return row === undefined ? 'unknown' : readStored('lockstep_marker', markerSchema, row['state'])
+    return row === undefined ? 'unknown' : readStored(this.#table, markerSchema, row['state'])
   }
 
   async end(run: Statement, branch: string, end: Exclude<Marker, 'open'>): Promise<void> {
     const changes = `state = ?, changed = ${this.#database.dialect.now}`
-    await run(`update lockstep_marker set ${changes} where branch = ?`, [end, branch])
+    await run(`update ${this.#table} set ${changes} where branch = ?`, [end, branch])
   }
 
   async #lockOrInsert(run: Statement, branch: string, marker: Marker): Promise<BranchEnd> {
     const { dialect } = this.#database
-    const insert = `insert into lockstep_marker (branch, state, changed) values (?, ?, ${dialect.now})`
+    const insert = `insert into ${this.#table} (branch, state, changed) values (?, ?, ${dialect.now})`
     await run(`${insert} ${dialect.unlessExists('branch')}`, [branch, marker])
     return await this.lock(run, branch)
   }
@@ -88,7 +89,7 @@ export class Markers {
   /** In MariaDB even a `delete` that finds nothing locks gaps. So a plain read comes first. */
   async #sweep(run: Statement): Promise<void> {
     const age = `changed < ${this.#database.dialect.now} - ${keptSeconds}`
-    const old = `from lockstep_marker where state in ('committed', 'rolled-back') and ${age}`
+    const old = `from ${this.#table} where state in ('committed', 'rolled-back') and ${age}`
     if ((await run(`select 1 ${old} limit 1`)).length > 0) await run(`delete ${old}`)
   }
 }

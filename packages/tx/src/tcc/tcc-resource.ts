@@ -21,6 +21,7 @@ const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
 export class TccResource<Session, Actions extends TccActions<Session>>
   implements Resource<TccCalls<Actions>>
 {
+  readonly kind = 'tcc'
   readonly #fences: Fences<Session>
   readonly #names: readonly string[]
   readonly #participant: TccParticipant<Session>

@@ -54,7 +54,7 @@ export function autocommitHolds(database: AtDatabase): void {
       await database.rows('create table if not exists wallet (id int primary key, money int)')
       await database.rows('create table if not exists keyless (id int)')
       await database.resource(0).enable()
-      for (const table of ['wallet', 'lockstep_change', 'lockstep_marker'])
+      for (const table of ['wallet', 'lockstep_change', 'lockstep_branch'])
         await database.rows(`delete from ${table}`)
       await database.rows('insert into wallet values (1, 100), (2, 100)')
     })

@@ -26,6 +26,7 @@ const catalogMs: Milliseconds = 1_000
 
 /** A database that commits each statement at once, and can undo it later. */
 export abstract class AutocommitResource<Session> implements Resource<Session> {
+  readonly kind = 'at'
   readonly #database: SqlDatabase<Session>
   readonly #engine: Engine
   readonly #options: AtOptions
@@ -36,7 +37,7 @@ export abstract class AutocommitResource<Session> implements Resource<Session> {
     this.#database = database
     this.#engine = engine
     this.#options = options
-    this.#markers = new Markers(database)
+    this.#markers = new Markers(database, 'lockstep_branch')
   }
 
   /** The session of a branch. It hands each statement to `execute`. */

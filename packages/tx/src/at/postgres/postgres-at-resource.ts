@@ -29,6 +29,7 @@ const ends: Readonly<Record<string, BranchEnd>> = {
 export class PostgresAtResource<Connection extends PostgresConnection = PostgresConnection>
   implements Resource<PostgresSession<Connection>>
 {
+  readonly kind = 'at'
   readonly #pool: PostgresPool<Connection>
   readonly #lockWait: AtOptions
 
