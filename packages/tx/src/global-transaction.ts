@@ -93,9 +93,26 @@ export class Participants<All extends Resources, In extends Mode>
    */
   async vote(rules: Pick<TxRules, 'decide'>): Promise<Ballot> {
     this.#isOver = true
+    const enlisted = await Promise.all(this.#enlisted.values())
+    const quick = enlisted.flatMap(({ branch, ...key }) => {
+      const vote = branch.quickVote?.()
+      return vote === undefined ? [] : [{ key, vote }]
+    })
+    if (quick.length < Math.max(2, enlisted.length)) return await this.#voteInSteps(enlisted, rules)
+    const promises = quick.map(async ({ key, vote }) => ({
+      ...key,
+      evidence: await answerOf(key.resource, vote()),
+    }))
+    return { is: 'prepared', branches: await counted(promises, rules), last: undefined }
+  }
+
+  /** First asks who has changed anything, and then asks those for their promise. */
+  async #voteInSteps(
+    enlisted: readonly Enlisted[],
+    rules: Pick<TxRules, 'decide'>,
+  ): Promise<Ballot> {
     const parts = await Promise.all(
-      [...this.#enlisted.values()].map(async (enlisted) => {
-        const { id, ...part } = await enlisted
+      enlisted.map(async ({ id, ...part }) => {
         const evidence = await answerOf(part.resource, part.branch.changes())
         return { ...part, key: evidence === undefined ? undefined : { id, evidence } }
       }),
@@ -110,16 +127,13 @@ export class Participants<All extends Resources, In extends Mode>
       const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${rival.key.resource}'`
       throw new TxError('invalid-option', text)
     }
-    const answers = await Promise.allSettled(
+    await counted(
       parts.map(async ({ resource, branch, key }) => {
         if (key === undefined) await answerOf(resource, branch.commit())
         else if (branch !== last?.branch) await answerOf(resource, branch.prepare())
       }),
+      rules,
     )
-    const votes = answers.map(({ status }): Vote => (status === 'fulfilled' ? 'yes' : 'no'))
-    if (rules.decide(votes) === 'rollback') {
-      throw answers.find((answer) => answer.status === 'rejected')?.reason
-    }
     const branches = written.filter((one) => one !== last).map(({ key }) => key)
     if (branches.length > 0) return { is: 'prepared', branches, last }
     return last === undefined ? { is: 'read-only' } : { is: 'single', last }
@@ -134,6 +148,18 @@ export class Participants<All extends Resources, In extends Mode>
       Array.from(this.#enlisted.values(), async (enlisted) => (await enlisted).branch.rollback()),
     )
   }
+}
+
+/** Waits for all votes. Unless they allow the commit, this rejects with the reason of the first no. */
+async function counted<Answer>(
+  votes: readonly Promise<Answer>[],
+  rules: Pick<TxRules, 'decide'>,
+): Promise<readonly Answer[]> {
+  const answers = await Promise.allSettled(votes)
+  const cast = answers.map(({ status }): Vote => (status === 'fulfilled' ? 'yes' : 'no'))
+  if (rules.decide(cast) === 'rollback')
+    throw answers.find((answer) => answer.status === 'rejected')?.reason
+  return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
 }
 
 /** Waits for a participant. Its refusal names the participant. */

@@ -47,6 +47,11 @@ export interface Branch<Session = unknown> {
    * changes survive every crash.
    */
   prepare(): Promise<void>
+  /**
+   * Returns what does `changes` and `prepare` in one request, and resolves with the evidence. A part
+   * offers this only if it has certainly written. The coordinator uses it if all parts offer it.
+   */
+  quickVote?(): (() => Promise<string>) | undefined
   /** Commits without a promise first. If it rejects, `Resource.endOf` knows how it ended. */
   commit(): Promise<void>
   /** Undoes everything. Never rejects: recovery finds whatever is left. */

@@ -138,7 +138,7 @@ test('a participant that is away commits later, and the caller hears that', asyn
   expect(await coordinator.run(writeInBoth)).toMatchObject({ isComplete: false })
   expect(log.decisions.size).toBe(1)
   isAway = false
-  await expect.poll(() => coordinator.status.unfinished, { timeout: 20_000 }).toEqual([])
+  await expect.poll(() => coordinator.status.unfinished).toEqual([])
   expect(endsOf(both)).toEqual([['committed'], ['committed']])
   expect(recovered).toEqual([['b', 'committed']])
   expect(log.decisions.size).toBe(0)

@@ -35,10 +35,21 @@ const accounts = 10_000
 export async function benchTransactions(
   options: TransactionBenchOptions,
 ): Promise<readonly TransactionRow[]> {
-  const settings = {
-    max_prepared_transactions: String(options.inDoubt + 100),
-    max_connections: '200',
-  }
+  const rows: TransactionRow[] = []
+  // Room for the transactions in doubt makes the table of locks large, and each look at it slow. So the
+  // rates have servers with the usual room: one prepared transaction for each connection.
+  await withBanks(100, async (banks) => {
+    for (const outstanding of options.outstanding)
+      rows.push(...(await rates(banks, outstanding, options)))
+  })
+  return [...rows, await withBanks(options.inDoubt, (banks) => recovery(banks, options.inDoubt))]
+}
+
+async function withBanks<Value>(
+  preparedMax: number,
+  work: (banks: Banks) => Promise<Value>,
+): Promise<Value> {
+  const settings = { max_prepared_transactions: String(preparedMax), max_connections: '100' }
   const servers: RunningServer[] = []
   const pools: Pool[] = []
   try {
@@ -55,11 +66,7 @@ export async function benchTransactions(
       await PostgresAtResource.enable(pool, ['account'])
     }
     const [east, west] = pools as [Pool, Pool]
-    const rows: TransactionRow[] = []
-    for (const outstanding of options.outstanding) {
-      rows.push(...(await rates({ east, west }, outstanding, options)))
-    }
-    return [...rows, await recovery({ east, west }, options.inDoubt)]
+    return await work({ east, west })
   } finally {
     await Promise.all(pools.map((pool) => pool.end()))
     await Promise.all(servers.map((server) => server.stop()))

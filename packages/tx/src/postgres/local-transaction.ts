@@ -25,6 +25,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   #isOpen = true
   /** Whether the last statement was sent. After it the connection may serve somebody else. */
   #isEnded = false
+  #hasWritten = false
 
   static async begin<Connection extends PostgresConnection>(
     pool: PostgresPool<Connection>,
@@ -53,6 +54,21 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     connection.on('error', heard)
   }
 
+  /** Whether a statement has said that it changed rows. Other statements may have changed rows too. */
+  get hasWritten(): boolean {
+    return this.#hasWritten
+  }
+
+  /** Looks at the answer to a statement of the program, and returns the answer. */
+  readonly observe = <Answer>(answer: Answer): Answer => {
+    const { command = '', rowCount = 0 } = answer as {
+      readonly command?: string
+      readonly rowCount?: number
+    }
+    this.#hasWritten ||= rowCount > 0 && ['INSERT', 'UPDATE', 'DELETE'].includes(command)
+    return answer
+  }
+
   get isOpen(): boolean {
     return this.#isOpen
   }
@@ -72,23 +88,26 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   }
 
   /**
-   * Runs the last statement, and gives the connection back.
+   * Runs the last statements, and gives the connection back. Returns the `xid` that the first one selects,
+   * or an empty text.
    *
    * After an error inside of the transaction, PostgreSQL answers `PREPARE TRANSACTION` and `COMMIT`
    * with success, but says `ROLLBACK`.
    */
-  async end(sql: string, expected: 'PREPARE' | 'COMMIT' | 'ROLLBACK'): Promise<void> {
+  async end(sql: string, expected: 'PREPARE' | 'COMMIT' | 'ROLLBACK'): Promise<string> {
     if (this.#isEnded) throw this.over()
     this.#isOpen = false
     this.#isEnded = true
     let isClean = false
     try {
-      const { command } = await this.connection.query(sql)
+      // Several statements have a result each.
+      const results = [await this.connection.query(sql)].flat()
       isClean = true
-      if (command !== expected) {
+      if (results.at(-1)?.command !== expected) {
         const text = 'a statement of this transaction failed before, so the database rolled it back'
         throw new TxError('rolled-back', text)
       }
+      return (results[0]?.rows[0] as { readonly xid?: string | null } | undefined)?.xid ?? ''
     } finally {
       this.connection.removeListener('error', heard)
       this.connection.release(!isClean)

@@ -69,7 +69,7 @@ class PostgresBranch<Connection extends PostgresConnection>
   readonly #id: string
   readonly #resource: PostgresResource<Connection>
   /** The request to prepare, once it was sent. */
-  #preparing: Promise<void> | undefined
+  #preparing: Promise<string> | undefined
 
   constructor(
     local: LocalTransaction<Connection>,
@@ -79,8 +79,12 @@ class PostgresBranch<Connection extends PostgresConnection>
     this.#local = local
     this.#id = id
     this.#resource = resource
-    const query = (...statement: Parameters<PostgresConnection['query']>): unknown =>
-      local.isOpen ? local.connection.query(...statement) : Promise.reject(local.over())
+    const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
+      if (!local.isOpen) return Promise.reject(local.over())
+      // With a cursor or a callback, `pg` returns no promise.
+      const answer: unknown = local.connection.query(...statement)
+      return answer instanceof Promise ? answer.then(local.observe) : answer
+    }
     this.session = { query: query as Connection['query'] }
   }
 
@@ -92,18 +96,29 @@ class PostgresBranch<Connection extends PostgresConnection>
     return (rows as readonly { readonly xid: string | null }[])[0]?.xid ?? undefined
   }
 
-  prepare(): Promise<void> {
-    this.#preparing = this.#local.end(`prepare transaction ${literal(this.#id)}`, 'PREPARE')
+  async prepare(): Promise<void> {
+    await this.#prepareAfter('')
+  }
+
+  quickVote(): (() => Promise<string>) | undefined {
+    if (!this.#local.hasWritten) return undefined
+    return () => this.#prepareAfter('select pg_current_xact_id() as xid; ')
+  }
+
+  #prepareAfter(sql: string): Promise<string> {
+    this.#preparing = this.#local.end(`${sql}prepare transaction ${literal(this.#id)}`, 'PREPARE')
     return this.#preparing
   }
 
-  commit(): Promise<void> {
-    return this.#local.end('commit', 'COMMIT')
+  async commit(): Promise<void> {
+    await this.#local.end('commit', 'COMMIT')
   }
 
   async rollback(): Promise<void> {
-    if (!this.#local.isEnded)
-      return await this.#local.end('rollback', 'ROLLBACK').catch(() => undefined)
+    if (!this.#local.isEnded) {
+      await this.#local.end('rollback', 'ROLLBACK').catch(() => undefined)
+      return
+    }
     // After a lost answer the database may hold the promise.
     await this.#preparing?.catch(() => undefined)
     await this.#resource.finish({ id: this.#id, evidence: '' }, 'rollback').catch(() => undefined)

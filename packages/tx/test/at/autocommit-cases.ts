@@ -186,7 +186,7 @@ function globalLocks(database: AtDatabase): void {
       `${spend} where id = 2`,
       'update wallet set money = money * 2',
     )
-    await expect.poll(() => at.prepared(''), { timeout: 20_000 }).toHaveLength(2)
+    await expect.poll(() => at.prepared('')).toHaveLength(2)
     await undo(at, first)
     await second
     expect(await moneyIn(database)).toEqual([200, 140])

@@ -93,7 +93,7 @@ function deliversOnce(
       },
       pauseMs: 1,
     })
-    await expect.poll(() => published, { timeout: 20_000 }).toEqual(['a', 'b', 'c'])
+    await expect.poll(() => published).toEqual(['a', 'b', 'c'])
     ending.abort()
     await relaying
     expect(failures).toHaveLength(1)

@@ -113,7 +113,7 @@ describe.skipIf(!hasServer('postgres'))('a decision log in PostgreSQL', () => {
     const { life } = await first.begin()
     const version = async (): Promise<number> =>
       Number((await pool.query('select version from lockstep_coordinator')).rows[0].version)
-    await expect.poll(version, { timeout: 20_000 }).toBeGreaterThan(2)
+    await expect.poll(version).toBeGreaterThan(2)
     const waiting = logOf({ leaseMs: 60_000, signal: AbortSignal.timeout(100) })
     await expect(waiting.begin()).rejects.toMatchObject({ name: 'TimeoutError' })
     await first.close()
@@ -129,7 +129,7 @@ describe.skipIf(!hasServer('postgres'))('a decision log in PostgreSQL', () => {
     const first = await Coordinator.open({ ...options, log })
     const { transaction } = await first.run(() => Promise.resolve())
     const second = await Coordinator.open({ ...options, log: logOf() })
-    await expect.poll(() => log.lease, { timeout: 20_000 }).toBe('lost')
+    await expect.poll(() => log.lease).toBe('lost')
     a.open.add(`${transaction}/a`)
     expect(await Promise.all([first.recover(), second.recover()])).toMatchObject([
       { a: { error: { code: 'taken-over' } } },

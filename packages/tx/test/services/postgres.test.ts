@@ -57,6 +57,20 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
       { afterDecision: () => expect.unreachable('a single writer needs no decision') },
     ))
 
+  test('trap: a select can write, and then its part promises too', () =>
+    withCoordinator(
+      async (coordinator) => {
+        await coordinator.run(async (global) => {
+          const insert = "insert into transfer values ('hidden')"
+          await (await global.on('east')).query(insert)
+          await (await global.on('west')).query(`with hidden as (${insert}) select 1`)
+        })
+        await expectOnly('hidden')
+        expect.assertions(2)
+      },
+      { afterDecision: async ({ branches }) => expect(branches).toHaveLength(2) },
+    ))
+
   test('trap: the server lists the parts of all databases, and only their own can end them', async () => {
     const { east, west } = fixture.banks
     const key = { id: 'elsewhere/west', evidence: '' }

@@ -6,8 +6,6 @@ import { balance, type BankResources, type Banks, type Session, transfer } from 
 import { type Fixture, losingAnswerTo, transfersIn, withWest } from './suite.ts'
 import { vanishAnywhere } from './vanishing.ts'
 
-const patiently = { timeout: 20_000 }
-
 /** Prepares one statement without a coordinator. */
 export async function prepareIn(
   resource: Resource<Session>,
@@ -37,7 +35,7 @@ function partsInDoubt(fixture: Fixture): void {
     withCoordinator(
       async (coordinator) => {
         await coordinator.run((global) => transfer(global, 'kept'))
-        await expect.poll(() => coordinator.status.unfinished, patiently).toEqual([])
+        await expect.poll(() => coordinator.status.unfinished).toEqual([])
         await expectOnly('kept')
       },
       {
@@ -51,10 +49,10 @@ function partsInDoubt(fixture: Fixture): void {
     ))
 
   test('scenario 13: a promise whose answer was lost is a vote against, and is rolled back', () =>
-    withWest(fixture, losingAnswerTo(/^(?:xa )?prepare/), async (coordinator) => {
+    withWest(fixture, losingAnswerTo(/prepare /), async (coordinator) => {
       const running = coordinator.run((global) => transfer(global, 'unheard'))
       await expect(running).rejects.toMatchObject({ code: 'rolled-back' })
-      await expect.poll(preparedInWest, patiently).toEqual([])
+      await expect.poll(preparedInWest).toEqual([])
       await expectOnly()
     }))
 
@@ -64,7 +62,7 @@ function partsInDoubt(fixture: Fixture): void {
       expect(await coordinator.recover()).toMatchObject({ west: { rolledBack: 0 } })
       const late = "insert into transfer values ('late')"
       await prepareIn(fixture.banks.west.resource, `${transaction}/west`, late)
-      await expect.poll(preparedInWest, patiently).toEqual([])
+      await expect.poll(preparedInWest).toEqual([])
       await expectOnly()
     }))
 
@@ -77,7 +75,7 @@ function partsInDoubt(fixture: Fixture): void {
       (await east.state()).balance + (await west.state()).balance
     return withWest(fixture, slow, async (coordinator) => {
       const running = coordinator.run((global) => transfer(global, 'between', 100))
-      await expect.poll(sum, patiently).toBe(2 * balance - 100)
+      await expect.poll(sum).toBe(2 * balance - 100)
       read.resolve()
       await running
       expect(await sum()).toBe(2 * balance)

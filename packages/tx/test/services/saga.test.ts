@@ -77,7 +77,7 @@ function survive(kind: BankKind, settings: Readonly<Record<string, string>>): vo
           sagas: [transferBetween(banks)],
           store: disk.open(),
         })
-        await expect.poll(() => next.unfinished, { timeout: 20_000 }).toEqual([])
+        await expect.poll(() => next.unfinished).toEqual([])
         await next.close()
         expect((await transfers()).includes(order.name)).toBe(isWanted)
       }
@@ -98,7 +98,7 @@ function survive(kind: BankKind, settings: Readonly<Record<string, string>>): vo
           expect(signal).toBe('SIGKILL')
           const store = await openSagaStore(directory)
           const next = new Sagas({ name: 'shop', sagas: [transferBetween(banks)], store })
-          await expect.poll(() => next.unfinished, { timeout: 20_000 }).toEqual([])
+          await expect.poll(() => next.unfinished).toEqual([])
           await next.close()
         }
         const done = new Set(await transfers())

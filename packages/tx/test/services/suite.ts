@@ -157,7 +157,7 @@ export function transactionsHold(fixture: Fixture): void {
         const { isComplete } = await coordinator.run((global) => transfer(global, 'crashed'))
         expect(isComplete).toBe(false)
         await fixture.server.restart()
-        await expect.poll(() => coordinator.status.unfinished, { timeout: 20_000 }).toEqual([])
+        await expect.poll(() => coordinator.status.unfinished).toEqual([])
         await expectOnly('crashed')
       },
       { afterDecision: () => fixture.server.kill(), patienceMs: 500 },
@@ -207,7 +207,7 @@ export function losingAnswerTo(statement: RegExp): Effect {
 /** What holds for the databases with undo records. */
 export function undoesAfterLostAnswers(fixture: Fixture): void {
   test('a local commit whose answer was lost is found by its undo records, and undone', () =>
-    withWest(fixture, losingAnswerTo(/^commit/), async (coordinator) => {
+    withWest(fixture, losingAnswerTo(/commit$/), async (coordinator) => {
       await expect(coordinator.run((global) => transfer(global, 'lost'))).rejects.toThrow(
         'the connection was closed',
       )

@@ -50,7 +50,7 @@ export async function vanishAnywhere<All extends Resources>(program: Program<All
       const states = await Promise.all([banks.east.state(), banks.west.state()])
       return [...next.status.unfinished, ...states.flatMap(({ prepared }) => prepared)]
     }
-    await expect.poll(left, { timeout: 20_000 }).toEqual([])
+    await expect.poll(left).toEqual([])
     await next.close()
     found.push((await check()).includes(name))
   }

@@ -1,4 +1,4 @@
-import type { LocalTransaction } from '../../postgres/local-transaction.ts'
+import { literal, type LocalTransaction } from '../../postgres/local-transaction.ts'
 import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
 import type { Branch } from '../../resource.ts'
@@ -41,7 +41,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     this.#lockWait = lockWait
     this.#undo = undo
     const query = (...statement: Parameters<PostgresConnection['query']>): Promise<unknown> => {
-      const result = this.#turn.then(() => this.#run(statement))
+      const result = this.#turn.then(() => this.#run(statement)).then(local.observe)
       this.#turn = result.catch(() => undefined)
       return result
     }
@@ -51,18 +51,37 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   async changes(): Promise<string | undefined> {
     this.#local.close()
     await this.#turn
-    const promise = this.#local.connection.query(
-      `select lockstep.promise($1, ${rowsMax}, ${bytesMax}) as xid`,
-      [this.#id],
-    )
+    // After its end, the connection may serve somebody else.
+    if (this.#local.isEnded) throw this.#local.over()
+    const promise = this.#local.connection.query(`select ${this.#promise} as xid`)
     this.#ending = promise
     const { rows } = await promise
     return (rows as readonly { readonly xid: string | null }[])[0]?.xid ?? undefined
   }
 
   /** Commits in this database. The undo records make this a promise, and not an end. */
-  prepare(): Promise<void> {
-    const commit = this.#local.end('commit', 'COMMIT')
+  async prepare(): Promise<void> {
+    await this.#commitAfter('')
+  }
+
+  quickVote(): (() => Promise<string>) | undefined {
+    if (!this.#local.hasWritten) return undefined
+    return async () => {
+      this.#local.close()
+      await this.#turn
+      // The program may have gone back to a savepoint, and then the part has no undo record.
+      return await this.#commitAfter(
+        `select coalesce(${this.#promise}, pg_current_xact_id()::text) as xid; `,
+      )
+    }
+  }
+
+  get #promise(): string {
+    return `lockstep.promise(${literal(this.#id)}, ${rowsMax}, ${bytesMax})`
+  }
+
+  #commitAfter(sql: string): Promise<string> {
+    const commit = this.#local.end(`${sql}commit`, 'COMMIT')
     this.#ending = commit
     return commit
   }

@@ -3,6 +3,7 @@ import { LocalTransaction, literal } from '../../postgres/local-transaction.ts'
 import type { PostgresConnection, PostgresPool } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../resource.ts'
+import { Turns } from '../../turns.ts'
 import type { AtOptions } from '../lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { undoChanges } from '../undo.ts'
@@ -32,6 +33,9 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   readonly kind = 'at'
   readonly #pool: PostgresPool<Connection>
   readonly #lockWait: AtOptions
+  readonly #cleanups = new Turns()
+  readonly #forgetting: string[] = []
+  #nextCleanup: Promise<ReadonlySet<string>> | undefined
 
   constructor(pool: PostgresPool<Connection>, options: AtOptions = {}) {
     this.#pool = pool
@@ -71,9 +75,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
       await this.#undo(branch.id, soundAtRules)
       return 'rolled-back'
     }
-    const { rows } = await this.#pool.query('select lockstep.forget($1) as "wasOpen"', [branch.id])
-    const [row] = rows as readonly { readonly wasOpen: boolean }[]
-    return row?.wasOpen === true ? 'committed' : this.endOf(branch)
+    return (await this.#forget(branch.id)).has(branch.id) ? 'committed' : this.endOf(branch)
   }
 
   async endOf({ id, evidence }: BranchKey): Promise<BranchEnd> {
@@ -97,6 +99,25 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
     await this.#undo(branch, resolvingRules(dirtyRows))
+  }
+
+  /**
+   * Removes the undo records of a branch. Branches that come during one statement share the next one.
+   * Returns those that were open.
+   */
+  #forget(branch: string): Promise<ReadonlySet<string>> {
+    this.#forgetting.push(branch)
+    this.#nextCleanup ??= this.#cleanups.take().then((endTurn) => this.#cleanUp().finally(endTurn))
+    return this.#nextCleanup
+  }
+
+  async #cleanUp(): Promise<ReadonlySet<string>> {
+    this.#nextCleanup = undefined
+    const sql = 'select id from json_array_elements_text($1::json) id where lockstep.forget(id)'
+    const { rows } = await this.#pool.query(sql, [
+      JSON.stringify(this.#forgetting.splice(0).toSorted()),
+    ])
+    return new Set((rows as readonly { readonly id: string }[]).map(({ id }) => id))
   }
 
   async #statusOf(transaction: string): Promise<string | undefined> {
