@@ -2,6 +2,7 @@ import type { Branch } from '../resource.ts'
 import { StatementGuard } from '../sql/statement-guard.ts'
 import { TxError } from '../tx-error.ts'
 import { guardedSession, type MysqlConnection, type MysqlSession } from './mysql-session.ts'
+import { ownerLock } from './orphans.ts'
 
 /** What a part needs of its resource. */
 interface Home {
@@ -48,7 +49,9 @@ export class MysqlBranch<Connection extends MysqlConnection>
 
   async prepare(): Promise<void> {
     this.#end()
-    this.#preparing = this.#connection.query(`xa prepare ${xidOf(this.#id)}`)
+    this.#preparing = this.#connection
+      .query(`do get_lock(${ownerLock}, 0)`, [this.#id])
+      .then(() => this.#connection.query(`xa prepare ${xidOf(this.#id)}`))
     try {
       await this.#preparing
       this.#home.prepared()

@@ -1,6 +1,7 @@
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../resource.ts'
 import { MysqlBranch, xidOf } from './mysql-branch.ts'
 import type { MysqlConnection, MysqlSession } from './mysql-session.ts'
+import { Orphans, ownerLock } from './orphans.ts'
 
 /** The functions of a pool of `mysql2/promise` that this package uses. */
 export interface MysqlPool<Connection extends MysqlConnection = MysqlConnection> {
@@ -14,12 +15,6 @@ const xaErrors = {
   /** The prepared part had changed no row, so the server rolled it back when its owner left. */
   unchanged: 1402,
 } as const
-
-/** A prepared transaction, as `XA RECOVER` lists it. */
-interface Recovered {
-  readonly gtrid_length: number
-  readonly data: string
-}
 
 /**
  * A MariaDB or MySQL database, by its `XA` statements. MariaDB needs version 10.5 or later: earlier versions forget a
@@ -37,6 +32,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
    * while it is connected.
    */
   readonly #owners = new Map<string, Connection>()
+  readonly #orphans = new Orphans()
 
   constructor(pool: MysqlPool<Connection>) {
     this.#pool = pool
@@ -59,12 +55,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
   async prepared(prefix: string): Promise<readonly string[]> {
     const connection = await this.#pool.getConnection()
     try {
-      const [rows] = await connection.query('xa recover')
-      return (rows as readonly Recovered[])
-        .map(
-          ({ gtrid_length, data }) => `${data.slice(0, gtrid_length)}/${data.slice(gtrid_length)}`,
-        )
-        .filter((id) => id.startsWith(prefix))
+      return await this.#orphans.search(connection, prefix)
     } finally {
       connection.release()
     }
@@ -74,9 +65,14 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
     const done = decision === 'commit' ? 'committed' : 'rolled-back'
     const owner = this.#owners.get(branch.id)
     this.#owners.delete(branch.id)
+    if (owner === undefined && !(await this.#orphans.adopt(branch.id))) {
+      if ((await this.endOf(branch)) !== 'open') return done
+      if (!(await this.#orphans.adopt(branch.id))) return 'open'
+    }
     const connection = owner ?? (await this.#pool.getConnection())
     try {
       await connection.query(`xa ${decision} ${xidOf(branch.id)}`)
+      await owner?.query(`do release_lock(${ownerLock})`, [branch.id])
       connection.release()
       return done
     } catch (error) {

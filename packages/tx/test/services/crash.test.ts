@@ -92,12 +92,15 @@ function survivesEveryKill(...sides: Sides): void {
   }, 600_000)
   const killsAt = (prepared: number, committed: number): readonly Kill[] =>
     kills.filter((kill) => kill.prepared === prepared && kill.committed === committed)
+  const endsAt = (prepared: number, committed: number): readonly string[] => [
+    ...new Set(killsAt(prepared, committed).map(({ end }) => end)),
+  ]
 
   test('scenario 1: a kill before any promise leaves nothing', () => {
-    expect(new Set(killsAt(0, 0).map(({ end }) => end))).toEqual(new Set(['nothing']))
+    expect(endsAt(0, 0)).toEqual(['nothing'])
   })
   test('scenario 2: a kill after one promise leaves nothing', () => {
-    expect(killsAt(1, 0)).toMatchObject([{ isInLog: false, end: 'nothing' }])
+    expect(endsAt(1, 0)).toEqual(['nothing'])
   })
   test('scenario 3: a kill after all promises leaves nothing', () => {
     expect(killsAt(2, 0)[0]).toMatchObject({ isInLog: false, end: 'nothing' })
@@ -110,7 +113,7 @@ function survivesEveryKill(...sides: Sides): void {
     expect(killsAt(2, 0)[2]).toMatchObject({ isInLog: true, end: 'all' })
   })
   test('scenario 6: a kill after one commit commits the rest', () => {
-    expect(killsAt(1, 1)).toMatchObject([{ isInLog: true, end: 'all' }])
+    expect(endsAt(1, 1)).toEqual(['all'])
   })
   test('scenario 7: after a kill behind all commits, the log only forgets', () => {
     expect(killsAt(0, 2)).toMatchObject([{ isInLog: true, end: 'all' }])

@@ -45,7 +45,6 @@ describe.skipIf(!hasServer('mariadb'))('in two MariaDB databases', () => {
       const { west } = fixture.banks
       const owner = openBanks('mariadb', fixture.server.url)
       const key = await prepareIn(owner.west.resource, 'owned/west', statement)
-      // The server answers as for a part that has committed.
       expect(await west.resource.finish(key, 'commit')).toBe('open')
       await closeBanks(owner)
       let end = 'open'
@@ -54,6 +53,20 @@ describe.skipIf(!hasServer('mariadb'))('in two MariaDB databases', () => {
       expect(await west.state()).toMatchObject({ transfers, prepared: [] })
     },
   )
+
+  test('trap: a commit can be lost while the owner disconnects, so nobody sends one beside an owner', async () => {
+    const { west } = fixture.banks
+    const sent: string[] = []
+    const other = openBanks('mariadb', fixture.server.url, (begin, statement) => {
+      sent.push(statement?.sql ?? '')
+      return begin()
+    })
+    const key = await prepareIn(west.resource, 'leaving/west', "insert into transfer values ('a')")
+    await other.west.resource.finish(key, 'commit')
+    await closeBanks(other)
+    await west.resource.finish(key, 'rollback')
+    expect(sent.filter((sql) => sql.startsWith('xa'))).toEqual(['xa recover'])
+  })
 
   test('trap: the connection of a prepared part serves no other transaction', async () => {
     const { resource } = fixture.banks.west

@@ -85,26 +85,24 @@ function survive(kind: BankKind, settings: Readonly<Record<string, string>>): vo
   )
 
   // The engine is the same for every database, and each kill takes a new process.
-  test.runIf(kind === 'postgres')(
-    'a program that is killed under many sagas leaves each one whole or undone',
-    () =>
-      inDirectory(async (directory) => {
-        const told: Told[] = []
-        for (const effects of [150, 333]) {
-          const given = [kind, directory, server.url, `k${effects}`, String(effects)]
-          const child = fork(script, given, { execArgv: ['--conditions=@lockstep/source'] })
-          child.on('message', (message) => told.push(message as Told))
-          const [, signal] = (await once(child, 'exit')) as [number | null, string | null]
-          expect(signal).toBe('SIGKILL')
-          const store = await openSagaStore(directory)
-          const next = new Sagas({ name: 'shop', sagas: [transferBetween(banks)], store })
-          await expect.poll(() => next.unfinished).toEqual([])
-          await next.close()
-        }
-        const done = new Set(await transfers())
-        for (const { name, isCommitted } of told)
-          expect([name, done.has(name)]).toEqual([name, isCommitted])
-        expect(new Set(told.map(({ isCommitted }) => isCommitted))).toEqual(new Set([true, false]))
-      }),
-  )
+  if (kind !== 'postgres') return
+  test('a program that is killed under many sagas leaves each one whole or undone', () =>
+    inDirectory(async (directory) => {
+      const told: Told[] = []
+      for (const effects of [150, 333]) {
+        const given = [kind, directory, server.url, `k${effects}`, String(effects)]
+        const child = fork(script, given, { execArgv: ['--conditions=@lockstep/source'] })
+        child.on('message', (message) => told.push(message as Told))
+        const [, signal] = (await once(child, 'exit')) as [number | null, string | null]
+        expect(signal).toBe('SIGKILL')
+        const store = await openSagaStore(directory)
+        const next = new Sagas({ name: 'shop', sagas: [transferBetween(banks)], store })
+        await expect.poll(() => next.unfinished).toEqual([])
+        await next.close()
+      }
+      const done = new Set(await transfers())
+      for (const { name, isCommitted } of told)
+        expect([name, done.has(name)]).toEqual([name, isCommitted])
+      expect(new Set(told.map(({ isCommitted }) => isCommitted))).toEqual(new Set([true, false]))
+    }))
 }
