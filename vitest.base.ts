@@ -3,7 +3,10 @@ import { defaultServerConditions } from 'vite'
 import { mergeConfig, type TestUserConfig, type ViteUserConfig } from 'vitest/config'
 import { closingLine } from './closing-line.ts'
 
-const conditions = ['@lockstep/source', ...defaultServerConditions]
+// The condition `module` leads to files for bundlers, which Node cannot load.
+const conditions = ['@lockstep/source', ...defaultServerConditions].filter(
+  (condition) => condition !== 'module',
+)
 
 const base: ViteUserConfig = {
   resolve: { conditions },

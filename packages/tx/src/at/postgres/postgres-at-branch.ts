@@ -1,17 +1,14 @@
-import type { LocalTransaction } from '../../postgres/local-transaction.ts'
+import { literal, type LocalTransaction } from '../../postgres/local-transaction.ts'
 import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
 import type { Branch } from '../../resource.ts'
-import { type LockWait, whenUnlocked } from '../lock-wait.ts'
+import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
+import { bytesMax, rowsMax } from '../row-change.ts'
 import { checkedReading, checkForm, textOfStatement } from './checked-reading.ts'
 import { sqlStates } from './schema.ts'
 
 /** The name of the savepoint before the latest statement. */
 export const savepoint = 'lockstep_statement'
-
-/** The most that one branch may change: a rollback must read it all. */
-const rowsMax = 10_000
-const bytesMax = 64 * 2 ** 20
 
 /** The part of a transaction in one PostgreSQL database, as a local transaction that can be undone. */
 export class PostgresAtBranch<Connection extends PostgresConnection>
@@ -20,7 +17,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   readonly session: PostgresSession<Connection>
   readonly #local: LocalTransaction<Connection>
   readonly #id: string
-  readonly #lockWait: LockWait
+  readonly #lockWait: AtOptions
   /** Undoes what may have committed. */
   readonly #undo: () => Promise<unknown>
   /** Ends when the last statement of the program has ended. */
@@ -36,7 +33,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   constructor(
     local: LocalTransaction<Connection>,
     id: string,
-    lockWait: LockWait,
+    lockWait: AtOptions,
     undo: () => Promise<unknown>,
   ) {
     this.#local = local
@@ -44,7 +41,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     this.#lockWait = lockWait
     this.#undo = undo
     const query = (...statement: Parameters<PostgresConnection['query']>): Promise<unknown> => {
-      const result = this.#turn.then(() => this.#run(statement))
+      const result = this.#turn.then(() => this.#run(statement)).then(local.observe)
       this.#turn = result.catch(() => undefined)
       return result
     }
@@ -54,24 +51,48 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   async changes(): Promise<string | undefined> {
     this.#local.close()
     await this.#turn
-    const promise = this.#local.connection.query(
-      `select lockstep.promise($1, ${rowsMax}, ${bytesMax}) as xid`,
-      [this.#id],
-    )
+    // After its end, the connection may serve somebody else.
+    if (this.#local.isEnded) throw this.#local.over()
+    const promise = this.#local.connection.query(`select ${this.#promise} as xid`)
     this.#ending = promise
     const { rows } = await promise
     return (rows as readonly { readonly xid: string | null }[])[0]?.xid ?? undefined
   }
 
   /** Commits in this database. The undo records make this a promise, and not an end. */
-  prepare(): Promise<void> {
-    const commit = this.#local.end('commit', 'COMMIT')
+  async prepare(): Promise<void> {
+    await this.#commitAfter('')
+  }
+
+  quickVote(): (() => Promise<string>) | undefined {
+    if (!this.#local.hasWritten) return undefined
+    return async () => {
+      this.#local.close()
+      await this.#turn
+      // The program may have gone back to a savepoint, and then the part has no undo record.
+      return await this.#commitAfter(
+        `select coalesce(${this.#promise}, pg_current_xact_id()::text) as xid; `,
+      )
+    }
+  }
+
+  get #promise(): string {
+    return `lockstep.promise(${literal(this.#id)}, ${rowsMax}, ${bytesMax})`
+  }
+
+  #commitAfter(sql: string): Promise<string> {
+    const commit = this.#local.end(`${sql}commit`, 'COMMIT')
     this.#ending = commit
     return commit
   }
 
   async commit(): Promise<void> {
-    await this.#local.connection.query('select lockstep.forget($1)', [this.#id])
+    try {
+      await this.#local.connection.query('select lockstep.forget($1)', [this.#id])
+    } catch (error) {
+      await this.rollback()
+      throw error
+    }
     await this.prepare()
   }
 
