@@ -13,6 +13,7 @@ export interface PublishedPackage {
   readonly dependencies?: Ranges
   readonly optionalDependencies?: Ranges
   readonly peerDependencies?: Ranges
+  readonly peerDependenciesMeta?: object
 }
 
 export const published: readonly PublishedPackage[] = globSync(

@@ -35,13 +35,17 @@ export function roomsIn(folder: 'packages' | 'apps'): readonly Room[] {
     const {
       name,
       dependencies = {},
+      peerDependencies = {},
       exports = {},
     } = JSON.parse(source) as {
       readonly name: string
+      readonly peerDependencies?: Readonly<Record<string, string>>
       readonly dependencies?: Readonly<Record<string, string>>
       readonly exports?: Readonly<Record<string, unknown>>
     }
-    const ours = Object.keys(dependencies).filter((one) => one.startsWith('@lockstep/'))
+    const ours = Object.keys({ ...dependencies, ...peerDependencies }).filter((one) =>
+      one.startsWith('@lockstep/'),
+    )
     return {
       name: shortOf(name),
       folder: path.replace('/package.json', ''),

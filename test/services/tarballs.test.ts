@@ -62,19 +62,42 @@ describe('every entry point', () => {
   })
 })
 
-test.each(libraries)('the README of $name has an example that does what it says', async (one) => {
-  const folder = basename(one.folder)
-  const examples = examplesOf(one)
+const promising = published.flatMap((one) =>
+  examplesOf(one).flatMap((code, place) =>
+    promisedBy(code).length > 0 ? [{ ...one, code, place }] : [],
+  ),
+)
+
+test.each(promising)('example $place in the README of $name does what it says', async (one) => {
+  const folder = `${basename(one.folder)}-${one.place}`
   // An example may need other files. Such a file has its name in its first line.
-  for (const code of examples) {
+  for (const code of examplesOf(one)) {
     const [, name] = /^\/\/ ([\w-]+\.ts)\n/.exec(code) ?? []
     if (name !== undefined) await project.write(join(folder, name), code)
   }
-  const example = examples.find((code) => promisedBy(code).length > 0) ?? ''
-  const file = await project.write(join(folder, 'example.ts'), example)
+  const file = await project.write(join(folder, 'example.ts'), one.code)
   expect(await typeErrorsOf('--skipLibCheck', '--allowImportingTsExtensions', file)).toBe('')
   const printed = await outputOf(dirname(file), process.execPath, [file])
-  expect(printed.split('\n')).toEqual(promisedBy(example))
+  expect(printed.split('\n')).toEqual(promisedBy(one.code))
+})
+
+describe('what only labs need is not installed', () => {
+  test('with the ids', async () => {
+    const ids = new OutsideProject(join(directory.path, 'ids'))
+    await ids.install(published.filter(({ name }) => /\/(idgen|process)$/.test(name)))
+    const installed = (await ids.run('npm', 'ls', '--all', '--parseable')).split('\n')
+    expect(installed.map((path) => basename(path))).toEqual(['ids', 'idgen', 'process'])
+  })
+
+  test('with the libraries, which load without it', async () => {
+    const lean = new OutsideProject(join(directory.path, 'lean'))
+    const needed = libraries.filter(({ name }) => !/\/(sim|check|cluster)$/.test(name))
+    await lean.install(needed)
+    const load = (names: readonly string[]): Promise<string> =>
+      lean.run(machineNode, '-e', 'process.argv.slice(1).forEach(require)', ...names)
+    await load(needed.flatMap(entryPointsOf).filter((name) => !/(lab|testing)$/.test(name)))
+    await expect(load(['@lockstep/raft/lab'])).rejects.toThrow('Cannot find package')
+  })
 })
 
 describe('the counter service in the README of Raft', () => {
@@ -92,7 +115,7 @@ describe('the counter service in the README of Raft', () => {
     timeout: 300_000,
   }, async () => {
     const bare = new OutsideProject(join(directory.path, 'bare'))
-    const needed = published.filter(({ name }) => /\/(raft|host|process|sim|check)$/.test(name))
+    const needed = published.filter(({ name }) => /\/(raft|host|process)$/.test(name))
     await bare.install(needed, [], ['--omit=optional'])
     await expect(bare.run(process.execPath, '-e', "require('@node-rs/crc32')")).rejects.toThrow(
       'Cannot find',
@@ -265,7 +288,10 @@ describe('a bundle for browsers', () => {
   }
 
   test.each([
-    { name: 'UuidV7', from: 'idgen', bytesMax: 2_000 },
+    { name: 'uuidv7', from: 'idgen', bytesMax: 2_000 },
+    { name: 'EventBus', from: 'patterns', bytesMax: 1_500 },
+    { name: 'redisLocks', from: 'lock', bytesMax: 10_000 },
+    { name: 'ApplicationContext', from: 'framework/ioc', bytesMax: 20_000 },
     { name: 'Snowflake', from: 'idgen', bytesMax: 7_000 },
     { name: 'judgeLinearizable', from: 'check', bytesMax: 8_000 },
     { name: 'run', from: 'sim', bytesMax: 16_000 },
