@@ -1,7 +1,8 @@
+export type { AutocommitResource } from './at/autocommit/autocommit-resource.ts'
 export type { AtOptions } from './at/lock-wait.ts'
-export { MariadbAtResource } from './at/mariadb/mariadb-at-resource.ts'
+export { mariadbAtResource } from './at/mariadb/mariadb-at-resource.ts'
 export { PostgresAtResource } from './at/postgres/postgres-at-resource.ts'
-export { SqliteAtResource } from './at/sqlite/sqlite-at-resource.ts'
+export { sqliteAtResource } from './at/sqlite/sqlite-at-resource.ts'
 export { Coordinator } from './coordinator.ts'
 export type {
   Committed,

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import {
   type DecisionLog,
   LastResource,
-  MariadbAtResource,
+  mariadbAtResource,
   MysqlDatabase,
   MysqlResource,
   PostgresAtResource,
@@ -10,7 +10,7 @@ import {
   PostgresLog,
   PostgresResource,
   type Resource,
-  SqliteAtResource,
+  sqliteAtResource,
   SqliteDatabase,
 } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
@@ -97,13 +97,13 @@ async function connect(url: string): Promise<Connected> {
     const { DatabaseSync } = await import('node:sqlite')
     const client = new DatabaseSync(file, { timeout: 5_000 })
     const database = new SqliteDatabase(client)
-    const kinds = { at: new SqliteAtResource(database), last: new LastResource(database) }
+    const kinds = { at: sqliteAtResource(database), last: new LastResource(database) }
     return { kinds, end: async () => client.close() }
   }
   const { createPool } = await import('mysql2/promise')
   const pool = createPool({ uri: url.replace(/^mariadb:/, 'mysql:'), connectionLimit: connections })
   const last = new LastResource(new MysqlDatabase(pool))
-  const kinds = { xa: new MysqlResource(pool), at: new MariadbAtResource(pool), last }
+  const kinds = { xa: new MysqlResource(pool), at: mariadbAtResource(pool), last }
   return { kinds, end: () => pool.end() }
 }
 

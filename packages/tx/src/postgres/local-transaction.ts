@@ -25,7 +25,6 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   #isOpen = true
   /** Whether the last statement was sent. After it the connection may serve somebody else. */
   #isEnded = false
-  #hasWritten = false
 
   static async begin<Connection extends PostgresConnection>(
     pool: PostgresPool<Connection>,
@@ -52,21 +51,6 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     this.connection = connection
     this.#id = id
     connection.on('error', heard)
-  }
-
-  /** Whether a statement has said that it changed rows. Other statements may have changed rows too. */
-  get hasWritten(): boolean {
-    return this.#hasWritten
-  }
-
-  /** Looks at the answer to a statement of the program, and returns the answer. */
-  readonly observe = <Answer>(answer: Answer): Answer => {
-    const { command = '', rowCount = 0 } = answer as {
-      readonly command?: string
-      readonly rowCount?: number
-    }
-    this.#hasWritten ||= rowCount > 0 && ['INSERT', 'UPDATE', 'DELETE'].includes(command)
-    return answer
   }
 
   get isOpen(): boolean {

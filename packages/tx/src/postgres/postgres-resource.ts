@@ -1,6 +1,7 @@
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../resource.ts'
 import { literal, LocalTransaction } from './local-transaction.ts'
 import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
+import { WriteWatch } from './write-watch.ts'
 
 /** Runs statements of one transaction. `query` is the one of the client, with all its forms. */
 export type PostgresSession<Connection extends PostgresConnection> = Pick<Connection, 'query'>
@@ -66,6 +67,7 @@ class PostgresBranch<Connection extends PostgresConnection>
 {
   readonly session: PostgresSession<Connection>
   readonly #local: LocalTransaction<Connection>
+  readonly #writes = new WriteWatch()
   readonly #id: string
   readonly #resource: PostgresResource<Connection>
   /** The request to prepare, once it was sent. */
@@ -83,7 +85,7 @@ class PostgresBranch<Connection extends PostgresConnection>
       if (!local.isOpen) return Promise.reject(local.over())
       // With a cursor or a callback, `pg` returns no promise.
       const answer: unknown = local.connection.query(...statement)
-      return answer instanceof Promise ? answer.then(local.observe) : answer
+      return answer instanceof Promise ? answer.then(this.#writes.observe) : answer
     }
     this.session = { query: query as Connection['query'] }
   }
@@ -101,7 +103,7 @@ class PostgresBranch<Connection extends PostgresConnection>
   }
 
   quickVote(): (() => Promise<string>) | undefined {
-    if (!this.#local.hasWritten) return undefined
+    if (!this.#writes.hasWritten) return undefined
     return () => this.#prepareAfter('select pg_current_xact_id() as xid; ')
   }
 

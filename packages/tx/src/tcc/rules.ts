@@ -7,7 +7,7 @@ import type { Fence } from './fence.ts'
  * - `repeat`: give the same answer as before, and run nothing;
  * - `refuse`: run nothing, and say so.
  */
-export type Handling = 'run' | 'repeat' | 'refuse'
+type Handling = 'run' | 'repeat' | 'refuse'
 
 /**
  * The decisions on which try, confirm and cancel rest. Messages can come twice, late, and in the

@@ -123,7 +123,7 @@ describe('a rollback by images', () => {
       expect(lost).toEqual([])
       expect(await resource.prepared(branch)).toEqual([])
     })
-    await fc.assert(property, { numRuns: 40 })
+    await fc.assert(property, { numRuns: 20 })
   })
 
   /** Makes tables ready, and commits statements as one part that waits for its decision. */

@@ -1,6 +1,6 @@
 import { DatabaseSync } from 'node:sqlite'
 import { afterAll, expect, test } from 'vitest'
-import { SqliteAtResource, SqliteDatabase } from '../../src/index.ts'
+import { sqliteAtResource, SqliteDatabase } from '../../src/index.ts'
 import { autocommitHolds, promised, undo } from './autocommit-cases.ts'
 
 const client = new DatabaseSync(':memory:')
@@ -14,7 +14,7 @@ const rows = async (sql: string) => {
 }
 
 autocommitHolds({
-  resource: (lockWaitMs) => new SqliteAtResource(database, { lockWaitMs }),
+  resource: (lockWaitMs) => sqliteAtResource(database, { lockWaitMs }),
   rows,
   rowsIn: (answer) => (answer as { readonly rows: unknown }).rows,
   upsert: 'on conflict do update set',
@@ -31,7 +31,7 @@ test('rows that a cascade or a REPLACE has deleted come back', async () => {
   client.exec(`
     create table family (id integer primary key, name unique, parent references family on delete cascade);
     insert into family values (1, 'a', null), (2, 'b', 1), (3, 'c', 2)`)
-  const at = new SqliteAtResource(database)
+  const at = sqliteAtResource(database)
   await at.enable()
   const before = await rows('select * from family')
   const id = await promised(at, "replace into family values (9, 'a', null)")
@@ -42,6 +42,6 @@ test('rows that a cascade or a REPLACE has deleted come back', async () => {
 
 test('a database with a table that no trigger can watch is refused', async () => {
   client.exec('create temporary table scratch (id primary key)')
-  await expect(new SqliteAtResource(database).enable()).rejects.toThrow('no trigger sees')
+  await expect(sqliteAtResource(database).enable()).rejects.toThrow('no trigger sees')
   client.exec('drop table scratch')
 })

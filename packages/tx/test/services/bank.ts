@@ -1,6 +1,7 @@
 import { createPool, type Pool as MysqlPool, type PoolConnection } from 'mysql2/promise'
 import { Pool, type PoolClient } from 'pg'
-import { MariadbAtResource } from '../../src/at/mariadb/mariadb-at-resource.ts'
+import { AutocommitResource } from '../../src/at/autocommit/autocommit-resource.ts'
+import { mariadbAtResource } from '../../src/at/mariadb/mariadb-at-resource.ts'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
 import type { GlobalTransaction } from '../../src/global-transaction.ts'
 import { MysqlDatabase } from '../../src/mysql/mysql-database.ts'
@@ -143,7 +144,7 @@ const kinds: Readonly<Record<BankKind, (url: string, effect: Effect) => Bank>> =
     mariadbBank(
       url,
       effect,
-      (pool) => new MariadbAtResource(pool, { lockWaitMs: 20_000 }),
+      (pool) => mariadbAtResource(pool, { lockWaitMs: 20_000 }),
       'select distinct branch as data from lockstep_change',
     ),
 }
@@ -185,7 +186,7 @@ export async function foundBanks(kind: BankKind, server: string): Promise<Banks>
     await banks[name].query('create table transfer (name varchar(100) primary key)')
     if (kind === 'postgres-at') await makeUndoable(server, name)
     const { resource } = banks[name]
-    if (resource instanceof MariadbAtResource) await resource.enable()
+    if (resource instanceof AutocommitResource) await resource.enable()
   }
   return banks
 }

@@ -1,7 +1,7 @@
 import { hasServer } from '@lockstep/servers'
 import { createPool, type Pool } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { MariadbAtResource } from '../../src/index.ts'
+import { mariadbAtResource } from '../../src/index.ts'
 import { autocommitHolds, promised, undo } from '../at/autocommit-cases.ts'
 import { banksOf, transactionsHold, transfersIn, undoesAfterLostAnswers } from './suite.ts'
 import { vanishAnywhere } from './vanishing.ts'
@@ -57,7 +57,7 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
       >[]
 
     autocommitHolds({
-      resource: (lockWaitMs) => new MariadbAtResource(pool, { lockWaitMs }),
+      resource: (lockWaitMs) => mariadbAtResource(pool, { lockWaitMs }),
       rows,
       rowsIn: (answer) => (answer as readonly unknown[])[0],
       upsert: 'on duplicate key update',
@@ -69,7 +69,7 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
       await rows('create table child (id int primary key references parent (id) on delete cascade)')
       await rows('create table loose (id int primary key) engine MyISAM')
       await rows("insert into parent values (1, 'a')")
-      const at = new MariadbAtResource(pool)
+      const at = mariadbAtResource(pool)
       await at.enable()
       await expect(promised(at, 'delete from parent')).rejects.toThrow('cascades to child')
       await expect(promised(at, 'insert ignore into loose values (1)')).rejects.toThrow('InnoDB')

@@ -25,23 +25,28 @@ import { setTriggers, watchedTables } from './triggers.ts'
 const catalogMs: Milliseconds = 1_000
 
 /** A database that commits each statement at once, and can undo it later. */
-export abstract class AutocommitResource<Session> implements Resource<Session> {
+export class AutocommitResource<Session> implements Resource<Session> {
   readonly kind = 'at'
   readonly #database: SqlDatabase<Session>
   readonly #engine: Engine
+  readonly #sessionOf: (execute: Execute<Session>) => Session
   readonly #options: AtOptions
   readonly #markers: Markers
   #catalog: { readonly tables: readonly Table[]; readonly until: Milliseconds } | undefined
 
-  constructor(database: SqlDatabase<Session>, engine: Engine, options: AtOptions) {
+  /** `sessionOf` makes the session of a branch, which hands each statement to `execute`. */
+  constructor(
+    database: SqlDatabase<Session>,
+    engine: Engine,
+    sessionOf: (execute: Execute<Session>) => Session,
+    options: AtOptions,
+  ) {
     this.#database = database
     this.#engine = engine
+    this.#sessionOf = sessionOf
     this.#options = options
     this.#markers = new Markers(database, 'lockstep_branch')
   }
-
-  /** The session of a branch. It hands each statement to `execute`. */
-  protected abstract sessionOf(execute: Execute<Session>): Session
 
   /**
    * Gives every table of the database its triggers. Run this after each migration.
@@ -70,7 +75,7 @@ export abstract class AutocommitResource<Session> implements Resource<Session> {
       tables: await this.#tables(),
     })
     return {
-      session: this.sessionOf(statements.execute),
+      session: this.#sessionOf(statements.execute),
       changes: async () => {
         statements.guard.closeForCommit()
         return statements.mayHaveChanges ? '' : undefined

@@ -12,21 +12,21 @@ import { mariadbEngine } from './mariadb-engine.ts'
  *
  * The pool is one of `mysql2/promise`. Two statements of a session can run on different connections.
  */
-export class MariadbAtResource<
-  Connection extends MysqlConnection = MysqlConnection,
-> extends AutocommitResource<MysqlSession<Connection>> {
-  constructor(pool: MysqlPool<Connection>, options: AtOptions = {}) {
-    // An older snapshot would hide the global locks of others.
-    super(new MysqlDatabase(pool, { isolation: 'read committed' }), mariadbEngine, options)
-  }
+export function mariadbAtResource<Connection extends MysqlConnection>(
+  pool: MysqlPool<Connection>,
+  options: AtOptions = {},
+): AutocommitResource<MysqlSession<Connection>> {
+  // An older snapshot would hide the global locks of others.
+  const database = new MysqlDatabase(pool, { isolation: 'read committed' })
+  return new AutocommitResource(database, mariadbEngine, sessionOf<Connection>, options)
+}
 
-  protected override sessionOf(
-    execute: Execute<MysqlSession<Connection>>,
-  ): MysqlSession<Connection> {
-    const session: MysqlSession<MysqlConnection> = {
-      query: (sql, values) => execute(sql, values, (local, ...sent) => local.query(...sent)),
-      execute: (sql, values) => execute(sql, values, (local, ...sent) => local.execute(...sent)),
-    }
-    return session as MysqlSession<Connection>
+function sessionOf<Connection extends MysqlConnection>(
+  execute: Execute<MysqlSession<Connection>>,
+): MysqlSession<Connection> {
+  const session: MysqlSession<MysqlConnection> = {
+    query: (sql, values) => execute(sql, values, (local, ...sent) => local.query(...sent)),
+    execute: (sql, values) => execute(sql, values, (local, ...sent) => local.execute(...sent)),
   }
+  return session as MysqlSession<Connection>
 }

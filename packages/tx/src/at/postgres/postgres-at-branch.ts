@@ -1,6 +1,7 @@
 import { literal, type LocalTransaction } from '../../postgres/local-transaction.ts'
 import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
+import { WriteWatch } from '../../postgres/write-watch.ts'
 import type { Branch } from '../../resource.ts'
 import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
@@ -16,6 +17,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
 {
   readonly session: PostgresSession<Connection>
   readonly #local: LocalTransaction<Connection>
+  readonly #writes = new WriteWatch()
   readonly #id: string
   readonly #lockWait: AtOptions
   /** Undoes what may have committed. */
@@ -41,7 +43,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     this.#lockWait = lockWait
     this.#undo = undo
     const query = (...statement: Parameters<PostgresConnection['query']>): Promise<unknown> => {
-      const result = this.#turn.then(() => this.#run(statement)).then(local.observe)
+      const result = this.#turn.then(() => this.#run(statement)).then(this.#writes.observe)
       this.#turn = result.catch(() => undefined)
       return result
     }
@@ -65,7 +67,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   }
 
   quickVote(): (() => Promise<string>) | undefined {
-    if (!this.#local.hasWritten) return undefined
+    if (!this.#writes.hasWritten) return undefined
     return async () => {
       this.#local.close()
       await this.#turn

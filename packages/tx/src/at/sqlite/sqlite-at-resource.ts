@@ -10,15 +10,16 @@ import { sqliteEngine } from './sqlite-engine.ts'
  *
  * Its sessions understand `SELECT … FOR UPDATE` on one table, although SQLite itself does not.
  */
-export class SqliteAtResource extends AutocommitResource<SqliteSession> {
-  constructor(database: SqliteDatabase, options: AtOptions = {}) {
-    super(database, sqliteEngine, options)
-  }
+export function sqliteAtResource(
+  database: SqliteDatabase,
+  options: AtOptions = {},
+): AutocommitResource<SqliteSession> {
+  return new AutocommitResource(database, sqliteEngine, sessionOf, options)
+}
 
-  protected override sessionOf(execute: Execute<SqliteSession>): SqliteSession {
-    return {
-      query: (sql, values) =>
-        execute(sql, values, (local, text, given) => local.query(text, given as typeof values)),
-    }
+function sessionOf(execute: Execute<SqliteSession>): SqliteSession {
+  return {
+    query: (sql, values) =>
+      execute(sql, values, (local, text, given) => local.query(text, given as typeof values)),
   }
 }
