@@ -7,6 +7,8 @@ export interface Way {
   /** Ends all connections. New ones end at once, until `mend`. */
   cut(): void
   mend(): void
+  /** Accepts the next connection and never answers it, as a starting ZooKeeper can. */
+  ignoreNext(): void
   /** Ends all connections and frees the port. */
   close(): Promise<void>
 }
@@ -20,6 +22,7 @@ export interface Way {
 export async function openWay(to: number): Promise<Way> {
   const sockets = new Set<Socket>()
   let isCut = false
+  let isIgnoring = false
   const cut = (): void => {
     isCut = true
     for (const socket of sockets) socket.destroy()
@@ -27,6 +30,11 @@ export async function openWay(to: number): Promise<Way> {
   const server = createServer((near) => {
     if (isCut) {
       near.destroy()
+      return
+    }
+    if (isIgnoring) {
+      isIgnoring = false
+      sockets.add(near.on('error', () => {}).resume())
       return
     }
     const far = connect(to, '127.0.0.1')
@@ -52,6 +60,9 @@ export async function openWay(to: number): Promise<Way> {
     cut,
     mend: () => {
       isCut = false
+    },
+    ignoreNext: () => {
+      isIgnoring = true
     },
     close: async () => {
       cut()

@@ -5,3 +5,8 @@ export {
   type NodeZooKeeperTransaction,
   zooKeeperNodes,
 } from './zookeeper-nodes.ts'
+export {
+  type NodeZooKeeperLink,
+  type ZooKeeperRequest,
+  ZooKeeperRequests,
+} from './zookeeper-requests.ts'

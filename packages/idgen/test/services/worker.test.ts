@@ -9,7 +9,7 @@ import {
 } from '@lockstep/servers'
 import { createClient as createZooKeeperClient } from 'node-zookeeper-client'
 import { createClient } from 'redis'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { IdError } from '../../src/id-error.ts'
 import { zooKeeperNodes } from '../../src/node/zookeeper-nodes.ts'
 import { nodeRedis } from '../../src/redis/redis-commands.ts'
@@ -115,33 +115,46 @@ describe.skipIf(!hasServer('zookeeper'))('worker ids from zookeeper', () => {
     shield.mend()
   })
 
-  test('an id ends with the session of its holder, which has stopped before', async () => {
+  test.concurrent('a holder keeps its id although a new connection is never answered', async () => {
+    const way = await openWay(served.server.port)
+    const client = await connectedZooKeeper(`127.0.0.1:${way.port}`, 16_000)
+    const held = (await at(`/w/${++opened}`, 1, client.it).lend()) as LentWorker
+    way.cut()
+    way.ignoreNext()
+    way.mend()
+    await expect(held.renew()).rejects.toMatchObject({ code: 'unavailable' })
+    expect(await held.renew()).toBe(true)
+    client.close()
+    await way.close()
+  })
+
+  test.concurrent('an id ends with the session of its holder, which has stopped before', async () => {
     const path = `/w/${++opened}`
     const way = await openWay(served.server.port)
-    const client = await connectedZooKeeper(`127.0.0.1:${way.port}`, 1_000)
+    const client = await connectedZooKeeper(`127.0.0.1:${way.port}`, 4_000)
     const first = await LeasedWorker.open({ leases: at(path, 1, client.it) })
     expect(await at(path, 1).lend()).toBeUndefined()
     way.cut()
     const again = async (): Promise<number | undefined> => (await at(path, 1).lend())?.workerId
-    await expect.poll(again, { timeout: 60_000, interval: 20 }).toBe(first.workerId)
+    await vi.waitFor(async () => expect(await again()).toBe(first.workerId), 60_000)
     expect(first.heldUntilMs()).toBeLessThan(systemClock.elapsed())
     client.close()
     await way.close()
   })
 
-  test('who asks without a connection hears that the session has expired', async () => {
+  test.concurrent('who asks without a connection hears that the session has expired', async () => {
     const path = `/w/${++opened}`
     const way = await openWay(served.server.port)
-    const client = await connectedZooKeeper(`127.0.0.1:${way.port}`, 500)
+    const client = await connectedZooKeeper(`127.0.0.1:${way.port}`, 4_000)
     const held = (await at(path, 1, client.it).lend()) as LentWorker
     way.cut()
     await expect(held.renew()).rejects.toMatchObject({ code: 'unavailable' })
     const renewed = held.renew()
     const saved = held.mark.save(1).catch((error: unknown) => error)
     const again = (): Promise<unknown> => at(path, 1).lend()
-    await expect.poll(again, { timeout: 60_000, interval: 20 }).toBeDefined()
+    await vi.waitFor(async () => expect(await again()).toBeDefined(), 60_000)
     way.mend()
-    expect(await renewed).toBe(false)
+    expect([await renewed, await held.renew()]).toEqual([false, false])
     expect(await saved).toMatchObject({ code: 'unavailable' })
     client.close()
     await way.close()
