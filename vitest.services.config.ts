@@ -23,6 +23,8 @@ export default defineConfig({
         include: ['services/**/*.test.ts'],
         testTimeout: 120_000,
         hookTimeout: 120_000,
+        // Concurrent tests wait for the ends of leases together.
+        maxConcurrency: 8,
       },
     })),
     // These tests mostly wait for servers and processes.

@@ -18,6 +18,15 @@ export function checkedResource(resource: string): string {
   throw new LockError('invalid-option', text)
 }
 
+/** Checks the name of a client, which becomes a part of keys, paths and channels. */
+export function checkedClient(client: string): string {
+  if (/^\P{Surrogate}{1,128}$/u.test(client)) return client
+  throw new LockError(
+    'invalid-option',
+    'a client needs a name of 1 to 128 characters of valid Unicode',
+  )
+}
+
 /** Checks the time to live of a lock. */
 export function checkedTtl(ttlMs: Milliseconds): Milliseconds {
   if (ttlMs >= ttlMsMin && ttlMs <= dayMs) return Math.round(ttlMs)

@@ -2,7 +2,7 @@ export type { Lock, AcquireOptions, Holder, LockOptions, Locks } from './locks.t
 export { Election, type ElectionOptions, type Leadership } from './election/election.ts'
 export { checkedResource } from './claim.ts'
 export { LockError, type LockErrorCode } from './lock-error.ts'
-export type { LockAnswer, LockClaim, LockSession, LockStore } from './lock-store.ts'
+export type { Handover, LockAnswer, LockClaim, LockSession, LockStore } from './lock-store.ts'
 export { memoryLocks } from './memory/memory-locks.ts'
 export {
   createPostgresLocks,
@@ -12,7 +12,6 @@ export {
 export { postgresLocks } from './postgres/postgres-locks.ts'
 export { type LeaseSettings, leasedKeySessions } from './queue/leased-key-sessions.ts'
 export type { LeasedKey, LeasedKeys } from './queue/leased-keys.ts'
-export { entryNameOf, entryOf, nameOf } from './queue/names.ts'
 export { QueueLockStore } from './queue/queue-lock-store.ts'
 export type { OpenQueueSession, QueueEntry, QueueSession } from './queue/queue-session.ts'
 export {
@@ -27,6 +26,7 @@ export {
   ioRedisConnection,
   type IoRedisSubscriber,
   type IoRedisSubscriberOptions,
+  nodeRedisClusterConnection,
   nodeRedisConnection,
   type NodeRedisSubscriber,
   type RedisConnection,
@@ -36,8 +36,9 @@ export { redisLocks } from './redis/redis-locks.ts'
 export { redlockLocks } from './redis/redlock/redlock-locks.ts'
 export type { RedlockStoreOptions } from './redis/redlock/redlock-store.ts'
 export type { ScriptRunnerOptions } from './redis/script-runner.ts'
-export type { LockScripts } from './redis/scripts.ts'
-export { type LockRules, mayPass } from './rules.ts'
+export { mayPass } from './rules.ts'
 export { createSqlFence, passSqlFence } from './sql/sql-fence.ts'
+export { treeQueues, type TreeSettings } from './zookeeper/tree-queues.ts'
+export type { TreeSession } from './zookeeper/tree-session.ts'
 export { usingAll } from './using-all.ts'
-export { type ClientOptions, StoredLocks, type StoredLocksOptions } from './stored-locks.ts'
+export { type ClientOptions, storedLocks, type StoredLocksOptions } from './stored-locks.ts'

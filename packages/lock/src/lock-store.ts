@@ -34,10 +34,21 @@ export type LockAnswer =
       readonly is: 'taken'
       /** After this time the answer can be another one although nobody was woken. */
       readonly againMs: Milliseconds
+      /** Names the end of the asker's place, in a store that hands locks over. */
+      readonly stamp?: string
     }
 
 /**
- * Where locks are kept. `StoredLocks` makes `Locks` of it.
+ * A lock that the store gave to a waiting holder without a question. It lasts as long as the place in
+ * the queue would have: for `ttlMs` from the question whose answer had this `stamp`.
+ */
+export interface Handover {
+  readonly token: number
+  readonly stamp: string
+}
+
+/**
+ * Where locks are kept. `storedLocks` makes `Locks` of it.
  *
  * Each method is one atomic step in the store. If a method rejects, the step may have happened or
  * not.
@@ -70,9 +81,9 @@ export interface LockStore {
    * Calls `woken` with a holder of this client whenever the holder should ask again. Resolves once
    * nothing is missed any more. Calls may be lost later, so waiting holders also ask by themselves.
    */
-  listen(client: string, woken: (holder: string) => void): Promise<void>
-  /** Tells who has the lock. If several have it, one of them. Not every store can tell this. */
-  holderOf?(resource: string): Promise<Holder | undefined>
+  listen(client: string, woken: (holder: string, handover?: Handover) => void): Promise<void>
+  /** Tells who has the lock. If several have it, one of them. */
+  holderOf(resource: string): Promise<Holder | undefined>
   /** Ends connections that the store has opened. */
   close(): Promise<void>
 }

@@ -57,6 +57,7 @@ export interface Locks {
    * Acquires the lock, does the work and releases the lock. Resolves with the result of the work.
    * The work should end when `lock.signal` is aborted.
    */
+  using<Result>(resource: string, work: (lock: Lock) => Promise<Result>): Promise<Result>
   using<Result>(
     resource: string,
     options: AcquireOptions,
@@ -65,10 +66,10 @@ export interface Locks {
   /**
    * Tells who has a lock, or `undefined` if it is free. The answer can be old when it arrives.
    *
-   * @throws {LockError} `unavailable` if the store fails, and `invalid-option` if it cannot tell this.
+   * @throws {LockError} `unavailable` if the store fails.
    */
   holderOf(resource: string): Promise<Holder | undefined>
-  /** Ends connections that the locks have opened. Locks that are still held end with their time. */
+  /** Ends connections that the locks have opened. Held locks end with their time, or with their session. */
   close(): Promise<void>
 }
 

@@ -12,8 +12,15 @@
 import { UuidV4 } from '@lockstep/idgen'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { answered } from './answered.ts'
-import { checkedHoldersMax, checkedResource, checkedTtl, checkedWait } from './claim.ts'
+import {
+  checkedClient,
+  checkedHoldersMax,
+  checkedResource,
+  checkedTtl,
+  checkedWait,
+} from './claim.ts'
 import { EnteredLock, HeldLock, type LockKeeper } from './held-lock.ts'
+import { Listening } from './listening.ts'
 import { LockError } from './lock-error.ts'
 import type { LockAnswer, LockClaim, LockStore } from './lock-store.ts'
 import type { AcquireOptions, Holder, Lock, LockOptions, Locks } from './locks.ts'
@@ -28,11 +35,9 @@ export interface ClientOptions {
   readonly clock?: InterruptibleClock
   /** A name that no other client of the store has. Default: a random UUID. */
   readonly client?: string
-  /** The safety decisions. Only tests and labs replace them. */
-  readonly rules?: LockRules
 }
 
-/** The options of `StoredLocks`. */
+/** The options of `storedLocks`. */
 export interface StoredLocksOptions extends ClientOptions {
   readonly store: LockStore
 }
@@ -47,6 +52,13 @@ const askAfter = 1 / 3
 /** How often a client tries to give up a lock before the lock has ended by itself. */
 const leaveAttempts = 10
 
+type Work<Result> = (lock: Lock) => Promise<Result>
+
+/** Makes locks of a store of your own. */
+export function storedLocks(options: StoredLocksOptions): Locks {
+  return new StoredLocks(options)
+}
+
 /** Locks that are kept in a `LockStore`. */
 export class StoredLocks implements Locks {
   readonly #store: LockStore
@@ -57,16 +69,17 @@ export class StoredLocks implements Locks {
   readonly #turns: Turns
   readonly #keeper: LockKeeper
   #holders = 0
-  #listening: Promise<void> | undefined
+  readonly #listening: Listening
 
-  constructor(options: StoredLocksOptions) {
-    const { store, clock = systemClock, rules = soundLock, answerMs = answerMsUsual } = options
+  constructor(options: StoredLocksOptions, rules: LockRules = soundLock) {
+    const { store, clock = systemClock, answerMs = answerMsUsual } = options
     this.#store = store
     this.#clock = clock
     this.#answerMs = answerMs
     this.#rules = rules
-    this.#client = options.client ?? new UuidV4().nextSync()
+    this.#client = checkedClient(options.client ?? new UuidV4().nextSync())
     this.#turns = new Turns(clock)
+    this.#listening = new Listening(store, this.#client, this.#turns, clock)
     this.#keeper = {
       clock,
       extend: (claim, signal) => this.#extend(claim, signal),
@@ -82,16 +95,23 @@ export class StoredLocks implements Locks {
     const beganMs = this.#clock.elapsed()
     const { signal } = options
     return this.#orGiveUp(claim, async () => {
-      const first = await this.#ask(claim, false, signal)
-      if (first instanceof HeldLock) return first.enter()
-      await this.#listen(signal)
       const turn = this.#turns.expect(claim.holder)
       for (;;) {
-        const answer = await this.#ask(claim, true, signal)
+        const askedAtMs = this.#clock.elapsed()
+        const answer = await this.#ask(claim, waitMs > 0, signal)
         if (answer instanceof HeldLock) return answer.enter()
         const leftMs = beganMs + waitMs - this.#clock.elapsed()
         if (leftMs <= 0) throw timeout(resource, waitMs)
-        await turn.wait(Math.min(leftMs, answer.againMs, claim.ttlMs * askAfter), signal)
+        this.#listening.begin()
+        const pollMs = this.#listening.nextPollMs()
+        await turn.wait(Math.min(leftMs, pollMs, answer.againMs, claim.ttlMs * askAfter), signal)
+        const { handover } = turn
+        if (handover === undefined || handover.stamp !== answer.stamp) continue
+        const nowMs = this.#clock.elapsed()
+        const untilMs = this.#rules.heldUntil(askedAtMs, nowMs, claim.ttlMs)
+        // If little time is left, another question gives the lock its full time.
+        if (untilMs - nowMs < claim.ttlMs / 2) continue
+        return new HeldLock(claim, handover, untilMs, this.#keeper).enter()
       }
     })
   }
@@ -104,9 +124,9 @@ export class StoredLocks implements Locks {
 
   async using<Result>(
     resource: string,
-    options: AcquireOptions,
-    work: (lock: Lock) => Promise<Result>,
+    ...rest: [Work<Result>] | [AcquireOptions, Work<Result>]
   ): Promise<Result> {
+    const [options, work] = rest.length === 1 ? [{}, ...rest] : rest
     const lock = await this.acquire(resource, options)
     try {
       return await work(lock)
@@ -116,13 +136,11 @@ export class StoredLocks implements Locks {
   }
 
   async holderOf(resource: string): Promise<Holder | undefined> {
-    const name = checkedResource(resource)
-    if (this.#store.holderOf !== undefined) return this.#answer(this.#store.holderOf(name))
-    const text = 'this store cannot tell who has a lock: use ZooKeeper, etcd, Raft or memory'
-    throw new LockError('invalid-option', text)
+    return this.#answer(this.#store.holderOf(checkedResource(resource)))
   }
 
   close(): Promise<void> {
+    this.#listening.end()
     return this.#store.close()
   }
 
@@ -163,7 +181,7 @@ export class StoredLocks implements Locks {
       this.#clock.elapsed(),
       ttlMs,
     )
-    // The answer of a session needs several questions, and each of them has extended the session.
+    // The answer of a session needs several questions, so the session can have more time left.
     if (answer.session !== undefined && untilMs <= this.#clock.elapsed()) {
       untilMs = await this.#extend(held, signal)
     }
@@ -207,17 +225,6 @@ export class StoredLocks implements Locks {
       )
       if (await hasLeft) return
     }
-  }
-
-  /** Hears from the store whose turn it is. The first caller that must wait begins this. */
-  #listen(signal: AbortSignal | undefined): Promise<void> {
-    this.#listening ??= this.#store
-      .listen(this.#client, (holder) => this.#turns.wake(holder))
-      .catch((error: unknown) => {
-        this.#listening = undefined
-        throw error
-      })
-    return this.#answer(this.#listening, signal)
   }
 
   #answer<Answer>(answer: Promise<Answer>, signal?: AbortSignal): Promise<Answer> {

@@ -1,4 +1,5 @@
 import { Cancellation, type InterruptibleClock, type Milliseconds } from '@lockstep/process'
+import type { Handover } from './lock-store.ts'
 
 /** The callers of a process that wait for locks. */
 export class Turns {
@@ -20,14 +21,20 @@ export class Turns {
     this.#turns.delete(holder)
   }
 
-  wake(holder: string): void {
-    this.#turns.get(holder)?.wake()
+  wake(holder: string, handover: Handover | undefined): void {
+    this.#turns.get(holder)?.wake(handover)
+  }
+
+  wakeAll(): void {
+    for (const turn of this.#turns.values()) turn.wake(undefined)
   }
 }
 
 /** One caller that waits for a lock. */
 export class Turn {
   readonly #clock: InterruptibleClock
+  /** The last lock that the store has handed to this caller. It can be over. */
+  handover: Handover | undefined
   #isWoken = false
   #sleep: Cancellation | undefined
 
@@ -36,7 +43,8 @@ export class Turn {
   }
 
   /** Ends the wait, or the next one if there is none now. */
-  wake(): void {
+  wake(handover: Handover | undefined): void {
+    this.handover = handover ?? this.handover
     this.#isWoken = true
     this.#sleep?.cancel()
   }

@@ -1,5 +1,6 @@
 import type { InterruptibleClock } from '@lockstep/process'
 import { expect, test } from 'vitest'
+import { Election } from '../src/election/election.ts'
 import type { LockStore } from '../src/lock-store.ts'
 import type { Lock, Locks } from '../src/locks.ts'
 import { usingAll } from '../src/using-all.ts'
@@ -7,7 +8,7 @@ import { usingAll } from '../src/using-all.ts'
 /** A kind of lock under test, in real or in virtual time. */
 export interface LockBench {
   /** Another client of the same store. A silent one never extends its locks, like a paused program. */
-  client(options?: { readonly isSilent?: boolean }): Locks
+  client(options?: { readonly isSilent?: boolean; readonly client?: string }): Locks
   readonly store: LockStore
   /** Lets time pass. */
   pass(ms: number): Promise<void>
@@ -26,7 +27,7 @@ export function silent(clock: InterruptibleClock): InterruptibleClock {
 }
 
 /** A busy machine must not miss the extensions of a living holder. */
-const ttlMs = 1_000
+export const ttlMs = 4_000
 
 /** What every kind of lock promises. */
 export function locksHold(bench: () => LockBench): void {
@@ -63,7 +64,7 @@ export function locksHold(bench: () => LockBench): void {
         await Promise.resolve()
         inside--
       }
-      waiting.push(bench().client().using(name, { ttlMs: 5_000, waitMs: 60_000 }, work))
+      waiting.push(bench().client().using(name, { waitMs: 60_000 }, work))
       await bench().pass(50)
     }
     expect(order).toEqual([])
@@ -90,7 +91,8 @@ export function locksHold(bench: () => LockBench): void {
     const late = bench().done(b.acquire(name, { waitMs: 60 }))
     await expect(late).rejects.toMatchObject({ name: 'LockError', code: 'timeout' })
     await bench().done(first.release())
-    const next = await bench().done(a.acquire(name, { waitMs: 0 }))
+    // A place that stayed in the queue would last for longer than this.
+    const next = await bench().done(a.acquire(name, { waitMs: 8_000 }))
     await bench().done(next.release())
   })
 
@@ -113,7 +115,7 @@ export function locksHold(bench: () => LockBench): void {
   test('a lock outlives its time to live while its holder works', async () => {
     const name = fresh()
     const lock = await bench().done(bench().client().acquire(name, { ttlMs }))
-    await bench().pass(1.5 * ttlMs)
+    await bench().pass(1.1 * ttlMs)
     expect(lock.isHeld()).toBe(true)
     expect(await bench().done(bench().client().tryAcquire(name))).toBeUndefined()
     await bench().done(lock.extend())
@@ -176,7 +178,7 @@ export function locksHold(bench: () => LockBench): void {
     await bench().done(inner.release())
     await bench().done(inner.release())
     await bench().done(outer.release())
-    await bench().pass(1.5 * ttlMs)
+    await bench().pass(1.1 * ttlMs)
     expect([outer, inner, innermost].map((lock) => lock.isHeld())).toEqual([false, false, true])
     expect(await bench().done(rival.tryAcquire(name))).toBeUndefined()
     expect(await bench().done(innermost.release())).toBe(true)
@@ -197,6 +199,23 @@ export function locksHold(bench: () => LockBench): void {
       }),
     )
     expect(await bench().done(Promise.all(working))).toEqual([3, 3, 2])
+  })
+
+  test('an observer of an election hears of each leader, and of the time without one', async () => {
+    const name = fresh()
+    const clock = { wall: () => 0, elapsed: () => 0, sleep: () => Promise.resolve() }
+    const electionOf = (client: string): Election =>
+      new Election({ locks: bench().client({ client }), name, clock })
+    const leaders = electionOf('observer').observe()
+    const told = async (): Promise<unknown> => (await bench().done(leaders.next())).value
+    for (const client of ['first', 'é |/%']) {
+      expect(await told()).toBeUndefined()
+      const leadership = await bench().done(electionOf(client).campaign())
+      // A master of Redlock that was asked twice has counted once more.
+      const token: unknown = expect.toBeOneOf([leadership.term, leadership.term + 1])
+      expect(await told()).toEqual({ client, token })
+      await bench().done(leadership.resign())
+    }
   })
 
   test('each name is a lock of its own, however odd it is', async () => {
@@ -251,16 +270,24 @@ export function sharedLocksHold(bench: () => LockBench): void {
   test('a semaphore lets in as many as its callers say, one for each who leaves', async () => {
     const name = fresh()
     const options = { holdersMax: 3, waitMs: 60_000 }
-    let inside = 0
-    let most = 0
-    const work = async (): Promise<void> => {
-      most = Math.max(most, ++inside)
-      await bench().pass(5)
-      inside--
+    const inside: Lock[] = []
+    const all: Promise<unknown>[] = []
+    for (let caller = 0; caller < 6; caller++) {
+      all.push(
+        bench()
+          .client()
+          .acquire(name, options)
+          .then((lock) => inside.push(lock)),
+      )
+      await bench().pass(50)
     }
-    const all = Array.from({ length: 9 }, () => bench().client().using(name, options, work))
-    await bench().done(Promise.all(all))
-    expect(most).toBe(3)
+    for (const entered of [3, 4, 5, 6]) {
+      await bench().done(Promise.all(all.slice(0, entered)))
+      await bench().pass(50)
+      expect(inside).toHaveLength(3)
+      await bench().done((inside.splice(1, 1)[0] as Lock).release())
+    }
+    await bench().done(Promise.all(inside.map((lock) => lock.release())))
   })
 
   test('the smallest number of all holders counts', async () => {

@@ -28,6 +28,7 @@ class ShakyStore implements LockStore {
   leave: LockStore['leave'] = (claim) => this.#through(() => this.#store.leave(claim))
   listen: LockStore['listen'] = (client, woken) =>
     this.#through(() => this.#store.listen(client, woken))
+  holderOf: LockStore['holderOf'] = (resource) => this.#store.holderOf(resource)
   close: LockStore['close'] = () => this.#store.close()
 
   async #through<Answer>(work: () => Promise<Answer>): Promise<Answer> {

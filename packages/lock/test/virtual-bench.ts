@@ -17,12 +17,12 @@ export class VirtualBench implements LockBench {
     this.#storeOfClient = storeOfClient
   }
 
-  client({ isSilent = false } = {}): StoredLocks {
+  client({ isSilent = false, client = `client ${++this.#clients}` } = {}): StoredLocks {
     const clock = isSilent ? silent(this.time) : this.time
     return new StoredLocks({
       store: this.#storeOfClient(),
       clock,
-      client: `client ${++this.#clients}`,
+      client,
     })
   }
 

@@ -62,13 +62,15 @@ export class BoxOffice implements Process {
     this.#port = new ProcessPort(context)
     this.#store = config.zooKeeper
       ? new KeeperStore(this.#port, config)
-      : new OfficeStore(this.#port, config, rules.scripts)
-    this.#locks = new StoredLocks({
-      store: this.#store.store,
-      clock: this.#port,
-      client: `${context.id}.${context.incarnation}`,
-      rules: rules.lock,
-    })
+      : new OfficeStore(this.#port, config)
+    this.#locks = new StoredLocks(
+      {
+        store: this.#store.store,
+        clock: this.#port,
+        client: `${context.id}.${context.incarnation}`,
+      },
+      rules.lock,
+    )
   }
 
   /** The locks that this program uses now. */

@@ -29,7 +29,16 @@ function edited(script: string, from: string, to: string): string {
   return script.replace(from, () => to)
 }
 
-const { ask, leave } = soundScripts
+const { ask, extend, leave } = soundScripts
+
+/** The scripts of a single Redis with the same mistake in what they share. */
+function allEdited(from: string, to: string): Partial<LockScripts> {
+  return {
+    ask: edited(ask, from, to),
+    extend: edited(extend, from, to),
+    leave: edited(leave, from, to),
+  }
+}
 
 /** Few sales, short locks and many faults: most flaws show there within some runs. */
 const hurried: NonNullable<Flaw['where']> = {
@@ -37,6 +46,13 @@ const hurried: NonNullable<Flaw['where']> = {
   config: { ttlMs: 150, workMs: 60 },
   work: { clients: 3, operations: 16, thinkMs: 50, timeoutMs: 5_000 },
   faults: { everyMs: 80, kinds: { crash: 2, pause: 2, isolate: 1 }, settings: true },
+  healMs: 1_500,
+}
+
+/** n2 asks while n1 sells. Some flaws show only if a fault comes just between the two. */
+const twoSales: NonNullable<Flaw['where']> = {
+  nodes: 2,
+  work: { script: [booking(0, 300, 'n1'), booking(1, 400, 'n2')], timeoutMs: 5_000 },
   healMs: 1_500,
 }
 
@@ -60,7 +76,7 @@ export const labFlaws: readonly LabFlaw[] = [
     where: hurried,
     breaks: {
       scripts: {
-        leave: edited(leave, "redis.call('ZREM', KEYS[1], ARGV[1])", "redis.call('DEL', KEYS[1])"),
+        leave: edited(leave, 'if name == asker then isHolder', 'if true then isHolder'),
       },
     },
   },
@@ -87,15 +103,7 @@ export const labFlaws: readonly LabFlaw[] = [
     name: 'lock-without-end',
     text: 'A lock has no time to live, so nobody gets the lock of a program that crashed.',
     where: hurried,
-    breaks: {
-      scripts: {
-        ask: edited(
-          ask,
-          "redis.call('ZADD', KEYS[1], now + ARGV[2],",
-          "redis.call('ZADD', KEYS[1], now * 2,",
-        ),
-      },
-    },
+    breaks: { scripts: allEdited('if ends + 0 > now then', 'if true then') },
   },
   {
     name: 'vanished-waiter-kept',
@@ -103,8 +111,11 @@ export const labFlaws: readonly LabFlaw[] = [
     where: hurried,
     breaks: {
       scripts: {
-        ask: edited(ask, '<= now do', '< 0 do'),
-        leave: edited(leave, '<= now do', '< 0 do'),
+        ask: edited(
+          ask,
+          'lineOf(asker, untilMs, allowed)',
+          "lineOf(asker, untilMs .. '0', allowed)",
+        ),
       },
     },
   },
@@ -114,26 +125,31 @@ export const labFlaws: readonly LabFlaw[] = [
     where: hurried,
     breaks: {
       scripts: {
-        ask: edited(
-          edited(ask, 'math.max(last + 1, time[1] * 1000000 + time[2], leastToken)', 'last + 1'),
-          "redis.call('PEXPIRE', KEYS[2], ARGV[3])",
-          "redis.call('PEXPIRE', KEYS[2], ARGV[2])",
-        ),
+        ask: edited(ask, 'math.max(token + 1, micros, least)', "queue == '' and 1 or token + 1"),
       },
     },
   },
   {
     name: 'redis-answers-early',
     text: 'Redis grants a lock before its disk has it, as with its usual settings, and forgets the lock in a crash.',
+    where: {
+      ...twoSales,
+      config: { workMs: 300 },
+      disk: { syncSpreadMs: 100 },
+      faults: [{ at: 335, do: 'crash', node: 'redis', for: 20 }],
+    },
     breaks: { answersEarly: true },
   },
   {
     name: 'redis-votes-early',
     text: 'A Redis of Redlock that has lost its data gives locks at once, although a lock that it forgot may still be held.',
     where: {
-      ...hurried,
-      config: { masters: 3, ttlMs: 800, workMs: 400 },
-      faults: { everyMs: 40, kinds: { crash: 2, cut: 1 }, settings: true },
+      ...twoSales,
+      config: { masters: 3, workMs: 300 },
+      faults: [
+        { at: 200, do: 'cut', from: 'n1', to: 'r3', both: true, for: 1_000 },
+        { at: 385, do: 'crash', node: 'r2', for: 10 },
+      ],
     },
     breaks: { scripts: { ask: edited(ask, 'youngMs = since - now', 'youngMs = 0') } },
   },

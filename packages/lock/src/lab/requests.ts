@@ -23,18 +23,12 @@ export const redisRequest: v.GenericSchema<Eval | Subscribe | Wait | Copied> = v
     type: v.literal('Eval'),
     id,
     script: v.picklist(['ask', 'extend', 'leave', 'stepBack']),
-    keys: v.pipe(v.array(text), v.minLength(4), v.maxLength(5)),
-    values: v.pipe(v.array(text), v.minLength(4), v.maxLength(8)),
+    keys: v.pipe(v.array(text), v.minLength(1), v.maxLength(2)),
+    values: v.pipe(v.array(text), v.minLength(4), v.maxLength(7)),
   }),
   v.object({ type: v.literal('Subscribe'), id, channel: text }),
   v.object({ type: v.literal('Wait'), id }),
   v.object({ type: v.literal('Copied'), run: whole, number: whole }),
-])
-
-const content = v.variant('type', [
-  v.object({ type: v.literal('string'), text }),
-  v.object({ type: v.literal('zset'), members: v.array(v.tuple([text, v.number()])) }),
-  v.object({ type: v.literal('hash'), fields: v.array(v.tuple([text, text])) }),
 ])
 
 /** What a replica understands. */
@@ -42,9 +36,7 @@ export const copy: v.GenericSchema<Copy> = v.object({
   type: v.literal('Copy'),
   run: whole,
   number: whole,
-  states: v.array(
-    v.object({ key: text, content: v.nullable(content), untilMs: v.nullable(v.number()) }),
-  ),
+  states: v.array(v.object({ key: text, text: v.string(), untilMs: v.nullable(v.number()) })),
 })
 
 /** What the database understands. */

@@ -7,7 +7,7 @@ import {
   type LeaseSettings,
   type Locks,
   QueueLockStore,
-  StoredLocks,
+  storedLocks,
 } from '@lockstep/lock'
 import { firstEvent } from './etcd-watch.ts'
 
@@ -27,7 +27,7 @@ export interface EtcdLocksOptions extends ClientOptions, LeaseSettings {
  * await locks.using('orders', {}, async (lock) => book(lock.token))
  */
 export function etcdLocks(options: EtcdLocksOptions): Locks {
-  return new StoredLocks({ ...options, store: etcdLockStore(options) })
+  return storedLocks({ ...options, store: etcdLockStore(options) })
 }
 
 /** The store behind `etcdLocks`. */

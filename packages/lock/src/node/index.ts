@@ -1,6 +1,5 @@
 export { zooKeeperLocks, type ZooKeeperLocksOptions } from './zookeeper-locks.ts'
-export type { NodeZooKeeperConnection } from './zookeeper-connection.ts'
-export type { NodeZooKeeperSession, ZooKeeperSettings } from './zookeeper-sessions.ts'
+export type { NodeZooKeeperSession } from './zookeeper-session.ts'
 export { etcdLocks, type EtcdLocksOptions } from './etcd-locks.ts'
 export {
   type FencedHandler,

@@ -1,8 +1,18 @@
-import { type ClientOptions, type Locks, QueueLockStore, StoredLocks } from '@lockstep/lock'
-import { type ZooKeeperSettings, zooKeeperSessions } from './zookeeper-sessions.ts'
+import {
+  type ClientOptions,
+  type Locks,
+  QueueLockStore,
+  storedLocks,
+  treeQueues,
+  type TreeSettings,
+} from '@lockstep/lock'
+import { type NodeZooKeeperSession, zooKeeperSession } from './zookeeper-session.ts'
 
 /** The options of locks in ZooKeeper. */
-export interface ZooKeeperLocksOptions extends ClientOptions, ZooKeeperSettings {}
+export interface ZooKeeperLocksOptions extends ClientOptions, TreeSettings {
+  /** Makes a new client of `node-zookeeper-client` that is not connected yet. */
+  readonly connect: () => NodeZooKeeperSession
+}
 
 /**
  * Locks in ZooKeeper, version 3.4 or later.
@@ -18,5 +28,6 @@ export interface ZooKeeperLocksOptions extends ClientOptions, ZooKeeperSettings 
  * await locks.using('orders', {}, async (lock) => book(lock.token))
  */
 export function zooKeeperLocks(options: ZooKeeperLocksOptions): Locks {
-  return new StoredLocks({ ...options, store: new QueueLockStore(zooKeeperSessions(options)) })
+  const open = treeQueues(() => zooKeeperSession(options.connect()), options)
+  return storedLocks({ ...options, store: new QueueLockStore(open) })
 }

@@ -8,8 +8,9 @@
 import type { PostgresClient, SqlDatabase } from '@lockstep/idgen'
 import { HolderSteps } from '../holder-steps.ts'
 import { LockError } from '../lock-error.ts'
-import type { LockAnswer, LockClaim, LockStore } from '../lock-store.ts'
-import { nameOf } from '../queue/names.ts'
+import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
+import type { Holder } from '../locks.ts'
+import { nameOf, textOf } from '../queue/names.ts'
 
 /** The functions of a `Client` of `pg` that the locks use. */
 export interface PostgresConnection extends PostgresClient {
@@ -54,6 +55,14 @@ const key = "hashtextextended('lockstep/' || $1, 0)"
 /** Without the second setting, the server would not notice that a caller who waits has left. */
 const prepare = `select set_config('idle_session_timeout', $1, false),
   set_config('client_connection_check_interval', '1000', false)`
+
+/** A holder shows its token and its client in the name of its connection, which keeps 63 characters. */
+const drawToken = `select token, pg_backend_pid() as pid, set_config('application_name', token || ' ' || $1, false)
+  from (select nextval('lock_tokens')::text as token) as drawn`
+
+const findHolder = `select application_name as name from pg_locks join pg_stat_activity using (pid)
+  where locktype = 'advisory' and granted and objsubid = 1 and datname = current_database()
+  and (classid::bigint << 32 | objid::bigint) = ${key}`
 
 /** Keeps locks in one PostgreSQL server. */
 export class PostgresLockStore implements LockStore {
@@ -103,12 +112,29 @@ export class PostgresLockStore implements LockStore {
     })
   }
 
+  async holderOf(resource: string): Promise<Holder | undefined> {
+    const connection = this.#connect()
+    connection.on('error', () => undefined)
+    try {
+      await connection.connect()
+      const { rows } = await connection.query(findHolder, [nameOf(resource)])
+      const { name = '' } = (rows[0] ?? {}) as { readonly name?: string }
+      const [, token, client] = /^(\d+) (.+)$/.exec(name) ?? []
+      return client === undefined ? undefined : { client: textOf(client), token: Number(token) }
+    } finally {
+      leave(connection)
+    }
+  }
+
   async listen(_client: string, woken: (holder: string) => void): Promise<void> {
     this.#woken = woken
   }
 
   async close(): Promise<void> {
-    for (const holder of this.#places.keys()) this.#end(holder)
+    for (const [holder, { ended }] of this.#places) {
+      ended.abort()
+      this.#end(holder)
+    }
   }
 
   /** Connects a holder, and tries to get the lock or begins to wait for it. */
@@ -128,8 +154,8 @@ export class PostgresLockStore implements LockStore {
         failure: undefined,
       }
       const name = nameOf(resource)
-      if (waits) void this.#wait(holder, place, name)
-      else await lock(place, `pg_try_advisory_lock(${key})`, name)
+      await lock(place, `pg_try_advisory_lock(${key})`, name)
+      if (waits && !place.hasLock) void this.#wait(holder, place, name)
       this.#places.set(holder, place)
       return place
     } catch (error) {
@@ -170,9 +196,8 @@ function leave(connection: PostgresConnection): void {
 }
 
 /** Draws the token. The idle time of the server begins again here, and so does that of the holder. */
-async function granted({ ttlMs }: LockClaim, place: Place): Promise<LockAnswer> {
-  const sql = "select nextval('lock_tokens')::text as token, pg_backend_pid() as pid"
-  const { rows } = await place.connection.query(sql)
+async function granted({ holder, ttlMs }: LockClaim, place: Place): Promise<LockAnswer> {
+  const { rows } = await place.connection.query(drawToken, [nameOf(clientOf(holder))])
   if (!isSame(place, rows[0])) {
     const text = 'a pooler moves statements between connections: let the locks connect directly'
     throw new Error(text)

@@ -6,7 +6,7 @@ export function nameOf(text: string): string {
 }
 
 /** The text of a name. A name that `nameOf` has not made stays as it is. */
-function textOf(name: string): string {
+export function textOf(name: string): string {
   try {
     return decodeURIComponent(name)
   } catch {

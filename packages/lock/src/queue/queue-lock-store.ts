@@ -53,19 +53,24 @@ export class QueueLockStore implements LockStore {
 
   ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
     return this.#steps.run(claim.holder, async () => {
-      const place = this.#places.get(claim.holder) ?? (await this.#enter(claim, waits))
-      if (place === undefined) return { is: 'taken', againMs: claim.ttlMs }
-      if (place.watch !== undefined && (await this.#isThere(place))) return taken(place)
-      return this.#look(claim, place, waits)
+      for (let left = sessionsMax; left > 0; left--) {
+        const place = this.#places.get(claim.holder) ?? (await this.#enter(claim))
+        // The caller counts the time of its lock from this question. So the session must last as long.
+        const answer = (await place.keepAlive()) ? await this.#look(claim, place, waits) : undefined
+        if (answer !== undefined) return answer
+        place.watch?.abort()
+        this.#places.delete(claim.holder)
+      }
+      throw new Error(sessionsEnd)
     })
   }
 
   async extend({ holder }: LockClaim): Promise<boolean> {
     const place = this.#places.get(holder)
     if (place === undefined) return false
-    const isThere = await this.#isThere(place)
-    if (!isThere) this.#places.delete(holder)
-    return isThere
+    const isOurs = (await place.keepAlive()) && (await isThere(place))
+    if (!isOurs) this.#places.delete(holder)
+    return isOurs
   }
 
   leave(claim: LockClaim): Promise<boolean> {
@@ -102,14 +107,12 @@ export class QueueLockStore implements LockStore {
     await shared?.session.close()
   }
 
-  /** Adds an entry at the end. A caller that does not wait adds none if there is no room. */
-  async #enter(claim: LockClaim, waits: boolean): Promise<Place | undefined> {
+  /** Adds an entry at the end. A look at the queue would not do for a refusal: the server can be behind. */
+  async #enter(claim: LockClaim): Promise<Place> {
     const { resource, holder } = claim
     for (let left = sessionsMax; left > 0; left--) {
       const shared = await (this.#shared ?? this.#opened())
       const { session } = shared
-      const others = waits ? [] : await session.entries(resource)
-      if (others.length >= roomFor([...others, claim])) return undefined
       const place: Place = { ...shared, entry: undefined, hasLock: false, watch: undefined }
       // Noted before the answer: if the answer gets lost, `leave` still finds the entry.
       this.#places.set(holder, place)
@@ -118,21 +121,21 @@ export class QueueLockStore implements LockStore {
     throw new Error(sessionsEnd)
   }
 
-  /** Looks who stands before a holder, and takes the lock if there is room. */
-  async #look(claim: LockClaim, place: Place, waits: boolean): Promise<LockAnswer> {
+  /** Looks who stands before a holder, and takes the lock if there is room. `undefined` if its entry is gone. */
+  async #look(claim: LockClaim, place: Place, waits: boolean): Promise<LockAnswer | undefined> {
     const { session } = place
+    // While the watch is silent, the entries before have not changed.
+    if (place.watch !== undefined && (await isThere(place))) return taken(place)
     for (;;) {
       const entries = await session.entries(claim.resource)
       const index = entries.findIndex(({ holder }) => holder === claim.holder)
       const own = entries[index]
-      const token = own && (await session.tokenOf(own))
-      if (own === undefined || token === undefined) {
-        // The entry is gone, with its session or without it. The caller begins again.
-        this.#places.delete(claim.holder)
-        return { is: 'taken', againMs: 1 }
-      }
+      if (own === undefined) return undefined
       place.entry = own
-      const shared = index === 0 ? token : await this.#join(place, entries.slice(0, index + 1))
+      const shared = await (index === 0
+        ? session.tokenOf(own)
+        : this.#join(place, entries.slice(0, index + 1)))
+      if (shared === undefined) return undefined
       if (shared === 'again') continue
       if (shared !== 'wait') return take(place, own, shared)
       if (waits) return taken(place)
@@ -185,11 +188,6 @@ export class QueueLockStore implements LockStore {
     return marks.length === entries.length ? marks : undefined
   }
 
-  async #isThere({ session, keepAlive, entry }: Place): Promise<boolean> {
-    if (entry === undefined || !(await keepAlive())) return false
-    return (await session.tokenOf(entry)) !== undefined
-  }
-
   #opened(): Promise<SharedSession> {
     this.#closing.signal.throwIfAborted()
     const opening = this.#open(this.#closing.signal).then((session) => {
@@ -224,6 +222,10 @@ async function take(place: Place, own: QueueEntry, token: number): Promise<LockA
   if (own.holdersMax > 1) await session.mark(own, String(token))
   place.hasLock = true
   return { is: 'granted', token, session }
+}
+
+async function isThere({ session, entry }: Place): Promise<boolean> {
+  return entry !== undefined && (await session.tokenOf(entry)) !== undefined
 }
 
 function taken({ session }: Place): LockAnswer {

@@ -23,6 +23,7 @@ export interface RedisConnection extends RedisCommands {
 
 /** The functions of a connection of `redis` (node-redis) that only subscribes. */
 export interface NodeRedisSubscriber {
+  readonly isOpen: boolean
   on(event: 'error', heard: () => void): unknown
   connect(): Promise<unknown>
   subscribe(channel: string, heard: (message: string) => void): Promise<unknown>
@@ -36,12 +37,24 @@ export function nodeRedisConnection(
     wait(replicas: number, forMs: Milliseconds): Promise<number>
   },
 ): RedisConnection {
+  return {
+    ...nodeRedisClusterConnection(client),
+    wait: (replicas, forMs) => client.wait(replicas, forMs),
+  }
+}
+
+/** Connects the locks by a client from `createCluster` of `redis` (node-redis). */
+export function nodeRedisClusterConnection(
+  client: NodeRedisClient & { duplicate(): NodeRedisSubscriber },
+): RedisConnection {
   let subscriber: NodeRedisSubscriber | undefined
+  const close = (): void => {
+    if (subscriber?.isOpen === true) subscriber.destroy()
+  }
   return {
     ...nodeRedis(client),
-    wait: (replicas, forMs) => client.wait(replicas, forMs),
     async subscribe(channel, heard) {
-      subscriber?.destroy()
+      close()
       const own = client.duplicate()
       subscriber = own
       // The client connects again by itself. Without a listener, an error would end the program.
@@ -49,7 +62,7 @@ export function nodeRedisConnection(
       await own.connect()
       await own.subscribe(channel, heard)
     },
-    close: async () => subscriber?.destroy(),
+    close: async () => close(),
   }
 }
 
@@ -91,7 +104,7 @@ export function ioRedisConnection(
   }
 }
 
-/** Connects the locks by a `Cluster` of `ioredis`. All keys of a lock are on the same node. */
+/** Connects the locks by a `Cluster` of `ioredis`. */
 export function ioRedisClusterConnection(
   client: IoRedisClient & { duplicate(): IoRedisSubscriber },
 ): RedisConnection {

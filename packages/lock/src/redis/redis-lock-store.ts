@@ -1,6 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import { LockError } from '../lock-error.ts'
 import type { LockAnswer, LockClaim, LockStore } from '../lock-store.ts'
+import type { Holder } from '../locks.ts'
 import type { RedisConnection } from './redis-connection.ts'
 import { ScriptRunner, type ScriptRunnerOptions } from './script-runner.ts'
 
@@ -30,16 +31,18 @@ export class RedisLockStore implements LockStore {
     }
     this.#replicasMin = replicasMin
     this.#redis = options.redis
-    this.#scripts = new ScriptRunner(options)
+    this.#scripts = new ScriptRunner(options, 'single')
   }
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
-    // Lua has no text for infinity that every version reads.
-    const holdersMax = Math.min(claim.holdersMax, Number.MAX_SAFE_INTEGER)
-    const [said, number] = await this.#scripts.run('ask', claim, [holdersMax, waits ? 1 : 0])
-    if (said !== 'granted') return { is: 'taken', againMs: Math.max(1, Number(number)) }
-    await this.#replicated()
-    return { is: 'granted', token: Number(number) }
+    const [said, number, , stamp = ''] = await this.#scripts.run('ask', claim, [waits ? 1 : 0])
+    if (said === 'granted') {
+      await this.#replicated()
+      return { is: 'granted', token: Number(number) }
+    }
+    const taken = { is: 'taken', againMs: Math.max(1, Number(number)) } as const
+    // Replicas may not know of a handover. Without the stamp the holder asks again, and waits for them.
+    return this.#replicasMin === 0 ? { ...taken, stamp } : taken
   }
 
   async extend(claim: LockClaim): Promise<boolean> {
@@ -54,8 +57,12 @@ export class RedisLockStore implements LockStore {
     return wasOurs === '1'
   }
 
-  listen(client: string, woken: (holder: string) => void): Promise<void> {
-    return this.#redis.subscribe(this.#scripts.channelOf(client), woken)
+  listen(...listener: Parameters<LockStore['listen']>): Promise<void> {
+    return this.#scripts.listen(...listener)
+  }
+
+  holderOf(resource: string): Promise<Holder | undefined> {
+    return this.#scripts.holderOf(resource)
   }
 
   close(): Promise<void> {

@@ -1,4 +1,7 @@
-import type { LockClaim } from '../lock-store.ts'
+import { LockError } from '../lock-error.ts'
+import { clientOf, type LockClaim, type LockStore } from '../lock-store.ts'
+import type { Holder } from '../locks.ts'
+import { textOf } from '../queue/names.ts'
 import type { RedisConnection } from './redis-connection.ts'
 import { type LockScripts, soundScripts } from './scripts.ts'
 
@@ -7,49 +10,63 @@ export interface ScriptRunnerOptions {
   readonly redis: RedisConnection
   /** The beginning of all keys and channels. `lock` by default. */
   readonly prefix?: string
-  /** The safety decisions that Redis makes. Only tests and labs replace them. */
-  readonly scripts?: LockScripts
 }
-
-/** The keys of a lock are kept for a day after its last use. No lock lasts for longer by itself. */
-const keptMs = String(24 * 3600 * 1000)
 
 /** Runs the scripts of the locks in one Redis server. */
 export class ScriptRunner {
   readonly #redis: RedisConnection
   readonly #prefix: string
-  readonly #scripts: LockScripts
+  /** The beginning of the name of each client's channel. */
+  readonly #channels: string
+  readonly #moreKeys: readonly string[]
 
-  constructor({ redis, prefix = 'lock', scripts = soundScripts }: ScriptRunnerOptions) {
+  constructor({ redis, prefix = 'lock' }: ScriptRunnerOptions, kind: 'single' | 'redlock') {
     this.#redis = redis
     this.#prefix = prefix
-    this.#scripts = scripts
+    this.#channels = `${prefix}:turn:`
+    this.#moreKeys = kind === 'redlock' ? [`${prefix}:since`] : []
   }
 
-  /** The channel of a client, or the beginning of all channels if the client is ''. */
-  channelOf(client: string): string {
-    return `${this.#prefix}:turn:${client}`
+  /** Hears the calls of the scripts for the holders of a client. */
+  listen(...[client, woken]: Parameters<LockStore['listen']>): Promise<void> {
+    return this.#redis.subscribe(this.#channels + encodeURI(client), (message) => {
+      const [, holder = message, token, stamp] = /^(\S+) (\d{1,16}) (\d+)$/.exec(message) ?? []
+      woken(textOf(holder), stamp === undefined ? undefined : { token: Number(token), stamp })
+    })
+  }
+
+  async holderOf(resource: string): Promise<Holder | undefined> {
+    const [holder, token] = await this.run('look', {
+      resource,
+      holder: '',
+      ttlMs: 0,
+      holdersMax: 1,
+    })
+    return holder === undefined
+      ? undefined
+      : { client: clientOf(textOf(holder)), token: Number(token) }
   }
 
   /**
    * Runs a script for a lock. Every script has the same first four values, and `values` are the
-   * others. `more` names keys that do not belong to this lock alone.
+   * others.
    */
-  run(
+  async run(
     script: keyof LockScripts,
-    { resource, holder, ttlMs }: LockClaim,
+    { resource, holder, ttlMs, holdersMax }: LockClaim,
     values: readonly (string | number)[] = [],
-    more: readonly string[] = [],
   ): Promise<readonly string[]> {
-    // The braces keep all keys on the same node of a Redis cluster. A brace in the name would end
-    // them too early.
-    const name = resource.replaceAll('%', '%25').replaceAll('}', '%7D')
-    const key = `${this.#prefix}:{${name}}`
-    const keys = [key, `${key}:token`, `${key}:queue`, `${key}:places`]
-    return this.#redis.eval(
-      this.#scripts[script],
-      [...keys, ...more.map((one) => `${this.#prefix}:${one}`)],
-      [holder, String(ttlMs), keptMs, this.channelOf(''), ...values.map(String)],
+    // Lua has no text for infinity that every version reads.
+    const allows = Math.min(holdersMax, Number.MAX_SAFE_INTEGER)
+    const answer = await this.#redis.eval(
+      soundScripts[script],
+      [`${this.#prefix}:{${resource}}`, ...this.#moreKeys],
+      [encodeURI(holder), String(ttlMs), String(allows), this.#channels, ...values.map(String)],
+    )
+    if (answer[0] !== 'full') return answer
+    throw new LockError(
+      'unavailable',
+      `too many callers hold or want the lock of '${resource}': try again later`,
     )
   }
 }

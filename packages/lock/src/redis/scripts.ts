@@ -1,16 +1,19 @@
 /**
- * The scripts that run in Redis. Each lock has four keys:
+ * The scripts that run in Redis. A lock is one key, so each script reads once and writes once:
  *
- * | key | content |
- * |---|---|
- * | 1 | a sorted set that says until when each holder has the lock |
- * | 2 | a hash with the newest `token`, and with the `room`: how many holders there may be |
- * | 3 | a sorted set of those who wait, with their places |
- * | 4 | a hash that says until when each of them keeps the place |
- * | 5 | only with Redlock: since when this server may give locks, see `youth` |
+ *     1767225600310000                  the newest token
+ *     a/1 1767225610310 1|              each holder: name, end in ms, the most holders that it allows
+ *     b/1 1767225610330 1 1             after the bar, each waiter: the same, and its place
+ *     c/4 1767225610350 1 2
  *
- * The first value is always the name of the asker, and the second one its time to live in
- * milliseconds. Numbers become text by `%.0f`, because Lua would write large ones as `1.7e+15`.
+ * A release hands the lock to the first waiter, and tells it the token. The lock ends when the place would
+ * have ended. So the waiter knows the time of its lock, and need not ask again.
+ *
+ * A master of Redlock gets a second key, see `youth`. It only wakes the first waiter, who must count votes.
+ *
+ * Every script gets four values: the name of the asker, its time to live in milliseconds, the most holders
+ * that it allows, and the beginning of the name of each client's channel. Numbers become text by `%.0f`,
+ * because Lua would write large ones as `1.7e+15`.
  */
 
 /** The scripts by what they do. */
@@ -18,164 +21,195 @@ export interface LockScripts {
   /**
    * Asks for the lock. The further values:
    *
-   * 3. For how long the keys are kept after their last use.
-   * 4. The beginning of the name of each client's channel.
-   * 5. The most holders that the asker allows.
-   * 6. '1' if the asker waits in the queue, '2' if it overtakes the queue, and '0' otherwise.
+   * 5. '1' if the asker waits in the queue, '2' if it overtakes the queue, and '0' otherwise.
+   * 6. With Redlock: the longest time to live of any lock.
+   * 7. With Redlock: the least token.
    *
-   * With Redlock there are more:
-   *
-   * 7. The longest time to live of any lock.
-   * 8. The least token.
-   *
-   * Answers `granted` with the token, or `taken` with the milliseconds after which the answer can
-   * change by itself, and with the place of an asker that waits.
+   * Answers `granted` with the token, or `full`, or `taken` with three numbers: the milliseconds after
+   * which the answer can change by itself, the place of the asker, and the end of this place.
    */
   readonly ask: string
-  /**
-   * Extends the lock. The third value says for how long the keys are kept. Answers '1', or '0' if the
-   * lock is not the asker's.
-   */
+  /** Extends the lock. Answers '1', or '0' if the lock is not the asker's. */
   readonly extend: string
-  /**
-   * Gives up the lock or the place in the queue, and wakes the next one. The third and the fourth
-   * value are those of `ask`. Answers '1' if the lock was the asker's, and '0' if not.
-   */
+  /** Gives up the lock or the place in the queue. Answers '1' if the lock was the asker's, and '0' if not. */
   readonly leave: string
   /**
-   * Gives back the lock if its token is still the fifth value, and wakes the next one. With Redlock,
-   * an asker does this if too few servers gave it the lock. If the sixth value is not '0', the asker
-   * waits at this place or behind it. The seventh value is that of `ask`.
+   * Gives back a vote of Redlock, because too few masters gave one. The further values:
+   *
+   * 5. The asker waits at this place or behind it, unless the place is '0'.
+   * 6. As in `ask`.
+   * 7. The token of the vote. A newer vote stays.
    *
    * Answers '1' if the asker would get the lock now, and '0' if not.
    */
   readonly stepBack: string
+  /** Answers a holder with the token, or nothing if the lock is free. */
+  readonly look: string
 }
 
-/** Only holders whose time is not over are left. */
-const liveHolders = `
-local time = redis.call('TIME')
-local now = math.floor(time[1] * 1000 + time[2] / 1000)
-redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', now)`
+/** The key of a lock is kept for a day after its last use. No lock lasts for longer by itself. */
+const keptMs = 24 * 3600 * 1000
 
-/** The first one in the queue. Those who have not asked again in time lose their place. */
-const liveHead = `
-local head = redis.call('ZRANGE', KEYS[3], 0, 0)[1]
-while head and tonumber(redis.call('HGET', KEYS[4], head) or '0') <= now do
-  redis.call('ZREM', KEYS[3], head)
-  redis.call('HDEL', KEYS[4], head)
-  head = redis.call('ZRANGE', KEYS[3], 0, 0)[1]
+/** Every script copies the whole key, so the key has a bound. A caller takes about 64 bytes. */
+export const lockBytesMax: number = 128 * 1024
+
+/** Reads the lock. `holders` are those whose time is not over, without the asker. */
+const read = String.raw`
+local time = redis.call('TIME')
+local micros = time[1] * 1000000 + time[2]
+local now = math.floor(micros / 1000)
+local asker, untilMs, allowed = ARGV[1], string.format('%.0f', now + ARGV[2]), ARGV[3]
+local text = redis.call('GET', KEYS[1]) or '0|'
+local _, bar, token, lines = text:find('^(%d+)([^|]*)|')
+local queue = text:sub(bar + 1)
+local holders, room, firstEnd, isHolder, heldUntil = {}, math.huge, now + ARGV[2], false
+local function lineOf(name, ends, allows) return '\n' .. name .. ' ' .. ends .. ' ' .. allows end
+local function hold(name, ends, allows)
+  holders[#holders + 1] = lineOf(name, ends, allows)
+  room, firstEnd = math.min(room, allows + 0), math.min(firstEnd, ends + 0)
+end
+for name, ends, allows in lines:gmatch('\n(%S+) (%d+) (%d+)') do
+  if ends + 0 > now then
+    if name == asker then isHolder, heldUntil = true, ends else hold(name, ends, allows) end
+  end
+end`
+
+const write = `
+redis.call('SET', KEYS[1], token .. table.concat(holders) .. '|' .. queue, 'PX', '${keptMs}')`
+
+/**
+ * A token is the time of its grant in microseconds, or one more than the last token if that is higher. So
+ * tokens also rise if Redis has lost its data, and no key must be kept for ever.
+ */
+const granting = `
+local function fits(allows) return #holders < math.min(room, allows + 0) end
+local function grant(name, ends, allows, least)
+  if #holders == 0 then token = string.format('%.0f', math.max(token + 1, micros, least)) end
+  hold(name, ends, allows)
 end`
 
 /**
- * A server of Redlock that has lost its data could give away a lock that somebody still has. So it gives
+ * `head` is the first waiter. Those who have not asked again in time lose their place.
+ * `takeOut` removes a waiter, and returns its place and where its line began.
+ */
+const queueing = String.raw`
+local function takeOut(name)
+  local from = queue:find('\n' .. name .. ' ', 1, true)
+  if not from then return end
+  local _, to, place = queue:find('^\n%S+ %d+ %d+ (%d+)', from)
+  queue = queue:sub(1, from - 1) .. queue:sub(to + 1)
+  return place + 0, from
+end
+local function head()
+  local name, ends, allows = queue:match('^\n(%S+) (%d+) (%d+)')
+  if not name or ends + 0 > now then return name, ends, allows end
+  takeOut(name)
+  return head()
+end`
+
+/** `ownPlace` takes the asker out of the queue. An asker that was not there comes last. */
+const placing = `
+local function ownPlace()
+  local place, at = takeOut(asker)
+  return place or (queue:sub(-17):match(' (%d+)$') or 0) + 1, at or #queue + 1
+end
+local function queueUp(place, at)
+  local line = lineOf(asker, untilMs, allowed) .. string.format(' %.0f', place)
+  queue = queue:sub(1, at - 1) .. line .. queue:sub(at)
+end`
+
+/**
+ * Gives the room that is left to the first waiters, if `mayServe`, and writes the lock. The calls come after
+ * the write, which can fail. A call may fail too: the waiter then finds its lock when it asks.
+ */
+const serve = `
+local calls = {}
+local name, ends, allows = head()
+while mayServe and name and fits(allows) do
+  if KEYS[2] then
+    if name ~= asker then calls[1] = name end
+    break
+  end
+  takeOut(name)
+  grant(name, ends, allows, 0)
+  calls[#calls + 1] = name .. ' ' .. token .. ' ' .. ends
+  name, ends, allows = head()
+end
+${write}
+for _, call in ipairs(calls) do
+  pcall(redis.call, 'PUBLISH', ARGV[4] .. call:match('^(.*)/'), call)
+end`
+
+/**
+ * A master of Redlock that has lost its data could give away a lock that somebody still has. So it gives
  * no lock until all old ones are over. Antirez calls this a delayed restart.
  */
 const youth = `
 local youngMs = 0
-if KEYS[5] then
-  local since = redis.call('GET', KEYS[5])
-  if not since or since - now > tonumber(ARGV[7]) then
-    since = now + ARGV[7]
-    redis.call('SET', KEYS[5], since)
+if KEYS[2] then
+  local since = redis.call('GET', KEYS[2])
+  if not since or since - now > ARGV[6] + 0 then
+    since = now + ARGV[6]
+    redis.call('SET', KEYS[2], since)
   end
   youngMs = since - now
 end`
 
-/** Calls the first one in the queue if somebody more may have the lock. */
-const wakeHead = `
-if head and redis.call('ZCARD', KEYS[1]) < room then
-  redis.call('PUBLISH', ARGV[4] .. string.match(head, '^(.*)/'), head)
-end`
+const ask = String.raw`${read}${granting}${queueing}${placing}${youth}
+local first = head()
+if #text > ${lockBytesMax} and (first or #holders > 0) and not text:find('\n' .. asker .. ' ', 1, true) then
+  return {'full'}
+end
+local isNext = not first or first == asker or ARGV[5] == '2'
+local isGranted = isHolder or (isNext and fits(allowed) and youngMs <= 0)
+local place, at = 0
+if isGranted then
+  takeOut(asker)
+  grant(asker, untilMs, allowed, (ARGV[7] or 0) + 0)
+elseif ARGV[5] == '1' then
+  place, at = ownPlace()
+  queueUp(place, at)
+end
+local mayServe = not KEYS[2]
+${serve}
+if isGranted then return {'granted', token} end
+return {'taken', math.max(firstEnd - now, youngMs), place, untilMs}`
 
-/**
- * A token is the time of its grant in microseconds, or one more than the last token if that is
- * higher. So tokens also rise if Redis has lost its data, and no key must be kept for ever.
- */
-const grant = `
-if others == 0 then
-  local last = tonumber(state[1] or '0')
-  local leastToken = tonumber(ARGV[8] or '0')
-  state[1] = string.format('%.0f', math.max(last + 1, time[1] * 1000000 + time[2], leastToken))
-end
-redis.call('ZADD', KEYS[1], now + ARGV[2], ARGV[1])
-redis.call('HSET', KEYS[2], 'token', state[1], 'room', room)
-redis.call('PEXPIRE', KEYS[1], ARGV[3])
-redis.call('PEXPIRE', KEYS[2], ARGV[3])
-if head == ARGV[1] then
-  redis.call('ZREM', KEYS[3], head)
-  redis.call('HDEL', KEYS[4], head)
-  head = room > 1 and redis.call('ZRANGE', KEYS[3], 0, 0)[1]
-  ${wakeHead}
-end
-return {'granted', state[1]}`
+const extend = `${read}
+if not isHolder then return {0} end
+hold(asker, untilMs, allowed)
+${write}
+return {1}`
 
-/** The asker gets the last place. It keeps a place that it has, but waits behind `place`. */
-const queueUp = `
-local own = redis.call('ZSCORE', KEYS[3], ARGV[1])
-if not own then
-  own = (redis.call('ZRANGE', KEYS[3], -1, -1, 'WITHSCORES')[2] or 0) + 1
-end
-place = math.max(place, tonumber(own))
-redis.call('ZADD', KEYS[3], place, ARGV[1])
-redis.call('HSET', KEYS[4], ARGV[1], now + ARGV[2])
-redis.call('PEXPIRE', KEYS[3], ARGV[3])
-redis.call('PEXPIRE', KEYS[4], ARGV[3])`
+const leave = `${read}${granting}${queueing}
+takeOut(asker)
+local mayServe = true
+${serve}
+return {isHolder and 1 or 0}`
 
-const ask = `
-${liveHolders}
-${liveHead}
-${youth}
-local state = redis.call('HMGET', KEYS[2], 'token', 'room')
-local isHolder = redis.call('ZSCORE', KEYS[1], ARGV[1])
-local others = redis.call('ZCARD', KEYS[1]) - (isHolder and 1 or 0)
-local room = tonumber(ARGV[5])
-if others > 0 then room = math.min(room, tonumber(state[2])) end
-local isNext = not head or head == ARGV[1] or ARGV[6] == '2'
-if isHolder or (others < room and isNext and youngMs <= 0) then
-  ${grant}
+/** All masters must sort equal places alike. Lua's own order of texts depends on the locale. */
+const stepBack = String.raw`${read}${granting}${queueing}${placing}${youth}
+local function isBehindAsker(name)
+  for i = 1, #name do
+    local difference = name:byte(i) - (asker:byte(i) or 0)
+    if difference ~= 0 then return difference > 0 end
+  end
 end
-local place = 0
-if ARGV[6] == '1' then
-  ${queueUp}
+if isHolder and token ~= ARGV[7] then hold(asker, heldUntil, allowed) end
+if ARGV[5] ~= '0' then
+  local place = math.max(ARGV[5] + 0, (ownPlace()))
+  local at = #queue + 1
+  for from, name, other in queue:gmatch('()\n(%S+) %d+ %d+ (%d+)') do
+    if other + 0 > place or (other + 0 == place and isBehindAsker(name)) then at = from break end
+  end
+  queueUp(place, at)
 end
-local first = redis.call('ZRANGE', KEYS[1], 0, 0, 'WITHSCORES')[2]
-local leftMs = first and first - now or tonumber(ARGV[2])
-return {'taken', string.format('%.0f', math.max(leftMs, youngMs)), place}`
+local mayServe = true
+${serve}
+return {head() == asker and fits(allowed) and youngMs <= 0 and 1 or 0}`
 
-const extend = `
-${liveHolders}
-if not redis.call('ZSCORE', KEYS[1], ARGV[1]) then return {'0'} end
-redis.call('ZADD', KEYS[1], now + ARGV[2], ARGV[1])
-redis.call('PEXPIRE', KEYS[1], ARGV[3])
-redis.call('PEXPIRE', KEYS[2], ARGV[3])
-return {'1'}`
-
-const leave = `
-${liveHolders}
-local wasOurs = redis.call('ZREM', KEYS[1], ARGV[1])
-if redis.call('HDEL', KEYS[4], ARGV[1]) == 1 then redis.call('ZREM', KEYS[3], ARGV[1]) end
-${liveHead}
-local room = tonumber(redis.call('HGET', KEYS[2], 'room') or '1')
-${wakeHead}
-return {wasOurs}`
-
-const stepBack = `
-${liveHolders}
-${youth}
-local state = redis.call('HMGET', KEYS[2], 'token', 'room')
-if state[1] == ARGV[5] then redis.call('ZREM', KEYS[1], ARGV[1]) end
-local place = tonumber(ARGV[6])
-if place > 0 then
-  ${queueUp}
-end
-${liveHead}
-local room = tonumber(state[2] or '1')
-if head == ARGV[1] then
-  return {youngMs <= 0 and redis.call('ZCARD', KEYS[1]) < room and 1 or 0}
-end
-${wakeHead}
-return {0}`
+const look = `${read}
+return holders[1] and {holders[1]:match('%S+'), token} or {}`
 
 /** The scripts as they should be. */
-export const soundScripts: LockScripts = { ask, extend, leave, stepBack }
+export const soundScripts: LockScripts = { ask, extend, leave, stepBack, look }

@@ -7,6 +7,7 @@ import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'
 import { QueueLockStore } from '../../src/queue/queue-lock-store.ts'
 import { StoredLocks } from '../../src/stored-locks.ts'
 import { QueueService } from '../queue/queue-service.ts'
+import { forwarding } from '../forwarding.ts'
 import { VirtualBench } from '../virtual-bench.ts'
 
 const storesOf: Readonly<Record<string, (time: VirtualTime) => () => LockStore>> = {
@@ -74,14 +75,11 @@ test('a candidate campaigns on while the store fails, and stops if the name is w
   const store = new MemoryLockStore(time)
   let failures = 3
   const shaky: LockStore = {
+    ...forwarding(store),
     ask: async (...question) => {
       if (failures-- > 0) throw new Error('connection refused')
       return store.ask(...question)
     },
-    extend: (claim) => store.extend(claim),
-    leave: (claim) => store.leave(claim),
-    listen: (client, woken) => store.listen(client, woken),
-    close: () => store.close(),
   }
   const locks = new StoredLocks({ store: shaky, clock: time })
   const bench = new VirtualBench(time, store)
@@ -90,6 +88,6 @@ test('a candidate campaigns on while the store fails, and stops if the name is w
   await bench.done(leadership.resign())
   const nameless = new Election({ locks, name: '', clock: time })
   await expect(nameless.campaign()).rejects.toMatchObject({ code: 'invalid-option' })
-  const observing = new Election({ locks, name: 'r', clock: time }).observe()
+  const observing = nameless.observe()
   await expect(observing.next()).rejects.toMatchObject({ code: 'invalid-option' })
 })

@@ -33,14 +33,13 @@ describe('the simulated Redis', () => {
     const script = "redis.call('SET', KEYS[1], ARGV[1] + 1) return {redis.call('GET', KEYS[1])}"
     expect(server.eval(script, ['k'], ['4'])).toEqual({
       answer: ['5'],
-      changes: [{ key: 'k', content: { type: 'string', text: '5' }, untilMs: null }],
+      changes: [{ key: 'k', text: '5', untilMs: null }],
       published: [],
     })
   })
 
   test.each([
     ["return redis.call('FLUSHALL')", 'does not know the command FLUSHALL'],
-    ["return redis.call('ZCARD', 'k')", 'holds another type'],
     ['return nothing.at.all', 'a script failed'],
     ['left = 1', 'may not create the global left'],
   ])('refuses %s', (script, text) => {

@@ -19,6 +19,15 @@ describe('locks in the queues of a service', () => {
   locksHold(() => bench)
   sharedLocksHold(() => bench)
 
+  test('a lock from a session that is nearly over lasts as long as its holder believes', async () => {
+    const locks = bench.client({ isSilent: true })
+    await bench.done(locks.using('r', async () => undefined))
+    await time.run(250)
+    const sleeper = await bench.done(locks.acquire('r'))
+    await bench.done(bench.client().acquire('r'))
+    expect(sleeper.isHeld()).toBe(false)
+  })
+
   test('a release wakes one caller, however many wait', async () => {
     const first = await bench.done(bench.client().acquire('r'))
     const waiting = Array.from({ length: 50 }, () =>
@@ -85,7 +94,10 @@ describe('locks in the queues of a service', () => {
     await time.run(10)
     service.expireAll()
     await time.run(0)
-    expect(a.signal.reason).toMatchObject({ code: 'lost', message: /session/ })
+    expect(a.signal.reason).toMatchObject({
+      code: 'lost',
+      message: expect.stringMatching(/session/),
+    })
     expect(b.isHeld()).toBe(false)
     const next = await bench.done(waiting)
     expect(next.token).toBeGreaterThan(a.token)

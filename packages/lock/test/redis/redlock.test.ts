@@ -73,7 +73,7 @@ describe('Redlock', () => {
     const refused = bench.done(locks.acquire('r', { ttlMs: 500 }))
     await expect(refused).rejects.toMatchObject({
       code: 'unavailable',
-      message: /came after 800 ms/,
+      message: expect.stringMatching(/came after 800 ms/),
     })
   })
 

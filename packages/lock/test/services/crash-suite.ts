@@ -1,39 +1,59 @@
-import { systemClock } from '@lockstep/process'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
 import type { RunningServer } from '@lockstep/servers'
 import { expect, test } from 'vitest'
-import type { Lock, Locks } from '../../src/locks.ts'
-
-const rounds = 10
+import { type LockBench, ttlMs } from '../lock-suite.ts'
+import { contend } from './contention.ts'
+import type { HolderOrder } from './holder.ts'
 
 /** What locks promise while their server is killed and started again. */
-export function locksSurviveCrashes(server: () => RunningServer, client: () => Locks): void {
-  test('at most one caller has the lock while the server is killed, and all get their turn', async () => {
-    let newest: Lock | undefined
-    let grants = 0
-    const works = async (locks: Locks): Promise<void> => {
-      for (let done = 0; done < rounds; ) {
-        // A caller that waits hears of the crash, and then tries again.
-        const lock = await locks.acquire('crashing', { waitMs: 60_000 }).catch(() => undefined)
-        if (lock === undefined) {
-          await systemClock.sleep(20)
-          continue
-        }
-        expect(newest?.isHeld() ?? false).toBe(false)
-        expect(lock.token).toBeGreaterThan(newest?.token ?? 0)
-        newest = lock
-        grants++
-        await systemClock.sleep(5)
-        await lock.release()
-        done++
-      }
+export function locksSurviveCrashes(server: () => RunningServer, bench: () => LockBench): void {
+  test('no seat is sold twice while the server is killed, and all get their turn', async () => {
+    const { pid } = server()
+    await contend(
+      'crashing',
+      () => bench().client(),
+      async ({ progress }) => {
+        await progress()
+        await server().kill()
+        await server().restart()
+      },
+    )
+    expect(server().pid).not.toBe(pid)
+  })
+}
+
+/** What locks promise when the program that holds one is killed. */
+export function locksOutliveHolders(
+  kind: HolderOrder['kind'],
+  servers: () => readonly RunningServer[],
+  bench: () => LockBench,
+): void {
+  test('others wait while a holder lives, and get their turn after kill -9', async () => {
+    const urls = servers().map(({ url }) => url)
+    const order: HolderOrder = { kind, urls, resource: 'killed', ttlMs }
+    const args = [
+      '--conditions=@lockstep/source',
+      join(import.meta.dirname, 'holder.ts'),
+      JSON.stringify(order),
+    ]
+    const holder = spawn(process.execPath, args, { stdio: ['pipe', 'pipe', 'inherit'] })
+    try {
+      const token = Number(String(await once(holder.stdout, 'data')))
+      await contend(
+        order.resource,
+        () => bench().client(),
+        async ({ sales, progress }) => {
+          await bench().pass(50)
+          expect(sales).toEqual([])
+          holder.kill('SIGKILL')
+          await progress()
+          expect(sales[0]?.token).toBeGreaterThan(token)
+        },
+      )
+    } finally {
+      holder.kill('SIGKILL')
     }
-    const working = Promise.all(Array.from({ length: 5 }, () => works(client())))
-    for (const after of [5, 25]) {
-      await expect.poll(() => grants, { timeout: 60_000, interval: 1 }).toBeGreaterThan(after)
-      await server().kill()
-      await server().restart()
-    }
-    await working
-    expect(grants).toBe(5 * rounds)
   })
 }

@@ -1,5 +1,4 @@
 import { postgresDatabase } from '@lockstep/idgen'
-import { systemClock } from '@lockstep/process'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -9,9 +8,11 @@ import {
   PostgresLockStore,
 } from '../../src/postgres/postgres-lock-store.ts'
 import { StoredLocks } from '../../src/stored-locks.ts'
-import { type LockBench, locksHold, silent } from '../lock-suite.ts'
-import { Calm } from './calm.ts'
-import { locksSurviveCrashes } from './crash-suite.ts'
+import { locksHold } from '../lock-suite.ts'
+import { locksOutliveHolders, locksSurviveCrashes } from './crash-suite.ts'
+import { RealBench } from './real-bench.ts'
+
+const patience = { timeout: 60_000 }
 
 describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
   let server: RunningServer
@@ -27,22 +28,22 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
     await createPostgresLocks(postgresDatabase(admin))
   })
   afterAll(async () => {
+    await bench.close()
     await admin.end()
     await server.stop()
   })
 
-  const calm = new Calm()
-  const client = (clock = systemClock): StoredLocks =>
-    new StoredLocks({ store: calm.watched(new PostgresLockStore({ connect })), clock })
-  const bench: LockBench = {
-    client: ({ isSilent = false } = {}) => client(isSilent ? silent(systemClock) : systemClock),
-    get store() {
-      return new PostgresLockStore({ connect })
-    },
-    pass: (ms) => calm.after(ms),
-    done: (promise) => promise,
-  }
-  locksHold(() => bench)
+  const bench = new RealBench(() => new PostgresLockStore({ connect }))
+  const client = (): StoredLocks => bench.client()
+
+  describe.concurrent('while the server runs', () => {
+    locksOutliveHolders(
+      'postgres',
+      () => [server],
+      () => bench,
+    )
+    locksHold(() => bench)
+  })
 
   const others = async (): Promise<number> => {
     const { rows } = await admin.query(
@@ -52,14 +53,14 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
   }
 
   test('a caller that gives up leaves no connection behind, though the lock stays taken', async () => {
-    await expect.poll(others).toBe(0)
+    await expect.poll(others, patience).toBe(0)
     const lock = await client().acquire('left')
     const left = Array.from({ length: 5 }, () => client().acquire('left', { waitMs: 50 }))
     const ends = await Promise.allSettled(left)
     expect(ends.map(({ status }) => status)).toEqual(left.map(() => 'rejected'))
-    await expect.poll(others, { timeout: 20_000 }).toBe(1)
+    await expect.poll(others, patience).toBe(1)
     expect(await lock.release()).toBe(true)
-    await expect.poll(others).toBe(0)
+    await expect.poll(others, patience).toBe(0)
   })
 
   test('a holder hears at once that the server has ended its connection', async () => {
@@ -67,7 +68,9 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
     await admin.query(
       'select pg_terminate_backend(pid) from pg_stat_activity where pid <> pg_backend_pid()',
     )
-    await expect.poll(() => lock.signal.reason).toMatchObject({ code: 'lost', message: /session/ })
+    await expect
+      .poll(() => lock.signal.reason, patience)
+      .toMatchObject({ code: 'lost', message: expect.stringMatching(/session/) })
     expect(lock.isHeld()).toBe(false)
   })
 
@@ -87,13 +90,18 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
         query: (sql, values) => (behind[++asked % 2] as Client).query(sql, values),
       }
     }
-    const locks = new StoredLocks({ store: new PostgresLockStore({ connect: pooled }) })
-    await expect(locks.acquire('pooled')).rejects.toMatchObject({ message: /a pooler/ })
-    await expect.poll(others).toBe(0)
+    const locks = new StoredLocks({
+      store: new PostgresLockStore({ connect: pooled }),
+      answerMs: 60_000,
+    })
+    await expect(locks.acquire('pooled')).rejects.toMatchObject({
+      message: expect.stringMatching(/a pooler/),
+    })
+    await expect.poll(others, patience).toBe(0)
   })
 
   locksSurviveCrashes(
     () => server,
-    () => client(),
+    () => bench,
   )
 })

@@ -2,27 +2,34 @@ import { systemClock } from '@lockstep/process'
 import type { LockStore } from '../../src/lock-store.ts'
 import { StoredLocks } from '../../src/stored-locks.ts'
 import { type LockBench, silent } from '../lock-suite.ts'
+import { Calm } from './calm.ts'
 
 /** Locks in real servers, in real time. Every client has a store with connections of its own. */
 export class RealBench implements LockBench {
-  readonly store: LockStore
-  readonly #connect: () => LockStore
-  readonly #opened: StoredLocks[] = []
+  readonly #connect: (isSilent: boolean) => LockStore
+  readonly #opened: LockStore[] = []
+  readonly #calm = new Calm()
 
-  constructor(connect: () => LockStore) {
-    this.store = connect()
+  /** The session of a silent client must end soon, and those of all others should last. */
+  constructor(connect: (isSilent: boolean) => LockStore) {
     this.#connect = connect
   }
 
-  client({ isSilent = false } = {}): StoredLocks {
-    const clock = isSilent ? silent(systemClock) : systemClock
-    const locks = new StoredLocks({ store: this.#connect(), clock })
-    this.#opened.push(locks)
-    return locks
+  get store(): LockStore {
+    return this.#open(true)
+  }
+
+  /** The client is patient, because a busy machine answers slowly. */
+  client({ isSilent = false, ...named }: Parameters<LockBench['client']>[0] = {}): StoredLocks {
+    const store = this.#open(isSilent)
+    const own = isSilent
+      ? { store, clock: silent(systemClock) }
+      : { store: this.#calm.watched(store) }
+    return new StoredLocks({ ...own, ...named, answerMs: 60_000 })
   }
 
   pass(ms: number): Promise<void> {
-    return systemClock.sleep(ms)
+    return this.#calm.after(ms)
   }
 
   done<Result>(promise: Promise<Result>): Promise<Result> {
@@ -30,7 +37,12 @@ export class RealBench implements LockBench {
   }
 
   async close(): Promise<void> {
-    for (const locks of this.#opened) await locks.close()
-    await this.store.close()
+    await Promise.all(this.#opened.splice(0).map((store) => store.close()))
+  }
+
+  #open(isSilent: boolean): LockStore {
+    const store = this.#connect(isSilent)
+    this.#opened.push(store)
+    return store
   }
 }

@@ -13,10 +13,13 @@ export interface Connection {
   close(): Promise<void>
 }
 
+/** `createClient` builds a class with all commands for each new address, which blocks the test for long. */
+const nodeRedis = createClient({ disableOfflineQueue: true })
+
 /** The client libraries that fit, by name. */
 const clients = {
   'node-redis': async (url: string): Promise<Connection> => {
-    const client = createClient({ url, disableOfflineQueue: true })
+    const client = nodeRedis.duplicate({ url })
     client.on('error', () => {})
     await client.connect()
     return {

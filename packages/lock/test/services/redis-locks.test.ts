@@ -2,6 +2,7 @@ import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { locksHold, sharedLocksHold } from '../lock-suite.ts'
+import { locksOutliveHolders, locksSurviveCrashes } from './crash-suite.ts'
 import { RealBench } from './real-bench.ts'
 import { clientNames, Connections } from './redis-clients.ts'
 
@@ -13,7 +14,8 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
     let bench: RealBench
 
     beforeAll(async () => {
-      server = await startServer('redis')
+      // A kill keeps what Redis has written, also without a sync.
+      server = await startServer('redis', { settings: { appendfsync: 'no' } })
       bench = new RealBench(() => new RedisLockStore({ redis: connections.redis(server.url) }))
     })
     afterAll(async () => {
@@ -22,24 +24,27 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
       await server.stop()
     })
 
-    locksHold(() => bench)
-    sharedLocksHold(() => bench)
+    describe.concurrent('while the server runs', () => {
+      locksOutliveHolders(
+        'redis',
+        () => [server],
+        () => bench,
+      )
+      locksHold(() => bench)
+      sharedLocksHold(() => bench)
+    })
 
-    test('leave only keys that expire', async () => {
+    test('have one key, which expires', async () => {
       const { command } = await connections.open(server.url)
       await command('FLUSHALL')
       const [a, b] = [bench.client(), bench.client()]
       const lock = await a.acquire('r')
       const waiting = b.acquire('r')
-      await expect.poll(() => command('ZCARD', 'lock:{r}:queue')).toBe(1)
-      const keys = (await command('KEYS', '*')) as string[]
-      expect(keys.toSorted()).toEqual(
-        ['', ':places', ':queue', ':token'].map((end) => `lock:{r}${end}`),
-      )
-      for (const key of keys) expect(Number(await command('PTTL', key))).toBeGreaterThan(0)
+      await bench.pass(50)
+      expect(await command('KEYS', '*')).toEqual(['lock:{r}'])
       await lock.release()
       await (await waiting).release()
-      expect(await command('KEYS', '*')).toEqual(['lock:{r}:token'])
+      expect(Number(await command('PTTL', 'lock:{r}'))).toBeGreaterThan(0)
     })
 
     test('have higher tokens after Redis has lost its data', async () => {
@@ -61,18 +66,9 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
       expect(await first.command('EXISTS', 'lock:{third}')).toBe(0)
     })
 
-    test('serve those who wait after a restart of Redis', async () => {
-      const [a, b] = [bench.client(), bench.client()]
-      const lock = await a.acquire('restarted')
-      const options = { ttlMs: 600, waitMs: 60_000 }
-      // A caller that is connected may hear of the failure. It gets no lock that it does not know of.
-      const waiting = b.acquire('restarted', options).catch(() => undefined)
-      await server.restart()
-      await lock.release()
-      await (await waiting)?.release()
-      const next = await bench.client().acquire('restarted', { waitMs: 60_000 })
-      expect(next.token).toBeGreaterThan(lock.token)
-      await next.release()
-    })
+    locksSurviveCrashes(
+      () => server,
+      () => bench,
+    )
   },
 )

@@ -1,71 +1,73 @@
-import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
-import { Cluster } from 'ioredis'
-import { expect, test } from 'vitest'
+import { hasServer, openWay, type RunningServer, startServer, type Way } from '@lockstep/servers'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { LockError } from '../../src/lock-error.ts'
-import type { LockStore } from '../../src/lock-store.ts'
-import { ioRedisClusterConnection } from '../../src/redis/redis-connection.ts'
+import type { Locks } from '../../src/locks.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
-import { redisLocks } from '../../src/redis/redis-locks.ts'
+import { contend } from './contention.ts'
+import { RealBench } from './real-bench.ts'
 import { clientNames, Connections } from './redis-clients.ts'
 
-const claim = { resource: 'r', holder: 'a/1', ttlMs: 600_000, holdersMax: 1 }
+describe.skipIf(!hasServer('redis')).each(clientNames)(
+  'a Redis with a replica, by the client %s',
+  (name) => {
+    let connections: Connections
+    let master: RunningServer
+    let replica: RunningServer
+    let way: Way
 
-test.skipIf(!hasServer('redis'))(
-  'locks survive a failover if the replica must have them',
-  async () => {
-    const [master, replica] = await Promise.all([startServer('redis'), startServer('redis')])
-    const all = clientNames.map((name) => new Connections(name))
-    const [connections] = all as [Connections]
-    const storeIn = (server: RunningServer, replicasMin = 0, own = connections): RedisLockStore =>
-      new RedisLockStore({ redis: own.redis(server.url), replicasMin })
-    const saying = (store: LockStore, resource: string): Promise<string> =>
-      store.ask({ ...claim, resource }, false).then(
+    const storeIn = ({ url }: RunningServer, replicasMin: number): RedisLockStore =>
+      new RedisLockStore({ redis: connections.redis(url), replicasMin })
+    const saying = (store: RedisLockStore, resource: string, holder: string): Promise<string> =>
+      store.ask({ resource, holder, ttlMs: 600_000, holdersMax: 1 }, false).then(
         ({ is }) => is,
         ({ code }: LockError) => code,
       )
-    try {
-      const { command } = await connections.open(replica.url)
-      // Nobody follows the master yet.
-      expect(await saying(storeIn(master, 1), 'early')).toBe('unavailable')
-      await command('REPLICAOF', master.host, String(master.port))
-      for (const [i, own] of all.entries()) {
-        const safe = storeIn(master, 1, own)
-        await expect.poll(() => saying(safe, `safe ${i}`), { timeout: 60_000 }).toBe('granted')
-      }
-      await master.kill()
-      await command('REPLICAOF', 'NO', 'ONE')
-      for (const i of all.keys()) {
-        const rival = { ...claim, resource: `safe ${i}`, holder: 'b/1' }
-        expect(await storeIn(replica).ask(rival, false)).toMatchObject({ is: 'taken' })
-      }
-    } finally {
-      for (const one of all) await one.close()
+    const follow = async ({ url }: RunningServer, ...whom: string[]): Promise<unknown> =>
+      (await connections.open(url)).command('REPLICAOF', ...whom)
+
+    beforeEach(async () => {
+      connections = new Connections(name)
+      const settings = { appendonly: 'no', 'repl-diskless-sync': 'no' }
+      ;[master, replica] = await Promise.all([
+        startServer('redis', { settings }),
+        startServer('redis', { settings }),
+      ])
+      way = await openWay(master.port)
+      await follow(replica, master.host, String(way.port))
+      const store = storeIn(master, 1)
+      await expect.poll(() => saying(store, 'copied', 'a/1'), { timeout: 60_000 }).toBe('granted')
+    })
+    afterEach(async () => {
+      await connections.close()
+      await Promise.all([master.kill(), replica.kill(), way.close()])
       await Promise.all([master.stop(), replica.stop()])
-    }
+    })
+
+    test('gives a lock twice in a failover, unless the replica must have it', async () => {
+      way.cut()
+      expect(await saying(storeIn(master, 0), 'hasty', 'a/1')).toBe('granted')
+      expect(await saying(storeIn(master, 1), 'careful', 'a/1')).toBe('unavailable')
+      await master.kill()
+      await follow(replica, 'NO', 'ONE')
+      expect(await saying(storeIn(replica, 0), 'hasty', 'b/1')).toBe('granted')
+      expect(await saying(storeIn(replica, 0), 'copied', 'b/1')).toBe('taken')
+    })
+
+    test('sells no seat twice while the master is killed, if the replica must have each lock', async () => {
+      const before = new RealBench(() => storeIn(master, 1))
+      const after = new RealBench(() => storeIn(replica, 0))
+      let hasFailedOver = false
+      const client = (): Pick<Locks, 'acquire'> => {
+        const [old, next] = [before.client(), after.client()]
+        return { acquire: (...wish) => (hasFailedOver ? next : old).acquire(...wish) }
+      }
+      await contend('seats', client, async ({ progress }) => {
+        await progress()
+        await master.kill()
+        expect(await follow(replica, 'NO', 'ONE')).toBe('OK')
+        hasFailedOver = true
+      })
+      await Promise.all([before.close(), after.close()])
+    })
   },
 )
-
-test.skipIf(!hasServer('redis'))('locks work in a Redis Cluster', async () => {
-  const settings = { 'cluster-enabled': 'yes', 'cluster-announce-ip': '127.0.0.1' }
-  const server = await startServer('redis', { settings })
-  const connections = new Connections('ioredis')
-  const { command } = await connections.open(server.url)
-  await command('CLUSTER', 'ADDSLOTSRANGE', '0', '16383')
-  const info = (): Promise<unknown> => command('CLUSTER', 'INFO')
-  await expect.poll(info, { timeout: 60_000 }).toContain('cluster_state:ok')
-  const cluster = new Cluster([{ host: server.host, port: server.port }])
-  const redis = ioRedisClusterConnection(cluster)
-  const locks = redisLocks({ redis })
-  try {
-    const first = await locks.acquire('a}b')
-    const waiting = locks.acquire('a}b', { waitMs: 60_000 })
-    await first.release()
-    expect((await waiting).token).toBeGreaterThan(first.token)
-    expect(() => redisLocks({ redis, replicasMin: 1 })).toThrow('cannot wait for replicas')
-  } finally {
-    await locks.close()
-    cluster.disconnect()
-    await connections.close()
-    await server.stop()
-  }
-})

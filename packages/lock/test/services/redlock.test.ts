@@ -3,6 +3,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LockError } from '../../src/lock-error.ts'
 import { RedlockStore } from '../../src/redis/redlock/redlock-store.ts'
 import { locksHold } from '../lock-suite.ts'
+import { contend } from './contention.ts'
+import { locksOutliveHolders } from './crash-suite.ts'
 import { RealBench } from './real-bench.ts'
 import { Connections } from './redis-clients.ts'
 
@@ -18,12 +20,12 @@ describe.skipIf(!hasServer('redis')).each([
   let bench: RealBench
 
   /** Says that this master has no old locks. */
-  async function found({ url }: RunningServer): Promise<void> {
-    await (await connections.open(url)).command('SET', 'lock:since', '0')
+  async function found({ url }: RunningServer): Promise<unknown> {
+    return (await connections.open(url)).command('SET', 'lock:since', '0')
   }
 
   /** A store that reaches only some of the masters. */
-  function store(reached = servers, masterAnswerMs = 5_000): RedlockStore {
+  function store(reached = servers, masterAnswerMs = 60_000): RedlockStore {
     const masters = servers.map((server) => {
       const redis = connections.redis(server.url)
       return reached.includes(server)
@@ -48,7 +50,28 @@ describe.skipIf(!hasServer('redis')).each([
     await Promise.all(servers.map((server) => server.stop()))
   })
 
-  locksHold(() => bench)
+  describe.concurrent('while all servers run', () => {
+    locksOutliveHolders(
+      'redlock',
+      () => servers,
+      () => bench,
+    )
+    locksHold(() => bench)
+  })
+
+  test('sells no seat twice while a master is killed', async () => {
+    const killed = servers[0] as RunningServer
+    await contend(
+      'seats',
+      () => bench.client(),
+      async ({ progress }) => {
+        await progress()
+        await killed.kill()
+      },
+    )
+    await killed.restart()
+    expect(await found(killed)).toBe('OK')
+  })
 
   test('works while a minority hangs', async () => {
     const hung = servers.slice(0, Math.floor((count - 1) / 2))

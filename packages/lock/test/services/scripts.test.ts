@@ -13,7 +13,7 @@ type Question = readonly [
 ]
 
 const question: fc.Arbitrary<Question> = fc.tuple(
-  fc.constantFrom('ask', 'extend', 'leave', 'stepBack'),
+  fc.constantFrom('ask', 'extend', 'leave', 'stepBack', 'look'),
   fc.constantFrom('a/1', 'a/2', 'b.2/1', 'b.2/2'),
   fc.boolean(),
   fc.constantFrom(1, 2, Number.MAX_SAFE_INTEGER),
@@ -23,22 +23,17 @@ const question: fc.Arbitrary<Question> = fc.tuple(
 const ttlMs = '3600000'
 
 function valuesOf([script, holder, waits, holdersMax]: Question): readonly string[] {
-  const more = {
-    ask: [String(holdersMax), waits ? '1' : '0'],
-    extend: [],
-    leave: [],
-    stepBack: ['0', String(holdersMax)],
-  }
-  return [holder, ttlMs, ttlMs, 'turn:', ...more[script]]
+  const fifth = script === 'stepBack' ? Math.min(holdersMax, 9) : Number(waits)
+  return [holder, ttlMs, String(holdersMax), 'turn:', String(fifth), '0', '0']
 }
 
-/** An answer without its numbers, which depend on the time. */
-const said = (answer: unknown): string => String((answer as readonly unknown[])[0])
+/** A text without its long numbers, which depend on the time. */
+const timeless = (text: unknown): string => String(text).replaceAll(/\d{6,}/g, '#')
 
 test.skipIf(!hasServer('redis'))(
   'the simulated Redis does with the scripts of the locks what a real one does',
   async () => {
-    const server = await startServer('redis')
+    const server = await startServer('redis', { settings: { appendonly: 'no' } })
     const real = new Redis(server.url)
     const listener = new Redis(server.url)
     const heard: string[] = []
@@ -48,10 +43,11 @@ test.skipIf(!hasServer('redis'))(
     try {
       const property = fc.asyncProperty(
         fc.array(question, { maxLength: 40 }),
-        async (questions) => {
+        fc.boolean(),
+        async (questions, isRedlock) => {
           const name = `r${++runs}`
-          const keys = ['', ':token', ':queue', ':places'].map((end) => `lock:{${name}}${end}`)
-          const [holders = '', state = '', queue = '', places = ''] = keys
+          const key = `lock:{${name}}`
+          const keys = isRedlock ? [key, 'lock:since'] : [key]
           const simulated = new SimRedis(() => Date.now())
           const expected: string[] = []
           heard.length = 0
@@ -60,19 +56,16 @@ test.skipIf(!hasServer('redis'))(
             const script = soundScripts[asked[0]]
             const { answer, published } = simulated.eval(script, keys, values)
             expected.push(...published.map(({ channel, text }) => `${channel} ${text}`))
-            expect(said(await real.eval(script, 4, ...keys, ...values))).toBe(said(answer))
-            expect(await real.zcard(holders)).toBe(simulated.call('ZCARD', holders))
-            expect(await real.hget(state, 'room')).toBe(simulated.call('HGET', state, 'room'))
-            for (const at of ['0', '-1']) {
-              const place = simulated.call('ZRANGE', queue, at, at, 'WITHSCORES')
-              expect(await real.zrange(queue, at, at, 'WITHSCORES')).toEqual(place)
-            }
-            const until = await real.hget(places, asked[1])
-            expect(until === null).toBe(simulated.call('HGET', places, asked[1]) === null)
+            expect(timeless(await real.eval(script, keys.length, ...keys, ...values))).toBe(
+              timeless(answer),
+            )
+            expect(timeless(await real.get(key))).toBe(timeless(simulated.call('GET', key)))
           }
           await real.publish('turn:end', name)
-          await expect.poll(() => heard.at(-1)).toBe(`turn:end ${name}`)
-          expect(heard.slice(0, -1)).toEqual(expected)
+          await expect
+            .poll(() => heard.at(-1), { timeout: 60_000, interval: 2 })
+            .toBe(`turn:end ${name}`)
+          expect(timeless(heard.slice(0, -1))).toBe(timeless(expected))
         },
       )
       await fc.assert(property, { numRuns: 40 })

@@ -71,7 +71,7 @@ for (const kind of ['postgres', 'mariadb'] as const) {
       const alone = passSqlFence(one.database, { resource: 'alone', token: 1 })
       await expect(alone).rejects.toMatchObject({
         code: 'unavailable',
-        message: /needs a transaction/,
+        message: expect.stringMatching(/needs a transaction/),
       })
     })
 

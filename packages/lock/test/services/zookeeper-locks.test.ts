@@ -1,70 +1,119 @@
-import { hasServer, openWay, type RunningServer, startServer, type Way } from '@lockstep/servers'
-import { type Client, createClient } from 'node-zookeeper-client'
-import { afterAll, beforeAll, describe } from 'vitest'
+import {
+  hasServer,
+  openWay,
+  type RunningServer,
+  startZooKeepers,
+  type Way,
+  zooKeeperLeader,
+} from '@lockstep/servers'
+import { createClient } from 'node-zookeeper-client'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LockStore } from '../../src/lock-store.ts'
-import { zooKeeperSessions } from '../../src/node/zookeeper-sessions.ts'
+import { zooKeeperSession } from '../../src/node/zookeeper-session.ts'
 import { QueueLockStore } from '../../src/queue/queue-lock-store.ts'
-import { StoredLocks } from '../../src/stored-locks.ts'
-import { type LockBench, locksHold, sharedLocksHold } from '../lock-suite.ts'
-import { Calm } from './calm.ts'
-import { locksSurviveCrashes } from './crash-suite.ts'
+import type { OpenQueueSession } from '../../src/queue/queue-session.ts'
+import { treeQueues } from '../../src/zookeeper/tree-queues.ts'
+import { forwarding } from '../forwarding.ts'
+import { locksHold, sharedLocksHold, ttlMs } from '../lock-suite.ts'
+import { contend } from './contention.ts'
+import { locksOutliveHolders } from './crash-suite.ts'
+import { RealBench } from './real-bench.ts'
 
-describe.skipIf(!hasServer('zookeeper'))('locks in ZooKeeper', () => {
-  let server: RunningServer
-  let way: Way
-  const stores: QueueLockStore[] = []
+const sessionsAt = (url: string, sessionTimeout: number): OpenQueueSession =>
+  treeQueues(() => zooKeeperSession(createClient(url, { sessionTimeout, spinDelay: 200 })), {})
+
+describe.skipIf(!hasServer('zookeeper'))('locks in an ensemble of ZooKeeper', () => {
+  let servers: readonly RunningServer[]
+  const ways: Way[] = []
+  const bench = new RealBench((isSilent) =>
+    isSilent
+      ? vanishing()
+      : new QueueLockStore(sessionsAt(servers.map(({ url }) => url).join(), 30_000)),
+  )
   beforeAll(async () => {
-    server = await startServer('zookeeper')
-    way = await openWay(server.port)
+    // No test cuts the power, and a busy disk would end the short sessions.
+    const settings = { forceSync: 'no', maxClientCnxns: '0', initLimit: '600', syncLimit: '300' }
+    servers = await startZooKeepers(3, { settings })
+    // A new Java program is slow at its first requests.
+    await contend(
+      'warm',
+      () => bench.client(),
+      async () => undefined,
+    )
   })
   afterAll(async () => {
-    for (const store of stores) await store.close()
-    await way.close()
-    await server.stop()
+    await bench.close()
+    await Promise.all([
+      ...ways.map((way) => way.close()),
+      ...servers.map((server) => server.stop()),
+    ])
   })
 
-  function storeAt(url: string, sessionTimeout: number): QueueLockStore {
-    const connect = (): Client => createClient(url, { sessionTimeout, spinDelay: 20 })
-    const store = new QueueLockStore(zooKeeperSessions({ connect }))
-    stores.push(store)
-    return store
+  async function newWay(): Promise<Way> {
+    const way = await openWay((servers[0] as RunningServer).port)
+    ways.push(way)
+    return way
   }
-
-  const calm = new Calm()
-  const client = (sessionMs = 10_000): StoredLocks =>
-    new StoredLocks({ store: calm.watched(storeAt(server.url, sessionMs)) })
 
   /** A store from which ZooKeeper hears nothing after its first question. */
   function vanishing(): LockStore {
-    way.mend()
-    const store = storeAt(`127.0.0.1:${way.port}`, 600)
-    return {
-      ask: async (claim, waits) => {
-        const answer = await store.ask(claim, waits)
-        way.cut()
-        return answer
-      },
-      extend: (claim) => store.extend(claim),
-      leave: (claim) => store.leave(claim),
-      listen: (name, woken) => store.listen(name, woken),
-      close: () => store.close(),
+    const way = newWay()
+    const store = new QueueLockStore(async (signal) =>
+      sessionsAt(`127.0.0.1:${(await way).port}`, ttlMs)(signal),
+    )
+    const cut = async (): Promise<void> => (await way).cut()
+    const ask: LockStore['ask'] = async (claim, waits) => {
+      const answer = await store.ask(claim, waits)
+      await cut()
+      return answer
     }
+    // Whether the client has given up its session by now depends on the machine.
+    return { ...forwarding(store), ask, extend: (claim) => store.extend(claim).catch(() => false) }
   }
 
-  const bench: LockBench = {
-    client: ({ isSilent = false } = {}) =>
-      isSilent ? new StoredLocks({ store: vanishing() }) : client(),
-    get store() {
-      return vanishing()
-    },
-    pass: (ms) => calm.after(ms),
-    done: (promise) => promise,
-  }
-  locksHold(() => bench)
-  sharedLocksHold(() => bench)
-  // A client that ZooKeeper does not answer while it starts tries again after a part of its session.
-  locksSurviveCrashes(
-    () => server,
-    () => client(3_000),
-  )
+  describe.concurrent('while all servers run', () => {
+    test('a session begins although its first connection is never answered', async () => {
+      const way = await newWay()
+      way.ignoreNext()
+      const session = await sessionsAt(
+        `127.0.0.1:${way.port}`,
+        16_000,
+      )(new AbortController().signal)
+      expect(await session.keepAlive()).toBe(true)
+      await session.close()
+      expect(session.ended.aborted).toBe(true)
+    })
+
+    test('locks that are closed while they connect refuse their callers', async () => {
+      const locks = bench.client()
+      const refused = locks.holderOf('closed').catch((error: unknown) => error)
+      await locks.close()
+      expect(await refused).toMatchObject({ code: 'unavailable' })
+    })
+
+    locksOutliveHolders(
+      'zookeeper',
+      () => servers,
+      () => bench,
+    )
+    locksHold(() => bench)
+    sharedLocksHold(() => bench)
+  })
+
+  test('no seat is sold twice while the leader is killed, and tokens go on in a later epoch', async () => {
+    await bench.close()
+    await contend(
+      'leader',
+      () => bench.client(),
+      async ({ sales, progress }) => {
+        const epoch = (): number => Math.floor((sales.at(-1)?.token ?? 0) / 2 ** 32)
+        await progress()
+        const before = epoch()
+        let leader: RunningServer | undefined
+        while (leader === undefined) leader = await zooKeeperLeader(servers)
+        await leader.kill()
+        await expect.poll(epoch, { timeout: 90_000 }).toBeGreaterThan(before)
+      },
+    )
+  })
 })

@@ -12,7 +12,10 @@ describe('fences in SQLite', () => {
   test('say what is wrong if there is no table', async () => {
     const empty = new DatabaseSync(':memory:')
     const passing = passSqlFence(sqliteDatabase(empty), { resource: 'r', token: 1 })
-    await expect(passing).rejects.toMatchObject({ code: 'unavailable', message: /no such table/ })
+    await expect(passing).rejects.toMatchObject({
+      code: 'unavailable',
+      message: expect.stringMatching(/no such table/),
+    })
     empty.close()
   })
 })

@@ -2,7 +2,6 @@ import type { Message, NodeId, ProcessPort } from '@lockstep/process'
 import type { LockStore } from '../../lock-store.ts'
 import { RedisLockStore } from '../../redis/redis-lock-store.ts'
 import { RedlockStore } from '../../redis/redlock/redlock-store.ts'
-import type { LockScripts } from '../../redis/scripts.ts'
 import type { LockLabConfig } from '../config.ts'
 import type { Published } from '../messages.ts'
 import { redisIds } from '../participants.ts'
@@ -16,21 +15,18 @@ export class OfficeStore {
   readonly store: LockStore
   readonly #servers: ReadonlyMap<NodeId, RemoteRedis>
 
-  constructor(port: ProcessPort, config: LockLabConfig, scripts: LockScripts) {
+  constructor(port: ProcessPort, config: LockLabConfig) {
     const { masters, ttlMs, waitsForReplica } = config
-    this.#servers = new Map(
-      redisIds(masters).map((id) => [id, new RemoteRedis(port, id, scripts)] as const),
-    )
+    this.#servers = new Map(redisIds(masters).map((id) => [id, new RemoteRedis(port, id)] as const))
     const [redis, ...others] = [...this.#servers.values()] as [RemoteRedis, ...RemoteRedis[]]
     this.store =
       others.length === 0
-        ? new RedisLockStore({ redis, scripts, replicasMin: waitsForReplica ? 1 : 0 })
+        ? new RedisLockStore({ redis, replicasMin: waitsForReplica ? 1 : 0 })
         : new RedlockStore({
             masters: [redis, ...others],
             masterAnswerMs,
             ttlMsMax: ttlMs,
             clock: port,
-            scripts,
           })
   }
 

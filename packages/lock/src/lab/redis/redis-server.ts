@@ -26,7 +26,7 @@ export interface RedisSettings {
 /** What an operator sets on a new master of Redlock: there are no locks from before. */
 const founded: KeyState = {
   key: 'lock:since',
-  content: { type: 'string', text: '0' },
+  text: '0',
   untilMs: null,
 }
 

@@ -7,7 +7,7 @@ import {
   type Reply,
 } from '@lockstep/process'
 import type { RedisConnection } from '../../redis/redis-connection.ts'
-import type { LockScripts } from '../../redis/scripts.ts'
+import { type LockScripts, soundScripts } from '../../redis/scripts.ts'
 import type { Evaled, Published, Subscribed } from '../messages.ts'
 
 /** How long an answer is waited for. */
@@ -17,15 +17,13 @@ const answerMs: Milliseconds = 250
 export class RemoteRedis implements RedisConnection {
   readonly #port: Port
   readonly #server: NodeId
-  readonly #scripts: LockScripts
   #subscription:
     | { readonly channel: string; readonly heard: (text: string) => void; run: number }
     | undefined
 
-  constructor(port: Port, server: NodeId, scripts: LockScripts) {
+  constructor(port: Port, server: NodeId) {
     this.#port = port
     this.#server = server
-    this.#scripts = scripts
   }
 
   async eval(
@@ -33,8 +31,8 @@ export class RemoteRedis implements RedisConnection {
     keys: readonly string[],
     values: readonly string[],
   ): Promise<readonly string[]> {
-    const names = Object.keys(this.#scripts) as (keyof LockScripts)[]
-    const script = names.find((name) => this.#scripts[name] === text)
+    const names = Object.keys(soundScripts) as (keyof LockScripts)[]
+    const script = names.find((name) => soundScripts[name] === text)
     assert(script !== undefined, 'the server has this script')
     const { answer, run } = (await this.#call({ type: 'Eval', script, keys, values })) as Evaled
     const subscription = this.#subscription

@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { LockClaim } from '../../lock-store.ts'
+import type { Holder } from '../../locks.ts'
 import type { RedisConnection } from '../redis-connection.ts'
 import { ScriptRunner, type ScriptRunnerOptions } from '../script-runner.ts'
 
@@ -27,14 +28,14 @@ export class Master {
 
   constructor(options: ScriptRunnerOptions, ttlMsMax: Milliseconds) {
     this.#redis = options.redis
-    this.#scripts = new ScriptRunner(options)
+    this.#scripts = new ScriptRunner(options, 'redlock')
     this.#ttlMsMax = ttlMsMax
   }
 
   /** Asks for the lock, with a token that is not lower than `tokenMin`. */
   async ask(claim: LockClaim, asking: Asking, tokenMin = 0): Promise<Vote> {
-    const values = [claim.holdersMax, codeOf[asking], this.#ttlMsMax, tokenMin]
-    const [said, number, place] = await this.#run('ask', claim, values, ['since'])
+    const values = [codeOf[asking], this.#ttlMsMax, tokenMin]
+    const [said, number, place] = await this.#run('ask', claim, values)
     return said === 'granted'
       ? { is: 'granted', token: Number(number) }
       : { is: 'taken', againMs: Math.max(1, Number(number)), place: Number(place) }
@@ -45,8 +46,8 @@ export class Master {
    * with whether the holder would get the lock now.
    */
   async stepBack(claim: LockClaim, token: number, place: number): Promise<boolean> {
-    const values = [token, place, this.#ttlMsMax]
-    const [isNext] = await this.#run('stepBack', claim, values, ['since'])
+    const values = [place, this.#ttlMsMax, token]
+    const [isNext] = await this.#run('stepBack', claim, values)
     return isNext === '1'
   }
 
@@ -61,18 +62,28 @@ export class Master {
   }
 
   listen(client: string, woken: (holder: string) => void): Promise<void> {
-    return this.#redis.subscribe(this.#scripts.channelOf(client), woken)
+    return this.#scripts.listen(client, woken)
+  }
+
+  /** Resolves with the holder for whom this master votes, or with none. */
+  async holders(resource: string): Promise<readonly Holder[]> {
+    const holder = await this.#counted(() => this.#scripts.holderOf(resource))
+    return holder === undefined ? [] : [holder]
   }
 
   close(): Promise<void> {
     return this.#redis.close()
   }
 
-  async #run(...question: Parameters<ScriptRunner['run']>): Promise<readonly string[]> {
+  #run(...question: Parameters<ScriptRunner['run']>): Promise<readonly string[]> {
+    return this.#counted(() => this.#scripts.run(...question))
+  }
+
+  async #counted<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
     if (this.#open >= openMax) throw new Error(`the master leaves ${openMax} questions open`)
     this.#open++
     try {
-      const answer = await this.#scripts.run(...question)
+      const answer = await ask()
       this.isSilent = false
       return answer
     } finally {

@@ -20,6 +20,7 @@ import {
 import { checkedTtl } from '../../claim.ts'
 import { LockError } from '../../lock-error.ts'
 import type { LockAnswer, LockClaim, LockStore } from '../../lock-store.ts'
+import type { Holder } from '../../locks.ts'
 import type { RedisConnection } from '../redis-connection.ts'
 import type { ScriptRunnerOptions } from '../script-runner.ts'
 import { type Asking, Master, type Vote } from './master.ts'
@@ -106,6 +107,20 @@ export class RedlockStore implements LockStore {
       }
       for (const master of this.#masters) master.listen(client, woken).then(() => ended(), ended)
     })
+  }
+
+  /** No master knows the token that the holder chose. So the token here can be a little higher. */
+  async holderOf(resource: string): Promise<Holder | undefined> {
+    const asked = await this.#ask((master) => master.holders(resource))
+    const votes = asked.flatMap(({ answer = [] }) => answer)
+    for (const { client } of votes) {
+      const tokens = votes.filter((vote) => vote.client === client).map(({ token }) => token)
+      if (tokens.length >= this.#majority)
+        return { client, token: agreedToken(tokens, asked.length).token }
+    }
+    const answers = asked.filter(({ answer }) => answer !== undefined).length
+    if (answers < this.#majority) throw this.#unavailable(answers)
+    return undefined
   }
 
   async close(): Promise<void> {

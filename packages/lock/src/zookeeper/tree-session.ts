@@ -1,0 +1,23 @@
+import type { LockSession } from '../lock-store.ts'
+
+/**
+ * A session with the tree of ZooKeeper, or with that of `@lockstep/zab`.
+ *
+ * A method resolves with `undefined` or false if its node does not exist, or if the session is over. In
+ * the second case it aborts `ended` first. A method that rejects may have done its work or not.
+ */
+export interface TreeSession extends LockSession {
+  /** Creates a permanent node and its parents, unless they exist. */
+  ensure(path: string): Promise<void>
+  /** Creates an ephemeral sequential node. Resolves with its path, which ends in ten more digits. */
+  createEntry(path: string): Promise<string | undefined>
+  children(path: string): Promise<readonly string[] | undefined>
+  /** The transaction that created a node (`czxid`): its epoch times 2^32, plus its counter. */
+  createdBy(path: string): Promise<number | undefined>
+  write(path: string, data: string): Promise<boolean>
+  /** Resolves with the data of a node, and calls `changed` at its next change. */
+  watch(path: string, changed: () => void): Promise<string | undefined>
+  remove(path: string): Promise<boolean>
+  /** Aborts `ended`, and then ends the session. */
+  close(): Promise<void>
+}
