@@ -29,6 +29,9 @@ export interface IncarnationOptions {
     'append' | 'saveSnapshot' | 'compact' | 'writes' | 'durableWrites'
   >
   send(to: NodeId, message: Message, cause: number): void
+  addressOf(client: NodeId): string | undefined
+  /** The process has learnt other addresses of its peers. */
+  locate(addresses: ReadonlyMap<NodeId, string>): void
   /** The process threw. No more steps follow. */
   onFailed(error: HostError): void
 }
@@ -66,6 +69,7 @@ export class Incarnation implements Context {
   #syncedTo = -1
   /** The trace row that caused the current step. */
   #cause = -1
+  #addresses: Process['addresses']
   #flushes = false
   #over = false
 
@@ -172,6 +176,10 @@ export class Incarnation implements Context {
     else if (!this.#over) this.#held.push({ to, message, cause: this.#cause, writes })
   }
 
+  addressOf(client: NodeId): string | undefined {
+    return this.#options.addressOf(client)
+  }
+
   setTimer(name: string, after: Milliseconds): void {
     if (this.#over) return
     if (!this.#tracer.watched) {
@@ -243,6 +251,10 @@ export class Incarnation implements Context {
     this.#flushes = false
     if (!this.#over) this.#guarded(() => this.#process.flush?.())
     this.#cause = -1
+    const { addresses } = this.#process
+    if (addresses === this.#addresses || addresses === undefined || this.#over) return
+    this.#addresses = addresses
+    this.#options.locate(addresses)
   }
 
   #guarded(step: () => void): void {

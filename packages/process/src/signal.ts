@@ -32,6 +32,23 @@ export async function orAborted<T>(waited: Promise<T>, signal: Signal | undefine
   }
 }
 
+/** The result of a promise that never rejects, or `undefined` at once when the signal is aborted. */
+export function unlessAborted<Value>(
+  asked: Promise<Value>,
+  signal: Signal | undefined,
+): Promise<Value | undefined> {
+  if (signal === undefined) return asked
+  if (signal.aborted) return Promise.resolve(undefined)
+  return new Promise((resolve) => {
+    const listener = (): void => resolve(undefined)
+    signal.addEventListener('abort', listener)
+    void asked.then((value) => {
+      signal.removeEventListener('abort', listener)
+      resolve(value)
+    })
+  })
+}
+
 /** Ends waits of this package, like an `AbortController`. Not every platform has one. */
 export class Cancellation implements Signal {
   readonly #listeners = new Set<() => void>()

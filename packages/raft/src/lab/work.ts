@@ -30,6 +30,8 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
    * How many nodes are members at the start; 0 means all. The others start empty, and can be added.
    */
   readonly voters: number
+  /** The votes that the very first leader needs. */
+  readonly foundedBy: 'all' | 'majority'
 }
 
 /**
@@ -146,7 +148,7 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
 
 async function awaitEndOfLeases(
   { scenario, port, record }: ClientSeat<RaftLabConfig, LabOp, LabValue>,
-  client: StoreClient,
+  client: TryStoreClient,
 ): Promise<void> {
   const id = record.invoke({ type: 'leases-end' })
   const until = port.elapsed() + scenario.work.timeoutMs + drawnTtlMsMax

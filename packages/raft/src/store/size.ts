@@ -1,5 +1,5 @@
 import { unreachable } from '@lockstep/process'
-import { textBytes } from '../core/text-bytes.ts'
+import { textBytes } from '@lockstep/process/validation'
 import type { Change, KeyValue } from './key-value.ts'
 import type { Compare, StoreOp, StoreValue, TxnOp, TxnStep, TxnStepResult } from './operation.ts'
 
@@ -10,6 +10,8 @@ export function opBytes(op: StoreOp | TxnStep): number {
       return textBytes(op.key) + textBytes(op.value ?? '')
     case 'cas':
       return textBytes(op.key) + textBytes(op.from ?? '') + textBytes(op.to)
+    case 'increment':
+      return 16 + textBytes(op.key)
     case 'get':
     case 'delete':
       return textBytes(op.key)
@@ -50,6 +52,7 @@ export function valueBytes(value: StoreValue | TxnStepResult): number {
     case 'done':
     case 'deleted':
     case 'swapped':
+    case 'increment':
     case 'compact':
     case 'grant':
     case 'revoke':

@@ -17,7 +17,7 @@ import {
   text,
   textOrNull,
   whole,
-} from '../core/shape.ts'
+} from '@lockstep/process/validation'
 
 /** How deep transactions may be nested, the outermost one included. */
 export const txnDepthMax = 8
@@ -91,6 +91,7 @@ export const operation: Check = oneOfTypes({
   cas: { key: text, from: textOrNull, to: text },
   range: rangeOp,
   txn: txnOf(txnDepthMax),
+  increment: { key: text, by: whole },
   compact: { revision: count },
   grant: { ...lease, ttlMs: whole },
   revoke: lease,
@@ -167,6 +168,7 @@ export const storeValue: Check = oneOfTypes({
   swapped: { swapped: flag },
   range: rangeResult,
   txn: txnResultOf(txnDepthMax),
+  increment: { count: whole },
   compact: { revision: positive },
   grant: { revision: positive, lease: positive, ttlMs: positive },
   revoke: { revision: positive },

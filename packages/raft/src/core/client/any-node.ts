@@ -1,7 +1,7 @@
-import type { Message, Milliseconds, Port } from '@lockstep/process'
-import { type Abort, unlessAborted } from './abort.ts'
-import { Backoff } from './backoff.ts'
-import { inTurn, type KnownNodes } from './known-nodes.ts'
+import { type Message, type Milliseconds, type Port, unlessAborted } from '@lockstep/process'
+import { Backoff, inTurn } from '@lockstep/process/replication'
+import type { Abort } from './abort.ts'
+import type { KnownNodes } from './known-nodes.ts'
 import type { Asking } from './leader-search.ts'
 import type { Answer } from './outcome.ts'
 
@@ -27,7 +27,7 @@ export class AnyNode {
   async ask(request: Message, deadline: Milliseconds, signal?: Abort): Promise<Answer> {
     const { attemptTimeoutMs, backoffMs, obstacles } = this.#asking
     let target = Math.floor(this.#port.random('any node') * this.#nodes.members.length)
-    const backoff = new Backoff(this.#port, backoffMs)
+    const backoff = new Backoff(this.#port, backoffMs, deadline)
     for (let maybe = false; ; maybe = true) {
       const left = deadline - this.#port.elapsed()
       if (!(left > 0) || obstacles.to(signal) !== undefined) return { result: undefined, maybe }

@@ -1,8 +1,15 @@
-import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
+import {
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Port,
+  type Reply,
+  unlessAborted,
+} from '@lockstep/process'
+import { Backoff, inTurn } from '@lockstep/process/replication'
 import type { ClientResult } from '../messages.ts'
-import { type Abort, unlessAborted } from './abort.ts'
-import { Backoff } from './backoff.ts'
-import { inTurn, type KnownNodes } from './known-nodes.ts'
+import type { Abort } from './abort.ts'
+import type { KnownNodes } from './known-nodes.ts'
 import type { Obstacles } from './obstacles.ts'
 import type { Answer } from './outcome.ts'
 
@@ -58,7 +65,7 @@ export class LeaderSearch {
     let hints = 0
     let patience = this.#asking.attemptTimeoutMs
     let result: ClientResult | undefined
-    const backoff = new Backoff(this.#port, this.#asking.backoffMs)
+    const backoff = new Backoff(this.#port, this.#asking.backoffMs, deadline)
     for (;;) {
       const left = deadline - this.#port.elapsed()
       if (!(left > 0) || obstacles.to(signal) !== undefined) return { result, maybe }
@@ -71,6 +78,8 @@ export class LeaderSearch {
       if (reply === undefined && signal?.aborted === true) return { result: undefined, maybe: true }
       result = reply === undefined ? undefined : this.#asking.resultIn(reply)
       if (result?.type === 'not-leader') {
+        if (result.leader !== null && result.address !== undefined)
+          this.#port.locate?.(result.leader, result.address)
         if (hints < hintsMax && this.#follow(result.leader, target)) {
           hints++
           continue
