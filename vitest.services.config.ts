@@ -15,6 +15,8 @@ export default configOf({
       root: dirname(folder),
       include: ['services/**/*.test.ts'],
       testTimeout: 120_000,
+      // Concurrent tests wait for the ends of leases together.
+      maxConcurrency: 8,
     },
   })),
   // These tests mostly wait for servers and processes.

@@ -28,9 +28,9 @@ export function checkedClient(client: string): string {
 }
 
 /** Checks the time to live of a lock. */
-export function checkedTtl(ttlMs: Milliseconds): Milliseconds {
+export function checkedTtl(ttlMs: Milliseconds, option = 'ttlMs'): Milliseconds {
   if (ttlMs >= ttlMsMin && ttlMs <= dayMs) return Math.round(ttlMs)
-  const text = `ttlMs must be from ${ttlMsMin} to ${dayMs}, not ${ttlMs}`
+  const text = `${option} must be from ${ttlMsMin} to ${dayMs}, not ${ttlMs}`
   throw new LockError('invalid-option', text)
 }
 

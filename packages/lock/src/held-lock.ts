@@ -47,7 +47,6 @@ export class HeldLock {
     this.#keeper = keeper
     this.#untilMs = untilMs
     void this.#extendAlways()
-    void this.#watchTime()
     if (session !== undefined) this.#watchSession(session.ended)
   }
 
@@ -96,12 +95,15 @@ export class HeldLock {
     const { ttlMs } = this.#claim
     // A lock that came late has less time left.
     let pauseMs = extendAfter * Math.min(ttlMs, this.#untilMs - this.#keeper.clock.elapsed())
-    while (await this.#slept(pauseMs)) {
+    if (!(await this.#slept(pauseMs))) return
+    // Most locks are released before their first extension, and so need only one timer.
+    void this.#watchTime()
+    do {
       pauseMs = extendAfter * ttlMs
       await this.extend().catch(() => {
         pauseMs = retryAfter * ttlMs
       })
-    }
+    } while (await this.#slept(pauseMs))
   }
 
   /** Notices the end of the lock even if the store does not answer. */

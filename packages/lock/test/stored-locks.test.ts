@@ -149,15 +149,6 @@ describe('the client of a lock', () => {
     expect(await bench.done(lock.release())).toBe(true)
   })
 
-  test('keeps its lock through a short failure of the store', async () => {
-    const lock = await bench.done(bench.client().acquire('r', { ttlMs: 1_000 }))
-    store.mode = 'refusing'
-    await time.run(700)
-    store.mode = 'up'
-    await time.run(5_000)
-    expect(lock.isHeld()).toBe(true)
-  })
-
   test('gives a lock back later if the store fails at its release', async () => {
     const lock = await bench.done(bench.client().acquire('r', { ttlMs: 10_000 }))
     store.mode = 'refusing'

@@ -9,8 +9,10 @@ import {
 import * as v from 'valibot'
 import { LockError } from '../lock-error.ts'
 import type { Lock } from '../locks.ts'
+import { QueueLockStore } from '../queue/queue-lock-store.ts'
 import { StoredLocks } from '../stored-locks.ts'
 import type { LockLabConfig } from './config.ts'
+import { raftSessions, treeSessions } from './ensemble/sessions.ts'
 import type { LabRules } from './flaws.ts'
 import type {
   Book,
@@ -25,7 +27,7 @@ import type {
 import { databaseId } from './participants.ts'
 import { OfficeStore } from './redis/office-store.ts'
 import { book } from './requests.ts'
-import { KeeperStore } from './zookeeper/keeper-store.ts'
+import { type Attempt, Witness } from './witness.ts'
 
 /** A seat that this box office has sold. */
 export interface SoldSeat {
@@ -46,10 +48,13 @@ const shownMax = 3
 
 export class BoxOffice implements Process {
   readonly leavesPromises = true
+  /** The last entry in ZooKeeper whose end has woken this program. */
+  wokenBy: string | undefined
   readonly #context: Context
   readonly #config: LockLabConfig
   readonly #port: ProcessPort
-  readonly #store: OfficeStore | KeeperStore
+  readonly #redis: OfficeStore | undefined
+  readonly #witness: Witness
   readonly #locks: StoredLocks
   /** The locks of the sales under way. */
   readonly #held = new Set<Lock>()
@@ -60,12 +65,11 @@ export class BoxOffice implements Process {
     this.#context = context
     this.#config = config
     this.#port = new ProcessPort(context)
-    this.#store = config.zooKeeper
-      ? new KeeperStore(this.#port, config)
-      : new OfficeStore(this.#port, config)
+    this.#redis = config.store === 'redis' ? new OfficeStore(this.#port, config) : undefined
+    this.#witness = new Witness(this.#redis?.store ?? this.#queues(rules), context)
     this.#locks = new StoredLocks(
       {
-        store: this.#store.store,
+        store: this.#witness,
         clock: this.#port,
         client: `${context.id}.${context.incarnation}`,
       },
@@ -78,13 +82,17 @@ export class BoxOffice implements Process {
     return this.#held
   }
 
+  get attempts(): readonly Attempt[] {
+    return this.#witness.attempts
+  }
+
   start(): void {
     // It keeps nothing: the seats are in the database, and the locks in their servers.
   }
 
   receive(from: NodeId, message: Message): void {
     if (this.#port.received(from, message)) return
-    this.#store.received(from, message)
+    this.#redis?.received(from, message)
     if (v.is(book, message)) void this.#answer(from, message)
   }
 
@@ -99,6 +107,16 @@ export class BoxOffice implements Process {
       waiting: this.#waiting,
       sold: this.#sold,
     }
+  }
+
+  #queues({ watching }: LabRules): QueueLockStore {
+    const { store, ttlMs } = this.#config
+    if (store === 'raft') return new QueueLockStore(raftSessions(this.#port, ttlMs))
+    const woken = (path: string): void => {
+      this.wokenBy = path
+      this.#context.mark('was woken')
+    }
+    return new QueueLockStore(treeSessions(this.#port, ttlMs, watching, woken))
   }
 
   /** Says nothing where nobody knows whether the seat was sold. */

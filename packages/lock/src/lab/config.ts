@@ -13,8 +13,8 @@ export interface LockLabConfig {
    * and keep their locks only in memory.
    */
   readonly masters: number
-  /** Whether ZooKeeper has the locks instead of Redis. */
-  readonly zooKeeper: boolean
+  /** What keeps the locks. ZooKeeper is three servers of `@lockstep/zab`, and Raft three of `@lockstep/raft`. */
+  readonly store: 'redis' | 'zookeeper' | 'raft'
   /** Whether a single Redis copies its locks to a replica. */
   readonly hasReplica: boolean
   /** Whether a box office has a lock only after the replica has it. */
@@ -27,7 +27,7 @@ export const lockLabConfig: LockLabConfig = {
   waitMs: 1_500,
   workMs: 30,
   masters: 1,
-  zooKeeper: false,
+  store: 'redis',
   hasReplica: false,
   waitsForReplica: false,
 }

@@ -1,6 +1,7 @@
 import { failoverExperiments } from './experiments/failover.ts'
 import { fenceExperiments } from './experiments/fences.ts'
-import { keeperExperiments } from './experiments/keeper.ts'
+import { sessionExperiments } from './experiments/sessions.ts'
+import { kindExperiments } from './experiments/kinds.ts'
 import { queueExperiments } from './experiments/queues.ts'
 import { redlockExperiments } from './experiments/redlock.ts'
 import type { LockExperiment } from './experiments/steady.ts'
@@ -11,5 +12,6 @@ export const experiments: readonly LockExperiment[] = [
   ...fenceExperiments,
   ...failoverExperiments,
   ...redlockExperiments,
-  ...keeperExperiments,
+  ...sessionExperiments,
+  ...kindExperiments,
 ]

@@ -2,6 +2,7 @@ import { assert } from '@lockstep/process'
 import type { Flaw } from '@lockstep/sim'
 import { type LockScripts, soundScripts } from '../redis/scripts.ts'
 import { type LockRules, soundLock } from '../rules.ts'
+import { watchHolder, type Watching, watchPredecessor } from './ensemble/sessions.ts'
 import { booking } from './experiments/steady.ts'
 import { type SeatRules, soundSeats } from './seat-database.ts'
 
@@ -10,6 +11,7 @@ export interface LabRules {
   readonly lock: LockRules
   readonly scripts: LockScripts
   readonly seats: SeatRules
+  readonly watching: Watching
   /** Whether Redis answers before its disk has the changes. */
   readonly answersEarly: boolean
 }
@@ -19,6 +21,7 @@ interface LabFlaw extends Flaw {
     readonly lock?: Partial<LockRules>
     readonly scripts?: Partial<LockScripts>
     readonly seats?: Partial<SeatRules>
+    readonly watching?: Watching
     readonly answersEarly?: true
   }
 }
@@ -54,6 +57,18 @@ const twoSales: NonNullable<Flaw['where']> = {
   nodes: 2,
   work: { script: [booking(0, 300, 'n1'), booking(1, 400, 'n2')], timeoutMs: 5_000 },
   healMs: 1_500,
+}
+
+/** n2 and n3 wait while n1 sells. */
+const threeSales: NonNullable<Flaw['where']> = {
+  nodes: 3,
+  config: { workMs: 600 },
+  work: {
+    script: [booking(0, 300, 'n1'), booking(1, 400, 'n2'), booking(2, 500, 'n3')],
+    timeoutMs: 8_000,
+  },
+  faults: [],
+  healMs: 2_000,
 }
 
 /** Rules broken on purpose: those of the locks, of Redis, and of the database that they protect. */
@@ -100,6 +115,32 @@ export const labFlaws: readonly LabFlaw[] = [
     breaks: { lock: { heldUntil: (askedAtMs, _answeredAtMs, ttlMs) => askedAtMs + ttlMs } },
   },
   {
+    name: 'used-after-loss',
+    text: 'A program has no watchdog that looks at the clock. It uses its lock until Redis says that the lock is lost.',
+    where: hurried,
+    breaks: { lock: { heldUntil: (askedAtMs) => askedAtMs + 3_600_000 } },
+  },
+  {
+    name: 'extension-after-expiry',
+    text: 'An extension writes the lock without a look at its holder, like a plain SET. So a late one takes the lock from the next holder.',
+    where: { ...threeSales, faults: [{ at: 380, do: 'pause', node: 'n1', for: 500 }] },
+    breaks: {
+      scripts: { extend: edited(extend, 'if not isHolder then return {0} end', 'holders = {}') },
+    },
+  },
+  {
+    name: 'newest-first',
+    text: 'The program that came last is served first, so others can wait for ever.',
+    where: threeSales,
+    breaks: { scripts: { ask: edited(ask, 'at or #queue + 1', 'at or 1') } },
+  },
+  {
+    name: 'herd',
+    text: 'All programs in ZooKeeper watch the entry of the holder, so each release wakes them all.',
+    where: { ...threeSales, config: { store: 'zookeeper', ttlMs: 1_500, workMs: 400 } },
+    breaks: { watching: watchHolder },
+  },
+  {
     name: 'lock-without-end',
     text: 'A lock has no time to live, so nobody gets the lock of a program that crashed.',
     where: hurried,
@@ -121,7 +162,7 @@ export const labFlaws: readonly LabFlaw[] = [
   },
   {
     name: 'tokens-restart',
-    text: 'Tokens are counted from 1 again after nobody has used the lock for a while.',
+    text: 'Tokens are counted from 1 again whenever nobody holds the lock or waits for it.',
     where: hurried,
     breaks: {
       scripts: {
@@ -157,12 +198,19 @@ export const labFlaws: readonly LabFlaw[] = [
 
 /** The rules with some of them broken. The names are known: the world has checked them. */
 export function rulesWith(broken: readonly string[]): LabRules {
-  const rules = { lock: soundLock, scripts: soundScripts, seats: soundSeats, answersEarly: false }
+  const rules = {
+    lock: soundLock,
+    scripts: soundScripts,
+    seats: soundSeats,
+    watching: watchPredecessor,
+    answersEarly: false,
+  }
   for (const { name, breaks } of labFlaws) {
     if (!broken.includes(name)) continue
     rules.lock = { ...rules.lock, ...breaks.lock }
     rules.scripts = { ...rules.scripts, ...breaks.scripts }
     rules.seats = { ...rules.seats, ...breaks.seats }
+    rules.watching = breaks.watching ?? rules.watching
     rules.answersEarly ||= breaks.answersEarly ?? false
   }
   return rules

@@ -1,30 +1,75 @@
-import type { NodeId } from '@lockstep/process'
-import type { Invariants } from '@lockstep/sim'
+import type { NodeId, Process } from '@lockstep/process'
+import type { Invariants, InvariantViolation } from '@lockstep/sim'
 import { BoxOffice } from './box-office.ts'
+import type { LockLabConfig } from './config.ts'
+import type { Attempt } from './witness.ts'
 
 /**
- * At every moment at most one program believes that it has a lock.
- *
  * Only the simulator can look into all programs at the same moment. Clients see the damage later, and
  * only if the database lets it happen.
  */
-export function oneHolder(): Invariants {
-  const offices = new Map<NodeId, BoxOffice>()
-  return {
-    stepped(process, id) {
-      if (!(process instanceof BoxOffice)) return undefined
-      offices.set(id, process)
-      for (const lock of process.locks) {
-        if (!lock.isHeld()) continue
-        for (const [other, { locks }] of offices) {
-          for (const one of locks) {
-            if (one === lock || one.resource !== lock.resource || !one.isHeld()) continue
-            const text = `${other} and ${id} both believe that they have the lock of ${lock.resource}`
-            return { invariant: 'one holder', text }
-          }
+export class LockInvariants implements Invariants {
+  readonly #isFair: boolean
+  readonly #offices = new Map<NodeId, BoxOffice>()
+  /** Who stood in the queue when an attempt began. */
+  readonly #ahead = new WeakMap<Attempt, readonly (readonly [NodeId, Attempt])[]>()
+  /** Whom the end of each entry has woken. */
+  readonly #woken = new Map<string, NodeId>()
+
+  constructor({ store, masters, hasReplica }: LockLabConfig) {
+    // Redlock and a replica can forget a place, so they promise the order only while nothing fails.
+    this.#isFair = store !== 'redis' || (masters === 1 && !hasReplica)
+  }
+
+  stepped(process: Process, id: NodeId): InvariantViolation | undefined {
+    if (!(process instanceof BoxOffice)) return undefined
+    this.#offices.set(id, process)
+    return this.#oneHolder(process, id) ?? this.#fairness(process, id) ?? this.#noHerd(process, id)
+  }
+
+  /** At every moment at most one program believes that it has a lock. */
+  #oneHolder(office: BoxOffice, id: NodeId): InvariantViolation | undefined {
+    for (const lock of office.locks) {
+      if (!lock.isHeld()) continue
+      for (const [other, { locks }] of this.#offices) {
+        for (const one of locks) {
+          if (one === lock || one.resource !== lock.resource || !one.isHeld()) continue
+          const text = `${other} and ${id} both believe that they have the lock of ${lock.resource}`
+          return { invariant: 'one holder', text }
         }
       }
-      return undefined
-    },
+    }
+    return undefined
+  }
+
+  /** Nobody gets a lock while somebody still waits who stood in the queue before. */
+  #fairness(office: BoxOffice, id: NodeId): InvariantViolation | undefined {
+    if (!this.#isFair) return undefined
+    for (const attempt of office.attempts) {
+      const ahead = this.#ahead.get(attempt) ?? this.#queueOf(attempt.resource)
+      this.#ahead.set(attempt, ahead)
+      const [overtaken] = ahead.find(([, other]) => attempt.isGranted && other.hasPlace()) ?? []
+      if (overtaken === undefined) continue
+      const text = `${id} got the lock of ${attempt.resource} before ${overtaken}, which has waited for longer`
+      return { invariant: 'fairness', text }
+    }
+    return undefined
+  }
+
+  /** The end of an entry in ZooKeeper wakes at most one program. */
+  #noHerd({ wokenBy }: BoxOffice, id: NodeId): InvariantViolation | undefined {
+    if (wokenBy === undefined) return undefined
+    const first = this.#woken.get(wokenBy) ?? id
+    this.#woken.set(wokenBy, first)
+    if (first === id) return undefined
+    return { invariant: 'no herd', text: `One release woke both ${first} and ${id}` }
+  }
+
+  #queueOf(resource: string): readonly (readonly [NodeId, Attempt])[] {
+    return [...this.#offices].flatMap(([id, { attempts }]) =>
+      attempts
+        .filter((one) => one.resource === resource && one.hasPlace())
+        .map((one) => [id, one] as const),
+    )
   }
 }

@@ -9,11 +9,12 @@ import {
 } from '@lockstep/sim'
 import { BoxOffice } from './box-office.ts'
 import { type LockLabConfig, lockLabConfig } from './config.ts'
+import { raftMember, treeMember } from './ensemble/members.ts'
 import { experiments } from './experiments.ts'
-import { labFlaws, rulesWith } from './flaws.ts'
-import { oneHolder } from './invariants.ts'
+import { labFlaws, type LabRules, rulesWith } from './flaws.ts'
+import { LockInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
-import { databaseId, keeperId, redisIds, replicaId } from './participants.ts'
+import { databaseId, memberIds, redisIds, replicaId } from './participants.ts'
 import type { KeyState } from './redis/redis-data.ts'
 import { RedisReplica } from './redis/redis-replica.ts'
 import { RedisServer } from './redis/redis-server.ts'
@@ -34,8 +35,6 @@ import {
   parseOperation,
   runClient,
 } from './work.ts'
-import type { KeeperState, Transaction } from './zookeeper/keeper-data.ts'
-import { KeeperServer } from './zookeeper/keeper-server.ts'
 
 type RedisContext = Context<never, readonly KeyState[], readonly KeyState[]>
 
@@ -43,18 +42,29 @@ type RedisContext = Context<never, readonly KeyState[], readonly KeyState[]>
 const hasty = (context: RedisContext): RedisContext =>
   brokenContext(context, { sendOnceSynced: (to, message) => context.send(to, message) })
 
-/** Box offices, the servers that have their locks, and the database that the locks protect. */
-function servers(scenario: ResolvedScenario<LockLabConfig, LockOp>): readonly ServerDefinition[] {
-  const { nodes, config, flaws } = scenario
-  const rules = rulesWith(flaws)
+/** The servers that have the locks. */
+function lockServers(config: LockLabConfig, rules: LabRules): readonly ServerDefinition[] {
+  if (config.store !== 'redis') {
+    const build = (config.store === 'raft' ? raftMember : treeMember)(Math.floor(config.ttlMs))
+    return memberIds(config.store).map((id) => ({ id, is: 'service', build }))
+  }
   const redis: Build<never, readonly KeyState[], readonly KeyState[]> = (context) =>
     new RedisServer(rules.answersEarly ? hasty(context) : context, {
       scripts: rules.scripts,
       isDurable: config.masters === 1,
       replica: config.hasReplica ? replicaId : undefined,
     })
-  const keeper: Build<never, Transaction, KeeperState> = (context) => new KeeperServer(context)
   const replica: typeof redis = (context) => new RedisReplica(context)
+  return [
+    ...redisIds(config.masters).map((id) => ({ id, is: 'service', build: redis }) as const),
+    ...(config.hasReplica ? [{ id: replicaId, is: 'service', build: replica } as const] : []),
+  ]
+}
+
+/** Box offices, the servers that have their locks, and the database that the locks protect. */
+function servers(scenario: ResolvedScenario<LockLabConfig, LockOp>): readonly ServerDefinition[] {
+  const { nodes, config, flaws } = scenario
+  const rules = rulesWith(flaws)
   const database: Build<never, SeatRow, readonly SeatRow[]> = (context) =>
     new SeatDatabase(context, rules.seats)
   return [
@@ -62,10 +72,7 @@ function servers(scenario: ResolvedScenario<LockLabConfig, LockOp>): readonly Se
       id,
       build: (context: Context) => new BoxOffice(context, config, rules),
     })),
-    ...(config.zooKeeper
-      ? [{ id: keeperId, is: 'service', build: keeper } as const]
-      : redisIds(config.masters).map((id) => ({ id, is: 'service', build: redis }) as const)),
-    ...(config.hasReplica ? [{ id: replicaId, is: 'service', build: replica } as const] : []),
+    ...lockServers(config, rules),
     { id: databaseId, is: 'service', build: database },
   ]
 }
@@ -79,7 +86,7 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
   op: operationSchema,
   disk: { loseAll: 0.5 },
   scenario: {
-    work: { clients: 4, operations: 60, thinkMs: 100, timeoutMs: 3_000 },
+    work: { clients: 4, operations: 40, thinkMs: 100, timeoutMs: 3_000 },
     // Without jumps of clocks: Redis lets a lock end too early when its clock jumps ahead.
     faults: {
       everyMs: 200,
@@ -99,7 +106,14 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
     quietMs: 1_500,
   },
   flaws: labFlaws.map(({ name, text, where = {} }) => ({ name, text, where })),
-  marks: ['has the lock', 'lost the lock', 'refused an old token'],
+  marks: [
+    'waits for the lock',
+    'was woken',
+    'has the lock',
+    'extended the lock',
+    'lost the lock',
+    'refused an old token',
+  ],
   messagesPerOperationMax: 20,
   settings,
   knobs,
@@ -107,7 +121,7 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
   finalReads,
   servers,
   client: runClient,
-  invariants: oneHolder,
+  invariants: ({ config }) => new LockInvariants(config),
   judges,
   experiments,
   words,

@@ -1,8 +1,9 @@
+import type { Message } from '@lockstep/process'
+import { ensembleText } from './ensemble/message-texts.ts'
 import type { Eval, LabMessage } from './messages.ts'
 import { resourceOf } from './redis/shown-locks.ts'
 import { tokenNumber } from './tokens.ts'
 import { grantedToken } from './views.ts'
-import type { Kept } from './zookeeper/messages.ts'
 
 type Texts = {
   readonly [Type in LabMessage['type']]: (m: Extract<LabMessage, { type: Type }>) => string
@@ -24,7 +25,12 @@ const texts: Texts = {
   },
   Subscribe: () => 'a request for a call when the lock is free',
   Subscribed: () => 'the promise of a call',
-  Published: () => 'a call that the lock is free',
+  Published: ({ text }) => {
+    const [, token] = text.split(' ')
+    return token === undefined
+      ? 'a call that the lock is free'
+      : `the lock with token ${tokenNumber(Number(token))}`
+  },
   Wait: () => 'a question whether the replica has the lock',
   Waited: () => 'the answer that the replica has the lock',
   Copy: () => 'a copy of its locks',
@@ -35,30 +41,13 @@ const texts: Texts = {
   Sold: (m) => `the answer that ${m.sold} seats are sold`,
   Written: () => 'the answer that the sale is saved',
   TokenRefused: () => 'the answer that its token is too old',
-  Connect: () => 'a request for a session',
-  Heartbeat: () => 'a sign of life',
-  Enter: (m) => `a new entry for the queue of the ${m.queue}`,
-  Look: (m) => `a question who stands in the queue of the ${m.queue}`,
-  Mark: () => 'a mark for its entry',
-  Watch: () => 'a request for a call when an entry is gone',
-  Leave: () => 'the removal of its entry',
-  Kept: ({ result }) => resultText(result),
-  Changed: () => 'a call that the entry is gone',
 }
 
 /** What a message brings, such as 'the lock with token 312'. */
-export function messageText(m: LabMessage): string {
+export function messageText(m: Message): string {
   // The function stands under the type of this message.
-  const text = texts[m.type] as (message: LabMessage) => string
-  return text(m)
-}
-
-function resultText(result: Kept['result']): string {
-  if (result === null) return 'the answer that the connection was lost'
-  if (!result.isThere) return 'the answer that this is gone'
-  if (result.session !== undefined) return 'a session'
-  const { entries } = result
-  return entries === undefined ? 'the answer that this is done' : `a queue of ${entries.length}`
+  const text = texts[m.type as LabMessage['type']] as ((message: Message) => string) | undefined
+  return text?.(m) ?? ensembleText(m) ?? 'a message that keeps the servers in agreement'
 }
 
 function scriptText({ script, keys }: Eval): string {

@@ -1,6 +1,5 @@
 import type { Message } from '@lockstep/process'
 import type { LockScripts } from '../redis/scripts.ts'
-import type { Changed, KeeperRequest, Kept } from './zookeeper/messages.ts'
 import type { KeyState } from './redis/redis-data.ts'
 
 /** What people can book seats for. Each show has a lock of its own. */
@@ -69,7 +68,7 @@ export type TokenRefused = Answer<'TokenRefused', { highest: number }>
 export type Booked = Answer<'Booked', { seat: number; token: number }>
 export type NotBooked = Answer<'NotBooked', { why: Refusal }>
 
-/** Every message of the lab. */
+/** Every message of the lab, beside those of ZAB and Raft. */
 export type LabMessage =
   | Book
   | Booked
@@ -88,6 +87,3 @@ export type LabMessage =
   | Sold
   | Written
   | TokenRefused
-  | KeeperRequest
-  | Kept
-  | Changed

@@ -3,8 +3,10 @@ import type { NodeId } from '@lockstep/process'
 /** The database whose seats the locks protect. */
 export const databaseId: NodeId = 'db'
 
-/** ZooKeeper. One process stands for its cluster. */
-export const keeperId: NodeId = 'zk'
+/** The servers of ZooKeeper, or those of the store of Raft. */
+export function memberIds(store: 'zookeeper' | 'raft'): readonly NodeId[] {
+  return store === 'zookeeper' ? ['z1', 'z2', 'z3'] : ['s1', 's2', 's3']
+}
 
 /** The copy of a single Redis. */
 export const replicaId: NodeId = 'replica'

@@ -12,7 +12,7 @@ export const configSchema: v.GenericSchema = v.partial(
     waitMs: span(0),
     workMs: span(0),
     masters: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(5)),
-    zooKeeper: v.boolean(),
+    store: v.picklist(['redis', 'zookeeper', 'raft']),
     hasReplica: v.boolean(),
     waitsForReplica: v.boolean(),
   } satisfies Readonly<Record<keyof LockLabConfig, unknown>>),

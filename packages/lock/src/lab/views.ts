@@ -1,15 +1,16 @@
 import type { Message, TraceEvent } from '@lockstep/process'
 import { type BoardRow, commonSentence, type Glyph, type Legend, type Summary } from '@lockstep/sim'
 import type { BoxOfficeView } from './box-office.ts'
+import type { MemberView } from './ensemble/members.ts'
+import { callText, ensembleText } from './ensemble/message-texts.ts'
 import type { Evaled, LabMessage } from './messages.ts'
 import type { RedisView } from './redis/redis-server.ts'
 import type { ShownLock } from './redis/shown-locks.ts'
 import type { SeatView } from './seat-database.ts'
 import { tokenNumber } from './tokens.ts'
-import type { KeeperView } from './zookeeper/keeper-server.ts'
 
 /** What the processes of this lab tell people of themselves. */
-type View = BoxOfficeView | RedisView | KeeperView | SeatView
+type View = BoxOfficeView | RedisView | MemberView | SeatView
 
 /** What the pictures of this lab mean. */
 export const legend: Legend = {
@@ -22,7 +23,8 @@ export const legend: Legend = {
   glyphs: {
     chevron: 'request or answer of a client',
     triangle: 'question about a lock, or its answer',
-    dot: 'call to the next one in the queue',
+    dot: 'message between the servers of ZooKeeper or Raft',
+    disc: 'call to the next one in the queue',
     diamond: 'copy of the locks for a replica, or its answer',
     square: 'question to the database, or its answer',
   },
@@ -40,14 +42,6 @@ export function glyph(message: Message): Glyph {
     case 'Eval':
     case 'Subscribe':
     case 'Subscribed':
-    case 'Connect':
-    case 'Heartbeat':
-    case 'Enter':
-    case 'Look':
-    case 'Mark':
-    case 'Watch':
-    case 'Leave':
-    case 'Kept':
     case 'Wait':
     case 'Waited':
       return { shape: 'triangle', epoch: undefined }
@@ -57,8 +51,7 @@ export function glyph(message: Message): Glyph {
     case 'Copied':
       return { shape: 'diamond', epoch: undefined }
     case 'Published':
-    case 'Changed':
-      return { shape: 'dot', epoch: undefined }
+      return { shape: 'disc', epoch: undefined }
     case 'Read':
     case 'Write':
       return { shape: 'square', epoch: tokenNumber(m.token) }
@@ -66,8 +59,11 @@ export function glyph(message: Message): Glyph {
     case 'Written':
     case 'TokenRefused':
       return { shape: 'square', epoch: undefined }
-    default:
-      return { shape: 'disc', epoch: undefined }
+    default: {
+      const text = ensembleText(message)
+      if (text === undefined) return { shape: 'dot', epoch: undefined }
+      return { shape: text === callText ? 'disc' : 'triangle', epoch: undefined }
+    }
   }
 }
 
@@ -89,11 +85,11 @@ export function summary(view: unknown): Summary {
       const role = one.waiting > 0 ? 'waiting' : 'idle'
       return { shape: 'small-circle', role, epoch: 0, note: '' }
     }
-    case 'redis':
-    case 'zookeeper': {
+    case 'member':
+      return { shape: 'drum', role: one.of, epoch: 0, note: one.isLeader ? 'leader' : '' }
+    case 'redis': {
       const held = one.locks.filter(({ holders }) => holders.length > 0).length
-      const role = one.is === 'redis' ? 'Redis' : 'ZooKeeper'
-      return { shape: 'drum', role, epoch: 0, note: `${held} locked` }
+      return { shape: 'drum', role: 'Redis', epoch: 0, note: `${held} locked` }
     }
     case 'database': {
       const sold = one.rows.reduce((sum, row) => sum + row.sold, 0)
@@ -115,7 +111,7 @@ export function board(view: unknown): readonly BoardRow[] {
         cells: [tokenCell('', token, 'the token with which this seat was sold')],
       }))
     case 'redis':
-    case 'zookeeper':
+    case 'member':
       return one.locks.map(lockRow)
     case 'database':
       return one.rows.map(({ show, sold, highest }) => ({
@@ -152,16 +148,20 @@ export function sentence(event: TraceEvent): string | undefined {
   const { kind, node, name, data } = event
   if (kind !== 'mark') return commonSentence(event)
   const {
-    show,
-    token,
+    show = '',
+    token = 0,
     highest = 0,
-  } = data as {
-    readonly show: string
-    readonly token: number
-    readonly highest?: number
-  }
+  } = (data ?? {}) as { readonly show?: string; readonly token?: number; readonly highest?: number }
   const number = tokenNumber(token)
-  if (name === 'has the lock') return `${node} has the lock of the ${show}, with token ${number}`
-  if (name === 'lost the lock') return `${node} lost the lock of the ${show} with token ${number}`
-  return `${node} refused token ${number} for the ${show}, because it knows token ${tokenNumber(highest)}`
+  const texts: Readonly<Record<string, string>> = {
+    'waits for the lock': `waits for the lock of the ${show}`,
+    'was woken': 'hears that the watched entry is gone',
+    'has the lock': `has the lock of the ${show}, with token ${number}`,
+    'extended the lock': `has extended the lock of the ${show}`,
+    'lost the lock': `lost the lock of the ${show} with token ${number}`,
+    'refused an old token': `refused token ${number} for the ${show}, because it knows token ${tokenNumber(highest)}`,
+    // The labs of ZAB and Raft tell all other marks of their servers.
+    'became leader': 'now leads the servers',
+  }
+  return texts[name] === undefined ? undefined : `${node} ${texts[name]}`
 }

@@ -2,22 +2,34 @@ import type { Words } from '@lockstep/sim'
 import { failover } from './words/en/failover.ts'
 import { fences } from './words/en/fences.ts'
 import { glossary } from './words/en/glossary.ts'
-import { keeper } from './words/en/keeper.ts'
+import { sessions } from './words/en/sessions.ts'
+import { kinds } from './words/en/kinds.ts'
 import { queues } from './words/en/queues.ts'
 import { redlock } from './words/en/redlock.ts'
 import { failover as failoverZh } from './words/zh/failover.ts'
 import { fences as fencesZh } from './words/zh/fences.ts'
 import { glossary as glossaryZh } from './words/zh/glossary.ts'
-import { keeper as keeperZh } from './words/zh/keeper.ts'
+import { sessions as sessionsZh } from './words/zh/sessions.ts'
+import { kinds as kindsZh } from './words/zh/kinds.ts'
 import { phrases } from './words/zh/phrases.ts'
 import { queues as queuesZh } from './words/zh/queues.ts'
 import { redlock as redlockZh } from './words/zh/redlock.ts'
 
 /** What the lab says to people. */
 export const words: Words = {
-  en: { experiments: { ...queues, ...fences, ...failover, ...redlock, ...keeper }, glossary },
+  en: {
+    experiments: { ...queues, ...fences, ...failover, ...redlock, ...sessions, ...kinds },
+    glossary,
+  },
   zh: {
-    experiments: { ...queuesZh, ...fencesZh, ...failoverZh, ...redlockZh, ...keeperZh },
+    experiments: {
+      ...queuesZh,
+      ...fencesZh,
+      ...failoverZh,
+      ...redlockZh,
+      ...sessionsZh,
+      ...kindsZh,
+    },
     glossary: glossaryZh,
     phrases,
   },

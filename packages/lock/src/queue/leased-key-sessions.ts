@@ -1,6 +1,6 @@
-import { LockError } from '../lock-error.ts'
 import type { Milliseconds } from '@lockstep/process'
-import type { LeasedKeys } from './leased-keys.ts'
+import { checkedTtl } from '../claim.ts'
+import type { LeasedKey, LeasedKeys } from './leased-keys.ts'
 import { entryNameOf, entryOf, nameOf } from './names.ts'
 import type { OpenQueueSession, QueueEntry, QueueSession } from './queue-session.ts'
 
@@ -9,13 +9,11 @@ export interface LeaseSettings {
   /** The beginning of every key. `lockstep/locks` by default. */
   readonly prefix?: string
   /**
-   * All locks are free again after this time if their client falls silent. From 1 s to a day; 10 s by
+   * All locks are free again after this time if their client falls silent. From 100 ms to a day; 10 s by
    * default. The store can make it longer.
    */
   readonly sessionMs?: Milliseconds
 }
-
-const dayMs: Milliseconds = 24 * 3600 * 1000
 
 /**
  * Opens sessions that are leases. One lease serves all locks of a client. It lasts while somebody
@@ -25,14 +23,18 @@ export function leasedKeySessions<Lease>(
   keys: LeasedKeys<Lease>,
   { prefix = 'lockstep/locks', sessionMs = 10_000 }: LeaseSettings,
 ): OpenQueueSession {
-  if (!(sessionMs >= 1_000 && sessionMs <= dayMs)) {
-    const text = `sessionMs must be from 1000 to ${dayMs}, not ${sessionMs}`
-    throw new LockError('invalid-option', text)
-  }
+  const askedMs = checkedTtl(sessionMs, 'sessionMs')
   return async () => {
-    const { lease, ttlMs } = await keys.grant(sessionMs)
+    const { lease, ttlMs } = await keys.grant(askedMs)
     return new LeaseSession(keys, lease, ttlMs, prefix)
   }
+}
+
+/** The queue that the keys with one beginning make, the oldest entry first. */
+export function queueOfKeys(start: string, keys: readonly LeasedKey[]): readonly QueueEntry[] {
+  return keys
+    .toSorted((a, b) => a.createRevision - b.createRevision)
+    .map(({ key }) => entryOf(key.slice(start.length), key))
 }
 
 /** A lease whose keys are the entries of queues. */
@@ -65,10 +67,7 @@ class LeaseSession<Lease> implements QueueSession {
 
   async entries(queue: string): Promise<readonly QueueEntry[]> {
     const start = this.#startOf(queue)
-    const keys = await this.#keys.list(start)
-    return keys
-      .toSorted((a, b) => a.createRevision - b.createRevision)
-      .map(({ key }) => entryOf(key.slice(start.length), key))
+    return queueOfKeys(start, await this.#keys.list(start))
   }
 
   async tokenOf({ id }: QueueEntry): Promise<number | undefined> {

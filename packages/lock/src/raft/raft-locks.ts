@@ -56,7 +56,8 @@ export function raftLocks({ raft, ...options }: RaftLocksOptions): Locks {
   return new StoredLocks({ ...options, store })
 }
 
-function raftKeys(raft: RaftStore): LeasedKeys<number> {
+/** The keys and leases of a store. */
+export function raftKeys(raft: RaftStore): LeasedKeys<number> {
   return {
     grant: async (ttlMs) => valueOf(await raft.grant(ttlMs)),
     keepAlive: async (lease) => valueOf(await raft.keepAlive(lease)) > 0,

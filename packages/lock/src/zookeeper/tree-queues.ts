@@ -87,8 +87,8 @@ class TreeQueues implements QueueSession {
     if (!(await this.#tree.write(id, text))) throw new Error(`the node ${id} is gone`)
   }
 
-  watch({ id }: QueueEntry, changed: () => void): Promise<string | undefined> {
-    return this.#tree.watch(id, changed)
+  watch({ id }: QueueEntry, changed: () => void, signal: AbortSignal): Promise<string | undefined> {
+    return this.#tree.watch(id, changed, signal)
   }
 
   remove({ id }: QueueEntry): Promise<boolean> {
@@ -105,7 +105,7 @@ class TreeQueues implements QueueSession {
 }
 
 /** The queue that the children of a node make, the oldest entry first. */
-function queueBelow(parent: string, names: readonly string[]): readonly QueueEntry[] {
+export function queueBelow(parent: string, names: readonly string[]): readonly QueueEntry[] {
   return names
     .filter((name) => Number.isInteger(numberOf(name)))
     .toSorted((a, b) => numberOf(a) - numberOf(b))

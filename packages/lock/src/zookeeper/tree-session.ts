@@ -15,8 +15,8 @@ export interface TreeSession extends LockSession {
   /** The transaction that created a node (`czxid`): its epoch times 2^32, plus its counter. */
   createdBy(path: string): Promise<number | undefined>
   write(path: string, data: string): Promise<boolean>
-  /** Resolves with the data of a node, and calls `changed` at its next change. */
-  watch(path: string, changed: () => void): Promise<string | undefined>
+  /** Resolves with the data of a node, and calls `changed` at its next change. The signal may end the watch. */
+  watch(path: string, changed: () => void, signal: AbortSignal): Promise<string | undefined>
   remove(path: string): Promise<boolean>
   /** Aborts `ended`, and then ends the session. */
   close(): Promise<void>

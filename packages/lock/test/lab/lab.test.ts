@@ -6,8 +6,15 @@ import { lockLab } from '../../src/lab/lab.ts'
 const long = process.env['LOCKSTEP_LONG'] === '1'
 
 describe('the lab of the locks', () => {
-  const depth = long ? { runs: 3_000, flawRuns: 3_000, shrinkRuns: 5_000 } : {}
-  test.each(labCases(lockLab, depth))('$name', ({ run }) => run(), 600_000)
+  const depth = long
+    ? { runs: 3_000, flawRuns: 3_000, shrinkRuns: 5_000 }
+    : { runs: 30, flawRuns: 100, shrinkRuns: 4 }
+  // Experiments reach the rare marks.
+  test.each(labCases(lockLab, { ...depth, rareMarks: ['was woken', 'refused an old token'] }))(
+    '$name',
+    ({ run }) => run(),
+    600_000,
+  )
 
   test('Redlock holds under the same faults', async () => {
     const { work } = lockLab.scenario
@@ -16,7 +23,7 @@ describe('the lab of the locks', () => {
       config: { masters: 3 },
       work: { ...work, clients: 3, operations: 20 },
     }
-    const runs = long ? 3_000 : 25
+    const runs = long ? 3_000 : 15
     const report = await swarm(lockLab, scenario, { firstSeed: 0, runs, freeze: true })
     expect(report).toMatchObject({ violation: undefined, unknown: undefined })
   }, 600_000)

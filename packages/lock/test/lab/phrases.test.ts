@@ -10,7 +10,7 @@ const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])
 
 /** Names, and what people type in every language. */
 const kept =
-  /\b(?:Redis|Redlock|ZooKeeper|zk|replica|DEL|book|opera\|ballet|opera n1|NODE|redis|db|final|you|[a-z]\d+(?:\.\d+)?)\b/g
+  /\b(?:Redis|Redlock|ZooKeeper|Raft|SET|replica|DEL|book|opera\|ballet|opera n1|NODE|redis|db|final|you|[a-z]\d+(?:\.\d+)?)\b/g
 
 /** The texts in which English is left after the translation. */
 function english(texts: Iterable<string>): readonly string[] {
@@ -50,7 +50,7 @@ async function saidIn(scenario: Scenario<LockLabConfig, LockOp>): Promise<readon
 test('the legend and the broken rules are Chinese', () => {
   const { epoch, shapes, glyphs } = views.legend
   const pictures = [lockLab.title, epoch, ...Object.values(shapes), ...Object.values(glyphs)]
-  const rules = ['exclusion', 'order of tokens', 'one holder']
+  const rules = ['exclusion', 'order of tokens', 'one holder', 'fairness', 'no herd']
   expect(english([...pictures, ...rules, ...flaws.map(({ text }) => text)])).toEqual([])
 })
 

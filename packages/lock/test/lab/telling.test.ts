@@ -12,7 +12,7 @@ async function told(id: string): Promise<readonly string[]> {
 test('a step says what arrived and what followed', async () => {
   const steps = await told('lock-pause-fenced')
   expect(steps).toContain(
-    'n2 gets the answer that the lock is taken from redis. n2 sends redis a request for a call when the lock is free.',
+    'n2 gets the answer that the lock is taken from redis. n2 waits for the lock of the opera. n2 sends redis a request for a call when the lock is free.',
   )
   expect(steps).toContain(
     'db gets the sale of seat 1, with token 310 from n1. db refused token 310 for the opera, because it knows token 723. db sends n1 the answer that its token is too old.',

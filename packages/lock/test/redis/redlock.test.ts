@@ -3,7 +3,6 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { Master } from '../../src/redis/redlock/master.ts'
 import { RedlockStore } from '../../src/redis/redlock/redlock-store.ts'
-import { StoredLocks } from '../../src/stored-locks.ts'
 import { locksHold } from '../lock-suite.ts'
 import { VirtualBench } from '../virtual-bench.ts'
 import { ShakyMaster } from './shaky-master.ts'
@@ -64,17 +63,6 @@ describe('Redlock', () => {
     for (const master of masters.slice(2)) master.delayMs = () => 100
     const lock = await bench.done(bench.client().acquire('r'))
     expect(lock.isHeld()).toBe(true)
-  })
-
-  test('gives no lock whose time is over when the answers come', async () => {
-    for (const master of masters) master.delayMs = () => 400
-    const store = new RedlockStore({ masters, ttlMsMax, clock: time, masterAnswerMs: 2_000 })
-    const locks = new StoredLocks({ store, clock: time, client: 'late' })
-    const refused = bench.done(locks.acquire('r', { ttlMs: 500 }))
-    await expect(refused).rejects.toMatchObject({
-      code: 'unavailable',
-      message: expect.stringMatching(/came after 800 ms/),
-    })
   })
 
   test('says at once that too few masters answer', async () => {

@@ -47,6 +47,19 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
       expect(Number(await command('PTTL', 'lock:{r}'))).toBeGreaterThan(0)
     })
 
+    test('work for a user who may not publish or subscribe', async () => {
+      const { command } = await connections.open(server.url)
+      await command('ACL', 'SETUSER', 'mute', 'on', 'nopass', '~*', '+@all', '-@pubsub')
+      const url = server.url.replace('//', '//mute:any@')
+      const mute = new RealBench(() => new RedisLockStore({ redis: connections.redis(url) }))
+      const first = await mute.client().acquire('mute')
+      const waiting = mute.client().acquire('mute', { waitMs: 60_000 })
+      await mute.pass(50)
+      expect(await first.release()).toBe(true)
+      expect(await (await waiting).release()).toBe(true)
+      await mute.close()
+    })
+
     test('have higher tokens after Redis has lost its data', async () => {
       const { command } = await connections.open(server.url)
       const before = await bench.client().acquire('lost')
@@ -57,7 +70,7 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
       expect(await before.release()).toBe(false)
     })
 
-    test('are in the database that the client has chosen', async () => {
+    test('are in the database that the client has chosen (@sesamecare-oss/redlock takes database 0)', async () => {
       const { redis, command } = await connections.open(`${server.url}/3`)
       const store = new RedisLockStore({ redis })
       await store.ask({ resource: 'third', holder: 'a/1', ttlMs: 60_000, holdersMax: 1 }, false)

@@ -11,7 +11,7 @@ export interface Side {
   readonly card: ExperimentCard
 }
 
-const sidesMax = 2
+const sidesMax = 3
 
 /**
  * The runs that are worth a look beside the present one: what its experiment names, or the same run

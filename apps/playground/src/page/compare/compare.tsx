@@ -11,7 +11,7 @@ import { texts } from '../texts.ts'
 import { costAt } from './cost.ts'
 import { type Side, sidesOf } from '../app/sides.ts'
 
-/** Two or three runs side by side, at the same moment, with what each has cost so far. */
+/** Two to four runs side by side, at the same moment, with what each has cost so far. */
 export function Compare(): JSX.Element {
   const app = useApp()
   const sides = createMemo(() => sidesOf(app.model), [], { equals: isSame })

@@ -3,10 +3,11 @@ import { booking, type LockExperiment, steady } from './steady.ts'
 const turns: LockExperiment = {
   id: 'lock-turns',
   minutes: 3,
+  compare: ['lock-unfair'],
   steps: [
     { id: 'start', look: ['db'] },
     { id: 'first', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
-    { id: 'queue', when: 'nodes.n3.role == "waiting"', look: ['redis', 'logs'] },
+    { id: 'queue', when: { mark: 'waits for the lock', node: 'n3' }, look: ['redis', 'logs'] },
     {
       id: 'call',
       when: { kind: 'send', node: 'redis', name: 'Published', as: 'redis' },
@@ -21,12 +22,32 @@ const turns: LockExperiment = {
     ...steady,
     nodes: 3,
     work: {
-      script: [booking(0, 300, 'n1'), booking(1, 320, 'n2'), booking(2, 340, 'n3')],
+      script: [booking(0, 300, 'n1'), booking(1, 320, 'n2'), booking(2, 360, 'n3')],
       timeoutMs: 2_000,
     },
     faults: [],
   },
   expect: { is: 'holds' },
+}
+
+const unfair: LockExperiment = {
+  id: 'lock-unfair',
+  minutes: 2,
+  after: ['lock-turns'],
+  compare: ['lock-turns'],
+  steps: [
+    { id: 'early', when: { mark: 'waits for the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    {
+      id: 'late',
+      when: { mark: 'waits for the lock', node: 'n3' },
+      look: ['n3', 'logs'],
+      ask: { choices: ['n2', 'n3'], right: 'n3' },
+    },
+    { id: 'served', when: { mark: 'has the lock', node: 'n3' }, look: ['n2', 'n3'] },
+    { id: 'verdict', look: ['verdict'] },
+  ],
+  scenario: { ...turns.scenario, flaws: ['newest-first'] },
+  expect: { is: 'violated', by: 'fairness' },
 }
 
 const crash: LockExperiment = {
@@ -52,5 +73,32 @@ const crash: LockExperiment = {
   expect: { is: 'holds' },
 }
 
+const watchdog: LockExperiment = {
+  id: 'lock-watchdog',
+  minutes: 3,
+  after: ['lock-holder-crashes'],
+  steps: [
+    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
+    { id: 'extend', when: { mark: 'extended the lock', node: 'n1' }, look: ['n1', 'redis'] },
+    {
+      id: 'block',
+      when: { kind: 'pause', node: 'n1' },
+      look: ['n1'],
+      ask: { choices: ['yes', 'no'], right: 'no' },
+    },
+    { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'lost', when: { mark: 'lost the lock', node: 'n1' }, look: ['n1'] },
+    { id: 'break', look: ['verdict'], ask: { task: { violated: 'one holder' } } },
+  ],
+  scenario: {
+    ...steady,
+    config: { workMs: 1_200 },
+    work: { script: [booking(0, 300, 'n1'), booking(1, 400, 'n2')], timeoutMs: 4_000 },
+    faults: [{ at: 850, do: 'pause', node: 'n1', for: 500 }],
+    healMs: 2_600,
+  },
+  expect: { is: 'holds' },
+}
+
 /** How a lock goes from one program to the next. */
-export const queueExperiments: readonly LockExperiment[] = [turns, crash]
+export const queueExperiments: readonly LockExperiment[] = [turns, unfair, crash, watchdog]

@@ -59,7 +59,7 @@ export class RedlockStore implements LockStore {
 
   constructor({ masters, ttlMsMax = 10_000, ...options }: RedlockStoreOptions) {
     if (masters.length === 0) throw new LockError('invalid-option', 'Redlock needs masters')
-    checkedTtl(ttlMsMax)
+    checkedTtl(ttlMsMax, 'ttlMsMax')
     this.#masters = masters.map((redis) => new Master({ ...options, redis }, ttlMsMax))
     this.#majority = majorityOf(masters.length)
     this.#clock = options.clock ?? systemClock
@@ -109,7 +109,7 @@ export class RedlockStore implements LockStore {
     })
   }
 
-  /** No master knows the token that the holder chose. So the token here can be a little higher. */
+  /** No master knows the token that the holder chose. So the token here can differ from it. */
   async holderOf(resource: string): Promise<Holder | undefined> {
     const asked = await this.#ask((master) => master.holders(resource))
     const votes = asked.flatMap(({ answer = [] }) => answer)

@@ -16,6 +16,8 @@ const pictures: Phrases = [
   ['call to the next one in the queue', '对队列中下一个程序的通知'],
   ['copy of the locks for a replica, or its answer', '给副本的锁数据，或副本的回答'],
   ['question to the database, or its answer', '对数据库的询问或回答'],
+  ['message between the servers of ZooKeeper or Raft', 'ZooKeeper 或 Raft 服务器之间的消息'],
+  ['leader', '领导者'],
   ['selling', '售票中'],
   ['waiting', '等待中'],
   ['idle', '空闲'],
@@ -48,6 +50,10 @@ const events: Phrases = [
     '{node} refused token {#token} for the {show}, because it knows token {#highest}',
     '{node} 拒绝了 {show} 的令牌 {token}，因为它已见过令牌 {highest}',
   ],
+  ['{node} waits for the lock of the {show}', '{node} 等待 {show} 的锁'],
+  ['{node} hears that the watched entry is gone', '{node} 得知所监听的节点已消失'],
+  ['{node} has extended the lock of the {show}', '{node} 延长了 {show} 的锁'],
+  ['{node} now leads the servers', '{node} 成为服务器的领导者'],
   ['{node} gets {what} from {peer}', '{node} 收到 {peer} 的{what}'],
   ['{node} sends {peer} {what}', '{node} 向 {peer} 发送{what}'],
   ['A timer of {node} ends', '{node} 的一个定时器到期'],
@@ -82,22 +88,37 @@ const messages: Phrases = [
   ['the answer that the sale is saved', '“售出记录已保存”的回答'],
   ['the answer that its token is too old', '“令牌太旧”的回答'],
   ['a request for a session', '建立会话的请求'],
-  ['a session', '会话'],
   ['a sign of life', '心跳'],
-  ['a new entry for the queue of the {show}', '{show} 队列的新节点'],
-  ['a question who stands in the queue of the {show}', '“{show} 队列中有谁”的询问'],
-  ['a mark for its entry', '给自己节点的标记'],
+  ['a new entry for the queue', '队列的新节点'],
+  ['a question who stands in the queue', '“队列中有谁”的询问'],
+  ['a request for a queue', '建立队列的请求'],
   ['a request for a call when an entry is gone', '“节点消失时请通知”的请求'],
   ['the removal of its entry', '删除自己节点的请求'],
-  ['the answer that the connection was lost', '“连接已经断开”的回答'],
-  ['the answer that this is gone', '“已经不存在”的回答'],
-  ['the answer that this is done', '“已经完成”的回答'],
-  ['a queue of {#n}', '长度为 {n} 的队列'],
+  ['a request', '请求'],
+  ['an answer', '回答'],
+  ['news of the watched entry', '所监听节点的消息'],
+  ['a message that keeps the servers in agreement', '服务器之间的共识消息'],
   ['a call that the entry is gone', '“节点已消失”的通知'],
 ]
 
 /** Rules that are broken on purpose. */
 const flaws: Phrases = [
+  [
+    'A program has no watchdog that looks at the clock. It uses its lock until Redis says that the lock is lost.',
+    '程序没有查看时钟的看门狗。它一直使用锁，直到 Redis 说锁已失去。',
+  ],
+  [
+    'An extension writes the lock without a look at its holder, like a plain SET. So a late one takes the lock from the next holder.',
+    '延长时不看持有者就写入锁，就像直接使用 SET。所以迟到的延长会夺走下一个持有者的锁。',
+  ],
+  [
+    'The program that came last is served first, so others can wait for ever.',
+    '最后到来的程序最先得到锁，所以其他程序可能永远等待。',
+  ],
+  [
+    'All programs in ZooKeeper watch the entry of the holder, so each release wakes them all.',
+    'ZooKeeper 中所有程序都监听持有者的节点，所以每次释放都会唤醒它们全部。',
+  ],
   [
     'The database does not compare tokens, so a program writes after its lock is over.',
     '数据库不比较令牌，所以程序在锁到期后仍能写入。',
@@ -127,8 +148,8 @@ const flaws: Phrases = [
     '等待时崩溃的程序仍占着队列中的位置，挡住所有其他程序。',
   ],
   [
-    'Tokens are counted from 1 again after nobody has used the lock for a while.',
-    '锁一段时间没有使用后，令牌又从 1 开始计数。',
+    'Tokens are counted from 1 again whenever nobody holds the lock or waits for it.',
+    '每当没有谁持有或等待锁，令牌又从 1 开始计数。',
   ],
   [
     'Redis grants a lock before its disk has it, as with its usual settings, and forgets the lock in a crash.',
@@ -144,6 +165,13 @@ const flaws: Phrases = [
 const verdicts: Phrases = [
   ['exclusion', '互斥'],
   ['order of tokens', '令牌顺序'],
+  ['fairness', '公平性'],
+  ['no herd', '无羊群效应'],
+  [
+    '{one} got the lock of {show} before {other}, which has waited for longer',
+    '{one} 先得到了 {show} 的锁，而 {other} 等得更久',
+  ],
+  ['One release woke both {one} and {other}', '一次释放同时唤醒了 {one} 和 {other}'],
   ['one holder', '唯一持有者'],
   ['Seat {#n} of the {show} was sold twice', '{show} 的 {n} 号座位卖出了两次'],
   ['Exclusive: {#n} seats, each sold once', '互斥：{n} 个座位，每个只卖出一次'],

@@ -1,13 +1,13 @@
-import type { keeper as english } from '../en/keeper.ts'
+import type { sessions as english } from '../en/sessions.ts'
 
 /** The same words in Chinese. */
-export const keeper: typeof english = {
+export const sessions: typeof english = {
   'lock-zookeeper': {
     title: '每个程序只监听前一个',
     summary: 'ZooKeeper 维护队列，每次释放只唤醒一个程序。',
     steps: {
       start: {
-        text: '这里由 ZooKeeper 保存[锁|lock]（lock）。想要锁的程序，都在队列末尾添加一个节点。',
+        text: '这里由三台 ZooKeeper 服务器保存[锁|lock]（lock）。想要锁的程序，都在队列末尾添加一个节点。',
       },
       first: { text: '{n1} 的节点排在第一，所以 {n1} 得到锁。' },
       second: {
@@ -22,6 +22,22 @@ export const keeper: typeof english = {
       },
       next: { text: '现在 {n2} 的节点排在第一。{n3} 没有收到通知，也不需要做任何事。' },
       end: { text: '三个客户端得到三个不同的座位。' },
+    },
+  },
+  'lock-herd': {
+    title: '一次释放惊动羊群',
+    summary: '所有程序都监听持有者，除了一个，其余都白白醒来。',
+    steps: {
+      queue: {
+        text: '{n2} 和 {n3} 在等待。这里破坏了一条规则：它们都[监听|watch]（watch）{n1} 的节点。',
+      },
+      call: {
+        text: '{n1} 卖出了座位，并删除自己的节点。',
+        ask: 'ZooKeeper 会通知几个程序？',
+        answer: '两个都通知，尽管只有 {n2} 能得到[锁|lock]（lock）。',
+      },
+      woken: { text: '{n3} 白白醒来。它必须重新读取队列，再设置新的监听。' },
+      verdict: { text: '如果有一千个程序，每次释放就会引起一千次通知和一千次读取。' },
     },
   },
   'lock-session': {

@@ -1,11 +1,11 @@
 /** Locks in ZooKeeper: queues whose entries end with the session of their owner. */
-export const keeper = {
+export const sessions = {
   'lock-zookeeper': {
     title: 'Each one watches the one before',
     summary: 'ZooKeeper keeps a queue, and a release wakes one program.',
     steps: {
       start: {
-        text: 'Here ZooKeeper keeps the [lock]. Each program that wants it adds an entry at the end of a queue.',
+        text: 'Here three servers of ZooKeeper keep the [lock]. Each program that wants it adds an entry at the end of a queue.',
       },
       first: { text: 'The entry of {n1} is the first one. So {n1} has the lock.' },
       second: {
@@ -22,6 +22,24 @@ export const keeper = {
         text: 'The entry of {n2} is now the first one. {n3} has heard nothing, and needs to do nothing.',
       },
       end: { text: 'Three clients have three different seats.' },
+    },
+  },
+  'lock-herd': {
+    title: 'A release wakes the herd',
+    summary: 'All programs watch the holder, and all but one wake up for nothing.',
+    steps: {
+      queue: {
+        text: '{n2} and {n3} wait. A rule is broken here: both have a [watch] of the entry of {n1}.',
+      },
+      call: {
+        text: '{n1} has sold its seat and removes its entry.',
+        ask: 'How many programs does ZooKeeper call?',
+        answer: 'ZooKeeper calls both, although only {n2} can get the [lock].',
+      },
+      woken: { text: '{n3} wakes up for nothing. It must read the queue and ask for a new watch.' },
+      verdict: {
+        text: 'With a thousand programs, each release would cause a thousand calls and a thousand reads.',
+      },
     },
   },
   'lock-session': {

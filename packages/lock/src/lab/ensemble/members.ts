@@ -1,0 +1,97 @@
+/** The servers of `@lockstep/zab` and `@lockstep/raft` as they are. Only their view is this lab's: the queues. */
+import type { Build, Milliseconds } from '@lockstep/process'
+import { prefixOf, replicatedStore, type StoreNode } from '@lockstep/raft'
+import { type Stat, treeServer, type ZabNode } from '@lockstep/zab'
+import { queueOfKeys } from '../../queue/leased-key-sessions.ts'
+import type { QueueEntry } from '../../queue/queue-session.ts'
+import { zxidToken } from '../../zab/zab-session.ts'
+import { queueBelow } from '../../zookeeper/tree-queues.ts'
+import { type Show, shows } from '../messages.ts'
+import { memberIds } from '../participants.ts'
+import { nodeOf, type ShownLock } from '../redis/shown-locks.ts'
+
+/** The node, and the beginning of the keys, below which the lab keeps its queues. */
+export const queuesPath = '/locks'
+
+/** How a server of an ensemble stands, for people. */
+export interface MemberView {
+  readonly is: 'member'
+  readonly of: 'ZooKeeper' | 'Raft'
+  readonly isLeader: boolean
+  readonly locks: readonly ShownLock[]
+}
+
+/** Builds the servers of our ZooKeeper. Their elections are about as quick as those of Raft. */
+export function treeMember(sessionMinMs: Milliseconds): Build {
+  const build = treeServer({
+    voters: memberIds('zookeeper'),
+    syncLimitMs: 400,
+    tree: { sessionMinMs },
+  })
+  return (context) => {
+    const node = build(context)
+    const own = node.view.bind(node)
+    const view = (): MemberView => {
+      const { standing, isServing } = own()
+      const isLeader = standing === 'leading' && isServing
+      return {
+        is: 'member',
+        of: 'ZooKeeper',
+        isLeader,
+        locks: shows.flatMap((show) => inTree(node, show)),
+      }
+    }
+    return Object.assign(node, { view })
+  }
+}
+
+/** Builds the nodes of our store of Raft. */
+export function raftMember(leaseTtlMinMs: Milliseconds): Build {
+  const build = replicatedStore({ nodes: memberIds('raft'), leaseTtlMinMs })
+  return (context) => {
+    const node = build(context)
+    const own = node.view.bind(node)
+    const view = (): MemberView => {
+      const isLeader = own().role === 'leader'
+      return {
+        is: 'member',
+        of: 'Raft',
+        isLeader,
+        locks: shows.flatMap((show) => inStore(node, show)),
+      }
+    }
+    return Object.assign(node, { view })
+  }
+}
+
+function inTree({ replica }: ZabNode, show: Show): readonly ShownLock[] {
+  const read = (type: 'children' | 'exists', path: string) =>
+    (
+      replica.query({
+        query: { type, path },
+        who: { digests: [], address: null, isSuper: true },
+      }) as { answer: { names?: readonly string[]; stat: Stat } }
+    ).answer
+  const parent = `${queuesPath}/${show}`
+  const queue = queueBelow(parent, read('children', parent).names ?? [])
+  return shown(show, queue, (id) => zxidToken(read('exists', id).stat.czxid))
+}
+
+function inStore({ store }: StoreNode, show: Show): readonly ShownLock[] {
+  const start = `${queuesPath}/${show}/`
+  const found = store.query({ type: 'range', ...prefixOf(start) })
+  const kvs = found.type === 'range' ? found.kvs : []
+  return shown(show, queueOfKeys(start, kvs), () =>
+    Math.min(...kvs.map((one) => one.createRevision)),
+  )
+}
+
+function shown(
+  resource: Show,
+  [first, ...others]: readonly QueueEntry[],
+  tokenOf: (id: string) => number,
+): readonly ShownLock[] {
+  if (first === undefined) return []
+  const waiting = others.map(({ holder }) => nodeOf(holder))
+  return [{ resource, holders: [nodeOf(first.holder)], token: tokenOf(first.id), waiting }]
+}

@@ -1,0 +1,67 @@
+import type { Milliseconds, Port } from '@lockstep/process'
+import { StoreClient } from '@lockstep/raft'
+import { TreeClient } from '@lockstep/zab'
+import { leasedKeySessions } from '../../queue/leased-key-sessions.ts'
+import type { OpenQueueSession } from '../../queue/queue-session.ts'
+import { raftKeys } from '../../raft/raft-locks.ts'
+import { zabSession } from '../../zab/zab-session.ts'
+import type { TreeSession } from '../../zookeeper/tree-session.ts'
+import { queueBelow, treeQueues } from '../../zookeeper/tree-queues.ts'
+import { memberIds } from '../participants.ts'
+import { queuesPath } from './members.ts'
+
+const patience = { attemptTimeoutMs: 200, timeoutMs: 2_000 }
+
+/** How a box office watches the entry before its own. */
+export type Watching = (
+  tree: TreeSession,
+  path: string,
+  changed: (path: string) => void,
+  signal: AbortSignal,
+) => Promise<string | undefined>
+
+/** As the recipe says. */
+export const watchPredecessor: Watching = (tree, path, changed, signal) =>
+  tree.watch(path, () => changed(path), signal)
+
+/** Watches the first entry of the queue instead. */
+export const watchHolder: Watching = async (tree, path, changed, signal) => {
+  const parent = path.slice(0, path.lastIndexOf('/'))
+  const queue = queueBelow(parent, (await tree.children(parent)) ?? [])
+  const first = queue.some(({ id }) => id === path) ? queue[0] : undefined
+  return first && watchPredecessor(tree, first.id, changed, signal)
+}
+
+/** The sessions of a box office with our ZooKeeper. `woken` hears which entry has ended a wait. */
+export function treeSessions(
+  port: Port,
+  sessionTimeoutMs: Milliseconds,
+  watching: Watching,
+  woken: (path: string) => void,
+): OpenQueueSession {
+  const all = memberIds('zookeeper')
+  // n1 begins with z1, n2 with z2.
+  const first = (Number(port.id.slice(1)) - 1) % all.length
+  const nodes = [...all.slice(first), ...all.slice(0, first)]
+  const open = (): TreeSession => {
+    const tree = zabSession(new TreeClient(port, { nodes, sessionTimeoutMs, ...patience }))
+    const watch: TreeSession['watch'] = (path, changed, signal) =>
+      watching(
+        tree,
+        path,
+        (watched) => {
+          if (!signal.aborted) woken(watched)
+          changed()
+        },
+        signal,
+      )
+    return { ...tree, ttlMs: sessionTimeoutMs, watch }
+  }
+  return treeQueues(open, { path: queuesPath })
+}
+
+/** The leases of a box office in our store of Raft. */
+export function raftSessions(port: Port, sessionMs: Milliseconds): OpenQueueSession {
+  const client = new StoreClient(port, { nodes: memberIds('raft'), ...patience })
+  return leasedKeySessions(raftKeys(client.try), { prefix: queuesPath, sessionMs })
+}

@@ -1,0 +1,59 @@
+import type { TimedFault } from '@lockstep/process'
+import type { LockLabConfig } from '../config.ts'
+import { booking, type LockExperiment, steady } from './steady.ts'
+
+interface Kind {
+  readonly id: string
+  readonly config: Partial<LockLabConfig>
+  /** The most important server crashes while n1 has the lock. */
+  readonly faults: readonly TimedFault[]
+  readonly expect: LockExperiment['expect']
+}
+
+const at = 1_000
+const crashOf = (node: string): readonly TimedFault[] => [{ at, do: 'crash', node, for: 3_000 }]
+const holds = { is: 'holds' } as const
+
+const kinds: readonly Kind[] = [
+  {
+    id: 'lock-kinds-zookeeper',
+    config: { store: 'zookeeper' },
+    faults: crashOf('z3'),
+    expect: holds,
+  },
+  { id: 'lock-kinds-raft', config: { store: 'raft' }, faults: crashOf('s1'), expect: holds },
+  { id: 'lock-kinds-redlock', config: { masters: 3 }, faults: crashOf('r1'), expect: holds },
+  {
+    id: 'lock-kinds-replica',
+    config: { hasReplica: true },
+    faults: [
+      { at: 500, do: 'slow', from: 'redis', to: 'replica', by: 500, for: 1_000 },
+      { at, do: 'swap-disk', node: 'redis', from: 'replica', for: 40 },
+    ],
+    expect: { is: 'violated', by: 'one holder' },
+  },
+]
+
+/** The same sales and the same crash for each kind of lock that should survive the loss of a server. */
+export const kindExperiments: readonly LockExperiment[] = kinds.map(
+  ({ id, config, faults, expect }) => ({
+    id,
+    minutes: 2,
+    after: ['lock-failover', 'lock-redlock', 'lock-zookeeper'],
+    compare: kinds.map((other) => other.id).filter((other) => other !== id),
+    steps: [
+      { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
+      { id: 'crash', when: { kind: 'crash', as: 'server' }, look: ['server'] },
+      { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
+      { id: 'verdict', look: ['verdict'] },
+    ],
+    scenario: {
+      ...steady,
+      config: { ttlMs: 2_000, waitMs: 5_000, workMs: 900, ...config },
+      work: { script: [booking(0, 600, 'n1'), booking(1, 1_100, 'n2')], timeoutMs: 8_000 },
+      faults,
+      healMs: 4_000,
+    },
+    expect,
+  }),
+)

@@ -1,0 +1,96 @@
+import { memberIds } from '../participants.ts'
+import { booking, type LockExperiment, type LockScenario, steady } from './steady.ts'
+
+/** The servers elect their leader. Then three programs want the lock, one after the other. */
+const queue: LockScenario = {
+  ...steady,
+  nodes: 3,
+  config: { store: 'zookeeper', ttlMs: 1_500, workMs: 500 },
+  work: {
+    script: [booking(0, 300, 'n1'), booking(1, 450, 'n2'), booking(2, 550, 'n3')],
+    timeoutMs: 5_000,
+  },
+  faults: [],
+  healMs: 2_600,
+}
+
+const predecessors: LockExperiment = {
+  id: 'lock-zookeeper',
+  minutes: 3,
+  after: ['lock-turns'],
+  compare: ['lock-herd'],
+  steps: [
+    { id: 'start', look: memberIds('zookeeper') },
+    { id: 'first', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
+    { id: 'second', when: { mark: 'waits for the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'third', when: { mark: 'waits for the lock', node: 'n3' }, look: ['n3', 'logs'] },
+    {
+      id: 'call',
+      when: { kind: 'deliver', node: 'n1', name: 'Written' },
+      look: ['n1'],
+      ask: { choices: ['1', '2'], right: '1' },
+    },
+    { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'end', when: { kind: 'ok', node: 'c3' }, look: ['verdict'] },
+  ],
+  scenario: queue,
+  expect: { is: 'holds' },
+}
+
+const herd: LockExperiment = {
+  id: 'lock-herd',
+  minutes: 2,
+  after: ['lock-zookeeper'],
+  compare: ['lock-zookeeper'],
+  steps: [
+    { id: 'queue', when: { mark: 'waits for the lock', node: 'n3' }, look: ['n2', 'n3', 'logs'] },
+    {
+      id: 'call',
+      when: { kind: 'deliver', node: 'n1', name: 'Written' },
+      look: ['n1'],
+      ask: { choices: ['1', '2'], right: '2' },
+    },
+    { id: 'woken', when: { mark: 'was woken', node: 'n3' }, look: ['n3'] },
+    { id: 'verdict', look: ['verdict'] },
+  ],
+  scenario: { ...queue, flaws: ['herd'] },
+  expect: { is: 'violated', by: 'no herd' },
+}
+
+const expiry: LockExperiment = {
+  id: 'lock-session',
+  minutes: 3,
+  after: ['lock-zookeeper', 'lock-pause-fenced'],
+  steps: [
+    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
+    {
+      id: 'silence',
+      when: { mark: 'waits for the lock', node: 'n2' },
+      look: ['n1', 'z1'],
+      ask: { choices: ['n1', 'n2'], right: 'n1' },
+    },
+    { id: 'lost', when: { mark: 'lost the lock', node: 'n1' }, look: ['n1', 'logs'] },
+    { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'refused', when: { mark: 'refused an old token' }, look: ['db'] },
+    { id: 'end', look: ['verdict'] },
+  ],
+  scenario: {
+    ...queue,
+    nodes: 2,
+    config: { store: 'zookeeper', ttlMs: 600, workMs: 1_400 },
+    work: { script: [booking(0, 300, 'n1'), booking(1, 450, 'n2')], timeoutMs: 5_000 },
+    faults: memberIds('zookeeper').map((to) => ({
+      at: 750,
+      do: 'cut',
+      from: 'n1',
+      to,
+      both: true,
+      for: 1_500,
+    })),
+    healMs: 3_200,
+  },
+  expect: { is: 'holds' },
+}
+
+/** Locks in ZooKeeper: queues whose entries end with the session of their owner. */
+export const sessionExperiments: readonly LockExperiment[] = [predecessors, herd, expiry]

@@ -1,0 +1,1 @@
+export { zabLocks, type ZabLocksOptions } from './zab-locks.ts'

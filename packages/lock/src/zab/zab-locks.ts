@@ -1,0 +1,26 @@
+import type { TreeClient } from '@lockstep/zab'
+import type { Locks } from '../locks.ts'
+import { QueueLockStore } from '../queue/queue-lock-store.ts'
+import { type ClientOptions, StoredLocks } from '../stored-locks.ts'
+import { treeQueues, type TreeSettings } from '../zookeeper/tree-queues.ts'
+import { zabSession } from './zab-session.ts'
+
+/** The options of locks in a tree of `@lockstep/zab`. */
+export interface ZabLocksOptions extends ClientOptions, TreeSettings {
+  /** Makes a new client. The locks close it. */
+  readonly connect: () => TreeClient
+}
+
+/**
+ * Locks in the tree of `@lockstep/zab`, by the same recipe as in ZooKeeper.
+ *
+ * All locks of the returned object end with its session. The next call then opens a new session.
+ *
+ * @example
+ * const locks = zabLocks({ connect: () => new TreeClient(connection, { nodes }) })
+ * await locks.using('orders', async (lock) => book(lock.token))
+ */
+export function zabLocks(options: ZabLocksOptions): Locks {
+  const open = treeQueues(() => zabSession(options.connect()), options)
+  return new StoredLocks({ ...options, store: new QueueLockStore(open) })
+}

@@ -1,0 +1,49 @@
+import type { TreeClient, TreeOutcome, Zxid } from '@lockstep/zab'
+import type { TreeSession } from '../zookeeper/tree-session.ts'
+
+/** A zxid as one number, as ZooKeeper packs it. */
+export function zxidToken({ epoch, counter }: Zxid): number {
+  return epoch * 2 ** 32 + counter
+}
+
+/** The session of a client of `@lockstep/zab`. */
+export function zabSession(client: TreeClient): TreeSession {
+  const end = new AbortController()
+  client.ended.addEventListener('abort', () => end.abort())
+  if (client.ended.aborted) end.abort()
+  const ifThere = <Value>(outcome: TreeOutcome<Value>): Value | undefined => {
+    if (outcome.type === 'ok') return outcome.value
+    const isMissing = outcome.type === 'failed' && outcome.code === 'no-node'
+    if (isMissing || end.signal.aborted) return undefined
+    throw new Error(outcome.text)
+  }
+  return {
+    get ttlMs() {
+      return client.sessionTimeoutMs ?? 0
+    },
+    ended: end.signal,
+    async ensure(path) {
+      // Requests keep their order, so each parent exists before its child.
+      const names = path.split('/').slice(1)
+      const creating = names.map((_, i) => client.create(`/${names.slice(0, i + 1).join('/')}`))
+      const last = (await Promise.all(creating)).at(-1)
+      if (last === undefined) throw new Error(`a path begins with '/', and '${path}' does not`)
+      if (last.type === 'ok' || (last.type === 'failed' && last.code === 'node-exists')) return
+      if (!end.signal.aborted) throw new Error(last.text)
+    },
+    createEntry: async (path) =>
+      ifThere(await client.create(path, '', { mode: 'ephemeral', sequential: true }))?.path,
+    children: async (path) => ifThere(await client.children(path)),
+    async createdBy(path) {
+      const czxid = ifThere(await client.exists(path))?.czxid
+      return czxid && zxidToken(czxid)
+    },
+    write: async (path, data) => ifThere(await client.set(path, data)) !== undefined,
+    watch: async (path, changed) => ifThere(await client.get(path, changed))?.data,
+    remove: async (path) => ifThere(await client.delete(path)) !== undefined,
+    close() {
+      end.abort()
+      return client.close()
+    },
+  }
+}
