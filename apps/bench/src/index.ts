@@ -47,7 +47,8 @@ export const benches: Readonly<Record<string, Bench>> = {
       rounds: 9,
       roundMs: 150,
       ttlMs: 10_000,
-      clients: 100,
+      clients: [10, 100],
+      giveUpMs: 2_000,
       holdMs: 2,
       measureMs: 5_000,
     })

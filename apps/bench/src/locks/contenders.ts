@@ -1,6 +1,7 @@
+import { once } from 'node:events'
 import { ioRedisConnection, redisLocks, redlockLocks } from '@lockstep/lock'
 import { Redis } from 'ioredis'
-import { Mutex, RedlockMutex } from 'redis-semaphore'
+import { type LockOptions, Mutex, RedlockMutex } from 'redis-semaphore'
 import Redlock from 'redlock'
 import { createLock, createRedlock, IoredisAdapter } from 'redlock-universal'
 
@@ -10,54 +11,86 @@ import { createLock, createRedlock, IoredisAdapter } from 'redlock-universal'
  */
 type Acquire = (resource: string) => Promise<() => Promise<unknown>>
 
+/** Holds a lock, and calls `held` once it has it. Resolves when the package says that the lock is lost. */
+type UntilLost = (resource: string, held: () => Promise<unknown>) => Promise<unknown>
+
 /** A client of some locks, with connections of its own. */
 export interface LockClient {
   readonly acquire: Acquire
-  close(): void
+  /** Missing if the package does not extend its locks, and so never notices a loss. */
+  readonly untilLost?: UntilLost
+  close(): Promise<void>
 }
 
+type Open = (
+  servers: readonly Redis[],
+  ttlMs: number,
+) => Omit<LockClient, 'close'> & Partial<LockClient>
+
 /** Ours, and what people install today. Each one is set up as its own documents say. */
-const packages: Readonly<Record<string, (servers: readonly Redis[], ttlMs: number) => Acquire>> = {
+const packages: Readonly<Record<string, Open>> = {
   Lockstep: (servers, ttlMs) => {
     const masters = servers.map((redis) => ioRedisConnection(redis))
     const [redis] = masters
+    const answerMs = ttlMs
     const locks =
       masters.length === 1 && redis !== undefined
-        ? redisLocks({ redis })
-        : redlockLocks({ masters, ttlMsMax: ttlMs })
-    return async (resource) => {
-      const lock = await locks.acquire(resource, { ttlMs, waitMs: 2 * ttlMs })
-      return () => lock.release()
+        ? redisLocks({ redis, answerMs })
+        : redlockLocks({ masters, answerMs, ttlMsMax: ttlMs })
+    return {
+      acquire: async (resource) => {
+        const lock = await locks.acquire(resource, { ttlMs, waitMs: 2 * ttlMs })
+        return () => lock.release()
+      },
+      untilLost: (resource, held) =>
+        locks.using(resource, { ttlMs }, ({ signal }) =>
+          Promise.all([once(signal, 'abort'), held()]),
+        ),
+      close: () => locks.close(),
     }
   },
   redlock: (servers, ttlMs) => {
     const locks = new Redlock(servers)
-    return async (resource) => {
-      const lock = await locks.lock(resource, ttlMs)
-      return () => lock.unlock()
+    return {
+      acquire: async (resource) => {
+        const lock = await locks.lock(resource, ttlMs)
+        return () => lock.unlock()
+      },
     }
   },
-  'redis-semaphore': (servers, ttlMs) => async (resource) => {
-    const options = { lockTimeout: ttlMs }
+  'redis-semaphore': (servers, lockTimeout) => {
     const [redis] = servers
-    const mutex =
+    const mutexOf = (resource: string, options: LockOptions): Mutex | RedlockMutex =>
       servers.length === 1 && redis !== undefined
         ? new Mutex(redis, resource, options)
         : new RedlockMutex([...servers], resource, options)
-    await mutex.acquire()
-    return () => mutex.release()
+    return {
+      acquire: async (resource) => {
+        const mutex = mutexOf(resource, { lockTimeout })
+        await mutex.acquire()
+        return () => mutex.release()
+      },
+      untilLost: (resource, held) =>
+        new Promise((resolve, reject) => {
+          mutexOf(resource, { lockTimeout, onLockLost: resolve }).acquire().then(held).catch(reject)
+        }),
+    }
   },
-  'redlock-universal': (servers, ttlMs) => {
+  'redlock-universal': (servers, ttl) => {
     const adapters = servers.map((redis) => new IoredisAdapter(redis))
     const [adapter] = adapters
-    return async (resource) => {
-      const options = { key: resource, ttl: ttlMs }
-      const lock =
-        adapters.length === 1 && adapter !== undefined
-          ? createLock({ ...options, adapter })
-          : createRedlock({ ...options, adapters })
-      const handle = await lock.acquire()
-      return () => lock.release(handle)
+    const lockOf = (key: string) =>
+      adapters.length === 1 && adapter !== undefined
+        ? createLock({ key, ttl, adapter })
+        : createRedlock({ key, ttl, adapters })
+    return {
+      acquire: async (resource) => {
+        const lock = lockOf(resource)
+        const handle = await lock.acquire()
+        return () => lock.release(handle)
+      },
+      untilLost: (resource, held) =>
+        lockOf(resource).using((signal) => Promise.all([once(signal, 'abort'), held()])),
     }
   },
 }
@@ -68,11 +101,12 @@ export const lockPackages: readonly string[] = Object.keys(packages)
 /** Connects a new client to one Redis server, or to several independent ones. */
 export function openLocks(name: string, urls: readonly string[], ttlMs: number): LockClient {
   const servers = urls.map((url) => new Redis(url).on('error', () => undefined))
-  const acquire = packages[name]?.(servers, ttlMs)
-  if (acquire === undefined) throw new Error(`there is no package '${name}'`)
+  const client = packages[name]?.(servers, ttlMs)
+  if (client === undefined) throw new Error(`there is no package '${name}'`)
   return {
-    acquire,
-    close: () => {
+    ...client,
+    close: async () => {
+      await client.close?.()
       for (const redis of servers) redis.disconnect()
     },
   }

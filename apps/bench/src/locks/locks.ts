@@ -15,8 +15,10 @@ export interface LockRow {
 export interface LockBenchOptions extends RoundOptions {
   /** The time to live of every lock. */
   readonly ttlMs: number
-  /** How many clients want the same lock. */
-  readonly clients: number
+  /** How many clients want the same lock, in each of several runs. */
+  readonly clients: readonly number[]
+  /** How long a program waits for a server that stands still. */
+  readonly giveUpMs: number
   /** How long each of them holds it. */
   readonly holdMs: number
   /** How long they do so. */
@@ -27,16 +29,46 @@ export interface LockBenchOptions extends RoundOptions {
 export async function benchLocks(options: LockBenchOptions): Promise<readonly LockRow[]> {
   const servers: RunningServer[] = []
   try {
-    for (let server = 0; server < 5; server++) servers.push(await startServer('redis'))
+    for (let server = 0; server < 5; server++) servers.push(await newRedis())
     const urls = servers.map(({ url }) => url)
     const [first = ''] = urls
     const rows = [...(await alone([first], options)), ...(await alone(urls, options))]
-    rows.push(...(await withSilentServer(servers, options.ttlMs)))
-    for (const name of lockPackages) rows.push(...(await together(name, first, options)))
+    rows.push(...(await withSilentServer(servers, options)))
+    for (const clients of options.clients) {
+      for (const name of lockPackages) rows.push(...(await together(name, first, clients, options)))
+    }
+    const losses = lockPackages.map((name, at) => afterLoss(name, urls[at] ?? first, options.ttlMs))
+    rows.push(...(await Promise.all(losses)).flat())
     return rows
   } finally {
     await Promise.all(servers.map((server) => server.stop()))
   }
+}
+
+/** A Redis with its usual settings, so no figure waits for a disk. It has no old locks of Redlock. */
+async function newRedis(): Promise<RunningServer> {
+  const server = await startServer('redis', { settings: { appendonly: 'no' } })
+  const admin = new Redis(server.url)
+  await admin.set('lock:since', '0')
+  admin.disconnect()
+  return server
+}
+
+/** The server loses its data just after the grant. */
+async function afterLoss(name: string, url: string, ttlMs: number): Promise<readonly LockRow[]> {
+  const admin = new Redis(url)
+  const client = openLocks(name, [url], ttlMs)
+  let lostAt: number | undefined
+  await client.untilLost?.('lost', async () => {
+    await admin.flushall()
+    lostAt = performance.now()
+  })
+  const toldAt = performance.now()
+  await client.close()
+  admin.disconnect()
+  return lostAt === undefined
+    ? []
+    : [row('a loss is told after this share of the ttl', name, (toldAt - lostAt) / ttlMs)]
 }
 
 /** Nobody else wants the lock. */
@@ -58,10 +90,10 @@ async function alone(
       }
     },
   }))
-  // A new server gives no lock by Redlock for the time of a lock.
+  // The first pair waits for the connections.
   for (const pair of pairs) await pair.run(1)
   const spent = await inRounds(pairs, options)
-  for (const client of clients) client.close()
+  for (const client of clients) await client.close()
   const what = `alone, ${urls.length} server${urls.length === 1 ? '' : 's'}`
   return lockPackages.flatMap((name, at) => {
     const cost = (spent[at] ?? []).map(({ times, processorMs }) => (processorMs / times) * 1000)
@@ -72,13 +104,10 @@ async function alone(
   })
 }
 
-/** A program does not wait for longer than this. */
-const giveUpMs = 2_000
-
 /** One of five servers stands still, and its connections stay open. */
 async function withSilentServer(
   servers: readonly RunningServer[],
-  ttlMs: number,
+  { ttlMs, giveUpMs }: LockBenchOptions,
 ): Promise<readonly LockRow[]> {
   const rows: LockRow[] = []
   const pid = servers[0]?.pid ?? 0
@@ -95,7 +124,7 @@ async function withSilentServer(
     rows.push(row(figure, name, performance.now() - began))
     process.kill(pid, 'SIGCONT')
     await released
-    client.close()
+    await client.close()
   }
   return rows
 }
@@ -110,11 +139,14 @@ interface Seen {
 async function together(
   name: string,
   url: string,
-  { clients, holdMs, measureMs, ttlMs }: LockBenchOptions,
+  clients: number,
+  { holdMs, measureMs, ttlMs }: LockBenchOptions,
 ): Promise<readonly LockRow[]> {
   const admin = new Redis(url)
   const opened = Array.from({ length: clients }, () => openLocks(name, [url], ttlMs))
   const all = opened.map((): Seen => ({ waitsMs: [], failed: 0 }))
+  // The figures leave out the time in which clients connect and subscribe.
+  await Promise.allSettled(opened.map(async ({ acquire }) => (await acquire(`warm ${name}`))()))
   const commandsBefore = await commandsOf(admin)
   const until = performance.now() + measureMs
   const loops = opened.map(async (client, at) => {
@@ -131,17 +163,19 @@ async function together(
     }
   })
   await Promise.all(loops)
+  // Those who wait at the end still get their turn.
+  const spentMs = performance.now() - until + measureMs
   const commands = (await commandsOf(admin)) - commandsBefore
-  for (const client of opened) client.close()
+  for (const client of opened) await client.close()
   admin.disconnect()
 
   const counts = all.map(({ waitsMs }) => waitsMs.length)
   const acquired = counts.reduce((sum, count) => sum + count, 0)
-  const turnMs = measureMs / acquired
+  const turnMs = spentMs / acquired
   const longestMs = Math.max(...all.flatMap(({ waitsMs }) => waitsMs))
   const what = `${clients} clients on one lock`
   return [
-    row(`${what}: acquired a second`, name, (acquired / measureMs) * 1000),
+    row(`${what}: acquired a second`, name, (acquired / spentMs) * 1000),
     row(`${what}: Jain's index of fairness`, name, jain(counts)),
     row(`${what}: clients that never got it`, name, counts.filter((n) => n === 0).length),
     row(

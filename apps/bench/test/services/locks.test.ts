@@ -6,14 +6,16 @@ test.skipIf(!hasServer('redis'))('the bench of locks measures every package', as
   const rows = await benchLocks({
     rounds: 1,
     roundMs: 1,
-    ttlMs: 2_000,
-    clients: 3,
+    ttlMs: 5_000,
+    clients: [3],
+    giveUpMs: 200,
     holdMs: 1,
     measureMs: 100,
   })
   const names = [...new Set(rows.map(({ locks }) => locks))]
   expect(names).toEqual(['Lockstep', 'redlock', 'redis-semaphore', 'redlock-universal'])
-  expect(new Set(rows.map(({ figure }) => figure)).size).toBe(rows.length / names.length)
+  // `redlock` tells of no loss.
+  expect(new Set(rows.map(({ figure }) => figure)).size).toBe((rows.length + 1) / names.length)
   expect(rows.filter(({ value }) => !Number.isFinite(value))).toEqual([])
   const ours = rows.filter(
     ({ figure, locks }) => locks === 'Lockstep' && /failed|never/.test(figure),
