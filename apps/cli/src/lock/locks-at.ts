@@ -9,6 +9,9 @@ import {
 import type { NodeZooKeeperSession } from '@lockstep/lock/node'
 import { UsageError } from '../terminal/usage.ts'
 
+/** The first answer also waits for a connection and a session, and a command is in no hurry. */
+const answerMs = 10_000
+
 /** Locks with their connections. */
 export interface OpenedLocks {
   readonly locks: Locks
@@ -24,14 +27,14 @@ export async function openLocks(url: string, sessionMs: number): Promise<OpenedL
       return openRedis(url)
     case 'etcd': {
       const { etcdLocks } = await import('@lockstep/lock/node')
-      return alone(etcdLocks({ url: `http://${address}`, sessionMs }))
+      return alone(etcdLocks({ url: `http://${address}`, sessionMs, answerMs }))
     }
     case 'zookeeper': {
       const { zooKeeperLocks } = await import('@lockstep/lock/node')
       const { createClient } = await import('node-zookeeper-client')
       const connect = (): NodeZooKeeperSession =>
         createClient(address, { sessionTimeout: sessionMs })
-      return alone(zooKeeperLocks({ connect }))
+      return alone(zooKeeperLocks({ connect, answerMs }))
     }
     case 'postgres':
     case 'postgresql':
@@ -54,7 +57,7 @@ async function openRedis(url: string): Promise<OpenedLocks> {
   client.on('error', () => undefined)
   await client.connect()
   wasConnected = true
-  const locks = redisLocks({ redis: nodeRedisConnection(client) })
+  const locks = redisLocks({ redis: nodeRedisConnection(client), answerMs })
   const close = async (): Promise<void> => {
     await locks.close()
     client.destroy()
@@ -72,7 +75,7 @@ async function openPostgres(url: string): Promise<OpenedLocks> {
   } finally {
     await client.end()
   }
-  return alone(postgresLocks({ connect }))
+  return alone(postgresLocks({ connect, answerMs }))
 }
 
 /** Locks that open and close their own connections. */

@@ -47,7 +47,7 @@ describe.skipIf(!hasServer('redis'))('a command that holds a lock', () => {
   })
 
   test('ends when the lock is lost, and when it is asked to end', async () => {
-    const args = ['lock', 'job', '--at', server.url, '--ttl', '1', '--', process.execPath, '-e']
+    const args = ['lock', 'job', '--at', server.url, '--ttl', '4', '--', process.execPath, '-e']
     const asked = startLockstep([...args, patient])
     await asked.line('has')
     asked.child.kill('SIGTERM')
