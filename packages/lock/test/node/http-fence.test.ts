@@ -107,6 +107,8 @@ describe('a fence in an HTTP server', () => {
   test('a request that never ends holds up later holders for a limited time', async () => {
     await stop()
     await start({ waitMs: 20 })
+    // The first request with a token also waits for the disk.
+    await expect.poll(() => ask(1)).toMatchObject({ status: 200 })
     let end = (): void => undefined
     slow = {
       text: 'stuck',
@@ -115,12 +117,12 @@ describe('a fence in an HTTP server', () => {
       }),
     }
     const stuck = ask(1, 'stuck')
-    await expect.poll(() => log).toEqual(['stuck begins'])
+    await expect.poll(() => log).toContain('stuck begins')
     expect(await ask(2)).toMatchObject({ status: 503, body: /still goes on/ })
     end()
     await stuck
-    expect(await ask(2)).toMatchObject({ status: 200 })
-    expect(await ask(3)).toMatchObject({ status: 200 })
+    await expect.poll(() => ask(2)).toMatchObject({ status: 200 })
+    await expect.poll(() => ask(3)).toMatchObject({ status: 200 })
   })
 
   test('a handler that fails ends its request, and the next holder comes in', async () => {
