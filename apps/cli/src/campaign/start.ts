@@ -5,14 +5,13 @@ import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { emptySwarm, encodeLink, type Lab } from '@lockstep/sim'
 import { chosenSwarm, type SwarmChoices } from '../swarm-options.ts'
 import { type Subject, SwarmPool } from '../swarm-pool.ts'
-import { expectationOf } from '../terminal/expectation.ts'
 import { note } from '../terminal/output.ts'
 import { progressBar } from '../terminal/progress-bar.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { Coordinator } from './coordinator.ts'
 import { type Campaign, fingerprintOf, type Plan } from './records.ts'
 import { type Results, withResults } from './results.ts'
-import { printStatus, verdictOn } from './status.ts'
+import { isAsExpected, printStatus } from './status.ts'
 
 export interface StartOptions extends SwarmChoices {
   readonly name: string
@@ -48,8 +47,7 @@ export async function start(source: string, options: StartOptions): Promise<void
       : onWorkers(campaign, results, redis, options.replace === true)
   })
   printStatus(ended, options)
-  const asExpected = verdictOn(ended) === expectationOf(flaws).is
-  process.exitCode ??= asExpected ? exit.expected : exit.unexpected
+  process.exitCode ??= isAsExpected(ended, flaws) ? exit.expected : exit.unexpected
 }
 
 /** A campaign before its first run. */

@@ -11,9 +11,23 @@ const silentAfterMs = 60_000
 const cardsMax = 20
 
 /** The verdict on the runs so far. */
-export function verdictOn({ failures, report }: Campaign): Verdict['is'] {
+function verdictOn({ failures, report }: Campaign): Verdict['is'] {
   if (failures.length > 0) return 'violated'
   return report.runs === 0 ? 'unknown' : swarmVerdict(report).is
+}
+
+/**
+ * Whether a campaign found what it should. A judge gives up on a few of very many runs, so up to one run
+ * in a hundred may be `unknown`.
+ */
+export function isAsExpected(
+  { failures, report }: Pick<Campaign, 'failures' | 'report'>,
+  flaws: readonly string[],
+): boolean {
+  if (flaws.length > 0) return failures.length > 0
+  return (
+    failures.length === 0 && report.runs > 0 && (report.unknown?.runs ?? 0) * 100 <= report.runs
+  )
 }
 
 function cardOf({
