@@ -49,7 +49,7 @@ function missingFiles(text: string): readonly string[] {
 /** Scripts that `package.json` does not have. */
 function missingScripts(text: string): readonly string[] {
   const { scripts } = JSON.parse(read('package.json')) as { readonly scripts: object }
-  const known = ['ci', 'install', ...Object.keys(scripts)]
+  const known = ['ci', 'install', 'pack', ...Object.keys(scripts)]
   return found(text, /npm (?:run )?(?:--silent )?([a-z][\w:]*)/g).filter(
     (name) => !known.includes(name),
   )
@@ -59,7 +59,9 @@ function missingScripts(text: string): readonly string[] {
 function missingCommands(text: string): readonly string[] {
   const sources = globSync('apps/cli/src/**/*.ts', { cwd: root }).map(read).join()
   const known = found(sources, /\.command\('(\w+)/g)
-  return found(text, /npx lockstep ([a-z]\w*)/g).filter((name) => !known.includes(name))
+  return found(text, /npx (?:lockstep|@lockstep\/cli) ([a-z]\w*)/g).filter(
+    (name) => !known.includes(name),
+  )
 }
 
 describe.each(documents)('%s', (document) => {
