@@ -42,6 +42,13 @@ describe.each(published)('$name', (one) => {
   })
 })
 
+test('the playground brings what all labs need', () => {
+  const { dependencies = {} } = published.find(({ name }) => name === '@lockstep/playground') ?? {}
+  const peers = published.flatMap(({ peerDependencies = {} }) => Object.keys(peerDependencies))
+  expect(peers).toContain('@lockstep/sim')
+  expect(peers.filter((name) => !(name in dependencies))).toEqual([])
+})
+
 test('a command before its installation is found', () => {
   expect(leadsAstray('npx lockstep play, after npm install @lockstep/cli')).toBe(true)
   expect(leadsAstray('npm install @lockstep/cli, then npx lockstep play')).toBe(false)
