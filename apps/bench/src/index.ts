@@ -59,7 +59,8 @@ export const benches: Readonly<Record<string, Bench>> = {
       rounds: 9,
       roundMs: 150,
       ttlMs: 10_000,
-      clients: 100,
+      clients: [10, 100],
+      giveUpMs: 2_000,
       holdMs: 2,
       measureMs: 5_000,
     })
@@ -91,9 +92,10 @@ export const benches: Readonly<Record<string, Bench>> = {
       connections: 4,
       keys: 10_000,
       rounds: 5,
-      warmUpMs: 300,
-      measureMs: 800,
-      failOvers: 5,
+      warmUpMs: 150,
+      measureMs: 550,
+      // ZooKeeper needs its whole timeout to notice a leader that stands still.
+      failOvers: { crash: 5, pause: 1 },
     })
   },
   'raft-core': async () => {

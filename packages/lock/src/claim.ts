@@ -18,10 +18,19 @@ export function checkedResource(resource: string): string {
   throw new LockError('invalid-option', text)
 }
 
+/** Checks the name of a client, which becomes a part of keys, paths and channels. */
+export function checkedClient(client: string): string {
+  if (/^\P{Surrogate}{1,128}$/u.test(client)) return client
+  throw new LockError(
+    'invalid-option',
+    'a client needs a name of 1 to 128 characters of valid Unicode',
+  )
+}
+
 /** Checks the time to live of a lock. */
-export function checkedTtl(ttlMs: Milliseconds): Milliseconds {
+export function checkedTtl(ttlMs: Milliseconds, option = 'ttlMs'): Milliseconds {
   if (ttlMs >= ttlMsMin && ttlMs <= dayMs) return Math.round(ttlMs)
-  const text = `ttlMs must be from ${ttlMsMin} to ${dayMs}, not ${ttlMs}`
+  const text = `${option} must be from ${ttlMsMin} to ${dayMs}, not ${ttlMs}`
   throw new LockError('invalid-option', text)
 }
 

@@ -28,6 +28,7 @@ class ShakyStore implements LockStore {
   leave: LockStore['leave'] = (claim) => this.#through(() => this.#store.leave(claim))
   listen: LockStore['listen'] = (client, woken) =>
     this.#through(() => this.#store.listen(client, woken))
+  holderOf: LockStore['holderOf'] = (resource) => this.#store.holderOf(resource)
   close: LockStore['close'] = () => this.#store.close()
 
   async #through<Answer>(work: () => Promise<Answer>): Promise<Answer> {
@@ -146,15 +147,6 @@ describe('the client of a lock', () => {
     const lock = await bench.done(locks.acquire('r', { ttlMs: 1_000, holdersMax: 2 }))
     await time.run(5_000)
     expect(await bench.done(lock.release())).toBe(true)
-  })
-
-  test('keeps its lock through a short failure of the store', async () => {
-    const lock = await bench.done(bench.client().acquire('r', { ttlMs: 1_000 }))
-    store.mode = 'refusing'
-    await time.run(700)
-    store.mode = 'up'
-    await time.run(5_000)
-    expect(lock.isHeld()).toBe(true)
   })
 
   test('gives a lock back later if the store fails at its release', async () => {

@@ -1,7 +1,7 @@
 import { type Milliseconds, orAborted, type Signal, throwIfAborted } from '@lockstep/process'
 import type { DecidedBranch } from './decision-log.ts'
 import { type NamedResource, resourceIn } from './participants-by-mode.ts'
-import type { Branch, Mode, Resources, SessionOf } from './resource.ts'
+import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resource.ts'
 import type { TxRules, Vote } from './rules.ts'
 import { branchText } from './transaction-id.ts'
 import { textOf, TxError } from './tx-error.ts'
@@ -17,19 +17,30 @@ export interface GlobalTransaction<All extends Resources, In extends Mode = 'xa'
   on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>>
 }
 
+/** A part that commits without a promise. */
+export interface UnpreparedBranch {
+  readonly branch: Branch
+  readonly key: DecidedBranch
+}
+
 /** How the participants stand when all of them have voted. */
 export type Ballot =
   /** Nobody changed anything. */
   | { readonly is: 'read-only' }
   /** Only one resource was changed. So its own commit is the decision. */
-  | { readonly is: 'single'; readonly branch: Branch; readonly key: DecidedBranch }
-  /** All have promised to commit. */
-  | { readonly is: 'prepared'; readonly branches: readonly DecidedBranch[] }
+  | { readonly is: 'single'; readonly last: UnpreparedBranch }
+  /** All have promised to commit, except for a last resource. */
+  | {
+      readonly is: 'prepared'
+      readonly branches: readonly DecidedBranch[]
+      readonly last: UnpreparedBranch | undefined
+    }
 
 interface Enlisted {
   readonly resource: string
   readonly id: string
   readonly branch: Branch
+  readonly kind: ResourceKind
 }
 
 interface ParticipantsOptions<In extends Mode> {
@@ -71,7 +82,8 @@ export class Participants<All extends Resources, In extends Mode>
 
   async #enlist({ name, resource }: NamedResource): Promise<Enlisted> {
     const id = branchText(this.id, name)
-    return { resource: name, id, branch: await resource.begin({ id, timeoutMs: this.#timeoutMs }) }
+    const branch = await resource.begin({ id, timeoutMs: this.#timeoutMs })
+    return { resource: name, id, branch, kind: resource.kind ?? 'xa' }
   }
 
   /**
@@ -81,42 +93,73 @@ export class Participants<All extends Resources, In extends Mode>
    */
   async vote(rules: Pick<TxRules, 'decide'>): Promise<Ballot> {
     this.#isOver = true
+    const enlisted = await Promise.all(this.#enlisted.values())
+    const quick = enlisted.flatMap(({ branch, ...key }) => {
+      const vote = branch.quickVote?.()
+      return vote === undefined ? [] : [{ key, vote }]
+    })
+    if (quick.length < Math.max(2, enlisted.length)) return await this.#voteInSteps(enlisted, rules)
+    const promises = quick.map(async ({ key, vote }) => ({
+      ...key,
+      evidence: await answerOf(key.resource, vote()),
+    }))
+    return { is: 'prepared', branches: await counted(promises, rules), last: undefined }
+  }
+
+  /** First asks who has changed anything, and then asks those for their promise. */
+  async #voteInSteps(
+    enlisted: readonly Enlisted[],
+    rules: Pick<TxRules, 'decide'>,
+  ): Promise<Ballot> {
     const parts = await Promise.all(
-      [...this.#enlisted.values()].map(async (enlisted) => {
-        const { resource, id, branch } = await enlisted
-        const evidence = await answerOf(resource, branch.changes())
-        return { resource, branch, key: evidence === undefined ? undefined : { id, evidence } }
+      enlisted.map(async ({ id, ...part }) => {
+        const evidence = await answerOf(part.resource, part.branch.changes())
+        return { ...part, key: evidence === undefined ? undefined : { id, evidence } }
       }),
     )
     // The time ran out meanwhile, and everything is rolled back.
     throwIfAborted(this.#signal)
-    const written = parts.flatMap(({ resource, branch, key }) =>
-      key === undefined ? [] : [{ branch, key: { resource, ...key } }],
+    const written = parts.flatMap(({ resource, kind, branch, key }) =>
+      key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
     )
-    const [first, ...others] = written
-    const isSingle = others.length === 0
-    const answers = await Promise.allSettled(
+    const [last, rival] = written.filter(({ key }) => key.kind === 'last' || written.length === 1)
+    if (last !== undefined && rival !== undefined) {
+      const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${rival.key.resource}'`
+      throw new TxError('invalid-option', text)
+    }
+    await counted(
       parts.map(async ({ resource, branch, key }) => {
         if (key === undefined) await answerOf(resource, branch.commit())
-        else if (!isSingle) await answerOf(resource, branch.prepare())
+        else if (branch !== last?.branch) await answerOf(resource, branch.prepare())
       }),
+      rules,
     )
-    const votes = answers.map(({ status }): Vote => (status === 'fulfilled' ? 'yes' : 'no'))
-    if (rules.decide(votes) === 'rollback') {
-      throw answers.find((answer) => answer.status === 'rejected')?.reason
-    }
-    if (first === undefined) return { is: 'read-only' }
-    if (isSingle) return { is: 'single', ...first }
-    return { is: 'prepared', branches: written.map(({ key }) => key) }
+    const branches = written.filter((one) => one !== last).map(({ key }) => key)
+    if (branches.length > 0) return { is: 'prepared', branches, last }
+    return last === undefined ? { is: 'read-only' } : { is: 'single', last }
   }
 
   /** Undoes every part. Resolves when all participants have been told, or cannot be reached. */
   async rollback(): Promise<void> {
     this.#isOver = true
-    const begun = await Promise.allSettled(this.#enlisted.values())
-    const branches = begun.flatMap((one) => (one.status === 'fulfilled' ? [one.value.branch] : []))
-    await Promise.all(branches.map((branch) => branch.rollback()))
+    // No part waits for another one. A part may still wait for a connection that a second transaction
+    // holds, while that transaction waits for one of ours.
+    await Promise.allSettled(
+      Array.from(this.#enlisted.values(), async (enlisted) => (await enlisted).branch.rollback()),
+    )
   }
+}
+
+/** Waits for all votes. Unless they allow the commit, this rejects with the reason of the first no. */
+async function counted<Answer>(
+  votes: readonly Promise<Answer>[],
+  rules: Pick<TxRules, 'decide'>,
+): Promise<readonly Answer[]> {
+  const answers = await Promise.allSettled(votes)
+  const cast = answers.map(({ status }): Vote => (status === 'fulfilled' ? 'yes' : 'no'))
+  if (rules.decide(cast) === 'rollback')
+    throw answers.find((answer) => answer.status === 'rejected')?.reason
+  return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
 }
 
 /** Waits for a participant. Its refusal names the participant. */

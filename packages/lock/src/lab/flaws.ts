@@ -2,6 +2,7 @@ import { assert } from '@lockstep/process'
 import type { Flaw } from '@lockstep/sim'
 import { type LockScripts, soundScripts } from '../redis/scripts.ts'
 import { type LockRules, soundLock } from '../rules.ts'
+import { watchHolder, type Watching, watchPredecessor } from './ensemble/sessions.ts'
 import { booking } from './experiments/steady.ts'
 import { type SeatRules, soundSeats } from './seat-database.ts'
 
@@ -10,6 +11,7 @@ export interface LabRules {
   readonly lock: LockRules
   readonly scripts: LockScripts
   readonly seats: SeatRules
+  readonly watching: Watching
   /** Whether Redis answers before its disk has the changes. */
   readonly answersEarly: boolean
 }
@@ -19,6 +21,7 @@ interface LabFlaw extends Flaw {
     readonly lock?: Partial<LockRules>
     readonly scripts?: Partial<LockScripts>
     readonly seats?: Partial<SeatRules>
+    readonly watching?: Watching
     readonly answersEarly?: true
   }
 }
@@ -29,7 +32,16 @@ function edited(script: string, from: string, to: string): string {
   return script.replace(from, () => to)
 }
 
-const { ask, leave } = soundScripts
+const { ask, extend, leave } = soundScripts
+
+/** The scripts of a single Redis with the same mistake in what they share. */
+function allEdited(from: string, to: string): Partial<LockScripts> {
+  return {
+    ask: edited(ask, from, to),
+    extend: edited(extend, from, to),
+    leave: edited(leave, from, to),
+  }
+}
 
 /** Few sales, short locks and many faults: most flaws show there within some runs. */
 const hurried: NonNullable<Flaw['where']> = {
@@ -38,6 +50,25 @@ const hurried: NonNullable<Flaw['where']> = {
   work: { clients: 3, operations: 16, thinkMs: 50, timeoutMs: 5_000 },
   faults: { everyMs: 80, kinds: { crash: 2, pause: 2, isolate: 1 }, settings: true },
   healMs: 1_500,
+}
+
+/** n2 asks while n1 sells. Some flaws show only if a fault comes just between the two. */
+const twoSales: NonNullable<Flaw['where']> = {
+  nodes: 2,
+  work: { script: [booking(0, 300, 'n1'), booking(1, 400, 'n2')], timeoutMs: 5_000 },
+  healMs: 1_500,
+}
+
+/** n2 and n3 wait while n1 sells. */
+const threeSales: NonNullable<Flaw['where']> = {
+  nodes: 3,
+  config: { workMs: 600 },
+  work: {
+    script: [booking(0, 300, 'n1'), booking(1, 400, 'n2'), booking(2, 500, 'n3')],
+    timeoutMs: 8_000,
+  },
+  faults: [],
+  healMs: 2_000,
 }
 
 /** Rules broken on purpose: those of the locks, of Redis, and of the database that they protect. */
@@ -60,7 +91,7 @@ export const labFlaws: readonly LabFlaw[] = [
     where: hurried,
     breaks: {
       scripts: {
-        leave: edited(leave, "redis.call('ZREM', KEYS[1], ARGV[1])", "redis.call('DEL', KEYS[1])"),
+        leave: edited(leave, 'if name == asker then isHolder', 'if true then isHolder'),
       },
     },
   },
@@ -84,18 +115,36 @@ export const labFlaws: readonly LabFlaw[] = [
     breaks: { lock: { heldUntil: (askedAtMs, _answeredAtMs, ttlMs) => askedAtMs + ttlMs } },
   },
   {
+    name: 'used-after-loss',
+    text: 'A program has no watchdog that looks at the clock. It uses its lock until Redis says that the lock is lost.',
+    where: hurried,
+    breaks: { lock: { heldUntil: (askedAtMs) => askedAtMs + 3_600_000 } },
+  },
+  {
+    name: 'extension-after-expiry',
+    text: 'An extension writes the lock without a look at its holder, like a plain SET. So a late one takes the lock from the next holder.',
+    where: { ...threeSales, faults: [{ at: 380, do: 'pause', node: 'n1', for: 500 }] },
+    breaks: {
+      scripts: { extend: edited(extend, 'if not isHolder then return {0} end', 'holders = {}') },
+    },
+  },
+  {
+    name: 'newest-first',
+    text: 'The program that came last is served first, so others can wait for ever.',
+    where: threeSales,
+    breaks: { scripts: { ask: edited(ask, 'at or #queue + 1', 'at or 1') } },
+  },
+  {
+    name: 'herd',
+    text: 'All programs in ZooKeeper watch the entry of the holder, so each release wakes them all.',
+    where: { ...threeSales, config: { store: 'zookeeper', ttlMs: 1_500, workMs: 400 } },
+    breaks: { watching: watchHolder },
+  },
+  {
     name: 'lock-without-end',
     text: 'A lock has no time to live, so nobody gets the lock of a program that crashed.',
     where: hurried,
-    breaks: {
-      scripts: {
-        ask: edited(
-          ask,
-          "redis.call('ZADD', KEYS[1], now + ARGV[2],",
-          "redis.call('ZADD', KEYS[1], now * 2,",
-        ),
-      },
-    },
+    breaks: { scripts: allEdited('if ends + 0 > now then', 'if true then') },
   },
   {
     name: 'vanished-waiter-kept',
@@ -103,37 +152,45 @@ export const labFlaws: readonly LabFlaw[] = [
     where: hurried,
     breaks: {
       scripts: {
-        ask: edited(ask, '<= now do', '< 0 do'),
-        leave: edited(leave, '<= now do', '< 0 do'),
+        ask: edited(
+          ask,
+          'lineOf(asker, untilMs, allowed)',
+          "lineOf(asker, untilMs .. '0', allowed)",
+        ),
       },
     },
   },
   {
     name: 'tokens-restart',
-    text: 'Tokens are counted from 1 again after nobody has used the lock for a while.',
+    text: 'Tokens are counted from 1 again whenever nobody holds the lock or waits for it.',
     where: hurried,
     breaks: {
       scripts: {
-        ask: edited(
-          edited(ask, 'math.max(last + 1, time[1] * 1000000 + time[2], leastToken)', 'last + 1'),
-          "redis.call('PEXPIRE', KEYS[2], ARGV[3])",
-          "redis.call('PEXPIRE', KEYS[2], ARGV[2])",
-        ),
+        ask: edited(ask, 'math.max(token + 1, micros, least)', "queue == '' and 1 or token + 1"),
       },
     },
   },
   {
     name: 'redis-answers-early',
     text: 'Redis grants a lock before its disk has it, as with its usual settings, and forgets the lock in a crash.',
+    where: {
+      ...twoSales,
+      config: { workMs: 300 },
+      disk: { syncSpreadMs: 100 },
+      faults: [{ at: 335, do: 'crash', node: 'redis', for: 20 }],
+    },
     breaks: { answersEarly: true },
   },
   {
     name: 'redis-votes-early',
     text: 'A Redis of Redlock that has lost its data gives locks at once, although a lock that it forgot may still be held.',
     where: {
-      ...hurried,
-      config: { masters: 3, ttlMs: 800, workMs: 400 },
-      faults: { everyMs: 40, kinds: { crash: 2, cut: 1 }, settings: true },
+      ...twoSales,
+      config: { masters: 3, workMs: 300 },
+      faults: [
+        { at: 200, do: 'cut', from: 'n1', to: 'r3', both: true, for: 1_000 },
+        { at: 385, do: 'crash', node: 'r2', for: 10 },
+      ],
     },
     breaks: { scripts: { ask: edited(ask, 'youngMs = since - now', 'youngMs = 0') } },
   },
@@ -141,12 +198,19 @@ export const labFlaws: readonly LabFlaw[] = [
 
 /** The rules with some of them broken. The names are known: the world has checked them. */
 export function rulesWith(broken: readonly string[]): LabRules {
-  const rules = { lock: soundLock, scripts: soundScripts, seats: soundSeats, answersEarly: false }
+  const rules = {
+    lock: soundLock,
+    scripts: soundScripts,
+    seats: soundSeats,
+    watching: watchPredecessor,
+    answersEarly: false,
+  }
   for (const { name, breaks } of labFlaws) {
     if (!broken.includes(name)) continue
     rules.lock = { ...rules.lock, ...breaks.lock }
     rules.scripts = { ...rules.scripts, ...breaks.scripts }
     rules.seats = { ...rules.seats, ...breaks.seats }
+    rules.watching = breaks.watching ?? rules.watching
     rules.answersEarly ||= breaks.answersEarly ?? false
   }
   return rules

@@ -1,6 +1,6 @@
 // Over 450 lines: every operation of the store, each with all that it changes.
 import { type Milliseconds, unreachable } from '@lockstep/process'
-import { isWhole } from '../core/shape.ts'
+import { isWhole } from '@lockstep/process/validation'
 import type { StateMachine } from '../core/state-machine.ts'
 import type { StoreLimits } from './config.ts'
 import { storeFormat, type StoreState } from './format.ts'

@@ -57,7 +57,7 @@ function survive(kind: BankKind, settings: Readonly<Record<string, string>>): vo
   }
 
   test.each([true, false])(
-    'a program that vanishes between any two effects is continued, if it succeeds: %s',
+    'scenario 26: a program that vanishes between any two effects is continued, if it succeeds: %s',
     async (isWanted) => {
       let isWhole = false
       for (let effects = 1; !isWhole; effects++) {
@@ -77,7 +77,7 @@ function survive(kind: BankKind, settings: Readonly<Record<string, string>>): vo
           sagas: [transferBetween(banks)],
           store: disk.open(),
         })
-        await expect.poll(() => next.unfinished, { timeout: 20_000 }).toEqual([])
+        await expect.poll(() => next.unfinished).toEqual([])
         await next.close()
         expect((await transfers()).includes(order.name)).toBe(isWanted)
       }
@@ -85,26 +85,24 @@ function survive(kind: BankKind, settings: Readonly<Record<string, string>>): vo
   )
 
   // The engine is the same for every database, and each kill takes a new process.
-  test.runIf(kind === 'postgres')(
-    'a program that is killed under many sagas leaves each one whole or undone',
-    () =>
-      inDirectory(async (directory) => {
-        const told: Told[] = []
-        for (const effects of [150, 333]) {
-          const given = [kind, directory, server.url, `k${effects}`, String(effects)]
-          const child = fork(script, given, { execArgv: ['--conditions=@lockstep/source'] })
-          child.on('message', (message) => told.push(message as Told))
-          const [, signal] = (await once(child, 'exit')) as [number | null, string | null]
-          expect(signal).toBe('SIGKILL')
-          const store = await openSagaStore(directory)
-          const next = new Sagas({ name: 'shop', sagas: [transferBetween(banks)], store })
-          await expect.poll(() => next.unfinished, { timeout: 20_000 }).toEqual([])
-          await next.close()
-        }
-        const done = new Set(await transfers())
-        for (const { name, isCommitted } of told)
-          expect([name, done.has(name)]).toEqual([name, isCommitted])
-        expect(new Set(told.map(({ isCommitted }) => isCommitted))).toEqual(new Set([true, false]))
-      }),
-  )
+  if (kind !== 'postgres') return
+  test('a program that is killed under many sagas leaves each one whole or undone', () =>
+    inDirectory(async (directory) => {
+      const told: Told[] = []
+      for (const effects of [150, 333]) {
+        const given = [kind, directory, server.url, `k${effects}`, String(effects)]
+        const child = fork(script, given, { execArgv: ['--conditions=@lockstep/source'] })
+        child.on('message', (message) => told.push(message as Told))
+        const [, signal] = (await once(child, 'exit')) as [number | null, string | null]
+        expect(signal).toBe('SIGKILL')
+        const store = await openSagaStore(directory)
+        const next = new Sagas({ name: 'shop', sagas: [transferBetween(banks)], store })
+        await expect.poll(() => next.unfinished).toEqual([])
+        await next.close()
+      }
+      const done = new Set(await transfers())
+      for (const { name, isCommitted } of told)
+        expect([name, done.has(name)]).toEqual([name, isCommitted])
+      expect(new Set(told.map(({ isCommitted }) => isCommitted))).toEqual(new Set([true, false]))
+    }))
 }

@@ -1,6 +1,6 @@
-import type { Clock, Milliseconds } from '@lockstep/process'
+import { type Clock, type Milliseconds, unlessAborted } from '@lockstep/process'
 import type { ReadFrom } from '../messages.ts'
-import { type Abort, unlessAborted } from './abort.ts'
+import type { Abort } from './abort.ts'
 
 /** The limits of one call. */
 export interface CallOptions {

@@ -88,8 +88,3 @@ export class KnownNodes {
     this.#isAsking = false
   }
 }
-
-/** The node whose turn it is, in a circle. */
-export function inTurn(nodes: readonly NodeId[], turn: number): NodeId {
-  return nodes[turn % nodes.length] as NodeId
-}

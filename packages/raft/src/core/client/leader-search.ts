@@ -1,8 +1,15 @@
-import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
+import {
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Port,
+  type Reply,
+  unlessAborted,
+} from '@lockstep/process'
+import { Backoff, inTurn } from '@lockstep/process/replication'
 import type { ClientResult } from '../messages.ts'
-import { type Abort, unlessAborted } from './abort.ts'
-import { Backoff } from './backoff.ts'
-import { inTurn, type KnownNodes } from './known-nodes.ts'
+import type { Abort } from './abort.ts'
+import type { KnownNodes } from './known-nodes.ts'
 import type { Obstacles } from './obstacles.ts'
 import type { Answer } from './outcome.ts'
 

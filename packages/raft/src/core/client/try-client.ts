@@ -1,13 +1,20 @@
-import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
+import {
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Port,
+  type Reply,
+  unlessAborted,
+} from '@lockstep/process'
+import { wrongIn } from '@lockstep/process/validation'
 import { raftDefaults } from '../config.ts'
 import type { Configuration, MembershipChange } from '../configuration.ts'
 import { operationBytes } from '../entry-bytes.ts'
 import { completeFormat, type Format } from '../format.ts'
 import type { ClientResult } from '../messages.ts'
 import type { LogIndex } from '../term.ts'
-import { wrongIn } from '../shape.ts'
 import { resultIn, wrongWithCommand, wrongWithQuery, wrongWithRequest } from '../validate.ts'
-import { type Abort, unlessAborted } from './abort.ts'
+import type { Abort } from './abort.ts'
 import { AnyNode } from './any-node.ts'
 import {
   type CallOptions,

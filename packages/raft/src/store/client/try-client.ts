@@ -1,4 +1,5 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import { isText } from '@lockstep/process/validation'
 import {
   type CallOptions,
   type ChangeOptions,
@@ -8,7 +9,6 @@ import {
 import type { MembershipOutcome } from '../../core/client/membership-outcome.ts'
 import { type FailureCode, failed, type Outcome } from '../../core/client/outcome.ts'
 import type { Configuration, MembershipChange } from '../../core/configuration.ts'
-import { isText } from '../../core/shape.ts'
 import type { KeyValue, Revision } from '../key-value.ts'
 import type {
   AnswerTo,

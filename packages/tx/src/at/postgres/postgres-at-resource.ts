@@ -1,22 +1,16 @@
-import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
+import type { Milliseconds } from '@lockstep/process'
 import { LocalTransaction, literal } from '../../postgres/local-transaction.ts'
 import type { PostgresConnection, PostgresPool } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../resource.ts'
-import type { LockWait } from '../lock-wait.ts'
-import { type AtRules, soundAtRules } from '../rules.ts'
+import { Turns } from '../../turns.ts'
+import type { AtOptions } from '../lock-wait.ts'
+import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { undoChanges } from '../undo.ts'
 import { enableTables } from './enable.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
 import { PostgresUndo } from './postgres-undo.ts'
 import { imageSettings } from './schema.ts'
-
-/** Options of a database whose changes can be undone. */
-export interface PostgresAtOptions {
-  /** How long a statement waits for a row that another transaction has changed. Default: 1 s. */
-  readonly lockWaitMs?: Milliseconds
-  readonly clock?: Clock
-}
 
 /** A rollback waits so long for the local transactions of others. Then recovery tries again. */
 const undoTimeoutMs: Milliseconds = 10_000
@@ -36,13 +30,16 @@ const ends: Readonly<Record<string, BranchEnd>> = {
 export class PostgresAtResource<Connection extends PostgresConnection = PostgresConnection>
   implements Resource<PostgresSession<Connection>>
 {
+  readonly kind = 'at'
   readonly #pool: PostgresPool<Connection>
-  readonly #lockWait: LockWait
+  readonly #lockWait: AtOptions
+  readonly #cleanups = new Turns()
+  readonly #forgetting: string[] = []
+  #nextCleanup: Promise<ReadonlySet<string>> | undefined
 
-  constructor(pool: PostgresPool<Connection>, options: PostgresAtOptions = {}) {
-    const { lockWaitMs = 1_000, clock = systemClock } = options
+  constructor(pool: PostgresPool<Connection>, options: AtOptions = {}) {
     this.#pool = pool
-    this.#lockWait = { lockWaitMs, clock }
+    this.#lockWait = options
   }
 
   /**
@@ -78,9 +75,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
       await this.#undo(branch.id, soundAtRules)
       return 'rolled-back'
     }
-    const { rows } = await this.#pool.query('select lockstep.forget($1) as "wasOpen"', [branch.id])
-    const [row] = rows as readonly { readonly wasOpen: boolean }[]
-    return row?.wasOpen === true ? 'committed' : this.endOf(branch)
+    return (await this.#forget(branch.id)).has(branch.id) ? 'committed' : this.endOf(branch)
   }
 
   async endOf({ id, evidence }: BranchKey): Promise<BranchEnd> {
@@ -103,12 +98,26 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
    * written since.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
-    await this.#undo(branch, {
-      undo: (change, now) => {
-        const todo = soundAtRules.undo(change, now)
-        return todo === 'refuse' ? dirtyRows : todo
-      },
-    })
+    await this.#undo(branch, resolvingRules(dirtyRows))
+  }
+
+  /**
+   * Removes the undo records of a branch. Branches that come during one statement share the next one.
+   * Returns those that were open.
+   */
+  #forget(branch: string): Promise<ReadonlySet<string>> {
+    this.#forgetting.push(branch)
+    this.#nextCleanup ??= this.#cleanups.take().then((endTurn) => this.#cleanUp().finally(endTurn))
+    return this.#nextCleanup
+  }
+
+  async #cleanUp(): Promise<ReadonlySet<string>> {
+    this.#nextCleanup = undefined
+    const sql = 'select id from json_array_elements_text($1::json) id where lockstep.forget(id)'
+    const { rows } = await this.#pool.query(sql, [
+      JSON.stringify(this.#forgetting.splice(0).toSorted()),
+    ])
+    return new Set((rows as readonly { readonly id: string }[]).map(({ id }) => id))
   }
 
   async #statusOf(transaction: string): Promise<string | undefined> {

@@ -1,0 +1,25 @@
+import type { SqliteDatabase, SqliteSession } from '../../sqlite/sqlite-database.ts'
+import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
+import type { Execute } from '../autocommit/engine.ts'
+import type { AtOptions } from '../lock-wait.ts'
+import { sqliteEngine } from './sqlite-engine.ts'
+
+/**
+ * An SQLite database that commits each statement at once, and can undo it later (AT). `enable` makes
+ * the database ready, and `resolve` ends a rollback that found a dirty write.
+ *
+ * Its sessions understand `SELECT … FOR UPDATE` on one table, although SQLite itself does not.
+ */
+export function sqliteAtResource(
+  database: SqliteDatabase,
+  options: AtOptions = {},
+): AutocommitResource<SqliteSession> {
+  return new AutocommitResource(database, sqliteEngine, sessionOf, options)
+}
+
+function sessionOf(execute: Execute<SqliteSession>): SqliteSession {
+  return {
+    query: (sql, values) =>
+      execute(sql, values, (local, text, given) => local.query(text, given as typeof values)),
+  }
+}
