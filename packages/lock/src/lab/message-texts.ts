@@ -47,7 +47,7 @@ const texts: Texts = {
 export function messageText(m: Message): string {
   // The function stands under the type of this message.
   const text = texts[m.type as LabMessage['type']] as ((message: Message) => string) | undefined
-  return text?.(m) ?? ensembleText(m) ?? 'a message that keeps the servers in agreement'
+  return text?.(m) ?? ensembleText(m) ?? 'a consensus message'
 }
 
 function scriptText({ script, keys }: Eval): string {

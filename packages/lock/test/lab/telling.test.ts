@@ -18,3 +18,18 @@ test('a step says what arrived and what followed', async () => {
     'db gets the sale of seat 1, with token 310 from n1. db refused token 310 for the opera, because it knows token 723. db sends n1 the answer that its token is too old.',
   )
 })
+
+test.each(['lock-kinds-zookeeper', 'lock-kinds-raft'])(
+  '%s names the requests of the real client',
+  async (id) => {
+    const said = (await told(id)).join(' ')
+    const requests = [
+      'for a session',
+      'a new entry',
+      'who stands in',
+      'when an entry is gone',
+      'the removal',
+    ]
+    expect(requests.filter((text) => !said.includes(text))).toEqual([])
+  },
+)

@@ -2,11 +2,11 @@ import type { Message } from '@lockstep/process'
 
 /** What this lab reads of the requests that the clients of ZAB and Raft send. */
 interface Request extends Message {
-  readonly ask?: {
+  readonly asks?: readonly {
     readonly type: string
     readonly watch?: unknown
     readonly writes?: readonly { readonly type: string; readonly mode?: unknown }[]
-  }
+  }[]
   readonly op?: { readonly type: string }
   readonly news?: readonly { readonly type: string }[]
 }
@@ -33,9 +33,10 @@ const texts = new Map<unknown, string>([
   ['set', alive],
   ['persistent', 'a request for a queue'],
   ['ephemeral', entry],
-  ['put', entry],
+  ['txn', entry],
   ['delete', removal],
   ['read', look],
+  ['range', look],
   ['ClientRead', look],
   ['Watch', watch],
   ['TreeAsk', 'a request'],
@@ -47,7 +48,7 @@ const texts = new Map<unknown, string>([
 
 /** What a message between a box office and an ensemble brings. `undefined` for one between two servers. */
 export function ensembleText(message: Message): string | undefined {
-  const { type, ask, op, news = [] } = message as Request
+  const { type, asks: [ask] = [], op, news = [] } = message as Request
   if (!texts.has(type)) return undefined
   if (news.some((one) => one.type === 'event')) return callText
   if (ask?.watch === true) return watch

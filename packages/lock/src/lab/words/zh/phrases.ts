@@ -97,7 +97,7 @@ const messages: Phrases = [
   ['a request', '请求'],
   ['an answer', '回答'],
   ['news of the watched entry', '所监听节点的消息'],
-  ['a message that keeps the servers in agreement', '服务器之间的共识消息'],
+  ['a consensus message', '共识消息'],
   ['a call that the entry is gone', '“节点已消失”的通知'],
 ]
 
