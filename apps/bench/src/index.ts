@@ -57,12 +57,12 @@ export const benches: Readonly<Record<string, Bench>> = {
     const { benchLocks } = await import('./locks/locks.ts')
     return benchLocks({
       rounds: 9,
-      roundMs: 150,
+      roundMs: 30,
       ttlMs: 10_000,
       clients: [10, 100],
       giveUpMs: 2_000,
       holdMs: 2,
-      measureMs: 5_000,
+      measureMs: 3_000,
     })
   },
   tx: async () => {
