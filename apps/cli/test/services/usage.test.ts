@@ -75,8 +75,9 @@ describe('bad usage ends with exit code 2, one sentence that says how to mend it
   })
 
   test('a file that is not JSON is named', async () => {
-    const { code, stderr } = await lockstep(['run', import.meta.filename])
-    expect(stderr).toContain(`${import.meta.filename} is not a JSON file`)
+    const file = `${import.meta.dirname}/../../README.md`
+    const { code, stderr } = await lockstep(['run', file])
+    expect(stderr).toContain(`${file} is not a JSON file`)
     expect(code).toBe(2)
   })
 
