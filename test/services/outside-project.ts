@@ -26,13 +26,17 @@ export class OutsideProject {
     others: readonly string[] = [],
     flags: readonly string[] = [],
   ): Promise<void> {
+    const tarballOf = ({ name, version }: PublishedPackage): readonly [string, string] => [
+      name,
+      `file:${dirname(this.path)}/${name.slice(1).replace('/', '-')}-${version}.tgz`,
+    ]
     const dependencies = Object.fromEntries([
-      ...ours.map(({ name, version }) => {
-        return [name, `file:../${name.slice(1).replace('/', '-')}-${version}.tgz`] as const
-      }),
+      ...ours.map(tarballOf),
       ...others.map((name) => [name, '*'] as const),
     ])
-    await this.write('package.json', JSON.stringify({ type: 'module', dependencies }))
+    // npm also looks at the optional peers that it does not install. It must not ask a registry for ours.
+    const overrides = Object.fromEntries(published.map(tarballOf))
+    await this.write('package.json', JSON.stringify({ type: 'module', dependencies, overrides }))
     await this.write('package-lock.json', JSON.stringify(await lockOfOthers()))
     await this.run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', ...flags)
   }
