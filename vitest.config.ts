@@ -5,7 +5,9 @@ import { configOf } from './vitest.base.ts'
 
 /** The packages of a folder. A new one is found by its manifest. */
 const roomsIn = (folder: string): readonly string[] =>
-  globSync(`${folder}/*/package.json`, { cwd: import.meta.dirname }).map((manifest) => dirname(manifest))
+  globSync(`${folder}/*/package.json`, { cwd: import.meta.dirname }).map((manifest) =>
+    dirname(manifest),
+  )
 
 export default configOf({
   projects: [
