@@ -169,7 +169,8 @@ export class Storage {
 
   /** Replaces the start of the history by a state, and keeps the last `keep` transactions before it. */
   compact(state: MachineState, keep: number): void {
-    const base = Math.max(this.history.base.index, state.at.index - keep)
+    // A server may apply what its own disk lacks. It must still name its last durable transaction.
+    const base = Math.max(this.history.base.index, Math.min(state.at.index - keep, this.#durable))
     this.#positions = this.#positions.slice(base - this.history.base.index)
     this.history.forgetUpTo(base)
     const keepFrom = this.#positions[0] ?? this.#promiseAgain()
