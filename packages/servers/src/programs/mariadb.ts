@@ -5,7 +5,11 @@ import { runToEnd } from '../run-to-end.ts'
 import { isRoot } from '../user.ts'
 import type { ServerPlace, ServerProgram } from '../server-program.ts'
 
-const data = (place: ServerPlace): string => `--datadir=${join(place.directory, 'data')}`
+/** A starting server removes all temporary tables in its `tmpdir`, also those of other servers. */
+const folders = ({ directory }: ServerPlace): readonly string[] => [
+  `--datadir=${join(directory, 'data')}`,
+  `--tmpdir=${directory}`,
+]
 /** MariaDB refuses to run as root without this option. */
 const asRoot = (): readonly string[] => (isRoot() ? ['--user=root'] : [])
 const installer = (): string | undefined => findProgram('mariadb-install-db')
@@ -21,13 +25,13 @@ export const mariadb: ServerProgram = {
     const method = '--auth-root-authentication-method=normal'
     await runToEnd(
       installer() ?? 'mariadb-install-db',
-      [['--no-defaults', data(place), method, '--skip-name-resolve'], asRoot()].flat(),
+      [['--no-defaults', ...folders(place), method, '--skip-name-resolve'], asRoot()].flat(),
     )
   },
   command: async (place) => ({
     file: server() ?? 'mariadbd',
     arguments: [
-      ['--no-defaults', data(place), `--port=${place.ports[0]}`, '--bind-address=127.0.0.1'],
+      ['--no-defaults', ...folders(place), `--port=${place.ports[0]}`, '--bind-address=127.0.0.1'],
       [`--socket=${join(place.directory, 'socket')}`, '--skip-name-resolve'],
       asRoot(),
       Object.entries(place.settings).map(([name, value]) => `--${name}=${value}`),
