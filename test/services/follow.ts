@@ -40,6 +40,8 @@ async function outputOf(
     isStopped = true
     interrupt()
   })
+  // A command may end before it reads. What it printed decides.
+  shell.stdin.on('error', () => undefined)
   shell.stdin.end(step.typed.map((line) => `${line}\n`).join(''))
   await once(shell, 'close')
   givenUp.removeEventListener('abort', interrupt)
