@@ -61,6 +61,7 @@ export async function lockstep(
 ): Promise<Finished> {
   const { input = '', ...rest } = options
   const { child, finished } = startLockstep(args, rest)
-  child.stdin?.end(input)
+  // A command may end before it reads.
+  child.stdin?.on('error', () => undefined).end(input)
   return finished
 }
