@@ -11,9 +11,9 @@ import type { Attempt } from './witness.ts'
 export class LockInvariants implements Invariants {
   readonly #isFair: boolean
   readonly #offices = new Map<NodeId, BoxOffice>()
-  /** Who stood in the queue when an attempt began. */
+  /** The waiters that stood in the queue when an attempt began. */
   readonly #ahead = new WeakMap<Attempt, readonly (readonly [NodeId, Attempt])[]>()
-  /** Whom the end of each entry has woken. */
+  /** The waiters that the end of each entry has woken. */
   readonly #woken = new Map<string, NodeId>()
 
   constructor({ store, masters, hasReplica }: LockLabConfig) {

@@ -64,7 +64,7 @@ export class Election {
     return [...this.#votes].flatMap(([id, vote]) => (isSame(vote, this.#vote) ? [id] : []))
   }
 
-  /** Who may vote, and be elected. */
+  /** The servers that may vote, and be elected. */
   get voters(): readonly NodeId[] {
     return this.#config.voters
   }

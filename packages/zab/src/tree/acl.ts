@@ -1,4 +1,4 @@
-/** Who may do what with a node: the access control lists of ZooKeeper. A child inherits nothing. */
+/** The rights to a node: the access control lists of ZooKeeper. A child inherits nothing. */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import ipaddr from 'ipaddr.js'

@@ -21,7 +21,7 @@ export interface TreeClientOptions {
   readonly attemptTimeoutMs?: Milliseconds
   /** Whoever knows this text can take the session over. Drawn from the port if it is missing. */
   readonly secret?: string
-  /** Who the client is for ACLs. Each credential is `user:password`. */
+  /** The identities of the client for ACLs. Each credential is `user:password`. */
   readonly credentials?: readonly string[]
   /** Once this is aborted, all calls end and the client sends nothing more. Its session ends by itself. */
   readonly signal?: Signal
