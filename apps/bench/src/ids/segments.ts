@@ -183,6 +183,8 @@ async function onPostgres(options: SegmentBenchOptions): Promise<readonly Segmen
   if (!isInstalled('postgres')) return []
   const server = await startServer('postgres')
   const pool = new Pool({ connectionString: server.url, max: 2 })
+  // A connection that is still closing reports here that its server has stopped.
+  pool.on('error', () => undefined)
   try {
     return await rates(counted('PostgreSQL', postgresDatabase(pool)), options)
   } finally {

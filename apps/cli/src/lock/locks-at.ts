@@ -68,7 +68,8 @@ async function openRedis(url: string): Promise<OpenedLocks> {
 async function openPostgres(url: string): Promise<OpenedLocks> {
   const { Client } = await import('pg')
   const connect = (): InstanceType<typeof Client> => new Client({ connectionString: url })
-  const client = connect()
+  // The query reports a broken connection too.
+  const client = connect().on('error', () => {})
   await client.connect()
   try {
     await createPostgresLocks(postgresDatabase(client))

@@ -1,5 +1,5 @@
 import { createPool, type Pool as MysqlPool, type PoolConnection } from 'mysql2/promise'
-import { Pool, type PoolClient } from 'pg'
+import type { Pool, PoolClient } from 'pg'
 import { AutocommitResource } from '../../src/at/autocommit/autocommit-resource.ts'
 import { mariadbAtResource } from '../../src/at/mariadb/mariadb-at-resource.ts'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
@@ -11,6 +11,7 @@ import { PostgresResource } from '../../src/postgres/postgres-resource.ts'
 import type { Resource } from '../../src/resource.ts'
 import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import type { Effect } from '../cut.ts'
+import { openPool } from './pool.ts'
 
 const names = ['east', 'west'] as const
 type Name = (typeof names)[number]
@@ -63,7 +64,7 @@ function postgresBank(
   resourceOf: (pool: Pool) => Resource<Session>,
   prepared: string,
 ): Bank {
-  const pool = new Pool({ connectionString, max: 16 })
+  const pool = openPool(connectionString)
   const seen = counted(pool, effect)
   const used = new Set<PoolClient>()
   let isClosed = false
@@ -73,8 +74,6 @@ function postgresBank(
     if (isClosed) queueMicrotask(() => client.release(true))
   })
   pool.on('release', (_, client) => used.delete(client))
-  // An idle connection reports here that the server was killed.
-  pool.on('error', () => undefined)
   const list = async (sql: string): Promise<readonly string[]> =>
     (await pool.query<{ name: string }>(sql)).rows.map(({ name }) => name)
   return {
@@ -192,7 +191,7 @@ export async function foundBanks(kind: BankKind, server: string): Promise<Banks>
 }
 
 async function makeUndoable(server: string, name: Name): Promise<void> {
-  const pool = new Pool({ connectionString: urlOf(server, name) })
+  const pool = openPool(urlOf(server, name))
   await PostgresAtResource.enable(pool, ['account', 'transfer'])
   await pool.end()
 }

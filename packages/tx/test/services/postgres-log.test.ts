@@ -1,9 +1,10 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
-import { Pool } from 'pg'
+import type { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { Coordinator } from '../../src/coordinator.ts'
 import { PostgresLog, type PostgresLogOptions } from '../../src/postgres/postgres-log.ts'
 import { MemoryResource } from '../memory-resource.ts'
+import { openPool } from './pool.ts'
 
 const decision = {
   transaction: 't1',
@@ -15,8 +16,7 @@ describe.skipIf(!hasServer('postgres'))('a decision log in PostgreSQL', () => {
   let pool: Pool
   beforeAll(async () => {
     server = await startServer('postgres')
-    pool = new Pool({ connectionString: server.url })
-    pool.on('error', () => undefined)
+    pool = openPool(server.url)
     await PostgresLog.create(pool)
     await PostgresLog.create(pool)
   })

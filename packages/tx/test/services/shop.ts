@@ -1,4 +1,4 @@
-import { Pool } from 'pg'
+import type { Pool } from 'pg'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
 import type { GlobalTransaction } from '../../src/global-transaction.ts'
 import { PostgresDatabase } from '../../src/postgres/postgres-database.ts'
@@ -6,6 +6,7 @@ import { PostgresResource } from '../../src/postgres/postgres-resource.ts'
 import { SagaResource } from '../../src/saga/saga-resource.ts'
 import { SqlFences } from '../../src/tcc/sql-fences.ts'
 import { TccResource } from '../../src/tcc/tcc-resource.ts'
+import { openPool } from './pool.ts'
 
 /** Somebody buys articles. */
 export interface Purchase {
@@ -58,11 +59,10 @@ const remove = (session: Session, id: string): Promise<unknown> =>
 
 /** An order, a stock and an account, each in a database of its own, in all modes. */
 export async function openShop(server: string) {
-  const own = new Pool({ connectionString: server })
+  const own = openPool(server)
   for (const name of Object.keys(tables)) await own.query(`create database ${name}`)
   await own.end()
-  const open = (name: Name): Pool =>
-    new Pool({ connectionString: server.replace(/\/\w+$/, `/${name}`) })
+  const open = (name: Name): Pool => openPool(server.replace(/\/\w+$/, `/${name}`))
   const pools = { orders: open('orders'), stock: open('stock'), accounts: open('accounts') }
   const fencesOf = async (name: Name, table: string) => {
     const pool = pools[name]
