@@ -74,6 +74,18 @@ describe.skipIf(!hasServer('redis')).each(Object.keys(clients))(
       return connection
     }
 
+    test('a script is sent again only if the server has forgotten it, and never runs twice', async () => {
+      const { commands, command } = await connected((await server()).url)
+      const script = "local n = redis.call('INCR', KEYS[1]) assert(n ~= 4, '≠ four') return n"
+      const next = (): Promise<unknown> => commands.eval(script, ['n'], [])
+      expect([await next(), await next()]).toEqual([['1'], ['2']])
+      await command('SCRIPT', 'FLUSH')
+      expect(await next()).toEqual(['3'])
+      await expect(next()).rejects.toThrow('four')
+      expect(await next()).toEqual(['5'])
+      expect(await command('INFO', 'commandstats')).toContain('cmdstat_eval:calls=2,')
+    })
+
     test('gives single ids and batches, with a key for each name and day that expires', async () => {
       const { commands, command } = await connected((await server()).url)
       const options = { redis: commands, floor, name: `s${++names}`, prefix: 'p' }
