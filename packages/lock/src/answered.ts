@@ -12,28 +12,32 @@ import { LockError } from './lock-error.ts'
  * @throws {LockError} `unavailable` if the store fails or does not answer within `answerMs`; or the
  * reason of the signal.
  */
-export async function answered<Answer>(
+export function answered<Answer>(
   answer: Promise<Answer>,
   clock: InterruptibleClock,
   answerMs: Milliseconds,
   signal?: AbortSignal,
 ): Promise<Answer> {
   const over = new Cancellation()
-  const late = clock.sleep(answerMs, { signal: over }).then(() => {
-    throw new LockError(
-      'unavailable',
-      `the store of the locks did not answer within ${answerMs} ms`,
+  const inTime = new Promise<Answer>((resolve, reject) => {
+    clock.sleep(answerMs, { signal: over }).then(
+      () => reject(late(answerMs)),
+      () => undefined,
     )
+    answer.then(resolve, (error: unknown) => reject(refusal(error)))
   })
-  try {
-    return await orAborted(Promise.race([answer.catch(refused), late]), signal)
-  } finally {
-    over.cancel()
-  }
+  const waited = signal === undefined ? inTime : orAborted(inTime, signal)
+  const end = (): void => over.cancel()
+  waited.then(end, end)
+  return waited
 }
 
-function refused(error: unknown): never {
-  if (error instanceof LockError) throw error
+function late(answerMs: Milliseconds): LockError {
+  return new LockError('unavailable', `the store of the locks did not answer within ${answerMs} ms`)
+}
+
+function refusal(error: unknown): LockError {
+  if (error instanceof LockError) return error
   const said = error instanceof Error ? error.message : String(error)
-  throw new LockError('unavailable', `the store of the locks failed: ${said}`, { cause: error })
+  return new LockError('unavailable', `the store of the locks failed: ${said}`, { cause: error })
 }

@@ -29,7 +29,9 @@ export class HeldLock {
   readonly #claim: LockClaim
   readonly #keeper: LockKeeper
   #untilMs: Milliseconds
+  /** Its signal is made on first use, which is slow. So this class asks `#isLost`. */
   readonly #loss = new AbortController()
+  #isLost = false
   /** Ends the work in the background. */
   readonly #end = new Cancellation()
   /** How many have entered this lock and not left it. */
@@ -68,7 +70,7 @@ export class HeldLock {
 
   /** Throws a `LockError` if the lock is lost or released. */
   enter(): EnteredLock {
-    this.signal.throwIfAborted()
+    if (this.#isLost) this.signal.throwIfAborted()
     if (this.#end.aborted) throw this.released()
     this.#inside++
     return new EnteredLock(this)
@@ -86,7 +88,7 @@ export class HeldLock {
   async #release(): Promise<boolean> {
     const wasHeld = this.isHeld()
     this.#end.cancel()
-    if (this.signal.aborted) return false
+    if (this.#isLost) return false
     const wasOurs = await this.#keeper.leave(this.#claim).catch(() => false)
     return wasHeld && wasOurs
   }
@@ -138,6 +140,7 @@ export class HeldLock {
     // After a release the lock is not lost but given back.
     if (this.#end.aborted) return
     this.#end.cancel()
+    this.#isLost = true
     this.#loss.abort(this.#lost(why))
   }
 

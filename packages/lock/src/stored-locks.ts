@@ -172,7 +172,12 @@ export class StoredLocks implements Locks {
   ): Promise<HeldLock | Extract<LockAnswer, { is: 'taken' }>> {
     signal?.throwIfAborted()
     const askedAtMs = this.#clock.elapsed()
-    const answer = await this.#answer(this.#store.ask(claim, waits), signal)
+    const asking = this.#store.ask(claim, waits)
+    const answer = await this.#answer(asking, signal).catch((error: unknown) => {
+      // The caller gives up now, and that message can overtake the question.
+      void asking.then(() => this.#leave(claim)).catch(() => false)
+      throw error
+    })
     if (answer.is === 'taken') return answer
     const ttlMs = answer.session?.ttlMs ?? claim.ttlMs
     const held = { ...claim, ttlMs }

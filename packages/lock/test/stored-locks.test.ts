@@ -87,6 +87,15 @@ describe('the client of a lock', () => {
     expect(lock?.isHeld()).toBe(true)
   })
 
+  test('gives back a lock whose question reached the store after the caller had given up', async () => {
+    const { ask } = store
+    store.ask = (claim, waits) => time.sleep(100).then(() => ask(claim, waits))
+    const locks = new StoredLocks({ store, clock: time, client: 'c', answerMs: 50 })
+    expect(await refusal(locks.acquire('r'))).toEqual({ code: 'unavailable', afterMs: 50 })
+    await bench.done(time.sleep(100))
+    expect(await store.holderOf('r')).toBeUndefined()
+  })
+
   test('returns no lock whose time is over when the answer comes', async () => {
     store.answerAfterMs = 800
     const locks = bench.client()

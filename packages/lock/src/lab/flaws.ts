@@ -26,10 +26,10 @@ interface LabFlaw extends Flaw {
   }
 }
 
-/** A script with another text in one place. */
+/** A script with another text wherever it has `from`. */
 function edited(script: string, from: string, to: string): string {
   assert(script.includes(from), `the script has the text '${from}'`)
-  return script.replace(from, () => to)
+  return script.replaceAll(from, () => to)
 }
 
 const { ask, extend, leave } = soundScripts
@@ -166,7 +166,11 @@ export const labFlaws: readonly LabFlaw[] = [
     where: hurried,
     breaks: {
       scripts: {
-        ask: edited(ask, 'math.max(token + 1, micros, least)', "queue == '' and 1 or token + 1"),
+        ask: edited(
+          ask,
+          'math.max(token + 1, micros, least)',
+          "(queue or '') == '' and 1 or token + 1",
+        ),
       },
     },
   },

@@ -53,13 +53,21 @@ const keptMs = 24 * 3600 * 1000
 /** Every script copies the whole key, so the key has a bound. A caller takes about 64 bytes. */
 export const lockBytesMax: number = 128 * 1024
 
-/** Reads the lock. `holders` are those whose time is not over, without the asker. */
-const read = String.raw`
+const get = `
+local asker, allowed = ARGV[1], ARGV[3]
+local text = redis.call('GET', KEYS[1]) or '0|'`
+
+/** Writes the value of a Lua expression to the key. */
+const set = (text: string): string => `redis.call('SET', KEYS[1], ${text}, 'PX', '${keptMs}')`
+
+const clock = `
 local time = redis.call('TIME')
 local micros = time[1] * 1000000 + time[2]
 local now = math.floor(micros / 1000)
-local asker, untilMs, allowed = ARGV[1], string.format('%.0f', now + ARGV[2]), ARGV[3]
-local text = redis.call('GET', KEYS[1]) or '0|'
+local untilMs = string.format('%.0f', now + ARGV[2])`
+
+/** `holders` are those whose time is not over, without the asker. */
+const parse = String.raw`
 local _, bar, token, lines = text:find('^(%d+)([^|]*)|')
 local queue = text:sub(bar + 1)
 local holders, room, firstEnd, isHolder, heldUntil = {}, math.huge, now + ARGV[2], false
@@ -74,17 +82,19 @@ for name, ends, allows in lines:gmatch('\n(%S+) (%d+) (%d+)') do
   end
 end`
 
-const write = `
-redis.call('SET', KEYS[1], token .. table.concat(holders) .. '|' .. queue, 'PX', '${keptMs}')`
+const read = `${get}${clock}${parse}`
+const write = set(`token .. table.concat(holders) .. '|' .. queue`)
 
 /**
  * A token is the time of its grant in microseconds, or one more than the last token if that is higher. So
  * tokens also rise if Redis has lost its data, and no key must be kept for ever.
  */
+const nextToken = `string.format('%.0f', math.max(token + 1, micros, least))`
+
 const granting = `
 local function fits(allows) return #holders < math.min(room, allows + 0) end
 local function grant(name, ends, allows, least)
-  if #holders == 0 then token = string.format('%.0f', math.max(token + 1, micros, least)) end
+  if #holders == 0 then token = ${nextToken} end
   hold(name, ends, allows)
 end`
 
@@ -155,7 +165,16 @@ if KEYS[2] then
   youngMs = since - now
 end`
 
-const ask = String.raw`${read}${granting}${queueing}${placing}${youth}
+/** Most locks are free, and nobody waits for them. These need no lists of holders and waiters. */
+const askAlone = String.raw`
+local token, least = text:match('^(%d+)|$'), (ARGV[7] or 0) + 0
+if token and youngMs <= 0 then
+  token = ${nextToken}
+  ${set(String.raw`token .. '\n' .. asker .. ' ' .. untilMs .. ' ' .. allowed .. '|'`)}
+  return {'granted', token}
+end`
+
+const ask = String.raw`${get}${clock}${youth}${askAlone}${parse}${granting}${queueing}${placing}
 local first = head()
 if #text > ${lockBytesMax} and (first or #holders > 0) and not text:find('\n' .. asker .. ' ', 1, true) then
   return {'full'}
@@ -165,7 +184,7 @@ local isGranted = isHolder or (isNext and fits(allowed) and youngMs <= 0)
 local place, at = 0
 if isGranted then
   takeOut(asker)
-  grant(asker, untilMs, allowed, (ARGV[7] or 0) + 0)
+  grant(asker, untilMs, allowed, least)
 elseif ARGV[5] == '1' then
   place, at = ownPlace()
   queueUp(place, at)
@@ -181,7 +200,15 @@ hold(asker, untilMs, allowed)
 ${write}
 return {1}`
 
-const leave = `${read}${granting}${queueing}
+/** The only holder needs no clock to leave: its line would be gone if another had got the lock. */
+const leaveAlone = String.raw`
+local token, only = text:match('^(%d+)\n(%S+) %d+ %d+|$')
+if only == asker then
+  ${set(`token .. '|'`)}
+  return 1
+end`
+
+const leave = `${get}${leaveAlone}${clock}${parse}${granting}${queueing}
 takeOut(asker)
 local mayServe = true
 ${serve}
