@@ -61,18 +61,16 @@ export class BeanCreator {
   *createBean(creation: Creation): Steps<unknown> {
     const { definition } = creation
     const tools = this.#tools
-    for (const name of definition.dependsOn) yield* found(name, creation, tools)
     const isWatched = tools.postProcessors.length > 0
     const substitute =
-      isWatched && definition.origin === 'made'
-        ? yield* substituteFor(definition, tools)
+      isWatched || definition.dependsOn.length > 0
+        ? yield* beforeInstantiation(creation, tools)
         : undefined
     const bean = substitute ?? (yield* this.createBeanInstance(creation))
     if (definition.origin === 'existing') return bean
     if (substitute !== undefined || definition.origin === 'product')
       return yield* replaced(bean, 'postProcessAfterInitialization', definition, tools)
-    for (const processor of tools.postProcessors)
-      yield* ready(processor.postProcessMergedBeanDefinition?.(definition, bean))
+    if (isWatched) yield* showMerged(definition, bean, tools)
     creation.addSingletonFactory(() => this.getEarlyBeanReference(definition, bean))
     if (isWatched || definition.properties !== noProperties)
       yield* this.populateBean(creation, bean)
@@ -92,8 +90,13 @@ export class BeanCreator {
   protected *createBeanInstance(creation: Creation): Steps<unknown> {
     const { definition } = creation
     const dependencies: unknown[] = []
-    for (const wanted of definition.dependencies)
-      dependencies.push(yield* found(wanted, creation, this.#tools))
+    for (const wanted of definition.dependencies) {
+      if (typeof wanted === 'function') {
+        // Most dependencies are finished beans of a class, which need no steps of their own.
+        const bean = this.#tools.find(wanted, creation)
+        dependencies.push(bean instanceof Ending ? yield bean : bean)
+      } else dependencies.push(yield* found(wanted, creation, this.#tools))
+    }
     const made = definition.create(...dependencies)
     const bean = isThenable(made) ? yield made : made
     if (bean !== undefined && bean !== null) return bean
@@ -155,12 +158,21 @@ export class BeanCreator {
   }
 }
 
-function* substituteFor(definition: BeanDefinition, tools: Tools): Steps<unknown> {
+/** Waits for the beans of `dependsOn`. Returns the substitute of a post-processor, if one has any. */
+function* beforeInstantiation(creation: Creation, tools: Tools): Steps<unknown> {
+  const { definition } = creation
+  for (const name of definition.dependsOn) yield* found(name, creation, tools)
+  if (definition.origin !== 'made') return undefined
   for (const processor of tools.postProcessors) {
     const substitute = yield* ready(processor.postProcessBeforeInstantiation?.(definition))
     if (substitute !== undefined) return substitute
   }
   return undefined
+}
+
+function* showMerged(definition: BeanDefinition, bean: unknown, tools: Tools): Steps<void> {
+  for (const processor of tools.postProcessors)
+    yield* ready(processor.postProcessMergedBeanDefinition?.(definition, bean))
 }
 
 /** Finds a dependency, and waits for it. */

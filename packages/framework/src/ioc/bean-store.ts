@@ -3,30 +3,37 @@ import { BeanError, destructionFailed } from './bean-error.ts'
 import type { Creation, Home } from './creation.ts'
 import { promiseOf } from './steps.ts'
 
+/** All that a store knows about one name. */
+class Slot {
+  /** Set while the bean is not finished. */
+  creation: Creation | undefined
+  bean: unknown
+  dispose: (() => unknown) | undefined
+  /** The beans that got this one. They must be destroyed first. */
+  users: Set<string> | undefined
+}
+
 /**
  * The beans of one scope: all singletons, or the beans of one request or session.
  *
  * Whoever opens a store closes it. Then its beans are destroyed.
  */
 export class BeanStore implements Home {
-  /** Finished beans, in the order in which they were finished. */
-  readonly #beans = new Map<string, unknown>()
-  readonly #creations = new Map<string, Creation>()
-  readonly #disposals = new Map<string, () => unknown>()
-  /** For each bean, those that got it. They must be destroyed first. */
-  readonly #users = new Map<string, Set<string>>()
+  readonly #slots = new Map<string, Slot>()
+  /** The names of finished beans, in the order in which they were finished. */
+  readonly #finished: string[] = []
   /** The ends of beans that were made, but failed with others. */
   readonly #leaving = new Set<Promise<unknown>>()
   #closing: Promise<void> | undefined
 
   /** Returns a finished bean. */
   get(name: string): unknown {
-    return this.#beans.get(name)
+    return this.#slots.get(name)?.bean
   }
 
   /** Returns the creation of a bean that is not finished. */
   creationOf(name: string): Creation | undefined {
-    return this.#creations.get(name)
+    return this.#slots.get(name)?.creation
   }
 
   /** Takes note of a new creation. @throws {BeanError} `closed` */
@@ -38,19 +45,21 @@ export class BeanStore implements Home {
         remedy: 'ask for it before the scope is closed',
       })
     }
-    this.#creations.set(creation.definition.name, creation)
+    this.#slotOf(creation.definition.name).creation = creation
   }
 
   /** Keeps the bean of a creation that is settled. */
   keep({ definition, bean, dispose }: Creation): void {
-    this.#creations.delete(definition.name)
-    this.#beans.set(definition.name, bean)
-    if (dispose !== undefined) this.#disposals.set(definition.name, dispose)
+    const slot = this.#slotOf(definition.name)
+    slot.creation = undefined
+    slot.bean = bean
+    slot.dispose = dispose
+    this.#finished.push(definition.name)
   }
 
   /** Forgets a creation that failed, so that the next request tries again. Destroys its bean. */
   forget({ definition, dispose }: Creation): void {
-    this.#creations.delete(definition.name)
+    this.#slotOf(definition.name).creation = undefined
     if (dispose === undefined) return
     // Callers hear of the first error. The errors of a bean that nobody gets would hide it.
     const leaving: Promise<unknown> = attemptAll([dispose]).then(() =>
@@ -61,8 +70,9 @@ export class BeanStore implements Home {
 
   /** Notes that the bean `user` has got the bean `name`. */
   noteUse(name: string, user: string): void {
-    const users = this.#users.get(name) ?? new Set()
-    this.#users.set(name, users.add(user))
+    const slot = this.#slotOf(name)
+    slot.users ??= new Set()
+    slot.users.add(user)
   }
 
   /**
@@ -75,8 +85,16 @@ export class BeanStore implements Home {
     return this.#closing
   }
 
+  #slotOf(name: string): Slot {
+    const known = this.#slots.get(name)
+    if (known !== undefined) return known
+    const slot = new Slot()
+    this.#slots.set(name, slot)
+    return slot
+  }
+
   async #close(): Promise<void> {
-    const unfinished = [...this.#creations.values()]
+    const unfinished = [...this.#slots.values()].flatMap(({ creation }) => creation ?? [])
     await Promise.allSettled(
       unfinished.map(async (creation) => promiseOf(creation.giveTo(undefined))),
     )
@@ -87,9 +105,8 @@ export class BeanStore implements Home {
   }
 
   async #destroy(name: string): Promise<void> {
-    const dispose = this.#disposals.get(name)
-    this.#disposals.delete(name)
-    this.#beans.delete(name)
+    const dispose = this.#slots.get(name)?.dispose
+    this.#slots.delete(name)
     await dispose?.()
   }
 
@@ -100,10 +117,10 @@ export class BeanStore implements Home {
     const visit = (name: string): void => {
       if (seen.has(name)) return
       seen.add(name)
-      for (const user of this.#users.get(name) ?? []) visit(user)
+      for (const user of this.#slots.get(name)?.users ?? []) visit(user)
       order.push(name)
     }
-    for (const name of [...this.#beans.keys()].toReversed()) visit(name)
+    for (const name of this.#finished.toReversed()) visit(name)
     return order
   }
 }

@@ -38,7 +38,8 @@ export function methodOf(
 ): (() => unknown) | undefined {
   if (name === undefined || typeof bean !== 'object' || bean === null) return undefined
   // The stand-in of a remote object may answer every name with a function, but it does not have them.
-  if (!(name in bean)) return undefined
+  // Beans have too many shapes for the caches of `in`, so `Reflect` is quicker.
+  if (!Reflect.has(bean, name)) return undefined
   const value: unknown = Reflect.get(bean, name)
   return typeof value === 'function' ? (value as () => unknown) : undefined
 }

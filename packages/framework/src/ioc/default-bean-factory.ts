@@ -248,23 +248,35 @@ export class DefaultBeanFactory implements BeanFactory {
     const creation = new Creation(definition, store, asker)
     store?.begin(creation)
     asker?.waitFor(creation)
-    drive(this.#make(creation), (part) => runningCreation.run(creation, part))
+    this.#makingCount += 1
+    drive(this.creator.createBean(creation), {
+      enter: (part) => runningCreation.run(creation, part),
+      onValue: (bean) => this.#finish(creation, bean),
+      onError: (error) => this.#fail(creation, error),
+    })
     return creation
   }
 
-  *#make(creation: Creation): Steps<void> {
-    let ended: readonly Creation[] = []
-    this.#makingCount += 1
+  #finish(creation: Creation, bean: unknown): void {
+    let ended: readonly Creation[]
     try {
-      const bean = yield* this.creator.createBean(creation)
       if (creation.home === undefined && this.creator.isPlain(creation.definition, bean))
         this.#shortcuts.allow(creation.definition)
       ended = creation.finish(bean)
-      for (const one of ended) one.home?.keep(one)
     } catch (error) {
-      ended = creation.fail(error)
-      for (const one of [creation, ...ended]) one.home?.forget(one)
+      return this.#fail(creation, error)
     }
+    for (const one of ended) one.home?.keep(one)
+    this.#tell(creation, ended)
+  }
+
+  #fail(creation: Creation, error: unknown): void {
+    const ended = creation.fail(error)
+    for (const one of [creation, ...ended]) one.home?.forget(one)
+    this.#tell(creation, ended)
+  }
+
+  #tell(creation: Creation, ended: readonly Creation[]): void {
     this.#makingCount -= 1
     for (const one of ended) one.tell()
     if (!ended.includes(creation)) creation.tell()

@@ -39,6 +39,8 @@ export interface BeanDefinition {
 /** The properties of a bean that has none to fill. */
 export const noProperties: BeanDefinition['properties'] = {}
 
+const noNames: readonly string[] = []
+
 /** The names of the methods of `T` that need no parameter. */
 type MethodOf<T> = {
   [K in keyof T]: T[K] extends () => unknown ? K : never
@@ -182,14 +184,14 @@ function definitionOf(
 ): BeanDefinition {
   return {
     name: options.name ?? nameOf(type),
-    aliases: options.aliases ?? [],
-    types: [type, ...(options.provides ?? [])],
+    aliases: options.aliases ?? noNames,
+    types: options.provides === undefined ? [type] : [type, ...options.provides],
     scope: options.scope ?? 'singleton',
     dependencies,
     create,
     isConstructed,
     properties: options.properties ?? noProperties,
-    dependsOn: options.dependsOn ?? [],
+    dependsOn: options.dependsOn ?? noNames,
     isLazy: options.lazy ?? false,
     isPrimary: options.primary ?? false,
     isCandidate: options.candidate ?? true,

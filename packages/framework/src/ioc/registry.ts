@@ -62,26 +62,23 @@ function byType(
   definitions: readonly BeanDefinition[],
 ): ReadonlyMap<object, readonly BeanDefinition[]> {
   const found = new Map<object, BeanDefinition[]>()
+  const add = (key: object, definition: BeanDefinition): void => {
+    const known = found.get(key)
+    if (known === undefined) found.set(key, [definition])
+    else if (known.at(-1) !== definition) known.push(definition)
+  }
   for (const definition of definitions.toSorted((one, other) => one.order - other.order)) {
     if (!definition.isCandidate) continue
     for (const type of definition.types) {
-      for (const key of keysOf(type)) {
-        const known = found.get(key)
-        if (known === undefined) found.set(key, [definition])
-        else if (known.at(-1) !== definition) known.push(definition)
-      }
+      add(type, definition)
+      if (typeof type !== 'function') continue
+      // A bean is also found by all classes above its own.
+      let above = Reflect.getPrototypeOf(Reflect.get(type, 'prototype') as object)
+      for (; above !== null; above = Reflect.getPrototypeOf(above))
+        add(above.constructor, definition)
     }
   }
   return found
-}
-
-/** A token, or a class and all classes above it. */
-function keysOf(type: BeanType<unknown>): readonly object[] {
-  const keys: object[] = [type]
-  if (typeof type !== 'function') return keys
-  let above = Reflect.getPrototypeOf(type.prototype as object)
-  for (; above !== null; above = Reflect.getPrototypeOf(above)) keys.push(above.constructor)
-  return keys
 }
 
 /**

@@ -48,7 +48,7 @@ export function promiseOf(value: unknown): Promise<unknown> {
 /** Whether `await` would wait for this value. */
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
   const mayHave = (typeof value === 'object' && value !== null) || typeof value === 'function'
-  return mayHave && 'then' in value && typeof value.then === 'function'
+  return mayHave && Reflect.has(value, 'then') && typeof Reflect.get(value, 'then') === 'function'
 }
 
 /** Waits for a value if it is a promise. */
@@ -56,19 +56,29 @@ export function* ready(value: unknown): Steps<unknown> {
   return isThenable(value) ? yield value : value
 }
 
-/**
- * Runs steps that never throw. Returns when they wait, or when they are done.
- *
- * `enter` runs each part between two waits.
- */
-export function drive(steps: Steps<void>, enter: <R>(part: () => R) => R): void {
-  const go = (part: () => ReturnType<typeof steps.next>): void => {
-    const { done, value } = enter(part)
-    if (done === true) return
-    const onValue = (found: unknown): void => go(() => steps.next(found))
-    const onError = (error: unknown): void => go(() => steps.throw(error))
-    if (value instanceof Ending) value.tell({ onValue, onError })
-    else void Promise.resolve(value).then(onValue, onError)
+/** Hears of the end of steps. */
+interface Driver extends Listener {
+  /** Runs each part between two waits. */
+  readonly enter: <R>(part: () => R) => R
+}
+
+type Step = ReturnType<Steps<unknown>['next']>
+
+/** Runs steps, beginning with `part`. Returns when they wait, or when they are done. */
+export function drive(
+  steps: Steps<unknown>,
+  driver: Driver,
+  part = (): Step => steps.next(),
+): void {
+  let step: Step
+  try {
+    step = driver.enter(part)
+  } catch (error) {
+    return driver.onError(error)
   }
-  go(() => steps.next())
+  if (step.done === true) return driver.onValue(step.value)
+  const onValue = (found: unknown): void => drive(steps, driver, () => steps.next(found))
+  const onError = (error: unknown): void => drive(steps, driver, () => steps.throw(error))
+  if (step.value instanceof Ending) step.value.tell({ onValue, onError })
+  else void Promise.resolve(step.value).then(onValue, onError)
 }
