@@ -8,15 +8,19 @@ import { EncodedValue } from './codec.ts'
  * some of them cannot be encoded again.
  */
 export function isPlainData(value: unknown, levels: number = messageLevelsMax): boolean {
-  if (typeof value !== 'object' || value === null) return typeof value !== 'symbol'
-  if (levels === 0) return false
+  if (typeof value !== 'object') return typeof value !== 'symbol'
+  return value === null || (levels > 0 && hasPlainParts(value, levels - 1))
+}
+
+/** A function of its own, so that the compiler can put the check of a simple value into these loops. */
+function hasPlainParts(value: object, levels: number): boolean {
   if (Array.isArray(value)) {
-    for (const item of value) if (!isPlainData(item, levels - 1)) return false
+    for (const item of value) if (!isPlainData(item, levels)) return false
     return true
   }
   if (Object.getPrototypeOf(value) !== Object.prototype)
     return value instanceof EncodedValue || value instanceof Uint8Array
   const fields = value as Readonly<Record<string, unknown>>
-  for (const name in fields) if (!isPlainData(fields[name], levels - 1)) return false
+  for (const name in fields) if (!isPlainData(fields[name], levels)) return false
   return true
 }

@@ -6,7 +6,7 @@ interface Timer {
   unref?(): void
 }
 
-/** The functions of the platform that this file uses. No other file of this package uses any. */
+/** The functions of the platform that this file uses. No other file of this package reads a clock. */
 interface Platform {
   readonly performance: { now(): number }
   setTimeout(done: () => void, ms: number): Timer

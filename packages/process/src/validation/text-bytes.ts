@@ -1,18 +1,29 @@
-const beyondAscii = /[\u0080-\uffff]/
+/** The encoder of UTF-8 that Node and browsers have. */
+interface Platform {
+  readonly TextEncoder: new () => {
+    encodeInto(text: string, bytes: Uint8Array): { readonly read: number; readonly written: number }
+  }
+}
 
-/** For texts up to this length the loop is quicker than the search for other characters. */
-const shortMax = 32
+const encoder = new (globalThis as unknown as Platform).TextEncoder()
+const scratch = new Uint8Array(16 * 1024)
+
+/** For texts up to this length a loop is quicker than the call of the encoder. */
+const shortMax = 24
 
 /** How many bytes a text takes in UTF-8, which is what messages and disks hold. */
 export function textBytes(text: string): number {
-  let bytes = text.length
-  // Most texts are ASCII.
-  if (bytes > shortMax && !beyondAscii.test(text)) return bytes
-  for (let at = 0; at < text.length; at++) {
-    const unit = text.charCodeAt(at)
-    if (unit < 0x80) continue
-    const isHalfOfPair = unit >= 0xd800 && unit <= 0xdfff
-    bytes += unit < 0x800 || isHalfOfPair ? 1 : 2
+  if (text.length <= shortMax && isAscii(text)) return text.length
+  let bytes = 0
+  for (let at = 0; at < text.length; ) {
+    const { read, written } = encoder.encodeInto(text.slice(at), scratch)
+    at += read
+    bytes += written
   }
   return bytes
+}
+
+function isAscii(text: string): boolean {
+  for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) > 0x7f) return false
+  return true
 }
