@@ -36,6 +36,8 @@ interface Proposal {
 interface Read {
   readonly read: Pending
   readonly query: unknown
+  /** The command that holds the question, if it came in one. */
+  readonly op: unknown
 }
 
 /** The timers that end the wait of proposals and of reads. */
@@ -126,7 +128,7 @@ export class Requests {
     if (refused !== undefined) return this.#reply(from, id, { type: 'applied', value: refused })
     const request = { client: from, id, key: keyOf(session) }
     const query = this.#reads === 'log' ? undefined : format.queryIn(op)
-    if (query !== undefined) return this.#read(request, query)
+    if (query !== undefined) return this.#read(request, query, op)
     const settled = this.#replica.settled(session)
     if (settled?.type === 'applied') {
       this.#context.mark('answered a retry from the session', session)
@@ -186,6 +188,10 @@ export class Requests {
     if (reads.length === 0) return
     for (const [index, { read, query }] of reads.entries()) {
       this.#ask(read, query, () => {
+        if (index === 0)
+          this.#replica.machine.prefetch?.(
+            reads.map(({ op }) => op).filter((op) => op !== undefined),
+          )
         if (index === reads.length - 1) this.#gatheringReads.done()
       })
     }
@@ -297,7 +303,7 @@ export class Requests {
    * Answers a read once this node has applied all committed entries. A retry replaces the read that
    * it repeats.
    */
-  #read(read: Pending, query: unknown): void {
+  #read(read: Pending, query: unknown, op?: unknown): void {
     const { client, id, key } = read
     const known = this.#reading.get(key)
     if (known !== undefined) {
@@ -309,7 +315,7 @@ export class Requests {
     this.#reading.set(key, read)
     // With a lease, or on a follower, this node asks no questions that several reads could share.
     if (this.#raft.role === 'leader' && this.#reads === 'index') {
-      this.#gatheringReads.add({ read, query })
+      this.#gatheringReads.add({ read, query, op })
     } else this.#ask(read, query)
   }
 

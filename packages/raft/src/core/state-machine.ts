@@ -32,7 +32,7 @@ export interface StateMachine<
    * The answer to a command that is wrong in every state. Such a command does not reach the log.
    */
   refuse?(command: Command): Result | undefined
-  /** These commands are applied next. The machine may load what they need, and changes nothing. */
+  /** These commands are applied or answered next. The machine may load what they need, and changes nothing. */
   prefetch?(commands: readonly Command[]): void
   /** The time of the log, which never goes back. Called before each entry is applied. */
   advance?(now: Milliseconds): void

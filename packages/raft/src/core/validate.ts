@@ -251,9 +251,14 @@ const notPlain = ` must be plain data that JSON can say, in well-formed Unicode,
 /** The result that a reply carries; `undefined` when no client understands it. */
 export function resultIn(reply: Reply, format: Format): ClientResult | undefined {
   const { result: given } = reply as Reply & { readonly result?: unknown }
-  if (!passes(result, given)) return undefined
+  if (!isApplied(given) && !passes(result, given)) return undefined
   const known = given as ClientResult
   return known.type !== 'applied' || isResult(known.value, format) ? known : undefined
+}
+
+/** The most frequent result, without a walk through its fields. */
+function isApplied(given: unknown): boolean {
+  return isRecord(given) && given['type'] === 'applied' && 'value' in given && hasFields(given, 2)
 }
 
 function isResult(value: unknown, format: Format): boolean {
@@ -346,7 +351,7 @@ function isSession(value: unknown): boolean {
 
 /** Whether a message is one that clients send. */
 function isFromClient({ type }: { readonly type?: unknown }): boolean {
-  return typeof type === 'string' && Object.hasOwn(fromClients, type)
+  return type === 'ClientRequest' || (typeof type === 'string' && Object.hasOwn(fromClients, type))
 }
 
 /** Whether a message is one that nodes send each other. */

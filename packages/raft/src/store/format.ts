@@ -10,11 +10,11 @@ import { type ReadOp, readIn, type StoreOp, type StoreValue } from './operation.
 import { changeBytes, kvBytes, opBytes, valueBytes } from './size.ts'
 import {
   isOperation,
+  isStoreValue,
   keyChange,
   keyValue,
   leaseState,
   operation,
-  storeValue,
 } from './well-formed.ts'
 
 /** A store as plain data that never changes. */
@@ -68,7 +68,7 @@ const pieces: Pieces<StoreState, Item> = {
 export const storeFormat: Format<StoreOp, StoreValue, StoreState, ReadOp> = {
   isCommand: isOperation,
   isQuery: (op) => isOperation(op) && readIn(op as StoreOp) !== undefined,
-  isResult: (value) => passes(storeValue, value),
+  isResult: isStoreValue,
   isStrict: true,
   explain: (value) => operation(value) ?? ' must only read',
   queryIn: readIn,

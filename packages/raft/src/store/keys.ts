@@ -66,7 +66,7 @@ export class Keys {
   }
 
   /**
-   * Reads what the next writes need, and changes nothing. It takes each step for all keys before
+   * Reads what the next operations need, and changes nothing. It takes each step for all keys before
    * the next step. So the processor waits for memory once for several keys, and not for each in
    * turn (group prefetching: Chen et al., 'Improving Hash Join Performance through Prefetching',
    * 2004).
@@ -82,7 +82,7 @@ export class Keys {
       if (kv !== undefined) kvs.push(kv)
     }
     for (const { version } of kvs) looked += version
-    for (const { key } of kvs) looked += key.length
+    for (const { key, value } of kvs) looked += key.length + value.length
     this.#looked = looked | 0
   }
 

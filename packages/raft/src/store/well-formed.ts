@@ -102,13 +102,14 @@ export const operation: Check = oneOfTypes({
 
 /** Whether a value of unknown origin is an operation of the store, possible in itself. */
 export function isOperation(op: unknown): boolean {
-  return isPut(op) || passes(operation, op)
+  return isPutOrGet(op) || passes(operation, op)
 }
 
-/** The most frequent operation that travels between nodes, without a walk through its fields. */
-function isPut(op: unknown): boolean {
-  if (!isRecord(op) || op['type'] !== 'put') return false
-  return isText(op['key']) && isText(op['value']) && hasFields(op, 3)
+/** The most frequent operations, without a walk through their fields. */
+function isPutOrGet(op: unknown): boolean {
+  if (!isRecord(op) || !isText(op['key'])) return false
+  if (op['type'] === 'put') return isText(op['value']) && hasFields(op, 3)
+  return op['type'] === 'get' && hasFields(op, 2)
 }
 
 /** A key with its value. */
@@ -161,7 +162,7 @@ function txnResultOf(levels: number): KnownFields {
 }
 
 /** An answer of the store. */
-export const storeValue: Check = oneOfTypes({
+const storeValue: Check = oneOfTypes({
   value: { value: textOrNull },
   done: {},
   deleted: { existed: flag },
@@ -182,3 +183,11 @@ export const storeValue: Check = oneOfTypes({
   leases: { revision: positive, leases: listOf(positive) },
   refused: { code: text, revision: positive, compacted: count, max: optional(count) },
 })
+
+/** Whether a value is an answer of the store. Those to puts and gets need no walk through their fields. */
+export function isStoreValue(value: unknown): boolean {
+  if (!isRecord(value)) return false
+  if (value['type'] === 'done') return hasFields(value, 1)
+  if (value['type'] === 'value' && isText(value['value'])) return hasFields(value, 2)
+  return passes(storeValue, value)
+}

@@ -67,16 +67,17 @@ export class LeaderSearch {
     let result: ClientResult | undefined
     const backoff = new Backoff(this.#port, this.#asking.backoffMs, deadline)
     for (;;) {
-      const left = deadline - this.#port.elapsed()
+      const begun = this.#port.elapsed()
+      const left = deadline - begun
       if (!(left > 0) || obstacles.to(signal) !== undefined) return { result, maybe }
       const target = this.#target
-      const begun = this.#port.elapsed()
       const request = typeof asked === 'function' ? asked() : asked
       const called = this.#port.call(target, request, Math.min(left, patience))
       const reply = await unlessAborted(called, signal)
       // The node is not to blame, so the other requests stay with it.
       if (reply === undefined && signal?.aborted === true) return { result: undefined, maybe: true }
       result = reply === undefined ? undefined : this.#asking.resultIn(reply)
+      if (result?.type === 'applied') return { result, maybe }
       if (result?.type === 'not-leader') {
         if (result.leader !== null && result.address !== undefined)
           this.#port.locate?.(result.leader, result.address)

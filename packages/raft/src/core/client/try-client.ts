@@ -161,7 +161,8 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
         if (turn === undefined) continue
         slot = turn
       }
-      const outcome = await this.#attempt(slot, command, deadline, signal)
+      const answer = await this.#leader.ask(requestOf(slot, command), deadline, signal)
+      const outcome = this.#end(slot, command, answer)
       if (outcome === undefined) continue
       return outcome.type === 'ok' ? outcome : this.obstacles.explained(outcome, signal)
     }
@@ -246,23 +247,10 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     return this.#port.elapsed() + (options?.timeoutMs ?? this.#timeoutMs)
   }
 
-  /** Runs a command in a session; `undefined` when the session is gone and nothing was done. */
-  async #attempt(
-    slot: Slot,
-    op: Command,
-    deadline: Milliseconds,
-    signal: Abort | undefined,
-  ): Promise<Outcome<Result> | undefined> {
-    const { session, seq } = slot
-    const { name, founding, window } = session
-    // A later copy says which answers arrived meanwhile. An overloaded session may wait for that.
-    const request = (): Message => {
-      const of = { client: name, seq, received: window.received }
-      return { type: 'ClientRequest', session: of, op, founding } as Message
-    }
-    const answer = await this.#leader.ask(request, deadline, signal)
+  /** Ends a command in its session; `undefined` when the session is gone and nothing was done. */
+  #end({ session, seq }: Slot, op: Command, answer: Answer): Outcome<Result> | undefined {
     const { result } = answer
-    window.end(seq)
+    session.window.end(seq)
     if (result?.type === 'session-expired' && this.#session === session) this.#session = undefined
     this.#wake()
     const value = valueIn(answer)
@@ -329,6 +317,14 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     while (this.#waiting.length > 0 && session?.window.hasRoom !== false) {
       this.#waiting.shift()?.(session && { session, seq: session.window.begin() })
     }
+  }
+}
+
+/** Each copy of a request says which answers arrived meanwhile. An overloaded session may wait for that. */
+function requestOf({ session: { name, founding, window }, seq }: Slot, op: unknown): () => Message {
+  return () => {
+    const session = { client: name, seq, received: window.received }
+    return { type: 'ClientRequest', session, op, founding } as Message
   }
 }
 

@@ -32,7 +32,8 @@ export class Window {
 
   /** A command ended, with or without success. */
   end(seq: number): void {
-    this.#ended.add(seq)
-    while (this.#ended.delete(this.#received + 1)) this.#received++
+    if (seq === this.#received + 1) this.#received++
+    else this.#ended.add(seq)
+    while (this.#ended.size > 0 && this.#ended.delete(this.#received + 1)) this.#received++
   }
 }
