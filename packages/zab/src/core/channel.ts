@@ -36,7 +36,7 @@ export class Channel {
   #theirs: number
   /** Whether the other end opened the channel. Its first packets cannot name this end. */
   readonly #isAnswer: boolean
-  #flying: Flying[] = []
+  readonly #flying: Flying[] = []
   #flyingBytes = 0
   #sent = 0
   #received = 0
@@ -101,15 +101,17 @@ export class Channel {
   }
 
   /** Takes a message of this channel. Returns the packets whose turn it is now. */
-  receive({ link, ...message }: Linked): readonly Packet[] {
+  receive(message: Linked): readonly Packet[] {
+    const { link } = message
     this.#theirs = link.from
     this.#heardAt = this.#world.elapsed()
     this.#confirm(link.received)
     const isLate = link.number <= this.#received
     const isTooEarly = link.number > this.#received + this.#config.inFlightMax
     if (message.type === 'Ping' || message.type === 'Closed' || isLate || isTooEarly) return []
+    if (link.number === this.#received + 1) return this.#from(message)
     this.#early.set(link.number, message)
-    return this.#next()
+    return []
   }
 
   /** Says that this end is there, and repeats what may be lost. */
@@ -132,23 +134,27 @@ export class Channel {
     this.#world.send(this.peer, { type: 'Closed', link: this.#link(0) })
   }
 
-  #next(): readonly Packet[] {
+  /** The packet whose turn it is, and the early ones that follow it. */
+  #from(first: Packet): readonly Packet[] {
     const packets: Packet[] = []
-    for (;;) {
-      const packet = this.#early.get(this.#received + 1)
-      if (packet === undefined) return packets
+    for (
+      let next: Packet | undefined = first;
+      next !== undefined;
+      next = this.#early.get(this.#received + 1)
+    ) {
       this.#early.delete(++this.#received)
-      this.#movedAt = this.#heardAt
-      packets.push(packet)
+      packets.push(next)
     }
+    this.#movedAt = this.#heardAt
+    return packets
   }
 
   #confirm(received: number): void {
-    const left = this.#flying.filter(({ number }) => number > received)
-    if (left.length === this.#flying.length) return
-    this.#movedAt = this.#heardAt
-    this.#flying = left
-    this.#flyingBytes = left.reduce((sum, { bytes }) => sum + bytes, 0)
+    while (this.#flying[0] !== undefined && this.#flying[0].number <= received) {
+      this.#flyingBytes -= this.#flying[0].bytes
+      this.#flying.shift()
+      this.#movedAt = this.#heardAt
+    }
   }
 
   #transmit({ packet, number }: Flying): void {

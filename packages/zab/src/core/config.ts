@@ -48,7 +48,7 @@ export interface ZabConfig {
   /** About how many bytes of transactions are applied at the most between two snapshots. */
   readonly snapshotBytes: number
   /**
-   * The log stays as long as it is smaller than this share of the state. So a late follower of a large
+   * Behind a snapshot, the log keeps about this share of the state's size. So a late follower of a large
    * state gets DIFF from the log, and not SNAP. The machine must tell its `bytes`.
    */
   readonly snapshotSizeFactor: number

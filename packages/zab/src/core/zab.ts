@@ -284,9 +284,11 @@ export class Zab {
     const { history } = this.storage
     const since = Math.max(this.#snapshotAt, history.base.index)
     const bytes = history.bytesBetween(since, index)
-    const logBytes = Math.min(snapshotBytes, snapshotSizeFactor * this.#replica.bytes)
-    if (bytes < (index - since < snapshotTxns ? snapshotBytes : logBytes)) return
+    // A snapshot waits until the log is as large, so snapshots never cost more than the log does.
+    const dueBytes = Math.min(snapshotBytes, this.#replica.bytes)
+    if (bytes < (index - since < snapshotTxns ? snapshotBytes : dueBytes)) return
     this.#snapshotAt = index
+    const logBytes = Math.min(snapshotBytes, snapshotSizeFactor * this.#replica.bytes)
     const keep = Math.max(bytes < snapshotBytes ? keepTxns : 0, history.countBack(index, logBytes))
     this.storage.compact(this.#replica.state, keep)
     this.#context.mark('took a snapshot', { index })

@@ -1,7 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Identity } from './acl.ts'
 import type { TreeQuery, TreeRefusal } from './operation.ts'
-import type { SessionId, Znode } from './znode.ts'
+import { type Birth, newNode, type SessionId, type Znode } from './znode.ts'
 
 /** An open session. */
 export interface Session {
@@ -14,7 +14,7 @@ export interface Session {
   readonly who: Identity
 }
 
-/** New content for some fields of a node, or for all of a new one; `null` deletes the node. */
+/** New content for some fields of a node, or the `Birth` of a new one; `null` deletes the node. */
 export interface NodeChange {
   readonly path: string
   readonly node: Partial<Znode> | null
@@ -49,11 +49,27 @@ export type TreeChange =
 /** The record of a node after a change; `undefined` if there is no node. */
 export function changed(before: Znode | undefined, change: NodeChange['node']): Znode | undefined {
   if (change === null) return undefined
+  if (isBirth(change)) return newNode(change)
   // A change of some fields may meet a state in which a later change has deleted the node.
-  if (before === undefined) return isWhole(change) ? change : undefined
-  return { ...before, ...change }
+  if (before === undefined) return undefined
+  // A spread of both records would take several times as long.
+  return {
+    data: change.data ?? before.data,
+    lifetime: before.lifetime,
+    czxid: before.czxid,
+    mzxid: change.mzxid ?? before.mzxid,
+    pzxid: change.pzxid ?? before.pzxid,
+    ctime: before.ctime,
+    mtime: change.mtime ?? before.mtime,
+    version: change.version ?? before.version,
+    created: change.created ?? before.created,
+    children: change.children ?? before.children,
+    acl: change.acl === undefined ? before.acl : change.acl,
+    aversion: change.aversion ?? before.aversion,
+    quota: change.quota === undefined ? before.quota : change.quota,
+  }
 }
 
-function isWhole(node: Partial<Znode>): node is Znode {
+function isBirth(node: Partial<Znode>): node is Birth {
   return node.czxid !== undefined
 }

@@ -24,7 +24,7 @@ type Part =
   | { readonly sessions: readonly (readonly [id: SessionId, session: Session])[] }
 
 /** A part of a snapshot ends once it has so many bytes. */
-const partBytes = 64 * 1024
+const partBytes = 16 * 1024
 
 /** The tree of ZooKeeper as a state machine for ZAB. */
 export class TreeMachine

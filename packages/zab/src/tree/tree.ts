@@ -2,7 +2,7 @@ import { noZxid, type Zxid } from '../core/zxid.ts'
 import { changed, type NodeChange, type Session } from './change.ts'
 import { changeOf, type GuardedEvent } from './event.ts'
 import { nameOf, parentOf, root } from './path.ts'
-import { type SessionId, sizeOfNode, type Znode } from './znode.ts'
+import { newNode, persistent, type SessionId, sizeOfNode, type Znode } from './znode.ts'
 
 /** What a leader must know of a tree to check operations. */
 export interface TreeView {
@@ -14,21 +14,7 @@ export interface TreeView {
   subtree(top: string): Iterable<readonly [string, Znode]>
 }
 
-const rootNode: Znode = {
-  data: '',
-  lifetime: { type: 'persistent' },
-  czxid: noZxid,
-  mzxid: noZxid,
-  pzxid: noZxid,
-  ctime: 0,
-  mtime: 0,
-  version: 0,
-  created: 0,
-  children: 0,
-  acl: null,
-  aversion: 0,
-  quota: null,
-}
+const rootNode = newNode({ data: '', lifetime: persistent, czxid: noZxid, ctime: 0, acl: null })
 
 const none: ReadonlySet<string> = new Set()
 
@@ -98,13 +84,16 @@ export class Tree implements TreeView {
     const before = this.#nodes.get(path)
     const after = changed(before, node)
     if (after === undefined) this.#delete(path)
-    else this.put(path, after)
+    else this.#replace(path, before, after)
     const type = changeOf(before, after)
     return type && { event: { type, path, zxid }, acl: (after ?? before)?.acl ?? null }
   }
 
   put(path: string, node: Znode): void {
-    const before = this.#nodes.get(path)
+    this.#replace(path, this.#nodes.get(path), node)
+  }
+
+  #replace(path: string, before: Znode | undefined, node: Znode): void {
     this.#nodes.set(path, node)
     this.#bytes += sizeOfNode(path, node) - (before === undefined ? 0 : sizeOfNode(path, before))
     if (before?.lifetime === node.lifetime) return

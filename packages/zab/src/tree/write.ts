@@ -71,21 +71,7 @@ function create(
     return { code: 'quota-exceeded' }
   const lifetime = lifetimeOf(mode, session)
   const { created, children } = parent
-  draft.change(path, {
-    data,
-    lifetime,
-    czxid: zxid,
-    mzxid: zxid,
-    pzxid: zxid,
-    ctime: wall,
-    mtime: wall,
-    version: 0,
-    created: 0,
-    children: 0,
-    acl,
-    aversion: 0,
-    quota: null,
-  })
+  draft.change(path, { data, lifetime, czxid: zxid, ctime: wall, acl })
   draft.change(parentPath, { created: created + 1, children: children + 1, pzxid: zxid })
   return { path }
 }

@@ -55,6 +55,31 @@ export interface Znode {
   readonly quota: Quota | null
 }
 
+/** What a transaction says of a new node. The other fields follow from it. */
+export type Birth = Pick<Znode, 'data' | 'lifetime' | 'czxid' | 'ctime' | 'acl'>
+
+/** Most nodes share this one record. */
+export const persistent: Lifetime = { type: 'persistent' }
+
+/** A node just after its creation. */
+export function newNode({ data, lifetime, czxid, ctime, acl }: Birth): Znode {
+  return {
+    data,
+    lifetime: lifetime.type === 'persistent' ? persistent : lifetime,
+    czxid,
+    mzxid: czxid,
+    pzxid: czxid,
+    ctime,
+    mtime: ctime,
+    version: 0,
+    created: 0,
+    children: 0,
+    acl,
+    aversion: 0,
+    quota: null,
+  }
+}
+
 /** What clients see of a node beside its data. The names are those of ZooKeeper. */
 export interface Stat {
   readonly czxid: Zxid
@@ -93,7 +118,7 @@ export function statOf(node: Znode): Stat {
   }
 }
 
-/** About how many bytes a node takes in a snapshot. */
+/** About how many bytes a node takes in a snapshot. Texts beyond ASCII take up to three times as many. */
 export function sizeOfNode(path: string, { data, acl }: Znode): number {
-  return 100 + textBytes(path) + textBytes(data) + 200 * (acl?.length ?? 0)
+  return 100 + path.length + data.length + 200 * (acl?.length ?? 0)
 }

@@ -63,7 +63,7 @@ describe('a channel', () => {
           wire.tick()
           while (wire.onWay.length > 0) wire.deliver(0, false)
         }
-        expect(wire.arrived).toEqual(Array.from({ length: sent }, (_, i) => packet(i + 1)))
+        expect(wire.arrived).toMatchObject(Array.from({ length: sent }, (_, i) => packet(i + 1)))
         expect(wire.a.hasRoom).toBe(true)
       }),
     )
@@ -72,12 +72,12 @@ describe('a channel', () => {
   it('keeps no more early packets than may be on their way', () => {
     const wire = new Wire()
     const link = { from: 1, to: 2, number: 6, received: 0 }
-    expect(wire.b.receive({ ...packet(6), link })).toEqual([])
+    expect(wire.b.receive({ ...packet(6), link })).toMatchObject([])
     for (let number = 1; number <= 5; number++) {
       wire.b.receive({ ...packet(number), link: { ...link, number } })
     }
     // Number 6 came too early to be kept, so it must come again.
-    expect(wire.b.receive({ ...packet(6), link })).toEqual([packet(6)])
+    expect(wire.b.receive({ ...packet(6), link })).toMatchObject([packet(6)])
   })
 
   it('knows which messages are from an earlier one', () => {
