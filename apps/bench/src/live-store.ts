@@ -10,8 +10,6 @@ const nodes = 3
 /** A replicated store of ours, and how a client uses it. */
 export interface LiveProgram {
   readonly lab: Lab
-  /** The program of a node, if it is not that of the playground. */
-  readonly file?: string
   readonly shapes?: ClientOptions['shapes']
   /** Makes a lane over a connection. */
   laneOf(port: LiveClient, ids: readonly string[]): Lane
@@ -35,10 +33,10 @@ export class LiveStore {
     program: LiveProgram,
     settings: Readonly<Record<string, unknown>> = {},
   ): Promise<LiveStore> {
-    const { lab, file } = program
+    const { lab } = program
     const directory = await temporaryDirectory('lockstep-bench-')
     const cluster = await Cluster.start({
-      program: { ...nodeProgram(lab.name), ...(file !== undefined && { file }) },
+      program: nodeProgram(lab.name),
       lab,
       cluster: 'bench',
       nodes,

@@ -1,4 +1,3 @@
-import { fileURLToPath } from 'node:url'
 import { StoreClient, storeShapes } from '@lockstep/raft'
 import { labNamed } from '@lockstep/playground/areas'
 import type { Port } from '@lockstep/process'
@@ -32,7 +31,6 @@ export function treeProgram(): LiveProgram {
   const sessions = new Map<Port, TreeClient>()
   return {
     lab: labNamed('zk'),
-    file: fileURLToPath(new URL('./tree-node.ts', import.meta.url)),
     shapes: treeShapes,
     laneOf: (port, nodes) => {
       const options = {

@@ -1,7 +1,14 @@
 import { isInstalled } from '@lockstep/servers'
 import { LiveStore } from './live-store.ts'
 import { median } from './rounds.ts'
-import { benchLoads, compared, type LoadsOptions, rowsOf, type StoreRow } from './store-loads.ts'
+import {
+  benchLoads,
+  type Compared,
+  compared,
+  type LoadsOptions,
+  rowsOf,
+  type StoreRow,
+} from './store-loads.ts'
 import { treeProgram } from './stores.ts'
 import { ZooKeeperStore } from './zookeeper-store.ts'
 
@@ -24,10 +31,17 @@ const failures = [
 export async function benchZab(
   options: ZabBenchOptions,
 ): Promise<readonly StoreRow<'zookeeper'>[]> {
+  // These nodes fill the compile cache. The later ones then run without Node's parser of TypeScript
+  // in their memory, as those of an installed package do.
+  const failOvers = await benchFailOvers(options)
   const loads = await benchLoads('zab', 'zookeeper', options, {
     shapes: ['pipelined'],
     growing: ['create'],
   })
+  return rowsOf([...loads, ...failOvers], 'zookeeper')
+}
+
+async function benchFailOvers(options: ZabBenchOptions): Promise<readonly Compared[]> {
   const ours = await LiveStore.start(treeProgram())
   let theirs: ZooKeeperStore | undefined
   try {
@@ -36,7 +50,7 @@ export async function benchZab(
     const lanes = await ours.open(3, 3)
     const puts = (key: string, value: string) => lanes.map((one) => one.put(key, value))
     const lane = { put: (key: string, value: string) => Promise.any(puts(key, value)) }
-    const rows = [...loads]
+    const rows: Compared[] = []
     for (const failure of failures) {
       const own: number[] = []
       const other: number[] = []
@@ -54,7 +68,7 @@ export async function benchZab(
         ),
       )
     }
-    return rowsOf(rows, 'zookeeper')
+    return rows
   } finally {
     await Promise.all([ours.stop(), theirs?.stop()])
   }

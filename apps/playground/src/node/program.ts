@@ -13,5 +13,8 @@ export function programAt(source: URL): { readonly file: string; readonly nodeAr
 
 /** The program that runs live nodes, by the name or the file of their lab. */
 export function nodeProgram(lab: string): NodeProgram {
-  return { ...programAt(new URL('./main.ts', import.meta.url)), args: [lab] }
+  const { file, nodeArgs } = programAt(new URL('./main.ts', import.meta.url))
+  // The tree is as quick with half of the usual nursery, and takes 13 MB less.
+  if (lab === 'zk') nodeArgs.push('--max-semi-space-size=8')
+  return { file, nodeArgs, args: [lab] }
 }

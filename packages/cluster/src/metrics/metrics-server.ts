@@ -1,8 +1,11 @@
 import { once } from 'node:events'
-import { createServer, type ServerResponse } from 'node:http'
+import type { ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { RunningNode } from '@lockstep/host'
 import type { NodeMetrics } from './node-metrics.ts'
+
+// An import of this module would also load the HTTP client of Node, with 5 MB.
+const { createServer } = process.getBuiltinModule('node:http')
 
 /** Serves the metrics of one node. */
 export interface MetricsServer {

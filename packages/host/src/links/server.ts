@@ -1,5 +1,5 @@
 import type { KeyObject } from 'node:crypto'
-import { createServer, type IncomingMessage, type Server } from 'node:http'
+import type { IncomingMessage, Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { Milliseconds, NodeId, Shapes } from '@lockstep/process'
@@ -22,6 +22,9 @@ import {
   type Welcome,
   wireVersion,
 } from './wire.ts'
+
+// An import of this module would also load the HTTP client of Node, with 5 MB.
+const { createServer } = process.getBuiltinModule('node:http')
 
 /** A connection with a valid hello. */
 export interface AcceptedLink {
