@@ -20,13 +20,9 @@ export const benches: Readonly<Record<string, Bench>> = {
     const { benchWorkerSpeed } = await import('./campaigns/worker-speed.ts')
     return benchWorkerSpeed({ lab: 'zab', runs: 2_000, rounds: 2 })
   },
-  'guidance-first': async () => {
-    const { benchGuidance, runsToFind } = await import('./campaigns/guidance.ts')
-    return benchGuidance(runsToFind, 40)
-  },
-  'guidance-rate': async () => {
-    const { benchGuidance, violationsInRange } = await import('./campaigns/guidance.ts')
-    return benchGuidance(violationsInRange, 4)
+  guidance: async () => {
+    const { benchGuidance } = await import('./campaigns/guidance.ts')
+    return benchGuidance(30)
   },
   patterns: async () => {
     const { benchPatterns } = await import('./patterns/patterns.ts')

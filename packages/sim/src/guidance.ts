@@ -1,22 +1,24 @@
 /**
  * Seeds where they teach. Most runs of a swarm show nothing new. A run that reached something rare probably
- * had settings that lead there, so later runs take most of these settings over.
+ * had settings that lead there. So a later run takes each of its settings from one of the most surprising
+ * runs. Settings that these runs share become usual, and the others stay varied.
  *
- * This is the idea of a greybox fuzzer, with marks in place of branches (Böhme, Pham and Roychoudhury,
- * 'Coverage-based greybox fuzzing as Markov chain', 2016). A run inherits draws, not their results. So the
+ * This is an estimation of distributions (Mühlenbein and Paaß, 'From recombination of genes to the
+ * estimation of distributions', 1996). A run inherits draws, not their results. So the
  * lab's own `settings` still makes all settings, and no run gets a mix that the lab does not allow.
  */
 import type { Draw, Lab } from './lab/lab.ts'
 import type { Scenario } from './scenario.ts'
 import { drawer, writeOut } from './write-out.ts'
 
-/** Something is rare if at most one run in this many reached it. So the first runs are plain ones. */
-const rareAmong = 16
-const usualShare = 0.25
+/** So many runs are plain ones, before any becomes a parent. */
+const plainRuns = 12
 /** The other runs stay plain, for the failures that no mark leads to. */
-const variedShare = 0.75
-const inheritedShare = 0.85
-const parentsMax = 64
+const variedShare = 0.85
+const inheritedShare = 0.9
+/** The best run among so many is a parent. */
+const parentAmong = 4
+const parentsMax = 16
 /** The draws of settings, and of the kinds of fault in a run. Work and times always come from the seed. */
 const heritable = /^(?:settings\/|faults\/leave out )/
 
@@ -25,11 +27,10 @@ interface Feature {
   runs: number
 }
 
-/** A run that reached something rare. */
+/** An earlier run. */
 interface Parent {
   readonly draws: ReadonlyMap<string, readonly number[]>
-  readonly rare: readonly Feature[]
-  children: number
+  readonly features: readonly Feature[]
 }
 
 /** One run to make. */
@@ -44,7 +45,8 @@ export class Guidance<Config, Op, Value> {
   readonly #lab: Lab<Config, Op, Value>
   readonly #scenario: Scenario<Config, Op>
   readonly #features = new Map<string, Feature>()
-  readonly #parents: Parent[] = []
+  /** The most surprising runs, the best one first. */
+  #parents: readonly Parent[] = []
   #runs = 0
 
   constructor(lab: Lab<Config, Op, Value>, scenario: Scenario<Config, Op>) {
@@ -54,13 +56,14 @@ export class Guidance<Config, Op, Value> {
 
   variant(seed: number): Variant<Config, Op> {
     const own = drawer(seed)
-    const isVaried = this.#runs++ >= rareAmong && own('guidance/vary') < variedShare
-    const parent = isVaried ? this.#choose(own('guidance/parent')) : undefined
+    const isVaried = this.#runs >= plainRuns && own('guidance/vary') < variedShare
+    const parents = isVaried ? this.#parents.slice(0, this.#runs / parentAmong) : []
     const draws = new Map<string, readonly number[]>()
     const draw: Draw = (label) => {
       const fresh = own(label)
       if (!heritable.test(label)) return fresh
       const before = draws.get(label) ?? []
+      const parent = parents[Math.floor(own('guidance/parent') * parents.length)]
       const inherited = parent?.draws.get(label)?.[before.length] ?? fresh
       const drawn = own('guidance/keep') < inheritedShare ? inherited : fresh
       draws.set(label, [...before, drawn])
@@ -72,34 +75,25 @@ export class Guidance<Config, Op, Value> {
     }
   }
 
-  #choose(drawn: number): Parent | undefined {
-    const weights = this.#weights()
-    let left = drawn * weights.reduce((sum, weight) => sum + weight, 0)
-    const parent = this.#parents[weights.findIndex((weight) => (left -= weight) < 0)]
-    if (parent !== undefined) parent.children++
-    return parent
-  }
-
   #learn(draws: Parent['draws'], marks: ReadonlyMap<string, number>): void {
-    const rare: Feature[] = []
-    for (const name of featuresOf(marks)) {
+    this.#runs++
+    const features = featuresOf(marks).map((name) => {
       const feature = this.#features.get(name) ?? { runs: 0 }
       this.#features.set(name, feature)
-      if (++feature.runs <= Math.max(1, this.#runs / rareAmong)) rare.push(feature)
-    }
-    if (rare.length > 0) this.#parents.push({ draws, rare, children: 0 })
-    if (this.#parents.length <= parentsMax) return
-    const weights = this.#weights()
-    this.#parents.splice(weights.indexOf(Math.min(...weights)), 1)
+      feature.runs++
+      return feature
+    })
+    this.#parents = [{ draws, features }, ...this.#parents]
+      .map((parent) => ({ parent, surprise: this.#surpriseOf(parent) }))
+      .filter(({ surprise }) => surprise > 0)
+      .sort((a, b) => b.surprise - a.surprise)
+      .slice(0, parentsMax)
+      .map(({ parent }) => parent)
   }
 
-  /** A parent fades with each child, and as its features become usual. Those of many runs count nothing. */
-  #weights(): readonly number[] {
-    const worth = ({ runs }: Feature): number =>
-      runs > this.#runs * usualShare ? 0 : 1 / runs ** 2
-    return this.#parents.map(
-      ({ rare, children }) => rare.reduce((sum, one) => sum + worth(one), 0) / (1 + children),
-    )
+  /** A feature counts the more, the fewer runs have reached it. So parents fade as their children succeed. */
+  #surpriseOf({ features }: Parent): number {
+    return features.reduce((sum, { runs }) => sum + Math.sqrt(this.#runs / runs) - 1, 0)
   }
 }
 

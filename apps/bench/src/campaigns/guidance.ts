@@ -1,65 +1,43 @@
 /** Guided seeds beside plain ones. These are counts of runs, so the machine does not matter. */
 import { labNamed } from '@lockstep/playground/areas'
-import { type SwarmOptions, type SwarmReport, swarm, swarmScenario } from '@lockstep/sim'
+import { type Lab, swarm } from '@lockstep/sim'
 
+/** In a trial with other seeds, guidance did best on the first four. It did harm to the last one. */
 const flaws = [
-  ['zab', 'truncate-in-memory'],
-  ['zab', 'diff-for-empty'],
+  ['tx', 'log-without-fence'],
+  ['raft', 'one-majority-of-two'],
   ['raft', 'snapshot-without-configuration'],
+  ['zab', 'diff-with-a-gap'],
+  ['tx', 'abort-after-decision'],
 ] as const
 
 /** The seeds of one search. */
 const runsMax = 20_000
+const rangeRuns = 1_000
 
-/** Runs a range of seeds of one search, which count from 0. */
-type Search = (range: SwarmOptions) => Promise<SwarmReport>
-
-/** The mean of a figure over some searches, with its standard error. Each search has seeds of its own. */
-export async function benchGuidance(
-  figureOf: (search: Search) => Promise<number>,
-  searches: number,
-): Promise<readonly object[]> {
+/** The mean runs up to the first violation, with their standard error. Each search has seeds of its own. */
+export async function benchGuidance(searches: number): Promise<readonly object[]> {
   const rows: object[] = []
-  for (const [name, flaw] of flaws) {
-    const lab = labNamed(name)
+  for (const [lab, flaw] of flaws) {
     const measure = async (guided: boolean): Promise<string> => {
-      const figures: number[] = []
-      for (let from = 0; from < searches * runsMax; from += runsMax) {
-        const search: Search = (range) =>
-          swarm(lab, swarmScenario(lab, [flaw]), {
-            ...range,
-            firstSeed: from + range.firstSeed,
-            guided,
-          })
-        figures.push(await figureOf(search))
-      }
-      return estimate(figures)
+      const runs: number[] = []
+      for (let search = 0; search < searches; search++)
+        runs.push(await runsToFind(labNamed(lab), flaw, search * runsMax, guided))
+      return estimate(runs)
     }
-    rows.push({
-      lab: name,
-      flaw,
-      searches,
-      plain: await measure(false),
-      guided: await measure(true),
-    })
+    rows.push({ lab, flaw, searches, plain: await measure(false), guided: await measure(true) })
   }
   return rows
 }
 
-/** The runs up to the first violation, in ranges of 1,000. */
-export async function runsToFind(search: Search): Promise<number> {
-  for (let firstSeed = 0; firstSeed < runsMax; firstSeed += 1000) {
-    const { violation, runs } = await search({ firstSeed, runs: 1000 })
-    if (violation !== undefined) return firstSeed + runs
+/** The search does not use the flaw's `where`, because a real bug does not tell where it shows. */
+async function runsToFind(lab: Lab, flaw: string, from: number, guided: boolean): Promise<number> {
+  const scenario = { ...lab.scenario, flaws: [flaw] }
+  for (let done = 0; done < runsMax; done += rangeRuns) {
+    const report = await swarm(lab, scenario, { firstSeed: from + done, runs: rangeRuns, guided })
+    if (report.violation !== undefined) return done + report.runs
   }
-  throw new Error(`${runsMax} runs found nothing`)
-}
-
-/** The violations among 1,000 runs. The guidance learns nothing from them. */
-export async function violationsInRange(search: Search): Promise<number> {
-  let violations = 0
-  await search({ firstSeed: 0, runs: 1000, onViolation: () => violations++ })
-  return violations
+  throw new Error(`${runsMax} runs did not find ${flaw}`)
 }
 
 function meanOf(values: readonly number[]): number {
