@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { closeSync, openSync, readdirSync, readFileSync } from 'node:fs'
+import { atExit } from './at-exit.ts'
 import { findProgram } from './find-program.ts'
 
 /** Says which program to run. */
@@ -35,14 +36,11 @@ export class ServerProcess {
 
   private constructor(child: ChildProcess) {
     this.#child = child
-    const atExit = (): void => {
-      child.kill('SIGKILL')
-    }
-    process.once('exit', atExit)
+    const cancel = atExit(() => void child.kill('SIGKILL'))
     this.ended = new Promise((resolve) => {
       const end = (ended: ProcessEnd): void => {
         this.#hasEnded = true
-        process.off('exit', atExit)
+        cancel()
         resolve(ended)
       }
       child.once('error', (error) => end({ code: undefined, signal: undefined, error }))

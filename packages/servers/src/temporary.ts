@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { atExit } from './at-exit.ts'
 
 /** A directory that is removed by `remove`, or when this process exits. */
 export interface TemporaryDirectory {
@@ -13,13 +14,12 @@ export interface TemporaryDirectory {
 export async function temporaryDirectory(prefix: string): Promise<TemporaryDirectory> {
   const path = await mkdtemp(join(tmpdir(), prefix))
   const options = { recursive: true, force: true, maxRetries: 5 }
-  const atExit = (): void => rmSync(path, options)
-  process.once('exit', atExit)
+  const cancel = atExit(() => rmSync(path, options))
   return {
     path,
     remove: async () => {
       await rm(path, options)
-      process.off('exit', atExit)
+      cancel()
     },
   }
 }
