@@ -15,6 +15,9 @@ type Proceed = (...parameters: readonly unknown[]) => unknown
 /** One link of a chain: advice of one kind. */
 type Interceptor = (call: MethodCall, proceed: Proceed) => unknown
 
+/** An interceptor as a method, so that an aspect's own `around` needs no function in between. */
+type Around = Pick<Advice, 'around'>
+
 /**
  * The interceptors of one aspect, the outermost first.
  *
@@ -22,10 +25,8 @@ type Interceptor = (call: MethodCall, proceed: Proceed) => unknown
  * around ▶ before ▶ after ▶ afterReturning ▶ afterThrowing ▶ next aspect, or the method
  * ```
  */
-function interceptorsOf(advice: Advice): readonly Interceptor[] {
+function interceptorsOf(advice: Advice): readonly Around[] {
   const interceptors: Interceptor[] = []
-  if (advice.around !== undefined)
-    interceptors.push((call, proceed) => advice.around?.(call, proceed))
   if (advice.before !== undefined)
     interceptors.push((call, proceed) =>
       followed(
@@ -75,14 +76,15 @@ function interceptorsOf(advice: Advice): readonly Interceptor[] {
       ),
     )
   }
-  return interceptors
+  const inner = interceptors.map((around) => ({ around }))
+  return advice.around === undefined ? inner : [advice, ...inner]
 }
 
 /** The interceptors of one method of one bean. */
 export class InterceptorChain {
   readonly #point: JoinPoint
   readonly #method: () => unknown
-  readonly #interceptors: readonly Interceptor[]
+  readonly #interceptors: readonly Around[]
 
   /** The first advice is the outermost. */
   constructor(point: JoinPoint, advice: readonly Advice[]) {
@@ -101,7 +103,7 @@ export class InterceptorChain {
   protected proceed(index: number, call: MethodCall): unknown {
     if (index === this.#interceptors.length)
       return Reflect.apply(this.#method, call.target, call.parameters)
-    return this.#interceptors[index]?.(call, (...parameters) =>
+    return this.#interceptors[index]?.around?.(call, (...parameters) =>
       this.proceed(index + 1, parameters.length === 0 ? call : { ...call, parameters }),
     )
   }
