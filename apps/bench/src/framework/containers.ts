@@ -89,7 +89,12 @@ export const containerContests: readonly Contest[] = [
   contestOf('give a singleton', asking('singleton')),
   contestOf('make a tree of seven prototypes', asking('prototype')),
   contestOf('make the tree, ours with a post-processor', asking('watched')),
-  contestOf('start with 1,000 singletons', (build) => (times) => {
+]
+
+/** New containers, each with all its beans. */
+export const startContest: Contest = contestOf(
+  'start with 1,000 singletons',
+  (build) => (times) => {
     let count = 0
     for (let time = 0; time < times; time++) {
       const get = build(links, 'singleton')
@@ -97,5 +102,5 @@ export const containerContests: readonly Contest[] = [
       count = get(lastLink).count()
     }
     return count
-  }),
-]
+  },
+)
