@@ -204,12 +204,13 @@ export class RedlockStore implements LockStore {
     }
     const asked = this.#masters.map((master) => {
       const answering = question(master)
-      const settled = answering
-        .then(
-          (answer) => void answers.set(master, answer),
-          () => undefined,
-        )
-        .finally(() => settle(master))
+      const settled = answering.then(
+        (answer) => {
+          answers.set(master, answer)
+          settle(master)
+        },
+        () => settle(master),
+      )
       return { master, answering, settled }
     })
     const lively = asked.filter(({ master }) => !master.isSilent)
