@@ -1,4 +1,4 @@
-import { Packr } from 'msgpackr'
+import { Packr } from 'msgpackr/pack'
 
 // Without record extensions a frame is plain MessagePack, so any client can read it.
 const packr = new Packr({ useRecords: false })

@@ -4,7 +4,6 @@ import type { Lab } from '@lockstep/sim'
 import { labs, tracedAreas } from '../areas.ts'
 import { loadLab } from '../node/load-lab.ts'
 import { decodeFrame, encodeFrame } from './frame.ts'
-import { startLive } from './live.ts'
 import type { FromSession } from './protocol.ts'
 import { readRequest } from './requests.ts'
 import { type GoLive, Session } from './session.ts'
@@ -47,8 +46,12 @@ port.on('message', (frame: Uint8Array | 'begin' | 'end') => {
 
 async function begin(): Promise<Session> {
   const own = await ownLabs()
-  const goLive: GoLive = (lab, start) =>
-    startLive(lab, start, own.includes(lab) ? labFile : undefined)
+  const goLive: GoLive = async (lab, start) => {
+    // This loads native code. The end of a thread in the middle of that aborts the whole process, and
+    // the server ends a waiting worker at any moment.
+    const { startLive } = await import('./live.ts')
+    return startLive(lab, start, own.includes(lab) ? labFile : undefined)
+  }
   return new Session({ labs: [...own, ...labs], tracedAreas, send, ...(live ? { goLive } : {}) })
 }
 
