@@ -45,4 +45,15 @@ describe.skipIf(!findChromium())('the look', () => {
     expect(errors).toEqual([])
     await page.close()
   })
+
+  test('a node keeps the focus when the stage gets another size', async () => {
+    const { page } = await playground.open('?view=workbench&experiment=raft-election')
+    const node = page.locator('[data-node="n1"]')
+    await node.focus()
+    const place = await node.getAttribute('style')
+    await page.setViewportSize({ width: 1700, height: 1100 })
+    await expect.poll(() => node.getAttribute('style')).not.toBe(place)
+    expect(await page.locator('[data-node="n1"]:focus').count()).toBe(1)
+    await page.close()
+  })
 })

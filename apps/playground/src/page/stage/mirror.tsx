@@ -23,10 +23,15 @@ export function Mirror(props: {
   act: (actor: Actor, x: number, y: number) => void
 }): JSX.Element {
   const [current, setCurrent] = createSignal(0)
-  const actors = createMemo((): readonly Actor[] => [
-    ...Array.from(props.layout.nodes.keys(), (id): Actor => ({ kind: 'node', id })),
-    ...Array.from(props.layout.clients.keys(), (id): Actor => ({ kind: 'client', id })),
-  ])
+  // An actor stays the same object in a new layout. So it keeps its button, and the button its focus.
+  const actors = createMemo<readonly Actor[]>((before) => {
+    const actorOf = (kind: Actor['kind'], id: NodeId): Actor =>
+      before.find((one) => one.kind === kind && one.id === id) ?? { kind, id }
+    return [
+      ...Array.from(props.layout.nodes.keys(), (id) => actorOf('node', id)),
+      ...Array.from(props.layout.clients.keys(), (id) => actorOf('client', id)),
+    ]
+  }, [])
   let list!: HTMLUListElement
   const move = (by: number): void => {
     const next = (current() + by + actors().length) % actors().length
