@@ -11,12 +11,12 @@ import type { Draw, Lab } from './lab/lab.ts'
 import type { Scenario } from './scenario.ts'
 import { drawer, writeOut } from './write-out.ts'
 
-/** So many runs are plain ones, before any becomes a parent. */
+/** The number of plain runs at the start. */
 const plainRuns = 12
 /** The other runs stay plain, for the failures that no mark leads to. */
 const variedShare = 0.85
 const inheritedShare = 0.9
-/** The best run among so many is a parent. */
+/** At most one run in this many is a parent. */
 const parentAmong = 4
 const parentsMax = 16
 /** The draws of settings, and of the kinds of fault in a run. Work and times always come from the seed. */
