@@ -205,6 +205,7 @@ export {
 } from './structural/object-pool.ts'
 export {
   AccessError,
+  type CallbackFilter,
   forwarding,
   guarded,
   type Invocation,

@@ -1,4 +1,9 @@
-import { type InvocationHandler, proxied, targetOf } from '@lockstep/patterns/structural/proxy'
+import {
+  type CallbackFilter,
+  type InvocationHandler,
+  proxied,
+  targetOf,
+} from '@lockstep/patterns/structural/proxy'
 import { type Constructor, subclassProxy } from '@lockstep/patterns/structural/subclass-proxy'
 import { BeanError } from '../ioc/bean-error.ts'
 import { Annotation } from './annotation.ts'
@@ -27,7 +32,7 @@ export const interfaceStandIn: StandIn = (target, chains) => {
       'do not freeze the object, or make the method a method of its class',
     )
   }
-  return proxied(target, handlerOf(target, chains))
+  return proxied(target, withoutAdvice(target), withAdvice(chains))
 }
 
 /**
@@ -47,7 +52,8 @@ export const subclassStandIn: StandIn = (target, chains) => {
   for (const method of chains.keys()) refuseFinal(target, method)
   const subclass = subclassProxy(
     prototype.constructor as Constructor<object, never[]>,
-    handlerOf(target, chains),
+    withoutAdvice(target),
+    withAdvice(chains),
   )
   // The constructor does not run again, because the target has done its work already.
   const standIn = Object.create(subclass.prototype as object) as object
@@ -64,14 +70,15 @@ export const subclassStandIn: StandIn = (target, chains) => {
   return standIn
 }
 
-function handlerOf(
-  target: object,
-  chains: ReadonlyMap<PropertyKey, InterceptorChain>,
-): InvocationHandler {
-  return ({ method, parameters }) => {
+function withoutAdvice(target: object): InvocationHandler {
+  return ({ method, parameters }) =>
+    Reflect.apply(Reflect.get(target, method) as () => unknown, target, parameters)
+}
+
+function withAdvice(chains: ReadonlyMap<PropertyKey, InterceptorChain>): CallbackFilter {
+  return (method) => {
     const chain = chains.get(method)
-    if (chain !== undefined) return chain.invoke(parameters)
-    return Reflect.apply(Reflect.get(target, method) as () => unknown, target, parameters)
+    return chain && ((...parameters) => chain.invoke(parameters))
   }
 }
 

@@ -32,6 +32,23 @@ export interface Invocation {
 /** Answers a call in place of the target. */
 export type InvocationHandler = (invocation: Invocation) => unknown
 
+/**
+ * Chooses once what runs in place of each method, as CGLIB's filter does. A call then needs no
+ * `Invocation`. With `undefined`, the calls of this method go to the handler.
+ */
+export type CallbackFilter = (
+  method: PropertyKey,
+) => ((...parameters: unknown[]) => unknown) | undefined
+
+type Method = (...parameters: unknown[]) => unknown
+
+/** A method of a target, and the function that a proxy gives out in its place. */
+interface WrappedMethod {
+  readonly key: PropertyKey
+  readonly method: Method
+  readonly through: Method
+}
+
 const targets = new WeakMap<object, object>()
 
 /**
@@ -53,8 +70,12 @@ const targets = new WeakMap<object, object>()
  *   throw new Error('the handler sees one call')
  * ```
  */
-export function proxied<T extends object>(target: T, handler: InvocationHandler): T {
-  const stand = standIn(() => target, handler, target)
+export function proxied<T extends object>(
+  target: T,
+  handler: InvocationHandler,
+  filter?: CallbackFilter,
+): T {
+  const stand = standIn(() => target, handler, target, filter)
   targets.set(stand, target)
   return stand
 }
@@ -213,27 +234,33 @@ function standIn<T extends object>(
   target: () => T,
   handler: InvocationHandler,
   shape: object = {},
+  filter?: CallbackFilter,
 ): T {
   // By name, because one function can have two names, and the handler must hear the right one.
-  const methods = new Map<PropertyKey, { readonly method: unknown; readonly through: unknown }>()
-  const methodOf = (key: PropertyKey, method: (...parameters: unknown[]) => unknown): unknown => {
+  const methods = new Map<PropertyKey, WrappedMethod>()
+  // A loop calls one method again and again, and needs no search for it.
+  let last: WrappedMethod | undefined
+  const wrapped = (key: PropertyKey, method: Method): WrappedMethod => {
     const known = methods.get(key)
-    if (known?.method === method) return known.through
-    const through = (...parameters: unknown[]): unknown =>
+    if (known?.method === method) return known
+    const handled = (...parameters: unknown[]): unknown =>
       handler({
         method: key,
         parameters,
         proceed: (...others) =>
           Reflect.apply(method, target(), others.length > 0 ? others : parameters),
       })
-    methods.set(key, { method, through })
-    return through
+    const made = { key, method, through: filter?.(key) ?? handled }
+    methods.set(key, made)
+    return made
   }
   return new Proxy(shape as T, {
     get: (_, key) => {
       const value = (target() as Readonly<Record<PropertyKey, unknown>>)[key]
-      const plain = typeof value !== 'function' || key === 'constructor'
-      return plain ? value : methodOf(key, value as (...parameters: unknown[]) => unknown)
+      if (typeof value !== 'function' || key === 'constructor') return value
+      if (last === undefined || last.method !== value || last.key !== key)
+        last = wrapped(key, value as Method)
+      return last.through
     },
     set: (_, key, value) => Reflect.set(target(), key, value, target()),
     has: (_, key) => Reflect.has(target(), key),

@@ -15,7 +15,7 @@
  *
  * Lockstep uses it in `packages/framework/src/aop/stand-ins.ts`, for beans with advice.
  */
-import type { InvocationHandler } from './proxy.ts'
+import type { CallbackFilter, InvocationHandler } from './proxy.ts'
 
 /** A class with a public constructor. */
 export type Constructor<T extends object, P extends readonly unknown[]> = new (
@@ -55,13 +55,14 @@ type Method = (...parameters: unknown[]) => unknown
 export function subclassProxy<T extends object, P extends readonly unknown[]>(
   Class: Constructor<T, P>,
   handler: InvocationHandler,
+  filter?: CallbackFilter,
 ): Constructor<T, P> {
   const Base = Class as unknown as Constructor<object, readonly unknown[]>
   const Proxied = class extends Base {}
   Object.defineProperty(Proxied, 'name', { value: Class.name, configurable: true })
   for (const [key, method] of methodsOf(Class.prototype as object))
     Object.defineProperty(Proxied.prototype, key, {
-      value: through(key, method, handler),
+      value: filter?.(key) ?? through(key, method, handler),
       writable: true,
       configurable: true,
     })

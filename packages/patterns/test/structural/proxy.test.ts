@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, expectTypeOf, test } from 'vitest'
 import {
+  type CallbackFilter,
   forwarding,
   guarded,
   type InvocationHandler,
@@ -207,4 +208,21 @@ test('a remote stand-in sends each call, gives promises, and can be awaited itse
 test('a function with two names reaches the handler under the name of each call', () => {
   const set = proxied(new Set(), ({ method }) => method)
   expect([set.keys(), set.values()]).toEqual(['keys', 'values'])
+})
+
+test('a filter is asked once for a method, and the handler gets the methods that it leaves', () => {
+  const handler: InvocationHandler = () => 'handler'
+  const kinds = [
+    (filter: CallbackFilter) => proxied(new Tape(), handler, filter),
+    (filter: CallbackFilter) => new (subclassProxy(Tape, handler, filter))(),
+  ]
+  for (const proxyWith of kinds) {
+    const asked: PropertyKey[] = []
+    const tape = proxyWith((method) => {
+      asked.push(method)
+      return method === 'write' ? (cell) => cell : undefined
+    })
+    expect([tape.write(7), tape.read(), tape.write(8)]).toEqual([7, 'handler', 8])
+    expect(asked).toEqual([...new Set(asked)])
+  }
 })
