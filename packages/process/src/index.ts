@@ -18,6 +18,6 @@ export {
 } from './trace.ts'
 export { Refusal } from './refusal.ts'
 export { Cancellation, orAborted, type Signal, throwIfAborted, unlessAborted } from './signal.ts'
-export { systemClock } from './system-clock.ts'
+export { setAlarm, systemClock } from './system-clock.ts'
 export { unreachable } from './unreachable.ts'
 export type { Verdict } from './verdict.ts'

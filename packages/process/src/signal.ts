@@ -16,20 +16,22 @@ export function throwIfAborted(signal: Signal | undefined): void {
  *
  * @throws the reason of the signal. The work behind the promise goes on.
  */
-export async function orAborted<T>(waited: Promise<T>, signal: Signal | undefined): Promise<T> {
+export function orAborted<T>(waited: Promise<T>, signal: Signal | undefined): Promise<T> {
   if (signal === undefined) return waited
-  let leave = (): void => undefined
-  const aborted = new Promise<never>((_, reject) => {
-    leave = () => reject(signal.reason)
+  return new Promise((resolve, reject) => {
+    const fail = (error: unknown): void => {
+      signal.removeEventListener('abort', abort)
+      reject(error)
+    }
+    const abort = (): void => fail(signal.reason)
+    if (signal.aborted) abort()
+    else signal.addEventListener('abort', abort)
+    // This also hears of a promise that fails after everybody has left.
+    Promise.resolve(waited).then((value) => {
+      signal.removeEventListener('abort', abort)
+      resolve(value)
+    }, fail)
   })
-  signal.addEventListener('abort', leave)
-  if (signal.aborted) leave()
-  try {
-    // The race also hears of a promise that fails after everybody has left.
-    return await Promise.race([aborted, waited])
-  } finally {
-    signal.removeEventListener('abort', leave)
-  }
 }
 
 /** The result of a promise that never rejects, or `undefined` at once when the signal is aborted. */

@@ -1,5 +1,5 @@
 import type { InterruptibleClock, SleepOptions } from './interruptible-clock.ts'
-import { throwIfAborted } from './signal.ts'
+import { Cancellation, throwIfAborted } from './signal.ts'
 
 /** A timer of the platform: a number in browsers, an object in Node. */
 interface Timer {
@@ -18,21 +18,24 @@ const platform = globalThis as unknown as Platform
 /** The longest wait of a platform timer. */
 const timerMsMax = 2 ** 31 - 1
 
+function setTimer(ms: number, ring: () => void, background: boolean): () => void {
+  const timer = platform.setTimeout(ring, Math.min(Math.max(ms, 0), timerMsMax))
+  if (background) timer.unref?.()
+  return () => platform.clearTimeout(timer)
+}
+
 function sleep(ms: number, { signal, background = false }: SleepOptions = {}): Promise<void> {
   return new Promise((resolve, reject) => {
     throwIfAborted(signal)
     const leave = (): void => {
-      platform.clearTimeout(timer)
+      clear()
       reject(signal?.reason)
     }
-    const timer = platform.setTimeout(
-      () => {
-        signal?.removeEventListener('abort', leave)
-        resolve()
-      },
-      Math.min(Math.max(ms, 0), timerMsMax),
-    )
-    if (background) timer.unref?.()
+    const wake = (): void => {
+      signal?.removeEventListener('abort', leave)
+      resolve()
+    }
+    const clear = setTimer(ms, wake, background)
     signal?.addEventListener('abort', leave)
   })
 }
@@ -42,4 +45,26 @@ export const systemClock: InterruptibleClock = {
   wall: () => Date.now(),
   elapsed: () => platform.performance.now(),
   sleep,
+}
+
+/**
+ * Calls `ring` after `afterMs` on a clock. Returns the function that clears the alarm.
+ *
+ * Use it for timeouts, which are nearly always cleared. On `systemClock` it needs no promise and no signal.
+ */
+export function setAlarm(
+  clock: InterruptibleClock,
+  afterMs: number,
+  ring: () => void,
+  { background = false }: Pick<SleepOptions, 'background'> = {},
+): () => void {
+  if (clock === systemClock) return setTimer(afterMs, ring, background)
+  const signal = new Cancellation()
+  clock.sleep(afterMs, { signal, background }).then(
+    () => {
+      if (!signal.aborted) ring()
+    },
+    () => undefined,
+  )
+  return () => signal.cancel()
 }

@@ -1,5 +1,6 @@
+import { getEventListeners } from 'node:events'
 import { describe, expect, test } from 'vitest'
-import { orAborted, systemClock } from '../src/index.ts'
+import { orAborted, setAlarm, systemClock } from '../src/index.ts'
 
 describe('the system clock', () => {
   test('sleeps for at least the given time', async () => {
@@ -19,7 +20,43 @@ describe('the system clock', () => {
   })
 })
 
+describe('an alarm', () => {
+  test.each([
+    ['the system clock', systemClock],
+    ['another clock', { ...systemClock }],
+  ])('rings on %s unless it is cleared', async (_, clock) => {
+    const rung: string[] = []
+    const clear = setAlarm(clock, 1, () => rung.push('cleared'))
+    setAlarm(clock, 1, () => rung.push('kept'))
+    clear()
+    await clock.sleep(1)
+    expect(rung).toEqual(['kept'])
+  })
+
+  test('can be cleared when its time has just come', async () => {
+    const clock = { ...systemClock, sleep: () => Promise.resolve() }
+    const rung: string[] = []
+    setAlarm(clock, 1, () => rung.push('cleared'))()
+    await clock.sleep()
+    expect(rung).toEqual([])
+  })
+})
+
 describe('a shared wait', () => {
+  test('leaves no listener on its signal, however it ends', async () => {
+    const leaving = new AbortController()
+    const { signal } = leaving
+    await Promise.allSettled([
+      orAborted(Promise.resolve(), signal),
+      orAborted(Promise.reject(new Error('no')), signal),
+    ])
+    expect(getEventListeners(signal, 'abort')).toEqual([])
+    const left = orAborted(new Promise(() => undefined), signal)
+    leaving.abort('enough')
+    await expect(left).rejects.toBe('enough')
+    expect(getEventListeners(signal, 'abort')).toEqual([])
+  })
+
   test('ends only for the caller that leaves', async () => {
     const shared = Promise.withResolvers<string>()
     const leaving = new AbortController()
