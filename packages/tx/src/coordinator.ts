@@ -287,7 +287,8 @@ export class Coordinator<All extends Resources> {
   /** Tells every participant to commit. Recovery tells those again that do not answer. */
   async #complete({ transaction, branches }: Decision): Promise<void> {
     await Promise.allSettled(
-      branches.map(async ({ resource, ...branch }) => {
+      branches.map(async (branch) => {
+        const { resource } = branch
         const end = await traced(this.#options.tracer, 'commit', { resource }, () =>
           this.#resource(resource).finish(branch, 'commit'),
         )
@@ -337,8 +338,8 @@ export class Coordinator<All extends Resources> {
   }
 
   /** Waits for work that never rejects, but not for ever. The work goes on. */
-  async #patiently(work: Promise<void>): Promise<void> {
-    await endsWithin(this.#clock, this.#options.patienceMs ?? 5_000, work)
+  #patiently(work: Promise<void>): Promise<boolean> {
+    return endsWithin(this.#clock, this.#options.patienceMs ?? 5_000, work)
   }
 
   /** Searches one resource again and again until the coordinator closes. Never rejects. */

@@ -2,6 +2,7 @@ import {
   Cancellation,
   type InterruptibleClock,
   type Milliseconds,
+  setAlarm,
   type Signal,
 } from '@lockstep/process'
 import { TxError } from './tx-error.ts'
@@ -36,14 +37,11 @@ export function deadlineOf(
   callers: Signal | undefined,
 ): Deadline {
   const over = new Cancellation()
-  const timer = new Cancellation()
   const leave = (): void => over.cancel(callers?.reason)
   const until = clock.elapsed() + timeoutMs
   const text = `the transaction took longer than ${timeoutMs} ms, so everything was rolled back`
-  clock.sleep(timeoutMs, { signal: timer, background: true }).then(
-    () => over.cancel(new TxError('timed-out', text)),
-    () => undefined,
-  )
+  const expire = (): void => over.cancel(new TxError('timed-out', text))
+  const clearAlarm = setAlarm(clock, timeoutMs, expire, { background: true })
   if (callers?.aborted === true) leave()
   else callers?.addEventListener('abort', leave)
   return {
@@ -53,26 +51,21 @@ export function deadlineOf(
         ? error
         : new TxError('timed-out', text, { cause: error }),
     clear: () => {
-      timer.cancel()
+      clearAlarm()
       callers?.removeEventListener('abort', leave)
     },
   }
 }
 
 /** Waits for work, but not longer than `patienceMs`. The work goes on. Returns whether it has ended. */
-export async function endsWithin(
+export function endsWithin(
   clock: InterruptibleClock,
   patienceMs: Milliseconds,
   work: Promise<unknown>,
 ): Promise<boolean> {
-  const timer = new Cancellation()
-  const over = clock.sleep(patienceMs, { signal: timer }).then(
-    () => false,
-    () => false,
-  )
-  try {
-    return await Promise.race([work.then(() => true), over])
-  } finally {
-    timer.cancel()
-  }
+  return new Promise((resolve, reject) => {
+    const clearAlarm = setAlarm(clock, patienceMs, () => resolve(false))
+    work.then(clearAlarm, clearAlarm)
+    work.then(() => resolve(true), reject)
+  })
 }

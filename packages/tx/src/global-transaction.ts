@@ -94,15 +94,9 @@ export class Participants<All extends Resources, In extends Mode>
   async vote(rules: Pick<TxRules, 'decide'>): Promise<Ballot> {
     this.#isOver = true
     const enlisted = await Promise.all(this.#enlisted.values())
-    const quick = enlisted.flatMap(({ branch, ...key }) => {
-      const vote = branch.quickVote?.()
-      return vote === undefined ? [] : [{ key, vote }]
-    })
+    const quick = enlisted.map(quickVoteOf).filter((vote) => vote !== undefined)
     if (quick.length < Math.max(2, enlisted.length)) return await this.#voteInSteps(enlisted, rules)
-    const promises = quick.map(async ({ key, vote }) => ({
-      ...key,
-      evidence: await answerOf(key.resource, vote()),
-    }))
+    const promises = quick.map((vote) => vote())
     return { is: 'prepared', branches: await counted(promises, rules), last: undefined }
   }
 
@@ -150,6 +144,18 @@ export class Participants<All extends Resources, In extends Mode>
   }
 }
 
+/** What gets the promise of a part in one request, if the part offers this. */
+function quickVoteOf({
+  resource,
+  id,
+  kind,
+  branch,
+}: Enlisted): (() => Promise<DecidedBranch>) | undefined {
+  const vote = branch.quickVote?.()
+  if (vote === undefined) return undefined
+  return async () => ({ resource, id, kind, evidence: await answerOf(resource, vote()) })
+}
+
 /** Waits for all votes. Unless they allow the commit, this rejects with the reason of the first no. */
 async function counted<Answer>(
   votes: readonly Promise<Answer>[],
@@ -159,7 +165,7 @@ async function counted<Answer>(
   const cast = answers.map(({ status }): Vote => (status === 'fulfilled' ? 'yes' : 'no'))
   if (rules.decide(cast) === 'rollback')
     throw answers.find((answer) => answer.status === 'rejected')?.reason
-  return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
+  return answers.filter((answer) => answer.status === 'fulfilled').map(({ value }) => value)
 }
 
 /** Waits for a participant. Its refusal names the participant. */

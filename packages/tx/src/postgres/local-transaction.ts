@@ -85,7 +85,8 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     let isClean = false
     try {
       // Several statements have a result each.
-      const results = [await this.connection.query(sql)].flat()
+      const answer = await this.connection.query(sql)
+      const results: readonly (typeof answer)[] = Array.isArray(answer) ? answer : [answer]
       isClean = true
       if (results.at(-1)?.command !== expected) {
         const text = 'a statement of this transaction failed before, so the database rolled it back'
