@@ -1,9 +1,4 @@
-import {
-  Cancellation,
-  type InterruptibleClock,
-  type Milliseconds,
-  orAborted,
-} from '@lockstep/process'
+import { type InterruptibleClock, type Milliseconds, orAborted, setAlarm } from '@lockstep/process'
 import { LockError } from './lock-error.ts'
 
 /**
@@ -18,17 +13,13 @@ export function answered<Answer>(
   answerMs: Milliseconds,
   signal?: AbortSignal,
 ): Promise<Answer> {
-  const over = new Cancellation()
+  let clearAlarm = (): void => undefined
   const inTime = new Promise<Answer>((resolve, reject) => {
-    clock.sleep(answerMs, { signal: over }).then(
-      () => reject(late(answerMs)),
-      () => undefined,
-    )
+    clearAlarm = setAlarm(clock, answerMs, () => reject(late(answerMs)))
     answer.then(resolve, (error: unknown) => reject(refusal(error)))
   })
-  const waited = signal === undefined ? inTime : orAborted(inTime, signal)
-  const end = (): void => over.cancel()
-  waited.then(end, end)
+  const waited = orAborted(inTime, signal)
+  waited.then(clearAlarm, clearAlarm)
   return waited
 }
 

@@ -1,4 +1,9 @@
-import { Cancellation, type InterruptibleClock, type Milliseconds } from '@lockstep/process'
+import {
+  Cancellation,
+  type InterruptibleClock,
+  type Milliseconds,
+  setAlarm,
+} from '@lockstep/process'
 import { LockError } from './lock-error.ts'
 import type { LockClaim, LockSession } from './lock-store.ts'
 import type { Lock } from './locks.ts'
@@ -48,7 +53,7 @@ export class HeldLock {
     this.#claim = claim
     this.#keeper = keeper
     this.#untilMs = untilMs
-    void this.#extendAlways()
+    this.#extendLater()
     if (session !== undefined) this.#watchSession(session.ended)
   }
 
@@ -93,12 +98,18 @@ export class HeldLock {
     return wasHeld && wasOurs
   }
 
+  /** Most locks are released before their first extension, and so need only one alarm. */
+  #extendLater(): void {
+    const { clock } = this.#keeper
+    // A lock that came late has less time left.
+    const pauseMs = extendAfter * Math.min(this.#claim.ttlMs, this.#untilMs - clock.elapsed())
+    const begin = (): void => void this.#extendAlways()
+    this.#end.addEventListener('abort', setAlarm(clock, pauseMs, begin, { background: true }))
+  }
+
   async #extendAlways(): Promise<void> {
     const { ttlMs } = this.#claim
-    // A lock that came late has less time left.
-    let pauseMs = extendAfter * Math.min(ttlMs, this.#untilMs - this.#keeper.clock.elapsed())
-    if (!(await this.#slept(pauseMs))) return
-    // Most locks are released before their first extension, and so need only one timer.
+    let pauseMs: Milliseconds
     void this.#watchTime()
     do {
       pauseMs = extendAfter * ttlMs

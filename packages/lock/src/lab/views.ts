@@ -1,5 +1,6 @@
 import type { Message, TraceEvent } from '@lockstep/process'
 import { type BoardRow, commonSentence, type Glyph, type Legend, type Summary } from '@lockstep/sim'
+import { wordsOf } from '../redis/scripts.ts'
 import type { BoxOfficeView } from './box-office.ts'
 import type { MemberView } from './ensemble/members.ts'
 import { callText, ensembleText } from './ensemble/message-texts.ts'
@@ -68,7 +69,8 @@ export function glyph(message: Message): Glyph {
 }
 
 /** The token that an answer of Redis brings, if it grants a lock. */
-export function grantedToken({ answer: [said, token] }: Evaled): number | undefined {
+export function grantedToken({ answer }: Evaled): number | undefined {
+  const [said, token] = wordsOf(answer)
   return said === 'granted' ? tokenNumber(Number(token)) : undefined
 }
 

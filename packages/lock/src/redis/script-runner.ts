@@ -3,7 +3,7 @@ import { clientOf, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
 import { textOf } from '../queue/names.ts'
 import type { RedisConnection } from './redis-connection.ts'
-import { type LockScripts, soundScripts } from './scripts.ts'
+import { type LockScripts, soundScripts, wordsOf } from './scripts.ts'
 
 /** Where the scripts run, and how their keys are named. */
 export interface ScriptRunnerOptions {
@@ -63,7 +63,7 @@ export class ScriptRunner {
       [`${this.#prefix}:{${resource}}`, ...this.#moreKeys],
       [encodeURI(holder), String(ttlMs), String(allows), this.#channels, ...values.map(String)],
     )
-    if (answer[0] !== 'full') return answer
+    if (answer[0] !== 'full') return wordsOf(answer)
     throw new LockError(
       'unavailable',
       `too many callers hold or want the lock of '${resource}': try again later`,

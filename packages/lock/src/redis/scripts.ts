@@ -171,7 +171,7 @@ local token, least = text:match('^(%d+)|$'), (ARGV[7] or 0) + 0
 if token and youngMs <= 0 then
   token = ${nextToken}
   ${set(String.raw`token .. '\n' .. asker .. ' ' .. untilMs .. ' ' .. allowed .. '|'`)}
-  return {'granted', token}
+  return 'granted ' .. token
 end`
 
 const ask = String.raw`${get}${clock}${youth}${askAlone}${parse}${granting}${queueing}${placing}
@@ -191,7 +191,7 @@ elseif ARGV[5] == '1' then
 end
 local mayServe = not KEYS[2]
 ${serve}
-if isGranted then return {'granted', token} end
+if isGranted then return 'granted ' .. token end
 return {'taken', math.max(firstEnd - now, youngMs), place, untilMs}`
 
 const extend = `${read}
@@ -240,3 +240,9 @@ return holders[1] and {holders[1]:match('%S+'), token} or {}`
 
 /** The scripts as they should be. */
 export const soundScripts: LockScripts = { ask, extend, leave, stepBack, look }
+
+/** The words of an answer. A grant comes as one text, because a list costs Redis and its client more time. */
+export function wordsOf(answer: readonly string[]): readonly string[] {
+  const [text] = answer
+  return text !== undefined && answer.length === 1 ? text.split(' ') : answer
+}

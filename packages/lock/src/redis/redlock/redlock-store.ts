@@ -11,12 +11,7 @@
  *
  * `StoredLocks` takes the time that an acquisition took off the time of the lock.
  */
-import {
-  Cancellation,
-  type InterruptibleClock,
-  type Milliseconds,
-  systemClock,
-} from '@lockstep/process'
+import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { checkedTtl } from '../../claim.ts'
 import { LockError } from '../../lock-error.ts'
 import type { LockAnswer, LockClaim, LockStore } from '../../lock-store.ts'
@@ -24,6 +19,7 @@ import type { Holder } from '../../locks.ts'
 import type { RedisConnection } from '../redis-connection.ts'
 import type { ScriptRunnerOptions } from '../script-runner.ts'
 import { type Asking, Master, type Vote } from './master.ts'
+import { type Asked, askAll } from './round.ts'
 import { agreedToken, majorityOf } from './rules.ts'
 
 /** The options of locks by Redlock. */
@@ -39,14 +35,6 @@ export interface RedlockStoreOptions extends Omit<ScriptRunnerOptions, 'redis'> 
   readonly ttlMsMax?: Milliseconds
   /** Default: the clock of this machine. */
   readonly clock?: InterruptibleClock
-}
-
-/** A question to one master. */
-interface Asked<Answer> {
-  readonly master: Master
-  readonly answering: Promise<Answer>
-  /** `undefined` if the master failed, or has not answered in time. */
-  readonly answer: Answer | undefined
 }
 
 /** Keeps locks in several independent Redis servers, of which a minority may fail. */
@@ -185,54 +173,13 @@ export class RedlockStore implements LockStore {
     return new LockError('unavailable', text)
   }
 
-  /**
-   * Asks all masters at once. Waits for none of them for longer than `masterAnswerMs`, unless the
-   * answer would make a majority: connections can be new, and then all masters are late.
-   */
-  async #ask<Answer>(
-    question: (master: Master) => Promise<Answer>,
-  ): Promise<readonly Asked<Answer>[]> {
-    const answers = new Map<Master, Answer>()
-    const open = new Set<Master>(this.#masters)
-    let enough = (): void => undefined
-    const isDecided = new Promise<void>((resolve) => {
-      enough = resolve
-    })
-    const settle = (master: Master): void => {
-      open.delete(master)
-      if (answers.size >= this.#majority || answers.size + open.size < this.#majority) enough()
-    }
-    const asked = this.#masters.map((master) => {
-      const answering = question(master)
-      const settled = answering.then(
-        (answer) => {
-          answers.set(master, answer)
-          settle(master)
-        },
-        () => settle(master),
-      )
-      return { master, answering, settled }
-    })
-    const lively = asked.filter(({ master }) => !master.isSilent)
-    const awaited = lively.length >= this.#majority ? lively : asked
-    const all = new Cancellation()
-    const late = this.#clock.sleep(this.#masterAnswerMs, { signal: all }).then(
-      () => {
-        for (const master of open) master.isSilent = true
-        return isDecided
-      },
-      () => undefined,
-    )
-    await Promise.race([Promise.all(awaited.map(({ settled }) => settled)), late])
-    all.cancel()
-    return asked.map(({ master, answering }) => ({
-      master,
-      answering,
-      answer: answers.get(master),
-    }))
+  #ask<Answer>(question: (master: Master) => Promise<Answer>): Promise<readonly Asked<Answer>[]> {
+    return askAll(this.#masters, question, this.#clock, this.#masterAnswerMs)
   }
 }
 
 function tokensOf(asked: readonly Asked<Vote>[]): readonly number[] {
-  return asked.flatMap(({ answer }) => (answer?.is === 'granted' ? [answer.token] : []))
+  const tokens: number[] = []
+  for (const { answer } of asked) if (answer?.is === 'granted') tokens.push(answer.token)
+  return tokens
 }

@@ -1,0 +1,73 @@
+import { type InterruptibleClock, type Milliseconds, setAlarm } from '@lockstep/process'
+import type { Master } from './master.ts'
+import { majorityOf } from './rules.ts'
+
+/** A question to one master. */
+export interface Asked<Answer> {
+  readonly master: Master
+  readonly answering: Promise<Answer>
+  /** `undefined` if the master failed, or has not answered in time. */
+  readonly answer: Answer | undefined
+}
+
+interface Question<Answer> extends Asked<Answer> {
+  answer: Answer | undefined
+  isOpen: boolean
+  /** The round does not wait for a master that was silent before, if the others are a majority. */
+  readonly isAwaited: boolean
+}
+
+/**
+ * Asks all masters at once. Waits for none of them for longer than `answerMs`, unless the answer would
+ * make a majority: connections can be new, and then all masters are late.
+ */
+export function askAll<Answer>(
+  masters: readonly Master[],
+  ask: (master: Master) => Promise<Answer>,
+  clock: InterruptibleClock,
+  answerMs: Milliseconds,
+): Promise<readonly Asked<Answer>[]> {
+  const majority = majorityOf(masters.length)
+  const needsAll = masters.filter(({ isSilent }) => !isSilent).length < majority
+  const questions = masters.map(
+    (master): Question<Answer> => ({
+      master,
+      answering: ask(master),
+      answer: undefined,
+      isOpen: true,
+      isAwaited: needsAll || !master.isSilent,
+    }),
+  )
+  return new Promise((resolve) => {
+    let state: 'early' | 'late' | 'over' = 'early'
+    const look = (): void => {
+      const isComplete = !questions.some(({ isOpen, isAwaited }) => isOpen && isAwaited)
+      if (!isComplete && !(state === 'late' && isDecided(questions, majority))) return
+      state = 'over'
+      clearAlarm()
+      resolve(questions)
+    }
+    const clearAlarm = setAlarm(clock, answerMs, () => {
+      state = 'late'
+      for (const { master, isOpen } of questions) if (isOpen) master.isSilent = true
+      look()
+    })
+    for (const question of questions) {
+      const settle = (answer?: Answer): void => {
+        // The caller counts the answers more than once, so they must not change any more.
+        if (state === 'over') return
+        question.answer = answer
+        question.isOpen = false
+        look()
+      }
+      question.answering.then(settle, () => settle())
+    }
+  })
+}
+
+/** Whether a majority has answered, or never will. */
+function isDecided(questions: readonly Question<unknown>[], majority: number): boolean {
+  const answers = questions.filter(({ answer }) => answer !== undefined).length
+  const open = questions.filter(({ isOpen }) => isOpen).length
+  return answers >= majority || answers + open < majority
+}
