@@ -49,6 +49,10 @@ export class History {
   /** The last place whose zxid is not after `zxid`; `undefined` if it is before the base. */
   placeUpTo(zxid: Zxid): Place | undefined {
     if (compareZxids(zxid, this.#base.zxid) < 0) return undefined
+    // The counters of an epoch have no gaps, so a place in the last epoch needs no search.
+    const { last } = this
+    if (zxid.epoch === last.zxid.epoch)
+      return this.place(last.index - Math.max(0, last.zxid.counter - zxid.counter))
     let low = 0
     let high = this.#txns.length
     while (low < high) {
