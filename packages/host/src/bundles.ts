@@ -58,7 +58,8 @@ export class Bundles {
 
   #wrap(message: Message): Message {
     let wrapped: Record<string, unknown> | undefined
-    for (const [name, field] of Object.entries(message)) {
+    for (const name in message) {
+      const field: unknown = message[name as keyof Message]
       if (!isBundle(field)) continue
       wrapped ??= { ...message }
       wrapped[name] = new EncodedValue(this.bytesOf(field) ?? this.#encoded(field))

@@ -40,6 +40,7 @@ export class Turn {
 
   #run(stage: Stage): void {
     const tasks = this.#tasks[stage]
+    if (tasks.length === 0) return
     // A task may add more tasks to its own stage.
     for (let next = 0; next < tasks.length; next++) tasks[next]?.()
     tasks.length = 0
