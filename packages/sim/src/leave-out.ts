@@ -6,6 +6,15 @@ interface Place {
   readonly at: number
 }
 
+/** Offers ever shorter lists to `stillFails`. The search goes on from each list that still fails. */
+export async function leaveOut<Item>(
+  all: readonly Item[],
+  stillFails: (kept: readonly Item[]) => Promise<boolean>,
+): Promise<void> {
+  const property = fc.asyncProperty(new LeaveOut(all), async (kept) => !(await stillFails(kept)))
+  await fc.check(property, { numRuns: 1, seed: 1 })
+}
+
 /**
  * A list that shrinks by leaving out ever smaller pieces: all of it, then halves, quarters, … and at
  * last single items (Zeller and Hildebrandt, 'Simplifying and Isolating Failure-Inducing Input',

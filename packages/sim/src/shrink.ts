@@ -1,8 +1,6 @@
 import type { TimedFault, Verdict } from '@lockstep/process'
-import fc from 'fast-check'
 import type { ExecutionOptions } from './execution.ts'
 import type { Lab } from './lab/lab.ts'
-import { LeaveOut } from './leave-out.ts'
 import { run } from './run.ts'
 import type { ResolvedScenario, Scenario } from './scenario.ts'
 import { writeOut } from './write-out.ts'
@@ -194,14 +192,15 @@ class Search<Config, Op, Value> {
   ): Promise<ResolvedScenario<Config, Op>> {
     let best = scenario
     let left = parts.length
-    const property = fc.asyncProperty(new LeaveOut(parts), async (kept) => {
+    // Live nodes load this package too, and fast-check would take megabytes of their memory.
+    const { leaveOut } = await import('./leave-out.ts')
+    await leaveOut(parts, async (kept) => {
       const smaller = await this.violating(withParts(best, kept), left - kept.length)
-      if (smaller === undefined) return true
+      if (smaller === undefined) return false
       best = smaller
       left = kept.length
-      return false
+      return true
     })
-    await fc.check(property, { numRuns: 1, seed: 1 })
     return best
   }
 
