@@ -14,7 +14,7 @@ export function programAt(source: URL): { readonly file: string; readonly nodeAr
 /** The program that runs live nodes, by the name or the file of their lab. */
 export function nodeProgram(lab: string): NodeProgram {
   const { file, nodeArgs } = programAt(new URL('./main.ts', import.meta.url))
-  // The tree is as quick with half of the usual nursery, and takes 13 MB less.
-  if (lab === 'zk') nodeArgs.push('--max-semi-space-size=8')
+  // The tree is about as quick with a smaller nursery and less growth, and takes less memory.
+  if (lab === 'zk') nodeArgs.push('--max-semi-space-size=8', '--heap-growing-percent=60')
   return { file, nodeArgs, args: [lab] }
 }
