@@ -80,17 +80,35 @@ function interceptorsOf(advice: Advice): readonly Around[] {
   return advice.around === undefined ? inner : [advice, ...inner]
 }
 
+/** An interceptor, and the rest of the chain behind it. */
+interface Link {
+  readonly interceptor: Around
+  /** Each call binds this function to itself, which takes less memory than a closure. */
+  readonly rest: (this: MethodCall, ...parameters: readonly unknown[]) => unknown
+}
+
 /** The interceptors of one method of one bean. */
 export class InterceptorChain {
   readonly #point: JoinPoint
   readonly #method: () => unknown
-  readonly #interceptors: readonly Around[]
+  readonly #links: readonly Link[]
 
   /** The first advice is the outermost. */
   constructor(point: JoinPoint, advice: readonly Advice[]) {
     this.#point = point
     this.#method = Reflect.get(point.target, point.method) as () => unknown
-    this.#interceptors = advice.flatMap(interceptorsOf)
+    this.#links = advice
+      .flatMap(interceptorsOf)
+      .map((interceptor, index) => ({
+        interceptor,
+        rest: InterceptorChain.#restOf(this, index + 1),
+      }))
+  }
+
+  static #restOf(chain: InterceptorChain, from: number): Link['rest'] {
+    return function (...parameters) {
+      return chain.proceed(from, parameters.length === 0 ? this : { ...this, parameters })
+    }
   }
 
   /** Runs a call through all interceptors. */
@@ -101,11 +119,10 @@ export class InterceptorChain {
 
   /** Runs the interceptor at `index`. After the last one, the method runs on the bean itself. */
   protected proceed(index: number, call: MethodCall): unknown {
-    if (index === this.#interceptors.length)
+    if (index === this.#links.length)
       return Reflect.apply(this.#method, call.target, call.parameters)
-    return this.#interceptors[index]?.around?.(call, (...parameters) =>
-      this.proceed(index + 1, parameters.length === 0 ? call : { ...call, parameters }),
-    )
+    const link = this.#links[index]
+    return link?.interceptor.around?.(call, link.rest.bind(call))
   }
 }
 
