@@ -97,8 +97,14 @@ async function alone(
   const what = `alone, ${urls.length} server${urls.length === 1 ? '' : 's'}`
   return lockPackages.flatMap((name, at) => {
     const cost = (spent[at] ?? []).map(({ times, processorMs }) => (processorMs / times) * 1000)
+    // The pairs of the warm-up do not count. The first package would pay for compiling `ioredis`.
+    const counted = (spent[at] ?? []).reduce((sum, { times }) => sum + times, 0)
     return [
-      row(`${what}: acquire and release, p50, ms`, name, median(latencies[at] ?? [])),
+      row(
+        `${what}: acquire and release, p50, ms`,
+        name,
+        median(latencies[at]?.slice(-counted) ?? []),
+      ),
       row(`${what}: processor time of the client, µs`, name, median(cost)),
     ]
   })

@@ -97,12 +97,10 @@ export class InterceptorChain {
   constructor(point: JoinPoint, advice: readonly Advice[]) {
     this.#point = point
     this.#method = Reflect.get(point.target, point.method) as () => unknown
-    this.#links = advice
-      .flatMap(interceptorsOf)
-      .map((interceptor, index) => ({
-        interceptor,
-        rest: InterceptorChain.#restOf(this, index + 1),
-      }))
+    this.#links = advice.flatMap(interceptorsOf).map((interceptor, index) => ({
+      interceptor,
+      rest: InterceptorChain.#restOf(this, index + 1),
+    }))
   }
 
   static #restOf(chain: InterceptorChain, from: number): Link['rest'] {
