@@ -3,7 +3,7 @@
  *
  * - `no-transaction`: the work needs a transaction, and runs in none.
  * - `unwanted-transaction`: the work must not run in a transaction.
- * - `rolled-back`: the work has succeeded, but a part of it has failed before. `cause` is its error.
+ * - `rolled-back`: another part of the work has failed before. `cause` is its error.
  * - `no-savepoints`: the manager has no savepoints, which nested work needs.
  */
 export type TransactionErrorCode =

@@ -59,7 +59,9 @@ interface Unit<T> {
   readonly transaction: T
   /** The error of a part that has failed, in a list, because any value can be thrown. */
   readonly failures: unknown[]
-  isOver: boolean
+  /** The unit around a nested one. */
+  readonly outer: Unit<T> | undefined
+  state: 'open' | 'kept' | 'undone'
 }
 
 /** Runs work in transactions. The work finds its transaction by `current`, also after an `await`. */
@@ -71,9 +73,15 @@ export class Transactions<T> {
     this.#manager = manager
   }
 
-  /** The transaction of the code that asks, or undefined. */
+  /**
+   * The transaction of the code that asks, or undefined.
+   *
+   * @throws {TransactionError} `rolled-back` if the code belongs to work that was undone.
+   */
   current(): T | undefined {
-    return this.#unit()?.transaction
+    const unit = this.#unit()
+    if (unit?.state === 'undone') throw tooLate(unit)
+    return unit?.transaction
   }
 
   /**
@@ -95,6 +103,7 @@ export class Transactions<T> {
       }
       return outside === 'begin' ? this.#begin(work, isReadOnly, undoes) : work()
     }
+    if (outer.state === 'undone' && inside !== 'begin' && inside !== 'leave') throw tooLate(outer)
     switch (inside) {
       case 'join':
         return joined(outer, work, undoes)
@@ -111,10 +120,11 @@ export class Transactions<T> {
     throw new TransactionError('unwanted-transaction', message)
   }
 
-  /** Work may outlive the transaction in which it was started. Then it has none. */
+  /** Work may outlive its unit. If the unit was kept, the work belongs to the one around it, or to none. */
   #unit(): Unit<T> | undefined {
-    const unit = this.#units.getStore()
-    return unit?.isOver === true ? undefined : unit
+    let unit = this.#units.getStore()
+    while (unit?.state === 'kept') unit = unit.outer
+    return unit
   }
 
   async #begin<R>(
@@ -123,7 +133,7 @@ export class Transactions<T> {
     undoes: (error: unknown) => boolean,
   ): Promise<R> {
     const transaction = await this.#manager.begin({ isReadOnly })
-    return this.#unitOfWork(transaction, work, undoes, {
+    return this.#unitOfWork({ transaction, outer: undefined }, work, undoes, {
       keep: () => this.#manager.commit(transaction),
       undo: () => this.#manager.rollback(transaction),
     })
@@ -139,7 +149,7 @@ export class Transactions<T> {
       const message = 'this manager has no savepoints; use requires-new, or add them to the manager'
       throw new TransactionError('no-savepoints', message)
     }
-    return this.#unitOfWork(outer.transaction, work, undoes, {
+    return this.#unitOfWork({ transaction: outer.transaction, outer }, work, undoes, {
       keep: async () => undefined,
       // If the part cannot be undone alone, the whole transaction must be undone.
       undo: () => joined(outer, undo, () => true),
@@ -147,24 +157,24 @@ export class Transactions<T> {
   }
 
   async #unitOfWork<R>(
-    transaction: T,
+    place: Pick<Unit<T>, 'transaction' | 'outer'>,
     work: () => R | Promise<R>,
     undoes: (error: unknown) => boolean,
     end: { readonly keep: () => Promise<unknown>; readonly undo: () => Promise<unknown> },
   ): Promise<R> {
-    const unit: Unit<T> = { transaction, failures: [], isOver: false }
+    const unit: Unit<T> = { ...place, failures: [], state: 'open' }
     let result: R
     try {
       result = await this.#units.run(unit, () => joined(unit, work, undoes))
     } catch (error) {
-      unit.isOver = true
-      if (unit.failures.length === 0) await end.keep()
+      unit.state = endOf(unit)
+      if (unit.state === 'kept') await end.keep()
       // The error of the work explains more than one of the end.
       else await end.undo().catch(() => undefined)
       throw error
     }
-    unit.isOver = true
-    if (unit.failures.length === 0) {
+    unit.state = endOf(unit)
+    if (unit.state === 'kept') {
       await end.keep()
       return result
     }
@@ -172,6 +182,23 @@ export class Transactions<T> {
     const message = 'the changes were undone, because a part of the work has failed'
     throw new TransactionError('rolled-back', message, { cause: unit.failures[0] })
   }
+}
+
+function endOf({ failures }: Unit<unknown>): 'kept' | 'undone' {
+  return failures.length === 0 ? 'kept' : 'undone'
+}
+
+/**
+ * The refusal of work that has outlived a rollback. Without a transaction, its changes would stay:
+ *
+ * 1. The work waits for `Promise.all([debit(), credit()])`.
+ * 2. `debit` fails, and the transaction is undone.
+ * 3. `credit` goes on, and writes.
+ */
+function tooLate({ failures }: Unit<unknown>): TransactionError {
+  const message =
+    'the transaction of this work was undone; for changes that must stay, use requires-new'
+  return new TransactionError('rolled-back', message, { cause: failures[0] })
 }
 
 /** Runs a part of a unit. If the part fails, the whole unit must be undone. */

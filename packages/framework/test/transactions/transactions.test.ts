@@ -107,7 +107,7 @@ test('any tree of work leaves the rows that its propagations promise, and no ope
   )
 })
 
-test('work that goes on after its transaction has ended has none', async () => {
+test('work that goes on after the commit of its transaction has none', async () => {
   const transactions = new Transactions(new Rows())
   let later: Promise<unknown> = Promise.resolve()
   let end: () => void = () => undefined
@@ -119,6 +119,48 @@ test('work that goes on after its transaction has ended has none', async () => {
   })
   end()
   expect(await later).toBeUndefined()
+})
+
+test.each([
+  ['required', []],
+  ['supports', []],
+  ['nested', []],
+  ['requires-new', ['credit']],
+  ['not-supported', ['credit']],
+] as const)('work that outlives a rollback and is %s leaves %j', async (propagation, left) => {
+  const rows = new Rows()
+  const transactions = new Transactions(rows)
+  const { promise: undone, resolve } = Promise.withResolvers<undefined>()
+  const credit = (): void => rows.insert('credit', transactions.current())
+  const failure = new Error('no money')
+  let late: Promise<unknown>[] = []
+  const transfer = (): never => {
+    late = [undone.then(credit), undone.then(() => transactions.run(credit, { propagation }))]
+    throw failure
+  }
+  await expect(transactions.run(transfer)).rejects.toBe(failure)
+  resolve(undefined)
+  const [bare] = await Promise.allSettled(late)
+  expect(bare).toMatchObject({ reason: { code: 'rolled-back', cause: failure } })
+  expect(rows.committed).toEqual(left)
+})
+
+test('work that outlives a nested part shares the fate of the transaction around it', async () => {
+  const rows = new Rows()
+  const transactions = new Transactions(rows)
+  const { promise: kept, resolve } = Promise.withResolvers<undefined>()
+  let late: Promise<unknown> = Promise.resolve()
+  const part = (): void => {
+    late = kept.then(() => rows.insert('late', transactions.current()))
+  }
+  const work = async (): Promise<never> => {
+    await transactions.run(part, { propagation: 'nested' })
+    resolve(undefined)
+    await late
+    throw new Error('no money')
+  }
+  await expect(transactions.run(work)).rejects.toThrow('no money')
+  expect(rows.committed).toEqual([])
 })
 
 test('an error that does not undo the changes still reaches the caller', async () => {
