@@ -13,12 +13,14 @@ export class ResponseEntity {
   }
 }
 
-/** Sends the client to another address. */
+/** Sends the client to another address. A header has only ASCII, so other characters become escapes. */
 export function redirect(
   location: string,
   status: 301 | 302 | 303 | 307 | 308 = 302,
 ): ResponseEntity {
-  return new ResponseEntity(status, undefined, { location })
+  return new ResponseEntity(status, undefined, {
+    location: location.replaceAll(/[^!-~]+/g, encodeURI),
+  })
 }
 
 /** The name of a view, and what it shows. An interceptor may change the model. */

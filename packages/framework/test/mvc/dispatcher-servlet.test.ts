@@ -67,6 +67,7 @@ const shop: readonly BeanDefinition[] = [
       () => new URL('https://example.org/a.jar'),
     ),
     getMapping('/old', [], () => redirect('/new')),
+    getMapping('/tea', [], () => redirect('/茶?a=%20\r\n')),
     getMapping('/page', [], () => new ModelAndView('@hello', { name: '<you>' })),
     getMapping('/lost', [], () => new ModelAndView('nobody knows this')),
   ]),
@@ -152,6 +153,7 @@ describe('a dispatcher', () => {
     ],
     ['the client accepts no form', 'GET /orders/7', { status: 406 }, { accept: 'image/png' }],
     ['a redirect', 'GET /old', { status: 302, headers: { location: '/new' } }],
+    ['a redirect beyond ASCII', 'GET /tea', { headers: { location: '/%E8%8C%B6?a=%20%0D%0A' } }],
   ])('%s', async (_, asked, expected, headers, body) => {
     const answer = await (await servlet()).service(request(asked, headers, body))
     expect(answer).toMatchObject(expected)
