@@ -13,6 +13,7 @@ import {
   ContextClosedEvent,
   type ContextOptions,
   ContextRefreshedEvent,
+  DefaultBeanFactory,
   Environment,
   existing,
   Lifecycle,
@@ -67,6 +68,29 @@ const serverIn = (log: string[], name: string, phase: number) =>
   })
 
 describe('refresh', () => {
+  test('gives a bean what it wants to be aware of, in the order of Spring', async () => {
+    const aware = [
+      'setBeanName',
+      'setBeanFactory',
+      'setEnvironment',
+      'setApplicationEventPublisher',
+      'setMessageSource',
+      'setApplicationContext',
+    ]
+    const heard = new Map<string, unknown>()
+    const methods = aware
+      .toReversed()
+      .map((name) => [name, (value: unknown) => void heard.set(name, value)] as const)
+    const bean = beanMethod(new Token('curious'), [], () => Object.fromEntries(methods))
+    const context = await started({ beans: [bean] })
+    expect([...heard.keys()]).toEqual(aware)
+    expect(heard.get('setBeanFactory')).toBeInstanceOf(DefaultBeanFactory)
+    expect(heard.get('setEnvironment')).toBe(context.environment)
+    expect(heard.get('setApplicationEventPublisher')).toBe(context)
+    expect(heard.get('setMessageSource')).toBe(context.getBean(MessageSource))
+    expect(heard.get('setApplicationContext')).toBe(context)
+  })
+
   test('takes its steps in the order of Spring, and close goes back', async () => {
     const log: string[] = []
     class Changer {

@@ -36,12 +36,21 @@ describe('a path pattern', () => {
   })
 
   test('is sorted by its specificity', () => {
-    const sorted = ['/a/b', '/a/b*', '/a/{id}', '/*/b', '/a/*', '/a/**', '/**']
-    for (const texts of [sorted, sorted.toReversed()]) {
-      const found = texts.map((text) => new PathPattern(text)).toSorted(bySpecificity)
-      // Nobody says which of '/*/b' and '/a/*' is more specific.
-      const [star, other] = texts === sorted ? ['/*/b', '/a/*'] : ['/a/*', '/*/b']
-      expect(found.map(({ text }) => text)).toEqual(sorted.with(3, star).with(4, other))
+    // Spring finds the patterns of one rank equally specific.
+    const ranks = [
+      ['/a/b'],
+      ['/a/b*'],
+      ['/a/{id}', '/a/{id:[a-z]+}'],
+      ['/*/b', '/a/*'],
+      ['/a/**'],
+      ['/**'],
+    ]
+    const all = ranks.flatMap((texts, rank) => texts.map((text) => ({ text, rank })))
+    for (const one of all) {
+      for (const other of all) {
+        const order = bySpecificity(new PathPattern(one.text), new PathPattern(other.text))
+        expect(Math.sign(order), `${one.text} ${other.text}`).toBe(Math.sign(one.rank - other.rank))
+      }
     }
   })
 })
