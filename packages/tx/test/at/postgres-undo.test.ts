@@ -270,10 +270,22 @@ describe('a rollback by images', () => {
         'insert into plain values (1)',
         'changes of public.plain cannot be undone',
       ],
+      ['DDL', 'alter table account add column more int', 'ALTER cannot be undone'],
+      ['a new function', 'create function one() returns int return 1', 'CREATE cannot be undone'],
       [
-        'DDL',
-        'alter table account add column more int',
+        'DDL in a function',
+        'do $$ begin alter table account add column more int; end $$',
         'changes of public.account cannot be undone',
+      ],
+      [
+        'a table that a function has dropped',
+        'do $$ begin drop table account; end $$',
+        'changes of a dropped relation cannot be undone',
+      ],
+      [
+        'an index that a function has made',
+        'do $$ begin create index by_owner on account (owner); end $$',
+        'changes of public.by_owner cannot be undone',
       ],
       [
         'an own end of the local transaction',

@@ -3,6 +3,7 @@ import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
 import { WriteWatch } from '../../postgres/write-watch.ts'
 import type { Branch } from '../../resource.ts'
+import { TxError } from '../../tx-error.ts'
 import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { checkedReading, checkForm, textOfStatement } from './checked-reading.ts'
@@ -115,6 +116,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       this.#savepoint = 'covered'
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
     }
+    refuseDefinition(textOfStatement(statement))
     const run = await checkedReading(connection, statement)
     if (this.#savepoint !== 'fresh') {
       const release = this.#savepoint === 'used' ? `release savepoint ${savepoint}; ` : ''
@@ -136,4 +138,20 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       this.#lockWait,
     )
   }
+}
+
+/** The first word of a statement that changes the schema or rights. Temporary tables end by themselves. */
+const definition =
+  /^\s*(create(?!\s+temp(?:orary)?\s)|alter|drop|grant|revoke|comment|import|reassign|security)\b/i
+
+/**
+ * Refuses DDL before it runs. `lockstep.promise` finds the DDL of tables that a function has run.
+ *
+ * @throws {TxError} `cannot-undo`.
+ */
+function refuseDefinition(sql: string): void {
+  const [, word] = definition.exec(sql) ?? []
+  if (word === undefined) return
+  const text = `${word.toUpperCase()} cannot be undone. Change the schema outside of the transaction`
+  throw new TxError('cannot-undo', text)
 }

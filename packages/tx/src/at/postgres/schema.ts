@@ -97,7 +97,8 @@ end $$;
 create or replace function lockstep.promise(own text, rows_max bigint, bytes_max bigint) returns text
 language plpgsql as $$
 declare
-  strays text;
+  own_pid constant int := pg_backend_pid();
+  held record;
   rows bigint;
   bytes bigint;
 begin
@@ -105,20 +106,29 @@ begin
     raise exception 'the program ended the local transaction by itself' using errcode = '${sqlStates.final}';
   end if;
   -- The locks of this transaction tell which tables it has changed without notes.
-  select string_agg(distinct lockstep.full_name(c.oid), ', ') into strays
-  from pg_locks l join pg_class c on c.oid = l.relation
-  where l.pid = pg_backend_pid() and l.locktype = 'relation'
-    and l.mode in ('RowExclusiveLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')
-    and c.relkind in ('r', 'p', 'f') and c.relpersistence <> 't'
-    and c.relnamespace not in ('lockstep'::regnamespace, 'pg_catalog'::regnamespace)
-    and (l.mode = 'AccessExclusiveLock' or not exists (
-      select from pg_trigger
-      where tgrelid = c.oid and tgname = '${triggerName}' and tgenabled in ('O', 'A')
-    ));
-  if strays is not null then
-    raise exception 'changes of % cannot be undone. Enable the table for AT. DDL and TRUNCATE have no undo', strays
-      using errcode = '${sqlStates.final}';
-  end if;
+  for held in
+    select relation, mode from pg_lock_status()
+    where pid = own_pid and locktype = 'relation' and mode in (
+      'RowExclusiveLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock'
+    )
+  loop
+    if held.mode = 'AccessExclusiveLock' then
+      -- A relation that was dropped has no row.
+      continue when exists (select from pg_class where oid = held.relation and relpersistence = 't');
+    else
+      continue when held.relation = 'lockstep.change'::regclass;
+      continue when exists (
+        select from pg_trigger
+        where tgrelid = held.relation and tgname = '${triggerName}' and tgenabled in ('O', 'A')
+      );
+      continue when not exists (
+        select from pg_class where oid = held.relation and relkind in ('r', 'p', 'f') and relpersistence <> 't'
+          and relnamespace not in ('lockstep'::regnamespace, 'pg_catalog'::regnamespace)
+      );
+    end if;
+    raise exception 'changes of % cannot be undone. Enable the table for AT. DDL and TRUNCATE have no undo',
+      coalesce(lockstep.full_name(held.relation), 'a dropped relation') using errcode = '${sqlStates.final}';
+  end loop;
   select count(*), coalesce(sum(coalesce(octet_length(before), 0) + coalesce(octet_length(after), 0)), 0)
   into rows, bytes from lockstep.change where branch = own;
   if rows = 0 then return null; end if;
