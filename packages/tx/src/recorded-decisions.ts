@@ -17,7 +17,7 @@ export interface RecordStore<One = LogRecord, All = LogSnapshot> {
 /** The number of earlier lives whose prepared parts recovery can still judge. */
 const livesMax = 1_000
 /** A snapshot replaces the log after this many records. */
-const compactAfter = 1_000
+const compactAfter = 10_000
 
 /** A decision log that writes one record after the other. */
 export class RecordedDecisions implements DecisionLog {

@@ -32,14 +32,14 @@ test('the next life finds every decision that was not removed, also after many o
   const first = new RecordedDecisions(store)
   await first.begin()
   await first.save(decisionOf('kept'))
-  for (let number = 0; number < 3_000; number++) {
+  for (let number = 0; number < 12_000; number++) {
     await first.save(decisionOf(`t${number}`))
     first.remove(`t${number}`)
   }
   // The last removal costs no write of its own.
   expect(store.saved.entries.at(-1)).toMatchObject({ type: 'decision' })
   first.flush()
-  expect(store.saved.entries.length).toBeLessThan(1_100)
+  expect(store.saved.entries.length).toBeLessThan(10_100)
   const { life, lives, decisions } = await new RecordedDecisions(store).begin()
   expect({ life, lives, decisions }).toEqual({
     life: 'life2',
