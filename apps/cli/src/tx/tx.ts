@@ -20,7 +20,9 @@ export function addTx(program: Command): void {
     .description('Shows transactions over several databases, and ends those that were left behind.')
     .addHelpText('after', '\nExample:\n  lockstep tx status --database east=postgres://app@db/east')
   tx.command('status')
-    .description('Lists everything that databases have promised and that waits for a decision.')
+    .description(
+      'Lists everything that databases have promised and that waits for a decision. Reservations (TCC) and sagas are not listed.',
+    )
     .requiredOption(...database)
     .option(...json)
     .addHelpText('after', '\nExample:\n  lockstep tx status --database east=postgres://app@db/east')
@@ -39,7 +41,9 @@ export function addTx(program: Command): void {
     )
     .action(recover)
   tx.command('forget')
-    .description('Forgets a damaged transaction, once a person has mended the data.')
+    .description(
+      'Forgets a damaged transaction, once a person has mended the data. The program with the coordinator must not run.',
+    )
     .argument('<transaction>', 'its name, as recover prints it')
     .requiredOption(...name)
     .requiredOption(...log)
