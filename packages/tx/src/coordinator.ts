@@ -130,7 +130,8 @@ export class Coordinator<All extends Resources> {
    * Carries out the work in one transaction: either all its changes become durable, or no change.
    *
    * If the work throws, everything is rolled back, and `run` rejects with the same error. After
-   * every error but `outcome-unknown`, no change is left.
+   * every error but `outcome-unknown`, no change stays. A part that cannot be undone at once is undone by
+   * recovery, and `observer.failed` hears why.
    *
    * @throws {TxError}
    */
@@ -189,6 +190,8 @@ export class Coordinator<All extends Resources> {
   async close(): Promise<void> {
     this.#refusal ??= new TxError('closed', 'the coordinator is closed')
     await Promise.allSettled(this.#active.values())
+    // Those that ended just now may still clean up.
+    await Promise.allSettled(this.#active.values())
     this.#closing.cancel()
     await this.#watching
     await this.#options.log.close()
@@ -221,7 +224,11 @@ export class Coordinator<All extends Resources> {
     } finally {
       deadline.clear()
     }
-    return { transaction, value, isComplete: await this.#commit(participants, ballot) }
+    try {
+      return { transaction, value, isComplete: await this.#commit(participants, ballot) }
+    } finally {
+      participants.release()
+    }
   }
 
   /** Carries out the decision to commit. Returns whether every participant has committed. */
@@ -237,7 +244,16 @@ export class Coordinator<All extends Resources> {
       await this.#save(decision, participants)
       if (last !== undefined) await this.#commitLast(last, participants)
       this.#observer.decided(transaction)
-      await this.#patiently(this.#complete(decision))
+      const completing = this.#patiently(this.#complete(decision))
+      if (branches.every(({ kind }) => kind === 'at')) {
+        // These parts have committed already. Only `close` waits until their undo records are gone.
+        this.#active.set(
+          transaction,
+          completing.then(() => this.#active.delete(transaction)),
+        )
+        return true
+      }
+      await completing
     }
     this.#active.delete(transaction)
     return !this.#decided.has(transaction)

@@ -60,6 +60,7 @@ export class Participants<All extends Resources, In extends Mode>
   readonly #timeoutMs: Milliseconds
   readonly #signal: Signal
   readonly #enlisted = new Map<string, Promise<Enlisted>>()
+  #voters: readonly Enlisted[] = []
   #isOver = false
 
   constructor(id: string, resources: All, options: ParticipantsOptions<In>) {
@@ -94,6 +95,7 @@ export class Participants<All extends Resources, In extends Mode>
   async vote(rules: Pick<TxRules, 'decide'>): Promise<Ballot> {
     this.#isOver = true
     const enlisted = await Promise.all(this.#enlisted.values())
+    this.#voters = enlisted
     const quick = enlisted.map(quickVoteOf).filter((vote) => vote !== undefined)
     if (quick.length < Math.max(2, enlisted.length)) return await this.#voteInSteps(enlisted, rules)
     const promises = quick.map((vote) => vote())
@@ -131,6 +133,11 @@ export class Participants<All extends Resources, In extends Mode>
     const branches = written.filter((one) => one !== last).map(({ key }) => key)
     if (branches.length > 0) return { is: 'prepared', branches, last }
     return last === undefined ? { is: 'read-only' } : { is: 'single', last }
+  }
+
+  /** Says that the transaction needs its parts no more. Recovery ends the promises that are left. */
+  release(): void {
+    for (const { branch } of this.#voters) branch.release?.()
   }
 
   /** Undoes every part. Resolves when all participants have been told, or cannot be reached. */

@@ -52,6 +52,11 @@ export interface Branch<Session = unknown> {
    * offers this only if it has certainly written. The coordinator uses it if all parts offer it.
    */
   quickVote?(): (() => Promise<string>) | undefined
+  /**
+   * The last call after a quick vote, whatever became of the decision. The part gives back a connection
+   * that it has kept for the decision. A promise stays.
+   */
+  release?(): void
   /** Commits without a promise first. If it rejects, `Resource.endOf` knows how it ended. */
   commit(): Promise<void>
   /** Undoes everything. Never rejects: recovery finds whatever is left. */

@@ -17,7 +17,8 @@ export interface Attempt<Value> {
   undo?(): Promise<void>
 }
 
-const pauseMsFirst: Milliseconds = 5
+/** The first pause is short: most locks belong to a transaction that has committed, and cleans up now. */
+const pauseMsFirst: Milliseconds = 1
 const pauseMsMax: Milliseconds = 100
 
 /**

@@ -1,4 +1,6 @@
+import type { Turns } from '../turns.ts'
 import { TxError } from '../tx-error.ts'
+import { lazyBegin } from './lazy-begin.ts'
 import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
 
 /** Says how a local transaction begins. */
@@ -10,6 +12,10 @@ export interface LocalOptions {
    * wait longer for a lock.
    */
   readonly timeoutMs: number
+  /** The transaction takes one of these places for as long as it has its connection. */
+  readonly places?: Turns | undefined
+  /** By default that of the database. */
+  readonly isolation?: 'read committed'
   /** Statements that follow `begin` at once. */
   readonly settings?: readonly string[]
 }
@@ -17,9 +23,16 @@ export interface LocalOptions {
 /** The next statement of a broken connection fails, and that is where the coordinator hears of it. */
 const heard = (): void => undefined
 
-/** One transaction of a PostgreSQL database, on a connection of its own. */
+/** A statement that ends a transaction, or a text of several statements whose last one commits. */
+const ending =
+  /^\s*(?:commit|end|abort|prepare\s+transaction|rollback(?!(?:\s+\w+)?\s+to\b))\b|;\s*commit[\s;]*$/i
+
+/** One transaction of a PostgreSQL database, on a connection of its own. It begins with its first statement. */
 export class LocalTransaction<Connection extends PostgresConnection = PostgresConnection> {
-  readonly connection: Connection
+  /** Runs statements in the transaction, and checks nothing. */
+  readonly connection: Pick<Connection, 'query'>
+  readonly #pooled: Connection
+  readonly #leavePlace: (() => void) | undefined
   readonly #id: string
   /** Whether the program may still use the transaction. */
   #isOpen = true
@@ -28,29 +41,35 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
 
   static async begin<Connection extends PostgresConnection>(
     pool: PostgresPool<Connection>,
-    { id, timeoutMs, settings = [] }: LocalOptions,
+    options: LocalOptions,
   ): Promise<LocalTransaction<Connection>> {
+    const leavePlace = await options.places?.take()
+    try {
+      return new LocalTransaction(await pool.connect(), leavePlace, options)
+    } catch (error) {
+      leavePlace?.()
+      throw error
+    }
+  }
+
+  private constructor(
+    pooled: Connection,
+    leavePlace: (() => void) | undefined,
+    options: LocalOptions,
+  ) {
+    const { id, timeoutMs, isolation, settings = [] } = options
     const limit = Math.max(1, Math.ceil(timeoutMs))
-    const statements = [
-      'begin',
+    const opening = [
+      isolation === undefined ? 'begin' : `begin isolation level ${isolation}`,
       `set local statement_timeout = ${limit}`,
       `set local idle_in_transaction_session_timeout = ${limit}`,
       ...settings,
     ]
-    const connection = await pool.connect()
-    try {
-      await connection.query(statements.join('; '))
-    } catch (error) {
-      connection.release(true)
-      throw error
-    }
-    return new LocalTransaction(connection, id)
-  }
-
-  private constructor(connection: Connection, id: string) {
-    this.connection = connection
+    this.connection = { query: lazyBegin(pooled, opening) }
+    this.#pooled = pooled
+    this.#leavePlace = leavePlace
     this.#id = id
-    connection.on('error', heard)
+    pooled.on('error', heard)
   }
 
   get isOpen(): boolean {
@@ -59,6 +78,21 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
 
   get isEnded(): boolean {
     return this.#isEnded
+  }
+
+  /**
+   * Runs a statement of the program, in any form of `pg`.
+   *
+   * The program must not end the transaction. If it tries, the transaction can only roll back.
+   */
+  run(...statement: Parameters<PostgresConnection['query']>): unknown {
+    if (!this.#isOpen) return Promise.reject(this.over())
+    const sql = statement[0] as string | { readonly text?: string }
+    if (!ending.test(typeof sql === 'string' ? sql : (sql.text ?? '')))
+      return this.connection.query(...statement)
+    this.#isOpen = false
+    const text = `the work must not end ${this.#id} by a statement. Return to commit, or throw to roll back`
+    return Promise.reject(new TxError('invalid-option', text))
   }
 
   /**
@@ -72,30 +106,53 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   }
 
   /**
-   * Runs the last statements, and gives the connection back. Returns the `xid` that the first one selects,
-   * or an empty text.
+   * Runs the last statements. Returns the `xid` that the first one selects, or an empty text.
+   *
+   * The connection goes back to its pool. After a success with `'keep'`, it waits for `release` instead.
    *
    * After an error inside of the transaction, PostgreSQL answers `PREPARE TRANSACTION` and `COMMIT`
    * with success, but says `ROLLBACK`.
    */
-  async end(sql: string, expected: 'PREPARE' | 'COMMIT' | 'ROLLBACK'): Promise<string> {
+  async end(
+    sql: string,
+    expected: 'PREPARE' | 'COMMIT' | 'ROLLBACK',
+    then: 'release' | 'keep' = 'release',
+  ): Promise<string> {
     if (this.#isEnded) throw this.over()
     this.#isOpen = false
     this.#isEnded = true
-    let isClean = false
+    const answer = await this.#orDiscard(sql)
+    // Several statements have a result each.
+    const results: readonly (typeof answer)[] = Array.isArray(answer) ? answer : [answer]
+    const hasSucceeded = results.at(-1)?.command === expected
+    if (then === 'release' || !hasSucceeded) this.release()
+    if (!hasSucceeded) {
+      const text = 'a statement of this transaction failed before, so the database rolled it back'
+      throw new TxError('rolled-back', text)
+    }
+    return (results[0]?.rows[0] as { readonly xid?: string | null } | undefined)?.xid ?? ''
+  }
+
+  /** Runs one more statement on a connection that was kept, and gives the connection back. */
+  async releaseAfter(sql: string): Promise<void> {
+    await this.#orDiscard(sql)
+    this.release()
+  }
+
+  /** Gives the connection back. A broken one is closed. */
+  release(isBroken = false): void {
+    this.#leavePlace?.()
+    this.#pooled.removeListener('error', heard)
+    this.#pooled.release(isBroken)
+  }
+
+  /** After an error nobody knows the state of the connection, so it must serve nobody else. */
+  async #orDiscard(sql: string): ReturnType<PostgresConnection['query']> {
     try {
-      // Several statements have a result each.
-      const answer = await this.connection.query(sql)
-      const results: readonly (typeof answer)[] = Array.isArray(answer) ? answer : [answer]
-      isClean = true
-      if (results.at(-1)?.command !== expected) {
-        const text = 'a statement of this transaction failed before, so the database rolled it back'
-        throw new TxError('rolled-back', text)
-      }
-      return (results[0]?.rows[0] as { readonly xid?: string | null } | undefined)?.xid ?? ''
-    } finally {
-      this.connection.removeListener('error', heard)
-      this.connection.release(!isClean)
+      return await this.connection.query(sql)
+    } catch (error) {
+      this.release(true)
+      throw error
     }
   }
 

@@ -31,10 +31,11 @@ export class PostgresDatabase<Connection extends PostgresConnection = PostgresCo
     const id = 'the local transaction of this session'
     const local = await LocalTransaction.begin(this.#pool, { id, timeoutMs })
     const query = (...statement: Parameters<PostgresConnection['query']>): unknown =>
-      local.isOpen ? local.connection.query(...statement) : Promise.reject(local.over())
+      local.run(...statement)
     try {
       const session = { query: query as Connection['query'] }
       const value = await work(session, (text, values) => rowsOf(local.connection, text, values))
+      local.close()
       await local.end('commit', 'COMMIT')
       return value
     } catch (error) {
@@ -45,7 +46,7 @@ export class PostgresDatabase<Connection extends PostgresConnection = PostgresCo
 }
 
 async function rowsOf(
-  connection: PostgresConnection,
+  connection: Pick<PostgresConnection, 'query'>,
   text: string,
   values: Parameters<Statement>[1],
 ): ReturnType<Statement> {

@@ -1,5 +1,5 @@
 /** The result of a statement, as `pg` returns it. */
-interface PostgresResult {
+export interface PostgresResult {
   /** The first word of the server's answer, such as `PREPARE`. */
   readonly command: string
   readonly rows: readonly unknown[]
@@ -17,6 +17,8 @@ export interface PostgresConnection {
 
 /** The functions of a `Pool` of `pg` that this package uses. */
 export interface PostgresPool<Connection extends PostgresConnection = PostgresConnection> {
+  /** `max` is the most connections. */
+  readonly options?: { readonly max?: number | undefined }
   connect(): Promise<Connection>
   /** Nobody calls this form. Without it, TypeScript does not find the connection of a `Pool` of `pg`. */
   connect(callback: never): void

@@ -1,10 +1,14 @@
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../resource.ts'
 import { literal, LocalTransaction } from './local-transaction.ts'
+import { placesOf } from './places.ts'
 import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
 import { WriteWatch } from './write-watch.ts'
 
 /** Runs statements of one transaction. `query` is the one of the client, with all its forms. */
 export type PostgresSession<Connection extends PostgresConnection> = Pick<Connection, 'query'>
+
+/** The connections that wait for the decision on their promise, by the name of the part. */
+type KeptConnections = Map<string, Pick<LocalTransaction, 'releaseAfter'>>
 
 /** PostgreSQL's code for the name of a prepared transaction that does not exist: undefined_object. */
 const noSuchTransaction = '42704'
@@ -26,13 +30,18 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   implements Resource<PostgresSession<Connection>>
 {
   readonly #pool: PostgresPool<Connection>
+  readonly #kept: KeptConnections = new Map()
 
   constructor(pool: PostgresPool<Connection>) {
     this.#pool = pool
   }
 
   async begin(options: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
-    return new PostgresBranch(await LocalTransaction.begin(this.#pool, options), options.id, this)
+    const { id, timeoutMs } = options
+    const places = placesOf(this.#pool)
+    const local = await LocalTransaction.begin(this.#pool, { id, timeoutMs, places })
+    // Without places, the log might find all connections kept.
+    return new PostgresBranch(local, id, this, places && this.#kept)
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
@@ -45,8 +54,11 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   }
 
   async finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
+    const sql = `${decision} prepared ${literal(branch.id)}`
+    const kept = this.#kept.get(branch.id)
+    this.#kept.delete(branch.id)
     try {
-      await this.#pool.query(`${decision} prepared ${literal(branch.id)}`)
+      await (kept === undefined ? this.#pool.query(sql) : kept.releaseAfter(sql))
       return decision === 'commit' ? 'committed' : 'rolled-back'
     } catch (error) {
       if ((error as { code?: unknown }).code !== noSuchTransaction) throw error
@@ -70,6 +82,7 @@ class PostgresBranch<Connection extends PostgresConnection>
   readonly #writes = new WriteWatch()
   readonly #id: string
   readonly #resource: PostgresResource<Connection>
+  readonly #kept: KeptConnections | undefined
   /** The request to prepare, once it was sent. */
   #preparing: Promise<string> | undefined
 
@@ -77,14 +90,15 @@ class PostgresBranch<Connection extends PostgresConnection>
     local: LocalTransaction<Connection>,
     id: string,
     resource: PostgresResource<Connection>,
+    kept: KeptConnections | undefined,
   ) {
     this.#local = local
     this.#id = id
     this.#resource = resource
+    this.#kept = kept
     const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
-      if (!local.isOpen) return Promise.reject(local.over())
       // With a cursor or a callback, `pg` returns no promise.
-      const answer: unknown = local.connection.query(...statement)
+      const answer = local.run(...statement)
       return answer instanceof Promise ? answer.then(this.#writes.observe) : answer
     }
     this.session = { query: query as Connection['query'] }
@@ -99,17 +113,30 @@ class PostgresBranch<Connection extends PostgresConnection>
   }
 
   async prepare(): Promise<void> {
-    await this.#prepareAfter('')
+    this.#preparing = this.#local.end(this.#prepareText, 'PREPARE')
+    await this.#preparing
   }
 
   quickVote(): (() => Promise<string>) | undefined {
     if (!this.#writes.hasWritten) return undefined
-    return () => this.#prepareAfter('select pg_current_xact_id() as xid; ')
+    return () => (this.#preparing = this.#prepareAndKeep())
   }
 
-  #prepareAfter(sql: string): Promise<string> {
-    this.#preparing = this.#local.end(`${sql}prepare transaction ${literal(this.#id)}`, 'PREPARE')
-    return this.#preparing
+  /** The decision comes soon, and is quicker on the same connection. */
+  async #prepareAndKeep(): Promise<string> {
+    this.#local.close()
+    const sql = `select pg_current_xact_id() as xid; ${this.#prepareText}`
+    const xid = await this.#local.end(sql, 'PREPARE', this.#kept === undefined ? 'release' : 'keep')
+    this.#kept?.set(this.#id, this.#local)
+    return xid
+  }
+
+  get #prepareText(): string {
+    return `prepare transaction ${literal(this.#id)}`
+  }
+
+  release(): void {
+    if (this.#kept?.delete(this.#id) === true) this.#local.release()
   }
 
   async commit(): Promise<void> {

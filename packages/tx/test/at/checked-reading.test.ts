@@ -32,7 +32,7 @@ test('a prepared statement gets another name, because it has another text', asyn
     },
   }
   const config = { name: 'mine', text: 'select * from a for update' }
-  await (await checkedReading(connection as PostgresConnection, [config]))()
+  await (await checkedReading(connection, [config]))()
   expect(sent.at(-1)).toEqual({
     name: 'mine checked',
     text: 'select lockstep.check_row(a.tableoid, row(a.id)) as lockstep_checked, * from a for update',

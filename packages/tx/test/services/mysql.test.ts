@@ -79,6 +79,13 @@ describe.skipIf(!hasServer('mariadb'))('in two MariaDB databases', () => {
     await expectOnly()
   })
 
+  test.each([
+    ['a name of 65 bytes', `xa start '${'x'.repeat(65)}'`, 1064],
+    ['a second connection in one part', "xa start 'shared' join", 1398],
+  ])('trap: the server refuses %s, so no part needs that', async (_, statement, errno) => {
+    await expect(fixture.banks.west.query(statement)).rejects.toMatchObject({ errno })
+  })
+
   test.each(['commit', 'create table more (id int)'])(
     'trap: %s is refused inside of a transaction',
     (statement) =>

@@ -4,7 +4,7 @@ import type { Decision } from '../../src/decision-log.ts'
 import type { TxError } from '../../src/tx-error.ts'
 import type { Effect } from '../cut.ts'
 import { balance, transfer } from './bank.ts'
-import { promisesHold } from './promises.ts'
+import { prepareIn, promisesHold } from './promises.ts'
 import { banksOf, losingAnswerTo, transactionsHold, withWest } from './suite.ts'
 
 /** The number of transactions that the server can keep prepared. */
@@ -36,6 +36,56 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
     }),
   )
 
+  test.each(['commit', ' End', 'rollback', "prepare transaction 'own'", 'select 1; commit;'])(
+    'trap: the work cannot end its part by %j, even if it ignores the refusal',
+    (statement) =>
+      withCoordinator(async (coordinator) => {
+        const running = coordinator.run(async (global) => {
+          await transfer(global, 'early')
+          const ending = (await global.on('west')).query(statement)
+          await expect(ending).rejects.toMatchObject({ code: 'invalid-option' })
+        })
+        await expect(running).rejects.toMatchObject({ code: 'rolled-back' })
+        await expectOnly()
+      }),
+  )
+
+  test('the work can go back to a savepoint of its own', () =>
+    withCoordinator(async (coordinator) => {
+      await coordinator.run(async (global) => {
+        await transfer(global, 'kept')
+        const west = await global.on('west')
+        await west.query("savepoint own; insert into transfer values ('dropped')")
+        await west.query('rollback work to own')
+      })
+      await expectOnly('kept')
+    }))
+
+  test('trap: a name of 200 bytes is refused, and nothing stays', async () => {
+    const preparing = prepareIn(fixture.banks.west.resource, 'x'.repeat(200), 'delete from account')
+    await expect(preparing).rejects.toThrow('is too long')
+    expect(await fixture.banks.west.state()).toMatchObject({ balance, prepared: [] })
+  })
+
+  test('trap: a promise cannot end inside of a transaction, so its end has a statement of its own', async () => {
+    const { west } = fixture.banks
+    const key = await prepareIn(west.resource, 'block/west', "insert into transfer values ('a')")
+    const inBlock = west.query(`select 1; commit prepared '${key.id}'`)
+    await expect(inBlock).rejects.toMatchObject({ code: '25001' })
+    expect(await west.resource.finish(key, 'commit')).toBe('committed')
+  })
+
+  test('trap: a promise cannot have an advisory lock that its session has too', () =>
+    withCoordinator(async (coordinator) => {
+      const running = coordinator.run(async (global) => {
+        await transfer(global, 'session')
+        const west = await global.on('west')
+        await west.query('select pg_advisory_lock(8), pg_advisory_xact_lock(8)')
+      })
+      await expect(running).rejects.toMatchObject({ code: 'rolled-back', cause: { code: '0A000' } })
+      await expectOnly()
+    }))
+
   test('trap: after a failed statement, PREPARE succeeds and says ROLLBACK', async () => {
     const part = await fixture.banks.west.resource.begin({ id: 'failed/west', timeoutMs: 60_000 })
     await part.session.query('select 1 / 0').catch(() => undefined)
@@ -66,7 +116,7 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
           await (await global.on('west')).query(`with hidden as (${insert}) select 1`)
         })
         await expectOnly('hidden')
-        expect.assertions(2)
+        expect.assertions(3)
       },
       { afterDecision: async ({ branches }) => expect(branches).toHaveLength(2) },
     ))

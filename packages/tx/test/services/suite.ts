@@ -1,6 +1,6 @@
 import { inDirectory, type RunningServer, startServer } from '@lockstep/servers'
 import { openFileLog } from '@lockstep/tx/node'
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { Coordinator } from '../../src/coordinator.ts'
 import type { CoordinatorOptions } from '../../src/coordinator-options.ts'
 import type { Decision } from '../../src/decision-log.ts'
@@ -93,11 +93,12 @@ export function banksOf(kind: BankKind, settings: Readonly<Record<string, string
     expectOnly: async (...transfers) => {
       const { east, west } = banks
       const names = transfers.toSorted()
-      const found = await Promise.all([east.state(), west.state()])
-      expect(found).toMatchObject([
-        { transfers: names, prepared: [] },
-        { transfers: names, prepared: [] },
-      ])
+      const states = () => Promise.all([east.state(), west.state()])
+      expect(await states()).toMatchObject([{ transfers: names }, { transfers: names }])
+      // Undo records go after the caller has heard of the commit.
+      const nothingWaits = async (): Promise<void> =>
+        expect(await states()).toMatchObject([{ prepared: [] }, { prepared: [] }])
+      await (kind.endsWith('-at') ? vi.waitFor(nothingWaits, { timeout: 20_000 }) : nothingWaits())
     },
   }
 }
@@ -125,6 +126,13 @@ export function transactionsHold(fixture: Fixture): void {
         message: expect.stringContaining("'west'"),
       })
       await expectOnly()
+    }))
+
+  test('more transactions than connections can wait for one row', () =>
+    withCoordinator(async (coordinator) => {
+      const names = Array.from({ length: 24 }, (_, number) => `crowd ${number + 10}`)
+      await Promise.all(names.map((name) => coordinator.run((global) => transfer(global, name))))
+      await expectOnly(...names)
     }))
 
   test('a session refuses everything after the end of its transaction', () =>
@@ -155,7 +163,9 @@ export function transactionsHold(fixture: Fixture): void {
     withCoordinator(
       async (coordinator) => {
         const { isComplete } = await coordinator.run((global) => transfer(global, 'crashed'))
-        expect(isComplete).toBe(false)
+        // A part with undo records has committed before the decision.
+        expect(isComplete).toBe(fixture.kind.endsWith('-at'))
+        expect(coordinator.status.unfinished).toHaveLength(1)
         await fixture.server.restart()
         await expect.poll(() => coordinator.status.unfinished).toEqual([])
         await expectOnly('crashed')

@@ -39,7 +39,10 @@ export async function vanishAnywhere<All extends Resources>(program: Program<All
       close: () => log.close(),
     })
     const name = `t${effects}`
-    const ended = vanishing.run((transaction) => transfer(transaction, name)).then(() => true)
+    const ended = vanishing
+      .run((transaction) => transfer(transaction, name))
+      .then(() => vanishing.close())
+      .then(() => true)
     isWhole = await Promise.race([ended, cut.reached.then(() => false)])
     await closeBanks(lost)
 

@@ -47,7 +47,7 @@ export function textOfStatement([sql]: Statement): string {
  * Returns what runs the statement. All other statements stay as they are.
  */
 export async function checkedReading(
-  connection: PostgresConnection,
+  connection: Pick<PostgresConnection, 'query'>,
   statement: Statement,
 ): Promise<() => Promise<unknown>> {
   const run = connection.query.bind(connection) as (...any: readonly unknown[]) => Promise<Result>

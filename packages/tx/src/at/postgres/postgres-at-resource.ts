@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import { LocalTransaction, literal } from '../../postgres/local-transaction.ts'
+import { placesOf } from '../../postgres/places.ts'
 import type { PostgresConnection, PostgresPool } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../resource.ts'
@@ -14,6 +15,9 @@ import { imageSettings } from './schema.ts'
 
 /** A rollback waits so long for the local transactions of others. Then recovery tries again. */
 const undoTimeoutMs: Milliseconds = 10_000
+
+/** A look at the global locks must see what others have committed just now. */
+const isolation = 'read committed' as const
 
 const ends: Readonly<Record<string, BranchEnd>> = {
   committed: 'committed',
@@ -53,12 +57,9 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   }
 
   async begin({ id, timeoutMs }: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
-    const settings = [
-      'set transaction isolation level read committed',
-      `set local lockstep.branch = ${literal(id)}`,
-      `savepoint ${savepoint}`,
-    ]
-    const local = await LocalTransaction.begin(this.#pool, { id, timeoutMs, settings })
+    const settings = [`set local lockstep.branch = ${literal(id)}`, `savepoint ${savepoint}`]
+    const options = { id, timeoutMs, isolation, settings, places: placesOf(this.#pool) }
+    const local = await LocalTransaction.begin(this.#pool, options)
     return new PostgresAtBranch(local, id, this.#lockWait, () => this.#undo(id, soundAtRules))
   }
 
@@ -129,7 +130,6 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   /** Undoes a branch if it has committed, and makes sure that it never commits later. */
   async #undo(id: string, rules: AtRules): Promise<void> {
     const settings = [
-      'set transaction isolation level read committed',
       "set local lockstep.undoing = 'true'",
       'set constraints all deferred',
       ...imageSettings.map((setting) => `set local ${setting}`),
@@ -137,6 +137,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     const local = await LocalTransaction.begin(this.#pool, {
       id,
       timeoutMs: undoTimeoutMs,
+      isolation,
       settings,
     })
     const { connection } = local

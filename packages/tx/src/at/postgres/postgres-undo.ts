@@ -25,11 +25,11 @@ order by a.attnum`
 
 /** Reads and restores the rows of one branch by their images. An image is the text of the whole row. */
 export class PostgresUndo implements UndoTransaction {
-  readonly #connection: PostgresConnection
+  readonly #connection: Pick<PostgresConnection, 'query'>
   readonly #branch: string
   readonly #columns = new Map<string, readonly Column[]>()
 
-  constructor(connection: PostgresConnection, branch: string) {
+  constructor(connection: Pick<PostgresConnection, 'query'>, branch: string) {
     this.#connection = connection
     this.#branch = branch
   }
