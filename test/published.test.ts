@@ -46,7 +46,8 @@ test('the playground brings what all labs need', () => {
   const { dependencies = {} } = published.find(({ name }) => name === '@lockstep/playground') ?? {}
   const peers = published.flatMap(({ peerDependencies = {} }) => Object.keys(peerDependencies))
   expect(peers).toContain('@lockstep/sim')
-  expect(peers.filter((name) => !(name in dependencies))).toEqual([])
+  // No lab needs the drivers of databases.
+  expect(peers.filter((name) => !(name in dependencies))).toEqual(['mysql2', 'pg'])
 })
 
 test('a command before its installation is found', () => {

@@ -1,15 +1,20 @@
-import type { Pool } from 'pg'
-import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
-import type { GlobalTransaction } from '../../src/global-transaction.ts'
-import { PostgresDatabase } from '../../src/postgres/postgres-database.ts'
-import { PostgresResource } from '../../src/postgres/postgres-resource.ts'
-import { SagaResource } from '../../src/saga/saga-resource.ts'
-import { SqlFences } from '../../src/tcc/sql-fences.ts'
-import { TccResource } from '../../src/tcc/tcc-resource.ts'
-import { openPool } from './pool.ts'
+/** An order, a stock and an account: each has its own database, and all change or none does. */
+import {
+  type Committed,
+  type Coordinator,
+  type GlobalTransaction,
+  type Mode,
+  PostgresAtResource,
+  PostgresDatabase,
+  type PostgresPool,
+  PostgresResource,
+  SagaResource,
+  SqlFences,
+  TccResource,
+} from '@lockstep/tx'
 
 /** Somebody buys articles. */
-export interface Purchase {
+interface Purchase {
   readonly id: string
   readonly count: number
   readonly price: number
@@ -57,13 +62,13 @@ const place = (session: Session, id: string, state: string): Promise<unknown> =>
 const remove = (session: Session, id: string): Promise<unknown> =>
   session.query('delete from placed where id = $1', [id])
 
-/** An order, a stock and an account, each in a database of its own, in all modes. */
-export async function openShop(server: string) {
-  const own = openPool(server)
-  for (const name of Object.keys(tables)) await own.query(`create database ${name}`)
-  await own.end()
-  const open = (name: Name): Pool => openPool(server.replace(/\/\w+$/, `/${name}`))
-  const pools = { orders: open('orders'), stock: open('stock'), accounts: open('accounts') }
+async function amountsIn(pool: PostgresPool, table: string) {
+  const { rows } = await pool.query(`select free, reserved from ${table}`)
+  return rows[0] as { readonly free: number; readonly reserved: number }
+}
+
+/** Makes the tables in three empty databases, and a participant of each in all modes. */
+export async function openShop(pools: Readonly<Record<Name, PostgresPool>>) {
   const fencesOf = async (name: Name, table: string) => {
     const pool = pools[name]
     await pool.query(tables[name])
@@ -72,7 +77,7 @@ export async function openShop(server: string) {
     await fences.create()
     return fences
   }
-  const byStatements = (pool: Pool) => ({
+  const byStatements = (pool: PostgresPool) => ({
     xa: new PostgresResource(pool),
     at: new PostgresAtResource(pool),
   })
@@ -113,29 +118,37 @@ export async function openShop(server: string) {
     /** Everything that the databases hold. */
     state: async () => ({
       orders: (await pools.orders.query('select id, state from placed order by id')).rows,
-      stock: (await pools.stock.query('select free, reserved from article')).rows[0],
-      accounts: (await pools.accounts.query('select free, reserved from account')).rows[0],
+      stock: await amountsIn(pools.stock, 'article'),
+      accounts: await amountsIn(pools.accounts, 'account'),
     }),
-    close: async () => {
-      for (const pool of Object.values(pools)) await pool.end()
-    },
   }
 }
 
 type Shop = Awaited<ReturnType<typeof openShop>>['resources']
 
+/** Buys in one of the four modes. */
+export function buy(
+  coordinator: Coordinator<Shop>,
+  mode: Mode,
+  purchase: Purchase,
+): Promise<Committed<void>> {
+  return mode === 'xa' || mode === 'at'
+    ? coordinator.run((shop) => buyByStatements(shop, purchase), { mode })
+    : coordinator.run((shop) => buyByActions(shop, purchase), { mode })
+}
+
 /** Buys by statements. The databases lock rows (`xa`), or undo them by images (`at`). */
-export async function buyByStatements(
+async function buyByStatements(
   shop: GlobalTransaction<Shop, 'xa' | 'at'>,
   { id, count, price }: Purchase,
 ): Promise<void> {
   await place(await shop.on('orders'), id, 'placed')
-  await (await shop.on('stock')).query(take('article'), [count])
-  await (await shop.on('accounts')).query(take('account'), [count * price])
+  await (await shop.on('stock')).query(take('article'), [String(count)])
+  await (await shop.on('accounts')).query(take('account'), [String(count * price)])
 }
 
 /** Buys by actions. They reserve (`tcc`), or can be undone (`saga`). */
-export async function buyByActions(
+async function buyByActions(
   shop: GlobalTransaction<Shop, 'tcc' | 'saga'>,
   { id, count, price }: Purchase,
 ): Promise<void> {
