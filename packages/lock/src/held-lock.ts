@@ -81,6 +81,19 @@ export class HeldLock {
     return new EnteredLock(this)
   }
 
+  /**
+   * Enters for a caller who allows so many holders. A reader cannot become a writer, because other readers
+   * may be inside.
+   *
+   * @throws {LockError} `invalid-option` or `lost`.
+   */
+  enterAgain(holdersMax: number): EnteredLock {
+    const allowed = this.#claim.holdersMax
+    if (holdersMax >= allowed) return this.enter()
+    const text = `the lock of '${this.resource}' may have ${allowed} holders, so nobody within it can ask for ${holdersMax}: give the same holdersMax, or release the lock first`
+    throw new LockError('invalid-option', text)
+  }
+
   async leave(): Promise<boolean> {
     this.#inside--
     return this.#inside > 0 ? this.isHeld() : this.#release()

@@ -27,7 +27,8 @@ export interface AcquireOptions extends LockOptions {
   readonly waitMs?: Milliseconds
   /**
    * A lock that the caller works under. If it is the lock of this resource, the caller enters it again
-   * at once. The lock is free when everybody who entered it has released it.
+   * at once. The lock is free when everybody who entered it has released it. `holdersMax` must
+   * not be lower than that of this lock.
    */
   readonly within?: Lock
 }
@@ -69,7 +70,10 @@ export interface Locks {
    * @throws {LockError} `unavailable` if the store fails.
    */
   holderOf(resource: string): Promise<Holder | undefined>
-  /** Ends connections that the locks have opened. Held locks end with their time, or with their session. */
+  /**
+   * Ends connections that the locks have opened. Callers who wait hear `unavailable`. Held locks end with
+   * their time, or with their session.
+   */
   close(): Promise<void>
 }
 

@@ -69,6 +69,7 @@ export class StoredLocks implements Locks {
   readonly #turns: Turns
   readonly #keeper: LockKeeper
   #holders = 0
+  #isClosed = false
   readonly #listening: Listening
 
   constructor(options: StoredLocksOptions, rules: LockRules = soundLock) {
@@ -89,7 +90,10 @@ export class StoredLocks implements Locks {
 
   async acquire(resource: string, options: AcquireOptions = {}): Promise<Lock> {
     const { within } = options
-    if (within instanceof EnteredLock && within.resource === resource) return within.held.enter()
+    if (within instanceof EnteredLock && within.resource === resource) {
+      options.signal?.throwIfAborted()
+      return within.held.enterAgain(checkedHoldersMax(options.holdersMax ?? 1))
+    }
     const claim = this.#claim(resource, options)
     const waitMs = checkedWait(options.waitMs ?? waitMsUsual)
     const beganMs = this.#clock.elapsed()
@@ -140,7 +144,9 @@ export class StoredLocks implements Locks {
   }
 
   close(): Promise<void> {
+    this.#isClosed = true
     this.#listening.end()
+    this.#turns.wakeAll()
     return this.#store.close()
   }
 
@@ -171,6 +177,7 @@ export class StoredLocks implements Locks {
     signal: AbortSignal | undefined,
   ): Promise<HeldLock | Extract<LockAnswer, { is: 'taken' }>> {
     signal?.throwIfAborted()
+    this.#refuseClosed()
     const askedAtMs = this.#clock.elapsed()
     const asking = this.#store.ask(claim, waits)
     const answer = await this.#answer(asking, signal).catch((error: unknown) => {
@@ -202,6 +209,7 @@ export class StoredLocks implements Locks {
     claim: LockClaim,
     signal: AbortSignal | undefined,
   ): Promise<Milliseconds | undefined> {
+    this.#refuseClosed()
     const askedAtMs = this.#clock.elapsed()
     const isOurs = await this.#answer(this.#store.extend(claim), signal)
     if (!isOurs) return undefined
@@ -230,6 +238,10 @@ export class StoredLocks implements Locks {
       )
       if (await hasLeft) return
     }
+  }
+
+  #refuseClosed(): void {
+    if (this.#isClosed) throw new LockError('unavailable', 'these locks are closed: make new ones')
   }
 
   #answer<Answer>(answer: Promise<Answer>, signal?: AbortSignal): Promise<Answer> {

@@ -141,6 +141,21 @@ export function locksHold(bench: () => LockBench): void {
     expect(await bench().done(next.release())).toBe(true)
   })
 
+  test('closed locks extend nothing, and refuse those who wait or ask', async () => {
+    const name = fresh()
+    const closing = bench().client()
+    await bench().done(closing.acquire(name, { ttlMs }))
+    const waiting = closing.acquire(name, { waitMs: 20 * ttlMs }).catch((error: unknown) => error)
+    await bench().pass(50)
+    await bench().done(closing.close())
+    expect(await bench().done(waiting)).toMatchObject({ code: 'unavailable' })
+    await expect(closing.tryAcquire(fresh())).rejects.toMatchObject({ code: 'unavailable' })
+    const next = bench()
+      .client()
+      .acquire(name, { ttlMs, waitMs: 20 * ttlMs })
+    expect(await bench().done((await bench().done(next)).release())).toBe(true)
+  })
+
   test('a caller who vanishes while it waits does not block the others', async () => {
     const name = fresh()
     const first = await bench().done(bench().client().acquire(name))
@@ -265,6 +280,20 @@ export function sharedLocksHold(bench: () => LockBench): void {
     const inside = await bench().done(Promise.all(waiting))
     expect(new Set(inside.map(({ token }) => token)).size).toBe(1)
     await bench().done(Promise.all(inside.map((lock) => lock.release())))
+  })
+
+  test('a reader can enter its lock again as a reader, and never as a writer', async () => {
+    const name = fresh()
+    const locks = bench().client()
+    const within = await bench().done(locks.acquire(name, readers))
+    await expect(locks.acquire(name, { within })).rejects.toMatchObject({ code: 'invalid-option' })
+    const signal = AbortSignal.abort('enough')
+    await expect(locks.acquire(name, { ...readers, within, signal })).rejects.toBe('enough')
+    const inner = await bench().done(locks.acquire(name, { ...readers, within }))
+    expect(await bench().done(Promise.all([inner.release(), within.release()]))).toEqual([
+      true,
+      true,
+    ])
   })
 
   test('a semaphore lets in as many as its callers say, one for each who leaves', async () => {
