@@ -157,6 +157,10 @@ export class PostgresLockStore implements LockStore {
       await lock(place, `pg_try_advisory_lock(${key})`, name)
       if (waits && !place.hasLock) void this.#wait(holder, place, name)
       this.#places.set(holder, place)
+      // The holder of a lost lock never leaves. One who waits must still hear the failure.
+      ended.signal.addEventListener('abort', () => {
+        if (place.hasLock) this.#end(holder)
+      })
       return place
     } catch (error) {
       leave(connection)
