@@ -11,6 +11,6 @@ export function connectionTo(server: SimRedis): RedisConnection {
       return answer
     },
     subscribe: async (channel, heard) => void channels.set(channel, heard),
-    close: async () => channels.clear(),
+    unsubscribe: async (channel) => void channels.delete(channel),
   }
 }

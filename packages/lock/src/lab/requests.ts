@@ -24,7 +24,7 @@ export const redisRequest: v.GenericSchema<Eval | Subscribe | Wait | Copied> = v
     id,
     script: v.picklist(['ask', 'extend', 'leave', 'stepBack']),
     keys: v.pipe(v.array(text), v.minLength(1), v.maxLength(2)),
-    values: v.pipe(v.array(text), v.minLength(4), v.maxLength(7)),
+    values: v.pipe(v.array(text), v.minLength(4), v.maxLength(8)),
   }),
   v.object({ type: v.literal('Subscribe'), id, channel: text }),
   v.object({ type: v.literal('Wait'), id }),

@@ -9,7 +9,8 @@ import type { Milliseconds } from '@lockstep/process'
 export interface RedisConnection extends RedisCommands {
   /**
    * Calls `heard` with each message of a channel (`SUBSCRIBE`). Resolves once the server has
-   * subscribed. After a lost connection it subscribes again by itself.
+   * subscribed. After a lost connection it subscribes again by itself. A second call for the same channel
+   * replaces the first one.
    */
   subscribe(channel: string, heard: (message: string) => void): Promise<void>
   /**
@@ -17,8 +18,8 @@ export interface RedisConnection extends RedisCommands {
    * (`WAIT`). Resolves with how many have them. A Redis Cluster has no such command.
    */
   wait?(replicas: number, forMs: Milliseconds): Promise<number>
-  /** Ends the connection of the subscriptions. The client that was given stays open. */
-  close(): Promise<void>
+  /** Ends a subscription with its connection. The client that was given stays open. */
+  unsubscribe(channel: string): Promise<void>
 }
 
 /** The functions of a connection of `redis` (node-redis) that only subscribes. */
@@ -47,22 +48,24 @@ export function nodeRedisConnection(
 export function nodeRedisClusterConnection(
   client: NodeRedisClient & { duplicate(): NodeRedisSubscriber },
 ): RedisConnection {
-  let subscriber: NodeRedisSubscriber | undefined
-  const close = (): void => {
+  const subscribers = new Map<string, NodeRedisSubscriber>()
+  const unsubscribe = (channel: string): void => {
+    const subscriber = subscribers.get(channel)
+    subscribers.delete(channel)
     if (subscriber?.isOpen === true) subscriber.destroy()
   }
   return {
     ...nodeRedis(client),
     async subscribe(channel, heard) {
-      close()
+      unsubscribe(channel)
       const own = client.duplicate()
-      subscriber = own
+      subscribers.set(channel, own)
       // The client connects again by itself. Without a listener, an error would end the program.
       own.on('error', () => undefined)
       await own.connect()
       await own.subscribe(channel, heard)
     },
-    close: async () => close(),
+    unsubscribe: async (channel) => unsubscribe(channel),
   }
 }
 
@@ -113,17 +116,20 @@ export function ioRedisClusterConnection(
 
 function ioRedisSubscription(
   connect: () => IoRedisSubscriber,
-): Pick<RedisConnection, 'subscribe' | 'close'> {
-  let subscriber: IoRedisSubscriber | undefined
+): Pick<RedisConnection, 'subscribe' | 'unsubscribe'> {
+  const subscribers = new Map<string, IoRedisSubscriber>()
   return {
     async subscribe(channel, heard) {
-      subscriber?.disconnect()
+      subscribers.get(channel)?.disconnect()
       const own = connect()
-      subscriber = own
+      subscribers.set(channel, own)
       own.on('error', () => undefined)
       own.on('message', (_, message) => heard(message))
       await own.subscribe(channel)
     },
-    close: async () => subscriber?.disconnect(),
+    async unsubscribe(channel) {
+      subscribers.get(channel)?.disconnect()
+      subscribers.delete(channel)
+    },
   }
 }

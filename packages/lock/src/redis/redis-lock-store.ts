@@ -66,7 +66,7 @@ export class RedisLockStore implements LockStore {
   }
 
   close(): Promise<void> {
-    return this.#redis.close()
+    return this.#scripts.close()
   }
 
   /** A replica that took over without the lock would give it to somebody else. */

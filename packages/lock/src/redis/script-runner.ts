@@ -19,6 +19,7 @@ export class ScriptRunner {
   /** The beginning of the name of each client's channel. */
   readonly #channels: string
   readonly #moreKeys: readonly string[]
+  readonly #subscribed = new Set<string>()
 
   constructor({ redis, prefix = 'lock' }: ScriptRunnerOptions, kind: 'single' | 'redlock') {
     this.#redis = redis
@@ -29,10 +30,17 @@ export class ScriptRunner {
 
   /** Hears the calls of the scripts for the holders of a client. */
   listen(...[client, woken]: Parameters<LockStore['listen']>): Promise<void> {
-    return this.#redis.subscribe(this.#channels + encodeURI(client), (message) => {
+    const channel = this.#channels + encodeURI(client)
+    this.#subscribed.add(channel)
+    return this.#redis.subscribe(channel, (message) => {
       const [, holder = message, token, stamp] = /^(\S+) (\d{1,16}) (\d+)$/.exec(message) ?? []
       woken(textOf(holder), stamp === undefined ? undefined : { token: Number(token), stamp })
     })
+  }
+
+  /** Hears no more calls. Other locks may go on with the same connection. */
+  async close(): Promise<void> {
+    await Promise.all(Array.from(this.#subscribed, (channel) => this.#redis.unsubscribe(channel)))
   }
 
   async holderOf(resource: string): Promise<Holder | undefined> {

@@ -24,6 +24,7 @@ export interface LockScripts {
    * 5. '1' if the asker waits in the queue, '2' if it overtakes the queue, and '0' otherwise.
    * 6. With Redlock: the longest time to live of any lock.
    * 7. With Redlock: the least token.
+   * 8. With Redlock: the token that the asker proposes.
    *
    * Answers `granted` with the token, or `full`, or `taken` with three numbers: the milliseconds after
    * which the answer can change by itself, the place of the asker, and the end of this place.
@@ -52,6 +53,12 @@ const keptMs = 24 * 3600 * 1000
 
 /** Every script copies the whole key, so the key has a bound. A caller takes about 64 bytes. */
 export const lockBytesMax: number = 128 * 1024
+
+/**
+ * A master of Redlock takes a proposed token for its time, if the token is at most this old. After a loss of
+ * its data a master is silent for at least 100 ms, so its tokens still rise.
+ */
+export const proposalAgeMsMax = 80
 
 const get = `
 local asker, allowed = ARGV[1], ARGV[3]
@@ -165,6 +172,9 @@ if KEYS[2] then
   youngMs = since - now
 end`
 
+const proposing = `
+if ARGV[8] then micros = math.min(micros, math.max(ARGV[8] + 0, micros - ${proposalAgeMsMax * 1000})) end`
+
 /** Most locks are free, and nobody waits for them. These need no lists of holders and waiters. */
 const askAlone = String.raw`
 local token, least = text:match('^(%d+)|$'), (ARGV[7] or 0) + 0
@@ -174,7 +184,7 @@ if token and youngMs <= 0 then
   return 'granted ' .. token
 end`
 
-const ask = String.raw`${get}${clock}${youth}${askAlone}${parse}${granting}${queueing}${placing}
+const ask = String.raw`${get}${clock}${youth}${proposing}${askAlone}${parse}${granting}${queueing}${placing}
 local first = head()
 if #text > ${lockBytesMax} and (first or #holders > 0) and not text:find('\n' .. asker .. ' ', 1, true) then
   return {'full'}

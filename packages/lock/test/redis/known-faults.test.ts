@@ -119,17 +119,14 @@ test('votes that split 2, 2 and 1 cost a few round trips, and not the time of a 
   expect(Math.max(...grantedMs)).toBeLessThan(150)
 })
 
-test.each([
-  ['hanging', 50],
-  ['refusing', 0],
-] as const)(
-  'one %s server of five costs %i ms (redlock 4, redis-semaphore, redlock-universal)',
-  async (mode, costMs) => {
+test.each(['hanging', 'refusing'] as const)(
+  'one %s server of five costs no time (redlock 4, redis-semaphore, redlock-universal)',
+  async (mode) => {
     await start(5)
     Object.assign(masters[0] ?? {}, { mode })
     const beganMs = time.elapsed()
     await bench.done(bench.client().using('r', async () => undefined))
-    expect(time.elapsed() - beganMs).toBe(costMs)
+    expect(time.elapsed() - beganMs).toBe(0)
   },
 )
 

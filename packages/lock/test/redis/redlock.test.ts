@@ -15,10 +15,10 @@ interface Redlock {
   readonly bench: VirtualBench
 }
 
-/** Masters whose clocks differ by seconds. They are old enough to vote. */
-async function redlock(count: number): Promise<Redlock> {
+/** Masters whose clocks differ, by default by seconds. They are old enough to vote. */
+async function redlock(count: number, apartMs = 3_000): Promise<Redlock> {
   const time = new VirtualTime()
-  const masters = Array.from({ length: count }, (_, i) => new ShakyMaster(time, i * 3_000))
+  const masters = Array.from({ length: count }, (_, i) => new ShakyMaster(time, i * apartMs))
   const bench = new VirtualBench(time, new RedlockStore({ masters, ttlMsMax, clock: time }))
   await bench.done(bench.client().tryAcquire('first'))
   await time.run(ttlMsMax)
@@ -58,6 +58,41 @@ describe('Redlock', () => {
     expect(await spentMs(locks.using('r', {}, async () => undefined))).toBe(50)
     expect(await spentMs(locks.using('r', {}, async () => undefined))).toBe(0)
   })
+
+  test('waits for nobody after the first majority, if the clocks are near each other', async () => {
+    ;({ time, masters, bench } = await redlock(5, 10))
+    for (const master of masters.slice(3)) master.mode = 'hanging'
+    expect(await spentMs(bench.client().using('r', {}, async () => undefined))).toBe(0)
+  })
+
+  test('takes back a vote whose question was overtaken by the release', async () => {
+    ;({ time, masters, bench } = await redlock(5, 0))
+    const delays = [20]
+    ;(masters[4] as ShakyMaster).delayMs = () => delays.pop() ?? 0
+    await bench.done(bench.client().using('r', {}, async () => undefined))
+    await time.run(100)
+    reach(2, 3, 4)
+    expect(await bench.done(bench.client().tryAcquire('r'))).toBeDefined()
+  })
+
+  property.prop([fc.array(fc.integer({ min: -1e9, max: 1e9 }), { minLength: 2, maxLength: 6 })])(
+    'a master gives rising tokens after each loss of its data, whatever clients propose',
+    async (offsets) => {
+      const shaky = masters[0] as ShakyMaster
+      const master = new Master({ redis: shaky }, 100)
+      const claim = { resource: 'r', holder: 'a/1', ttlMs: 100, holdersMax: 1 }
+      let last = 0
+      for (const offset of offsets) {
+        shaky.forget()
+        await master.ask(claim, 'once')
+        await time.run(100)
+        const vote = await master.ask(claim, 'once', 0, time.wall() * 1000 + offset)
+        const token = vote.is === 'granted' ? vote.token : 0
+        expect(token).toBeGreaterThan(last)
+        last = token
+      }
+    },
+  )
 
   test('waits for a majority whose connections are new', async () => {
     for (const master of masters.slice(2)) master.delayMs = () => 100
@@ -134,10 +169,11 @@ describe('Redlock', () => {
   })
 
   const majority = fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 3 })
-  property.prop([fc.array(majority, { maxLength: 10 })], { numRuns: 20 })(
+  const apart = fc.constantFrom(0, 30, 3_000)
+  property.prop([fc.array(majority, { maxLength: 10 }), apart], { numRuns: 30 })(
     'gives rising tokens, whichever majority answers',
-    async (majorities) => {
-      ;({ time, masters, bench } = await redlock(5))
+    async (majorities, apartMs) => {
+      ;({ time, masters, bench } = await redlock(5, apartMs))
       let last = 0
       for (const up of majorities) {
         reach(...up)
@@ -151,10 +187,10 @@ describe('Redlock', () => {
     },
   )
 
-  property.prop([fc.infiniteStream(fc.integer({ min: 1, max: 9 }))], { numRuns: 8 })(
+  property.prop([fc.infiniteStream(fc.integer({ min: 1, max: 9 })), apart], { numRuns: 8 })(
     'lets everybody in, one at a time, however long each message takes',
-    async (delays) => {
-      ;({ time, masters, bench } = await redlock(5))
+    async (delays, apartMs) => {
+      ;({ time, masters, bench } = await redlock(5, apartMs))
       for (const master of masters) master.delayMs = () => delays.next().value as number
       for (const master of masters) master.asked = 0
       let inside = 0

@@ -46,8 +46,8 @@ export class ShakyMaster implements RedisConnection {
     return this.#redis.subscribe(channel, (message) => void later(message))
   }
 
-  close(): Promise<void> {
-    return this.#redis.close()
+  unsubscribe(channel: string): Promise<void> {
+    return this.#redis.unsubscribe(channel)
   }
 
   async #pass(): Promise<void> {
@@ -56,7 +56,7 @@ export class ShakyMaster implements RedisConnection {
   }
 
   #started(): RedisConnection {
-    const clock = (): number => 1_767_225_600_000 + this.#aheadMs + this.#time.wall()
+    const clock = (): number => this.#aheadMs + this.#time.wall()
     return connectionTo(new SimRedis(clock))
   }
 }

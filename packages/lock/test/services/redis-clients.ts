@@ -68,7 +68,7 @@ export class Connections {
       eval: async (...question) => (await opening).redis.eval(...question),
       subscribe: async (...channel) => (await opening).redis.subscribe(...channel),
       wait: async (...question) => (await opening).redis.wait?.(...question) ?? 0,
-      close: async () => (await opening).redis.close(),
+      unsubscribe: async (channel) => (await opening).redis.unsubscribe(channel),
     }
   }
 

@@ -77,7 +77,7 @@ describe.skipIf(!hasServer('redis'))('locks in a Redis Cluster of three masters'
       await redis.subscribe(name, (text) => heard.push(text))
       await askAll('PUBLISH', name, 'turn')
       await expect.poll(() => heard, { timeout: 60_000 }).toHaveLength(servers.length)
-      await redis.close()
+      await redis.unsubscribe(name)
       expect(() => new RedisLockStore({ redis, replicasMin: 1 })).toThrow(
         'cannot wait for replicas',
       )

@@ -60,6 +60,40 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
       await mute.close()
     })
 
+    test('can share a connection with other locks', async () => {
+      const { redis } = await connections.open(server.url)
+      const [a, b] = [new RedisLockStore({ redis }), new RedisLockStore({ redis })]
+      const woken = Promise.withResolvers<string>()
+      await a.listen('a', woken.resolve)
+      await b.listen('b', () => undefined)
+      await b.close()
+      const claim = { resource: 'both', ttlMs: 60_000, holdersMax: 1 }
+      await b.ask({ ...claim, holder: 'b/1' }, false)
+      await a.ask({ ...claim, holder: 'a/1' }, true)
+      await b.leave({ ...claim, holder: 'b/1' })
+      expect(await woken.promise).toBe('a/1')
+      await a.close()
+    })
+
+    test('give each place once when many connections ask at the same moment', async () => {
+      const stores = Array.from({ length: 20 }, () => bench.store)
+      const claims = stores.map((store, at) => ({
+        store,
+        claim: { resource: 'rush', holder: `c${at}/1`, ttlMs: 600_000, holdersMax: 3 },
+      }))
+      // Each round, all ask and extend at once. Then the three holders leave at once.
+      for (let left = claims; left.length > 0; ) {
+        await Promise.all(left.map(({ store, claim }) => store.ask(claim, true)))
+        const holds = await Promise.all(left.map(({ store, claim }) => store.extend(claim)))
+        const holders = left.filter((_, at) => holds[at])
+        expect(holders).toHaveLength(Math.min(3, left.length))
+        const were = await Promise.all(holders.map(({ store, claim }) => store.leave(claim)))
+        expect(were).not.toContain(false)
+        left = left.filter((one) => !holders.includes(one))
+      }
+      expect(await bench.store.holderOf('rush')).toBeUndefined()
+    })
+
     test('have higher tokens after Redis has lost its data', async () => {
       const { command } = await connections.open(server.url)
       const before = await bench.client().acquire('lost')

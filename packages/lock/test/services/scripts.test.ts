@@ -24,7 +24,7 @@ const ttlMs = '3600000'
 
 function valuesOf([script, holder, waits, holdersMax]: Question): readonly string[] {
   const fifth = script === 'stepBack' ? Math.min(holdersMax, 9) : Number(waits)
-  return [holder, ttlMs, String(holdersMax), 'turn:', String(fifth), '0', '0']
+  return [holder, ttlMs, String(holdersMax), 'turn:', String(fifth), '0', '0', '0']
 }
 
 /** A text without its long numbers, which depend on the time. */

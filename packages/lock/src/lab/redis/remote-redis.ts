@@ -54,7 +54,7 @@ export class RemoteRedis implements RedisConnection {
     return waited === undefined ? 0 : replicas
   }
 
-  async close(): Promise<void> {
+  async unsubscribe(): Promise<void> {
     this.#subscription = undefined
   }
 

@@ -1,7 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { LockClaim } from '../../lock-store.ts'
 import type { Holder } from '../../locks.ts'
-import type { RedisConnection } from '../redis-connection.ts'
 import { ScriptRunner, type ScriptRunnerOptions } from '../script-runner.ts'
 
 /** What one master says to somebody who asks for a lock. */
@@ -19,26 +18,36 @@ const openMax = 1_000
 
 /** One of the independent Redis servers of Redlock. */
 export class Master {
-  readonly #redis: RedisConnection
   readonly #scripts: ScriptRunner
   readonly #ttlMsMax: Milliseconds
+  /** The votes on their way, by holder. */
+  readonly #voting = new Map<string, Promise<Vote>>()
   #open = 0
   /** Whether this master did not answer in time. Others wait for it no more until it answers. */
   isSilent = false
 
   constructor(options: ScriptRunnerOptions, ttlMsMax: Milliseconds) {
-    this.#redis = options.redis
     this.#scripts = new ScriptRunner(options, 'redlock')
     this.#ttlMsMax = ttlMsMax
   }
 
-  /** Asks for the lock, with a token that is not lower than `tokenMin`. */
-  async ask(claim: LockClaim, asking: Asking, tokenMin = 0): Promise<Vote> {
-    const values = [codeOf[asking], this.#ttlMsMax, tokenMin]
-    const [said, number, place] = await this.#run('ask', claim, values)
-    return said === 'granted'
-      ? { is: 'granted', token: Number(number) }
-      : { is: 'taken', againMs: Math.max(1, Number(number)), place: Number(place) }
+  /** Asks for the lock, with a token that is not lower than `tokenMin`, and near the `proposal`. */
+  ask(claim: LockClaim, asking: Asking, tokenMin = 0, proposal = 0): Promise<Vote> {
+    const values = [codeOf[asking], this.#ttlMsMax, tokenMin, proposal]
+    const voting = this.#run('ask', claim, values).then(
+      ([said, number, place]): Vote => {
+        this.#voting.delete(claim.holder)
+        return said === 'granted'
+          ? { is: 'granted', token: Number(number) }
+          : { is: 'taken', againMs: Math.max(1, Number(number)), place: Number(place) }
+      },
+      (error: unknown) => {
+        this.#voting.delete(claim.holder)
+        throw error
+      },
+    )
+    this.#voting.set(claim.holder, voting)
+    return voting
   }
 
   /**
@@ -57,8 +66,12 @@ export class Master {
   }
 
   async leave(claim: LockClaim): Promise<boolean> {
+    const voting = this.#voting.get(claim.holder)
     const [wasOurs] = await this.#run('leave', claim)
-    return wasOurs === '1'
+    if (wasOurs === '1' || voting === undefined) return wasOurs === '1'
+    // The holder has not waited for this vote, and its release may have overtaken the question.
+    await voting.catch(() => undefined)
+    return await this.leave(claim)
   }
 
   listen(client: string, woken: (holder: string) => void): Promise<void> {
@@ -72,7 +85,7 @@ export class Master {
   }
 
   close(): Promise<void> {
-    return this.#redis.close()
+    return this.#scripts.close()
   }
 
   #run(...question: Parameters<ScriptRunner['run']>): Promise<readonly string[]> {

@@ -19,8 +19,8 @@ import type { Holder } from '../../locks.ts'
 import type { RedisConnection } from '../redis-connection.ts'
 import type { ScriptRunnerOptions } from '../script-runner.ts'
 import { type Asking, Master, type Vote } from './master.ts'
-import { type Asked, askAll } from './round.ts'
-import { agreedToken, majorityOf } from './rules.ts'
+import { type Asked, askAll, type Patience } from './round.ts'
+import { agreedToken, majorityOf, proposedToken } from './rules.ts'
 
 /** The options of locks by Redlock. */
 export interface RedlockStoreOptions extends Omit<ScriptRunnerOptions, 'redis'> {
@@ -41,8 +41,7 @@ export interface RedlockStoreOptions extends Omit<ScriptRunnerOptions, 'redis'> 
 export class RedlockStore implements LockStore {
   readonly #masters: readonly Master[]
   readonly #majority: number
-  readonly #clock: InterruptibleClock
-  readonly #masterAnswerMs: Milliseconds
+  readonly #patience: Patience
   readonly #ttlMsMax: Milliseconds
 
   constructor({ masters, ttlMsMax = 10_000, ...options }: RedlockStoreOptions) {
@@ -50,8 +49,7 @@ export class RedlockStore implements LockStore {
     checkedTtl(ttlMsMax, 'ttlMsMax')
     this.#masters = masters.map((redis) => new Master({ ...options, redis }, ttlMsMax))
     this.#majority = majorityOf(masters.length)
-    this.#clock = options.clock ?? systemClock
-    this.#masterAnswerMs = options.masterAnswerMs ?? 50
+    this.#patience = { clock: options.clock ?? systemClock, answerMs: options.masterAnswerMs ?? 50 }
     this.#ttlMsMax = ttlMsMax
   }
 
@@ -79,7 +77,7 @@ export class RedlockStore implements LockStore {
   }
 
   async leave(claim: LockClaim): Promise<boolean> {
-    return this.#agreed(await this.#ask((master) => master.leave(claim)))
+    return this.#agreed(await this.#ask((master) => master.leave(claim), this.#hasMajority))
   }
 
   /** A majority is enough: it shares a master with the majority that had the lock before. */
@@ -125,9 +123,18 @@ export class RedlockStore implements LockStore {
     throw new LockError('invalid-option', text)
   }
 
-  #vote(claim: LockClaim, asking: Asking, tokenMin?: number): Promise<readonly Asked<Vote>[]> {
-    return this.#ask((master) => master.ask(claim, asking, tokenMin))
+  #vote(claim: LockClaim, asking: Asking, tokenMin = 0): Promise<readonly Asked<Vote>[]> {
+    const proposal = proposedToken(this.#patience.clock.wall())
+    return this.#ask((master) => master.ask(claim, asking, tokenMin, proposal), this.#isGranted)
   }
+
+  readonly #isGranted = (asked: readonly Asked<Vote>[]): boolean => {
+    const tokens = tokensOf(asked)
+    return tokens.length >= this.#majority && agreedToken(tokens, asked.length).isKnown
+  }
+
+  readonly #hasMajority = (asked: readonly Asked<boolean>[]): boolean =>
+    yesIn(asked) >= this.#majority
 
   /**
    * Gives back the votes of a holder that has too few, because they would keep others out. All masters
@@ -161,9 +168,9 @@ export class RedlockStore implements LockStore {
 
   /** Whether a majority said yes. Throws if the masters that did not answer could decide it. */
   #agreed(asked: readonly Asked<boolean>[]): boolean {
-    const yes = asked.filter(({ answer }) => answer === true).length
-    const silent = asked.filter(({ answer }) => answer === undefined).length
+    const yes = yesIn(asked)
     if (yes >= this.#majority) return true
+    const silent = asked.filter(({ answer }) => answer === undefined).length
     if (yes + silent < this.#majority) return false
     throw this.#unavailable(this.#masters.length - silent)
   }
@@ -173,9 +180,16 @@ export class RedlockStore implements LockStore {
     return new LockError('unavailable', text)
   }
 
-  #ask<Answer>(question: (master: Master) => Promise<Answer>): Promise<readonly Asked<Answer>[]> {
-    return askAll(this.#masters, question, this.#clock, this.#masterAnswerMs)
+  #ask<Answer>(
+    question: (master: Master) => Promise<Answer>,
+    isEnough?: (asked: readonly Asked<Answer>[]) => boolean,
+  ): Promise<readonly Asked<Answer>[]> {
+    return askAll(this.#masters, question, this.#patience, isEnough)
   }
+}
+
+function yesIn(asked: readonly Asked<boolean>[]): number {
+  return asked.reduce((yes, { answer }) => (answer === true ? yes + 1 : yes), 0)
 }
 
 function tokensOf(asked: readonly Asked<Vote>[]): readonly number[] {

@@ -10,6 +10,12 @@ export interface Asked<Answer> {
   readonly answer: Answer | undefined
 }
 
+/** How long a round waits for a master. */
+export interface Patience {
+  readonly clock: InterruptibleClock
+  readonly answerMs: Milliseconds
+}
+
 interface Question<Answer> extends Asked<Answer> {
   answer: Answer | undefined
   isOpen: boolean
@@ -20,12 +26,14 @@ interface Question<Answer> extends Asked<Answer> {
 /**
  * Asks all masters at once. Waits for none of them for longer than `answerMs`, unless the answer would
  * make a majority: connections can be new, and then all masters are late.
+ *
+ * The round ends at once when `isEnough` says that further answers could change nothing.
  */
 export function askAll<Answer>(
   masters: readonly Master[],
   ask: (master: Master) => Promise<Answer>,
-  clock: InterruptibleClock,
-  answerMs: Milliseconds,
+  { clock, answerMs }: Patience,
+  isEnough: (asked: readonly Asked<Answer>[]) => boolean = () => false,
 ): Promise<readonly Asked<Answer>[]> {
   const majority = majorityOf(masters.length)
   const needsAll = masters.filter(({ isSilent }) => !isSilent).length < majority
@@ -42,7 +50,8 @@ export function askAll<Answer>(
     let state: 'early' | 'late' | 'over' = 'early'
     const look = (): void => {
       const isComplete = !questions.some(({ isOpen, isAwaited }) => isOpen && isAwaited)
-      if (!isComplete && !(state === 'late' && isDecided(questions, majority))) return
+      const isOverdue = state === 'late' && isDecided(questions, majority)
+      if (!isComplete && !isOverdue && !isEnough(questions)) return
       state = 'over'
       clearAlarm()
       resolve(questions)

@@ -1,5 +1,8 @@
 /** The decisions of Redlock, https://redis.io/docs/latest/develop/clients/patterns/distributed-locks. */
 
+import type { Milliseconds } from '@lockstep/process'
+import { proposalAgeMsMax } from '../scripts.ts'
+
 /** The number of masters that is more than half of all. Any two such groups share a master. */
 export function majorityOf(masters: number): number {
   return Math.floor(masters / 2) + 1
@@ -29,4 +32,14 @@ export function agreedToken(tokens: readonly number[], masters: number): AgreedT
   const rising = tokens.toSorted((a, b) => a - b)
   const token = rising[majority - 1] ?? Number.NaN
   return { token, isKnown: tokens.filter((one) => one >= token).length >= majority }
+}
+
+/**
+ * The token that a client proposes to all masters: a time in the middle of what they accept.
+ *
+ * Masters whose clocks are near that of the client then give the same token. So the first majority
+ * agrees, and nobody waits for the others. Safety does not depend on the proposal.
+ */
+export function proposedToken(wallMs: Milliseconds): number {
+  return (Math.floor(wallMs) - proposalAgeMsMax / 2) * 1000
 }
