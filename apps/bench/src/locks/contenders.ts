@@ -1,8 +1,10 @@
 import { once } from 'node:events'
 import { ioRedisConnection, redisLocks, redlockLocks } from '@lockstep/lock'
+import { Redlock as SesameRedlock } from '@sesamecare-oss/redlock'
 import { Redis } from 'ioredis'
 import { type LockOptions, Mutex, RedlockMutex } from 'redis-semaphore'
 import Redlock from 'redlock'
+import Redlock5 from 'redlock-5'
 import { createLock, createRedlock, IoredisAdapter } from 'redlock-universal'
 
 /**
@@ -26,6 +28,23 @@ type Open = (
   servers: readonly Redis[],
   ttlMs: number,
 ) => Omit<LockClient, 'close'> & Partial<LockClient>
+
+/** The beta of `redlock` 5 and its fork have the same methods. */
+function ofRedlock5(locks: Redlock5, ttlMs: number): ReturnType<Open> {
+  return {
+    acquire: async (resource) => {
+      const lock = await locks.acquire([resource], ttlMs)
+      return () => lock.release()
+    },
+    // The release of a lost lock rejects, after its retries.
+    untilLost: (resource, held) =>
+      new Promise((resolve, reject) => {
+        const work = (signal: AbortSignal): Promise<unknown> =>
+          Promise.all([once(signal, 'abort'), held()]).then(resolve)
+        locks.using([resource], ttlMs, work).catch(reject)
+      }),
+  }
+}
 
 /** Ours, and what people install today. Each one is set up as its own documents say. */
 const packages: Readonly<Record<string, Open>> = {
@@ -58,6 +77,8 @@ const packages: Readonly<Record<string, Open>> = {
       },
     }
   },
+  'redlock 5 beta': (servers, ttlMs) => ofRedlock5(new Redlock5(servers), ttlMs),
+  '@sesamecare-oss/redlock': (servers, ttlMs) => ofRedlock5(new SesameRedlock([...servers]), ttlMs),
   'redis-semaphore': (servers, lockTimeout) => {
     const [redis] = servers
     const mutexOf = (resource: string, options: LockOptions): Mutex | RedlockMutex =>

@@ -29,11 +29,12 @@ export interface LockBenchOptions extends RoundOptions {
 export async function benchLocks(options: LockBenchOptions): Promise<readonly LockRow[]> {
   const servers: RunningServer[] = []
   try {
-    for (let server = 0; server < 5; server++) servers.push(await newRedis())
+    // At the end, each package loses the data of a server of its own.
+    while (servers.length < Math.max(5, lockPackages.length)) servers.push(await newRedis())
     const urls = servers.map(({ url }) => url)
     const [first = ''] = urls
-    const rows = [...(await alone([first], options)), ...(await alone(urls, options))]
-    rows.push(...(await withSilentServer(servers, options)))
+    const rows = [...(await alone([first], options)), ...(await alone(urls.slice(0, 5), options))]
+    rows.push(...(await withSilentServer(servers.slice(0, 5), options)))
     for (const clients of options.clients) {
       for (const name of lockPackages) rows.push(...(await together(name, first, clients, options)))
     }

@@ -13,7 +13,14 @@ test.skipIf(!hasServer('redis'))('the bench of locks measures every package', as
     measureMs: 100,
   })
   const names = [...new Set(rows.map(({ locks }) => locks))]
-  expect(names).toEqual(['Lockstep', 'redlock', 'redis-semaphore', 'redlock-universal'])
+  expect(names).toEqual([
+    'Lockstep',
+    'redlock',
+    'redlock 5 beta',
+    '@sesamecare-oss/redlock',
+    'redis-semaphore',
+    'redlock-universal',
+  ])
   // `redlock` tells of no loss.
   expect(new Set(rows.map(({ figure }) => figure)).size).toBe((rows.length + 1) / names.length)
   expect(rows.filter(({ value }) => !Number.isFinite(value))).toEqual([])
