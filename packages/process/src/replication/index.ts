@@ -2,4 +2,5 @@
 export { Backoff } from './backoff.ts'
 export { drawFounding } from './founding.ts'
 export { inTurn } from './in-turn.ts'
+export { type LeapRules, Leaps } from './leaps.ts'
 export { type Groups, hasQuorum, majority, majorityIndex, quorumIndex } from './quorum.ts'

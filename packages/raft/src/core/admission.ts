@@ -2,7 +2,8 @@
  * Which messages of other nodes a node reads at all. What is refused here changes nothing, neither the term
  * nor a timer.
  */
-import type { Context, Milliseconds, NodeId } from '@lockstep/process'
+import type { Context, NodeId } from '@lockstep/process'
+import { Leaps } from '@lockstep/process/replication'
 import { isMember } from './configuration.ts'
 import type { Founding } from './founding.ts'
 import type { Marking } from './marks.ts'
@@ -12,10 +13,7 @@ import type { Refusal } from './refusals.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
 import { isIntact } from './snapshot.ts'
-import { noIndex, type Term } from './term.ts'
-
-/** A term this far after a node's own is nothing special: it missed some elections. */
-const stepMax = 1000
+import { noIndex } from './term.ts'
 
 /** The most nodes of other clusters that are noted. A stranger can use any number of names. */
 const notedMax = 100
@@ -41,8 +39,7 @@ export class Admission {
   readonly #state: NodeState
   /** The nodes of other clusters that were noted already. */
   readonly #noted = new Set<NodeId>()
-  /** When this node last accepted a term far after its own. */
-  #leaptAt: Milliseconds = Number.NEGATIVE_INFINITY
+  readonly #leaps: Leaps
 
   constructor(
     context: Out,
@@ -58,6 +55,7 @@ export class Admission {
     this.#founding = parts.founding
     this.#replication = parts.replication
     this.#state = parts.state
+    this.#leaps = new Leaps(context, rules)
   }
 
   /** Why a message is refused; `undefined` if it is not. */
@@ -65,7 +63,7 @@ export class Admission {
     if (this.#isUsual(from, message)) return undefined
     if (!this.#mayHear(from, message)) return 'not a member'
     if (this.#isForeign(from, message)) return 'of another cluster'
-    if (this.#isLeap(message.term)) return 'a leap in terms'
+    if (!this.#leaps.believes(message.term, this.#state.term)) return 'a leap in terms'
     if (message.type === 'InstallSnapshot' && !isIntact(message)) return 'a damaged snapshot'
     return undefined
   }
@@ -109,15 +107,6 @@ export class Admission {
     const { last, configuration } = this.#state.log
     if (last > noIndex || configuration.voters.length === 0) return false
     return namesOf(message.founders) !== namesOf(configuration.voters)
-  }
-
-  #isLeap(term: Term): boolean {
-    const ahead = term - this.#state.term
-    if (ahead <= stepMax) return false
-    const now = this.#context.elapsed()
-    if (!this.#rules.mayLeap(ahead, now - this.#leaptAt)) return true
-    this.#leaptAt = now
-    return false
   }
 }
 

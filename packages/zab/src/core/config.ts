@@ -43,13 +43,17 @@ export interface ZabConfig {
   readonly connectionsMax: number
   /** How many transactions are applied between two snapshots of a small state. */
   readonly snapshotTxns: number
-  /** How many transactions stay in the history behind a snapshot, for followers that are late. */
+  /** A large state gets a snapshot once the log is so many times as large. The machine must tell its `bytes`. */
+  readonly logSizeFactor: number
+  /** How many applied transactions stay in the history, for followers that are late. */
   readonly keepTxns: number
+  /** After so many transactions, the memory forgets the older ones. */
+  readonly forgetTxns: number
   /** About how many bytes of transactions are applied at the most between two snapshots. */
   readonly snapshotBytes: number
   /**
-   * Behind a snapshot, the log keeps about this share of the state's size. So a late follower of a large
-   * state gets DIFF from the log, and not SNAP. The machine must tell its `bytes`.
+   * The history keeps about this share of the state's size. So a late follower of a large
+   * state gets DIFF, and not SNAP. The machine must tell its `bytes`.
    */
   readonly snapshotSizeFactor: number
   /** The last number in an epoch. The leader then makes room for a new epoch. */
@@ -93,13 +97,16 @@ export const zabDefaults: ZabConfig = {
   operationBytesMax,
   connectionsMax: 10_000,
   snapshotTxns: 10_000,
+  logSizeFactor: 4,
   keepTxns: 500,
+  forgetTxns: 1000,
   snapshotBytes: 64 * 1024 * 1024,
   snapshotSizeFactor: 0.33,
   counterMax: halfMax,
 }
 
 const least: Readonly<Partial<Record<keyof ZabConfig, number>>> = {
+  logSizeFactor: 0,
   keepTxns: 0,
   snapshotSizeFactor: 0,
 }

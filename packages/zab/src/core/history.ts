@@ -18,7 +18,7 @@ export const start: Place = { index: 0, zxid: noZxid }
 /**
  * The transactions that a server has accepted, in their order. The paper calls them the history.
  *
- * The transactions up to the base are gone, because a snapshot has their result. Equal zxids have
+ * The transactions up to the base are gone, because the state has their result. Equal zxids have
  * equal transactions before them: one leader made both, and it has one history.
  */
 export class History {
@@ -107,7 +107,7 @@ export class History {
     this.#ends.length = this.#txns.length
   }
 
-  /** Forgets the transactions up to an index, whose result a snapshot has. */
+  /** Forgets the transactions up to an index, whose result the state has. */
   forgetUpTo(index: number): void {
     if (index <= this.#base.index) return
     const base = this.place(index)

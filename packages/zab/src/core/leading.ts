@@ -1,11 +1,10 @@
 import { assert, type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
-import { drawFounding, majority, majorityIndex } from '@lockstep/process/replication'
+import { drawFounding, type Leaps, majority, majorityIndex } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
 import { Feed } from './feed.ts'
 import { type Follower, type FollowerView, viewOfFollower } from './follower.ts'
 import { ensembleOf } from './founding.ts'
-import type { Leaps } from './leaps.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import type { Replica } from './replica.ts'
@@ -110,6 +109,13 @@ export class Leading {
   get spare(): number {
     const inEpoch = 1 + this.#countVoters(({ acked }) => acked !== undefined)
     return inEpoch - majority(this.#config.voters.length)
+  }
+
+  /** The index up to which every follower with a feed has got the history. */
+  get sentToAll(): number {
+    let sent = Number.POSITIVE_INFINITY
+    for (const { feed } of this.#followers.values()) sent = Math.min(sent, feed?.sent ?? sent)
+    return sent
   }
 
   channelTo(id: NodeId): Channel | undefined {

@@ -167,12 +167,17 @@ export class Storage {
     this.#disk.saveSnapshot(this.#snapshotOf(state), keepFrom)
   }
 
-  /** Replaces the start of the history by a state, and keeps the last `keep` transactions before it. */
-  compact(state: MachineState, keep: number): void {
+  /** Forgets the transactions up to an index, which are applied. The disk keeps them until `compact`. */
+  forgetUpTo(index: number): void {
     // A server may apply what its own disk lacks. It must still name its last durable transaction.
-    const base = Math.max(this.history.base.index, Math.min(state.at.index - keep, this.#durable))
+    const base = Math.max(this.history.base.index, Math.min(index, this.#durable))
     this.#positions = this.#positions.slice(base - this.history.base.index)
     this.history.forgetUpTo(base)
+  }
+
+  /** Replaces the start of the history by a state, and keeps the last `keep` transactions before it. */
+  compact(state: MachineState, keep: number): void {
+    this.forgetUpTo(state.at.index - keep)
     const keepFrom = this.#positions[0] ?? this.#promiseAgain()
     this.#disk.compact(this.#snapshotOf(state), keepFrom)
   }

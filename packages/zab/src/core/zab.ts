@@ -12,13 +12,14 @@
  * history is the leader's own and travels in one direction only.
  */
 import { assert, type NodeId, type RecoveredState, Refusal } from '@lockstep/process'
+import { Leaps } from '@lockstep/process/replication'
 import { Channel } from './channel.ts'
+import { Compaction } from './compaction.ts'
 import { areSameVoters, isMember, type ZabConfig, type ZabOptions } from './config.ts'
 import { decideTimer, Election, voteTimer } from './election.ts'
 import { Following } from './following.ts'
 import { ensembleOf } from './founding.ts'
 import { type Ending, Leading, type Parts } from './leading.ts'
-import { Leaps } from './leaps.ts'
 import type { Link, Linked, Notification, RefusalCode, Standing, Vote } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import type { Delivered, Replica } from './replica.ts'
@@ -44,6 +45,7 @@ export class Zab {
   readonly #rules: Rules
   readonly #replica: Replica
   readonly #leaps: Leaps
+  readonly #compaction: Compaction
   /** What the server does with others; `undefined` while it looks for a leader. */
   #work: Leading | Following | undefined
   /** The first packets of servers that chose this one before it knew that it won. */
@@ -51,7 +53,6 @@ export class Zab {
   #needsSnapshot = false
   #channels: number
   #delivered: Delivered[] = []
-  #snapshotAt = 0
   #isRetired = false
 
   constructor(
@@ -66,6 +67,7 @@ export class Zab {
     this.#replica = replica
     this.#leaps = new Leaps(context, rules)
     this.storage = new Storage(context, config.voters)
+    this.#compaction = new Compaction(context, config, { storage: this.storage, replica })
     this.election = new Election(context, config, rules)
     // After the loss of a disk the incarnations begin anew, so each one begins at a place of its own.
     const first = Math.floor((context.random('channels') * channelsMax) / 2)
@@ -108,7 +110,6 @@ export class Zab {
       throw new Refusal('other-voters', text)
     }
     if (saved.snapshot !== undefined) this.#replica.restore(saved.snapshot)
-    this.#snapshotAt = this.#replica.applied.index
     this.#look()
   }
 
@@ -149,9 +150,11 @@ export class Zab {
     this.election.enterEpoch(this.storage.memory)
     const { committed } = this
     const upTo = Math.min(committed, this.#replica.applied.index + this.#config.applyTxns)
-    this.#delivered.push(...this.#replica.deliver(this.storage.history, upTo))
+    const delivered = this.#replica.deliver(this.storage.history, upTo)
+    if (delivered.length === 0) return
+    this.#delivered.push(...delivered)
     if (upTo < committed) this.#context.setTimer(applyTimer, 0)
-    this.#compact()
+    this.#compaction.applied(delivered.length, this.leading?.sentToAll ?? upTo)
   }
 
   /** Takes no more operations of clients. Those that it took still end. */
@@ -276,21 +279,5 @@ export class Zab {
   #refuse(to: NodeId, { from, to: own }: Link): void {
     const link: Link = { from: own, to: from, number: 0, received: 0 }
     this.#context.send(to, { type: 'Closed', link })
-  }
-
-  #compact(): void {
-    const { index } = this.#replica.applied
-    const { snapshotTxns, snapshotBytes, snapshotSizeFactor, keepTxns } = this.#config
-    const { history } = this.storage
-    const since = Math.max(this.#snapshotAt, history.base.index)
-    const bytes = history.bytesBetween(since, index)
-    // A snapshot waits until the log is as large, so snapshots never cost more than the log does.
-    const dueBytes = Math.min(snapshotBytes, this.#replica.bytes)
-    if (bytes < (index - since < snapshotTxns ? snapshotBytes : dueBytes)) return
-    this.#snapshotAt = index
-    const logBytes = Math.min(snapshotBytes, snapshotSizeFactor * this.#replica.bytes)
-    const keep = Math.max(bytes < snapshotBytes ? keepTxns : 0, history.countBack(index, logBytes))
-    this.storage.compact(this.#replica.state, keep)
-    this.#context.mark('took a snapshot', { index })
   }
 }

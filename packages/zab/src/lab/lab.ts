@@ -60,6 +60,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
     finalizeWaitMs: 30,
     voteMs: 100,
     voteMaxMs: 800,
+    logSizeFactor: 1,
     attemptTimeoutMs: 300,
     observers: 0,
   },

@@ -4,6 +4,7 @@ import type { ZabLabConfig } from './work.ts'
 const span = v.pipe(v.number(), v.finite(), v.minValue(1))
 const limit = v.pipe(v.number(), v.integer(), v.minValue(1))
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))
+const share = v.pipe(v.number(), v.finite(), v.minValue(0))
 const text = v.pipe(v.string(), v.maxLength(256))
 
 /** The settings of the servers, each with its schema. */
@@ -25,9 +26,11 @@ export const configEntries: Readonly<Record<keyof ZabLabConfig, v.GenericSchema>
   operationBytesMax: limit,
   connectionsMax: limit,
   snapshotTxns: limit,
+  logSizeFactor: share,
   keepTxns: count,
+  forgetTxns: limit,
   snapshotBytes: limit,
-  snapshotSizeFactor: v.pipe(v.number(), v.finite(), v.minValue(0)),
+  snapshotSizeFactor: share,
   counterMax: limit,
   attemptTimeoutMs: span,
   observers: count,

@@ -21,6 +21,7 @@ export function settings(draw: Draw): GeneratedSettings<ZabLabConfig> {
         ? {
             snapshotTxns: 1 + Math.floor(10 * draw('snapshot')),
             keepTxns: Math.floor(6 * draw('keep')),
+            ...(draw('forgets') < 0.3 && { forgetTxns: 1 }),
           }
         : {}),
       ...(draw('short epochs') < 0.2 ? { counterMax: 5 + Math.floor(20 * draw('counter')) } : {}),

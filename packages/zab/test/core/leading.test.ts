@@ -80,7 +80,7 @@ describe('a leader', () => {
   ])(
     'with a state of $bytes bytes sends $way after $has of 100 transactions',
     ({ bytes, has, way }) => {
-      const alone = new Driven({ voters: ['n1'], snapshotTxns: 10, keepTxns: 0 })
+      const alone = new Driven({ voters: ['n1'], snapshotTxns: 10, keepTxns: 0, forgetTxns: 10 })
       alone.pile.bytes = bytes
       alone.pass(100)
       for (let request = 1; request <= 100; request++) {
@@ -91,6 +91,34 @@ describe('a leader', () => {
       expect(zab.synchronize(alone.node.zab.storage.history, follower).way).toBe(way)
     },
   )
+
+  it('takes a snapshot of a large state once the log is four times as large', () => {
+    const alone = new Driven({ voters: ['n1'], snapshotTxns: 10 })
+    alone.pile.bytes = 1000
+    alone.pass(100)
+    for (let request = 1; request <= 100; request++) {
+      alone.node.zab.submit('x'.repeat(66), request)
+      alone.pass(100)
+    }
+    expect(alone.marks.filter((mark) => mark === 'took a snapshot')).toHaveLength(2)
+  })
+
+  it('forgets nothing that a slow follower still needs, until a snapshot is due', () => {
+    const n1 = new Driven({ keepTxns: 0, forgetTxns: 1, snapshotTxns: 20, inFlightMax: 4 })
+    n1.elect()
+    n1.follow()
+    const { history } = n1.node.zab.storage
+    const commit = (counter: number): void => {
+      n1.node.zab.submit('x', counter)
+      n1.say('n2', { type: 'Ping' })
+      n1.say('n2', { type: 'Ack', zxid: { epoch: 1, counter } })
+    }
+    for (let counter = 1; counter < 20; counter++) commit(counter)
+    expect(history.base.index).toBe(n1.node.view().followers[1]?.sent)
+    expect(history.base.index).toBeLessThan(5)
+    commit(20)
+    expect(history.base.index).toBe(20)
+  })
 
   it('refuses operations at once while too many bytes wait for a majority', () => {
     const n1 = new Driven({ pendingBytesMax: 1000 })

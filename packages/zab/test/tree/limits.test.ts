@@ -67,7 +67,7 @@ test('large nodes travel in parts: to the leader, to a reader, and in a snapshot
       },
     ],
     {
-      zab: { snapshotTxns: 1, keepTxns: 0 },
+      zab: { snapshotTxns: 1, logSizeFactor: 1, keepTxns: 0 },
       faults: [{ do: 'lose-disk', node: 'n2', at: 3000, for: 100 }],
       onSend: (message) =>
         largest.set(message.type, Math.max(sizeOf(message), largest.get(message.type) ?? 0)),

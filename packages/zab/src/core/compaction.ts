@@ -1,0 +1,69 @@
+import type { ZabConfig } from './config.ts'
+import type { NodeContext } from './node-context.ts'
+import type { Replica } from './replica.ts'
+import type { Storage } from './storage.ts'
+
+/**
+ * Keeps the history of a server short, in memory and on disk.
+ *
+ * The memory needs only what late followers may ask for, and forgets the rest soon. The disk needs
+ * everything since the last snapshot. A snapshot costs as much as the whole state, so it comes rarely.
+ */
+export class Compaction {
+  readonly #context: Pick<NodeContext, 'mark'>
+  readonly #config: ZabConfig
+  readonly #storage: Storage
+  readonly #replica: Replica
+  /** What was applied since the last snapshot. */
+  #txns = 0
+  #bytes = 0
+  /** How many transactions were applied since the memory last forgot some. */
+  #unforgotten = 0
+
+  constructor(
+    context: Pick<NodeContext, 'mark'>,
+    config: ZabConfig,
+    { storage, replica }: { readonly storage: Storage; readonly replica: Replica },
+  ) {
+    this.#context = context
+    this.#config = config
+    this.#storage = storage
+    this.#replica = replica
+  }
+
+  /**
+   * Hears that the last `count` transactions were just applied. Followers still need those after the index
+   * `needed`, and only a snapshot removes these.
+   */
+  applied(count: number, needed: number): void {
+    const { index } = this.#replica.applied
+    this.#txns += count
+    this.#bytes += this.#storage.history.bytesBetween(index - count, index)
+    this.#unforgotten += count
+    if (this.#isSnapshotDue) {
+      this.#storage.compact(this.#replica.state, this.#keep)
+      this.#context.mark('took a snapshot', { index })
+      this.#txns = 0
+      this.#bytes = 0
+    } else if (this.#unforgotten >= this.#config.forgetTxns) {
+      this.#storage.forgetUpTo(Math.min(index - this.#keep, needed))
+      this.#unforgotten = 0
+    }
+  }
+
+  get #isSnapshotDue(): boolean {
+    const { snapshotTxns, snapshotBytes, logSizeFactor } = this.#config
+    if (this.#bytes >= snapshotBytes) return true
+    return this.#txns >= snapshotTxns && this.#bytes >= logSizeFactor * this.#replica.bytes
+  }
+
+  /** How many applied transactions stay for late followers. */
+  get #keep(): number {
+    const { snapshotBytes, snapshotSizeFactor, keepTxns } = this.#config
+    const { history } = this.#storage
+    const bytesMax = Math.min(snapshotBytes, snapshotSizeFactor * this.#replica.bytes)
+    const fitting = history.countBack(this.#replica.applied.index, bytesMax)
+    // After many large transactions, `keepTxns` of them could fill the memory.
+    return Math.max(this.#bytes < snapshotBytes ? keepTxns : 0, fitting)
+  }
+}
