@@ -1,7 +1,15 @@
-import type { Milliseconds } from '@lockstep/process'
-import type { Identity } from './acl.ts'
+import { type Milliseconds, unreachable } from '@lockstep/process'
+import type { Zxid } from '../core/zxid.ts'
+import type { Acl, Identity } from './acl.ts'
 import type { TreeQuery, TreeRefusal } from './operation.ts'
-import { type Birth, newNode, type SessionId, type Znode } from './znode.ts'
+import {
+  type Lifetime,
+  newNode,
+  persistent,
+  type Quota,
+  type SessionId,
+  type Znode,
+} from './znode.ts'
 
 /** An open session. */
 export interface Session {
@@ -14,17 +22,41 @@ export interface Session {
   readonly who: Identity
 }
 
-/** New content for some fields of a node, or the `Birth` of a new one; `null` deletes the node. */
-export interface NodeChange {
-  readonly path: string
-  readonly node: Partial<Znode> | null
+/**
+ * New content for one node. The transaction has the zxid and the time, so no change repeats them.
+ *
+ * Each write of a client has one change of its own node. `children` and `usage` follow from it.
+ */
+export type NodeChange = { readonly path: string } & (
+  | {
+      readonly type: 'create'
+      readonly data: string
+      /** Left out for a persistent node. */
+      readonly lifetime?: Lifetime
+      /** Left out if everybody may do everything. */
+      readonly acl?: Acl
+    }
+  | { readonly type: 'set'; readonly data: string; readonly version: number }
+  | { readonly type: 'set-acl'; readonly acl: Acl | null; readonly aversion: number }
+  | { readonly type: 'set-quota' | 'usage'; readonly quota: Quota | null }
+  | { readonly type: 'children'; readonly created: number; readonly children: number }
+  | { readonly type: 'delete' | 'check' }
+)
+
+/** The transaction of a change, and the time of its leader. */
+export interface Stamp {
+  readonly zxid: Zxid
+  readonly wall: Milliseconds
 }
 
-/** What one write does to the tree. */
-export interface WriteChange {
-  /** The node that the client asked for. */
-  readonly path: string
-  readonly nodes: readonly NodeChange[]
+/** The stamp of a transaction that only deletes. No node keeps the time of a deletion. */
+export function deletedAt(zxid: Zxid): Stamp {
+  return { zxid, wall: 0 }
+}
+
+/** Whether a client has asked for this change itself. */
+export function isAsked({ type }: NodeChange): boolean {
+  return type !== 'children' && type !== 'usage'
 }
 
 /**
@@ -33,7 +65,7 @@ export interface WriteChange {
  * result is the same. ZooKeeper calls such transactions idempotent.
  */
 export type TreeChange =
-  | { readonly type: 'write'; readonly writes: readonly WriteChange[] }
+  | { readonly type: 'write'; readonly wall: Milliseconds; readonly nodes: readonly NodeChange[] }
   /** `null` ends the session, and `nodes` deletes its ephemeral nodes. */
   | {
       readonly type: 'session'
@@ -47,29 +79,56 @@ export type TreeChange =
   | { readonly type: 'reap'; readonly nodes: readonly NodeChange[] }
 
 /** The record of a node after a change; `undefined` if there is no node. */
-export function changed(before: Znode | undefined, change: NodeChange['node']): Znode | undefined {
-  if (change === null) return undefined
-  if (isBirth(change)) return newNode(change)
+export function changed(
+  before: Znode | undefined,
+  change: NodeChange,
+  { zxid, wall }: Stamp,
+): Znode | undefined {
+  if (change.type === 'create') {
+    const { data, lifetime = persistent, acl = null } = change
+    return newNode({ data, lifetime, czxid: zxid, ctime: wall, acl })
+  }
   // A change of some fields may meet a state in which a later change has deleted the node.
   if (before === undefined) return undefined
-  // A spread of both records would take several times as long.
-  return {
-    data: change.data ?? before.data,
-    lifetime: before.lifetime,
-    czxid: before.czxid,
-    mzxid: change.mzxid ?? before.mzxid,
-    pzxid: change.pzxid ?? before.pzxid,
-    ctime: before.ctime,
-    mtime: change.mtime ?? before.mtime,
-    version: change.version ?? before.version,
-    created: change.created ?? before.created,
-    children: change.children ?? before.children,
-    acl: change.acl === undefined ? before.acl : change.acl,
-    aversion: change.aversion ?? before.aversion,
-    quota: change.quota === undefined ? before.quota : change.quota,
+  switch (change.type) {
+    case 'set':
+      return copyOf(before, {
+        data: change.data,
+        version: change.version,
+        mzxid: zxid,
+        mtime: wall,
+      })
+    case 'children':
+      return copyOf(before, { created: change.created, children: change.children, pzxid: zxid })
+    case 'set-acl':
+      return copyOf(before, { acl: change.acl, aversion: change.aversion })
+    case 'set-quota':
+    case 'usage':
+      return copyOf(before, { quota: change.quota })
+    case 'delete':
+      return undefined
+    case 'check':
+      return before
+    default:
+      return unreachable(change)
   }
 }
 
-function isBirth(node: Partial<Znode>): node is Birth {
-  return node.czxid !== undefined
+/** A node with other fields. A spread of both records would take several times as long. */
+function copyOf(node: Znode, other: Partial<Znode>): Znode {
+  return {
+    data: other.data ?? node.data,
+    lifetime: node.lifetime,
+    czxid: node.czxid,
+    mzxid: other.mzxid ?? node.mzxid,
+    pzxid: other.pzxid ?? node.pzxid,
+    ctime: node.ctime,
+    mtime: other.mtime ?? node.mtime,
+    version: other.version ?? node.version,
+    created: other.created ?? node.created,
+    children: other.children ?? node.children,
+    acl: other.acl === undefined ? node.acl : other.acl,
+    aversion: other.aversion ?? node.aversion,
+    quota: other.quota === undefined ? node.quota : other.quota,
+  }
 }

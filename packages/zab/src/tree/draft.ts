@@ -1,15 +1,18 @@
-import { changed, type NodeChange } from './change.ts'
+import { changed, type NodeChange, type Stamp } from './change.ts'
 import { isWithin } from './path.ts'
 import type { TreeView } from './tree.ts'
 import type { SessionId, Znode } from './znode.ts'
 
 /** A tree with some changes that nobody else sees. It checks the writes of one operation one after the other. */
 export class Draft {
+  readonly stamp: Stamp
+  /** The changes so far, in their order. */
+  readonly changes: NodeChange[] = []
   readonly #below: TreeView
   readonly #nodes = new Map<string, Znode | undefined>()
-  #changes: NodeChange[] = []
 
-  constructor(below: TreeView) {
+  constructor(below: TreeView, stamp: Stamp) {
+    this.stamp = stamp
     this.#below = below
   }
 
@@ -42,15 +45,9 @@ export class Draft {
     return count
   }
 
-  change(path: string, node: NodeChange['node']): void {
-    this.#nodes.set(path, changed(this.node(path), node))
-    this.#changes.push({ path, node })
-  }
-
-  /** The changes since the last call. */
-  takeChanges(): readonly NodeChange[] {
-    const changes = this.#changes
-    this.#changes = []
-    return changes
+  change(change: NodeChange): void {
+    const { path } = change
+    this.#nodes.set(path, changed(this.node(path), change, this.stamp))
+    this.changes.push(change)
   }
 }

@@ -3,7 +3,14 @@ import { sizeOf } from '../core/size.ts'
 import type { Now, Primary, StateMachine } from '../core/state-machine.ts'
 import { noZxid, type Zxid } from '../core/zxid.ts'
 import { aclSeenBy, allows } from './acl.ts'
-import type { NodeChange, Session, TreeChange } from './change.ts'
+import {
+  deletedAt,
+  isAsked,
+  type NodeChange,
+  type Session,
+  type Stamp,
+  type TreeChange,
+} from './change.ts'
 import { completeTreeConfig, type TreeConfig } from './config.ts'
 import type { GuardedEvent } from './event.ts'
 import { isTreeOperation } from './format.ts'
@@ -53,13 +60,7 @@ export class TreeMachine
   apply(change: TreeChange, zxid: Zxid): Applied {
     this.#zxid = zxid
     const events: GuardedEvent[] = []
-    const redo = (nodes: readonly NodeChange[]): void => {
-      for (const one of nodes) {
-        const event = this.#tree.redo(one, zxid)
-        if (event !== undefined) events.push(event)
-      }
-    }
-    return { answer: this.#answer(change, redo), events }
+    return { answer: this.#carryOut(change, zxid, events), events }
   }
 
   query(reading: Reading): Applied {
@@ -86,26 +87,24 @@ export class TreeMachine
     }
   }
 
-  #answer(change: TreeChange, redo: (nodes: readonly NodeChange[]) => void): TreeAnswer {
+  /** Returns the answer for the client, and adds the events for watchers. */
+  #carryOut(change: TreeChange, zxid: Zxid, events: GuardedEvent[]): TreeAnswer {
     switch (change.type) {
-      case 'write': {
-        const results = change.writes.map(({ path, nodes }): Written => {
-          redo(nodes)
-          const node = this.#tree.node(path)
-          return { path, stat: node === undefined ? null : statOf(node) }
-        })
-        return { type: 'written', results }
-      }
+      case 'write':
+        return {
+          type: 'written',
+          results: this.#redo(change.nodes, { zxid, wall: change.wall }, events),
+        }
       case 'session': {
         const { id, session, nodes } = change
         this.#tree.putSession(id, session)
-        redo(nodes)
+        this.#redo(nodes, deletedAt(zxid), events)
         if (session === null) return { type: 'closed' }
         const { connection, timeoutMs } = session
         return { type: 'session', session: id, connection, timeoutMs }
       }
       case 'reap':
-        redo(change.nodes)
+        this.#redo(change.nodes, deletedAt(zxid), events)
         return { type: 'closed' }
       case 'read':
         return this.#find(change)
@@ -114,6 +113,19 @@ export class TreeMachine
       default:
         return unreachable(change)
     }
+  }
+
+  /** Returns each node that a client has asked for, as it is just after its change. */
+  #redo(changes: readonly NodeChange[], stamp: Stamp, events: GuardedEvent[]): readonly Written[] {
+    const results: Written[] = []
+    for (const change of changes) {
+      const event = this.#tree.redo(change, stamp)
+      if (event !== undefined) events.push(event)
+      if (!isAsked(change)) continue
+      const node = this.#tree.node(change.path)
+      results.push({ path: change.path, stat: node === undefined ? null : statOf(node) })
+    }
+    return results
   }
 
   #find({ query: { type, path }, who }: Reading): TreeAnswer {

@@ -17,6 +17,8 @@ interface Pending<Kept> {
   readonly value: Kept | undefined
 }
 
+const noSessions: ReadonlyMap<SessionId, Session> = new Map()
+
 /**
  * The tree as it will be once all changes of this leader are committed. ZooKeeper calls the difference to
  * the tree of today the outstanding changes.
@@ -65,7 +67,7 @@ export class Outstanding implements TreeView {
   add(
     zxid: Zxid,
     nodes: ReadonlyMap<string, Znode | undefined>,
-    sessions: ReadonlyMap<SessionId, Session | undefined>,
+    sessions: ReadonlyMap<SessionId, Session | undefined> = noSessions,
   ): void {
     for (const [path, value] of nodes) this.#nodes.set(path, { zxid, value })
     for (const [id, value] of sessions) this.#sessions.set(id, { zxid, value })

@@ -2,7 +2,7 @@ import { unreachable } from '@lockstep/process'
 import type { Now, Primary } from '../core/state-machine.ts'
 import { type Zxid, zxidText } from '../core/zxid.ts'
 import type { Identity } from './acl.ts'
-import type { NodeChange, Session, TreeChange, WriteChange } from './change.ts'
+import { deletedAt, type Session, type TreeChange } from './change.ts'
 import type { TreeConfig } from './config.ts'
 import { Draft } from './draft.ts'
 import type { DueOperation, TreeOperation, TreeRefusal } from './operation.ts'
@@ -96,11 +96,11 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
 
   /** Ends a session, and deletes its ephemeral nodes. */
   #end(id: SessionId, zxid: Zxid): TreeChange {
-    const draft = new Draft(this.#outstanding)
-    for (const path of this.#outstanding.ephemeralsOf(id)) removeFrom(draft, path, zxid)
+    const draft = new Draft(this.#outstanding, deletedAt(zxid))
+    for (const path of this.#outstanding.ephemeralsOf(id)) removeFrom(draft, path)
     this.#clocks.forget(id)
     this.#outstanding.add(zxid, draft.nodes, new Map([[id, undefined]]))
-    return { type: 'session', id, session: null, nodes: draft.takeChanges() }
+    return { type: 'session', id, session: null, nodes: draft.changes }
   }
 
   #serve(op: OfSession, zxid: Zxid, now: Now): TreeChange {
@@ -124,26 +124,23 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     zxid: Zxid,
     { wall }: Now,
   ): TreeChange {
-    const draft = new Draft(this.#outstanding)
-    const occasion = { zxid, wall, session, who, ephemeralsMax: this.#config.ephemeralsMax }
-    const changes: WriteChange[] = []
+    const draft = new Draft(this.#outstanding, { zxid, wall })
+    const writer = { session, who, ephemeralsMax: this.#config.ephemeralsMax }
     for (const [i, write] of writes.entries()) {
-      const result = carryOut(draft, write, occasion)
-      if ('code' in result) return refused(result.code, i)
-      changes.push({ path: result.path, nodes: draft.takeChanges() })
+      const code = carryOut(draft, write, writer)
+      if (code !== undefined) return refused(code, i)
     }
-    this.#outstanding.add(zxid, draft.nodes, new Map())
-    return { type: 'write', writes: changes }
+    this.#outstanding.add(zxid, draft.nodes)
+    return { type: 'write', wall, nodes: draft.changes }
   }
 
   /** Deletes a container or a node with a time to live, unless a change of it is outstanding. */
   #reap(path: string, zxid: Zxid): TreeChange | undefined {
     const node = this.#outstanding.node(path)
     if (node === undefined || node.children > 0 || node !== this.#tree.node(path)) return undefined
-    const draft = new Draft(this.#outstanding)
-    removeFrom(draft, path, zxid)
-    const nodes: readonly NodeChange[] = draft.takeChanges()
-    this.#outstanding.add(zxid, draft.nodes, new Map())
-    return { type: 'reap', nodes }
+    const draft = new Draft(this.#outstanding, deletedAt(zxid))
+    removeFrom(draft, path)
+    this.#outstanding.add(zxid, draft.nodes)
+    return { type: 'reap', nodes: draft.changes }
   }
 }

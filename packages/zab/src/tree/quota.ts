@@ -29,7 +29,7 @@ export function charge(draft: Draft, path: string, more: Usage): boolean {
   // A quota may be lower than its usage. Clients must then be able to clean up.
   if (more.nodes > 0 && nodes > (quota.nodesMax ?? nodes)) return false
   if (more.bytes > 0 && bytes > (quota.bytesMax ?? bytes)) return false
-  draft.change(top, { quota: { ...quota, nodes, bytes } })
+  draft.change({ type: 'usage', path: top, quota: { ...quota, nodes, bytes } })
   return true
 }
 

@@ -43,10 +43,7 @@ export const treeShapes: Shapes = [
   ['type', 'request', 'after', 'link'],
   ['type', 'zxid', 'op', 'origin'],
   ['server', 'request'],
-  ['path', 'nodes'],
-  ['path', 'node'],
-  ['data', 'mzxid', 'mtime', 'version'],
-  ['created', 'children', 'pzxid'],
-  ['data', 'lifetime', 'czxid', 'ctime', 'acl'],
-  ['type'],
+  ['type', 'wall', 'nodes'],
+  ['type', 'path', 'data'],
+  ['type', 'path', 'created', 'children'],
 ]

@@ -1,5 +1,5 @@
-import { noZxid, type Zxid } from '../core/zxid.ts'
-import { changed, type NodeChange, type Session } from './change.ts'
+import { noZxid } from '../core/zxid.ts'
+import { changed, type NodeChange, type Session, type Stamp } from './change.ts'
 import { changeOf, type GuardedEvent } from './event.ts'
 import { nameOf, parentOf, root } from './path.ts'
 import { newNode, persistent, type SessionId, sizeOfNode, type Znode } from './znode.ts'
@@ -25,7 +25,7 @@ const none: ReadonlySet<string> = new Set()
 export class Tree implements TreeView {
   readonly #nodes = new Map<string, Znode>()
   readonly #sessions = new Map<SessionId, Session>()
-  /** The names of the children, by the path of their parent. */
+  /** The paths of the children, by the path of their parent. */
   readonly #children = new Map<string, Set<string>>()
   readonly #ephemerals = new Map<SessionId, Set<string>>()
   /** The containers, and the nodes with a time to live. */
@@ -66,8 +66,8 @@ export class Tree implements TreeView {
   }
 
   /** The names of the children of a node, in no order. */
-  childrenOf(path: string): ReadonlySet<string> {
-    return this.#children.get(path) ?? none
+  *childrenOf(path: string): Iterable<string> {
+    for (const child of this.#children.get(path) ?? none) yield nameOf(child)
   }
 
   *subtree(top: string): Iterable<readonly [string, Znode]> {
@@ -75,18 +75,19 @@ export class Tree implements TreeView {
     for (const path of paths) {
       const node = this.#nodes.get(path)
       if (node !== undefined) yield [path, node]
-      for (const name of this.childrenOf(path)) paths.push(`${path === root ? '' : path}/${name}`)
+      for (const child of this.#children.get(path) ?? none) paths.push(child)
     }
   }
 
   /** Applies a change of a transaction. Returns what a watcher of the node hears. */
-  redo({ path, node }: NodeChange, zxid: Zxid): GuardedEvent | undefined {
+  redo(change: NodeChange, stamp: Stamp): GuardedEvent | undefined {
+    const { path } = change
     const before = this.#nodes.get(path)
-    const after = changed(before, node)
+    const after = changed(before, change, stamp)
     if (after === undefined) this.#delete(path)
     else this.#replace(path, before, after)
     const type = changeOf(before, after)
-    return type && { event: { type, path, zxid }, acl: (after ?? before)?.acl ?? null }
+    return type && { event: { type, path, zxid: stamp.zxid }, acl: (after ?? before)?.acl ?? null }
   }
 
   put(path: string, node: Znode): void {
@@ -98,7 +99,7 @@ export class Tree implements TreeView {
     this.#bytes += sizeOfNode(path, node) - (before === undefined ? 0 : sizeOfNode(path, before))
     if (before?.lifetime === node.lifetime) return
     if (before !== undefined) this.#unlist(path, before)
-    if (path !== root) setIn(this.#children, parentOf(path)).add(nameOf(path))
+    if (path !== root) setIn(this.#children, parentOf(path)).add(path)
     const { lifetime } = node
     if (lifetime.type === 'ephemeral') setIn(this.#ephemerals, lifetime.session).add(path)
     else if (lifetime.type !== 'persistent') this.#mortal.add(path)
@@ -115,7 +116,7 @@ export class Tree implements TreeView {
     this.#unlist(path, node)
     this.#nodes.delete(path)
     this.#bytes -= sizeOfNode(path, node)
-    dropFrom(this.#children, parentOf(path), nameOf(path))
+    dropFrom(this.#children, parentOf(path), path)
   }
 
   /** Removes a node from the lists of its lifetime. */

@@ -2,10 +2,8 @@
  * What each write does to the tree, or why the leader refuses it. The order of the checks is that of
  * ZooKeeper's `PrepRequestProcessor`.
  */
-import type { Milliseconds } from '@lockstep/process'
 import { unreachable } from '@lockstep/process'
 import { textBytes } from '@lockstep/process/validation'
-import type { Zxid } from '../core/zxid.ts'
 import { allows, type Identity, type Permission, resolveAcl } from './acl.ts'
 import type { Draft } from './draft.ts'
 import type { Mode, TreeRefusal, Write } from './operation.ts'
@@ -13,38 +11,38 @@ import { numbered, parentOf, problemOfPath, root } from './path.ts'
 import { charge, usageOf } from './quota.ts'
 import type { Lifetime, SessionId, Znode } from './znode.ts'
 
-/** Who writes, and when. */
-export interface Occasion {
-  readonly zxid: Zxid
-  readonly wall: Milliseconds
+/** Who writes. */
+export interface Writer {
   readonly session: SessionId
   readonly who: Identity
   readonly ephemeralsMax: number
 }
 
-/** The path of the written node, or the reason why nothing is written. */
-export type WriteResult = { readonly path: string } | { readonly code: TreeRefusal }
+/** The reason why nothing is written; `undefined` if the draft has the write. */
+export type WriteRefusal = TreeRefusal | undefined
 
 /** Carries out one write in a draft. */
-export function carryOut(draft: Draft, write: Write, occasion: Occasion): WriteResult {
+export function carryOut(draft: Draft, write: Write, writer: Writer): WriteRefusal {
   const isSequential = write.type === 'create' && write.sequential
   // The number may be the whole name.
   const path = isSequential ? numbered(write.path, 0) : write.path
-  if (problemOfPath(path) !== undefined) return { code: 'bad-arguments' }
+  if (problemOfPath(path) !== undefined) return 'bad-arguments'
   switch (write.type) {
     case 'create':
-      return create(draft, write, occasion)
+      return create(draft, write, writer)
     case 'delete':
-      return remove(draft, write, occasion)
+      return remove(draft, write, writer)
     case 'set':
-      return set(draft, write, occasion)
+      return set(draft, write, writer)
     case 'set-acl':
-      return setAcl(draft, write, occasion.who)
+      return setAcl(draft, write, writer.who)
     case 'set-quota':
-      return setQuota(draft, write, occasion.who)
+      return setQuota(draft, write, writer.who)
     case 'check': {
-      const node = versioned(guarded(draft, path, occasion.who, 'read'), write.version)
-      return 'code' in node ? node : { path: write.path }
+      const node = versioned(guarded(draft, path, writer.who, 'read'), write.version)
+      if ('code' in node) return node.code
+      draft.change({ type: 'check', path })
+      return undefined
     }
     default:
       return unreachable(write)
@@ -54,55 +52,51 @@ export function carryOut(draft: Draft, write: Write, occasion: Occasion): WriteR
 function create(
   draft: Draft,
   { path: asked, data, mode, sequential, acl: given }: Extract<Write, { type: 'create' }>,
-  { zxid, wall, session, who, ephemeralsMax }: Occasion,
-): WriteResult {
+  { session, who, ephemeralsMax }: Writer,
+): WriteRefusal {
   const acl = given === undefined ? null : resolveAcl(given, who)
-  if (acl === undefined) return { code: 'invalid-acl' }
+  if (acl === undefined) return 'invalid-acl'
   const parentPath = parentOf(asked)
   const parent = guarded(draft, parentPath, who, 'create')
-  if ('code' in parent) return parent
+  if ('code' in parent) return parent.code
   const path = sequential ? numbered(asked, parent.created) : asked
-  if (draft.node(path) !== undefined) return { code: 'node-exists' }
-  if (parent.lifetime.type === 'ephemeral') return { code: 'no-children-for-ephemerals' }
+  if (draft.node(path) !== undefined) return 'node-exists'
+  if (parent.lifetime.type === 'ephemeral') return 'no-children-for-ephemerals'
   if (mode === 'ephemeral' && draft.countEphemerals(session) >= ephemeralsMax) {
-    return { code: 'too-many-ephemerals' }
+    return 'too-many-ephemerals'
   }
-  if (!charge(draft, parentPath, { nodes: 1, bytes: textBytes(data) }))
-    return { code: 'quota-exceeded' }
-  const lifetime = lifetimeOf(mode, session)
+  if (!charge(draft, parentPath, { nodes: 1, bytes: textBytes(data) })) return 'quota-exceeded'
+  const birth = { type: 'create', path, data } as const
+  const mortal = mode === 'persistent' ? birth : { ...birth, lifetime: lifetimeOf(mode, session) }
+  draft.change(acl === null ? mortal : { ...mortal, acl })
   const { created, children } = parent
-  draft.change(path, { data, lifetime, czxid: zxid, ctime: wall, acl })
-  draft.change(parentPath, { created: created + 1, children: children + 1, pzxid: zxid })
-  return { path }
+  draft.change({ type: 'children', path: parentPath, created: created + 1, children: children + 1 })
+  return undefined
 }
 
-function set(
-  draft: Draft,
-  write: Extract<Write, { type: 'set' }>,
-  { zxid: mzxid, wall: mtime, who }: Occasion,
-): WriteResult {
+function set(draft: Draft, write: Extract<Write, { type: 'set' }>, { who }: Writer): WriteRefusal {
   const { path, data } = write
   const node = versioned(guarded(draft, path, who, 'write'), write.version)
-  if ('code' in node) return node
+  if ('code' in node) return node.code
   const bytes = textBytes(data) - textBytes(node.data)
-  if (!charge(draft, path, { nodes: 0, bytes })) return { code: 'quota-exceeded' }
-  draft.change(path, { data, mzxid, mtime, version: node.version + 1 })
-  return { path }
+  if (!charge(draft, path, { nodes: 0, bytes })) return 'quota-exceeded'
+  draft.change({ type: 'set', path, data, version: node.version + 1 })
+  return undefined
 }
 
 function setAcl(
   draft: Draft,
   write: Extract<Write, { type: 'set-acl' }>,
   who: Identity,
-): WriteResult {
+): WriteRefusal {
   const { path, version } = write
   const acl = resolveAcl(write.acl, who)
-  if (acl === undefined) return { code: 'invalid-acl' }
+  if (acl === undefined) return 'invalid-acl'
   const node = guarded(draft, path, who, 'admin')
-  if ('code' in node) return node
-  if (version !== null && version !== node.aversion) return { code: 'bad-version' }
-  draft.change(path, { acl, aversion: node.aversion + 1 })
-  return { path }
+  if ('code' in node) return node.code
+  if (version !== null && version !== node.aversion) return 'bad-version'
+  draft.change({ type: 'set-acl', path, acl, aversion: node.aversion + 1 })
+  return undefined
 }
 
 /** The administrators of the parent decide, so the owner of a subtree cannot lift its own quota. */
@@ -110,16 +104,16 @@ function setQuota(
   draft: Draft,
   { path, limits }: Extract<Write, { type: 'set-quota' }>,
   who: Identity,
-): WriteResult {
+): WriteRefusal {
   const node = childOfGuarded(draft, path, who, 'admin')
-  if ('code' in node) return node
-  if (limits === null) draft.change(path, { quota: null })
+  if ('code' in node) return node.code
+  if (limits === null) draft.change({ type: 'set-quota', path, quota: null })
   else {
     const usage = node.quota ?? usageOf(draft, path)
-    if (usage === undefined) return { code: 'nested-quota' }
-    draft.change(path, { quota: { ...usage, ...limits } })
+    if (usage === undefined) return 'nested-quota'
+    draft.change({ type: 'set-quota', path, quota: { ...usage, ...limits } })
   }
-  return { path }
+  return undefined
 }
 
 function lifetimeOf(mode: Mode, session: SessionId): Lifetime {
@@ -130,26 +124,26 @@ function lifetimeOf(mode: Mode, session: SessionId): Lifetime {
 function remove(
   draft: Draft,
   write: Extract<Write, { type: 'delete' }>,
-  { zxid, who }: Occasion,
-): WriteResult {
+  { who }: Writer,
+): WriteRefusal {
   const { path } = write
-  if (path === root) return { code: 'bad-arguments' }
+  if (path === root) return 'bad-arguments'
   const node = versioned(childOfGuarded(draft, path, who, 'delete'), write.version)
-  if ('code' in node) return node
-  if (node.children > 0) return { code: 'not-empty' }
-  removeFrom(draft, path, zxid)
-  return { path }
+  if ('code' in node) return node.code
+  if (node.children > 0) return 'not-empty'
+  removeFrom(draft, path)
+  return undefined
 }
 
 /** Deletes a node without children. */
-export function removeFrom(draft: Draft, path: string, zxid: Zxid): void {
+export function removeFrom(draft: Draft, path: string): void {
   const parentPath = parentOf(path)
   const parent = draft.node(parentPath)
   charge(draft, parentPath, { nodes: -1, bytes: -textBytes(draft.node(path)?.data ?? '') })
-  draft.change(path, null)
-  if (parent !== undefined) {
-    draft.change(parentPath, { children: parent.children - 1, pzxid: zxid })
-  }
+  draft.change({ type: 'delete', path })
+  if (parent === undefined) return
+  const { created, children } = parent
+  draft.change({ type: 'children', path: parentPath, created, children: children - 1 })
 }
 
 type Found = Znode | { readonly code: TreeRefusal }

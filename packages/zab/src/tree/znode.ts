@@ -55,8 +55,8 @@ export interface Znode {
   readonly quota: Quota | null
 }
 
-/** What a transaction says of a new node. The other fields follow from it. */
-export type Birth = Pick<Znode, 'data' | 'lifetime' | 'czxid' | 'ctime' | 'acl'>
+/** What a new node has. The other fields follow from it. */
+type Birth = Pick<Znode, 'data' | 'lifetime' | 'czxid' | 'ctime' | 'acl'>
 
 /** Most nodes share this one record. */
 export const persistent: Lifetime = { type: 'persistent' }
@@ -65,7 +65,7 @@ export const persistent: Lifetime = { type: 'persistent' }
 export function newNode({ data, lifetime, czxid, ctime, acl }: Birth): Znode {
   return {
     data,
-    lifetime: lifetime.type === 'persistent' ? persistent : lifetime,
+    lifetime,
     czxid,
     mzxid: czxid,
     pzxid: czxid,

@@ -184,8 +184,8 @@ function answersAsOneCopy(spoil: (change: TreeChange) => TreeChange) {
   })
 }
 
-const without = (field: string, nodes: readonly NodeChange[]): readonly NodeChange[] =>
-  nodes.filter(({ node }) => node === null || 'czxid' in node || !(field in node))
+const without = (type: NodeChange['type'], nodes: readonly NodeChange[]): readonly NodeChange[] =>
+  nodes.map((one) => (one.type === type ? { type: 'check', path: one.path } : one))
 
 describe('the tree', () => {
   test('answers as one copy does, although the leader checks operations before their turn', () => {
@@ -199,20 +199,12 @@ describe('the tree', () => {
     [
       'the end of a session frees no quota',
       (change) =>
-        change.type === 'session' ? { ...change, nodes: without('quota', change.nodes) } : change,
+        change.type === 'session' ? { ...change, nodes: without('usage', change.nodes) } : change,
     ],
     [
       'a new ACL is forgotten',
       (change) =>
-        change.type === 'write'
-          ? {
-              ...change,
-              writes: change.writes.map(({ path: at, nodes }) => ({
-                path: at,
-                nodes: without('acl', nodes),
-              })),
-            }
-          : change,
+        change.type === 'write' ? { ...change, nodes: without('set-acl', change.nodes) } : change,
     ],
   ])('does not when %s', (_, spoil) => {
     expect(fc.check(answersAsOneCopy(spoil), planted).failed).toBe(true)

@@ -2,7 +2,7 @@ import { type Message, unreachable } from '@lockstep/process'
 import type { Glyph, LogRow } from '@lockstep/sim'
 import type { ZabView } from '../../core/view.ts'
 import { zxidText } from '../../core/zxid.ts'
-import type { NodeChange, TreeChange } from '../../tree/change.ts'
+import { isAsked, type NodeChange, type TreeChange } from '../../tree/change.ts'
 import { glyph as glyphOfZab } from '../stage.ts'
 
 const ofClients: readonly string[] = ['TreeConnect', 'TreeAsk', 'TreeListen', 'TreeReply']
@@ -27,7 +27,8 @@ export function logRows(view: unknown): readonly LogRow[] {
 function changeText(change: TreeChange): string {
   switch (change.type) {
     case 'write':
-      return change.writes.map(({ path, nodes }) => writeText(path, nodes)).join(', ')
+    case 'reap':
+      return change.nodes.filter(isAsked).map(nodeText).join(', ')
     case 'session':
       if (change.session === null) return `session ${change.id} ends`
       return change.session.connection === change.id
@@ -37,18 +38,13 @@ function changeText(change: TreeChange): string {
       return `read ${change.query.path}`
     case 'refused':
       return 'refused'
-    case 'reap':
-      return change.nodes
-        .flatMap(({ path, node }) => (node === null ? [`delete ${path}`] : []))
-        .join(', ')
     default:
       return unreachable(change)
   }
 }
 
-function writeText(path: string, nodes: readonly NodeChange[]): string {
-  const own = nodes.find((one) => one.path === path)
-  if (own === undefined) return `check ${path}`
-  if (own.node === null) return `delete ${path}`
-  return own.node.data === undefined ? `set ${path}` : `${path} = ${own.node.data}`
+function nodeText(change: NodeChange): string {
+  if ('data' in change) return `${change.path} = ${change.data}`
+  const { type, path } = change
+  return `${type === 'check' || type === 'delete' ? type : 'set'} ${path}`
 }
