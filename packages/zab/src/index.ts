@@ -1,4 +1,9 @@
-export { type Outcome, ZabClient, type ZabClientOptions } from './core/client.ts'
+export {
+  type Outcome,
+  type ZabCallOptions,
+  ZabClient,
+  type ZabClientOptions,
+} from './core/client.ts'
 export { type ZabConfig, zabDefaults, type ZabOptions } from './core/config.ts'
 export { broadcast, type ZabNode } from './core/node.ts'
 export type { NodeContext } from './core/node-context.ts'

@@ -1,4 +1,11 @@
-import type { Message, Milliseconds, NodeId, Port } from '@lockstep/process'
+import {
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Port,
+  type Signal,
+  unlessAborted,
+} from '@lockstep/process'
 import { Backoff, inTurn } from '@lockstep/process/replication'
 import { operationBytesMax } from './config.ts'
 import type { ClientResult, RefusalCode } from './messages.ts'
@@ -10,7 +17,11 @@ import { compareZxids, noZxid, type Zxid } from './zxid.ts'
 export type Outcome<Value> =
   | { readonly type: 'ok'; readonly value: Value; readonly zxid: Zxid }
   /** It certainly had no effect. */
-  | { readonly type: 'failed'; readonly code: RefusalCode | 'no-answer'; readonly text: string }
+  | {
+      readonly type: 'failed'
+      readonly code: RefusalCode | 'no-answer' | 'aborted'
+      readonly text: string
+    }
   /** The operation may have happened, or may still happen. */
   | { readonly type: 'unknown'; readonly text: string }
 
@@ -24,6 +35,19 @@ export interface ZabClientOptions {
   readonly attemptTimeoutMs?: Milliseconds
 }
 
+/** Options of one call. */
+export interface ZabCallOptions {
+  /** Ends the call at once: as `unknown` if a write is under way, and as `failed` otherwise. */
+  readonly signal?: Signal
+}
+
+/** One call of a client. */
+interface Call {
+  readonly signal: Signal | undefined
+  /** Whether a server may have its operation now. */
+  isUnderWay: boolean
+}
+
 const texts: Readonly<Record<RefusalCode | 'no-answer', string>> = {
   'not-serving': 'no server has a leader',
   'not-connected': 'the server has forgotten this client',
@@ -35,8 +59,11 @@ const texts: Readonly<Record<RefusalCode | 'no-answer', string>> = {
 
 type Question = Message & Readonly<Record<string, unknown>>
 type Result = ClientResult | { readonly type: 'refused'; readonly code: 'no-answer' }
+type Attempt = (left: Milliseconds) => Promise<Result>
 
 const unknown = { type: 'unknown', text: 'the server gave no answer in time' } as const
+
+const aborted = { type: 'failed', code: 'aborted', text: 'the call was aborted' } as const
 
 /** The mean pause after all servers refused. It doubles while they have too much to do. */
 const pauseMs = 20
@@ -62,35 +89,40 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   }
 
   /** Carries out an operation on all servers. */
-  write(op: Operation): Promise<Outcome<Answer>> {
-    return this.#inTurn(() => this.#until((left) => this.#write(op, left)))
+  write(op: Operation, { signal }: ZabCallOptions = {}): Promise<Outcome<Answer>> {
+    const call = { signal, isUnderWay: false }
+    return this.#inTurn(call, (left) => this.#write(op, left, call))
   }
 
   /**
    * Asks the server of this client. Its state may be older than that of others, but it is never older
    * than what this client has seen.
    */
-  read(query: Query): Promise<Outcome<Answer>> {
-    return this.#inTurn(() =>
-      this.#until(async (left) => {
-        if (!fits(query, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
-        const read = { type: 'Read', seen: this.#seen, query }
-        return (await this.#ask(read, left)) ?? { type: 'refused', code: 'no-answer' }
-      }),
-    )
+  read(query: Query, { signal }: ZabCallOptions = {}): Promise<Outcome<Answer>> {
+    return this.#inTurn({ signal, isUnderWay: false }, async (left) => {
+      if (!fits(query, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
+      const read = { type: 'Read', seen: this.#seen, query }
+      return (await this.#ask(read, left)) ?? { type: 'refused', code: 'no-answer' }
+    })
   }
 
-  #inTurn<Value>(work: () => Promise<Value>): Promise<Value> {
-    const result = this.#last.then(work)
-    this.#last = result
-    return result
+  /** An aborted call keeps its turn until its last attempt has ended, so no later one overtakes it. */
+  async #inTurn(call: Call, attempt: Attempt): Promise<Outcome<Answer>> {
+    const ending = this.#last.then(() => this.#until(attempt, call.signal))
+    this.#last = ending
+    const outcome = await unlessAborted(ending, call.signal)
+    if (outcome !== undefined) return outcome
+    return call.isUnderWay
+      ? { type: 'unknown', text: 'the call was aborted after the write had left' }
+      : aborted
   }
 
   /** Tries one server after the other, until one does not refuse. */
-  async #until(attempt: (left: Milliseconds) => Promise<Result>): Promise<Outcome<Answer>> {
+  async #until(attempt: Attempt, signal: Signal | undefined): Promise<Outcome<Answer>> {
     const deadline = this.#port.elapsed() + this.#options.timeoutMs
     const backoff = new Backoff(this.#port, pauseMs)
     for (let refusals = 1; ; refusals++) {
+      if (signal?.aborted === true) return aborted
       const result = await attempt(deadline - this.#port.elapsed())
       if (result.type === 'ok') {
         if (compareZxids(result.zxid, this.#seen) > 0) this.#seen = result.zxid
@@ -107,7 +139,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     }
   }
 
-  async #write(op: Operation, left: Milliseconds): Promise<Result> {
+  async #write(op: Operation, left: Milliseconds, call: Call): Promise<Result> {
     if (!fits(op, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
     if (this.#connection === undefined) {
       const connected = await this.#ask({ type: 'Connect' }, left)
@@ -115,7 +147,10 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
       if (connected.type !== 'connected') return connected
       this.#connection = connected.connection
     }
+    if (call.signal?.aborted === true) return { type: 'refused', code: 'no-answer' }
+    call.isUnderWay = true
     const answer = await this.#ask({ type: 'Write', connection: this.#connection, op }, left)
+    call.isUnderWay = answer?.type !== 'refused'
     if (answer !== undefined && answer.type !== 'unknown') return answer
     // The operation may be under way. Whatever comes next goes to another server.
     this.#connection = undefined

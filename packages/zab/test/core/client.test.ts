@@ -1,3 +1,4 @@
+import { Cancellation, type Port } from '@lockstep/process'
 import { defineLab, fixedOperations, nodeIds, run } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { broadcast, type Outcome, ZabClient } from '../../src/index.ts'
@@ -5,26 +6,33 @@ import { LabStore } from '../../src/lab/store.ts'
 
 const ids = nodeIds(3)
 
-/** What one client hears for each of its operations, one after the other. */
-async function heard(
-  operations: readonly unknown[],
+/** Lets one client work with simulated servers. */
+async function play(
+  work: (client: ZabClient, port: Port) => Promise<void>,
   nodes = ids,
-): Promise<readonly Outcome<unknown>[]> {
-  const outcomes: Outcome<unknown>[] = []
+): Promise<void> {
   const lab = defineLab({
     name: 'client',
     title: 'a client',
     ...fixedOperations({ go: { type: 'go' } }),
     servers: () =>
       nodes.map((id) => ({ id, build: broadcast(() => new LabStore(), { voters: ids }) })),
-    client: async ({ port }) => {
-      const client = new ZabClient(port, { nodes, timeoutMs: 3000 })
-      for (const operation of operations) outcomes.push(await client.write(operation))
-    },
+    client: ({ port }) => work(new ZabClient(port, { nodes, timeoutMs: 3000 }), port),
     judges: [],
   })
-  const work = { script: [[0, 0, { type: 'go' }] as const], timeoutMs: 3000 }
-  await run(lab, { ...lab.scenario, work, faults: [], healMs: 5000 })
+  const script = [[0, 0, { type: 'go' }] as const]
+  await run(lab, { ...lab.scenario, work: { script, timeoutMs: 3000 }, faults: [], healMs: 5000 })
+}
+
+/** What one client hears for each of its operations, one after the other. */
+async function heard(
+  operations: readonly unknown[],
+  nodes = ids,
+): Promise<readonly Outcome<unknown>[]> {
+  const outcomes: Outcome<unknown>[] = []
+  await play(async (client) => {
+    for (const operation of operations) outcomes.push(await client.write(operation))
+  }, nodes)
   return outcomes
 }
 
@@ -42,4 +50,22 @@ test('an operation that the machine does not know is refused, and stops no serve
 test('a client without a majority of servers hears why', async () => {
   const outcomes = await heard([{ type: 'get', key: 'x' }], ids.slice(0, 1))
   expect(outcomes).toMatchObject([{ type: 'failed', code: 'not-serving' }])
+})
+
+test('an aborted write is unknown if it has left, and has no effect otherwise', async () => {
+  const outcomes: Outcome<unknown>[] = []
+  await play(async (client, port) => {
+    const put = (value: string) => ({ type: 'put', key: 'x', value })
+    await client.write(put('first'))
+    const signal = new Cancellation()
+    const calls = [client.write(put('left'), { signal }), client.write(put('waited'), { signal })]
+    await port.sleep(1)
+    signal.cancel()
+    outcomes.push(...(await Promise.all(calls)), await client.write({ type: 'get', key: 'x' }))
+  })
+  expect(outcomes).toMatchObject([
+    { type: 'unknown' },
+    { type: 'failed', code: 'aborted' },
+    { type: 'ok', value: { value: 'left' } },
+  ])
 })
