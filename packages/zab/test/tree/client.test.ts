@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { orThrow, TreeClient, type TreeEvent } from '../../src/index.ts'
-import { ids, play } from './ensemble.ts'
+import { ids, play, type Script } from './ensemble.ts'
 
 test('a client writes and reads nodes', async () => {
   await play([
@@ -33,6 +33,35 @@ test('writes that do not wait for each other happen in their order, and a read s
     { net: { loss: 0.1, duplicate: 0.1, delaySpreadMs: 30 } },
   )
 })
+
+test.each([1, 2, 3, 4, 5, 6])(
+  'such writes keep their order while servers crash, seed %i',
+  async (seed) => {
+    const faults = ids.map(
+      (node, at) => ({ at: 1500 + 1200 * at, do: 'crash', node, for: 500 }) as const,
+    )
+    const ends = new Set<string>()
+    const script: Script = async (client, port) => {
+      const writes = []
+      for (let number = 0; number < 250; number++) {
+        writes.push(client.create('/', String(number), { sequential: true }))
+        await port.sleep(20)
+      }
+      const outcomes = await Promise.all(writes)
+      const names = orThrow(await client.children('/'))
+      const nodes = await Promise.all(names.map((name) => client.get(`/${name}`)))
+      const found = nodes.map((node) => Number(orThrow(node).data))
+      expect(found).toEqual([...new Set(found)].toSorted((a, b) => a - b))
+      const untrue = outcomes.filter(
+        ({ type }, number) => type !== 'unknown' && found.includes(number) !== (type === 'ok'),
+      )
+      expect(untrue).toEqual([])
+      for (const { type } of outcomes) ends.add(type)
+    }
+    await play([script], { seed, faults, net: { loss: 0.05, duplicate: 0.05, delaySpreadMs: 30 } })
+    expect([...ends]).toEqual(expect.arrayContaining(['ok', 'unknown']))
+  },
+)
 
 test('all writes of one operation happen, or none', async () => {
   await play([
