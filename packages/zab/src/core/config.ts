@@ -31,6 +31,11 @@ export interface ZabConfig {
   readonly batchTxns: number
   /** About the most bytes of the transactions in one packet. A larger operation travels alone. */
   readonly batchBytesMax: number
+  /**
+   * Whether a follower may commit the last transaction by itself, once only its own disk is missing in a
+   * majority. Its client then waits for two messages less. ZooKeeper does not do this.
+   */
+  readonly commitsEarly: boolean
   /** The most requests that a server has open, and the most transactions that a leader has not committed. */
   readonly pendingMax: number
   /** About the most bytes of the transactions that a leader has not committed. It then refuses others. */
@@ -91,6 +96,7 @@ export const zabDefaults: ZabConfig = {
   inFlightBytesMax: 4 * 1024 * 1024,
   batchTxns: 64,
   batchBytesMax: 256 * 1024,
+  commitsEarly: true,
   pendingMax: 4096,
   pendingBytesMax: 32 * 1024 * 1024,
   applyTxns: 1000,
@@ -105,7 +111,11 @@ export const zabDefaults: ZabConfig = {
   counterMax: halfMax,
 }
 
-const least: Readonly<Partial<Record<keyof ZabConfig, number>>> = {
+type Amount = Exclude<keyof ZabConfig, 'commitsEarly'>
+
+const amounts = Object.keys(zabDefaults).filter((name) => name !== 'commitsEarly') as Amount[]
+
+const least: Readonly<Partial<Record<Amount, number>>> = {
   logSizeFactor: 0,
   keepTxns: 0,
   snapshotSizeFactor: 0,
@@ -124,7 +134,7 @@ export function completeConfig(options: ZabOptions): ZabConfig & ZabOptions {
   if (new Set(members).size !== members.length) {
     throw new RangeError('voters and observers must name each server once')
   }
-  for (const name of Object.keys(zabDefaults) as (keyof ZabConfig)[]) {
+  for (const name of amounts) {
     const min = least[name] ?? 1
     if (!(config[name] >= min)) {
       throw new RangeError(`${name} (${config[name]}) must be at least ${min}`)

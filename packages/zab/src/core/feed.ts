@@ -35,6 +35,8 @@ export class Feed {
   #isInvited = false
   /** The last commit that the follower heard of; `undefined` until it is up to date. */
   #told: number | undefined
+  /** The follower commits up to this index by itself, once its disk has that. */
+  #entrusted = 0
 
   constructor(
     channel: Channel,
@@ -71,9 +73,9 @@ export class Feed {
 
   /**
    * Sends what the follower does not have yet. Returns false if the history has lost what comes next:
-   * the follower was too slow, and must begin anew.
+   * the follower was too slow, and must begin anew. `acked` is `undefined` until the follower is in the epoch.
    */
-  pump(history: History, { epoch, committed }: Progress, isInEpoch: boolean): boolean {
+  pump(history: History, { epoch, committed }: Progress, acked: number | undefined): boolean {
     const channel = this.#channel
     while (channel.hasRoom && this.#parts !== undefined) this.#sendPart(this.#parts)
     const end = this.#isVoter ? history.last.index : (committed ?? this.#target)
@@ -83,8 +85,19 @@ export class Feed {
       this.#sendTxns(history, this.#isInvited ? end : this.#target)
       this.#invite(epoch)
     }
-    if (isInEpoch && committed !== undefined) this.#tell(history, Math.min(committed, this.#sent))
+    if (acked === undefined || committed === undefined) return true
+    const news = Math.min(committed, this.#sent)
+    if (this.#told !== undefined && news <= Math.min(this.#entrusted, acked)) this.#told = news
+    this.#tell(history, news)
     return true
+  }
+
+  /** Lets the follower commit up to a place by itself. Only its own disk must be missing in a majority. */
+  entrust({ index, zxid }: Place): void {
+    const isNew = this.#told !== undefined && this.#entrusted < index && index <= this.#sent
+    if (!isNew || !this.#channel.hasRoom) return
+    this.#channel.send({ type: 'CommitOnceSynced', zxid })
+    this.#entrusted = index
   }
 
   #sendPart(all: readonly unknown[]): void {

@@ -40,6 +40,8 @@ export class Following {
   #isInEpoch = false
   /** The index up to which the leader knows that this disk has everything. */
   #acked = 0
+  /** The index up to which only this disk is missing in a majority. */
+  #entrusted = 0
   #needsSnapshot: boolean
 
   constructor(
@@ -101,6 +103,8 @@ export class Following {
         return this.#onUpToDate(packet.zxid)
       case 'Commit':
         return this.#commit(packet.zxid)
+      case 'CommitOnceSynced':
+        return this.#onCommitOnceSynced(packet.zxid)
       case 'Declined':
       case 'Unchanged':
         this.settled.add(packet)
@@ -142,6 +146,8 @@ export class Following {
   /** Sends what waited for the disk, and then the operations of clients. */
   flush(): void {
     this.#acknowledge()
+    // What the leader would count, this server counts too.
+    this.#committed = Math.max(this.#committed, Math.min(this.#entrusted, this.#acked))
     while (this.#unsent.length > 0 && this.channel.hasRoom) {
       const count = countWithin(this.#unsent, this.#config.batchBytesMax, (one) => one.bytes)
       const batch = this.#unsent.splice(0, count)
@@ -245,6 +251,13 @@ export class Following {
     const place = this.#storage.history.placeOf(zxid)
     if (place === undefined) return this.#mismatch(zxid)
     this.#committed = Math.max(this.#committed, place.index)
+    return undefined
+  }
+
+  #onCommitOnceSynced(zxid: Zxid): Ending {
+    const place = this.#storage.history.placeOf(zxid)
+    if (place === undefined) return this.#mismatch(zxid)
+    this.#entrusted = place.index
     return undefined
   }
 

@@ -179,6 +179,7 @@ export class Leading {
       case 'NewLeader':
       case 'UpToDate':
       case 'Commit':
+      case 'CommitOnceSynced':
       case 'Declined':
       case 'Unchanged':
         // These are for followers, so the sender is confused.
@@ -307,9 +308,10 @@ export class Leading {
     const committed = this.#phase === 'broadcast' ? this.#committed : undefined
     const progress = { epoch: this.#epoch, committed }
     for (const { id, feed, acked } of this.#followers.values()) {
-      const isFed = feed?.pump(this.#storage.history, progress, acked !== undefined)
+      const isFed = feed?.pump(this.#storage.history, progress, acked)
       if (isFed === false) this.close(id)
     }
+    if (this.#config.commitsEarly && committed !== undefined) this.#entrust()
   }
 
   // Discovery
@@ -455,13 +457,7 @@ export class Leading {
 
   /** Commits what a majority has on disk. The first time, this establishes the leader. */
   #count(): void {
-    const { durable, syncedTo, history } = this.#storage
-    const isIn = this.#rules.mayAnswer(this.#epochAt, syncedTo)
-    const own = isIn ? this.#rules.acknowledged(durable, history.last.index) : -1
-    const acked = this.#config.voters.map((id) =>
-      id === this.#context.id ? own : (this.#followers.get(id)?.acked ?? -1),
-    )
-    const reached = majorityIndex(acked)
+    const reached = majorityIndex(this.#config.voters.map(this.#ackedBy))
     if (reached < 0) return
     if (this.#phase === 'synchronization') {
       this.#phase = 'broadcast'
@@ -469,6 +465,25 @@ export class Leading {
     }
     this.#committed = Math.max(this.#committed, reached)
     this.#beginning ??= this.#committed
+  }
+
+  /** Lets the server of the last transaction commit it, if only its own disk is missing. */
+  #entrust(): void {
+    const { history } = this.#storage
+    const { last } = history
+    if (last.index <= this.#committed) return
+    const follower = this.#followers.get(history.after(last.index - 1)[0]?.origin?.server ?? '')
+    if (follower?.isVoter !== true) return
+    const others = this.#config.voters.filter((id) => id !== follower.id).map(this.#ackedBy)
+    if (this.#rules.committedWithOneMore(others) >= last.index) follower.feed?.entrust(last)
+  }
+
+  /** The index up to which a voter has everything on disk; -1 if it does not belong to the epoch. */
+  readonly #ackedBy = (id: NodeId): number => {
+    if (id !== this.#context.id) return this.#followers.get(id)?.acked ?? -1
+    const { durable, syncedTo, history } = this.#storage
+    const isIn = this.#rules.mayAnswer(this.#epochAt, syncedTo)
+    return isIn ? this.#rules.acknowledged(durable, history.last.index) : -1
   }
 
   #countVoters(isCounted: (follower: Follower) => boolean): number {

@@ -120,6 +120,15 @@ interface Commit {
   readonly zxid: Zxid
 }
 
+/**
+ * Beyond the paper: everything up to `zxid` is committed once the follower's own disk has it, because
+ * enough others have it. So the follower can answer its client without another round trip.
+ */
+interface CommitOnceSynced {
+  readonly type: 'CommitOnceSynced'
+  readonly zxid: Zxid
+}
+
 /** The operation of a client, with the number that its server gave it. */
 export interface Forwarded {
   readonly request: number
@@ -164,6 +173,7 @@ export type Packet =
   | UpToDate
   | Ack
   | Commit
+  | CommitOnceSynced
   | Request
   | Declined
   | Unchanged

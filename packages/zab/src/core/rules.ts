@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import { majorityIndex } from '@lockstep/process/replication'
 import type { Memory } from './founding.ts'
 import type { AckEpoch, Vote } from './messages.ts'
 import type { History, Place } from './history.ts'
@@ -105,6 +106,14 @@ export interface Rules {
   acknowledged(durable: number, last: number): number
 
   /**
+   * Beyond the paper: up to which index a majority has everything, if one more voter has it. `others` says
+   * how far each other voter has acknowledged in this epoch, or is -1.
+   *
+   * A transaction is committed when a majority has it on disk (step l.3.2), whoever notices this first.
+   */
+  committedWithOneMore(others: readonly number[]): number
+
+  /**
    * How a follower gets the history of the leader (`LearnerHandler.syncFollower`).
    *
    * | the follower's last transaction | it gets |
@@ -147,6 +156,7 @@ export const zab: Rules = {
   isLater: (theirs, own) => (theirs.epoch - own.epoch || compareZxids(theirs.zxid, own.zxid)) > 0,
   mayAnswer: (position, syncedTo) => position <= syncedTo,
   acknowledged: (durable) => durable,
+  committedWithOneMore: (others) => majorityIndex([...others, Number.POSITIVE_INFINITY]),
   synchronize(history, { last: theirs, needsSnapshot }) {
     if (needsSnapshot) return { way: 'snap' }
     const { last } = history

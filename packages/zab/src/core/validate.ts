@@ -74,6 +74,7 @@ const fromServer = oneOfTypes({
   UpToDate: { link, zxid },
   Ack: { link, zxid },
   Commit: { link, zxid },
+  CommitOnceSynced: { link, zxid },
   Request: { link, requests: listOf(record({ request: count, op: given })) },
   Declined: { link, request: count, code },
   Unchanged: { link, request: count, after: zxid },

@@ -69,6 +69,17 @@ export const flaws: readonly ZabFlaw[] = [
     },
   },
   {
+    name: 'commit-alone',
+    text: 'A follower commits a transaction once its own disk has it, although no majority has it (ZAB paper, step l.3.2).',
+    where: {
+      nodes: 5,
+      config: { commitsEarly: true },
+      disk: { syncMinMs: 1, syncSpreadMs: 80, loseAll: 1 },
+      faults: { everyMs: 200, kinds: { partition: 2, isolate: 1 }, settings: false },
+    },
+    rules: { committedWithOneMore: () => Number.POSITIVE_INFINITY },
+  },
+  {
     name: 'enter-during-snapshot',
     text: 'A follower goes on after the first part of a snapshot, and does not wait for the rest (ZOOKEEPER-3104).',
     where: { config: { snapshotTxns: 1, keepTxns: 0 } },

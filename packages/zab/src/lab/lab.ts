@@ -61,6 +61,8 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
     voteMs: 100,
     voteMaxMs: 800,
     logSizeFactor: 1,
+    // Lessons show the broadcast as the paper has it.
+    commitsEarly: false,
     attemptTimeoutMs: 300,
     observers: 0,
   },

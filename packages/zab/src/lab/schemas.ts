@@ -20,6 +20,7 @@ export const configEntries: Readonly<Record<keyof ZabLabConfig, v.GenericSchema>
   inFlightBytesMax: limit,
   batchTxns: limit,
   batchBytesMax: limit,
+  commitsEarly: v.boolean(),
   pendingMax: limit,
   pendingBytesMax: limit,
   applyTxns: limit,

@@ -16,6 +16,7 @@ export function settings(draw: Draw): GeneratedSettings<ZabLabConfig> {
   return {
     config: {
       batchTxns: draw('batch') < 0.6 ? 1 : 64,
+      commitsEarly: draw('commits early') < 0.5,
       inFlightMax: draw('in flight') < 0.4 ? 4 : 64,
       ...(draw('snapshots') < 0.6
         ? {

@@ -42,6 +42,7 @@ const glyphs: Readonly<Partial<Record<ZabMessage['type'], Glyph['shape']>>> = {
   Inform: 'square',
   Ack: 'square',
   Commit: 'square',
+  CommitOnceSynced: 'square',
   Request: 'square',
   Declined: 'square',
   Unchanged: 'square',
@@ -63,7 +64,7 @@ export function glyph(message: Message): Glyph {
 function epochOf(m: ZabMessage): number | undefined {
   if (m.type === 'Notification') return m.vote?.epoch
   if (m.type === 'LeaderInfo' || m.type === 'NewLeader') return m.epoch
-  if (m.type === 'Ack' || m.type === 'Commit') return m.zxid.epoch
+  if (m.type === 'Ack' || m.type === 'Commit' || m.type === 'CommitOnceSynced') return m.zxid.epoch
   return m.type === 'Proposal' || m.type === 'Inform' ? m.txns[0]?.zxid.epoch : undefined
 }
 

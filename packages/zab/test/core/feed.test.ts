@@ -18,7 +18,7 @@ function feeding(isVoter: boolean, limits: { batchBytesMax?: number; inFlightMax
   const history = historyOf(epochOf(1, 3))
   const pump = (committed: number | undefined, isInEpoch: boolean): readonly string[] => {
     const from = sent.length
-    feed.pump(history, { epoch: 2, committed }, isInEpoch)
+    feed.pump(history, { epoch: 2, committed }, isInEpoch ? 3 : undefined)
     return sent
       .slice(from)
       .map((one) => ('txns' in one ? `${one.type} ${one.txns.length}` : one.type))

@@ -120,6 +120,27 @@ describe('a leader', () => {
     expect(history.base.index).toBe(20)
   })
 
+  it.each([
+    { commitsEarly: true, n2: ['Proposal', 'CommitOnceSynced'] },
+    { commitsEarly: false, n2: ['Proposal', 'Commit'] },
+  ])(
+    'with commitsEarly $commitsEarly sends $n2 to the server of a client',
+    ({ commitsEarly, n2 }) => {
+      const n1 = new Driven({ commitsEarly })
+      n1.elect()
+      n1.follow()
+      n1.say('n2', { type: 'Request', requests: [{ request: 7, op: 'x' }] })
+      expect(n1.node.view()).toMatchObject({ durable: 1, committed: 0 })
+      n1.say('n2', { type: 'Ack', zxid: { epoch: 1, counter: 1 } })
+      const lastTo = (peer: string) =>
+        n1
+          .heard(peer)
+          .map(({ type }) => type)
+          .slice(-2)
+      expect([lastTo('n2'), lastTo('n3')]).toEqual([n2, ['Proposal', 'Commit']])
+    },
+  )
+
   it('refuses operations at once while too many bytes wait for a majority', () => {
     const n1 = new Driven({ pendingBytesMax: 1000 })
     n1.elect()

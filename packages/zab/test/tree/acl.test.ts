@@ -60,6 +60,7 @@ test('a stranger neither reads a guarded node nor hears of it, until the super u
         const heard: string[] = []
         orThrow(await stranger.watch('/', ({ path }) => heard.push(path), { recursive: true }))
         orThrow(await ann.create('/own', 'text', { acl: mine }))
+        orThrow(await stranger.sync())
         for (const read of ['get', 'getLatest', 'children', 'getAcl', 'getQuota'] as const) {
           expect(await stranger[read]('/own')).toMatchObject({ code: 'no-auth' })
           orThrow<unknown>(await ann[read]('/own'))

@@ -131,6 +131,10 @@ const rules: Phrases = [
     '跟随者比领导者的要求多删除了一个事务（ZOOKEEPER-1156）。',
   ],
   [
+    'A follower commits a transaction once its own disk has it, although no majority has it (ZAB paper, step l.3.2).',
+    '事务刚写入跟随者自己的磁盘，跟随者就提交了它，而多数派还没有这个事务（ZAB 论文，步骤 l.3.2）。',
+  ],
+  [
     'A follower goes on after the first part of a snapshot, and does not wait for the rest (ZOOKEEPER-3104).',
     '跟随者收到快照的第一部分就继续，不等其余部分（ZOOKEEPER-3104）。',
   ],
