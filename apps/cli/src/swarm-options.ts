@@ -1,10 +1,19 @@
 /** What `swarm` and `campaign` both take. */
 import { availableParallelism } from 'node:os'
 import { loadLab } from '@lockstep/playground/load-lab'
-import { type FaultKind, faultKinds, type Lab, type Scenario, swarmScenario } from '@lockstep/sim'
+import {
+  type FaultKind,
+  faultKinds,
+  type Lab,
+  parseScenario,
+  type Scenario,
+  ScenarioError,
+  swarmScenario,
+} from '@lockstep/sim'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { checkFlaws } from './target.ts'
 import { repeated, seed, wholeNumber } from './terminal/arguments.ts'
+import { setOption } from './terminal/live-options.ts'
 import { UsageError } from './terminal/usage.ts'
 
 export interface SwarmChoices {
@@ -12,6 +21,8 @@ export interface SwarmChoices {
   readonly seed: number
   readonly flaw?: readonly string[]
   readonly fault?: readonly FaultKind[]
+  readonly nodes?: number
+  readonly set?: Readonly<Record<string, unknown>>
   readonly workers: number
   readonly json?: boolean
 }
@@ -24,6 +35,12 @@ export function withSwarmChoices(command: Command, runs: number): Command {
     .option('--seed <number>', 'the first seed', seed, 0)
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
     .option('--fault <kind>', 'add a kind of fault; may be given more than once', faultKind)
+    .option(
+      '--nodes <number>',
+      'how many nodes; by default as many as the lab has',
+      wholeNumber(1, 25),
+    )
+    .addOption(setOption())
     .addOption(workersOption())
     .option('--json', 'print one JSON document')
 }
@@ -54,6 +71,15 @@ export async function chosenSwarm(
   if (options.seed + runs > 2 ** 32) {
     throw new UsageError('Seeds end at 4294967295. Choose a smaller --seed or fewer --runs.')
   }
-  const scenario = swarmScenario(lab, flaws, options.fault)
-  return { lab, scenario }
+  const usual = swarmScenario(lab, flaws, options.fault)
+  const { nodes, set } = options
+  if (nodes === undefined && set === undefined) return { lab, scenario: usual }
+  const config = { ...usual.config, ...set }
+  const chosen = { ...usual, ...(nodes !== undefined && { nodes }), config }
+  try {
+    return { lab, scenario: parseScenario(chosen, [lab]) }
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error
+    throw new UsageError(`The lab cannot run with these options: ${error.message}`)
+  }
 }

@@ -16,7 +16,7 @@ export function withLiveChoices(command: Command): Command {
   return command
     .addOption(secretFileOption())
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
-    .option('--set <name=value>', 'a setting of the lab; may be given more than once', setting)
+    .addOption(setOption())
     .addOption(
       new Option('--log-level <level>', 'the least level of a line in the log of a node')
         .choices(logLevels)
@@ -30,6 +30,12 @@ export function secretFileOption(): Option {
     '--secret-file <file>',
     'holds a secret that everybody who connects must know (openssl rand -hex 32); chmod 600',
   )
+}
+
+/** The option that changes a setting of the lab. */
+export function setOption(): Option {
+  const text = 'a setting of the lab; may be given more than once'
+  return new Option('--set <name=value>', text).argParser(setting)
 }
 
 /** Collects settings. The last value of a name counts. */

@@ -51,6 +51,22 @@ describe('swarm', () => {
     })
   })
 
+  test('the number of nodes and the settings reach the runs', async () => {
+    await inDirectory(async (directory) => {
+      const out = join(directory, 'found.json')
+      const chosen = ['--nodes', '2', '--set', 'observers=1', '--flaw', 'counter-runs-over']
+      await lockstep(['swarm', 'zab', ...chosen, '--out', out])
+      const { nodes, config } = JSON.parse(await readFile(out, 'utf8'))
+      expect([nodes <= 2, config]).toMatchObject([true, { observers: 1, counterMax: 8 }])
+    })
+  })
+
+  test('a setting that the lab does not have is refused', async () => {
+    const { code, stderr } = await lockstep(['swarm', 'zab', '--set', 'colour=red'])
+    expect(stderr).toContain('colour')
+    expect(code).toBe(2)
+  })
+
   test('a kind of fault that there is not is refused with those that there are', async () => {
     const { code, stderr } = await lockstep(['swarm', 'raft', '--fault', 'flood'])
     expect(stderr).toMatch(/Choose one of: crash, stop, .*lose-disk/)
