@@ -159,6 +159,22 @@ describe('Redlock', () => {
     expect([old.is, rival.is]).toEqual(['granted', 'taken'])
   })
 
+  test('a vote that a later question has overtaken is not given back', async () => {
+    reach(0, 1, 2)
+    const first = await bench.done(bench.client().acquire('r'))
+    reach(0, 1, 2, 3, 4)
+    const delays = [500]
+    ;(masters[4] as ShakyMaster).delayMs = () => delays.pop() ?? 0
+    const claim = { resource: 'r', holder: 'second/1', ttlMs: 10_000, holdersMax: 1 }
+    expect(await bench.done(bench.store.ask(claim, false))).toMatchObject({ is: 'taken' })
+    await bench.done(first.release())
+    reach(2, 3, 4)
+    expect(await bench.done(bench.store.ask(claim, false))).toMatchObject({ is: 'granted' })
+    await time.run(1_000)
+    reach(0, 1, 4)
+    expect(await bench.done(bench.client().tryAcquire('r'))).toBeUndefined()
+  })
+
   test('refuses what it cannot promise', async () => {
     const locks = bench.client()
     for (const options of [{ holdersMax: 2 }, { ttlMs: ttlMsMax + 1 }]) {

@@ -7,6 +7,8 @@ import { ScriptRunner, type ScriptRunnerOptions } from '../script-runner.ts'
 export type Vote =
   | { readonly is: 'granted'; readonly token: number }
   | { readonly is: 'taken'; readonly againMs: Milliseconds; readonly place: number }
+  /** The holder has asked again meanwhile. */
+  | { readonly is: 'outdated' }
 
 /** How somebody asks a master: once, as one who waits, or as the holder whom other masters know. */
 export type Asking = 'once' | 'waiting' | 'holding'
@@ -20,7 +22,7 @@ const openMax = 1_000
 export class Master {
   readonly #scripts: ScriptRunner
   readonly #ttlMsMax: Milliseconds
-  /** The votes on their way, by holder. */
+  /** The last vote of each holder, while it is on its way. */
   readonly #voting = new Map<string, Promise<Vote>>()
   #open = 0
   /** Whether this master did not answer in time. Others wait for it no more until it answers. */
@@ -34,15 +36,18 @@ export class Master {
   /** Asks for the lock, with a token that is not lower than `tokenMin`, and near the `proposal`. */
   ask(claim: LockClaim, asking: Asking, tokenMin = 0, proposal = 0): Promise<Vote> {
     const values = [codeOf[asking], this.#ttlMsMax, tokenMin, proposal]
-    const voting = this.#run('ask', claim, values).then(
+    /** Forgets the question. Returns whether it was the holder's last one. */
+    const settled = (): boolean =>
+      this.#voting.get(claim.holder) === voting && this.#voting.delete(claim.holder)
+    const voting: Promise<Vote> = this.#run('ask', claim, values).then(
       ([said, number, place]): Vote => {
-        this.#voting.delete(claim.holder)
+        if (!settled()) return { is: 'outdated' }
         return said === 'granted'
           ? { is: 'granted', token: Number(number) }
           : { is: 'taken', againMs: Math.max(1, Number(number)), place: Number(place) }
       },
       (error: unknown) => {
-        this.#voting.delete(claim.holder)
+        settled()
         throw error
       },
     )

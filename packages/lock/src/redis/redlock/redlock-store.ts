@@ -155,6 +155,8 @@ export class RedlockStore implements LockStore {
     const stepBack = async (master: Master): Promise<boolean> => {
       // A vote can also come too late to count.
       const vote = await answeringOf.get(master)
+      // The later question may have come first, and its vote may count for a lock by now.
+      if (vote?.is === 'outdated') return false
       return master.stepBack(claim, vote?.is === 'granted' ? vote.token : 0, place)
     }
     if (taken.length === votes.length && places.size === 1) {
