@@ -64,6 +64,8 @@ function pick<Item>(from: readonly Item[], drawn: number): Item {
   return from[Math.floor(drawn * from.length)] as Item
 }
 
+const transferMax = 20
+
 /** Mostly moves money between two banks. Now and then money moves within one, or comes from outside. */
 export function generateWork(
   work: GeneratedWork,
@@ -72,11 +74,13 @@ export function generateWork(
 ): ScriptedWork<TxOp> {
   return spread(work, draw, () => {
     const money = {
-      amount: 1 + Math.floor(draw('amount') * 20),
+      amount: 1 + Math.floor(draw('amount') * transferMax),
       account: 1 + Math.floor(draw('account') * accounts),
       to: pick(banks, draw('to')),
     }
-    if (draw('kind') < 0.05) return { type: 'deposit', ...money }
+    // Deposits that add up to a transfer would look as if it was undone already.
+    if (draw('kind') < 0.05)
+      return { type: 'deposit', ...money, amount: money.amount + transferMax }
     const from = pick(banks, draw('from'))
     return { type: 'transfer', ...money, from, node: pick(nodes, draw('node')) }
   })
