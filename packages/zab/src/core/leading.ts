@@ -1,3 +1,4 @@
+// Over 450 lines: the three phases of a leader work on the same followers.
 import { assert, type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
 import { drawFounding, type Leaps, majority, majorityIndex } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'

@@ -11,7 +11,7 @@ import { numbered, parentOf, problemOfPath, root } from './path.ts'
 import { charge, usageOf } from './quota.ts'
 import type { Lifetime, SessionId, Znode } from './znode.ts'
 
-/** Who writes. */
+/** The author of a write. */
 export interface Writer {
   readonly session: SessionId
   readonly who: Identity
