@@ -71,7 +71,7 @@ export function nodeRedisClusterConnection(
 
 /** The functions of a connection of `ioredis` that only subscribes. */
 export interface IoRedisSubscriber {
-  on(event: 'error', heard: () => void): unknown
+  on(event: 'error' | 'ready', heard: () => void): unknown
   on(event: 'message', heard: (channel: string, message: string) => void): unknown
   subscribe(channel: string): Promise<unknown>
   disconnect(): void
@@ -85,9 +85,13 @@ export interface IoRedisSubscriberOptions {
   readonly maxRetriesPerRequest: null
 }
 
-/** The first subscription waits for the connection, and every lost connection is made again. */
+/**
+ * The first subscription waits for the connection, and every lost connection is made again.
+ *
+ * `ioredis` must not subscribe again by itself. It drops that promise, so a failure would end the program.
+ */
 const subscriberOptions: IoRedisSubscriberOptions = {
-  autoResubscribe: true,
+  autoResubscribe: false,
   enableOfflineQueue: true,
   lazyConnect: false,
   maxRetriesPerRequest: null,
@@ -126,6 +130,7 @@ function ioRedisSubscription(
       own.on('error', () => undefined)
       own.on('message', (_, message) => heard(message))
       await own.subscribe(channel)
+      own.on('ready', () => void own.subscribe(channel).catch(() => undefined))
     },
     async unsubscribe(channel) {
       subscribers.get(channel)?.disconnect()
