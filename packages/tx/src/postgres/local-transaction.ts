@@ -2,6 +2,7 @@ import type { Turns } from '../turns.ts'
 import { TxError } from '../tx-error.ts'
 import { lazyBegin } from './lazy-begin.ts'
 import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
+import { type FindStatement, statementFinder, type StatementKind } from './statement-kind.ts'
 
 /** Says how a local transaction begins. */
 export interface LocalOptions {
@@ -23,14 +24,17 @@ export interface LocalOptions {
 /** The next statement of a broken connection fails, and that is where the coordinator hears of it. */
 const heard = (): void => undefined
 
-/** A statement that ends a transaction, or a text of several statements whose last one commits. */
-const ending =
-  /^\s*(?:commit|end|abort|prepare\s+transaction|rollback(?!(?:\s+\w+)?\s+to\b))\b|;\s*commit[\s;]*$/i
+/** The statements that end a transaction. */
+export const ending: StatementKind = {
+  word: /\b(?:commit|end|abort|prepare|rollback)\b/i,
+  unless: /^(?:rollback(?:\s+\w+)?\s+to\b|prepare\s+(?!\s|transaction\b))/i,
+}
 
 /** One transaction of a PostgreSQL database, on a connection of its own. It begins with its first statement. */
 export class LocalTransaction<Connection extends PostgresConnection = PostgresConnection> {
   /** Runs statements in the transaction, and checks nothing. */
   readonly connection: Pick<Connection, 'query'>
+  readonly findStatement: FindStatement
   readonly #pooled: Connection
   readonly #leavePlace: (() => void) | undefined
   readonly #id: string
@@ -43,9 +47,10 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     pool: PostgresPool<Connection>,
     options: LocalOptions,
   ): Promise<LocalTransaction<Connection>> {
+    const findStatement = await statementFinder()
     const leavePlace = await options.places?.take()
     try {
-      return new LocalTransaction(await pool.connect(), leavePlace, options)
+      return new LocalTransaction(await pool.connect(), leavePlace, findStatement, options)
     } catch (error) {
       leavePlace?.()
       throw error
@@ -55,6 +60,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   private constructor(
     pooled: Connection,
     leavePlace: (() => void) | undefined,
+    findStatement: FindStatement,
     options: LocalOptions,
   ) {
     const { id, timeoutMs, isolation, settings = [] } = options
@@ -66,6 +72,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
       ...settings,
     ]
     this.connection = { query: lazyBegin(pooled, opening) }
+    this.findStatement = findStatement
     this.#pooled = pooled
     this.#leavePlace = leavePlace
     this.#id = id
@@ -80,19 +87,24 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     return this.#isEnded
   }
 
+  /** Runs a statement of the program, in any form of `pg`, unless there is a refusal. */
+  run(...statement: Parameters<PostgresConnection['query']>): unknown {
+    const sql = statement[0] as string | { readonly text?: string }
+    const refusal = this.refusalOf(typeof sql === 'string' ? sql : (sql.text ?? ''))
+    return refusal === undefined ? this.connection.query(...statement) : Promise.reject(refusal)
+  }
+
   /**
-   * Runs a statement of the program, in any form of `pg`.
+   * Says why the program may not send a text.
    *
    * The program must not end the transaction. If it tries, the transaction can only roll back.
    */
-  run(...statement: Parameters<PostgresConnection['query']>): unknown {
-    if (!this.#isOpen) return Promise.reject(this.over())
-    const sql = statement[0] as string | { readonly text?: string }
-    if (!ending.test(typeof sql === 'string' ? sql : (sql.text ?? '')))
-      return this.connection.query(...statement)
+  refusalOf(sql: string): TxError | undefined {
+    if (!this.#isOpen) return this.over()
+    if (this.findStatement(sql, ending) === undefined) return undefined
     this.#isOpen = false
     const text = `the work must not end ${this.#id} by a statement. Return to commit, or throw to roll back`
-    return Promise.reject(new TxError('invalid-option', text))
+    return new TxError('invalid-option', text)
   }
 
   /**

@@ -289,7 +289,17 @@ describe('a rollback by images', () => {
       ],
       [
         'an own end of the local transaction',
-        'update account set balance = 0; commit',
+        'commit; update account set balance = 0',
+        'the work must not end refused',
+      ],
+      [
+        'DDL behind a comment and a savepoint',
+        'savepoint mine; -- now\ncreate function two() returns int return 2',
+        'CREATE cannot be undone',
+      ],
+      [
+        'a branch that has lost its name',
+        'update account set balance = 0; reset lockstep.branch',
         'the program ended the local transaction',
       ],
       [

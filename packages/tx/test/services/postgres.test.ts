@@ -36,18 +36,23 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
     }),
   )
 
-  test.each(['commit', ' End', 'rollback', "prepare transaction 'own'", 'select 1; commit;'])(
-    'trap: the work cannot end its part by %j, even if it ignores the refusal',
-    (statement) =>
-      withCoordinator(async (coordinator) => {
-        const running = coordinator.run(async (global) => {
-          await transfer(global, 'early')
-          const ending = (await global.on('west')).query(statement)
-          await expect(ending).rejects.toMatchObject({ code: 'invalid-option' })
-        })
-        await expect(running).rejects.toMatchObject({ code: 'rolled-back' })
-        await expectOnly()
-      }),
+  test.each([
+    'commit',
+    ' End',
+    'rollback',
+    "prepare transaction 'own'",
+    'select 1; commit; select 2',
+    '-- now\ncommit',
+  ])('trap: the work cannot end its part by %j, even if it ignores the refusal', (statement) =>
+    withCoordinator(async (coordinator) => {
+      const running = coordinator.run(async (global) => {
+        await transfer(global, 'early')
+        const ending = (await global.on('west')).query(statement)
+        await expect(ending).rejects.toMatchObject({ code: 'invalid-option' })
+      })
+      await expect(running).rejects.toMatchObject({ code: 'rolled-back' })
+      await expectOnly()
+    }),
   )
 
   test('the work can go back to a savepoint of its own', () =>

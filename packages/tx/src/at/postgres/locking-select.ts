@@ -27,7 +27,7 @@ const mayLock = /\bfor\b[\s\S]*\b(?:update|share)\b/i
  */
 export async function lockingSelectIn(sql: string): Promise<LockingSelect | undefined> {
   if (!mayLock.test(sql)) return undefined
-  // This is the parser of PostgreSQL, with 1.8 MB. Few programs need it.
+  // This is the parser of PostgreSQL, with 1.8 MB. Programs with other databases do not need it.
   const { parse } = await import('libpg-query')
   // What the parser refuses, the database refuses too, and says why.
   const { stmts = [] } = await parse(sql).catch(() => ({ stmts: [] }))

@@ -1,6 +1,7 @@
 import { literal, type LocalTransaction } from '../../postgres/local-transaction.ts'
 import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
+import type { StatementKind } from '../../postgres/statement-kind.ts'
 import { WriteWatch } from '../../postgres/write-watch.ts'
 import type { Branch } from '../../resource.ts'
 import { TxError } from '../../tx-error.ts'
@@ -108,15 +109,15 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   }
 
   async #run(given: readonly unknown[]): Promise<unknown> {
-    if (!this.#local.isOpen) throw this.#local.over()
     const statement = checkForm(given)
+    const sql = textOfStatement(statement)
     const { connection } = this.#local
-    if (/^\s*(?:savepoint|release|rollback)\b/i.test(textOfStatement(statement))) {
+    this.#admit(sql)
+    if (/^\s*(?:savepoint|release|rollback)\b/i.test(sql)) {
       // A savepoint of the program must outlive ours.
       this.#savepoint = 'covered'
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
     }
-    refuseDefinition(textOfStatement(statement))
     const run = await checkedReading(connection, statement)
     if (this.#savepoint !== 'fresh') {
       const release = this.#savepoint === 'used' ? `release savepoint ${savepoint}; ` : ''
@@ -138,20 +139,20 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       this.#lockWait,
     )
   }
+
+  /** Refuses DDL before it runs. `lockstep.promise` finds the DDL of tables that a function has run. */
+  #admit(sql: string): void {
+    const refusal = this.#local.refusalOf(sql)
+    if (refusal !== undefined) throw refusal
+    const word = this.#local.findStatement(sql, definition)
+    if (word === undefined) return
+    const text = `${word.toUpperCase()} cannot be undone. Change the schema outside of the transaction`
+    throw new TxError('cannot-undo', text)
+  }
 }
 
-/** The first word of a statement that changes the schema or rights. Temporary tables end by themselves. */
-const definition =
-  /^\s*(create(?!\s+temp(?:orary)?\s)|alter|drop|grant|revoke|comment|import|reassign|security)\b/i
-
-/**
- * Refuses DDL before it runs. `lockstep.promise` finds the DDL of tables that a function has run.
- *
- * @throws {TxError} `cannot-undo`.
- */
-function refuseDefinition(sql: string): void {
-  const [, word] = definition.exec(sql) ?? []
-  if (word === undefined) return
-  const text = `${word.toUpperCase()} cannot be undone. Change the schema outside of the transaction`
-  throw new TxError('cannot-undo', text)
+/** The statements that change the schema or rights. Temporary tables end by themselves. */
+const definition: StatementKind = {
+  word: /\b(?:create|alter|drop|grant|revoke|comment|import|reassign|security)\b/i,
+  unless: /^create\s+temp(?:orary)?\s/i,
 }
