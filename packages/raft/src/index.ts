@@ -1,4 +1,3 @@
-export type { Abort } from './core/client/abort.ts'
 export type { CallOptions, ChangeOptions, ReadOptions } from './core/client/call-options.ts'
 export { RaftClient } from './core/client/client.ts'
 export type { MembershipOutcome } from './core/client/membership-outcome.ts'

@@ -1,6 +1,11 @@
-import { type Message, type Milliseconds, type Port, unlessAborted } from '@lockstep/process'
+import {
+  type Message,
+  type Milliseconds,
+  type Port,
+  type Signal,
+  unlessAborted,
+} from '@lockstep/process'
 import { Backoff, inTurn } from '@lockstep/process/replication'
-import type { Abort } from './abort.ts'
 import type { KnownNodes } from './known-nodes.ts'
 import type { Asking } from './leader-search.ts'
 import type { Answer } from './outcome.ts'
@@ -24,7 +29,7 @@ export class AnyNode {
    * Asks one node after another until one answers, the deadline comes, or there is an obstacle.
    * The question changes nothing.
    */
-  async ask(request: Message, deadline: Milliseconds, signal?: Abort): Promise<Answer> {
+  async ask(request: Message, deadline: Milliseconds, signal?: Signal): Promise<Answer> {
     const { attemptTimeoutMs, backoffMs, obstacles } = this.#asking
     let target = Math.floor(this.#port.random('any node') * this.#nodes.members.length)
     const backoff = new Backoff(this.#port, backoffMs, deadline)

@@ -1,11 +1,10 @@
-import { type Clock, type Milliseconds, unlessAborted } from '@lockstep/process'
+import { type Clock, type Milliseconds, type Signal, unlessAborted } from '@lockstep/process'
 import type { ReadFrom } from '../messages.ts'
-import type { Abort } from './abort.ts'
 
 /** The limits of one call. */
 export interface CallOptions {
   /** Ends the call at once, with the code `aborted`. A command that was sent may still be applied. */
-  readonly signal?: Abort | undefined
+  readonly signal?: Signal | undefined
   /** How long the call may take, with all attempts and the wait for its turn. */
   readonly timeoutMs?: Milliseconds | undefined
 }

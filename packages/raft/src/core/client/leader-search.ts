@@ -4,11 +4,11 @@ import {
   type NodeId,
   type Port,
   type Reply,
+  type Signal,
   unlessAborted,
 } from '@lockstep/process'
 import { Backoff, inTurn } from '@lockstep/process/replication'
 import type { ClientResult } from '../messages.ts'
-import type { Abort } from './abort.ts'
 import type { KnownNodes } from './known-nodes.ts'
 import type { Obstacles } from './obstacles.ts'
 import type { Answer } from './outcome.ts'
@@ -58,7 +58,7 @@ export class LeaderSearch {
   async ask(
     asked: Message | (() => Message),
     deadline: Milliseconds,
-    signal?: Abort,
+    signal?: Signal,
   ): Promise<Answer> {
     const { obstacles } = this.#asking
     let maybe = false

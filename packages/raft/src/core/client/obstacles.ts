@@ -1,5 +1,4 @@
-import type { NodeId, Port } from '@lockstep/process'
-import type { Abort } from './abort.ts'
+import type { NodeId, Port, Signal } from '@lockstep/process'
 import type { KnownNodes } from './known-nodes.ts'
 import { type Failure, type FailureCode, hindered, type Obstacle } from './outcome.ts'
 
@@ -10,17 +9,17 @@ export const passingCodes: readonly string[] = ['not-leader', 'dropped', 'overlo
 export class Obstacles {
   readonly #port: Port
   readonly #nodes: KnownNodes
-  readonly #signal: Pick<Abort, 'aborted'> | undefined
+  readonly #signal: Pick<Signal, 'aborted'> | undefined
 
   /** `signal` is that of the whole client. */
-  constructor(port: Port, nodes: KnownNodes, signal: Pick<Abort, 'aborted'> | undefined) {
+  constructor(port: Port, nodes: KnownNodes, signal: Pick<Signal, 'aborted'> | undefined) {
     this.#port = port
     this.#nodes = nodes
     this.#signal = signal
   }
 
   /** What ends a call with this signal now; `undefined` if the call may go on. */
-  to(signal: Abort | undefined): Obstacle | undefined {
+  to(signal: Signal | undefined): Obstacle | undefined {
     if (signal?.aborted === true || this.#signal?.aborted === true)
       return { code: 'aborted', text: 'the call was aborted' }
     if (this.#port.isClosed === true) return { code: 'closed', text: 'the client is closed' }
@@ -36,7 +35,7 @@ export class Obstacles {
   /** The failure of a call with its cause, if the client knows more than that no answer came. */
   explained<Code extends string>(
     failure: Failure<Code>,
-    signal: Abort | undefined,
+    signal: Signal | undefined,
   ): Failure<Code | FailureCode> {
     if (!passingCodes.includes(failure.code)) return failure
     const obstacle = this.to(signal)

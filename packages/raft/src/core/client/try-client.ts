@@ -4,6 +4,7 @@ import {
   type NodeId,
   type Port,
   type Reply,
+  type Signal,
   unlessAborted,
 } from '@lockstep/process'
 import { wrongIn } from '@lockstep/process/validation'
@@ -14,7 +15,6 @@ import { completeFormat, type Format } from '../format.ts'
 import type { ClientResult } from '../messages.ts'
 import type { LogIndex } from '../term.ts'
 import { resultIn, wrongWithCommand, wrongWithQuery, wrongWithRequest } from '../validate.ts'
-import type { Abort } from './abort.ts'
 import { AnyNode } from './any-node.ts'
 import {
   type CallOptions,
@@ -75,7 +75,7 @@ export interface RaftClientOptions {
    * Once this signal is aborted, the client asks no node any more. Its open commands end as soon as
    * the current call to a node ends. Close the port of the client to end that call at once.
    */
-  readonly signal?: Pick<Abort, 'aborted'>
+  readonly signal?: Pick<Signal, 'aborted'>
 }
 
 /** The data that all commands of one session share. */

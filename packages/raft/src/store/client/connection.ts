@@ -1,5 +1,4 @@
-import type { Milliseconds, Port } from '@lockstep/process'
-import type { Abort } from '../../core/client/abort.ts'
+import type { Milliseconds, Port, Signal } from '@lockstep/process'
 import type { ReadOptions } from '../../core/client/call-options.ts'
 import { passingCodes } from '../../core/client/obstacles.ts'
 import type { Outcome } from '../../core/client/outcome.ts'
@@ -25,7 +24,7 @@ export class StoreConnection {
   readonly client: TryRaftClient<StoreOp, StoreValue, ReadOp>
   readonly #patience: WatchPatience
   readonly #watches: SharedWatches
-  readonly #ended: Pick<Abort, 'aborted'>
+  readonly #ended: Pick<Signal, 'aborted'>
 
   constructor(port: Port, options: StoreClientOptions) {
     const { attemptTimeoutMs = 500, backoffMs = 20, watchWaitMs: waitMs = 5000, signal } = options

@@ -1,6 +1,5 @@
-import { type Milliseconds, type Port, unlessAborted } from '@lockstep/process'
+import { type Milliseconds, type Port, type Signal, unlessAborted } from '@lockstep/process'
 import { textBytes } from '@lockstep/process/validation'
-import type { Abort } from '../../core/client/abort.ts'
 import type { Revision } from '../key-value.ts'
 import { isIn, type KeyRange } from '../range.ts'
 import { revisionOf, type WatchEvent, type WatchFilter } from '../watch-event.ts'
@@ -23,10 +22,10 @@ const gatherMs: Milliseconds = 1
 export class SharedWatches {
   readonly #port: Port
   readonly #patience: WatchPatience
-  readonly #signal: Pick<Abort, 'aborted'> | undefined
+  readonly #signal: Pick<Signal, 'aborted'> | undefined
   #groups: readonly Group[] = []
 
-  constructor(port: Port, patience: WatchPatience, signal: Pick<Abort, 'aborted'> | undefined) {
+  constructor(port: Port, patience: WatchPatience, signal: Pick<Signal, 'aborted'> | undefined) {
     this.#port = port
     this.#patience = patience
     this.#signal = signal
@@ -119,13 +118,13 @@ class Group {
   readonly founding: number | undefined
   readonly #port: Port
   readonly #patience: WatchPatience
-  readonly #signal: Pick<Abort, 'aborted'> | undefined
+  readonly #signal: Pick<Signal, 'aborted'> | undefined
   readonly #waiting = new Set<SharedWatcher>()
   #isAsking = false
   /** Ends the wait for an answer, because the question lacks a watcher. */
   #joined: () => void = () => {}
 
-  constructor(port: Port, patience: WatchPatience, signal: Pick<Abort, 'aborted'> | undefined) {
+  constructor(port: Port, patience: WatchPatience, signal: Pick<Signal, 'aborted'> | undefined) {
     this.founding = patience.nodes.founding
     this.#port = port
     this.#patience = { ...patience, founding: this.founding }
@@ -201,7 +200,7 @@ function widest(filters: readonly WatchFilter[]): WatchFilter {
 export async function* answersTo(
   watching: SharedWatcher,
   options: WatchOptions,
-  client: Pick<Abort, 'aborted'> | undefined,
+  client: Pick<Signal, 'aborted'> | undefined,
 ): AsyncGenerator<WatchAnswer, void, undefined> {
   const { progress, signal } = options
   const isOver = (): boolean => signal?.aborted === true || client?.aborted === true

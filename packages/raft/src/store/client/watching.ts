@@ -1,11 +1,10 @@
-import type { Milliseconds, Port } from '@lockstep/process'
+import type { Milliseconds, Port, Signal } from '@lockstep/process'
 import { Backoff, inTurn } from '@lockstep/process/replication'
 import type { Revision } from '../key-value.ts'
 import type { KeyRange } from '../range.ts'
 import type { WatchEvent, WatchFilter } from '../watch-event.ts'
 import type { Watch, WatchResult } from '../messages.ts'
 import { watchedIn, wrongWithWatch } from '../validate.ts'
-import type { Abort } from '../../core/client/abort.ts'
 import type { KnownNodes } from '../../core/client/known-nodes.ts'
 import type { Obstacles } from '../../core/client/obstacles.ts'
 
@@ -15,7 +14,7 @@ export interface WatchOptions extends WatchFilter {
   readonly fromRevision?: Revision
   /** Also reports progress while nothing happens to the keys. */
   readonly progress?: boolean
-  readonly signal?: Abort
+  readonly signal?: Signal
 }
 
 /** An answer to a watcher. The events come in whole revisions, in order, each once. */
