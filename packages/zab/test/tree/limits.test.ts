@@ -134,6 +134,31 @@ test('a client that hears overloaded asks less and less often', async () => {
   )
 })
 
+test('a call that the leader refuses until its time is over says why', async () => {
+  await play(
+    [
+      async (client, port) => {
+        orThrow(await client.sync())
+        await port.sleep(2100 - port.elapsed())
+        orThrow(await client.create('/slow'))
+      },
+      async (_, port) => {
+        // A follower passes the refusal on as the answer to the call.
+        const hasty = new TreeClient(port, { nodes: ['n1'], timeoutMs: 500 })
+        await port.sleep(1500 - port.elapsed())
+        orThrow(await hasty.sync())
+        await port.sleep(2200 - port.elapsed())
+        expect(await hasty.create('/late')).toMatchObject({ type: 'failed', code: 'overloaded' })
+        await hasty.close()
+      },
+    ],
+    {
+      zab: { pendingBytesMax: 1 },
+      faults: ids.map((node) => ({ do: 'stall', node, by: 2000, at: 2000, for: 1000 })),
+    },
+  )
+})
+
 test('the shapes name every object of a create, a set and a get', async () => {
   const seen = new Set<string>()
   const note = (value: unknown): void => {

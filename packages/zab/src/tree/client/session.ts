@@ -49,6 +49,8 @@ interface Request extends Sent {
   readonly place: number
   readonly bytes: number
   state: 'waiting' | 'sent' | 'ended'
+  /** The last reason for which a server has sent it back. */
+  refusal?: Setback
   readonly end: Ended
 }
 
@@ -224,8 +226,10 @@ export class ClientSession {
 
   /** Ends the waiting requests whose deadline is not after this time. */
   #giveUp(now: Milliseconds): void {
-    while (this.#waiting[0] !== undefined && this.#waiting[0].deadline <= now)
-      this.#waiting.shift()?.end(this.#reason)
+    while (this.#waiting[0] !== undefined && this.#waiting[0].deadline <= now) {
+      const request = this.#waiting.shift()
+      request?.end(request.refusal ?? this.#reason)
+    }
   }
 
   #take(request: Request, answer: TurnAnswer | undefined): void {
@@ -235,8 +239,10 @@ export class ClientSession {
     // A write is repeated only if it had no effect, and no later request has left.
     const mayRepeat =
       request.ask.type !== 'write' || (code !== undefined && request.place === this.#lastSent)
-    if (isPassing(outcome) && mayRepeat && request.state === 'sent')
+    if (isPassing(outcome) && mayRepeat && request.state === 'sent') {
+      if (outcome.type === 'failed') request.refusal = outcome
       return this.#repeat(request, code)
+    }
     if (outcome.type === 'ok') this.#backoff = undefined
     request.end(outcome)
     if (code === 'session-expired') this.end(failed(code))
