@@ -224,7 +224,11 @@ local mayServe = true
 ${serve}
 return {isHolder and 1 or 0}`
 
-/** All masters must sort equal places alike. Lua's own order of texts depends on the locale. */
+/**
+ * A vote has taken the asker out of this queue, so it returns to the place that the other masters know.
+ *
+ * All masters must sort equal places alike. Lua's own order of texts depends on the locale.
+ */
 const stepBack = String.raw`${read}${granting}${queueing}${placing}${youth}
 local function isBehindAsker(name)
   for i = 1, #name do
@@ -234,7 +238,7 @@ local function isBehindAsker(name)
 end
 if isHolder and token ~= ARGV[7] then hold(asker, heldUntil, allowed) end
 if ARGV[5] ~= '0' then
-  local place = math.max(ARGV[5] + 0, (ownPlace()))
+  local place = math.max(ARGV[5] + 0, takeOut(asker) or 0)
   local at = #queue + 1
   for from, name, other in queue:gmatch('()\n(%S+) %d+ %d+ (%d+)') do
     if other + 0 > place or (other + 0 == place and isBehindAsker(name)) then at = from break end

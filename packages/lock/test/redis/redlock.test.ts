@@ -222,4 +222,22 @@ describe('Redlock', () => {
       expect(asked / masters.length / all.length).toBeLessThan(20)
     },
   )
+
+  property.prop([fc.infiniteStream(fc.integer({ min: 1, max: 20 }))], { numRuns: 8 })(
+    'serves waiters in their order, also if a release reaches one master early',
+    async (delays) => {
+      ;({ time, masters, bench } = await redlock(5, 0))
+      const first = await bench.done(bench.client().acquire('r'))
+      const served: number[] = []
+      const waiting: Promise<unknown>[] = []
+      const order = [0, 1, 2, 3, 4, 5]
+      for (const at of order) {
+        waiting.push(bench.client().using('r', {}, async () => served.push(at)))
+        await time.run(1)
+      }
+      for (const master of masters) master.delayMs = () => delays.next().value as number
+      await bench.done(Promise.all([first.release(), ...waiting]))
+      expect(served).toEqual(order)
+    },
+  )
 })
