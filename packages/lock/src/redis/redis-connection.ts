@@ -25,7 +25,7 @@ export interface RedisConnection extends RedisCommands {
 /** The functions of a connection of `redis` (node-redis) that only subscribes. */
 export interface NodeRedisSubscriber {
   readonly isOpen: boolean
-  on(event: 'error', heard: () => void): unknown
+  on(event: 'error' | 'connect', heard: () => void): unknown
   connect(): Promise<unknown>
   subscribe(channel: string, heard: (message: string) => void): Promise<unknown>
   destroy(): void
@@ -62,6 +62,10 @@ export function nodeRedisClusterConnection(
       subscribers.set(channel, own)
       // The client connects again by itself. Without a listener, an error would end the program.
       own.on('error', () => undefined)
+      // `destroy` misses a socket that is still connecting, and that socket would keep the program alive.
+      own.on('connect', () => {
+        if (subscribers.get(channel) !== own) own.destroy()
+      })
       await own.connect()
       await own.subscribe(channel, heard)
     },

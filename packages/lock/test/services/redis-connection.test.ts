@@ -15,7 +15,7 @@ function unhandledRejections(): () => Promise<readonly unknown[]> {
   return () => new Promise((resolve) => setImmediate(resolve, reasons))
 }
 
-describe.skipIf(!hasServer('redis'))('a subscription whose connection is lost', () => {
+describe.skipIf(!hasServer('redis'))('a subscription', () => {
   let server: RunningServer
   let admin: Redis
 
@@ -44,7 +44,7 @@ describe.skipIf(!hasServer('redis'))('a subscription whose connection is lost', 
     return { redis, subscriber: await made.promise }
   }
 
-  test.for(clientNames)('comes back each time, with the client %s', async (name) => {
+  test.for(clientNames)('comes back after each loss, with the client %s', async (name) => {
     const connections = new Connections(name)
     const { redis } = await connections.open(server.url)
     onTestFinished(() => redis.unsubscribe(name).then(() => connections.close()))
@@ -56,6 +56,16 @@ describe.skipIf(!hasServer('redis'))('a subscription whose connection is lost', 
       await expect.poll(() => heard.at(-1), patience).toBe(message)
     }
     expect(heard).toEqual(['first', 'second'])
+  })
+
+  test.for(clientNames)('leaves no connection of %s if it ends at once', async (name) => {
+    const connections = new Connections(name)
+    const { redis } = await connections.open(`${server.url}/5`)
+    const subscribing = redis.subscribe('brief', () => undefined)
+    await redis.unsubscribe('brief')
+    await expect(subscribing).rejects.toThrow(/closed|disconnects/i)
+    await connections.close()
+    await expect.poll(() => admin.client('LIST'), patience).not.toContain(' db=5 ')
   })
 
   test('can end while ioredis connects again', async () => {
