@@ -3,6 +3,9 @@ import { availableParallelism } from 'node:os'
 import { basename, dirname } from 'node:path'
 import { configOf } from './vitest.base.ts'
 
+/** `npm run test:long` runs the same tests with far more seeds. */
+const patience = process.env['LOCKSTEP_LONG'] === '1' ? 10 : 1
+
 /** The packages of a folder. A new one is found by its manifest. */
 const roomsIn = (folder: string): readonly string[] =>
   globSync(`${folder}/*/package.json`, { cwd: import.meta.dirname }).map((manifest) =>
@@ -17,7 +20,7 @@ export default configOf({
         root,
         include: ['test/**/*.test.ts'],
         exclude: ['test/services/**'],
-        testTimeout: 60_000,
+        testTimeout: 60_000 * patience,
         // These have no state outside of what a test makes: starting a worker anew for each file would take longer than the tests.
         isolate: false,
       },
@@ -28,7 +31,7 @@ export default configOf({
         root,
         include: ['test/**/*.test.ts'],
         exclude: ['test/browser/**', 'test/services/**'],
-        testTimeout: 120_000,
+        testTimeout: 120_000 * patience,
       },
     })),
     {
@@ -37,7 +40,7 @@ export default configOf({
         root: 'test',
         include: ['**/*.test.ts'],
         exclude: ['services/**'],
-        testTimeout: 60_000,
+        testTimeout: 60_000 * patience,
       },
     },
   ],
