@@ -33,11 +33,11 @@ describe.skipIf(!hasServer('redis'))('a subscription', () => {
     const client = new Redis(url, { lazyConnect: true })
     const duplicate = client.duplicate.bind(client)
     const made = Promise.withResolvers<Redis>()
-    client.duplicate = ((options) => {
+    client.duplicate = (options) => {
       const subscriber = duplicate(options)
       made.resolve(subscriber)
       return subscriber
-    }) as typeof duplicate
+    }
     const redis = ioRedisConnection(client)
     onTestFinished(() => redis.unsubscribe(channel))
     await redis.subscribe(channel, () => undefined)
