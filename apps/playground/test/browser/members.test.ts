@@ -32,7 +32,17 @@ describe.skipIf(!findChromium())('the members of a live cluster', () => {
 
     await newcomer.focus()
     await page.keyboard.press('Enter')
-    await page.getByRole('button', { name: 'Remove n4' }).focus()
+    for (const name of ['Crash n4', 'Remove n4']) {
+      const button = page.getByRole('button', { name, exact: true })
+      await button.focus()
+      // The button keeps the focus while the cluster goes on.
+      for (let steps = 0; steps < 5; steps++) {
+        const clock = page.getByTestId('clock').first()
+        const before = await clock.textContent()
+        await expect.poll(() => clock.textContent()).not.toBe(before)
+      }
+      expect(await button.and(page.locator(':focus')).count(), name).toBe(1)
+    }
     await page.keyboard.press('Enter')
     await page.getByText('n4 is no longer a member').waitFor()
     await newcomer.waitFor({ state: 'detached' })

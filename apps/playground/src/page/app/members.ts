@@ -33,7 +33,7 @@ export function memberActions(model: Model, node: NodeId): readonly MemberAction
   })
   const isJoining = run.summaries.after(node, run.length)?.isJoining === true
   return [
-    ...(isJoining ? [action(texts.members.admit(node), { do: 'add', node })] : []),
     action(texts.members.remove(node), { do: 'remove', node }),
+    ...(isJoining ? [action(texts.members.admit(node), { do: 'add', node })] : []),
   ]
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/process'
-import { createMemo, For, type JSX, Show } from 'solid-js'
+import { createMemo, For, Index, type JSX, Show } from 'solid-js'
 import type { NodeView } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { nodeActions } from '../app/actions.ts'
@@ -7,7 +7,7 @@ import { memberActions } from '../app/members.ts'
 import { createViews } from '../app/looking.ts'
 import { lookAt } from '../stage/look.ts'
 import { say, texts } from '../texts.ts'
-import { ActionButton } from '../parts/action-button.tsx'
+import { ActionButtons } from '../parts/action-buttons.tsx'
 import { LogTable } from './log-table.tsx'
 
 /** One node in full: its role, its timers, its log, and its whole state. */
@@ -84,19 +84,19 @@ function NodeActions(props: { id: NodeId }): JSX.Element {
   })
   return (
     <div class="row wrap">
-      <For each={actions()}>{(action) => <ActionButton action={action} />}</For>
-      <For each={memberActions(model, props.id)}>
+      <ActionButtons actions={actions()} />
+      <Index each={memberActions(model, props.id)}>
         {(action) => (
           <button
             type="button"
             class="button"
             aria-disabled={model.changing() !== undefined}
-            onClick={() => action.run()}
+            onClick={() => action().run()}
           >
-            {action.title}
+            {action().title}
           </button>
         )}
-      </For>
+      </Index>
     </div>
   )
 }

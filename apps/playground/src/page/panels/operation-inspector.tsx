@@ -4,7 +4,7 @@ import type { OperationCard } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { clientActions } from '../app/actions.ts'
 import { findingsIn } from '../app/findings.ts'
-import { ActionButton } from '../parts/action-button.tsx'
+import { ActionButtons } from '../parts/action-buttons.tsx'
 import { say, texts } from '../texts.ts'
 import type { Run } from '../run/run.ts'
 import { Causes } from './causes.tsx'
@@ -97,7 +97,7 @@ export function ClientInspector(props: { id: NodeId }): JSX.Element {
         <code>{props.id}</code>
       </p>
       <div class="row wrap">
-        <For each={actions()}>{(action) => <ActionButton action={action} />}</For>
+        <ActionButtons actions={actions()} />
       </div>
       <OperationList operations={operations()} />
     </>
