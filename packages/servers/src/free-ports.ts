@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto'
-import { createServer, type Server } from 'node:net'
+import { createSocket } from 'node:dgram'
+import { createServer } from 'node:net'
 
 /**
  * Ports are chosen below 32,768. On Linux, the kernel gives the ports from there on to outgoing
@@ -15,32 +16,38 @@ const lowest = 10_240
 const highest = 32_767
 const attemptsMax = 100
 
-/** Returns different ports of the loopback address that are free now. */
+/**
+ * Returns different TCP ports of the loopback address that are free now. No other call gets them while this
+ * process lives, also not in another process.
+ */
 export async function freePorts(count: number): Promise<readonly number[]> {
-  const held: Server[] = []
   const ports: number[] = []
-  try {
-    for (let attempt = 0; ports.length < count; attempt++) {
-      const port = randomInt(lowest, highest + 1)
-      const server = await listen(port)
-      if (server !== undefined) {
-        held.push(server)
-        ports.push(port)
-      } else if (attempt === attemptsMax) {
-        throw new Error(`There was no free port on 127.0.0.1 in ${attemptsMax} attempts.`)
-      }
+  for (let failed = 0; ports.length < count; ) {
+    const port = randomInt(lowest, highest + 1)
+    if ((await reserve(port)) && (await isFree(port))) ports.push(port)
+    else if (++failed === attemptsMax) {
+      throw new Error(`There was no free port on 127.0.0.1 in ${attemptsMax} attempts.`)
     }
-  } finally {
-    await Promise.all(held.map((server) => new Promise((resolve) => server.close(resolve))))
   }
   return ports
 }
 
-/** Listens on a port. Resolves with `undefined` if the port is in use. */
-function listen(port: number): Promise<Server | undefined> {
+/**
+ * Holds the UDP port of the same number, which no server needs. A TCP port can look free for long: its
+ * server may be starting or killed, and a ZooKeeper opens one of its ports only when it leads.
+ */
+function reserve(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = createSocket('udp4').unref()
+    socket.once('error', () => socket.close(() => resolve(false)))
+    socket.bind(port, '127.0.0.1', () => resolve(true))
+  })
+}
+
+function isFree(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer()
-    server.once('error', () => resolve(undefined))
-    server.listen(port, '127.0.0.1', () => resolve(server))
+    server.once('error', () => resolve(false))
+    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)))
   })
 }

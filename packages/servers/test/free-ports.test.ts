@@ -11,3 +11,9 @@ test('ports are different and free, and are outside the range of outgoing connec
   await Promise.all(servers.map((server) => once(server, 'listening')))
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))))
 })
+
+test('a port is given once, also while nobody listens on it', async () => {
+  // By chance alone, these would share about four ports.
+  const ports = [...(await freePorts(300)), ...(await freePorts(300))]
+  expect(new Set(ports).size).toBe(600)
+})
