@@ -7,7 +7,7 @@ import {
   zooKeeperLeader,
 } from '@lockstep/servers'
 import { createClient } from 'node-zookeeper-client'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { LockStore } from '../../src/lock-store.ts'
 import { zooKeeperSession } from '../../src/node/zookeeper-session.ts'
 import { QueueLockStore } from '../../src/queue/queue-lock-store.ts'
@@ -53,6 +53,18 @@ describe.skipIf(!hasServer('zookeeper'))('locks in an ensemble of ZooKeeper', ()
     const way = await openWay((servers[0] as RunningServer).port)
     ways.push(way)
     return way
+  }
+
+  /** Waits for a leader. If ZooKeeper finds none, the error shows its logs. */
+  function elected(): Promise<RunningServer> {
+    const look = async (): Promise<RunningServer> => {
+      const leader = await zooKeeperLeader(servers)
+      if (leader !== undefined) return leader
+      throw new Error(
+        `ZooKeeper has no leader:\n${servers.map((one) => one.logTail()).join('\n\n')}`,
+      )
+    }
+    return vi.waitFor(look, { timeout: 45_000, interval: 100 })
   }
 
   /** A store from which ZooKeeper hears nothing after its first question. */
@@ -109,9 +121,8 @@ describe.skipIf(!hasServer('zookeeper'))('locks in an ensemble of ZooKeeper', ()
         const epoch = (): number => Math.floor((sales.at(-1)?.token ?? 0) / 2 ** 32)
         await progress()
         const before = epoch()
-        let leader: RunningServer | undefined
-        while (leader === undefined) leader = await zooKeeperLeader(servers)
-        await leader.kill()
+        await (await elected()).kill()
+        await elected()
         await expect.poll(epoch, { timeout: 90_000 }).toBeGreaterThan(before)
       },
     )
