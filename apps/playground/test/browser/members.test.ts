@@ -41,7 +41,7 @@ describe.skipIf(!findChromium())('the members of a live cluster', () => {
         const before = await clock.textContent()
         await expect.poll(() => clock.textContent()).not.toBe(before)
       }
-      expect(await button.and(page.locator(':focus')).count(), name).toBe(1)
+      expect(await page.locator(':focus').allTextContents()).toEqual([name])
     }
     await page.keyboard.press('Enter')
     await page.getByText('n4 is no longer a member').waitFor()
