@@ -80,6 +80,8 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   readonly #options: Required<ZabClientOptions>
   #node = 0
   #connection: number | undefined
+  /** When the server last showed that it knows the connection. */
+  #confirmedAt: Milliseconds = 0
   #seen: Zxid = noZxid
   #last: Promise<unknown> = Promise.resolve()
 
@@ -131,7 +133,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
       if (result.type !== 'refused') return unknown
       const { code } = result
       this.#connection = undefined
-      if (code !== 'not-connected') this.#node++
+      this.#node++
       if (refusals % this.#options.nodes.length === 0) await backoff.after(code)
       if (code === 'bad-operation' || this.#port.elapsed() >= deadline) {
         return { type: 'failed', code, text: texts[code] }
@@ -141,7 +143,9 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
 
   async #write(op: Operation, left: Milliseconds, call: Call): Promise<Result> {
     if (!fits(op, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
-    if (this.#connection === undefined) {
+    // A write over a connection that the server forgot ends as `unknown`. So an old one is not trusted.
+    const isOld = this.#port.elapsed() - this.#confirmedAt > this.#options.attemptTimeoutMs
+    if (this.#connection === undefined || isOld) {
       const connected = await this.#ask({ type: 'Connect' }, left)
       if (connected === undefined) return { type: 'refused', code: 'no-answer' }
       if (connected.type !== 'connected') return connected
@@ -150,8 +154,11 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     if (call.signal?.aborted === true) return { type: 'refused', code: 'no-answer' }
     call.isUnderWay = true
     const answer = await this.#ask({ type: 'Write', connection: this.#connection, op }, left)
-    call.isUnderWay = answer?.type !== 'refused'
-    if (answer !== undefined && answer.type !== 'unknown') return answer
+    if (answer !== undefined && isCertain(answer)) {
+      call.isUnderWay = answer.type !== 'refused'
+      this.#confirmedAt = this.#port.elapsed()
+      return answer
+    }
     // The operation may be under way. Whatever comes next goes to another server.
     this.#connection = undefined
     this.#node++
@@ -168,4 +175,17 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     )
     return reply === undefined ? undefined : resultIn(reply)
   }
+}
+
+/**
+ * Whether an answer tells what became of a write. `not-connected` speaks for one copy of the message only:
+ *
+ * 1. The network doubles the write, and the server passes the first copy on to the leader.
+ * 2. The server restarts, and forgets the connection.
+ * 3. It refuses the second copy. A client that wrote again now would have its write applied twice.
+ *
+ * Every other refusal comes from a server that knows the connection, and so takes no other copy.
+ */
+function isCertain(answer: ClientResult): boolean {
+  return answer.type === 'refused' ? answer.code !== 'not-connected' : answer.type !== 'unknown'
 }

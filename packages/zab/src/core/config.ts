@@ -36,10 +36,14 @@ export interface ZabConfig {
    * majority. Its client then waits for two messages less. ZooKeeper does not do this.
    */
   readonly commitsEarly: boolean
-  /** The most requests that a server has open, and the most transactions that a leader has not committed. */
+  /** The most transactions that a leader has not committed. Further operations wait in their order. */
   readonly pendingMax: number
-  /** About the most bytes of the transactions that a leader has not committed. It then refuses others. */
+  /** About the most bytes of the transactions that a leader has not committed. */
   readonly pendingBytesMax: number
+  /** The most requests that a server has open. It refuses others as `overloaded`. */
+  readonly waitingMax: number
+  /** About the most bytes of the requests that a server has open. */
+  readonly waitingBytesMax: number
   /** The most transactions that a server applies in one turn. */
   readonly applyTxns: number
   /** About the most bytes of an operation: 1 MiB, or less. */
@@ -99,6 +103,8 @@ export const zabDefaults: ZabConfig = {
   commitsEarly: true,
   pendingMax: 4096,
   pendingBytesMax: 32 * 1024 * 1024,
+  waitingMax: 32_768,
+  waitingBytesMax: 128 * 1024 * 1024,
   applyTxns: 1000,
   operationBytesMax,
   connectionsMax: 10_000,

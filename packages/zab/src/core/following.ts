@@ -3,6 +3,7 @@ import type { Leaps } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'
 import type { ZabConfig } from './config.ts'
 import { ensembleOf } from './founding.ts'
+import type { Place } from './history.ts'
 import type { Ending, Parts } from './leading.ts'
 import type { Forwarded, LeaderInfo, NewLeader, Packet, Snap } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
@@ -12,13 +13,16 @@ import { Settled } from './settled.ts'
 import { countWithin, sizeOf } from './size.ts'
 import type { Storage } from './storage.ts'
 import type { Txn } from './txn.ts'
-import { follows, isSameZxid, type Zxid, zxidText } from './zxid.ts'
+import { compareZxids, follows, isSameZxid, type Zxid, zxidText } from './zxid.ts'
 
 /** A packet that waits for the disk. */
 interface Held {
   readonly position: number
   readonly packet: () => Packet
 }
+
+/** Such a leader has lost data, and a server that obeyed it would lose that data too. */
+const lacksCommitted = 'its leader lacks a committed transaction'
 
 /** A server while it follows, or tries to. An observer does the same, and its leader does not count it. */
 export class Following {
@@ -31,10 +35,16 @@ export class Following {
   readonly #replica: Replica
   readonly #leaps: Leaps
   #held: Held[] = []
-  /** The operations of clients that are not sent yet. */
+  /** The operations of clients that are not sent yet, the urgent ones first. */
   readonly #unsent: { readonly request: Forwarded; readonly bytes: number }[] = []
-  #unsentBytes = 0
+  /** How many of these are urgent. */
+  #urgent = 0
   #parts: unknown[] = []
+  /**
+   * After a snapshot that this server did not need: the index up to which the leader has sent its history.
+   * `undefined` once this server has nothing behind that.
+   */
+  #compared: number | undefined
   #committed: number
   #beginning: number | undefined
   #isInEpoch = false
@@ -134,13 +144,11 @@ export class Following {
     this.channel.close()
   }
 
-  /** Passes an operation on to the leader, at the end of the turn. Returns false if too much waits. */
-  forward(request: Forwarded): boolean {
-    if (this.#unsentBytes >= this.#config.pendingBytesMax) return false
-    const bytes = sizeOf(request.op)
-    this.#unsent.push({ request, bytes })
-    this.#unsentBytes += bytes
-    return true
+  /** Passes an operation on to the leader, at the end of the turn. */
+  forward(request: Forwarded): void {
+    const unsent = { request, bytes: sizeOf(request.op) }
+    if (this.#replica.isUrgent(request.op)) this.#unsent.splice(this.#urgent++, 0, unsent)
+    else this.#unsent.push(unsent)
   }
 
   /** Sends what waited for the disk, and then the operations of clients. */
@@ -152,7 +160,7 @@ export class Following {
       const count = countWithin(this.#unsent, this.#config.batchBytesMax, (one) => one.bytes)
       const batch = this.#unsent.splice(0, count)
       const bytes = batch.reduce((sum, one) => sum + one.bytes, 0)
-      this.#unsentBytes -= bytes
+      this.#urgent = Math.max(0, this.#urgent - count)
       this.channel.send({ type: 'Request', requests: batch.map(({ request }) => request) }, bytes)
     }
   }
@@ -196,11 +204,17 @@ export class Following {
 
   #onTrunc(after: Zxid): Ending {
     const place = this.#storage.history.placeOf(after)
-    if (place === undefined || place.index < this.#replica.applied.index)
-      return this.#mismatch(after)
-    const removed = this.#storage.history.last.index - place.index
+    return place === undefined ? this.#mismatch(after) : this.#truncate(place.index)
+  }
+
+  /** Removes the transactions after an index, unless one of them is committed. */
+  #truncate(index: number): Ending {
+    if (index < this.#committed) return lacksCommitted
+    const { history } = this.#storage
+    const place = history.place(index)
+    const removed = history.last.index - index
     this.#storage.truncate(place)
-    this.#context.mark('truncated its history', { removed, after: zxidText(after) })
+    this.#context.mark('truncated its history', { removed, after: zxidText(place.zxid) })
     return undefined
   }
 
@@ -209,25 +223,55 @@ export class Following {
     if (!isLast) return undefined
     const state = { at, parts: this.#parts }
     this.#parts = []
+    this.#needsSnapshot = false
+    const use = this.#rules.useOfSnapshot(this.#storage.history, this.#committed, at)
+    if (use === 'refuse') return lacksCommitted
+    if (use === 'skip') {
+      this.#compared = at.index
+      this.#context.mark('kept its history', { at: zxidText(at.zxid) })
+      return undefined
+    }
     this.#replica.restore(state)
     this.#storage.install(state)
     this.#committed = at.index
-    this.#needsSnapshot = false
     this.#context.mark('installed a snapshot', { at: zxidText(at.zxid) })
     return undefined
   }
 
   #onTxns(txns: readonly Txn[]): Ending {
     for (const txn of txns) {
+      if (this.#hasNext(txn.zxid)) continue
+      const ending = this.#endComparison()
+      if (ending !== undefined) return ending
       if (!follows(txn.zxid, this.#storage.history.last.zxid)) return this.#mismatch(txn.zxid)
       this.#storage.append(txn)
     }
     return undefined
   }
 
+  /** Whether the history that this server kept has the next transaction of the leader too. */
+  #hasNext(zxid: Zxid): boolean {
+    if (this.#compared === undefined) return false
+    const { history } = this.#storage
+    const index = this.#compared + 1
+    const has = index < history.base.index || history.placeOf(zxid)?.index === index
+    if (has) this.#compared = index
+    return has
+  }
+
+  /** The history of the leader has nothing more of this one, so the rest goes. */
+  #endComparison(): Ending {
+    const compared = this.#compared
+    this.#compared = undefined
+    const isLonger = compared !== undefined && compared < this.#storage.history.last.index
+    return isLonger ? this.#truncate(compared) : undefined
+  }
+
   /** Enters the epoch, and says so once the disk has its history. */
   #onNewLeader({ epoch }: NewLeader): Ending {
     if (epoch !== this.#storage.acceptedEpoch) return `epoch ${epoch} is not the one it accepted`
+    const ending = this.#endComparison()
+    if (ending !== undefined) return ending
     const { index, zxid } = this.#storage.history.last
     const position = this.#storage.enterEpoch(epoch)
     const enter = (): Packet => {
@@ -248,17 +292,23 @@ export class Following {
   }
 
   #commit(zxid: Zxid): Ending {
-    const place = this.#storage.history.placeOf(zxid)
+    const place = this.#committedPlace(zxid)
     if (place === undefined) return this.#mismatch(zxid)
     this.#committed = Math.max(this.#committed, place.index)
     return undefined
   }
 
   #onCommitOnceSynced(zxid: Zxid): Ending {
-    const place = this.#storage.history.placeOf(zxid)
+    const place = this.#committedPlace(zxid)
     if (place === undefined) return this.#mismatch(zxid)
     this.#entrusted = place.index
     return undefined
+  }
+
+  /** A server that commits early may have forgotten a transaction by the time its leader commits it. */
+  #committedPlace(zxid: Zxid): Place | undefined {
+    const { history } = this.#storage
+    return compareZxids(zxid, history.base.zxid) < 0 ? history.base : history.placeOf(zxid)
   }
 
   #mismatch(zxid: Zxid): Ending {

@@ -1,5 +1,4 @@
-// Over 450 lines: the three phases of a leader work on the same followers.
-import { assert, type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
+import { type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
 import { drawFounding, type Leaps, majority, majorityIndex } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
@@ -8,13 +7,13 @@ import { type Follower, type FollowerView, viewOfFollower } from './follower.ts'
 import { ensembleOf } from './founding.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
+import { Ordering } from './ordering.ts'
 import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import { Settled } from './settled.ts'
-import type { Now, Primary } from './state-machine.ts'
 import type { Storage } from './storage.ts'
 import type { Origin } from './txn.ts'
-import { halfMax, noZxid, type Zxid } from './zxid.ts'
+import { halfMax, type Zxid } from './zxid.ts'
 
 /**
  * The phases of a leader (§4 of the paper). It proposes an epoch to a majority, brings the followers to
@@ -53,13 +52,12 @@ export class Leading {
   readonly #isFounder: boolean
   /** Where the disk has the promise to lead this epoch, and later the entry into it. */
   #epochAt = Number.POSITIVE_INFINITY
-  /** The last name that this leader gave to a transaction. */
-  #last: Zxid = noZxid
   #committed: number
   #beginning: number | undefined
   #isRetired = false
   #movedAt: Milliseconds
-  #primary: Primary | undefined
+  /** Makes the transactions, once this leader is established. */
+  #ordering: Ordering | undefined
 
   constructor(
     context: NodeContext,
@@ -147,6 +145,8 @@ export class Leading {
 
   /** This server leads no more. */
   end(): void {
+    this.#ordering?.end()
+    this.#answer()
     for (const { channel } of this.#followers.values()) channel.close()
   }
 
@@ -201,7 +201,9 @@ export class Leading {
     // A voter without its disk can acknowledge nothing until the others have let it in.
     const heard = 1 + this.#countVoters((one) => one.isInvited || !this.#isBlank(one))
     if (this.#phase === 'broadcast') {
-      return heard < majority(voters.length) ? 'it hears no majority' : this.#proposeDue()
+      if (heard < majority(voters.length)) return 'it hears no majority'
+      if (this.#isReady) this.#ordering?.tick()
+      return undefined
     }
     const busy = [...this.#followers.values()].filter(({ feed }) => feed !== undefined)
     const idle = busy.map(({ channel }) => channel.idle)
@@ -223,23 +225,26 @@ export class Leading {
     const { index } = this.#storage.history.last
     const isTold = ({ acked, feed, channel }: Follower): boolean =>
       acked === undefined || (feed?.told === index && channel.isConfirmed)
-    return this.#committed === index && [...this.#followers.values()].every(isTold)
+    const isOrdered = (this.#ordering?.queued ?? 0) === 0
+    return isOrdered && this.#committed === index && [...this.#followers.values()].every(isTold)
   }
 
-  /** Why this leader does not take an operation now; `undefined` if it does. */
-  refusalOf(op: unknown): RefusalCode | undefined {
-    if (!this.#isReady) return 'not-serving'
-    if (!this.#replica.isOperation(op)) return 'bad-operation'
-    return this.#isFull ? 'overloaded' : undefined
+  /**
+   * Why this leader must make room for a new epoch; `undefined` while it can go on. It first commits what
+   * it has proposed, or the clients of those transactions would never learn their outcome.
+   */
+  get ending(): Ending {
+    const since = this.#ordering?.exhaustedAt
+    if (since === undefined) return undefined
+    const isLate = this.#context.elapsed() - since > this.#config.syncLimitMs
+    const isOver = this.isDone && this.#replica.applied.index === this.#committed
+    return isOver || isLate ? 'its epoch has no numbers left' : undefined
   }
 
-  get #isFull(): boolean {
-    const { history } = this.#storage
-    const { pendingMax, pendingBytesMax } = this.#config
-    return (
-      history.last.index - this.#committed >= pendingMax ||
-      history.bytesAfter(this.#committed) >= pendingBytesMax
-    )
+  /** Orders an operation of the machine now or later. Returns the reason if this leader never will. */
+  take(op: unknown, origin: Origin): RefusalCode | undefined {
+    if (!this.#isReady || this.#ordering === undefined) return 'not-serving'
+    return this.#ordering.take(op, origin)
   }
 
   /** Whether the machine has everything of earlier leaders, so that it may get something new. */
@@ -248,53 +253,12 @@ export class Leading {
     return applied.index >= (this.#beginning ?? Number.POSITIVE_INFINITY) && !this.#isRetired
   }
 
-  /** Orders an operation that this leader does not refuse. */
-  propose(op: unknown, origin: Origin | null): Ending {
-    assert(this.#phase === 'broadcast', 'only an established leader proposes')
-    const zxid = this.#rules.nextZxid(this.#last, this.#config.counterMax)
-    if (zxid === undefined) return 'its epoch has no numbers left'
-    const change = origin === null ? op : this.#prepare(op, zxid)
-    if (change !== undefined) {
-      this.#last = zxid
-      this.#storage.append({ type: 'txn', zxid, op: change, origin })
-    } else if (origin !== null) this.#settle(origin)
-    return undefined
-  }
-
-  /** What carries out an operation; `undefined` if nothing changes. */
-  #prepare(op: unknown, zxid: Zxid): unknown {
-    const primary = this.#lead()
-    return primary === undefined ? op : primary.prepare(op, zxid, this.#now)
-  }
-
-  /** Orders what is due without a client. */
-  #proposeDue(): Ending {
-    if (!this.#isReady) return undefined
-    for (const op of this.#lead()?.due?.(this.#now) ?? []) {
-      // What finds no room now is due again at the next tick.
-      if (this.#isFull) return undefined
-      const ending = this.propose(op, { server: this.#context.id, request: 0 })
-      if (ending !== undefined) return ending
+  /** Passes on what became of requests that are not transactions. */
+  #answer(): void {
+    for (const { server, settlement } of this.#ordering?.takeAnswers() ?? []) {
+      if (server === this.#context.id) this.settled.add(settlement)
+      else this.#followers.get(server)?.channel.send(settlement)
     }
-    return undefined
-  }
-
-  /** The machine as a primary, once it has everything of earlier leaders. */
-  #lead(): Primary | undefined {
-    this.#primary ??= this.#replica.lead(this.#now)
-    return this.#primary
-  }
-
-  /** Answers a request that changes nothing. */
-  #settle({ server, request }: Origin): void {
-    const after = this.#storage.history.last.zxid
-    const answer = { type: 'Unchanged', request, after } as const
-    if (server === this.#context.id) this.settled.add(answer)
-    else this.#followers.get(server)?.channel.send(answer)
-  }
-
-  get #now(): Now {
-    return { wall: this.#context.wall(), elapsed: this.#context.elapsed() }
   }
 
   /** Goes on with everything that waited for the disk or for followers. */
@@ -302,6 +266,8 @@ export class Leading {
     // A leader orders its own transactions one turn after it was established, as it does all others.
     this.#readmit()
     if (this.#phase !== 'discovery') this.#count()
+    this.#ordering?.advance(this.#committed)
+    this.#answer()
     if (this.#rules.mayAnswer(this.#epochAt, this.#storage.syncedTo)) {
       this.#invite()
       if (this.#phase === 'discovery') this.#synchronize()
@@ -353,7 +319,6 @@ export class Leading {
     if (epoch > halfMax) return 'there are no epochs left'
     this.#epoch = epoch
     this.#founding = founding ?? drawFounding(this.#context)
-    this.#last = { epoch, counter: 0 }
     this.#epochAt = this.#storage.acceptEpoch(epoch, this.#founding)
     this.#context.mark('proposed an epoch', { epoch })
     return undefined
@@ -382,7 +347,7 @@ export class Leading {
 
   /** Orders a transaction of its own for voters that lost their disks. They wait until it is committed. */
   #readmit(): void {
-    if (this.#phase !== 'broadcast' || this.#isFull) return
+    if (this.#ordering === undefined) return
     const back = [...this.#followers.values()].filter(
       (one) =>
         !one.isInvited &&
@@ -391,7 +356,7 @@ export class Leading {
         !this.#mayJoin(one),
     )
     // At the end of an epoch they wait for the next one.
-    if (back.length === 0 || this.propose(null, null) !== undefined) return
+    if (back.length === 0 || !this.#ordering.proposeEmpty()) return
     for (const one of back) {
       one.returnsAt = this.#storage.history.last.index
       this.#context.mark('found a lost disk', { follower: one.id })
@@ -446,14 +411,12 @@ export class Leading {
   }
 
   #onRequest({ id, channel }: Follower, { requests }: Request): Ending {
-    let ending: Ending
     for (const { request, op } of requests) {
-      const code = this.refusalOf(op)
-      if (code === undefined) ending ??= this.propose(op, { server: id, request })
-      const refusal = ending === undefined ? code : 'not-serving'
-      if (refusal !== undefined) channel.send({ type: 'Declined', request, code: refusal })
+      const isValid = this.#replica.isOperation(op)
+      const code = isValid ? this.take(op, { server: id, request }) : 'bad-operation'
+      if (code !== undefined) channel.send({ type: 'Declined', request, code })
     }
-    return ending
+    return undefined
   }
 
   /** Commits what a majority has on disk. The first time, this establishes the leader. */
@@ -462,6 +425,8 @@ export class Leading {
     if (reached < 0) return
     if (this.#phase === 'synchronization') {
       this.#phase = 'broadcast'
+      const parts = { storage: this.#storage, replica: this.#replica }
+      this.#ordering = new Ordering(this.#context, this.#config, this.#rules, parts, this.#epoch)
       this.#context.mark('became leader', { epoch: this.#epoch })
     }
     this.#committed = Math.max(this.#committed, reached)

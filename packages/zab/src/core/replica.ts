@@ -1,6 +1,6 @@
 import type { History, Place } from './history.ts'
 import { start } from './history.ts'
-import type { ZabConfig } from './config.ts'
+import { operationBytesMax, type ZabConfig } from './config.ts'
 import { fits } from './size.ts'
 import type { Now, Primary, StateMachine } from './state-machine.ts'
 import type { MachineState } from './storage.ts'
@@ -43,8 +43,15 @@ export class Replica {
    * (ZOOKEEPER-2623).
    */
   isOperation(op: unknown): boolean {
-    const isPlain = fits(op, this.#config.operationBytesMax)
-    return isPlain && this.#machine.isOperation?.(op) !== false
+    if (fits(op, this.#config.operationBytesMax)) return this.#machine.isOperation?.(op) !== false
+    // A low limit for the operations of clients must not stop the heartbeats of many sessions.
+    const isKnown = fits(op, operationBytesMax) && this.#machine.isOperation?.(op) !== false
+    return isKnown && this.isUrgent(op)
+  }
+
+  /** Whether an operation of the machine goes ahead of those that wait. */
+  isUrgent(op: unknown): boolean {
+    return this.#machine.isUrgent?.(op) === true
   }
 
   /** Whether the machine can answer a question. */

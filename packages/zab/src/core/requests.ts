@@ -1,22 +1,22 @@
 import type { Message, NodeId } from '@lockstep/process'
+import type { Load } from './admission.ts'
 import type { ZabConfig } from './config.ts'
 import type { ClientResult, Read, RefusalCode, Write } from './messages.ts'
 import type { Backstage, Front } from './front.ts'
 import type { NodeContext } from './node-context.ts'
+import { OpenRequests } from './open-requests.ts'
 import type { Delivered, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import type { Settlement } from './settled.ts'
 import { isFromClient } from './validate.ts'
 import type { Zab } from './zab.ts'
 
-/** Numbers of requests and connections are far below this one, so that all of them stay exact. */
-const numbersMax = 2 ** 52
-
 /** A client that uses this server. */
 interface Connection {
   readonly client: NodeId
   /** The last question that this server took. A lower number is a copy from the network. */
   lastId: number
+  readonly load: Load
 }
 
 /** A client that waits for its operation. */
@@ -39,18 +39,16 @@ export class Requests implements Front {
   readonly #replica: Replica
   /** By number, the one that was silent longest first. */
   readonly #connections = new Map<number, Connection>()
-  readonly #waiting = new Map<number, Waiting>()
-  #last: number
+  readonly #waiting: OpenRequests<Waiting>
 
-  constructor({ context, config, rules, zab, replica }: Backstage) {
+  constructor(stage: Backstage) {
+    const { context, config, rules, zab, replica } = stage
     this.#context = context
     this.#config = config
     this.#rules = rules
     this.#zab = zab
     this.#replica = replica
-    // Each run begins at a place of its own. Otherwise a server that lost its disk would use numbers
-    // again, and could take the answer to an old request for that to a new one.
-    this.#last = Math.floor((context.random('requests') * numbersMax) / 2)
+    this.#waiting = new OpenRequests(stage)
   }
 
   /** How many operations wait for an answer. */
@@ -85,14 +83,12 @@ export class Requests implements Front {
 
   /** The server lost its leader. Nobody knows what becomes of the open operations. */
   leave(): void {
-    if (this.#waiting.size === 0) return
-    this.#context.mark('left requests open', { open: this.#waiting.size })
-    for (const request of this.#waiting.keys()) this.#settle(request, { type: 'unknown' })
+    for (const request of this.#waiting.abandoned()) this.#settle(request, { type: 'unknown' })
   }
 
   #connect(client: NodeId, id: number): void {
-    const connection = ++this.#last
-    this.#connections.set(connection, { client, lastId: id })
+    const connection = this.#waiting.nextNumber()
+    this.#connections.set(connection, { client, lastId: id, load: { count: 0, bytes: 0 } })
     const [oldest] = this.#connections.keys()
     if (this.#connections.size > this.#config.connectionsMax && oldest !== undefined) {
       this.#connections.delete(oldest)
@@ -115,17 +111,13 @@ export class Requests implements Front {
     connection.lastId = id
     this.#connections.delete(number)
     this.#connections.set(number, connection)
-    const request = ++this.#last
-    const isFull = this.#waiting.size >= this.#config.pendingMax
-    const code = isFull ? 'overloaded' : this.#zab.submit(op, request)
-    if (code === undefined) this.#waiting.set(request, { client: from, id })
-    else this.#refuse(from, id, code)
+    const code = this.#waiting.submit(op, connection.load, { client: from, id })
+    if (code !== undefined) this.#refuse(from, id, code)
   }
 
   #settle(request: number, result: ClientResult): void {
-    const waiting = this.#waiting.get(request)
+    const waiting = this.#waiting.take(request)
     if (waiting === undefined) return
-    this.#waiting.delete(request)
     this.#reply(waiting.client, waiting.id, result)
   }
 

@@ -129,6 +129,24 @@ export interface Rules {
   synchronize(history: History, follower: Pick<AckEpoch, 'last' | 'needsSnapshot'>): Synchronization
 
   /**
+   * Beyond the paper, where a follower replaces its history in one atomic step (f.2.1): what a follower
+   * does with the snapshot at a place. If it has that place already, it skips the snapshot and keeps its history.
+   *
+   * A snapshot ends at what the leader has applied, and the rest of the history comes later:
+   *
+   * ```
+   * n1   x = 1, x = 2   leads after a restart, has applied only x = 1, and sends that
+   * n2   x = 1, x = 2   would drop the committed x = 2, and n1 crashes before it sends it again
+   * n3   x = 1          n2 and n3 elect a leader without x = 2
+   * ```
+   *
+   * A history that lacks the place ends before it or has left it before, so all that it has of committed
+   * transactions is in the snapshot. Only a leader that lost data sends one that differs from what the follower
+   * knows to be `committed`, and the follower refuses it.
+   */
+  useOfSnapshot(history: History, committed: number, at: Place): 'install' | 'skip' | 'refuse'
+
+  /**
    * ZooKeeper's 'single system image': a client that comes from another server never sees an older
    * state than before.
    */
@@ -165,6 +183,10 @@ export const zab: Rules = {
     if (shared === undefined) return { way: 'snap' }
     if (isSameZxid(shared.zxid, theirs)) return { way: 'diff', after: shared }
     return shared.zxid.epoch === theirs.epoch ? { way: 'trunc', after: shared } : { way: 'snap' }
+  },
+  useOfSnapshot(history, committed, at) {
+    if (at.index < history.base.index || history.placeOf(at.zxid)?.index === at.index) return 'skip'
+    return at.index > committed ? 'install' : 'refuse'
   },
   mayRead: (applied, seen) => compareZxids(applied, seen) >= 0,
   nextZxid: ({ epoch, counter }, counterMax) =>

@@ -60,6 +60,11 @@ export interface StateMachine<
   restore(parts: readonly unknown[]): void
   /** Whether this is an operation of the machine. Any plain data is one if this is not given. */
   isOperation?(value: unknown): boolean
+  /**
+   * Whether an operation must not wait while the leader is busy, such as the heartbeat of a session. It
+   * overtakes all that wait, so it should be small. None is urgent if this is not given.
+   */
+  isUrgent?(operation: Operation): boolean
   /** Whether this is a question that the machine can answer. Any plain data is one if this is not given. */
   isQuery?(value: unknown): boolean
 }

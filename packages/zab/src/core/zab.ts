@@ -146,7 +146,11 @@ export class Zab {
   flush(): void {
     const work = this.#work
     work?.flush()
-    if (work?.beginning === undefined) return
+    if (work?.beginning !== undefined) this.#deliver()
+    this.#end(this.leading?.ending)
+  }
+
+  #deliver(): void {
     this.election.enterEpoch(this.storage.memory)
     const { committed } = this
     const upTo = Math.min(committed, this.#replica.applied.index + this.#config.applyTxns)
@@ -170,22 +174,23 @@ export class Zab {
 
   // Called for the clients of the server
 
+  /** Whether this server takes operations. */
+  get isOpen(): boolean {
+    return this.isServing && !this.#isRetired
+  }
+
   /**
-   * Hands an operation to the leader, which may be this server. Returns the reason if the server did
-   * not take it.
+   * Hands an operation of the machine to the leader, which may be this server. Returns the reason if the
+   * server did not take it. The caller bounds how many it has open.
    */
   submit(op: unknown, request: number): RefusalCode | undefined {
     const work = this.#work
-    if (work === undefined || !this.isServing || this.#isRetired) return 'not-serving'
+    if (work === undefined || !this.isOpen) return 'not-serving'
     if (work instanceof Following) {
-      if (!this.#replica.isOperation(op)) return 'bad-operation'
-      return work.forward({ request, op }) ? undefined : 'overloaded'
+      work.forward({ request, op })
+      return undefined
     }
-    const code = work.refusalOf(op)
-    if (code !== undefined) return code
-    const ending = work.propose(op, { server: this.#context.id, request })
-    this.#end(ending)
-    return ending === undefined ? undefined : 'not-serving'
+    return work.take(op, { server: this.#context.id, request })
   }
 
   /** What became of requests that are not transactions, since the last call. */

@@ -147,8 +147,43 @@ export const flaws: readonly ZabFlaw[] = [
     rules: { remembers: () => true },
   },
   {
+    name: 'snapshot-goes-back',
+    text: 'A follower replaces its history by an older snapshot, and gets the rest only later (ZAB paper, step f.2.1).',
+    rules: {
+      synchronize: () => ({ way: 'snap' }),
+      useOfSnapshot: () => 'install',
+    },
+  },
+  {
+    name: 'repeat-after-restart',
+    text: 'A client repeats a write that a restarted server refused, although that server took a copy of it before.',
+    where: {
+      net: { duplicate: 0.9, delaySpreadMs: 40, hangUps: false },
+      disk: { syncMinMs: 1, syncSpreadMs: 2, loseAll: 0 },
+      faults: [400, 800, 1200, 1600].map((at) => ({ do: 'crash', node: '@leader', at, for: 1 })),
+    },
+    spoils: (_node, world) => {
+      const send = world.send.bind(world)
+      world.send = (to, message) => {
+        const isForgotten =
+          message.type === 'ClientReply' &&
+          message.result.type === 'refused' &&
+          message.result.code === 'not-connected'
+        send(
+          to,
+          isForgotten ? { ...message, result: { type: 'refused', code: 'not-serving' } } : message,
+        )
+      }
+    },
+  },
+  {
     name: 'read-goes-back',
     text: 'A server answers a client that has seen newer data elsewhere (ZooKeeper guide, single system image).',
+    where: {
+      config: { attemptTimeoutMs: 100, syncLimitMs: 1000 },
+      net: { loss: 0.15 },
+      faults: { everyMs: 150, kinds: { slow: 2, cut: 1 }, settings: false },
+    },
     rules: { mayRead: () => true },
   },
   {

@@ -53,8 +53,6 @@ export class ZabInvariants implements Invariants {
       this.#leadership(process, glance) ??
       this.#delivery(process, glance) ??
       this.#state(process, glance)
-    // A snapshot may be older than the state that it replaces. Until the follower is up to date, it serves
-    // nobody, and gets the rest again.
     if (process.zab.isServing) glance.applied = process.replica.applied.index
     glance.looked = process.replica.applied.index
     if (found === undefined || this.#reported.has(found.invariant)) return undefined
@@ -86,11 +84,11 @@ export class ZabInvariants implements Invariants {
   #delivery({ id, zab, replica }: ZabNode, glance: Glance): InvariantViolation | undefined {
     const { history } = zab.storage
     const { index: applied, zxid } = replica.applied
-    if (!zab.isServing || applied === glance.applied) return undefined
-    if (applied < glance.applied) {
-      const text = `${id} had delivered ${glance.applied} transactions, and went back to ${applied}`
+    if (applied < glance.looked) {
+      const text = `${id} had delivered ${glance.looked} transactions, and went back to ${applied}`
       return { invariant: 'integrity', text }
     }
+    if (!zab.isServing || applied === glance.applied) return undefined
     const from = Math.max(glance.applied, history.base.index)
     for (const [i, txn] of history.after(from, applied - from).entries()) {
       const found = this.#deliver(id, txn, from + i)

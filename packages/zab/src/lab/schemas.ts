@@ -23,6 +23,8 @@ export const configEntries: Readonly<Record<keyof ZabLabConfig, v.GenericSchema>
   commitsEarly: v.boolean(),
   pendingMax: limit,
   pendingBytesMax: limit,
+  waitingMax: limit,
+  waitingBytesMax: limit,
   applyTxns: limit,
   operationBytesMax: limit,
   connectionsMax: limit,

@@ -132,11 +132,13 @@ const texts: Readonly<Record<Mark, (said: Said) => string>> = {
   'truncated its history': (said) =>
     `removes transactions after ${said('after')}: ${said('removed')}`,
   'installed a snapshot': (said) => `has the state after transaction ${said('at')} from a snapshot`,
+  'kept its history': (said) => `keeps its history, which has all of the snapshot at ${said('at')}`,
   'took a snapshot': (said) => `takes a snapshot after ${said('index')} transactions`,
   'became leader': (said) => `leads epoch ${said('epoch')}`,
   'became up to date': (said) => `is up to date in epoch ${said('epoch')}`,
   'left its leader': (said) => `leaves its leader: ${said('reason')}`,
   'stopped leading': (said) => `stops leading: ${said('reason')}`,
+  'began to queue requests': () => 'is busy, and queues further requests',
   'left requests open': (said) => `cannot tell what became of open requests: ${said('open')}`,
   'refused a message': (said) => `refuses a message of ${said('from')}`,
   'refused a follower': (said) =>

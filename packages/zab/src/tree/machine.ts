@@ -71,6 +71,11 @@ export class TreeMachine
     return isTreeOperation(value)
   }
 
+  /** A session must neither expire nor fail to connect because others write much. */
+  isUrgent({ type }: TreeOperation | DueOperation): boolean {
+    return type === 'touch' || type === 'attach' || type === 'open'
+  }
+
   snapshot(): readonly Part[] {
     const { sessions, nodes } = this.#tree
     return [

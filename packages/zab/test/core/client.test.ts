@@ -1,4 +1,4 @@
-import { Cancellation, type Port } from '@lockstep/process'
+import { Cancellation, type Port, type TimedFault } from '@lockstep/process'
 import { defineLab, fixedOperations, nodeIds, run } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { broadcast, type Outcome, ZabClient } from '../../src/index.ts'
@@ -10,6 +10,7 @@ const ids = nodeIds(3)
 async function play(
   work: (client: ZabClient, port: Port) => Promise<void>,
   nodes = ids,
+  faults: readonly TimedFault[] = [],
 ): Promise<void> {
   const lab = defineLab({
     name: 'client',
@@ -21,7 +22,7 @@ async function play(
     judges: [],
   })
   const script = [[0, 0, { type: 'go' }] as const]
-  await run(lab, { ...lab.scenario, work: { script, timeoutMs: 3000 }, faults: [], healMs: 5000 })
+  await run(lab, { ...lab.scenario, work: { script, timeoutMs: 3000 }, faults, healMs: 5000 })
 }
 
 /** What one client hears for each of its operations, one after the other. */
@@ -69,3 +70,25 @@ test('an aborted write is unknown if it has left, and has no effect otherwise', 
     { type: 'ok', value: { value: 'left' } },
   ])
 })
+
+test.each([
+  { pauseMs: 500, type: 'unknown' },
+  { pauseMs: 1500, type: 'ok' },
+])(
+  'a write $pauseMs ms after the last one, to a server that has restarted, ends as $type',
+  async ({ pauseMs, type }) => {
+    const outcomes: Outcome<unknown>[] = []
+    const put = { type: 'put', key: 'x', value: '1' }
+    await play(
+      async (client, port) => {
+        await port.sleep(1000)
+        outcomes.push(await client.write(put))
+        await port.sleep(pauseMs)
+        outcomes.push(await client.write(put))
+      },
+      ids,
+      [{ do: 'crash', node: 'n1', at: 1200, for: 10 }],
+    )
+    expect(outcomes).toMatchObject([{ type: 'ok' }, { type }])
+  },
+)

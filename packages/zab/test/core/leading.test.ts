@@ -141,18 +141,45 @@ describe('a leader', () => {
     },
   )
 
-  it('refuses operations at once while too many bytes wait for a majority', () => {
-    const n1 = new Driven({ pendingBytesMax: 1000 })
+  it('lets operations wait in their order while too many bytes wait for a majority', () => {
+    const n1 = new Driven({ pendingBytesMax: 500 })
     n1.elect()
     n1.follow()
-    const text = 'x'.repeat(600)
-    expect([1, 2, 3].map((request) => n1.node.zab.submit(text, request))).toEqual([
-      undefined,
-      undefined,
-      'overloaded',
-    ])
-    n1.say('n2', { type: 'Ack', zxid: { epoch: 1, counter: 2 } })
-    expect(n1.node.zab.submit(text, 4)).toBeUndefined()
+    const [a, b, c, d] = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(600))
+    n1.node.zab.submit(a, 1)
+    n1.say('n3', { type: 'Request', requests: [{ request: 7, op: b }] })
+    n1.node.zab.submit(c, 2)
+    expect(n1.node.view()).toMatchObject({ last: 1 })
+    n1.say('n2', { type: 'Ack', zxid: { epoch: 1, counter: 1 } })
+    n1.node.zab.submit(d, 3)
+    for (const counter of [2, 3, 4]) n1.say('n2', { type: 'Ack', zxid: { epoch: 1, counter } })
+    expect(n1.pile.operations).toEqual([a, b, c, d])
+  })
+
+  it.each([{ waitingMax: 2 }, { waitingBytesMax: 10 }])(
+    'with %o refuses only the server that has too much waiting, until that is gone',
+    (limit) => {
+      const n1 = new Driven({ pendingMax: 1, ...limit })
+      n1.elect()
+      n1.follow()
+      const codes = [1, 2, 3, 4].map((request) => n1.node.zab.submit('own', request))
+      expect(codes).toEqual([undefined, undefined, undefined, 'overloaded'])
+      n1.say('n3', { type: 'Request', requests: [{ request: 7, op: 'other' }] })
+      expect(n1.heard('n3').map(({ type }) => type)).not.toContain('Declined')
+      n1.say('n2', { type: 'Ack', zxid: { epoch: 1, counter: 1 } })
+      expect(n1.node.zab.submit('own', 5)).toBeUndefined()
+    },
+  )
+
+  it('that ends tells a follower that its waiting request had no effect', () => {
+    const n1 = new Driven({ pendingMax: 1 })
+    n1.elect()
+    n1.follow()
+    n1.node.zab.submit('first', 1)
+    n1.say('n2', { type: 'Request', requests: [{ request: 7, op: 'second' }] })
+    n1.node.zab.leading?.end()
+    const declined = { type: 'Declined', request: 7, code: 'not-serving' }
+    expect(n1.heard('n2').slice(-2)).toMatchObject([declined, { type: 'Closed' }])
   })
 
   it('has no more bytes on their way to a follower than it may have', () => {
@@ -216,14 +243,25 @@ describe('a leader', () => {
     expect(n1.heard('n3').at(-1)).toMatchObject({ type: 'LeaderInfo', link: { to: 8 } })
   })
 
-  it('whose epoch has no numbers left refuses the request of a follower, and begins anew', () => {
-    const n1 = new Driven({ counterMax: 1 })
-    n1.elect()
-    n1.follow()
-    n1.node.zab.submit('last', 1)
-    n1.say('n2', { type: 'Request', requests: [{ request: 7, op: 'more' }] })
-    const declined = { type: 'Declined', request: 7, code: 'not-serving' }
-    expect(n1.heard('n2').slice(-2)).toMatchObject([declined, { type: 'Closed' }])
-    expect(n1.heard('n3').at(-1)).toMatchObject({ type: 'Closed' })
-  })
+  it.each(['once its last transaction is committed', 'in time, if nobody acknowledges'])(
+    'whose epoch has no numbers left refuses requests, and begins anew %s',
+    (when) => {
+      const n1 = new Driven({ counterMax: 1 })
+      n1.elect()
+      n1.follow()
+      n1.node.zab.submit('last', 1)
+      n1.say('n2', { type: 'Request', requests: [{ request: 7, op: 'more' }] })
+      const declined = { type: 'Declined', request: 7, code: 'not-serving' }
+      expect(n1.heard('n2')).toContainEqual(expect.objectContaining(declined))
+      expect(n1.marks).not.toContain('stopped leading')
+      const isAcknowledged = when.startsWith('once')
+      if (isAcknowledged) n1.say('n2', { type: 'Ack', zxid: { epoch: 1, counter: 1 } })
+      for (let round = 0; round < (isAcknowledged ? 1 : 3); round++) {
+        n1.pass(400)
+        for (const peer of ['n2', 'n3']) n1.say(peer, { type: 'Ping' })
+      }
+      expect(n1.marks).toContain('stopped leading')
+      expect(n1.pile.operations).toEqual(isAcknowledged ? ['last'] : [])
+    },
+  )
 })

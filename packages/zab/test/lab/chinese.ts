@@ -3,7 +3,7 @@ import { commonPhrasesZh, type Lab, Phrasebook, run, type Scenario } from '@lock
 
 /** Names, messages and commands, which are the same in every language. */
 const kept =
-  /\b(?:ZAB|ZooKeeper|ZOOKEEPER|Notification|FollowerInfo|LeaderInfo|AckEpoch|Diff|Trunc|Snap|Proposal|NewLeader|AckNewLeader|UpToDate|Ack|Commit|CommitOnceSynced|Request|Declined|Unchanged|Ping|Closed|Connect|Write|Read|ClientReply|Inform|TreeConnect|TreeAsk|TreeListen|TreeReply|put|get|peek|delete|cas|create|alive|set|watch|latest|sync|synced|to|tick|vote|decide|clients|you|final|KEY|VALUE|FROM|TO|PATH|DATA|price|worker|colour|red|blue|l\.[13]\.2|\d*[a-z]\d*)\b/g
+  /\b(?:ZAB|ZooKeeper|ZOOKEEPER|Notification|FollowerInfo|LeaderInfo|AckEpoch|Diff|Trunc|Snap|Proposal|NewLeader|AckNewLeader|UpToDate|Ack|Commit|CommitOnceSynced|Request|Declined|Unchanged|Ping|Closed|Connect|Write|Read|ClientReply|Inform|TreeConnect|TreeAsk|TreeListen|TreeReply|put|get|peek|delete|cas|create|alive|set|watch|latest|sync|synced|to|tick|vote|decide|clients|you|final|KEY|VALUE|FROM|TO|PATH|DATA|price|worker|colour|red|blue|l\.[13]\.2|f\.2\.1|\d*[a-z]\d*)\b/g
 
 /** Finds what a lab does not say in Chinese. */
 export class Chinese<Config, Op, Value> {

@@ -24,6 +24,8 @@ export type Script = (client: TreeClient, port: Port) => Promise<void>
 interface Setting extends Partial<Pick<Scenario, 'faults' | 'net' | 'seed' | 'disk'>> {
   readonly tree?: Partial<TreeConfig>
   readonly zab?: Partial<ZabConfig>
+  /** Settings in which single servers differ. */
+  readonly zabOf?: Readonly<Record<string, Partial<ZabConfig>>>
   /** Sees every message that a server sends. */
   readonly onSend?: (message: Message) => void
   readonly client?: Partial<TreeClientOptions>
@@ -33,10 +35,10 @@ interface Setting extends Partial<Pick<Scenario, 'faults' | 'net' | 'seed' | 'di
 
 /** Runs clients on simulated servers, and closes them. Fails if a server throws or a client does not end. */
 export async function play(scripts: readonly Script[], setting: Setting = {}): Promise<void> {
-  const { tree = {}, zab, onSend, client: options, lastsMs = 30_000, ...world } = setting
+  const { tree = {}, zab, zabOf, onSend, client: options, lastsMs = 30_000, ...world } = setting
   const errors: unknown[] = []
-  const server = treeServer({ voters: ids, tickMs: 50, ...zab, tree })
-  const build: typeof server = (context) => {
+  const build: ReturnType<typeof treeServer> = (context) => {
+    const server = treeServer({ voters: ids, tickMs: 50, ...zab, ...zabOf?.[context.id], tree })
     const send: typeof context.send = (to, message) => {
       onSend?.(message)
       context.send(to, message)

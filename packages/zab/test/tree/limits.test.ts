@@ -114,27 +114,13 @@ test('thousands of calls at once share few messages, and keep their order', asyn
   ])
 })
 
-test('a client that hears overloaded asks less and less often', async () => {
-  await play(
-    [
-      async (client, port) => {
-        orThrow(await client.sync())
-        await port.sleep(2100 - port.elapsed())
-        const sent = sentBy(port)
-        for (const outcome of await Promise.all([client.create('/a'), client.create('/b')]))
-          orThrow(outcome)
-        expect(port.elapsed()).toBeGreaterThan(4000)
-        expect(sent().length).toBeLessThan(20)
-      },
-    ],
-    {
-      zab: { pendingMax: 1 },
-      faults: ids.map((node) => ({ do: 'stall', node, by: 2000, at: 2000, for: 1000 })),
-    },
-  )
-})
+const stalls = ids.map((node) => ({ do: 'stall', node, by: 2000, at: 2000, for: 1000 }) as const)
 
-test('a call that the leader refuses until its time is over says why', async () => {
+test('a client that hears overloaded asks less and less often', async () => {
+  let overloads = 0
+  const onSend = (message: Message) => {
+    if (JSON.stringify(message).includes('overloaded')) overloads++
+  }
   await play(
     [
       async (client, port) => {
@@ -142,6 +128,35 @@ test('a call that the leader refuses until its time is over says why', async () 
         await port.sleep(2100 - port.elapsed())
         orThrow(await client.create('/slow'))
       },
+      async (_, port) => {
+        const client = new TreeClient(port, { nodes: ['n1'] })
+        await port.sleep(1000)
+        orThrow(await client.sync())
+        await port.sleep(2200 - port.elapsed())
+        const sent = sentBy(port)
+        orThrow(await client.create('/a'))
+        expect(port.elapsed()).toBeGreaterThan(4000)
+        expect(sent().length).toBeLessThan(20)
+        await client.close()
+      },
+    ],
+    { zab: { waitingMax: 1 }, faults: stalls, onSend, client: { nodes: ['n1'] } },
+  )
+  expect(overloads).toBeGreaterThan(2)
+})
+
+test('a call that the leader refuses until its time is over says why', async () => {
+  const slow = async (path: string, port: Port) => {
+    const client = new TreeClient(port, { nodes: ['n1'] })
+    orThrow(await client.sync())
+    await port.sleep(2100 - port.elapsed())
+    orThrow(await client.create(path))
+    await client.close()
+  }
+  await play(
+    [
+      (_, port) => slow('/a', port),
+      (_, port) => slow('/b', port),
       async (_, port) => {
         // A follower passes the refusal on as the answer to the call.
         const hasty = new TreeClient(port, { nodes: ['n1'], timeoutMs: 500 })
@@ -152,10 +167,7 @@ test('a call that the leader refuses until its time is over says why', async () 
         await hasty.close()
       },
     ],
-    {
-      zab: { pendingBytesMax: 1 },
-      faults: ids.map((node) => ({ do: 'stall', node, by: 2000, at: 2000, for: 1000 })),
-    },
+    { zab: { pendingMax: 1 }, zabOf: { n3: { waitingMax: 1 } }, faults: stalls },
   )
 })
 

@@ -1,5 +1,5 @@
 import type { Flaw } from '@lockstep/sim'
-import { completeConfig, type ZabOptions } from '../../core/config.ts'
+import { completeConfig, type ZabConfig, type ZabOptions } from '../../core/config.ts'
 import { ZabNode } from '../../core/node.ts'
 import type { NodeContext } from '../../core/node-context.ts'
 import { zab } from '../../core/rules.ts'
@@ -11,7 +11,18 @@ import { TreeFront } from '../../tree/serving/front.ts'
 
 /** A promise of the tree that is broken from outside. So no code of the tree knows of flaws. */
 export interface TreeFlaw extends Flaw {
-  readonly spoils: (node: ZabNode, machine: TreeMachine) => void
+  readonly spoils?: (node: ZabNode, machine: TreeMachine) => void
+  /** Replaces these settings of the servers. */
+  readonly config?: Partial<ZabConfig>
+}
+
+/** Many clients keep a leader busy that has room for one transaction. Nothing else goes wrong. */
+const busy: NonNullable<Flaw['where']> = {
+  config: { pendingMax: 1, sessionTimeoutMs: 600 },
+  disk: { syncMinMs: 40, syncSpreadMs: 40, loseAll: 1 },
+  work: { clients: 12, operations: 120, thinkMs: 1, timeoutMs: 3000 },
+  faults: [],
+  healMs: 500,
 }
 
 /** The flaws, each for a judge that must find it. */
@@ -60,6 +71,21 @@ export const flaws: readonly TreeFlaw[] = [
       }
     },
   },
+  {
+    name: 'heartbeat-waits',
+    text: 'Heartbeats wait behind the writes at a busy leader, which then expires healthy sessions (ZooKeeper guide, sessions).',
+    where: busy,
+    spoils: (_node, machine) => {
+      const isUrgent = machine.isUrgent.bind(machine)
+      machine.isUrgent = (op) => op.type !== 'touch' && isUrgent(op)
+    },
+  },
+  {
+    name: 'refuse-when-busy',
+    text: 'A busy server refuses requests and does not queue them, so a client can starve (ZooKeeper guide, timeliness).',
+    where: busy,
+    config: { waitingMax: 1 },
+  },
 ]
 
 /** Makes servers of the tree that have the named flaws. */
@@ -69,7 +95,7 @@ export function treeServersWith(
   tree: Partial<TreeConfig>,
 ): (context: NodeContext) => ZabNode {
   const broken = flaws.filter(({ name }) => names.includes(name))
-  const config = completeConfig(options)
+  const config = completeConfig(Object.assign({}, options, ...broken.map((one) => one.config)))
   const settings = completeTreeConfig(tree)
   return (context) => {
     const machine = new TreeMachine(settings)
@@ -80,7 +106,7 @@ export function treeServersWith(
       machine,
       (stage) => new TreeFront(stage, settings),
     )
-    for (const flaw of broken) flaw.spoils(node, machine)
+    for (const flaw of broken) flaw.spoils?.(node, machine)
     return node
   }
 }

@@ -43,7 +43,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   configSchema,
   op: operationSchema,
   messagesPerOperationMax: 30,
-  flaws: flaws.map(({ name, text }) => ({ name, text })),
+  flaws: flaws.map(({ name, text, where }) => ({ name, text, ...(where && { where }) })),
   marks,
   shapes: treeShapes,
   settings,

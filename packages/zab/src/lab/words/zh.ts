@@ -47,6 +47,11 @@ const events: Phrases = [
     '{node} has the state after transaction {zxid} from a snapshot',
     '{node} 从快照得到事务 {zxid} 之后的状态',
   ],
+  [
+    '{node} keeps its history, which has all of the snapshot at {zxid}',
+    '{node} 保留自己的历史，因为其中已包含 {zxid} 处快照的全部内容',
+  ],
+  ['{node} is busy, and queues further requests', '{node} 繁忙，后续请求开始排队'],
   ['{node} takes a snapshot after {#index} transactions', '{node} 在 {index} 个事务之后保存快照'],
   ['{node} leads epoch {#epoch}', '{node} 领导纪元 {epoch}'],
   ['{node} is up to date in epoch {#epoch}', '{node} 在纪元 {epoch} 中已经同步'],
@@ -85,6 +90,7 @@ const reasons: Phrases = [
   ['it does not hear its leader', '它收不到领导者的消息'],
   ['epoch {#epoch} is over', '纪元 {epoch} 已经结束'],
   ['epoch {#epoch} is not the one it accepted', '纪元 {epoch} 不是它接受的纪元'],
+  ['its leader lacks a committed transaction', '它的领导者缺少一个已提交的事务'],
   ['its history does not fit at {zxid}', '它的历史在 {zxid} 处对不上'],
   ['the leader speaks as a follower', '领导者发来了跟随者的消息'],
   ['no server has a leader', '没有服务器有领导者'],
@@ -165,6 +171,14 @@ const rules: Phrases = [
   [
     'A server answers a client that has seen newer data elsewhere (ZooKeeper guide, single system image).',
     '客户端在别处见过更新的数据，服务器仍然用旧数据回答它（ZooKeeper 指南，单一系统映像）。',
+  ],
+  [
+    'A follower replaces its history by an older snapshot, and gets the rest only later (ZAB paper, step f.2.1).',
+    '跟随者用一份更旧的快照替换自己的历史，其余事务稍后才收到（ZAB 论文，步骤 f.2.1）。',
+  ],
+  [
+    'A client repeats a write that a restarted server refused, although that server took a copy of it before.',
+    '服务器重启后拒绝了一次写入，客户端于是重试，但这台服务器在重启前已经接受过它的一个副本。',
   ],
   [
     'The numbers of an epoch run into the next epoch, which then has two leaders (ZOOKEEPER-1277).',

@@ -1,4 +1,5 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import type { Load } from '../../core/admission.ts'
 import type { Identity } from '../acl.ts'
 import type { SessionId } from '../znode.ts'
 import type { Outbox } from './outbox.ts'
@@ -15,6 +16,8 @@ export interface Connection {
   readonly session: SessionId
   readonly turns: Turns
   readonly outbox: Outbox
+  /** Its requests that wait for the leader. */
+  readonly load: Load
   /** The message that waits for events. */
   listening: { readonly id: number; readonly dueAt: Milliseconds } | undefined
 }

@@ -4,6 +4,7 @@
  */
 import { type Message, type NodeId, unreachable } from '@lockstep/process'
 import type { Backstage, Front } from '../../core/front.ts'
+import { OpenRequests } from '../../core/open-requests.ts'
 import type { Delivered } from '../../core/replica.ts'
 import type { Settlement } from '../../core/settled.ts'
 import { noZxid, type Zxid } from '../../core/zxid.ts'
@@ -36,9 +37,6 @@ const clientsTimer = 'clients'
 /** The timer of one more turn, which sends the writes that began while a turn ended. */
 const forwardTimer = 'forward'
 
-/** The numbers of requests begin below this one, so that all of them stay exact. */
-const numbersMax = 2 ** 51
-
 /** A request that waits for the leader. */
 type Waiting =
   | {
@@ -56,7 +54,7 @@ export class TreeFront implements Front {
   readonly #connections = new Map<string, Connection>()
   /** A session has one connection. */
   readonly #bySession = new Map<SessionId, Connection>()
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #waiting: OpenRequests<Waiting>
   #watchers: Watchers
   /** The connections that got news in this turn. */
   readonly #told = new Set<Connection>()
@@ -68,7 +66,6 @@ export class TreeFront implements Front {
   #zxid: Zxid
   /** The connections whose writes are done. */
   readonly #resumed = new Set<Connection>()
-  #last: number
   #isTicking = false
   #wasServing = false
 
@@ -79,8 +76,7 @@ export class TreeFront implements Front {
     this.#seen = index
     this.#zxid = zxid
     this.#watchers = new Watchers(config, zxid)
-    // A server that lost its disk must not take an old answer for a new one.
-    this.#last = Math.floor(stage.context.random('requests') * numbersMax)
+    this.#waiting = new OpenRequests(stage)
   }
 
   get open(): number {
@@ -123,9 +119,9 @@ export class TreeFront implements Front {
 
   flush(): void {
     // Nobody may read before the events of all applied transactions are there, so reads go on only now.
-    const last = this.#last
+    const { last } = this.#waiting
     for (const connection of this.#resumed) this.#work(connection)
-    if (this.#last > last) this.#stage.context.setTimer(forwardTimer, 0)
+    if (this.#waiting.last > last) this.#stage.context.setTimer(forwardTimer, 0)
     if (this.#resumed.size > 0) this.#resumed.clear()
     for (const connection of this.#told)
       if (connection.outbox.isWaiting) this.#endListening(connection)
@@ -139,9 +135,7 @@ export class TreeFront implements Front {
   }
 
   leave(): void {
-    if (this.#waiting.size === 0) return
-    this.#stage.context.mark('left requests open', { open: this.#waiting.size })
-    for (const request of this.#waiting.keys()) this.#settle(request, { type: 'unknown' })
+    for (const request of this.#waiting.abandoned()) this.#settle(request, { type: 'unknown' })
   }
 
   timeout(timer: string): void {
@@ -153,7 +147,9 @@ export class TreeFront implements Front {
     }
     if (this.#heard.size > 0) {
       const touch: TreeOperation = { type: 'touch', sessions: [...this.#heard] }
-      if (this.#stage.zab.submit(touch, ++this.#last) === undefined) this.#heard = new Set()
+      // A heartbeat passes no admission, because it becomes no transaction.
+      const code = this.#stage.zab.submit(touch, this.#waiting.nextNumber())
+      if (code === undefined) this.#heard = new Set()
     }
     if (this.#connections.size > 0) this.#tick()
   }
@@ -172,7 +168,11 @@ export class TreeFront implements Front {
       session === null
         ? { type: 'open', secret, timeoutMs, who }
         : { type: 'attach', session, secret, who }
-    const code = this.#begin(op, { type: 'connect', client, id, who })
+    const code = this.#waiting.submit(
+      op,
+      { count: 0, bytes: 0 },
+      { type: 'connect', client, id, who },
+    )
     if (code !== undefined) this.#reply(client, id, refused(code))
   }
 
@@ -233,7 +233,9 @@ export class TreeFront implements Front {
       const op = operationOf(ask, connection)
       // A client reads its own writes.
       if (op === undefined && turns.begun > 0) return
-      const code = this.#begin(op, { type: 'ask', connection, turn })
+      const code = this.#begin(op, connection, turn)
+      // The connection has used up its share. It goes on when one of its requests is done.
+      if (code === 'overloaded' && turns.begun > 0) return
       if (code !== undefined && code !== 'bad-operation') {
         for (const id of turns.takeIds(turn))
           this.#reply(connection.client, id, refused(code), connection)
@@ -247,14 +249,13 @@ export class TreeFront implements Front {
   }
 
   /** Hands an operation to the leader. Returns the reason if this server cannot work now. */
-  #begin(op: TreeOperation | undefined, waiting: Waiting): ServerRefusal | undefined {
-    if (!this.#stage.zab.isServing) return 'not-serving'
-    if (op === undefined) return undefined
-    if (this.#waiting.size >= this.#stage.config.pendingMax) return 'overloaded'
-    const request = ++this.#last
-    const code = this.#stage.zab.submit(op, request)
-    if (code === undefined) this.#waiting.set(request, waiting)
-    return code
+  #begin(
+    op: TreeOperation | undefined,
+    connection: Connection,
+    turn: number,
+  ): ServerRefusal | undefined {
+    if (op === undefined) return this.#stage.zab.isServing ? undefined : 'not-serving'
+    return this.#waiting.submit(op, connection.load, { type: 'ask', connection, turn })
   }
 
   /** Does what this server can do alone. */
@@ -287,9 +288,8 @@ export class TreeFront implements Front {
 
   /** A request of this server was answered by the leader, or by a transaction. */
   #settle(request: number, result: TreeResult): void {
-    const waiting = this.#waiting.get(request)
+    const waiting = this.#waiting.take(request)
     if (waiting === undefined) return
-    this.#waiting.delete(request)
     if (waiting.type === 'ask') {
       if (!this.#connections.has(waiting.connection.name)) return
       this.#resumed.add(waiting.connection)
@@ -308,6 +308,7 @@ export class TreeFront implements Front {
       session,
       turns: new Turns(),
       outbox: new Outbox(),
+      load: { count: 0, bytes: 0 },
       listening: undefined,
     }
     this.#connections.set(name, connection)

@@ -40,6 +40,14 @@ const phrases: Phrases = [
     'A server keeps its answers, and does not notice that the node has changed (ZooKeeper guide, sequential consistency).',
     '服务器保留自己的回答，没有发现节点已经改变（ZooKeeper 指南，顺序一致性）。',
   ],
+  [
+    'Heartbeats wait behind the writes at a busy leader, which then expires healthy sessions (ZooKeeper guide, sessions).',
+    '领导者繁忙时，心跳排在写请求之后，正常的会话因此过期（ZooKeeper 指南，会话）。',
+  ],
+  [
+    'A busy server refuses requests and does not queue them, so a client can starve (ZooKeeper guide, timeliness).',
+    '繁忙的服务器直接拒绝请求而不排队，客户端可能一直得不到服务（ZooKeeper 指南，及时性）。',
+  ],
   ['create {data} by {client}', 'create {data}（{client}）'],
   ['set {data} by {client}', 'set {data}（{client}）'],
   ['delete by {client}', 'delete（{client}）'],

@@ -1,0 +1,64 @@
+import type { ZabConfig } from './config.ts'
+
+/** The requests that wait for an answer: those of one client, or of one server. */
+export interface Load {
+  count: number
+  bytes: number
+}
+
+/** Whether one more request stays within the hard limits of a server. A single request always does. */
+export function mayWait(
+  load: Load,
+  bytes: number,
+  { waitingMax, waitingBytesMax }: Pick<ZabConfig, 'waitingMax' | 'waitingBytesMax'>,
+): boolean {
+  return load.count === 0 || (load.count < waitingMax && load.bytes + bytes <= waitingBytesMax)
+}
+
+/**
+ * Decides which requests a server passes on to its leader.
+ *
+ * Every request goes while less is open than a leader can have pending. Beyond that, each client gets an
+ * equal share of that amount, and at least one request. So a client with many requests cannot starve one
+ * with few. At the hard limits nothing goes.
+ */
+export class Admission {
+  readonly #config: ZabConfig
+  readonly #total: Load = { count: 0, bytes: 0 }
+  /** How many clients have an open request. */
+  #clients = 0
+
+  constructor(config: ZabConfig) {
+    this.#config = config
+  }
+
+  /** Whether a client with this load may open a request of so many bytes. */
+  admits(client: Load, bytes: number): boolean {
+    if (!mayWait(this.#total, bytes, this.#config)) return false
+    return this.#isWithin(this.#total, 1) || this.#isWithin(client, this.#clients)
+  }
+
+  /** A request of a client is open. */
+  open(client: Load, bytes: number): void {
+    if (client.count === 0) this.#clients++
+    this.#add(client, 1, bytes)
+  }
+
+  /** A request of a client has its answer. */
+  close(client: Load, bytes: number): void {
+    this.#add(client, -1, -bytes)
+    if (client.count === 0) this.#clients--
+  }
+
+  #isWithin({ count, bytes }: Load, shares: number): boolean {
+    const { pendingMax, pendingBytesMax } = this.#config
+    return count * shares < pendingMax && bytes * shares < pendingBytesMax
+  }
+
+  #add(client: Load, count: number, bytes: number): void {
+    client.count += count
+    client.bytes += bytes
+    this.#total.count += count
+    this.#total.bytes += bytes
+  }
+}

@@ -1,0 +1,67 @@
+import { assert, type NodeId } from '@lockstep/process'
+import { type Load, mayWait } from './admission.ts'
+import type { ZabConfig } from './config.ts'
+import { sizeOf } from './size.ts'
+import type { Origin } from './txn.ts'
+
+/** An operation that waits at the leader. */
+interface Queued {
+  readonly op: unknown
+  readonly origin: Origin
+  readonly bytes: number
+}
+
+type Limits = Pick<ZabConfig, 'waitingMax' | 'waitingBytesMax'>
+
+/**
+ * The operations for which a leader has no room yet, in the order of their arrival.
+ *
+ * Each server may have here what its `Admission` lets in. So only a server with higher limits than its
+ * leader is refused, and it takes no room from the others.
+ */
+export class Backlog {
+  readonly #limits: Limits
+  readonly #loads = new Map<NodeId, Load>()
+  /** Two stacks make a queue: the oldest operation is the last one of `#older`. */
+  #older: Queued[] = []
+  #newer: Queued[] = []
+
+  constructor(limits: Limits) {
+    this.#limits = limits
+  }
+
+  get size(): number {
+    return this.#older.length + this.#newer.length
+  }
+
+  /** Returns false if too much of that server waits already. */
+  add(op: unknown, origin: Origin): boolean {
+    const load = this.#loadOf(origin)
+    const bytes = sizeOf(op)
+    if (!mayWait(load, bytes, this.#limits)) return false
+    load.count++
+    load.bytes += bytes
+    this.#newer.push({ op, origin, bytes })
+    return true
+  }
+
+  /** Takes the oldest operation; `size > 0`. */
+  shift(): Queued {
+    if (this.#older.length === 0) {
+      this.#older = this.#newer.toReversed()
+      this.#newer = []
+    }
+    const oldest = this.#older.pop()
+    assert(oldest !== undefined, 'an operation waits')
+    const load = this.#loadOf(oldest.origin)
+    load.count--
+    load.bytes -= oldest.bytes
+    return oldest
+  }
+
+  #loadOf({ server }: Origin): Load {
+    const load = this.#loads.get(server) ?? { count: 0, bytes: 0 }
+    this.#loads.set(server, load)
+    return load
+  }
+}
