@@ -3,8 +3,9 @@ import { availableParallelism } from 'node:os'
 import { basename, dirname } from 'node:path'
 import { configOf } from './vitest.base.ts'
 
-/** `npm run test:long` runs the same tests with far more seeds. */
-const patience = process.env['LOCKSTEP_LONG'] === '1' ? 10 : 1
+/** `npm run test:long` runs the same tests with far more seeds, and the searches in `test/long`. */
+const isLong = process.env['LOCKSTEP_LONG'] === '1'
+const patience = isLong ? 10 : 1
 
 /** The packages of a folder. A new one is found by its manifest. */
 const roomsIn = (folder: string): readonly string[] =>
@@ -30,7 +31,7 @@ export default configOf({
         name: `@lockstep/${basename(root)}`,
         root,
         include: ['test/**/*.test.ts'],
-        exclude: ['test/browser/**', 'test/services/**'],
+        exclude: ['test/browser/**', 'test/services/**', ...(isLong ? [] : ['test/long/**'])],
         testTimeout: 120_000 * patience,
       },
     })),
