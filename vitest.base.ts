@@ -8,6 +8,17 @@ const conditions = ['@lockstep/source', ...defaultServerConditions].filter(
   (condition) => condition !== 'module',
 )
 
+/**
+ * Node loads the packages itself, as it does for users. Simulations run slower in the modules of Vite, which
+ * only the watch mode and the planting of mistakes need.
+ */
+const native: TestUserConfig = process.argv.includes('run')
+  ? {
+      server: { deps: { external: [/\/packages\/[^/]+\/src\//] } },
+      execArgv: ['--conditions=@lockstep/source'],
+    }
+  : {}
+
 const base: ViteUserConfig = {
   resolve: { conditions },
   ssr: { resolve: { conditions } },
@@ -16,6 +27,7 @@ const base: ViteUserConfig = {
     // Tests start many processes from source. With this cache, only the first one strips the types.
     env: { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compile') },
     expect: { poll: { timeout: 30_000 } },
+    ...native,
     hookTimeout: 120_000,
     reporters: ['default', closingLine],
   },

@@ -33,6 +33,7 @@ export default configOf({
         include: ['test/**/*.test.ts'],
         exclude: ['test/browser/**', 'test/services/**', ...(isLong ? [] : ['test/long/**'])],
         testTimeout: 120_000 * patience,
+        isolate: false,
       },
     })),
     {
@@ -41,6 +42,7 @@ export default configOf({
         root: 'test',
         include: ['**/*.test.ts'],
         exclude: ['services/**'],
+        isolate: false,
         testTimeout: 60_000 * patience,
       },
     },

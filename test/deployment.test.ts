@@ -55,6 +55,7 @@ test.for([
   ['deploy/kubernetes/nodes.yaml', ofKubernetes, 'readinessProbe'],
   ['deploy/kubernetes/campaign.yaml', ofKubernetes, 'containers'],
   ['deploy/own-lab-workflow.yml', ofWorkflow, 'runs-on'],
+  ['.github/workflows/ci.yml', ofWorkflow, 'pull_request'],
   ['.github/workflows/nightly.yml', ofWorkflow, 'schedule'],
 ] as const)(
   '%s fits its schema, and a misspelt word does not',

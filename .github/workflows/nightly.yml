@@ -51,6 +51,7 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 24, cache: npm }
       - run: npm ci
+      - run: npm run release -- --dry-run
       - run: npm run test:long
       - run: sudo apt-get update && sudo apt-get install --yes redis-server postgresql
       - run: npm run test:services -- services/campaign

@@ -61,7 +61,7 @@ describe('a new package is found by', () => {
     return stdout + stderr
   }
 
-  test('the type check, its tests and the apps that import it too', async () => {
+  test('the type check, which covers the apps that import it and leaves its tests alone', async () => {
     const areas = join(copy.path, 'apps/playground/src/areas.ts')
     const registered =
       "import { startedAt } from '@lockstep/planted'\nexport const planted: boolean = startedAt\n"
@@ -72,7 +72,6 @@ describe('a new package is found by', () => {
     expect([...new Set(Array.from(errors, ([, path = '']) => path))].toSorted()).toEqual([
       'apps/playground/src/areas.ts',
       'packages/planted/src/index.ts',
-      'packages/planted/test/index.test.ts',
     ])
   })
 

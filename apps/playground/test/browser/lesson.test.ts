@@ -112,10 +112,11 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
       })
     })
     const link = new URL(`?lang=${language}&experiment=${election}&step=3`, page.url()).href
+    await page.clock.install()
     await page.goto(link)
     await greeted
     // The address follows the page after a quarter of a second.
-    await page.waitForTimeout(600)
+    await page.clock.runFor(600)
     expect(page.url()).toBe(link)
     release(undefined)
     await page.getByTestId('step').getByText(beginningOf('leads')).waitFor()
