@@ -8,7 +8,8 @@
  * - Local primary order: the transactions of one leader are delivered in the order of their proposals,
  *   without a gap.
  * - Global primary order: after a transaction of a leader nobody delivers one of an earlier leader.
- * - Primary integrity: a leader has every delivered transaction before it proposes its first one.
+ * - Primary integrity: a leader has every delivered transaction of earlier epochs before it proposes its
+ *   first one.
  *
  * Two more are about this implementation. An epoch has at most one established leader. Servers that
  * delivered equally many transactions have equal states.
@@ -34,8 +35,8 @@ const statesEvery = 64
 /** Checks the servers of one run. Each invariant is reported once. */
 export class ZabInvariants implements Invariants {
   readonly #glances = new Map<NodeId, Glance>()
-  /** By index: the transaction that was delivered there first. */
-  readonly #delivered: Txn[] = []
+  /** By index: the transaction that was delivered there first, if a server has shown it. */
+  readonly #delivered: (Txn | undefined)[] = []
   /** By epoch: the established leader, with its incarnation. */
   readonly #leaders = new Map<number, string>()
   /** By index: the state after that transaction, as text. */
@@ -68,8 +69,10 @@ export class ZabInvariants implements Invariants {
     const other = this.#leaders.get(epoch)
     if (other === undefined) {
       this.#leaders.set(epoch, own)
-      const last = this.#delivered.at(-1)
-      const isCovered = this.#delivered.length <= storage.history.base.index
+      // A leader that was paused may learn of its majority when a later epoch has begun.
+      const count = 1 + this.#delivered.findLastIndex((txn) => (txn?.zxid.epoch ?? epoch) < epoch)
+      const last = this.#delivered[count - 1]
+      const isCovered = count <= storage.history.base.index
       if (last !== undefined && !isCovered && storage.history.placeOf(last.zxid) === undefined) {
         const text = `${id} leads epoch ${epoch} without transaction ${zxidText(last.zxid)}, which was delivered before`
         return { invariant: 'primary integrity', text }

@@ -28,6 +28,15 @@ test('a write is unknown if a restarted server refuses its second copy', async (
   expect(verdict).toMatchObject({ is: 'holds' })
 })
 
+test('a paused leader learns of its majority after a later epoch has begun', async () => {
+  const { verdict, trace } = await replay('late-leader', [], { keeping: { rows: 'all' } })
+  const epochs = [...trace.events()].flatMap(({ name, data }) =>
+    name === 'became leader' ? [(data as { epoch: number }).epoch] : [],
+  )
+  expect(epochs).not.toEqual(epochs.toSorted((a, b) => a - b))
+  expect(verdict).toMatchObject({ is: 'holds' })
+})
+
 test('an observer takes a snapshot that is ahead of its disk', async () => {
   const durableAt = new Map<number, number>()
   const { verdict, trace } = await replay('snapshot-ahead-of-disk', [], {
