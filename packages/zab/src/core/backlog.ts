@@ -22,36 +22,36 @@ type Limits = Pick<ZabConfig, 'waitingMax' | 'waitingBytesMax'>
 export class Backlog {
   readonly #limits: Limits
   readonly #loads = new Map<NodeId, Load>()
-  /** Two stacks make a queue: the oldest operation is the last one of `#older`. */
-  #older: Queued[] = []
-  #newer: Queued[] = []
+  readonly #urgent = new Fifo<Queued>()
+  readonly #ordinary = new Fifo<Queued>()
 
   constructor(limits: Limits) {
     this.#limits = limits
   }
 
   get size(): number {
-    return this.#older.length + this.#newer.length
+    return this.#urgent.size + this.#ordinary.size
+  }
+
+  get hasUrgent(): boolean {
+    return this.#urgent.size > 0
   }
 
   /** Returns false if too much of that server waits already. */
-  add(op: unknown, origin: Origin): boolean {
+  add(op: unknown, origin: Origin, isUrgent: boolean): boolean {
     const load = this.#loadOf(origin)
     const bytes = sizeOf(op)
     if (!mayWait(load, bytes, this.#limits)) return false
     load.count++
     load.bytes += bytes
-    this.#newer.push({ op, origin, bytes })
+    const lane = isUrgent ? this.#urgent : this.#ordinary
+    lane.push({ op, origin, bytes })
     return true
   }
 
-  /** Takes the oldest operation; `size > 0`. */
+  /** Takes the oldest urgent operation, or else the oldest one; `size > 0`. */
   shift(): Queued {
-    if (this.#older.length === 0) {
-      this.#older = this.#newer.toReversed()
-      this.#newer = []
-    }
-    const oldest = this.#older.pop()
+    const oldest = this.#urgent.shift() ?? this.#ordinary.shift()
     assert(oldest !== undefined, 'an operation waits')
     const load = this.#loadOf(oldest.origin)
     load.count--
@@ -63,5 +63,28 @@ export class Backlog {
     const load = this.#loads.get(server) ?? { count: 0, bytes: 0 }
     this.#loads.set(server, load)
     return load
+  }
+}
+
+/** A queue of two stacks, because `Array.shift` moves every element of a long array. */
+class Fifo<Item> {
+  /** The oldest item is the last one here. */
+  #older: Item[] = []
+  #newer: Item[] = []
+
+  get size(): number {
+    return this.#older.length + this.#newer.length
+  }
+
+  push(item: Item): void {
+    this.#newer.push(item)
+  }
+
+  shift(): Item | undefined {
+    if (this.#older.length === 0 && this.#newer.length > 0) {
+      this.#older = this.#newer.toReversed()
+      this.#newer = []
+    }
+    return this.#older.pop()
   }
 }

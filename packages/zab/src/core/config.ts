@@ -65,7 +65,7 @@ export interface ZabConfig {
    * state gets DIFF, and not SNAP. The machine must tell its `bytes`.
    */
   readonly snapshotSizeFactor: number
-  /** The last number in an epoch. The leader then makes room for a new epoch. */
+  /** The last number in an epoch. The leader then begins the next epoch, without an election. */
   readonly counterMax: number
 }
 

@@ -14,12 +14,24 @@ export interface Follower {
   /** It lost its disk, and takes part again once this transaction is committed. */
   returnsAt: number | undefined
   isInvited: boolean
+  /** It has served clients since an earlier epoch of this leader. */
+  isServing: boolean
   /** Its answer to the new epoch. */
   recency: AckEpoch | undefined
   /** What it gets, once the epoch is sure. */
   feed: Feed | undefined
   /** The last transaction that it has on disk; `undefined` until it belongs to the epoch. */
   acked: number | undefined
+}
+
+/** The leader begins another epoch. A follower of its last one remembers what the leader does. */
+export function beginAnew(follower: Follower, memory: Memory): void {
+  follower.memory = memory
+  follower.isServing = true
+  follower.isInvited = false
+  follower.recency = undefined
+  follower.feed = undefined
+  follower.acked = undefined
 }
 
 /** What a leader knows of a follower. */

@@ -286,7 +286,7 @@ export class Following {
   #onUpToDate(zxid: Zxid): Ending {
     const ending = this.#commit(zxid)
     if (ending !== undefined) return ending
-    this.#beginning = this.#committed
+    this.#beginning ??= this.#committed
     this.#context.mark('became up to date', { epoch: this.#storage.currentEpoch })
     return undefined
   }

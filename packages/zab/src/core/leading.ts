@@ -3,7 +3,7 @@ import { drawFounding, type Leaps, majority, majorityIndex } from '@lockstep/pro
 import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
 import { Feed } from './feed.ts'
-import { type Follower, type FollowerView, viewOfFollower } from './follower.ts'
+import { beginAnew, type Follower, type FollowerView, viewOfFollower } from './follower.ts'
 import { ensembleOf } from './founding.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
@@ -49,15 +49,16 @@ export class Leading {
   /** The ensemble that this server leads, or begins now. */
   #founding = 0
   /** Whether the ensemble has no epoch yet. */
-  readonly #isFounder: boolean
+  #isFounder: boolean
   /** Where the disk has the promise to lead this epoch, and later the entry into it. */
   #epochAt = Number.POSITIVE_INFINITY
   #committed: number
   #beginning: number | undefined
   #isRetired = false
   #movedAt: Milliseconds
-  /** Makes the transactions, once this leader is established. */
-  #ordering: Ordering | undefined
+  readonly #ordering: Ordering
+  /** Since when the epoch has no numbers left. */
+  #exhaustedAt: Milliseconds | undefined
 
   constructor(
     context: NodeContext,
@@ -71,6 +72,7 @@ export class Leading {
     this.#storage = storage
     this.#replica = replica
     this.#leaps = leaps
+    this.#ordering = new Ordering(context, config, rules, { storage, replica })
     this.#isFounder = ensembleOf(storage.memory) === null
     this.#movedAt = context.elapsed()
     this.#committed = replica.applied.index
@@ -137,6 +139,7 @@ export class Leading {
       memory: undefined,
       returnsAt: undefined,
       isInvited: false,
+      isServing: false,
       recency: undefined,
       feed: undefined,
       acked: undefined,
@@ -145,7 +148,7 @@ export class Leading {
 
   /** This server leads no more. */
   end(): void {
-    this.#ordering?.end()
+    this.#ordering.end()
     this.#answer()
     for (const { channel } of this.#followers.values()) channel.close()
   }
@@ -167,8 +170,10 @@ export class Leading {
       case 'AckEpoch':
         return this.#onAckEpoch(follower, packet)
       case 'AckNewLeader':
-      case 'Ack':
         return this.#onAck(follower, packet.zxid)
+      case 'Ack':
+        // After a rollover, acknowledgements of the last epoch still arrive.
+        return follower.acked === undefined ? undefined : this.#onAck(follower, packet.zxid)
       case 'Request':
         return this.#onRequest(follower, packet)
       case 'LeaderInfo':
@@ -200,9 +205,11 @@ export class Leading {
     }
     // A voter without its disk can acknowledge nothing until the others have let it in.
     const heard = 1 + this.#countVoters((one) => one.isInvited || !this.#isBlank(one))
+    if (this.#beginning !== undefined && heard < majority(voters.length)) {
+      return 'it hears no majority'
+    }
     if (this.#phase === 'broadcast') {
-      if (heard < majority(voters.length)) return 'it hears no majority'
-      if (this.#isReady) this.#ordering?.tick()
+      if (this.#isReady) this.#ordering.tick()
       return undefined
     }
     const busy = [...this.#followers.values()].filter(({ feed }) => feed !== undefined)
@@ -225,26 +232,14 @@ export class Leading {
     const { index } = this.#storage.history.last
     const isTold = ({ acked, feed, channel }: Follower): boolean =>
       acked === undefined || (feed?.told === index && channel.isConfirmed)
-    const isOrdered = (this.#ordering?.queued ?? 0) === 0
+    const isOrdered = this.#ordering.queued === 0
     return isOrdered && this.#committed === index && [...this.#followers.values()].every(isTold)
-  }
-
-  /**
-   * Why this leader must make room for a new epoch; `undefined` while it can go on. It first commits what
-   * it has proposed, or the clients of those transactions would never learn their outcome.
-   */
-  get ending(): Ending {
-    const since = this.#ordering?.exhaustedAt
-    if (since === undefined) return undefined
-    const isLate = this.#context.elapsed() - since > this.#config.syncLimitMs
-    const isOver = this.isDone && this.#replica.applied.index === this.#committed
-    return isOver || isLate ? 'its epoch has no numbers left' : undefined
   }
 
   /** Orders an operation of the machine now or later. Returns the reason if this leader never will. */
   take(op: unknown, origin: Origin): RefusalCode | undefined {
-    if (!this.#isReady || this.#ordering === undefined) return 'not-serving'
-    return this.#ordering.take(op, origin)
+    if (!this.#isReady) return 'not-serving'
+    return this.#ordering.take(op, origin) ? undefined : 'overloaded'
   }
 
   /** Whether the machine has everything of earlier leaders, so that it may get something new. */
@@ -255,18 +250,18 @@ export class Leading {
 
   /** Passes on what became of requests that are not transactions. */
   #answer(): void {
-    for (const { server, settlement } of this.#ordering?.takeAnswers() ?? []) {
+    for (const { server, settlement } of this.#ordering.takeAnswers()) {
       if (server === this.#context.id) this.settled.add(settlement)
       else this.#followers.get(server)?.channel.send(settlement)
     }
   }
 
   /** Goes on with everything that waited for the disk or for followers. */
-  flush(): void {
+  flush(): Ending {
     // A leader orders its own transactions one turn after it was established, as it does all others.
     this.#readmit()
     if (this.#phase !== 'discovery') this.#count()
-    this.#ordering?.advance(this.#committed)
+    this.#ordering.advance(this.#committed)
     this.#answer()
     if (this.#rules.mayAnswer(this.#epochAt, this.#storage.syncedTo)) {
       this.#invite()
@@ -279,6 +274,7 @@ export class Leading {
       if (isFed === false) this.close(id)
     }
     if (this.#config.commitsEarly && committed !== undefined) this.#entrust()
+    return this.#phase === 'broadcast' && !this.#ordering.hasNumber ? this.#rollOver() : undefined
   }
 
   // Discovery
@@ -315,10 +311,33 @@ export class Leading {
         : heard.filter((one) => this.#rules.remembers(one, founding)).length >=
           majority(voters.length)
     if (!isEnough) return undefined
-    const epoch = this.#rules.nextEpoch(heard.map(({ acceptedEpoch }) => acceptedEpoch))
+    this.#founding = founding ?? drawFounding(this.#context)
+    return this.#proposeEpochAfter(heard.map(({ acceptedEpoch }) => acceptedEpoch))
+  }
+
+  /**
+   * The epoch has no numbers left, so this leader takes its followers through all phases of the next one.
+   * ZooKeeper holds an election here (ZOOKEEPER-4883). Without one, open requests keep their places.
+   */
+  #rollOver(): Ending {
+    const now = this.#context.elapsed()
+    this.#exhaustedAt ??= now
+    const invited = [...this.#followers.values()].filter(({ isInvited }) => isInvited)
+    const late = invited.filter(({ acked }) => acked === undefined)
+    if (late.length > 0 && now - this.#exhaustedAt < this.#config.syncLimitMs) return undefined
+    // Their answers to this epoch must not count for the next one.
+    for (const { id } of late) this.close(id)
+    for (const follower of invited) beginAnew(follower, this.#storage.memory)
+    this.#exhaustedAt = undefined
+    this.#phase = 'discovery'
+    this.#movedAt = now
+    return this.#proposeEpochAfter([this.#epoch])
+  }
+
+  #proposeEpochAfter(accepted: readonly number[]): Ending {
+    const epoch = this.#rules.nextEpoch(accepted)
     if (epoch > halfMax) return 'there are no epochs left'
     this.#epoch = epoch
-    this.#founding = founding ?? drawFounding(this.#context)
     this.#epochAt = this.#storage.acceptEpoch(epoch, this.#founding)
     this.#context.mark('proposed an epoch', { epoch })
     return undefined
@@ -347,7 +366,7 @@ export class Leading {
 
   /** Orders a transaction of its own for voters that lost their disks. They wait until it is committed. */
   #readmit(): void {
-    if (this.#ordering === undefined) return
+    if (!this.#ordering.hasNumber) return
     const back = [...this.#followers.values()].filter(
       (one) =>
         !one.isInvited &&
@@ -355,8 +374,8 @@ export class Leading {
         one.returnsAt === undefined &&
         !this.#mayJoin(one),
     )
-    // At the end of an epoch they wait for the next one.
-    if (back.length === 0 || !this.#ordering.proposeEmpty()) return
+    if (back.length === 0) return
+    this.#ordering.proposeEmpty()
     for (const one of back) {
       one.returnsAt = this.#storage.history.last.index
       this.#context.mark('found a lost disk', { follower: one.id })
@@ -395,6 +414,8 @@ export class Leading {
     const { history } = this.#storage
     const plan = this.#rules.synchronize(history, recency)
     const { id, channel, isVoter } = follower
+    // A snapshot would skip transactions whose clients wait there, so the follower must start over.
+    if (plan.way === 'snap' && follower.isServing) return this.close(id)
     const isEstablished = this.#phase === 'broadcast'
     const target = isVoter || !isEstablished ? history.last.index : this.#committed
     const state = () => this.#replica.state
@@ -425,8 +446,8 @@ export class Leading {
     if (reached < 0) return
     if (this.#phase === 'synchronization') {
       this.#phase = 'broadcast'
-      const parts = { storage: this.#storage, replica: this.#replica }
-      this.#ordering = new Ordering(this.#context, this.#config, this.#rules, parts, this.#epoch)
+      this.#isFounder = false
+      this.#ordering.enter(this.#epoch)
       this.#context.mark('became leader', { epoch: this.#epoch })
     }
     this.#committed = Math.max(this.#committed, reached)

@@ -1,12 +1,12 @@
-import type { Milliseconds, NodeId } from '@lockstep/process'
+import { assert, type NodeId } from '@lockstep/process'
 import { Backlog } from './backlog.ts'
 import type { ZabConfig } from './config.ts'
-import type { Parts } from './leading.ts'
-import type { RefusalCode } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
+import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import type { Settlement } from './settled.ts'
 import type { Now, Primary } from './state-machine.ts'
+import type { Storage } from './storage.ts'
 import type { Origin } from './txn.ts'
 import type { Zxid } from './zxid.ts'
 
@@ -17,68 +17,71 @@ export interface Addressed {
 }
 
 /**
- * How the leader of one epoch turns operations into transactions.
+ * How a leader turns operations into transactions.
  *
  * Only so many transactions may wait for a majority. Further operations wait in the order of their
- * arrival, so no client starves. Urgent ones never wait, and what is due goes before those that do.
+ * arrival, so no client starves. Urgent ones need no room, and what is due goes before all that do.
  */
 export class Ordering {
   readonly #context: NodeContext
   readonly #config: ZabConfig
   readonly #rules: Rules
-  readonly #parts: Omit<Parts, 'leaps'>
+  readonly #storage: Storage
+  readonly #replica: Replica
   readonly #backlog: Backlog
   #answers: Addressed[] = []
-  /** The last name that this leader gave to a transaction. */
-  #last: Zxid
+  /** The name of the next transaction; `undefined` while no epoch has a number for it. */
+  #next: Zxid | undefined
   #primary: Primary | undefined
   /** The index up to which everything is committed. */
-  #committed: number
+  #committed = 0
   /** Whether the machine may have operations that are due. */
   #isDue = false
-  #exhaustedAt: Milliseconds | undefined
 
   constructor(
     context: NodeContext,
     config: ZabConfig,
     rules: Rules,
-    parts: Omit<Parts, 'leaps'>,
-    epoch: number,
+    { storage, replica }: { readonly storage: Storage; readonly replica: Replica },
   ) {
     this.#context = context
     this.#config = config
     this.#rules = rules
-    this.#parts = parts
+    this.#storage = storage
+    this.#replica = replica
     this.#backlog = new Backlog(config)
-    this.#last = { epoch, counter: 0 }
-    this.#committed = parts.replica.applied.index
   }
 
-  /** When the epoch first had no number for an operation; `undefined` until then. */
-  get exhaustedAt(): Milliseconds | undefined {
-    return this.#exhaustedAt
+  /** Whether there is a name for another transaction. */
+  get hasNumber(): boolean {
+    return this.#next !== undefined
   }
 
-  /** How many operations wait for room. */
+  /** How many operations wait. */
   get queued(): number {
     return this.#backlog.size
   }
 
-  /** Orders an operation of the machine now or later. Returns the reason if it never will. */
-  take(op: unknown, origin: Origin): RefusalCode | undefined {
-    if ((this.queued === 0 && this.#hasRoom) || this.#parts.replica.isUrgent(op)) {
-      return this.#propose(op, origin) ? undefined : 'not-serving'
-    }
-    if (!this.#backlog.add(op, origin)) return 'overloaded'
-    if (this.queued === 1) this.#context.mark('began to queue requests')
-    return undefined
+  /** A majority has entered an epoch, whose numbers the next transactions get. */
+  enter(epoch: number): void {
+    this.#next = this.#rules.nextZxid({ epoch, counter: 0 }, this.#config.counterMax)
   }
 
-  /** Orders a transaction of the leader itself. Returns false if the epoch has no number for it. */
-  proposeEmpty(): boolean {
-    const zxid = this.#rules.nextZxid(this.#last, this.#config.counterMax)
-    if (zxid !== undefined) this.#append(zxid, null, null)
-    return zxid !== undefined
+  /** Orders an operation of the machine now or later. Returns false if too much of its server waits. */
+  take(op: unknown, origin: Origin): boolean {
+    const isUrgent = this.#replica.isUrgent(op)
+    if (isUrgent ? this.hasNumber : this.queued === 0 && this.#hasRoom) {
+      this.#propose(op, origin)
+      return true
+    }
+    if (!this.#backlog.add(op, origin, isUrgent)) return false
+    if (this.queued === 1) this.#context.mark('began to queue requests')
+    return true
+  }
+
+  /** Orders a transaction of the leader itself; `hasNumber`. */
+  proposeEmpty(): void {
+    this.#append(null, null)
   }
 
   /** Time has passed, so something may be due without a client. */
@@ -90,16 +93,17 @@ export class Ordering {
   /** Orders what waits, as far as there is room now that everything up to an index is committed. */
   advance(committed: number): void {
     this.#committed = committed
-    if (this.#isDue && this.#hasRoom) this.#isDue = !this.#proposeDue()
-    while (this.queued > 0 && this.#hasRoom) {
-      const { op, origin } = this.#backlog.shift()
-      if (!this.#propose(op, origin)) this.#decline(origin)
-    }
+    while (this.#backlog.hasUrgent && this.hasNumber) this.#proposeOldest()
+    if (this.#isDue && this.#hasRoom) this.#proposeDue()
+    while (this.queued > 0 && this.#hasRoom) this.#proposeOldest()
   }
 
   /** Refuses everything that waits. Its clients can go to the next leader. */
   end(): void {
-    while (this.queued > 0) this.#decline(this.#backlog.shift().origin)
+    while (this.queued > 0) {
+      const { server, request } = this.#backlog.shift().origin
+      this.#answers.push({ server, settlement: { type: 'Declined', request, code: 'not-serving' } })
+    }
   }
 
   /** The answers without a transaction since the last call. */
@@ -110,51 +114,51 @@ export class Ordering {
   }
 
   get #hasRoom(): boolean {
-    const { history } = this.#parts.storage
+    const { history } = this.#storage
     const { pendingMax, pendingBytesMax } = this.#config
     return (
+      this.hasNumber &&
       history.last.index - this.#committed < pendingMax &&
       history.bytesAfter(this.#committed) < pendingBytesMax
     )
   }
 
-  /** Returns false if some of what is due found no room. */
-  #proposeDue(): boolean {
-    const origin = { server: this.#context.id, request: 0 }
-    const due = this.#lead()?.due?.(this.#now) ?? []
-    return due.every((op) => this.#hasRoom && this.#propose(op, origin))
+  #proposeOldest(): void {
+    const { op, origin } = this.#backlog.shift()
+    this.#propose(op, origin)
   }
 
-  /** Returns false if the epoch has no number for the operation. */
-  #propose(op: unknown, origin: Origin): boolean {
-    const zxid = this.#rules.nextZxid(this.#last, this.#config.counterMax)
-    if (zxid === undefined) {
-      this.#exhaustedAt ??= this.#context.elapsed()
-      return false
+  #proposeDue(): void {
+    for (const op of this.#lead()?.due?.(this.#now) ?? []) {
+      if (!this.#hasRoom) return
+      this.#propose(op, { server: this.#context.id, request: 0 })
     }
+    this.#isDue = false
+  }
+
+  #propose(op: unknown, origin: Origin): void {
     const primary = this.#lead()
-    const change = primary === undefined ? op : primary.prepare(op, zxid, this.#now)
-    if (change !== undefined) this.#append(zxid, change, origin)
-    else {
-      const { server, request } = origin
-      const after = this.#parts.storage.history.last.zxid
-      this.#answers.push({ server, settlement: { type: 'Unchanged', request, after } })
-    }
-    return true
+    const change = primary === undefined ? op : primary.prepare(op, this.#zxid, this.#now)
+    if (change !== undefined) return this.#append(change, origin)
+    const { server, request } = origin
+    const after = this.#storage.history.last.zxid
+    this.#answers.push({ server, settlement: { type: 'Unchanged', request, after } })
   }
 
-  #append(zxid: Zxid, op: unknown, origin: Origin | null): void {
-    this.#last = zxid
-    this.#parts.storage.append({ type: 'txn', zxid, op, origin })
+  #append(op: unknown, origin: Origin | null): void {
+    const zxid = this.#zxid
+    this.#storage.append({ type: 'txn', zxid, op, origin })
+    this.#next = this.#rules.nextZxid(zxid, this.#config.counterMax)
   }
 
-  #decline({ server, request }: Origin): void {
-    this.#answers.push({ server, settlement: { type: 'Declined', request, code: 'not-serving' } })
+  get #zxid(): Zxid {
+    assert(this.#next !== undefined, 'only a leader with a number proposes')
+    return this.#next
   }
 
   /** The machine as a primary. It must have everything of earlier leaders by now. */
   #lead(): Primary | undefined {
-    this.#primary ??= this.#parts.replica.lead(this.#now)
+    this.#primary ??= this.#replica.lead(this.#now)
     return this.#primary
   }
 

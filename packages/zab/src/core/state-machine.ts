@@ -44,7 +44,7 @@ export interface StateMachine<
   apply(change: Change, zxid: Zxid): Answer
   /**
    * Begins the work that only a leader does. The state now has everything that earlier leaders
-   * committed. Each new leader calls this once.
+   * committed. Each new leader calls this once, even if it goes on to lead further epochs.
    */
   lead?(now: Now): Primary<Operation, Change>
   /** Answers a question from the state of this server, and changes nothing. */

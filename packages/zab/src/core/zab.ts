@@ -145,12 +145,9 @@ export class Zab {
   /** Sends what waited, and applies what is committed. */
   flush(): void {
     const work = this.#work
-    work?.flush()
-    if (work?.beginning !== undefined) this.#deliver()
-    this.#end(this.leading?.ending)
-  }
-
-  #deliver(): void {
+    if (work instanceof Following) work.flush()
+    else this.#end(work?.flush())
+    if (this.#work?.beginning === undefined) return
     this.election.enterEpoch(this.storage.memory)
     const { committed } = this
     const upTo = Math.min(committed, this.#replica.applied.index + this.#config.applyTxns)

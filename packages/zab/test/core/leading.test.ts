@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { halfMax } from '../../src/core/zxid.ts'
+import { halfMax, noZxid } from '../../src/core/zxid.ts'
 import type { DiskRecord } from '../../src/core/storage.ts'
 import type { Linked } from '../../src/core/messages.ts'
 import { zab } from '../../src/core/rules.ts'
@@ -243,25 +243,49 @@ describe('a leader', () => {
     expect(n1.heard('n3').at(-1)).toMatchObject({ type: 'LeaderInfo', link: { to: 8 } })
   })
 
-  it.each(['once its last transaction is committed', 'in time, if nobody acknowledges'])(
-    'whose epoch has no numbers left refuses requests, and begins anew %s',
-    (when) => {
-      const n1 = new Driven({ counterMax: 1 })
-      n1.elect()
-      n1.follow()
-      n1.node.zab.submit('last', 1)
-      n1.say('n2', { type: 'Request', requests: [{ request: 7, op: 'more' }] })
-      const declined = { type: 'Declined', request: 7, code: 'not-serving' }
-      expect(n1.heard('n2')).toContainEqual(expect.objectContaining(declined))
-      expect(n1.marks).not.toContain('stopped leading')
-      const isAcknowledged = when.startsWith('once')
-      if (isAcknowledged) n1.say('n2', { type: 'Ack', zxid: { epoch: 1, counter: 1 } })
-      for (let round = 0; round < (isAcknowledged ? 1 : 3); round++) {
-        n1.pass(400)
-        for (const peer of ['n2', 'n3']) n1.say(peer, { type: 'Ping' })
-      }
-      expect(n1.marks).toContain('stopped leading')
-      expect(n1.pile.operations).toEqual(isAcknowledged ? ['last'] : [])
-    },
-  )
+  it('whose epoch has no numbers left begins the next one, and loses no request', () => {
+    const n1 = new Driven({ counterMax: 1 })
+    n1.elect()
+    n1.follow()
+    const last = { epoch: 1, counter: 1 }
+    n1.node.zab.submit('last', 1)
+    n1.say('n2', { type: 'Request', requests: [{ request: 7, op: 'more' }] })
+    expect(n1.heard('n2').at(-1)).toMatchObject({ type: 'LeaderInfo', epoch: 2 })
+    n1.say('n2', { type: 'AckEpoch', currentEpoch: 1, last, needsSnapshot: false })
+    // This acknowledgement does not say that n2 has entered the new epoch.
+    n1.say('n2', { type: 'Ack', zxid: last })
+    expect(n1.node.view()).toMatchObject({ phase: 'synchronization', committed: 0 })
+    n1.say('n2', { type: 'AckNewLeader', zxid: last })
+    n1.say('n2', { type: 'Ack', zxid: { epoch: 2, counter: 1 } })
+    expect(n1.pile.operations).toEqual(['last', 'more'])
+    expect(n1.marks).not.toContain('stopped leading')
+  })
+
+  it('does not take the answer to one epoch for that to the next', () => {
+    const n1 = new Driven({ counterMax: 1 })
+    n1.elect()
+    n1.follow()
+    const { founding } = n1.node.zab.storage.memory
+    const link = { from: 8, to: 0, number: 1, received: 0 }
+    const back: Linked = { type: 'FollowerInfo', acceptedEpoch: 0, currentEpoch: 0, founding, link }
+    n1.receive('n3', back)
+    const to = n1.heard('n3').at(-1)?.link.from ?? 0
+    n1.node.zab.submit('last', 1)
+    for (let round = 0; round < 3; round++) {
+      n1.say('n2', { type: 'Ping' })
+      const ping: Linked = { type: 'Ping', link: { ...link, to, number: 0 } }
+      n1.receive('n3', ping)
+      n1.pass(400)
+    }
+    expect(n1.node.view()).toMatchObject({ phase: 'discovery', acceptedEpoch: 2 })
+    const answer: Linked = {
+      type: 'AckEpoch',
+      currentEpoch: 0,
+      last: noZxid,
+      needsSnapshot: false,
+      link: { ...link, to, number: 2 },
+    }
+    n1.receive('n3', answer)
+    expect(n1.node.view()).toMatchObject({ phase: 'discovery' })
+  })
 })

@@ -63,6 +63,30 @@ test('a client with one write does not wait for the hundreds of others', async (
   await play([...floods, ...ids.map(modest)], lasting)
 })
 
+test('no write of a busy ensemble fails when its zxids run out (ZOOKEEPER-4883)', async () => {
+  await play(floods, { ...lasting, zab: { counterMax: 50 } })
+})
+
+test('a session outlasts disks that stall for longer than its timeout and that of its calls', async () => {
+  await play(
+    [
+      async (client, port) => {
+        orThrow(await client.create('/own', '', { mode: 'ephemeral' }))
+        await port.sleep(2100 - port.elapsed())
+        const writes = Array.from({ length: 500 }, () => client.set('/', 'x'))
+        expect((await Promise.all(writes)).map(({ type }) => type)).not.toContain('ok')
+        await port.sleep(6000)
+        expect(orThrow(await client.children('/'))).toEqual(['own'])
+      },
+    ],
+    {
+      tree: busy.tree,
+      client: { sessionTimeoutMs: 1000, timeoutMs: 1500 },
+      faults: ids.map((node) => ({ do: 'stall', node, by: 3600, at: 2000, for: 500 })),
+    },
+  )
+})
+
 test('a low limit for operations does not stop the heartbeats of many sessions', async () => {
   await play(
     [

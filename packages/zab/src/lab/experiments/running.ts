@@ -169,7 +169,7 @@ export const observer: ZabExperiment = {
   ],
 }
 
-/** The numbers of an epoch end, so the leader makes room for another epoch. */
+/** The numbers of an epoch end, so the leader begins another one. */
 export const rollover: ZabExperiment = {
   id: 'zab-rollover',
   minutes: 2,
@@ -187,7 +187,7 @@ export const rollover: ZabExperiment = {
     { id: 'first', when: { kind: 'ok', node: 'c1' }, look: ['logs'] },
     {
       id: 'full',
-      when: { mark: 'stopped leading', node: 'old' },
+      when: { mark: 'proposed an epoch', node: 'old' },
       look: ['old', 'logs'],
       ask: { choices: ['1:4', '2:1', '2:4'], right: '2:1' },
     },

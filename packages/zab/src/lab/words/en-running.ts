@@ -158,14 +158,16 @@ export const running: Readonly<Record<string, ExperimentWords>> = {
         text: 'The first write has the number 1:1. This means epoch 1, write 1. ZooKeeper calls it [zxid].',
       },
       full: {
-        text: 'ZooKeeper has room for four billion writes in an epoch. Here there is room for three, and c1 wants a fourth one.',
+        text: 'ZooKeeper has room for four billion writes in an epoch. Here there is room for three, and c1 will send a fourth one.',
         ask: 'Which number will this write get?',
         choices: { '1:4': '1:4', '2:1': '2:1', '2:4': '2:4' },
-        answer: 'Epoch 1 is full, so {old} stops leading. A new epoch begins with write 1.',
+        answer: 'Epoch 1 is full, so {old} proposes epoch 2. A new epoch begins with write 1.',
       },
-      new: { text: '{leader} leads epoch 2. All servers took part, so this was quick.' },
+      new: {
+        text: '{leader} leads epoch 2. ZooKeeper holds an election here; our leader keeps its followers.',
+      },
       'goes-on': {
-        text: 'The fourth write has the number 2:1. c1 noticed only a short pause.',
+        text: 'The fourth write has the number 2:1. c1 noticed nothing.',
       },
     },
   },

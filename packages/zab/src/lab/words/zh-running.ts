@@ -153,13 +153,15 @@ export const running: Readonly<Record<string, ExperimentWords>> = {
         text: '第一次写入的编号是 1:1，意思是纪元 1 的第 1 次写入。ZooKeeper 称之为[事务编号|zxid]（zxid）。',
       },
       full: {
-        text: '在 ZooKeeper 中，一个纪元可以有四十亿次写入。这里只能有三次，而 c1 要写第四次。',
+        text: '在 ZooKeeper 中，一个纪元可以有四十亿次写入。这里只能有三次，而 c1 还要写第四次。',
         ask: '这次写入会得到哪个编号？',
         choices: { '1:4': '1:4', '2:1': '2:1', '2:4': '2:4' },
-        answer: '纪元 1 满了，所以 {old} 不再领导。新的纪元从第 1 次写入开始。',
+        answer: '纪元 1 满了，所以 {old} 提议纪元 2。新的纪元从第 1 次写入开始。',
       },
-      new: { text: '{leader} 领导纪元 2。所有服务器都参加了，所以很快。' },
-      'goes-on': { text: '第四次写入的编号是 2:1。c1 只感到短暂的停顿。' },
+      new: {
+        text: '{leader} 领导纪元 2。ZooKeeper 此时会重新选举，这里的领导者则保留原有的跟随者。',
+      },
+      'goes-on': { text: '第四次写入的编号是 2:1。c1 没有察觉任何变化。' },
     },
   },
 }

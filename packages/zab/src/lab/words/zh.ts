@@ -80,7 +80,6 @@ const reasons: Phrases = [
     '{node} 丢失了磁盘数据，而其他服务器不是多数',
   ],
   ['no majority came in time', '多数服务器没有及时到来'],
-  ['its epoch has no numbers left', '这个纪元的编号用完了'],
   ['{node} has accepted a later epoch', '{node} 已经接受了更新的纪元'],
   ['{node} has a later history', '{node} 的历史更新'],
   ['its leader belongs to another ensemble', '领导者属于另一个集群'],
