@@ -258,10 +258,11 @@ export class Leading {
 
   /** Goes on with everything that waited for the disk or for followers. */
   flush(): Ending {
-    // A leader orders its own transactions one turn after it was established, as it does all others.
+    // A leader orders nothing in the turn that establishes it, so no transaction precedes its leader.
+    const wasEstablished = this.#phase === 'broadcast'
     this.#readmit()
     if (this.#phase !== 'discovery') this.#count()
-    this.#ordering.advance(this.#committed)
+    if (wasEstablished) this.#ordering.advance(this.#committed)
     this.#answer()
     if (this.#rules.mayAnswer(this.#epochAt, this.#storage.syncedTo)) {
       this.#invite()
@@ -444,14 +445,14 @@ export class Leading {
   #count(): void {
     const reached = majorityIndex(this.#config.voters.map(this.#ackedBy))
     if (reached < 0) return
+    this.#committed = Math.max(this.#committed, reached)
+    this.#beginning ??= this.#committed
     if (this.#phase === 'synchronization') {
       this.#phase = 'broadcast'
       this.#isFounder = false
-      this.#ordering.enter(this.#epoch)
+      this.#ordering.enter(this.#epoch, this.#committed)
       this.#context.mark('became leader', { epoch: this.#epoch })
     }
-    this.#committed = Math.max(this.#committed, reached)
-    this.#beginning ??= this.#committed
   }
 
   /** Lets the server of the last transaction commit it, if only its own disk is missing. */

@@ -63,7 +63,8 @@ export class Ordering {
   }
 
   /** A majority has entered an epoch, whose numbers the next transactions get. */
-  enter(epoch: number): void {
+  enter(epoch: number, committed: number): void {
+    this.#committed = committed
     this.#next = this.#rules.nextZxid({ epoch, counter: 0 }, this.#config.counterMax)
   }
 

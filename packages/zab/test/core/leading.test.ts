@@ -256,6 +256,7 @@ describe('a leader', () => {
     n1.say('n2', { type: 'Ack', zxid: last })
     expect(n1.node.view()).toMatchObject({ phase: 'synchronization', committed: 0 })
     n1.say('n2', { type: 'AckNewLeader', zxid: last })
+    n1.say('n2', { type: 'Ping' })
     n1.say('n2', { type: 'Ack', zxid: { epoch: 2, counter: 1 } })
     expect(n1.pile.operations).toEqual(['last', 'more'])
     expect(n1.marks).not.toContain('stopped leading')
