@@ -10,6 +10,7 @@ import { type Fault, type NodeId, Refusal, unreachable } from '@lockstep/process
 import type { Lab } from '@lockstep/sim'
 import { faultText } from './fault-text.ts'
 import { removeClusterFile, writeClusterFile } from './cluster-file.ts'
+import { LastingControl } from './lasting-control.ts'
 import { logFileOf } from './log/log-file.ts'
 import type { LogLevel } from './log/log-line.ts'
 import { liveScenario, serversOf } from './live-scenario.ts'
@@ -168,6 +169,8 @@ export class Cluster {
       case 'stall':
       case 'clock':
         return this.#tellNodes(fault)
+      case 'silence':
+        return this.#silence(fault.node)
       case 'lose-disk':
         return this.#loseDisk(fault.node)
       case 'throttle':
@@ -279,6 +282,13 @@ export class Cluster {
     this.#tell({ type: 'resumed', id })
   }
 
+  /** This happens to the connections of the moment, so a node that restarts does not hear it again. */
+  async #silence(id: NodeId): Promise<void> {
+    const control = this.control(id)
+    if (control === undefined) throw refusal(`${id} does not run now.`)
+    await control.fault({ do: 'silence', node: id })
+  }
+
   /** Tells a fault to all nodes. Each node does its own part of it. */
   async #tellNodes(fault: NodeFault): Promise<void> {
     for (const id of namedIn(fault)) this.#place(id)
@@ -322,7 +332,8 @@ export class Cluster {
       const started = await startNodeProcess(program, options, signal)
       place.running = started
       void started.ended.then((ended) => this.#onEnded(id, place, ended))
-      place.control = await connectControl(started.url, cluster, secret?.text)
+      const dial = (): Promise<Control> => connectControl(started.url, cluster, secret?.text)
+      place.control = new LastingControl(await dial(), dial)
     } catch (error) {
       place.running?.signal('SIGKILL')
       place.standing = 'down'

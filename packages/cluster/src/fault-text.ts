@@ -19,6 +19,8 @@ export function faultText(fault: Fault): string {
       return `Mended the link ${linkText(fault)}.`
     case 'isolate':
       return `Cut ${fault.node} from all others.`
+    case 'silence':
+      return `Silenced the connections of ${fault.node}.`
     case 'partition':
       return `Cut between ${fault.groups.map((group) => group.join(', ')).join(' and ')}.`
     case 'slow':

@@ -149,7 +149,7 @@ async function start(
   options: LiveNodeOptions,
   { onEvent, onSync }: Listeners,
 ): Promise<RunningNode> {
-  const { id, cluster, directory, peers = {}, secretFile } = options
+  const { id, cluster, directory, peers = {}, secretFile, silenceMs } = options
   const { nodes, flaws = [], settings = {}, listen = { host: '127.0.0.1', port: 0 } } = options
   const { shapes } = lab
   const secret = await readSecret(secretFile)
@@ -165,6 +165,7 @@ async function start(
       peers,
       build: joins ?? founder(lab, scenario, id),
       ...(shapes === undefined ? {} : { shapes }),
+      ...(silenceMs === undefined ? {} : { silenceMs }),
       onEvent,
       onSync,
     })

@@ -1,5 +1,5 @@
 /** What a supervisor and the processes of its nodes tell each other. */
-import type { NodeId } from '@lockstep/process'
+import type { Milliseconds, NodeId } from '@lockstep/process'
 import * as v from 'valibot'
 import { type LogLevel, logLevels } from './log/log-line.ts'
 
@@ -31,6 +31,8 @@ export interface LiveNodeOptions {
   readonly metricsHost?: string | undefined
   /** The least level of a line in the node's log; `info` by default. */
   readonly logLevel?: LogLevel | undefined
+  /** How long a link may carry no sign of life; 8,000 by default. */
+  readonly silenceMs?: Milliseconds | undefined
 }
 
 const nodeOptions = v.strictObject({
@@ -47,6 +49,7 @@ const nodeOptions = v.strictObject({
   metricsPort: v.optional(v.number()),
   metricsHost: v.optional(v.string()),
   logLevel: v.optional(v.picklist(logLevels)),
+  silenceMs: v.optional(v.number()),
 })
 
 /**

@@ -43,6 +43,11 @@ export interface ClientOptions {
   readonly messageBytesMax?: number
   readonly queueBytesMax?: number
   readonly handshakeMs?: Milliseconds
+  /**
+   * How long a link may carry no sign of life. After that its open calls resolve with `undefined`,
+   * and it is dialled again. Default: 8,000.
+   */
+  readonly silenceMs?: Milliseconds
 }
 
 /** A client of a live cluster. */
@@ -57,7 +62,8 @@ export interface LiveClient extends Port {
  * Makes a client that dials each node and gets the replies on the same links. The links connect in
  * the background.
  *
- * @throws `HostError` with code `bad-address`, `bad-secret` or `bad-shapes` if an option is not valid.
+ * @throws `HostError` with code `bad-address`, `bad-limit`, `bad-secret` or `bad-shapes` if an
+ * option is not valid.
  */
 export function connectClient(options: ClientOptions): LiveClient {
   return new Client(options)

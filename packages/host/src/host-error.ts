@@ -21,6 +21,8 @@ export type HostErrorCode =
   | 'bad-secret'
   /** The node would listen beyond this machine, and has no secret. */
   | 'no-secret'
+  /** A given limit is out of range. */
+  | 'bad-limit'
   /** The given shapes are not valid. */
   | 'bad-shapes'
   /** The other side refused the connection or the request, and said why. */

@@ -21,7 +21,7 @@ export const NodeFaultSchema: v.GenericSchema<NodeFault> = v.variant('do', [
     to: id,
     both: v.exactOptional(v.boolean()),
   }),
-  v.object({ do: v.literal('isolate'), node: id }),
+  v.object({ do: v.picklist(['isolate', 'silence']), node: id }),
   v.object({ do: v.literal('partition'), groups: v.array(v.array(id)) }),
   v.object({ do: v.literal('slow'), from: id, to: id, by: notNegative }),
   v.object({ do: v.literal('lose'), from: id, to: id, share: v.pipe(notNegative, v.maxValue(1)) }),

@@ -1,4 +1,4 @@
-import { type KeyObject, randomInt } from 'node:crypto'
+import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
 import { mkdir } from 'node:fs/promises'
 import type { Build, Milliseconds, NodeId, Shapes } from '@lockstep/process'
 import { Bundles } from './bundles.ts'
@@ -9,8 +9,10 @@ import type { NodeState } from './control/protocol.ts'
 import { Draws } from './draws.ts'
 import { HostError } from './host-error.ts'
 import { Incarnation } from './incarnation.ts'
+import type { Connection } from './links/connection.ts'
 import { goodbyeMs } from './links/hang-up.ts'
 import { limitsOf } from './links/limits.ts'
+import type { LinkLimits } from './links/link.ts'
 import { secretKey } from './links/secret.ts'
 import { LinkServer } from './links/server.ts'
 import { linkPath } from './links/wire.ts'
@@ -58,13 +60,20 @@ export interface NodeOptions {
    * MiB.
    */
   readonly queueBytesMax?: number
-  /** The most connections at one time, from the moment that they are open. Default: 1,024. */
+  /**
+   * The most clients at one time. Peers and control links have room of their own. Default: 1,024.
+   */
   readonly linksMax?: number
   /**
    * How long the two ends of a new connection may take to introduce themselves. After that the
    * connection is closed. Default: 5,000.
    */
   readonly handshakeMs?: Milliseconds
+  /**
+   * How long a link may carry no sign of life. After that it is closed, and dialled again by the side
+   * that dialled it. Default: 8,000.
+   */
+  readonly silenceMs?: Milliseconds
   /**
    * The most bytes to keep on the disk. When the limit is reached, the node ends with `disk-full`.
    * Default: no limit.
@@ -118,7 +127,7 @@ export interface RunningNode {
  * If the disk fails later, the node ends. It must not answer for data that it cannot keep.
  *
  * @throws `HostError` with one of these codes:
- * - `bad-address`, `bad-secret`, `no-secret`, `bad-shapes`: an option is not valid
+ * - `bad-address`, `bad-limit`, `bad-secret`, `no-secret`, `bad-shapes`: an option is not valid
  * - `directory-locked`, `port-taken`: another process uses the directory or the port
  * - `disk-full`, `disk-failed`, `wal-corrupt`, `wal-format`: the disk cannot be used
  * - `step-failed`: the process threw in its first step
@@ -128,8 +137,9 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const { host = '127.0.0.1' } = options
   if (secret === undefined && !isLoopback(host)) throw openToAll(options.id, host)
   const codec = codecOf(options.shapes)
+  const limits = limitsOf(options)
   const lock = await ownedDirectory(options.directory)
-  const node = new HostNode(options, lock, secret, codec)
+  const node = new HostNode(options, lock, secret, codec, limits)
   try {
     await node.start()
   } catch (error) {
@@ -189,6 +199,7 @@ class HostNode implements RunningNode {
     lock: DirectoryLock,
     secret: KeyObject | undefined,
     codec: Codec,
+    limits: LinkLimits,
   ) {
     this.id = options.id
     this.#options = options
@@ -200,9 +211,10 @@ class HostNode implements RunningNode {
       this.#resolveEnded = resolve
     })
     this.#tracer = new Tracer(options.id, options.onEvent)
-    const limits = limitsOf(options)
+    const bootId = randomUUID()
     this.#router = new Router({
       id: options.id,
+      bootId,
       cluster: options.cluster,
       secret,
       limits,
@@ -222,6 +234,8 @@ class HostNode implements RunningNode {
       port: options.port ?? 0,
       limits,
       linksMax: options.linksMax ?? 1_024,
+      bootId,
+      isMember: (peer) => this.#router.isMember(peer),
       ...(options.shapes === undefined ? {} : { shapes: options.shapes }),
       accept: (accepted) =>
         accepted.hello.role === 'control'
@@ -229,7 +243,11 @@ class HostNode implements RunningNode {
           : this.#router.accept(accepted),
       onRefused: (code, text, hello) => {
         this.#refusedLinks++
-        this.#tracer.note('mark', { name: 'refused a link', data: { code, text, hello } })
+        this.#tracer.mark('refused a link', { code, text, hello })
+      },
+      onSilent: (hello) => {
+        const from = hello.role === 'control' ? 'control' : hello.id
+        this.#tracer.mark('closed a silent link', { from })
       },
     })
   }
@@ -362,12 +380,24 @@ class HostNode implements RunningNode {
   #fault(fault: NodeFault): void {
     this.#router.fault(fault)
     if (fault.do === 'heal') {
+      for (const connection of this.#established()) connection.heal()
       this.#setStall(0)
       this.#setClock(undefined, 1)
     } else if ('node' in fault && fault.node === this.id) {
+      if (fault.do === 'silence') this.#silence()
       if (fault.do === 'stall') this.#setStall(fault.by)
       if (fault.do === 'clock') this.#setClock(fault.jump, fault.rate)
     }
+  }
+
+  #established(): readonly Connection[] {
+    return [...this.#router.established, ...this.#server.established]
+  }
+
+  #silence(): void {
+    const connections = this.#established()
+    for (const connection of connections) connection.silence()
+    this.#tracer.mark('had its links silenced', { links: connections.length })
   }
 
   #setStall(by: Milliseconds): void {

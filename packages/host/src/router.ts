@@ -1,9 +1,9 @@
 import type { KeyObject } from 'node:crypto'
 import { type DropReason, dropReasons, type Message, type NodeId } from '@lockstep/process'
-import { WebSocket } from 'ws'
 import type { Bundles } from './bundles.ts'
 import { type Codec, codecOf, plain } from './codec.ts'
 import { Draws } from './draws.ts'
+import type { Connection } from './links/connection.ts'
 import { Link, type LinkLimits } from './links/link.ts'
 import { type LinkFault, LinkFaults } from './links/link-faults.ts'
 import { type OnDropped, Outbox } from './links/outbox.ts'
@@ -19,6 +19,7 @@ import type { Turn } from './turn.ts'
 export interface RouterOptions {
   readonly id: NodeId
   readonly cluster: string
+  readonly bootId: string
   /** The secret that peers must know, if there is one. */
   readonly secret: KeyObject | undefined
   readonly limits: LinkLimits
@@ -35,7 +36,6 @@ export interface RouterOptions {
 }
 
 interface Client {
-  readonly socket: WebSocket
   readonly address: string | undefined
   readonly outbox: Outbox
 }
@@ -53,7 +53,7 @@ export class Router {
   readonly #traffic = new Map<NodeId, TrafficCount>()
   readonly #clients = new Map<NodeId, Client>()
   /** The newest connection that each peer dialled. */
-  readonly #dialled = new Map<NodeId, WebSocket>()
+  readonly #dialled = new Map<NodeId, Connection>()
   readonly #clientTraffic = new TrafficCount()
   readonly #droppedMessages: Record<DropReason, number> = {
     loss: 0,
@@ -91,6 +91,16 @@ export class Router {
     return this.#clientTraffic.total
   }
 
+  /** The connections to peers that are up. */
+  get established(): readonly Connection[] {
+    return [...this.#links.values()].flatMap((link) => link.established ?? [])
+  }
+
+  /** Whether the node was given this peer or has learnt of it. */
+  isMember(peer: NodeId): boolean {
+    return this.#addresses.isMember(peer)
+  }
+
   /** The IP address from which a client is connected. */
   addressOf(client: NodeId): string | undefined {
     return this.#clients.get(client)?.address
@@ -111,7 +121,7 @@ export class Router {
         code: 'bad-address',
         text: 'its address is neither host:port nor a WebSocket URL',
       }
-      this.#tracer.note('mark', { name: 'was refused a link', data })
+      this.#tracer.mark('was refused a link', data)
     }
     // Only a hello tells the others the address of this node.
     if (this.#addresses.own !== own) this.#closeLinks()
@@ -120,7 +130,7 @@ export class Router {
 
   #dial(): void {
     if (this.#over) return
-    const { id, cluster, secret, limits, bundles, codec } = this.#options
+    const { id, cluster, bootId, secret, limits, bundles, codec } = this.#options
     const { urls: wanted, own } = this.#addresses
     for (const [peer, link] of this.#links) {
       if (wanted.get(peer) === link.url) continue
@@ -139,6 +149,7 @@ export class Router {
         cluster,
         id,
         to: peer,
+        bootId,
         ...(own === undefined ? {} : { address: own }),
         ...(codec === plain ? {} : { shapes: codec.shapes }),
       } as const
@@ -147,14 +158,13 @@ export class Router {
         prepared: (messages) => bundles.wrapped(messages),
         onSent: (messages, bytes) => traffic.sent(messages, bytes),
         onDropped: this.#onDropped(peer),
-        onUp: () => this.#tracer.note('mark', { name: 'reached a peer', data: { peer } }),
+        onUp: () => this.#tracer.mark('reached a peer', { peer }),
         onDown: (how) => {
           if (how === 'unreached') return
-          const name = how === 'broken' ? 'lost a peer' : 'parted from a peer'
-          this.#tracer.note('mark', { name, data: { peer } })
+          if (how === 'silent') this.#tracer.mark('closed a silent link', { to: peer })
+          this.#tracer.mark(how === 'goodbye' ? 'parted from a peer' : 'lost a peer', { peer })
         },
-        onRefused: (code, text) =>
-          this.#tracer.note('mark', { name: 'was refused a link', data: { peer, code, text } }),
+        onRefused: (code, text) => this.#tracer.mark('was refused a link', { peer, code, text }),
       })
       this.#links.set(peer, link)
     }
@@ -212,17 +222,17 @@ export class Router {
     }
     if (isClient) return this.#acceptClient(from, accepted)
     if (this.#addresses.claim(from, hello.address)) this.#dial()
-    this.#links.get(from)?.hurry()
-    const { socket } = accepted
+    this.#links.get(from)?.greeted(hello.bootId)
+    const { connection } = accepted
     const codec = codecOf(hello.shapes)
-    this.#dialled.set(from, socket)
+    this.#dialled.set(from, connection)
     return {
       onFrame: (frame, bytes) => {
         const messages = this.#arrive(from, codec, frame, refuse)
         if (messages > 0) this.#traffic.get(from)?.received(messages, bytes)
       },
       onClosed: () => {
-        if (this.#dialled.get(from) !== socket) return
+        if (this.#dialled.get(from) !== connection) return
         this.#hungUp(from)
         if (this.#addresses.claim(from, undefined)) this.#dial()
       },
@@ -249,14 +259,14 @@ export class Router {
     this.#links.clear()
   }
 
-  #acceptClient(id: NodeId, { socket, address, refuse }: AcceptedLink): Handler {
+  #acceptClient(id: NodeId, { connection, address, refuse }: AcceptedLink): Handler {
     const sink = {
       write: (frame: Uint8Array, messages: number): void => {
-        if (socket.readyState !== WebSocket.OPEN) return
-        socket.send(frame)
+        if (!connection.isOpen) return
+        connection.send(frame)
         this.#clientTraffic.sent(messages, frame.length)
       },
-      waitingBytes: (): number => socket.bufferedAmount,
+      waitingBytes: (): number => connection.socket.bufferedAmount,
       codec: this.#options.codec,
       turn: this.#options.turn,
       stage: 'replies' as const,
@@ -267,7 +277,7 @@ export class Router {
       const notice = why && unanswered(message)
       if (notice !== undefined) outbox.push(number, notice)
     })
-    const client = { socket, address, outbox }
+    const client = { address, outbox }
     // Of two connections of one client, the newer one gets the replies.
     this.#clients.set(id, client)
     return {
@@ -352,10 +362,7 @@ export class Router {
   #onDropped(to: NodeId): OnDropped {
     return (message, number, reason, why) => {
       if (why !== undefined)
-        this.#tracer.note('mark', {
-          name: 'could not send a message',
-          data: { to, type: message.type, why },
-        })
+        this.#tracer.mark('could not send a message', { to, type: message.type, why })
       this.#dropped(this.#options.id, to, message, number, reason)
     }
   }

@@ -1,5 +1,6 @@
 import type { NodeId, TraceEvent, TraceKind } from '@lockstep/process'
 import { trueMicroseconds } from './clock.ts'
+import type { HostMark } from './marks.ts'
 
 /**
  * One event at a node, with the fields of the simulator's trace.
@@ -100,6 +101,11 @@ export class Tracer {
       ...(fields.data === undefined ? {} : { data: fields.data }),
     })
     return row
+  }
+
+  /** Notes a mark of the host itself. */
+  mark(name: HostMark, data: object): void {
+    this.note('mark', { name, data })
   }
 
   #flush(): void {

@@ -1,5 +1,8 @@
 import type { Milliseconds, NodeId } from './context.ts'
 
+/** How long a link may carry no sign of life before its ends give it up, unless they choose otherwise. */
+export const linkSilenceMs: Milliseconds = 8_000
+
 /**
  * A fault in a simulated or live world, as plain data.
  *
@@ -33,6 +36,11 @@ export type Fault =
   | { readonly do: 'mend'; readonly from: NodeId; readonly to: NodeId; readonly both?: boolean }
   /** Cuts a node off from all others, clients included. */
   | { readonly do: 'isolate'; readonly node: NodeId }
+  /**
+   * The established connections of a node carry nothing more and never close, as when a firewall
+   * forgets them. New connections work, so the fault lasts until the ends notice: `linkSilenceMs`.
+   */
+  | { readonly do: 'silence'; readonly node: NodeId }
   /**
    * Cuts every link between nodes of different groups. A node in no group keeps all its links.
    *

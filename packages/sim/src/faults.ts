@@ -1,5 +1,6 @@
 import {
   type Fault,
+  linkSilenceMs,
   type Message,
   type NodeId,
   type TimedFault,
@@ -105,6 +106,8 @@ export class Faults {
       case 'intrude':
         this.#intrude(fault)
         return undefined
+      case 'silence':
+        return this.#silence(fault.node)
       case 'cut':
       case 'mend':
       case 'isolate':
@@ -223,10 +226,8 @@ export class Faults {
       case 'mend':
         for (const link of this.#between(fault.from, fault.to, fault.both)) this.#mend(link)
         return undefined
-      case 'isolate': {
-        const id = this.#id(fault.node)
-        return this.#cutAll(this.#links(({ from, to }) => (from.id === id) !== (to.id === id)))
-      }
+      case 'isolate':
+        return this.#isolate(fault.node)
       case 'partition': {
         const named = fault.groups.flatMap((ids, at) => ids.map((id) => ({ id, at })))
         const roles = named.filter(({ id }) => isRole(id))
@@ -246,6 +247,22 @@ export class Faults {
       default:
         return unreachable(fault)
     }
+  }
+
+  #isolate(name: string): Undo {
+    const id = this.#id(name)
+    return this.#cutAll(this.#links(({ from, to }) => (from.id === id) !== (to.id === id)))
+  }
+
+  /** The links carry nothing until their ends notice and connect again, as the live host does. */
+  #silence(name: string): Undo {
+    let mend: Undo | undefined = this.#isolate(name)
+    const undo = (): void => {
+      mend?.()
+      mend = undefined
+    }
+    this.#world.at(this.#world.now + microseconds(linkSilenceMs), undo)
+    return undo
   }
 
   /** Whether the cluster can do without the disk that a fault takes, and without those taken before. */

@@ -1,6 +1,6 @@
 import { test } from '@fast-check/vitest'
 import fc from 'fast-check'
-import type { Message, TimedFault } from '@lockstep/process'
+import { linkSilenceMs, type Message, type TimedFault } from '@lockstep/process'
 import { describe, expect } from 'vitest'
 import { Faults } from '../src/faults.ts'
 import type { SimWorld } from '../src/world.ts'
@@ -32,6 +32,18 @@ describe('links', () => {
     expect(heard(world, probe)).toEqual([])
     faults.apply({ do: 'mend', from: 'n1', to: 'n2', both: true })
     expect(heard(world, probe)).toEqual(['n2>n1', 'n1>n2'])
+  })
+
+  test('silenced links carry nothing until their ends notice, and end no other cut then', () => {
+    const { world, probe } = toyWorld(3)
+    const faults = new Faults(world, nobody)
+    const undo = faults.apply({ do: 'silence', node: 'n1' })
+    faults.apply({ do: 'cut', from: 'n1', to: 'n3', both: true })
+    runTo(world, linkSilenceMs - 10)
+    expect(heard(world, probe)).toEqual(['n3>n2', 'n2>n3'])
+    runTo(world, linkSilenceMs)
+    undo?.()
+    expect(heard(world, probe)).toEqual(['n2>n1', 'n1>n2', 'n3>n2', 'n2>n3'])
   })
 
   test('a message on its way is lost when its link is cut before it arrives', () => {

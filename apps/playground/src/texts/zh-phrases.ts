@@ -41,6 +41,10 @@ const answers: Phrases = [
   ['A live cluster cannot {what} anything.', '真实集群无法{what}。'],
   ["The nodes of '{lab}' are fixed from its start.", '“{lab}”的节点从启动起就固定了。'],
   ['Nobody is {role} now.', '现在没有{role}。'],
+  [
+    'The session failed ({why}). The terminal of the server has the details.',
+    '会话出错并已终止（{why}）。详细信息见服务器的终端。',
+  ],
   ['The cluster is starting. Try again in a moment.', '集群正在启动，请稍后再试。'],
   ['The cluster ends.', '集群正在结束。'],
   ['{#n} nodes are the most here. Remove one first.', '这里最多 {n} 个节点。请先移除一个。'],
@@ -65,6 +69,7 @@ const faults: Phrases = [
   ['Cut the link from {a} to {b}.', '已断开从 {a} 到 {b} 的链路。'],
   ['Mended the link between {a} and {b}.', '已恢复 {a} 与 {b} 之间的链路。'],
   ['Mended the link from {a} to {b}.', '已恢复从 {a} 到 {b} 的链路。'],
+  ['Silenced the connections of {node}.', '已使 {node} 的现有连接静默失效。'],
   ['Cut {node} from all others.', '已断开 {node} 与其他所有节点的链路。'],
   ['Cut between {a} and {b}.', '已断开 {a|、} 与 {b|、} 之间的网络。'],
   ['What {a} sends to {b} takes {#ms} ms longer.', '{a} 发给 {b} 的消息延迟增加 {ms} 毫秒。'],

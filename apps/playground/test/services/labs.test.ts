@@ -1,6 +1,7 @@
+import { join } from 'node:path'
 import { liveCases } from '@lockstep/cluster/testing'
 import { describe, expect, test } from 'vitest'
-import { labs } from '../../src/areas.ts'
+import { labNamed, labs } from '../../src/areas.ts'
 import { nodeProgram } from '../../src/node/program.ts'
 
 const living = labs.filter(({ live }) => live !== undefined)
@@ -9,6 +10,12 @@ const living = labs.filter(({ live }) => live !== undefined)
 describe.concurrent.each(living)('the lab $name', (lab) => {
   test.each(liveCases(lab, nodeProgram(lab.name)))('$name', ({ run }) => run(), 240_000)
 })
+
+test.concurrent('nodes that never give up a silent link fail the case', async () => {
+  const file = join(import.meta.dirname, 'heedless-node.ts')
+  const [, , silence] = liveCases(labNamed('raft'), { ...nodeProgram('raft'), file })
+  await expect(silence?.run()).rejects.toThrow('no operation succeeded after')
+}, 240_000)
 
 test('a judge that is violated fails the case', async () => {
   const [lab] = labs as [(typeof labs)[number]]

@@ -29,7 +29,7 @@ const fault = fc.oneof(
     node,
     by: fc.nat({ max: 1000 }),
   }),
-  fc.record({ do: fc.constant('lose-disk' as const), node }),
+  fc.record({ do: fc.constantFrom('lose-disk' as const, 'silence' as const), node }),
   fc.record(
     { do: fc.constant('swap-disk' as const), node, from: node },
     { requiredKeys: ['do', 'node'] },

@@ -51,6 +51,7 @@ describe('in Chinese', () => {
       { do: 'heal' },
       { do: 'lose-disk', node },
       { do: 'swap-disk', node },
+      { do: 'silence', node },
     ]
     const said = faults.map(faultText)
     expect(said.filter((text) => book.translate(text) === undefined)).toEqual([])

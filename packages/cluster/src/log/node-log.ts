@@ -1,4 +1,4 @@
-import type { NodeEvent, RunningNode } from '@lockstep/host'
+import type { HostMark, NodeEvent, RunningNode } from '@lockstep/host'
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import type { Journal } from '@lockstep/sim'
 import { TokenBucket } from '@lockstep/patterns/behavioral/token-bucket'
@@ -31,8 +31,10 @@ const hostLevels: Readonly<Record<string, LogLevel>> = {
   'parted from a peer': 'info',
   'refused a link': 'warn',
   'was refused a link': 'warn',
+  'closed a silent link': 'warn',
+  'had its links silenced': 'warn',
   'could not send a message': 'warn',
-}
+} satisfies Record<HostMark, LogLevel>
 
 /**
  * Writes what happens at a node as readable lines. The host reports its events anyway, and twice a

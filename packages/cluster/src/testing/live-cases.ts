@@ -1,7 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { History, NodeId } from '@lockstep/process'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { History, Milliseconds, NodeId } from '@lockstep/process'
 import { finalReaderId, judgeHistory, type Lab } from '@lockstep/sim'
 import type { LabCase } from '@lockstep/sim/testing'
 import { ClusterClient } from '../client.ts'
@@ -13,6 +14,8 @@ import type { NodeProgram } from '../node-process.ts'
 /** Clients wait long: on a busy machine everything takes its time. */
 const timeoutMs = 30_000
 const work = { clients: 1, operations: 60, thinkMs: 20, timeoutMs }
+/** Spreads the operations over the whole timeout, if each of them fails at once. */
+const retryAfterMs = timeoutMs / work.operations
 
 /**
  * What every lab with `live` must show beside the cases of `@lockstep/sim/testing`, as cases for any test
@@ -34,6 +37,10 @@ export function liveCases(lab: Lab, program: NodeProgram): readonly LabCase[] {
     {
       name: 'as OS processes it goes on after kill -9 of each of them',
       run: () => withCluster(lab, program, (live) => survives(lab, live)),
+    },
+    {
+      name: 'as OS processes it goes on after all its connections fall silent',
+      run: () => withCluster(lab, program, (live) => outlastsSilence(lab, live)),
     },
   ]
 }
@@ -85,18 +92,51 @@ async function withCluster(
 }
 
 /** A client works while each process is killed and started again. Then the judges look at what it saw. */
-async function survives(lab: Lab, { cluster, history, client }: LiveCluster): Promise<void> {
-  const scenario = liveScenario(lab, { nodes: lab.scenario.nodes, timeoutMs })
-  const nodes = serversOf(lab, scenario).flatMap(({ is, id }) => (is === 'node' ? [id] : []))
-  const { script } = lab.generate({ ...lab.knobs, ...work }, nodes, () => Math.random())
-  const operations = script.map(([, notBefore, op]) => [notBefore, op] as const)
+async function survives(lab: Lab, live: LiveCluster): Promise<void> {
+  const { cluster, history, client } = live
+  const operations = operationsOf(lab)
   const over = client('c1').run(operations, history.recorder('c1'))
   for (const node of cluster.nodes) {
     await cluster.apply({ do: 'crash', node })
     await cluster.apply({ do: 'restart', node })
   }
   await over
-  const reads = lab.finalReads(operations.map(([, op]) => op)).map((op) => [0, op] as const)
+  await judge(lab, live, operations)
+}
+
+/** No connection closes and nothing heals. Nodes and client must notice by themselves, and dial again. */
+async function outlastsSilence(lab: Lab, live: LiveCluster): Promise<void> {
+  const { cluster, history, client } = live
+  const operations = operationsOf(lab)
+  const left = operations.map(([, op]) => op).values()
+  const succeeds = async (when: string): Promise<void> => {
+    const deadline = performance.now() + timeoutMs
+    while (performance.now() < deadline) {
+      const { done, value: op } = left.next()
+      if (done === true) break
+      if ((await client('c1').operate(op, history.recorder('c1'))).type === 'ok') return
+      await sleep(retryAfterMs)
+    }
+    throw new Error(`no operation succeeded ${when} the connections fell silent`)
+  }
+  await succeeds('before')
+  for (const node of cluster.nodes) await cluster.apply({ do: 'silence', node })
+  await succeeds('after')
+  await judge(lab, live, operations)
+}
+
+type Operations = readonly (readonly [notBefore: Milliseconds, op: unknown])[]
+
+function operationsOf(lab: Lab): Operations {
+  const scenario = liveScenario(lab, { nodes: lab.scenario.nodes, timeoutMs })
+  const nodes = serversOf(lab, scenario).flatMap(({ is, id }) => (is === 'node' ? [id] : []))
+  const { script } = lab.generate({ ...lab.knobs, ...work }, nodes, () => Math.random())
+  return script.map(([, notBefore, op]) => [notBefore, op] as const)
+}
+
+/** Does the final reads, and lets the judges look at all that the clients saw. */
+async function judge(lab: Lab, { history, client }: LiveCluster, done: Operations): Promise<void> {
+  const reads = lab.finalReads(done.map(([, op]) => op)).map((op) => [0, op] as const)
   await client(finalReaderId).run(reads, history.recorder(finalReaderId))
   const answered = countOf(history.events, finalReaderId)
   if (answered < reads.length) {

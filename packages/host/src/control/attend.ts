@@ -1,6 +1,5 @@
 import { unreachable } from '@lockstep/process'
 import * as v from 'valibot'
-import { WebSocket } from 'ws'
 import { plain } from '../codec.ts'
 import type { AcceptedLink, Handler } from '../links/server.ts'
 import type { NodeFault } from '../node-fault.ts'
@@ -24,12 +23,12 @@ export interface ControlledNode {
 const watcherBytesMax = 16 << 20
 
 /** Serves one control link. */
-export function attend(controlled: ControlledNode, { socket, refuse }: AcceptedLink): Handler {
+export function attend(controlled: ControlledNode, { connection, refuse }: AcceptedLink): Handler {
   const say = (answer: ControlAnswer): void => {
-    if (socket.readyState === WebSocket.OPEN) socket.send(plain.encode(answer))
+    connection.send(plain.encode(answer))
   }
   const onEvents: EventListener = (events) => {
-    if (socket.bufferedAmount > watcherBytesMax) return
+    if (connection.socket.bufferedAmount > watcherBytesMax) return
     try {
       say({ type: 'events', events })
     } catch {

@@ -1,9 +1,11 @@
-import type { NodeId } from '@lockstep/process'
+import type { Milliseconds, NodeId } from '@lockstep/process'
 import * as v from 'valibot'
 import { WebSocket } from 'ws'
 import { plain } from '../codec.ts'
 import { HostError } from '../host-error.ts'
+import { Connection, type ConnectionEnd, socketOptions } from '../links/connection.ts'
 import { hangUp } from '../links/hang-up.ts'
+import { limitsOf } from '../links/limits.ts'
 import { DiallerHandshake, secretKey, unprovenWelcome } from '../links/secret.ts'
 import {
   controlPath,
@@ -22,7 +24,7 @@ import { ControlAnswerSchema, type NodeState } from './protocol.ts'
  * Watches and controls a running node.
  *
  * Requests reject with a `HostError`: `refused` if the node says why it will not do it,
- * `unreachable` if the connection broke before the answer.
+ * `unreachable` if the connection broke or fell silent before the answer.
  */
 export interface Control {
   /** The id of the node that answered. */
@@ -47,52 +49,49 @@ interface Waiting {
 
 /**
  * Connects to the control path of a node. `url` is the address that peers use, and `secret` is the
- * secret of the cluster, if it has one.
+ * secret of the cluster, if it has one. The connection closes after `silenceMs` without a sign of
+ * life, 8,000 by default.
  *
- * @throws `HostError` with code `refused` or `unreachable`.
+ * @throws `HostError` with code `refused`, `unreachable` or `bad-limit`.
  */
 export async function connectControl(
   url: string,
   cluster: string,
   secret?: string,
+  options: { readonly silenceMs?: Milliseconds } = {},
 ): Promise<Control> {
-  const socket = new WebSocket(new URL(controlPath, url), { perMessageDeflate: false })
-  // A paused process accepts connections but never answers.
-  const patience = setTimeout(() => socket.terminate(), patienceMs)
-  const closed = new Promise<void>((resolve) => socket.on('close', () => resolve()))
-  const waiting = new Map<number, Waiting>()
+  const { silenceMs } = limitsOf(options)
   const greeting: Hello = { type: 'hello', version: wireVersion, role: 'control', cluster }
   const shaking = new DiallerHandshake(greeting, secretKey(secret))
-  const welcome = await new Promise<Welcome>((resolve, reject) => {
-    socket.on('open', () => socket.send(plain.encode(shaking.hello)))
+  const socket = new WebSocket(new URL(controlPath, url), socketOptions)
+  // A paused process accepts connections but never answers.
+  const patience = setTimeout(() => socket.terminate(), patienceMs)
+  return new Promise<Control>((resolve, reject) => {
+    let link: ControlLink | undefined
+    const shake = (frame: unknown): void => {
+      const proof = shaking.answer(frame)
+      if (proof !== undefined) return connection.send(plain.encode(proof))
+      if (v.is(WelcomeSchema, frame) && shaking.isProven(frame)) {
+        connection.watch(silenceMs)
+        link = new ControlLink(connection, frame)
+        return resolve(link)
+      }
+      reject(new HostError('refused', `${url} refused the connection: ${whyNot(frame)}`))
+      connection.cut()
+    }
+    const connection: Connection = new Connection(socket, {
+      onFrame: (bytes) => (link === undefined ? shake(tryDecode(bytes)) : link.receive(bytes)),
+      onEnd: (how) => {
+        if (link === undefined) reject(new HostError('unreachable', `${url} closed the connection`))
+        else link.ended(how)
+      },
+    })
+    socket.on('open', () => connection.send(plain.encode(shaking.hello)))
     socket.on('error', (error) => {
-      clearTimeout(patience)
       const text = `no node answers at ${url}: ${error.message}`
       reject(new HostError('unreachable', text, { cause: error }))
     })
-    socket.on('close', () => {
-      clearTimeout(patience)
-      reject(new HostError('unreachable', `${url} closed the connection`))
-    })
-    const onMessage = (bytes: Buffer): void => {
-      const frame = tryDecode(bytes)
-      const proof = shaking.answer(frame)
-      if (proof !== undefined) return socket.send(plain.encode(proof))
-      socket.off('message', onMessage)
-      if (v.is(WelcomeSchema, frame) && shaking.isProven(frame)) return resolve(frame)
-      socket.close()
-      const text = whyNot(frame)
-      reject(new HostError('refused', `${url} refused the connection: ${text}`))
-    }
-    socket.on('message', onMessage)
-  })
-  clearTimeout(patience)
-  socket.on('close', () => {
-    const error = new HostError('unreachable', `the connection to ${welcome.id} is closed`)
-    for (const call of waiting.values()) call.reject(error)
-    waiting.clear()
-  })
-  return new ControlLink(socket, welcome, closed, waiting)
+  }).finally(() => clearTimeout(patience))
 }
 
 function whyNot(frame: unknown): string {
@@ -106,23 +105,19 @@ class ControlLink implements Control {
   readonly id: NodeId
   readonly incarnation: number
   readonly closed: Promise<void>
-  readonly #socket: WebSocket
-  readonly #waiting: Map<number, Waiting>
+  readonly #connection: Connection
+  readonly #waiting = new Map<number, Waiting>()
   #listener: EventListener = () => undefined
+  #resolveClosed: () => void = () => undefined
   #requests = 0
 
-  constructor(
-    socket: WebSocket,
-    welcome: Welcome,
-    closed: Promise<void>,
-    waiting: Map<number, Waiting>,
-  ) {
+  constructor(connection: Connection, welcome: Welcome) {
     this.id = welcome.id
     this.incarnation = welcome.incarnation
-    this.closed = closed
-    this.#socket = socket
-    this.#waiting = waiting
-    socket.on('message', (bytes: Buffer) => this.#receive(tryDecode(bytes)))
+    this.#connection = connection
+    this.closed = new Promise((resolve) => {
+      this.#resolveClosed = resolve
+    })
   }
 
   onEvents(listener: EventListener): void {
@@ -144,23 +139,31 @@ class ControlLink implements Control {
   }
 
   async close(): Promise<void> {
-    hangUp(this.#socket)
+    hangUp(this.#connection.socket)
     await this.closed
   }
 
   #ask(question: Readonly<Record<string, unknown>>): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      if (this.#socket.readyState !== WebSocket.OPEN) {
+      if (!this.#connection.isOpen) {
         reject(new HostError('unreachable', `the connection to ${this.id} is closed`))
         return
       }
       const request = ++this.#requests
       this.#waiting.set(request, { resolve, reject })
-      this.#socket.send(plain.encode({ ...question, request }))
+      this.#connection.send(plain.encode({ ...question, request }))
     })
   }
 
-  #receive(frame: unknown): void {
+  ended(how: ConnectionEnd): void {
+    const text = `the connection to ${this.id} ${how === 'silent' ? 'fell silent' : 'is closed'}`
+    for (const call of this.#waiting.values()) call.reject(new HostError('unreachable', text))
+    this.#waiting.clear()
+    this.#resolveClosed()
+  }
+
+  receive(bytes: Uint8Array): void {
+    const frame = tryDecode(bytes)
     if (!v.is(ControlAnswerSchema, frame)) return
     if (frame.type === 'events') return this.#listener(frame.events as readonly HostEvent[])
     const waiting = this.#waiting.get(frame.request)

@@ -51,7 +51,7 @@ export class LinkFaults {
     ])
   }
 
-  /** Applies a fault. Faults that do not concern links are ignored. */
+  /** Applies a fault. Faults that do not act on single messages are ignored. */
   apply(fault: NodeFault): void {
     switch (fault.do) {
       case 'cut':
@@ -83,6 +83,7 @@ export class LinkFaults {
         this.#incoming.clear()
         this.#isApart = undefined
         break
+      case 'silence':
       case 'clock':
       case 'stall':
         break

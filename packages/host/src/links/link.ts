@@ -1,27 +1,25 @@
 import type { KeyObject } from 'node:crypto'
-import type { Message, Milliseconds, Shapes } from '@lockstep/process'
+import type { Message, Milliseconds } from '@lockstep/process'
 import * as v from 'valibot'
 import { WebSocket } from 'ws'
 import { type Codec, codecOf, plain } from '../codec.ts'
 import type { Turn } from '../turn.ts'
+import { Connection, type ConnectionEnd, socketOptions } from './connection.ts'
 import { hangUp } from './hang-up.ts'
 import { type OnDropped, Outbox, type OutboxLimits } from './outbox.ts'
 import { DiallerHandshake, unprovenWelcome } from './secret.ts'
 import {
-  goodbyeCode,
   type Hello,
   type NumberedMessage,
   RefusedSchema,
   readMessages,
   tryDecode,
+  type Welcome,
   WelcomeSchema,
 } from './wire.ts'
 
-/**
- * How a connection ended: it was never made, it broke, or one of the two sides closed it in good
- * order.
- */
-export type LinkEnd = 'unreached' | 'broken' | 'goodbye'
+/** How a connection of a link ended. It is `unreached` if it never got a welcome. */
+export type LinkEnd = ConnectionEnd | 'unreached'
 
 /** How the dialling side introduces itself. */
 export interface Introduction {
@@ -34,6 +32,8 @@ export interface Introduction {
 export interface LinkLimits extends OutboxLimits {
   /** How long the connection may take, and then how long the welcome may take. */
   readonly handshakeMs: Milliseconds
+  /** How long a connection may carry no sign of life. */
+  readonly silenceMs: Milliseconds
 }
 
 /** The reports of a link to its owner. */
@@ -64,7 +64,7 @@ const backoffMinMs: Milliseconds = 20
 const backoffMaxMs: Milliseconds = 1_000
 
 /**
- * A connection that this side dials, and dials again when it breaks.
+ * A connection that this side dials, and dials again when it breaks or falls silent.
  *
  * The pause between attempts doubles up to one second. Each pause is drawn evenly from the upper
  * half of its range, so that nodes do not dial in step.
@@ -79,7 +79,9 @@ export class Link {
   readonly #events: LinkEvents
   readonly #codec: Codec
   readonly #outbox: Outbox
-  #socket: WebSocket | undefined
+  #connection: Connection | undefined
+  /** The incarnation of the other side that was heard of last. */
+  #bootId: string | undefined
   #shaking: DiallerHandshake | undefined
   /** The codec of the other side. */
   #theirs: Codec = plain
@@ -107,7 +109,7 @@ export class Link {
     const sink = {
       write: (frame: Uint8Array, messages: number): void => this.#write(frame, messages),
       prepared: (messages: readonly NumberedMessage[]) => events.prepared?.(messages) ?? messages,
-      waitingBytes: (): number => this.#heldBytes + (this.#socket?.bufferedAmount ?? 0),
+      waitingBytes: (): number => this.#heldBytes + (this.#connection?.socket.bufferedAmount ?? 0),
       codec: this.#codec,
       turn,
       stage: 'links' as const,
@@ -117,44 +119,69 @@ export class Link {
   }
 
   send(number: number, message: Message): void {
-    if (this.#socket === undefined) this.#events.onDropped(message, number, 'receiver-down')
+    if (this.#connection === undefined) this.#events.onDropped(message, number, 'receiver-down')
     else this.#outbox.push(number, message)
   }
 
-  /** Dials now instead of after the pause. Call this when the other side seems to be back. */
-  hurry(): void {
-    if (this.#retry === undefined) return
-    clearTimeout(this.#retry)
-    this.#dial()
+  /**
+   * The other side has just dialled this one, so it runs. Dials now instead of after the pause.
+   *
+   * If it is a new incarnation, a connection that seems up leads to its predecessor, and an attempt
+   * that hangs may go to an address that the predecessor had. Both are given up.
+   */
+  greeted(bootId: string | undefined): void {
+    const isNew = bootId !== undefined && bootId !== this.#bootId
+    this.#bootId = bootId
+    const attempt = this.#connection
+    if (isNew && this.#welcomed) this.#drop('broken')
+    else if (isNew && attempt?.socket.readyState === WebSocket.CONNECTING) {
+      this.#connection = undefined
+      attempt.cut()
+    }
+    if (this.#connection === undefined && !this.#closed) this.#dial()
+  }
+
+  /** The connection, if it is up. */
+  get established(): Connection | undefined {
+    return this.#welcomed ? this.#connection : undefined
   }
 
   /** Closes the link for good and drops the waiting messages. */
   close(): void {
     this.#closed = true
     clearTimeout(this.#retry)
-    this.#retry = undefined
+    const connection = this.#connection
     this.#drop('goodbye')
+    connection?.heal()
   }
 
   #dial(): void {
-    this.#retry = undefined
+    clearTimeout(this.#retry)
+    clearTimeout(this.#handshake)
     const { handshakeMs, messageBytesMax } = this.#limits
     const socket = new WebSocket(this.url, {
-      perMessageDeflate: false,
+      ...socketOptions,
       maxPayload: messageBytesMax,
       handshakeTimeout: handshakeMs,
     })
-    this.#socket = socket
+    const connection: Connection = new Connection(socket, {
+      onFrame: (bytes) => {
+        if (connection === this.#connection) this.#receive(connection, bytes)
+      },
+      onEnd: (how) => {
+        if (connection !== this.#connection) return
+        this.#drop(how)
+        this.#redial()
+      },
+    })
+    this.#connection = connection
     const { hello, secret } = this.#introduction
     const shaking = new DiallerHandshake(hello, secret)
     this.#shaking = shaking
     // ws limits the time for the WebSocket handshake. This timer limits the time for the welcome
     // after it.
     this.#handshake = setTimeout(() => socket.terminate(), 2 * handshakeMs)
-    socket.on('open', () => socket.send(plain.encode(shaking.hello)))
-    socket.on('message', (bytes: Buffer) => {
-      if (socket === this.#socket) this.#receive(bytes)
-    })
+    socket.on('open', () => connection.send(plain.encode(shaking.hello)))
     socket.on('unexpected-response', (_, { statusCode = 0 }) => {
       // A proxy answers from 500 on while the node behind it is down.
       if (statusCode < 500) {
@@ -162,13 +189,6 @@ export class Link {
         this.#events.onRefused('not-a-node', text)
       }
       socket.terminate()
-    })
-    // A 'close' event follows every error and has everything that is needed here.
-    socket.on('error', () => undefined)
-    socket.on('close', (code: number) => {
-      if (socket !== this.#socket) return
-      this.#drop(code === goodbyeCode ? 'goodbye' : 'broken')
-      this.#redial()
     })
   }
 
@@ -178,34 +198,36 @@ export class Link {
     this.#retry = setTimeout(() => this.#dial(), (ceiling * (1 + Math.random())) / 2)
   }
 
-  #receive(bytes: Uint8Array): void {
+  #receive(connection: Connection, bytes: Uint8Array): void {
     const frame = tryDecode(bytes, this.#theirs)
     if (this.#welcomed && Array.isArray(frame)) {
       const messages = readMessages(frame)
-      if (typeof messages === 'string') this.#socket?.close(1007, messages)
+      if (typeof messages === 'string') connection.socket.close(1007, messages)
       else this.#events.onMessages(messages)
     } else if (v.is(RefusedSchema, frame)) this.#events.onRefused(frame.code, frame.text)
-    else if (!this.#welcomed) this.#shake(frame)
-    else this.#socket?.close(1002, 'frames were expected')
+    else if (!this.#welcomed) this.#shake(connection, frame)
+    else connection.socket.close(1002, 'frames were expected')
   }
 
   /**
    * Goes on with the handshake. No message leaves before the other side has proven that it knows
    * the secret.
    */
-  #shake(frame: unknown): void {
+  #shake(connection: Connection, frame: unknown): void {
     const proof = this.#shaking?.answer(frame)
-    if (proof !== undefined) this.#socket?.send(plain.encode(proof))
-    else if (!v.is(WelcomeSchema, frame)) this.#socket?.close(1002, 'a welcome was expected')
-    else if (this.#shaking?.isProven(frame) === true) this.#welcome(frame.shapes)
+    if (proof !== undefined) connection.send(plain.encode(proof))
+    else if (!v.is(WelcomeSchema, frame)) connection.socket.close(1002, 'a welcome was expected')
+    else if (this.#shaking?.isProven(frame) === true) this.#welcome(connection, frame)
     else {
       this.#events.onRefused('unproven', unprovenWelcome)
-      this.#socket?.close(1008, 'unproven')
+      connection.socket.close(1008, 'unproven')
     }
   }
 
-  #welcome(shapes: Shapes | undefined): void {
+  #welcome(connection: Connection, { shapes, bootId }: Welcome): void {
     clearTimeout(this.#handshake)
+    connection.watch(this.#limits.silenceMs)
+    this.#bootId = bootId
     this.#theirs = codecOf(shapes)
     this.#welcomed = true
     this.#attempts = 0
@@ -217,11 +239,11 @@ export class Link {
   }
 
   #write(frame: Uint8Array, messages: number): void {
-    const socket = this.#socket
-    if (socket === undefined) return
+    const connection = this.#connection
+    if (connection === undefined) return
     if (this.#welcomed) {
-      if (socket.readyState !== WebSocket.OPEN) return
-      socket.send(frame)
+      if (!connection.isOpen) return
+      connection.send(frame)
       this.#events.onSent(messages, frame.length)
     } else {
       this.#held.push([frame, messages])
@@ -231,13 +253,13 @@ export class Link {
 
   #drop(how: LinkEnd): void {
     clearTimeout(this.#handshake)
-    const socket = this.#socket
+    const socket = this.#connection?.socket
     const wasUp = this.#welcomed
-    this.#socket = undefined
+    this.#connection = undefined
     this.#shaking = undefined
     this.#welcomed = false
     this.#theirs = plain
-    if (socket !== undefined) hangUp(socket)
+    if (socket !== undefined && how !== 'silent') hangUp(socket)
     this.#outbox.clear('receiver-down')
     for (const [frame] of this.#held.splice(0)) {
       const messages = readMessages(tryDecode(frame, this.#codec))

@@ -25,6 +25,11 @@ export class PeerAddresses {
     return this.#learnt?.get(this.#id)
   }
 
+  /** Whether the node was given this peer or has learnt of it. A peer's own claim does not count. */
+  isMember(peer: NodeId): boolean {
+    return this.#given.has(peer) || this.#learnt?.has(peer) === true
+  }
+
   /** The URL of each peer. */
   get urls(): ReadonlyMap<NodeId, string> {
     const urls = new Map<NodeId, string>()

@@ -1,14 +1,17 @@
 import type { KeyObject } from 'node:crypto'
 import type { IncomingMessage, Server } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { Milliseconds, NodeId, Shapes } from '@lockstep/process'
 import * as v from 'valibot'
-import { WebSocket, WebSocketServer } from 'ws'
+import { type WebSocket, WebSocketServer } from 'ws'
 import { type Codec, codecOf, plain } from '../codec.ts'
 import { HostError } from '../host-error.ts'
+import { Connection, type ConnectionEnd, socketOptions } from './connection.ts'
 import { hangUp } from './hang-up.ts'
 import type { LinkLimits } from './link.ts'
+import { Lobby } from './lobby.ts'
+import { Quotas } from './quotas.ts'
 import { ListenerHandshake, secretTexts } from './secret.ts'
 import {
   controlPath,
@@ -29,7 +32,7 @@ const { createServer } = process.getBuiltinModule('node:http')
 /** A connection with a valid hello. */
 export interface AcceptedLink {
   readonly hello: Hello
-  readonly socket: WebSocket
+  readonly connection: Connection
   /** The IP address of the other side. */
   readonly address: string | undefined
   /** Tells the other side why, closes the connection and counts the refusal. */
@@ -50,7 +53,11 @@ export interface ServerOptions {
   readonly host: string
   readonly port: number
   readonly limits: LinkLimits
+  /** The most links of clients. */
   readonly linksMax: number
+  readonly bootId: string
+  /** Whether a node is a known peer. There is always room for its link. */
+  readonly isMember: (id: NodeId) => boolean
   /** The shapes that encode the answers to clients. */
   readonly shapes?: Shapes
   /** The secret that the other side must know, if there is one. */
@@ -62,7 +69,24 @@ export interface ServerOptions {
   accept(accepted: AcceptedLink): Handler | undefined
   /** A connection was refused. */
   onRefused(code: RefusalCode, text: string, hello: Hello | undefined): void
+  /** An accepted link was closed because it fell silent. */
+  onSilent(hello: Hello): void
 }
+
+/** A connection that somebody dialled, and how far its handshake has come. */
+interface Caller {
+  readonly connection: Connection
+  readonly transport: Socket
+  readonly path: string
+  readonly deadline: NodeJS.Timeout
+  hello?: Hello
+  handshake?: ListenerHandshake | undefined
+  handler?: Handler | undefined
+  codec: Codec
+}
+
+/** The least size of the lobby, so that a low `linksMax` leaves room for the handshakes of peers. */
+export const lobbyMin = 64
 
 /**
  * The size limit of the frames before a welcome; larger ones are not even decoded. A hello with
@@ -83,13 +107,17 @@ export class LinkServer {
   readonly #options: ServerOptions
   readonly #http: Server
   readonly #sockets: WebSocketServer
+  readonly #lobby: Lobby
+  readonly #quotas: Quotas
   #incarnation = 0
 
   constructor(options: ServerOptions) {
     this.#options = options
+    this.#lobby = new Lobby(Math.max(lobbyMin, options.linksMax))
+    this.#quotas = new Quotas(options.linksMax, options.isMember)
     this.#sockets = new WebSocketServer({
       noServer: true,
-      perMessageDeflate: false,
+      ...socketOptions,
       maxPayload: options.limits.messageBytesMax,
       clientTracking: true,
     })
@@ -99,9 +127,13 @@ export class LinkServer {
       response.writeHead(426, { 'content-type': 'text/plain' })
       response.end('This is a Lockstep node. It speaks WebSocket.\n')
     })
-    // Half of these may be WebSockets. The others did not ask for one yet, and have little time.
-    this.#http.maxConnections = 2 * options.linksMax
+    this.#http.on('connection', (transport) => this.#enter(transport))
     this.#http.on('upgrade', (request, socket, head) => this.#upgrade(request, socket, head))
+  }
+
+  /** The accepted connections of peers and clients. */
+  get established(): readonly Connection[] {
+    return this.#quotas.ofProtocol
   }
 
   /**
@@ -129,6 +161,7 @@ export class LinkServer {
   /** Closes all connections. Messages that were already sent can still arrive for `patienceMs`. */
   async close(patienceMs: Milliseconds): Promise<void> {
     if (patienceMs > 0) await this.#sayGoodbye(patienceMs)
+    for (const connection of this.established) connection.heal()
     for (const socket of this.#sockets.clients) socket.terminate()
     this.#http.closeAllConnections()
     await new Promise<void>((resolve) => this.#http.close(() => resolve()))
@@ -151,72 +184,100 @@ export class LinkServer {
     clearTimeout(patience)
   }
 
+  #enter(transport: Socket): void {
+    transport.once('close', () => this.#lobby.leave(transport))
+    const evicted = this.#lobby.enter(transport)
+    if (evicted === undefined) return
+    const text = `too many connections have not introduced themselves, so the oldest one from ${evicted.remoteAddress} was closed`
+    evicted.destroy()
+    this.#options.onRefused('too-many-links', text, undefined)
+  }
+
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     socket.on('error', () => undefined)
     const path = request.url
     if (request.headers.origin !== undefined) return turnAway(socket, '403 Forbidden')
     if (path !== linkPath && path !== controlPath) return turnAway(socket, '404 Not Found')
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) =>
-      this.#connected(webSocket, path, request.socket.remoteAddress),
+      this.#connected(webSocket, path, request.socket),
     )
   }
 
-  #connected(socket: WebSocket, path: string, address: string | undefined): void {
-    let handler: Handler | undefined
-    let hello: Hello | undefined
-    let handshake: ListenerHandshake | undefined
-    let codec: Codec = plain
-    const refuse = (code: RefusalCode, text: string): void => {
-      if (socket.readyState !== WebSocket.OPEN) return
-      const refused: Refused = { type: 'refused', code, text }
-      socket.send(plain.encode(refused))
-      hangUp(socket, 1008, code)
-      this.#options.onRefused(code, text, hello)
+  #connected(socket: WebSocket, path: string, transport: Socket): void {
+    const events = {
+      onFrame: (bytes: Buffer) => this.#receive(caller, bytes),
+      onEnd: (how: ConnectionEnd) => this.#ended(caller, how),
     }
-    const { limits, linksMax } = this.#options
+    const deadline = setTimeout(() => {
+      if (caller.hello === undefined) this.#refuse(caller, 'malformed', 'no hello arrived in time')
+      else this.#refuse(caller, 'unproven', secretTexts.unproven)
+    }, this.#options.limits.handshakeMs)
+    const connection = new Connection(socket, events, transport)
+    const caller: Caller = { connection, transport, path, deadline, codec: plain }
     socket.on('error', (error: Error & { code?: string }) => {
       // ws has already closed the connection with a code for the error.
       const tooLarge = error.code === 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH'
-      this.#options.onRefused(tooLarge ? 'too-large' : 'malformed', error.message, hello)
+      this.#options.onRefused(tooLarge ? 'too-large' : 'malformed', error.message, caller.hello)
     })
-    if (this.#sockets.clients.size > linksMax)
-      return refuse('too-many-links', `this node accepts at most ${linksMax} connections`)
-    const patience = setTimeout(() => {
-      if (hello === undefined) refuse('malformed', 'no hello arrived in time')
-      else refuse('unproven', secretTexts.unproven)
-    }, limits.handshakeMs)
-    socket.on('message', (bytes: Buffer) => {
-      if (socket.readyState !== WebSocket.OPEN) return
-      if (handler !== undefined) return handler.onFrame(tryDecode(bytes, codec), bytes.length)
-      if (bytes.length > helloBytesMax)
-        return refuse('too-large', 'the first frame must be a hello')
-      const frame = tryDecode(bytes)
-      if (hello === undefined) {
-        const checked = this.#check(frame, path)
-        if (!('role' in checked)) return refuse(checked.code, checked.text)
-        hello = checked
-        handshake = this.#handshake(hello)
-        if (handshake !== undefined) return socket.send(plain.encode(handshake.challenge))
-      } else if (handshake?.takes(frame) !== true) {
-        return refuse('wrong-secret', secretTexts['wrong-secret'])
-      }
-      clearTimeout(patience)
-      handler = this.#options.accept({ hello, socket, address, refuse })
-      if (hello.role !== 'control') codec = codecOf(hello.shapes)
-      const { shapes } = this.#options
-      const welcome: Welcome = {
-        type: 'welcome',
-        id: this.#options.id,
-        incarnation: this.#incarnation,
-        ...(hello.role !== 'client' || shapes === undefined ? {} : { shapes }),
-        ...(handshake === undefined ? {} : { proof: handshake.proof }),
-      }
-      if (handler !== undefined) socket.send(plain.encode(welcome))
-    })
-    socket.on('close', () => {
-      clearTimeout(patience)
-      handler?.onClosed()
-    })
+  }
+
+  #receive(caller: Caller, bytes: Buffer): void {
+    const { connection, handler, codec } = caller
+    if (!connection.isOpen) return
+    if (handler !== undefined) return handler.onFrame(tryDecode(bytes, codec), bytes.length)
+    if (bytes.length > helloBytesMax)
+      return this.#refuse(caller, 'too-large', 'the first frame must be a hello')
+    const frame = tryDecode(bytes)
+    if (caller.hello === undefined) {
+      const checked = this.#check(frame, caller.path)
+      if (!('role' in checked)) return this.#refuse(caller, checked.code, checked.text)
+      caller.hello = checked
+      caller.handshake = this.#handshake(checked)
+      if (caller.handshake !== undefined)
+        return connection.send(plain.encode(caller.handshake.challenge))
+    } else if (caller.handshake?.takes(frame) !== true) {
+      return this.#refuse(caller, 'wrong-secret', secretTexts['wrong-secret'])
+    }
+    this.#welcome(caller, caller.hello)
+  }
+
+  #welcome(caller: Caller, hello: Hello): void {
+    const { connection, transport, handshake } = caller
+    const { id, bootId, shapes, limits } = this.#options
+    clearTimeout(caller.deadline)
+    const refuse = (code: RefusalCode, text: string): void => this.#refuse(caller, code, text)
+    const noRoom = this.#quotas.admit(hello, connection)
+    if (noRoom !== undefined) return refuse('too-many-links', noRoom)
+    const address = transport.remoteAddress
+    caller.handler = this.#options.accept({ hello, connection, address, refuse })
+    if (caller.handler === undefined) return
+    this.#lobby.leave(transport)
+    if (hello.role !== 'control') caller.codec = codecOf(hello.shapes)
+    const welcome: Welcome = {
+      type: 'welcome',
+      id,
+      incarnation: this.#incarnation,
+      bootId,
+      ...(hello.role !== 'client' || shapes === undefined ? {} : { shapes }),
+      ...(handshake === undefined ? {} : { proof: handshake.proof }),
+    }
+    connection.send(plain.encode(welcome))
+    connection.watch(limits.silenceMs)
+  }
+
+  #refuse({ connection, hello }: Caller, code: RefusalCode, text: string): void {
+    if (!connection.isOpen) return
+    const refused: Refused = { type: 'refused', code, text }
+    connection.send(plain.encode(refused))
+    hangUp(connection.socket, 1008, code)
+    this.#options.onRefused(code, text, hello)
+  }
+
+  #ended({ connection, deadline, hello, handler }: Caller, how: ConnectionEnd): void {
+    clearTimeout(deadline)
+    this.#quotas.release(connection)
+    if (how === 'silent' && hello !== undefined) this.#options.onSilent(hello)
+    handler?.onClosed()
   }
 
   #handshake(hello: Hello): ListenerHandshake | undefined {

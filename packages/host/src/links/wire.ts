@@ -13,6 +13,8 @@ import { isPlainData } from '../plain-data.ts'
  * 4. From then on the link carries frames. A frame is an array of `[number, message]`, where
  *    `number` is the sender's count of its messages.
  *
+ * After the welcome, both sides send WebSocket pings (see `connection.ts`).
+ *
  * Frames use the shapes that the hello or the welcome named. A bundle within a message is an
  * extension of type 1, and its bytes are a document of their own.
  *
@@ -46,6 +48,8 @@ export type Hello =
       readonly to: NodeId
       /** The address of a peer that joined later. A node that missed this can dial back. */
       readonly address?: string
+      /** The boot ID of a peer, as in its `Welcome`. */
+      readonly bootId?: string
       /** The shapes that encode the dialler's frames. */
       readonly shapes?: Shapes
       /** A random text for this link alone. Only a dialler with a secret sends one. */
@@ -69,6 +73,7 @@ export const HelloSchema: v.GenericSchema<Hello> = v.variant('role', [
     id: name,
     to: name,
     address: v.exactOptional(v.pipe(v.string(), v.maxLength(300))),
+    bootId: v.exactOptional(name),
     shapes: v.exactOptional(ShapesSchema),
     nonce: v.exactOptional(nonce),
   }),
@@ -113,6 +118,11 @@ export interface Welcome {
   readonly type: 'welcome'
   readonly id: NodeId
   readonly incarnation: number
+  /**
+   * A random name of this incarnation. Its number is not enough, because that starts again on an
+   * empty disk. A node of an earlier release sends none.
+   */
+  readonly bootId?: string
   /** The shapes that encode the frames to a client. */
   readonly shapes?: Shapes
   /** The proof that the node knows the secret, if it has one. */
@@ -124,6 +134,7 @@ export const WelcomeSchema: v.GenericSchema<Welcome> = v.object({
   type: v.literal('welcome'),
   id: v.string(),
   incarnation: v.number(),
+  bootId: v.exactOptional(name),
   shapes: v.exactOptional(ShapesSchema),
   proof: v.exactOptional(proof),
 })

@@ -303,12 +303,13 @@ describe('a node refuses with a frame, closes the link and goes on after', () =>
     })
   })
 
-  test('more connections than the limit', async () => {
+  test('more clients than the limit', async () => {
     const node = await started('n1', echo, { linksMax: 2 })
     const links = [raw(node), raw(node), raw(node)]
-    for (const { socket, open } of links) {
-      await open()
+    await Promise.all(links.map(({ open }) => open()))
+    for (const { socket } of links) {
       socket.send(plain.encode(hello))
+      await once(socket, 'message')
     }
     expect(await links[2]?.closed).toBe(1008)
     expect(links[2]?.frames).toMatchObject([{ code: 'too-many-links' }])
@@ -318,18 +319,11 @@ describe('a node refuses with a frame, closes the link and goes on after', () =>
 })
 
 describe('a stranger who never says hello', () => {
-  test('counts as a connection, and is turned away after a while', async () => {
-    const node = await started('n1', echo, { linksMax: 2, handshakeMs: 1_000 })
-    const silent = [raw(node), raw(node)]
-    for (const { socket, open } of silent) {
-      await open()
-      // The stranger does not even read that the connection is over.
-      socket.pause()
-    }
-    const third = raw(node)
-    expect(await third.closed).toBe(1008)
-    expect(third.frames).toMatchObject([{ code: 'too-many-links' }])
-    await expect.poll(() => answers(node), { timeout: 30_000 }).toBe(true)
+  test('is turned away after a while', async () => {
+    const node = await started('n1', echo, { handshakeMs: 1_000 })
+    const { frames, closed } = raw(node)
+    expect(await closed).toBe(1008)
+    expect(frames).toMatchObject([{ code: 'malformed' }])
   })
 
   test('is turned away too if nothing comes over the connection at all', async () => {

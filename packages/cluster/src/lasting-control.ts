@@ -1,0 +1,93 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import {
+  type Control,
+  type EventListener,
+  HostError,
+  type NodeFault,
+  type NodeState,
+} from '@lockstep/host'
+import type { Milliseconds, NodeId } from '@lockstep/process'
+
+const redialAfterMs: Milliseconds = 100
+
+/**
+ * A control link that dials again until it is closed. A long pause of the node or of its supervisor
+ * silences a link, and the supervisor still needs one afterwards. The supervisor closes this link
+ * when the node's process ends.
+ */
+export class LastingControl implements Control {
+  readonly id: NodeId
+  readonly incarnation: number
+  readonly closed: Promise<void>
+  readonly #dial: () => Promise<Control>
+  /** The link, or the attempt to make one. */
+  #link: Promise<Control>
+  #listener: EventListener | undefined
+  #peers: Readonly<Record<NodeId, string>> | undefined
+  #isClosed = false
+
+  constructor(first: Control, dial: () => Promise<Control>) {
+    this.id = first.id
+    this.incarnation = first.incarnation
+    this.#dial = dial
+    this.#link = Promise.resolve(first)
+    this.closed = this.#keep()
+  }
+
+  onEvents(listener: EventListener): void {
+    this.#listener = listener
+    void this.#ifLinked((link) => link.onEvents(listener))
+  }
+
+  async look(): Promise<NodeState> {
+    return (await this.#linked()).look()
+  }
+
+  async fault(fault: NodeFault): Promise<void> {
+    await (await this.#linked()).fault(fault)
+  }
+
+  async setPeers(peers: Readonly<Record<NodeId, string>>): Promise<void> {
+    this.#peers = peers
+    await (await this.#linked()).setPeers(this.#peers)
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    await this.#ifLinked((link) => link.close())
+    await this.closed
+  }
+
+  /** An attempt may time out just as a pause ends, so a request waits for the next one too. */
+  async #linked(): Promise<Control> {
+    await this.#ifLinked(() => undefined)
+    return this.#link
+  }
+
+  /** A failed attempt is not an error here: the next one follows, and requests report theirs. */
+  #ifLinked(use: (link: Control) => Promise<void> | void): Promise<void> {
+    return this.#link.then(use, () => undefined)
+  }
+
+  async #keep(): Promise<void> {
+    for (;;) {
+      await this.#ifLinked((link) => link.closed)
+      if (this.#isClosed) return
+      this.#link = this.#redial()
+    }
+  }
+
+  async #redial(): Promise<Control> {
+    await sleep(redialAfterMs)
+    if (this.#isClosed) throw new HostError('unreachable', `the connection to ${this.id} is closed`)
+    const link = await this.#dial()
+    try {
+      if (this.#listener !== undefined) link.onEvents(this.#listener)
+      if (this.#peers !== undefined) await link.setPeers(this.#peers)
+      return link
+    } catch (error) {
+      await link.close()
+      throw error
+    }
+  }
+}

@@ -1,0 +1,142 @@
+import type { Socket } from 'node:net'
+import type { Milliseconds } from '@lockstep/process'
+import { WebSocket } from 'ws'
+import { goodbyeCode } from './wire.ts'
+
+/** How a connection ended: the other side shut down gracefully, it broke, or it fell silent. */
+export type ConnectionEnd = 'goodbye' | 'broken' | 'silent'
+
+/** The reports of a connection to its owner. */
+export interface ConnectionEvents {
+  onFrame(bytes: Buffer): void
+  /** Called once. No frame follows. */
+  onEnd(how: ConnectionEnd): void
+}
+
+/** The options that the WebSocket of a `Connection` needs. The connection answers pings itself. */
+export const socketOptions = { perMessageDeflate: false, autoPong: false } as const
+
+const beatsPerSilence = 8
+/** A longer delay overflows the timers of Node, which then fire at once. */
+const timerMaxMs: Milliseconds = 2 ** 31 - 1
+/** At most this many bytes are sent between two pings. */
+const pingEveryBytes = 256 << 10
+/** How long a silenced socket stays open after its owner gave up on it. */
+const lingerMs: Milliseconds = 120_000
+
+/**
+ * One WebSocket with a heartbeat, for either end of any link.
+ *
+ * TCP does not report a machine that vanished, so both ends ping, and each gives up after
+ * `silenceMs` without a sign of life. Three things are not silence:
+ *
+ * - A slow frame that is arriving. Every byte counts as a sign of life, not only a whole frame.
+ * - A slow frame that is leaving. The receiver's pings travel the other way, so they do not queue
+ *   behind it. For a receiver that only answers pings, there are pings between the fragments.
+ * - A stall of this event loop. Silence is counted in beats, and a stall of any length is one beat.
+ */
+export class Connection {
+  readonly socket: WebSocket
+  readonly #events: ConnectionEvents
+  #transport: Socket | undefined
+  #heartbeat: NodeJS.Timeout | undefined
+  #readBytes = 0
+  #silentBeats = 0
+  #unpingedBytes = 0
+  #isSilenced = false
+  #hasEnded = false
+
+  /** A socket that dials finds its `transport` by itself. */
+  constructor(socket: WebSocket, events: ConnectionEvents, transport?: Socket) {
+    this.socket = socket
+    this.#events = events
+    this.#transport = transport
+    socket.once('upgrade', (response) => {
+      this.#transport = response.socket
+    })
+    socket.on('message', (bytes: Buffer) => {
+      if (!this.#isSilenced && !this.#hasEnded) events.onFrame(bytes)
+    })
+    socket.on('ping', (data: Buffer) => {
+      if (this.#isIdle) socket.pong(data)
+    })
+    // A 'close' event follows every error.
+    socket.on('error', () => undefined)
+    socket.on('close', (code: number) => {
+      if (!this.#isSilenced) this.#end(code === goodbyeCode ? 'goodbye' : 'broken')
+    })
+  }
+
+  get isOpen(): boolean {
+    return this.socket.readyState === WebSocket.OPEN
+  }
+
+  /** Starts the heartbeat. Until then, the timeout of the handshake guards the connection. */
+  watch(silenceMs: Milliseconds): void {
+    const beatMs = Math.min(silenceMs / beatsPerSilence, timerMaxMs)
+    this.#heartbeat = setInterval(() => this.#beat(), beatMs).unref()
+  }
+
+  /** Sends a frame. Does nothing unless the connection is open. */
+  send(frame: Uint8Array): void {
+    if (!this.isOpen || this.#isSilenced) return
+    for (let at = 0; at < frame.length; at += pingEveryBytes) {
+      const part = frame.length > pingEveryBytes ? frame.subarray(at, at + pingEveryBytes) : frame
+      if (this.#unpingedBytes + part.length > pingEveryBytes) this.#ping()
+      this.#unpingedBytes += part.length
+      this.socket.send(part, { fin: at + pingEveryBytes >= frame.length })
+    }
+  }
+
+  /** The fault `silence`: from now on nothing passes in either direction, not even the close. */
+  silence(): void {
+    this.#isSilenced = true
+  }
+
+  /** Breaks the connection if it is silenced. It has lost frames, so it cannot go on. */
+  heal(): void {
+    if (this.#isSilenced) this.cut()
+  }
+
+  /** Breaks the connection at once. */
+  cut(): void {
+    this.socket.terminate()
+    this.#end('broken')
+  }
+
+  /** Bytes that wait are a sign of life themselves, so no ping or pong piles up behind them. */
+  get #isIdle(): boolean {
+    return this.isOpen && !this.#isSilenced && this.socket.bufferedAmount === 0
+  }
+
+  #ping(): void {
+    this.#unpingedBytes = 0
+    this.socket.ping()
+  }
+
+  #beat(): void {
+    const readBytes = this.#transport?.bytesRead ?? 0
+    const hasHeard = readBytes !== this.#readBytes && !this.#isSilenced
+    this.#readBytes = readBytes
+    this.#silentBeats = hasHeard ? 0 : this.#silentBeats + 1
+    if (this.#silentBeats >= beatsPerSilence) this.#giveUp()
+    else if (this.#isIdle) this.#ping()
+  }
+
+  #giveUp(): void {
+    if (this.#isSilenced) {
+      // The other end must notice by its own heartbeat, as it must on a real network.
+      this.#transport?.unref()
+      const linger = setTimeout(() => this.socket.terminate(), lingerMs).unref()
+      this.socket.once('close', () => clearTimeout(linger))
+    } else this.socket.terminate()
+    this.#end('silent')
+  }
+
+  #end(how: ConnectionEnd): void {
+    if (this.#hasEnded) return
+    this.#hasEnded = true
+    clearInterval(this.#heartbeat)
+    this.#events.onEnd(how)
+  }
+}
