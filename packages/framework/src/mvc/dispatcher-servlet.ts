@@ -32,6 +32,7 @@ import { ModelAndView } from './handler-result.ts'
 import { HttpMessageConverter, usualConverters } from './http-message-converter.ts'
 import { Controller, RequestMappingHandlerMapping } from './request-mapping.ts'
 import { ResponseStatusError } from './response-status-error.ts'
+import { adopt, release } from './streamed-body.ts'
 import { ViewResolver } from './view-resolver.ts'
 
 /** The parts of a dispatcher. It asks the parts of each kind in their order. */
@@ -56,12 +57,17 @@ export class DispatcherServlet {
 
   /**
    * Answers a request. Rejects with an error of the program that no exception resolver knows, and the
-   * server then answers with status 500.
+   * server then answers with status 500. Streams that are not part of the answer are ended.
    */
   async service(request: WebRequest): Promise<WebAnswer> {
     const exchange = new Exchange(request, this.strategies.converters)
-    const answer = await this.doDispatch(exchange)
-    return { ...answer, headers: { ...exchange.headers, ...answer.headers } }
+    let answer: WebAnswer | undefined
+    try {
+      answer = await this.doDispatch(exchange)
+      return { ...answer, headers: { ...exchange.headers, ...answer.headers } }
+    } finally {
+      release(exchange, answer?.body)
+    }
   }
 
   protected async doDispatch(exchange: Exchange): Promise<WebAnswer> {
@@ -76,6 +82,7 @@ export class DispatcherServlet {
     let answer: WebAnswer
     try {
       answer = await this.processDispatchResult(exchange, outcome)
+      adopt(exchange, answer.body)
     } catch (error) {
       await chain?.triggerAfterCompletion(exchange, error)
       throw error
@@ -116,6 +123,7 @@ export class DispatcherServlet {
         this.strategies.converters,
       )
     const result = await adapter.handle(exchange, chain.handler)
+    if ('body' in result) adopt(exchange, result.body)
     await chain.applyPostHandle(exchange, result)
     return result
   }

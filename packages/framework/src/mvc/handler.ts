@@ -4,6 +4,7 @@ import type { WebAnswer } from './web-answer.ts'
 import type { Exchange } from './exchange.ts'
 import { ModelAndView, ResponseEntity } from './handler-result.ts'
 import { type HttpMessageConverter, written } from './http-message-converter.ts'
+import { adopt } from './streamed-body.ts'
 
 /** What handles a request. A handler mapping finds it, and a handler adapter knows how to call it. */
 export type Handler = object
@@ -77,6 +78,7 @@ export class HandlerMethodAdapter implements HandlerAdapter {
 
   async handle(exchange: Exchange, handler: Handler): Promise<ModelAndView | WebAnswer> {
     const returned = await this.invokeHandlerMethod(handler as HandlerMethod, exchange)
+    adopt(exchange, returned)
     return this.handleReturnValue(returned, exchange)
   }
 
@@ -102,16 +104,17 @@ export class HandlerMethodAdapter implements HandlerAdapter {
 /** Makes an answer of what a handler has returned. */
 export function answerOf(
   returned: unknown,
-  { request }: Exchange,
+  exchange: Exchange,
   converters: readonly HttpMessageConverter[],
 ): ModelAndView | WebAnswer {
   if (returned instanceof ModelAndView) return returned
+  adopt(exchange, returned)
   const isEntity = returned instanceof ResponseEntity
   // An entity that names its type leaves nothing to negotiate.
   const isTyped = isEntity && 'content-type' in returned.headers
   const { headers, body } = written(
     isEntity ? returned.body : returned,
-    isTyped ? undefined : request.headers['accept'],
+    isTyped ? undefined : exchange.request.headers['accept'],
     converters,
   )
   return {

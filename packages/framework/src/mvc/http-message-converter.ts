@@ -2,6 +2,7 @@ import { negotiate } from '@lockstep/patterns/behavioral/content-negotiation'
 import { Token } from '../ioc/index.ts'
 import type { AnswerBody, WebAnswer } from './web-answer.ts'
 import { ResponseStatusError } from './response-status-error.ts'
+import { isStreamed } from './streamed-body.ts'
 
 /** Turns values into bodies of one media type, and back. */
 export interface HttpMessageConverter {
@@ -16,9 +17,7 @@ export interface HttpMessageConverter {
 /** By this type a dispatcher finds the converters. Those of the program come before the usual ones. */
 export const HttpMessageConverter: Token<HttpMessageConverter> = new Token('HttpMessageConverter')
 
-const isIterable = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && Symbol.asyncIterator in value
-const isBinary = (value: unknown): boolean => value instanceof Uint8Array || isIterable(value)
+const isBinary = (value: unknown): boolean => value instanceof Uint8Array || isStreamed(value)
 
 /** Texts, bytes and JSON, in this order. */
 export const usualConverters: readonly HttpMessageConverter[] = [

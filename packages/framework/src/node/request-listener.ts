@@ -7,6 +7,7 @@ import {
   type WebAnswer,
   type WebRequest,
 } from '@lockstep/framework/mvc'
+import { Bodies, isHangUp } from './bodies.ts'
 
 /** The options of a request listener. */
 export interface RequestListenerOptions {
@@ -36,28 +37,26 @@ export function requestListener(
   }: RequestListenerOptions = {},
 ): RequestListener {
   const answer = async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
+    const bodies = new Bodies(incoming, outgoing, onError)
     try {
       const request = requestOf(incoming, bodyBytesMax)
-      await send(await around(() => servlet.service(request), request), incoming, outgoing)
+      const work = async (): Promise<WebAnswer> => {
+        const served = await servlet.service(request)
+        bodies.hold(served.body)
+        return served
+      }
+      await send(await around(work, request), incoming, outgoing, bodies)
     } catch (error) {
       // A client that has left is not an error of the program. A body that fails destroys the answer too.
-      if (outgoing.destroyed && isHangUp(error)) return
-      onError(error)
+      if (bodies.hasClientLeft && isHangUp(error)) return
+      bodies.report(error)
       if (outgoing.headersSent) outgoing.destroy()
       else outgoing.writeHead(500).end()
+    } finally {
+      bodies.end()
     }
   }
   return (incoming, outgoing) => void answer(incoming, outgoing)
-}
-
-function isHangUp(error: unknown): boolean {
-  const code = error instanceof Error && 'code' in error ? error.code : undefined
-  return [
-    'ECONNRESET',
-    'EPIPE',
-    'ERR_STREAM_PREMATURE_CLOSE',
-    'ERR_STREAM_UNABLE_TO_PIPE',
-  ].includes(String(code))
 }
 
 function requestOf(incoming: IncomingMessage, bytesMax: number): WebRequest {
@@ -107,7 +106,9 @@ async function send(
   { status, headers, body = '' }: WebAnswer,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
+  bodies: Bodies,
 ): Promise<void> {
+  bodies.hold(body)
   if (bare.includes(status)) {
     outgoing.writeHead(status, headers).end()
     return
@@ -117,7 +118,25 @@ async function send(
     outgoing.end(body)
     return
   }
+  if (incoming.method === 'HEAD' || bodies.hasClientLeft) {
+    outgoing.writeHead(status, headers).end()
+    return
+  }
+  // The iterator of a web stream cannot be ended while it waits for a part.
+  const parts =
+    body instanceof ReadableStream
+      ? Readable.fromWeb(body, { objectMode: true })
+      : Readable.from(body)
+  bodies.hold(parts)
+  // A body that fails before its first part, such as a missing file, can still get status 500.
+  await begun(parts)
   outgoing.writeHead(status, headers)
-  if (incoming.method === 'HEAD') outgoing.end()
-  else await pipeline(Readable.from(body), outgoing)
+  await pipeline(parts, outgoing)
+}
+
+/** Waits for the first part, or for the end of a body without any. */
+function begun(parts: Readable): Promise<void> {
+  return new Promise((resolve, reject) => {
+    parts.once('readable', resolve).once('close', resolve).on('error', reject)
+  })
 }

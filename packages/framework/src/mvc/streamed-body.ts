@@ -1,0 +1,56 @@
+/**
+ * A streamed body holds a file or a connection from the moment that a handler returns it, whether
+ * or not anybody reads it. And an error of a Node stream without a listener ends the process.
+ */
+import type { Exchange } from './exchange.ts'
+import { ResponseEntity } from './handler-result.ts'
+
+/** What streams of Node, streams of the web and iterators offer to those who do not read them. */
+export interface StreamedBody extends AsyncIterable<unknown> {
+  on?(event: 'error', listener: (error: unknown) => void): unknown
+  destroy?(): unknown
+  readonly locked?: boolean
+  cancel?(): Promise<unknown>
+  return?(): Promise<unknown>
+}
+
+/** The streams that an exchange has seen. Any of them may feed the body of its answer. */
+const seen = new WeakMap<Exchange, Set<StreamedBody>>()
+const sources = new WeakMap<StreamedBody, ReadonlySet<StreamedBody>>()
+
+/** Whether the parts of a value are sent as they come. */
+export function isStreamed(value: unknown): value is StreamedBody {
+  return typeof value === 'object' && value !== null && Symbol.asyncIterator in value
+}
+
+/** Takes charge of a returned value, if it is a stream or an entity with one. */
+export function adopt(exchange: Exchange, returned: unknown): void {
+  const body = returned instanceof ResponseEntity ? returned.body : returned
+  if (!isStreamed(body)) return
+  const bodies = seen.get(exchange) ?? new Set()
+  // The stream throws its error again when it is read.
+  if (!bodies.has(body)) body.on?.('error', () => undefined)
+  seen.set(exchange, bodies.add(body))
+}
+
+/**
+ * Ends the streams of an exchange. If the answer has a streamed `body`, they end with that instead.
+ * Otherwise the request has an answer or an error of its own, and their errors do not matter.
+ */
+export function release(exchange: Exchange, body?: unknown): void {
+  const bodies = seen.get(exchange) ?? new Set()
+  if (isStreamed(body)) sources.set(body, bodies)
+  else for (const one of bodies) end(one).catch(() => undefined)
+}
+
+/** Ends a body and the streams that feed it, whether they were read whole, in part or not at all. */
+export async function discard(body: StreamedBody): Promise<void> {
+  await Promise.all([...new Set([body, ...(sources.get(body) ?? [])])].map(end))
+}
+
+async function end(body: StreamedBody): Promise<void> {
+  if (body.destroy !== undefined) body.destroy()
+  else if (body.cancel === undefined) await body.return?.()
+  // A web stream that is being read is ended by its reader.
+  else if (body.locked !== true) await body.cancel()
+}

@@ -1,0 +1,79 @@
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Socket } from 'node:net'
+import { discard, isStreamed, type StreamedBody } from '../mvc/streamed-body.ts'
+
+/** The streamed bodies of one request. They end when the answer is over, or when the client leaves. */
+export class Bodies {
+  readonly #held = new Set<StreamedBody>()
+  readonly #reported = new Set<unknown>()
+  readonly #onError: (error: unknown) => void
+  readonly #incoming: IncomingMessage
+  readonly #outgoing: ServerResponse
+  readonly #socket: Socket
+  #isOver = false
+
+  constructor(
+    incoming: IncomingMessage,
+    outgoing: ServerResponse,
+    onError: (error: unknown) => void,
+  ) {
+    this.#incoming = incoming
+    this.#outgoing = outgoing
+    this.#socket = incoming.socket
+    this.#onError = onError
+  }
+
+  /** Whether nothing can reach the client any more. */
+  get hasClientLeft(): boolean {
+    return this.#outgoing.destroyed || this.#socket.destroyed
+  }
+
+  /** Takes charge of a body, if it is streamed. */
+  hold(body: unknown): void {
+    if (!isStreamed(body) || this.#held.has(body)) return
+    if (this.#held.size === 0) this.#endWithClient()
+    this.#held.add(body)
+    body.on?.('error', (error) => this.#failed(error))
+  }
+
+  /** Reports an error once, though both a stream and its reader may raise it. */
+  report(error: unknown): void {
+    if (this.#reported.has(error)) return
+    this.#reported.add(error)
+    this.#onError(error)
+  }
+
+  end(): void {
+    this.#isOver = true
+    for (const body of this.#held) discard(body).catch((error: unknown) => this.#failed(error))
+    this.#held.clear()
+  }
+
+  /** A stream that waits for its next part would never notice that nobody reads it any more. */
+  #endWithClient(): void {
+    const onClose = (): void => {
+      if (this.hasClientLeft) this.end()
+    }
+    this.#outgoing.once('close', onClose)
+    // An answer that waits behind another one on its connection gets no 'close' of its own.
+    this.#incoming.once('close', onClose)
+  }
+
+  /** A stream that is ended before its last part says so with an error, which is no news. */
+  #failed(error: unknown): void {
+    const isAbort = this.#isOver && error instanceof Error && error.name === 'AbortError'
+    const isOfClient = this.hasClientLeft && isHangUp(error)
+    if (!isAbort && !isOfClient) this.report(error)
+  }
+}
+
+/** Whether an error is of the kind that a closed connection causes. */
+export function isHangUp(error: unknown): boolean {
+  const code = error instanceof Error && 'code' in error ? error.code : undefined
+  return [
+    'ECONNRESET',
+    'EPIPE',
+    'ERR_STREAM_PREMATURE_CLOSE',
+    'ERR_STREAM_UNABLE_TO_PIPE',
+  ].includes(String(code))
+}
