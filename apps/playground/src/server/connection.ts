@@ -1,6 +1,7 @@
 import type { Worker } from 'node:worker_threads'
 import type { WebSocket } from 'ws'
 import { TokenBucket } from '@lockstep/patterns/behavioral/token-bucket'
+import { endWithinMs, failureOf } from '../session/ending.ts'
 import { encodeFrame } from '../session/frame.ts'
 import type { FromSession } from '../session/protocol.ts'
 
@@ -9,11 +10,6 @@ const burst = 200
 const requestsPerSecond = 50
 /** The connection closes if a page leaves more than this unread. */
 const unsentBytesMax = 256 * 1024 * 1024
-/**
- * How long a session may take to end its live cluster. A cluster kills a node that does not end
- * within ten seconds. If the worker ended first, nobody would take note of the dead processes.
- */
-const endWithinMs = 20_000
 
 /**
  * Connects one page with its worker thread. Requests go to the worker as they came, and its answers
@@ -38,7 +34,12 @@ export function connect(socket: WebSocket, worker: Worker): Promise<void> {
     if (socket.bufferedAmount > unsentBytesMax) socket.terminate()
     else socket.send(frame)
   })
-  worker.on('error', (error) => socket.close(1011, reasonOf(error)))
+  // The worker reports what it can catch. This is what it cannot, such as a lack of memory.
+  worker.on('error', (error) => {
+    console.error('A session failed:', error)
+    socket.send(encodeFrame(failureOf(error)))
+    socket.close(1011, reasonOf(error))
+  })
 
   return new Promise((resolve) => {
     socket.on('close', () => {

@@ -3,6 +3,7 @@ import { parentPort, workerData } from 'node:worker_threads'
 import type { Lab } from '@lockstep/sim'
 import { labs, tracedAreas } from '../areas.ts'
 import { loadLab } from '../node/load-lab.ts'
+import { endWithinMs, failureOf } from './ending.ts'
 import { decodeFrame, encodeFrame } from './frame.ts'
 import type { FromSession } from './protocol.ts'
 import { readRequest } from './requests.ts'
@@ -43,6 +44,29 @@ port.on('message', (frame: Uint8Array | 'begin' | 'end') => {
     void session?.then((begun) => begun.receive(request))
   }
 })
+
+let hasFailed = false
+process.on('uncaughtException', (error) => {
+  if (!hasFailed) void fail(error)
+  hasFailed = true
+})
+
+/**
+ * Says why the session dies, and ends its live cluster first. Only this thread can reap the
+ * processes of the nodes, which would otherwise stay as zombies for as long as the server runs.
+ */
+async function fail(error: unknown): Promise<void> {
+  console.error('A session failed:', error)
+  send(failureOf(error))
+  const failed = session
+  session = undefined
+  setTimeout(() => process.exit(1), endWithinMs)
+  try {
+    await (await failed)?.end()
+  } finally {
+    process.exit(1)
+  }
+}
 
 async function begin(): Promise<Session> {
   const own = await ownLabs()

@@ -153,18 +153,23 @@ const ways: Readonly<Record<string, string>> = {
   snap: 'sends a snapshot to',
 }
 
+function isMark(name: string): name is Mark {
+  return Object.hasOwn(texts, name)
+}
+
 /** An event as a sentence. `undefined` for an event that is not interesting. */
 export function sentence(event: TraceEvent): string | undefined {
-  if (event.kind !== 'mark') return commonSentence(event)
+  // A live node also has the marks of its host.
+  if (event.kind !== 'mark' || !isMark(event.name)) return commonSentence(event)
   const fields = new Map<string, unknown>(Object.entries((event.data as object | undefined) ?? {}))
-  const text = texts[event.name as Mark]((field) => String(fields.get(field)))
+  const text = texts[event.name]((field) => String(fields.get(field)))
   return `${event.node} ${text}`
 }
 
 /** One or two sentences about a step: what reached a server, and what it did. */
 export function tell(events: readonly TraceEvent[]): string {
   const [first] = events
-  const news = events.filter(({ kind }) => kind === 'mark').map(sentence)
+  const news = events.flatMap((event) => (event.kind === 'mark' ? (sentence(event) ?? []) : []))
   if (first === undefined || news.length === 0) return commonTelling(events)
   const said = first.kind === 'mark' ? news : [causeOf(first), ...news]
   return said.map((text) => `${text}.`).join(' ')

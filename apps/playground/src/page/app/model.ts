@@ -192,7 +192,12 @@ export class Model {
 
   /** Asks the session. Rejects with `Refused`. */
   ask(request: Request): Promise<FromSession> {
-    return this.#client.ask(request)
+    return this.#client.ask(request).catch((error: unknown) => {
+      // A session that follows a lost one knows nothing of the live cluster on the page.
+      const isUnknown = error instanceof Refused && error.code === 'nothing-open'
+      if (!isUnknown || this.run()?.opening.world !== 'live') throw error
+      throw new Refused(error.code, texts.stage.liveEnded)
+    })
   }
 
   /** Ends the conversation with the session. */
@@ -231,7 +236,10 @@ export class Model {
     if (opening === undefined) this.#begin(this)
     else if (opening.world === 'simulated')
       void this.open(opening.scenario, this.experiment(), this.player.moment.at)
-    else this.notices.tell(texts.stage.liveEnded, 'error')
+    else {
+      this.recording.endLive()
+      this.notices.tell(texts.stage.liveEnded, 'error')
+    }
   }
 
   async #openAs(

@@ -121,6 +121,13 @@ export class Recording {
     this.#setStarting(undefined)
   }
 
+  /** The live cluster is gone with its session. Its record stays, and its clock stops. */
+  endLive(): void {
+    this.#head = undefined
+    this.stopWaiting()
+    this.player.pause()
+  }
+
   #hear(ready: readonly NodeId[]): void {
     const nodes = this.#run?.opening.nodes ?? []
     this.#setStarting(ready.length < nodes.length ? { nodes, ready } : undefined)

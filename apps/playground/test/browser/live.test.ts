@@ -1,0 +1,49 @@
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { labs } from '../../src/areas.ts'
+import { en } from '../../src/texts/en.ts'
+import { findChromium, Playground } from './browser.ts'
+
+const living = labs.filter(({ live }) => live !== undefined)
+
+/** Types a line, and tells whether its operation succeeded. */
+async function succeeds(page: Page, line: string): Promise<boolean> {
+  const ended = page.getByTestId('console-output').locator('li:not([data-outcome="invoke"])')
+  const before = await ended.count()
+  await page.getByTestId('console-input').fill(line)
+  await page.getByTestId('console-run').click()
+  await ended.nth(before).waitFor()
+  return (await ended.and(page.locator('[data-outcome="ok"]')).count()) > 0
+}
+
+describe.skipIf(!findChromium())("'Go live' in a lesson", () => {
+  let playground: Playground
+
+  beforeAll(async () => {
+    playground = await Playground.start()
+  })
+
+  afterAll(() => playground.end())
+
+  test.each(living)('of $name starts a cluster that outlives a node', async (lab) => {
+    const lesson =
+      lab.experiments.find(({ scenario }) => scenario.nodes === 3) ?? lab.experiments[0]
+    // The examples of the console name n1, if they name a node.
+    const last = `n${lesson?.scenario.nodes}`
+    const { page, errors } = await playground.open(`?experiment=${lesson?.id}`)
+    onTestFinished(() => page.close())
+    await page.locator('[data-node]').first().waitFor()
+    await page.getByTestId('go-live').click()
+    await page.getByText(en.console.runNow).waitFor()
+    await page.getByText(en.stage.startingProcesses).waitFor({ state: 'detached' })
+
+    const victim = page.locator(`[data-node="${last}"]`)
+    await victim.and(page.locator('[data-state="up"]')).click({ button: 'right' })
+    await page.getByRole('menuitem', { name: en.do.crash(last) }).click()
+    await victim.and(page.locator('[data-state="down"]')).waitFor()
+
+    const [line = ''] = lab.views.console.examples
+    await expect.poll(() => succeeds(page, line), { timeout: 90_000 }).toBe(true)
+    expect(errors).toEqual([])
+  })
+})
