@@ -66,6 +66,12 @@ test('the patterns show everything at work that can run', () => {
   expect(withoutExample(declarations.flat())).toEqual([])
 })
 
+test('no page shows a deprecated export, member or entry point', () => {
+  const api = [...pages].flatMap(([path, page]) => (path.startsWith('guides') ? [] : [path, page]))
+  const old = /@deprecated|\b(?:createSegments|fannedOut|emitInTurn|soundCounter)\b|text-of/g
+  expect(api.join().match(old)).toBeNull()
+})
+
 test('every link leads somewhere', () => {
   expect([...pages.keys()].flatMap((path) => broken(path, pages))).toEqual([])
 })

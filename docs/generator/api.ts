@@ -1,26 +1,42 @@
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { ModuleReader } from './declarations.ts'
-import { packagesOf } from './entry-points.ts'
+import { type ModuleDocs, ModuleReader } from './declarations.ts'
+import { holdsDeprecated, type Package, packagesOf } from './entry-points.ts'
 import { guidesOf } from './guides.ts'
 import { type DocumentedPackage, pagesOf } from './pages.ts'
 import { passagesOf } from './passages.ts'
 
-/** Reads all packages of a repository with the doc comments of what they export. */
-export function documentedPackages(root: string): readonly DocumentedPackage[] {
-  const packages = packagesOf(root)
+/** A reader that follows exports and imports from one of these packages into another. */
+export function readerOf(root: string, packages: readonly Package[]): ModuleReader {
   const files = new Map(
     packages.flatMap(({ entryPoints }) =>
       entryPoints.map(({ specifier, file }) => [specifier, file] as const),
     ),
   )
-  const reader = ModuleReader.on(root, (specifier) => files.get(specifier))
-  return packages.map((one) => ({
-    ...one,
-    modules: new Map(
-      one.entryPoints.map(({ specifier, file }) => [specifier, reader.docsOf(file)] as const),
-    ),
-  }))
+  return ModuleReader.on(root, (specifier) => files.get(specifier))
+}
+
+/** Reads all packages of a repository with the doc comments of what they export, unless it is deprecated. */
+export function documentedPackages(root: string): readonly DocumentedPackage[] {
+  const packages = packagesOf(root)
+  const reader = readerOf(root, packages)
+  return packages.map((one) => {
+    const entryPoints = one.entryPoints.filter(({ file }) => !holdsDeprecated(file))
+    const modules = entryPoints.map(
+      ({ specifier, file }) => [specifier, current(reader.docsOf(file))] as const,
+    )
+    return { ...one, entryPoints, modules: new Map(modules) }
+  })
+}
+
+function current(module: ModuleDocs): ModuleDocs {
+  const declarations = module.declarations
+    .filter(({ isDeprecated }) => !isDeprecated)
+    .map((one) => ({
+      ...one,
+      members: one.members.filter(({ comment }) => comment?.isDeprecated !== true),
+    }))
+  return { ...module, declarations }
 }
 
 /** Replaces the content of a folder with the guides, the API pages and their search. Returns the number of pages. */

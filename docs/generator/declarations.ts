@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type ESTree, parseSync } from 'vite'
 import { type DocComment, docCommentOf } from './doc-comment.ts'
+import { holdsDeprecated } from './entry-points.ts'
 
 /** Everything that a module exports under one name. */
 export interface Declaration {
@@ -12,6 +13,10 @@ export interface Declaration {
   readonly comment: DocComment | undefined
   /** The members of a class or an interface that others may use. */
   readonly members: readonly Member[]
+  /** The names of the classes or interfaces that it extends, or of which it is an alias. */
+  readonly parents: readonly string[]
+  /** Whether its comment says so, or it comes by way of a `deprecated.ts`. */
+  readonly isDeprecated: boolean
   /** The path from the repository's root. */
   readonly file: string
   /** Counted from 1. */
@@ -20,6 +25,8 @@ export interface Declaration {
 
 /** A method or field. */
 export interface Member {
+  /** Empty for a call signature or an index signature. */
+  readonly name: string
   readonly signature: string
   readonly comment: DocComment | undefined
 }
@@ -64,15 +71,31 @@ export class ModuleReader {
     }
   }
 
+  /** The members of a declaration, with those that it inherits from our own classes and interfaces. */
+  membersOf({ file, members, parents }: Declaration): readonly Member[] {
+    const { own, imported } = this.#parsed(file)
+    const inherited = parents.flatMap((name) => {
+      const from = imported.get(name)
+      const target = from && this.#targetOf(file, from.specifier)
+      const parent =
+        from && target !== undefined ? this.#declaration(target, from.name) : own.get(name)
+      return parent === undefined ? [] : this.membersOf(parent)
+    })
+    return [...members, ...inherited]
+  }
+
+  #targetOf(file: string, specifier: string): string | undefined {
+    return specifier.startsWith('.') ? join(file, '..', specifier) : this.#fileOf(specifier)
+  }
+
   #declaration(file: string, name: string): Declaration {
     const module = this.#parsed(file)
     const again = module.again.get(name)
     if (again !== undefined) {
-      const target = again.specifier.startsWith('.')
-        ? join(file, '..', again.specifier)
-        : this.#fileOf(again.specifier)
+      const target = this.#targetOf(file, again.specifier)
       if (target === undefined) throw new Error(`${file}: nothing is known of ${again.specifier}`)
-      return { ...this.#declaration(target, again.name), name }
+      const found = this.#declaration(target, again.name)
+      return { ...found, name, isDeprecated: found.isDeprecated || holdsDeprecated(file) }
     }
     const own = module.own.get(name)
     if (own === undefined) throw new Error(`${file} exports ${name} and has none`)
@@ -92,7 +115,14 @@ interface ParsedModule {
   readonly comment: DocComment | undefined
   readonly own: ReadonlyMap<string, Declaration>
   readonly exported: ReadonlySet<string>
-  readonly again: ReadonlyMap<string, { readonly specifier: string; readonly name: string }>
+  readonly again: ReadonlyMap<string, Origin>
+  readonly imported: ReadonlyMap<string, Origin>
+}
+
+/** An export of another module. */
+interface Origin {
+  readonly specifier: string
+  readonly name: string
 }
 
 function parseModule(file: string, source: string): ParsedModule {
@@ -110,7 +140,7 @@ function parseModule(file: string, source: string): ParsedModule {
   const context: Context = { file, source, before }
   const own = new Map<string, Declaration>()
   const exported = new Set<string>()
-  const again = new Map<string, { specifier: string; name: string }>()
+  const again = new Map<string, Origin>()
   for (const node of program.body) {
     const isExport = node.type === 'ExportNamedDeclaration'
     const declaration = isExport ? node.declaration : node
@@ -127,7 +157,18 @@ function parseModule(file: string, source: string): ParsedModule {
     }
     if (node.type === 'ExportAllDeclaration') throw new Error(`${file}: export * names nothing`)
   }
-  return { comment: moduleComment(docs[0], program.body, source), own, exported, again }
+  const comment = moduleComment(docs[0], program.body, source)
+  return { comment, own, exported, again, imported: new Map(program.body.flatMap(importsIn)) }
+}
+
+function importsIn(node: ESTree.Node): readonly (readonly [string, Origin])[] {
+  if (node.type !== 'ImportDeclaration') return []
+  const specifier = node.source.value
+  return node.specifiers.flatMap((one) =>
+    one.type === 'ImportSpecifier'
+      ? [[one.local.name, { specifier, name: writtenName(one.imported) }] as const]
+      : [],
+  )
 }
 
 /** The comment that opens a file, unless it belongs to an export. */
@@ -171,12 +212,15 @@ function declarationsIn(
     kind: Declaration['kind'],
     signature: string,
     members: readonly Member[] = [],
+    parents: readonly (ESTree.Node | null)[] = [],
   ): Declaration => ({
     name: id?.name ?? '',
     kind,
     signature: signature.trim(),
     comment: before(start),
     members,
+    parents: parents.flatMap((parent) => (parent?.type === 'Identifier' ? [parent.name] : [])),
+    isDeprecated: holdsDeprecated(file) || before(start)?.isDeprecated === true,
     file,
     line: source.slice(0, start).split('\n').length,
   })
@@ -188,14 +232,19 @@ function declarationsIn(
   }
   if (node.type === 'ClassDeclaration') {
     const members = node.body.body.flatMap((member) => classMember(context, member))
-    return [make(node.id, 'class', headOf(node.start, node.body, node.end), members)]
+    return [
+      make(node.id, 'class', headOf(node.start, node.body, node.end), members, [node.superClass]),
+    ]
   }
   if (node.type === 'TSInterfaceDeclaration') {
     const members = node.body.body.map((member) => memberOf(context, member, member.end))
-    return [make(node.id, 'interface', headOf(node.start, node.body, node.end), members)]
+    const parents = node.extends.map(({ expression }) => expression)
+    return [make(node.id, 'interface', headOf(node.start, node.body, node.end), members, parents)]
   }
   if (node.type === 'TSTypeAliasDeclaration') {
-    return [make(node.id, 'type', source.slice(node.start, node.end))]
+    const { typeAnnotation: type } = node
+    const aliased = type.type === 'TSTypeReference' ? [type.typeName] : []
+    return [make(node.id, 'type', source.slice(node.start, node.end), [], aliased)]
   }
   if (node.type !== 'VariableDeclaration') return []
   return node.declarations.flatMap(({ id, end }) => {
@@ -216,9 +265,14 @@ function classMember(context: Context, member: ESTree.ClassElement): readonly Me
   return [memberOf(context, member, typed?.end ?? member.end)]
 }
 
-function memberOf({ source, before }: Context, node: ESTree.Span, end: number): Member {
+function memberOf(
+  { source, before }: Context,
+  node: ESTree.Span & { readonly key?: ESTree.Span },
+  end: number,
+): Member {
   const lines = source.slice(node.start, end).trim().split('\n')
   // Members are indented in their file, but not on their page.
   const signature = lines.map((line) => line.replace(/^ {2}/, '')).join('\n')
-  return { signature, comment: before(node.start) }
+  const name = node.key === undefined ? '' : source.slice(node.key.start, node.key.end)
+  return { name, signature, comment: before(node.start) }
 }

@@ -5,6 +5,7 @@ export interface DocComment {
   /** Examples as code that runs. */
   readonly examples: readonly string[]
   readonly tags: readonly Tag[]
+  readonly isDeprecated: boolean
 }
 
 /** A `@throws`, `@param` or `@returns`. */
@@ -24,7 +25,12 @@ export function docCommentOf(inside: string): DocComment {
   const tags = rest.flatMap((part, at): Tag[] =>
     at % 2 === 0 ? [{ name: part as Tag['name'], text: (rest[at + 1] ?? '').trim() }] : [],
   )
-  return { text: text.trim(), tags, examples: examples.map(codeOf) }
+  return {
+    text: text.trim(),
+    tags,
+    examples: examples.map(codeOf),
+    isDeprecated: /(?:^|\s)@deprecated\b/.test(inside),
+  }
 }
 
 /** The code of an example: the content of its fence, or all of it. */

@@ -23,6 +23,11 @@ interface Manifest {
   readonly exports?: Readonly<Record<string, string | null | Readonly<Record<string, string>>>>
 }
 
+/** Whether a file holds the names of earlier releases. */
+export function holdsDeprecated(file: string): boolean {
+  return file.endsWith('/deprecated.ts')
+}
+
 /** The packages below `packages/` of a repository, by name. */
 export function packagesOf(root: string): readonly Package[] {
   return readdirSync(join(root, 'packages'))
@@ -30,7 +35,8 @@ export function packagesOf(root: string): readonly Package[] {
     .map((folder) => packageOf(root, `packages/${folder}`))
 }
 
-function packageOf(root: string, folder: string): Package {
+/** The package in a folder of a repository. */
+export function packageOf(root: string, folder: string): Package {
   const text = readFileSync(join(root, folder, 'package.json'), 'utf8')
   const { name, description = '', exports = {} } = JSON.parse(text) as Manifest
   const closed = Object.keys(exports).flatMap((path) =>

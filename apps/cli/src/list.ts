@@ -1,6 +1,7 @@
 import type { Command } from 'commander'
 import { labs, tracedAreas } from '@lockstep/playground/areas'
 import { experimentCards, wordsIn } from '@lockstep/playground/experiments'
+import { withDeprecatedFields } from './deprecated.ts'
 import { document, say, table } from './terminal/output.ts'
 
 export function addList(program: Command): void {
@@ -28,15 +29,19 @@ function catalogue(): unknown {
       operations: views.console.examples,
     })),
     areas: tracedAreas.map(({ name, title }) => ({ name, title })),
-    experiments: experimentCards(labs, tracedAreas).map((card) => ({
-      id: card.id,
-      ...(card.kind === 'simulated' ? { lab: card.area } : { area: card.area, group: card.group }),
-      title: words[card.id]?.title,
-      summary: words[card.id]?.summary,
-      steps: card.steps.map(({ id }) => words[card.id]?.steps[id]?.text),
-      minutes: card.minutes,
-      expect: card.expect,
-    })),
+    experiments: experimentCards(labs, tracedAreas).map((card) =>
+      withDeprecatedFields({
+        id: card.id,
+        ...(card.kind === 'simulated'
+          ? { lab: card.area }
+          : { area: card.area, group: card.group }),
+        title: words[card.id]?.title,
+        summary: words[card.id]?.summary,
+        steps: card.steps.map(({ id }) => words[card.id]?.steps[id]?.text),
+        minutes: card.minutes,
+        expect: card.expect,
+      }),
+    ),
   }
 }
 

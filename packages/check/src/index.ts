@@ -25,3 +25,4 @@ export {
 export { type MalformedCode, MalformedHistory, type Operation } from './operation.ts'
 export type { Answer, LinearizabilityResult, PartitionResult } from './result.ts'
 export { LinearizabilitySearch, type SearchLimits } from './search.ts'
+export { type Made } from './deprecated.ts'

@@ -91,3 +91,22 @@ export {
   RaftWorkerLeases,
   type RaftWorkerLeasesOptions,
 } from './worker/raft-worker-leases.ts'
+export {
+  type Clock,
+  type CounterRules,
+  createSegments,
+  createSequence,
+  type LeaseFlaw,
+  type LeaseRules,
+  leaseFlaws,
+  type LoadHistory,
+  type RaftTold,
+  type SegmentFlaw,
+  type SegmentRules,
+  segmentFlaws,
+  type SnowflakeFlaw,
+  type SnowflakeRules,
+  snowflakeFlaws,
+  soundCounter,
+  type Standing,
+} from './deprecated.ts'

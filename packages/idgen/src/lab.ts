@@ -9,7 +9,7 @@ import {
 import { board } from './lab/board.ts'
 import { type IdLabConfig, idLabConfig } from './lab/config.ts'
 import { Database, type DatabaseEntry } from './lab/database.ts'
-import { experiments } from './lab/experiments.ts'
+import { experiments as lessons } from './lab/experiments.ts'
 import { labFlaws, rulesWith } from './lab/flaws.ts'
 import { GivenIds } from './lab/given-ids.ts'
 import { IdNode, type MarkEntry } from './lab/id-node.ts'
@@ -117,7 +117,7 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   servers,
   client: runClient,
   judges,
-  experiments,
+  experiments: lessons,
   words,
   operation: operationText,
   console: { examples: consoleExamples, parse: parseOperation },
@@ -125,3 +125,6 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   // Processes of a machine have one clock, and real disks stall now and then.
   live: { config: { leaseTtlMs: 5_000, waitMaxMs: 2_000, markAheadMs: 2_000 } },
 })
+
+/** @deprecated Use `idLab.experiments`. */
+export const experiments: typeof idLab.experiments = idLab.experiments

@@ -39,7 +39,7 @@ function withoutExample(file: string, text: string): string[] {
   const exported =
     /^(\/\*\*(?:(?!\*\/)[\s\S])*\*\/\n)?(?:\/\/.*\n)*export (?:\w+ )*(?:class|function\*?|const) (\w+)/gm
   return [...text.matchAll(exported)]
-    .filter(([, comment = '']) => !comment.includes('@example'))
+    .filter(([, comment = '']) => !/@example|@deprecated/.test(comment))
     .map(([, , name]) => `${file}: ${name}`)
 }
 

@@ -21,3 +21,4 @@ export { Cancellation, orAborted, type Signal, throwIfAborted, unlessAborted } f
 export { setAlarm, systemClock } from './system-clock.ts'
 export { unreachable } from './unreachable.ts'
 export type { Verdict } from './verdict.ts'
+export { type Saved, type Timed } from './deprecated.ts'

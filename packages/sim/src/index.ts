@@ -100,3 +100,14 @@ export type { Keeping, Trace } from './trace.ts'
 export { platformTurn, type Turn } from './turn.ts'
 export { judgeHistory, worstOf } from './verdicts.ts'
 export { isProfile, isScripted, writeOut } from './write-out.ts'
+export {
+  type Broken,
+  type Clocks,
+  type Disk,
+  type Drawn,
+  type Full,
+  type Net,
+  type Profile,
+  type Scripted,
+  type Settings,
+} from './deprecated.ts'

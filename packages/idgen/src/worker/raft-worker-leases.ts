@@ -48,7 +48,7 @@ export interface RaftKeyValues {
 /** Says where to keep the leases. */
 export interface RaftWorkerLeasesOptions extends LeaseSettings {
   /** A `StoreClient`. */
-  readonly raft: { readonly try: RaftKeyValues }
+  readonly raft: { readonly try: RaftKeyValues } | RaftKeyValues
   /** The start of every key. Default: `lockstep/workers`. */
   readonly prefix?: string
 }
@@ -65,7 +65,7 @@ export class RaftWorkerLeases implements WorkerLeases {
   readonly #leaseMs: Milliseconds
 
   constructor({ raft, prefix = 'lockstep/workers', ...settings }: RaftWorkerLeasesOptions) {
-    this.#raft = raft.try
+    this.#raft = hasTry(raft) ? raft.try : raft
     this.#prefix = prefix
     this.#settings = settings
     const { workers, leaseMs } = leaseSettings(settings)
@@ -143,4 +143,9 @@ export class RaftWorkerLeases implements WorkerLeases {
 function valueOf<Value>(told: RaftAnswer<Value>): Value {
   if (told.type === 'ok') return told.value
   throw new IdError('unavailable', `the store did not answer for worker ids: ${told.text}`)
+}
+
+/** A client of an earlier release answers with outcomes itself. */
+function hasTry(raft: RaftWorkerLeasesOptions['raft']): raft is { readonly try: RaftKeyValues } {
+  return 'try' in raft && 'grant' in raft.try
 }

@@ -75,3 +75,9 @@ function hashOf(text: string): number {
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35)
   return (hash ^ (hash >>> 16)) >>> 0
 }
+
+/** @deprecated Use `roundRobin`. */
+export const inTurn: typeof roundRobin = roundRobin
+
+/** @deprecated Use `Target`. */
+export type Named = Target

@@ -215,3 +215,6 @@ export function replay<State, Command>(
 ): State {
   return log.reduce((state, command) => apply(state, command).state, initial)
 }
+
+/** @deprecated Use `CommandResult`. */
+export type Applied<State, Command> = CommandResult<State, Command>

@@ -89,7 +89,7 @@ interface Lease<Address> {
 interface Watcher<Address> {
   readonly service: string
   readonly see: (change: Change<Address>) => void
-  readonly onError: (error: unknown) => void
+  readonly onError: ((error: unknown) => void) | undefined
   active: boolean
 }
 
@@ -200,14 +200,15 @@ export class ServiceRegistry<Address> {
    * Shows a service to `see`: first the healthy instances as `up`, and then every change.
    *
    * `onError` gets what `see` throws. The watch goes on after an error. `onError` itself must not
-   * throw: nobody would hear of that.
+   * throw: nobody would hear of that. A watch without `onError` is deprecated: then the call that
+   * causes a change throws.
    *
    * @returns a function that ends the watch.
    */
   watch(
     service: string,
     see: (change: Change<Address>) => void,
-    onError: (error: unknown) => void,
+    onError?: (error: unknown) => void,
   ): () => void {
     const watcher = { service, see, onError, active: true }
     for (const instance of this.instances(service)) {
@@ -264,23 +265,30 @@ export class ServiceRegistry<Address> {
   #tell(): void {
     if (this.#telling) return
     this.#telling = true
+    const unheard: unknown[] = []
     for (let next = this.#untold.shift(); next !== undefined; next = this.#untold.shift()) {
       const [change, watchers] = next
       for (const watcher of watchers) {
-        if (watcher.active) show(change, watcher)
+        if (watcher.active) show(change, watcher, unheard)
       }
     }
     this.#telling = false
+    if (unheard.length > 0) throw new WatchersFailed(unheard)
   }
 }
 
-/** Shows a change to one watcher. Its errors stay with it. */
-function show<Address>(change: Change<Address>, { see, onError }: Watcher<Address>): void {
+/** Shows a change to one watcher. Its errors stay with it, if it has an `onError`. */
+function show<Address>(
+  change: Change<Address>,
+  { see, onError }: Watcher<Address>,
+  unheard: unknown[],
+): void {
   try {
     see(change)
   } catch (error) {
     try {
-      onError(error)
+      if (onError === undefined) unheard.push(error)
+      else onError(error)
     } catch {
       // A watcher that cannot bear its own errors must not end the heartbeats of others.
     }
@@ -375,5 +383,14 @@ export function heartbeat<Address>(
       beats.stop()
       registry.deregister(service, id)
     },
+  }
+}
+
+/** @deprecated Give `watch` an `onError`. This holds the errors of watchers that have none. */
+export class WatchersFailed extends AggregateError {
+  override readonly name = 'WatchersFailed'
+
+  constructor(errors: readonly unknown[]) {
+    super(errors, `${errors.length} watchers failed: ${errors.map(String).join('; ')}`)
   }
 }

@@ -179,8 +179,9 @@ export class Chart<const C extends Region> {
   start<Context>(
     context: Context,
     behaviour: ChartBehaviour<C, Context> = {},
-    snapshot: ChartSnapshot = { state: this.#innermost(this.#initial).path, history: {} },
+    saved: ChartSnapshot | Standing = { state: this.#innermost(this.#initial).path, history: {} },
   ): ChartInstance<C> {
+    const snapshot = 'history' in saved ? saved : { state: saved.state, history: saved.left }
     for (const state of [snapshot.state, ...Object.values(snapshot.history)]) {
       if (this.#place(state).initial === undefined) continue
       throw new TransitionRefused('unknown-state', state, 'it is not an innermost state')
@@ -310,6 +311,11 @@ export class ChartInstance<C> {
     return this.#snapshot
   }
 
+  /** @deprecated Use `snapshot`. */
+  get standing(): Standing {
+    return { state: this.#snapshot.state, left: this.#snapshot.history }
+  }
+
   /** Whether the object is in this state or in a state within it. */
   in(path: PathOf<C>): boolean {
     const outer: string = path
@@ -342,4 +348,15 @@ export class ChartInstance<C> {
     }
     return this.#snapshot.state as PathOf<C>
   }
+}
+
+/** @deprecated Use `ChartInstance`. */
+export const ChartLife: typeof ChartInstance = ChartInstance
+/** @deprecated Use `ChartInstance`. */
+export type ChartLife<C> = ChartInstance<C>
+
+/** @deprecated Use `ChartSnapshot`, whose `history` was `left`. */
+export interface Standing {
+  readonly state: string
+  readonly left: Readonly<Record<string, string>>
 }

@@ -175,6 +175,11 @@ export class EventBus<Events extends object> {
     if (errors !== undefined && errors.length > 0) throw new ListenersFailed(event, errors)
   }
 
+  /** @deprecated Use `emitSerially`. */
+  emitInTurn<E extends keyof Events & string>(event: E, payload: Events[E]): Promise<void> {
+    return this.emitSerially(event, payload)
+  }
+
   /**
    * Works like `emit`, but awaits each listener before it calls the next one.
    *

@@ -304,3 +304,8 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
     return ownOf(here, event)
   }
 }
+
+/** @deprecated Use `MachineInstance`. */
+export const Life: typeof MachineInstance = MachineInstance
+/** @deprecated Use `MachineInstance`. */
+export type Life<T extends Table, Context> = MachineInstance<T, Context>

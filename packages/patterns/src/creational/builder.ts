@@ -172,3 +172,6 @@ function fresh(value: unknown): unknown {
   if (Object.getPrototypeOf(value) !== Object.prototype) return value
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, fresh(item)]))
 }
+
+/** @deprecated Use `FinalStage`. */
+export type Final<T> = FinalStage<T>

@@ -156,3 +156,25 @@ export function reviveSingleton(_key: string, value: unknown): unknown {
   if (instance === undefined) throw new SingletonError('unknown-name', name)
   return instance()
 }
+
+/** @deprecated Use `Singleton`. */
+export const Sole: typeof Singleton = Singleton
+/** @deprecated Use `Singleton`. */
+export type Sole = Singleton
+
+/** @deprecated Use `SingletonError`. */
+export const SoleError: typeof SingletonError = SingletonError
+/** @deprecated Use `SingletonError`. */
+export type SoleError = SingletonError
+
+/** @deprecated Use `singleton`. */
+export const sole: typeof singleton = singleton
+
+/** @deprecated Use `reviveSingleton`. */
+export const reviveSole: typeof reviveSingleton = reviveSingleton
+
+/** @deprecated Use `SingletonAccess`. */
+export type SoleAccess<T extends Singleton> = SingletonAccess<T>
+
+/** @deprecated Use `SingletonFault`. */
+export type SoleFault = SingletonFault

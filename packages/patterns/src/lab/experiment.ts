@@ -54,6 +54,8 @@ export interface TracedRun {
   readonly diagram: SequenceDiagram
   /** One picture for each design. */
   readonly pictures: readonly ClassPicture[]
+  /** @deprecated Use `pictures`. This is the last of them. */
+  readonly picture?: ClassPicture | undefined
   /** The steps of the diagram as lines. */
   readonly lines: readonly string[]
   /** The first unexpected line. Absent if all lines are as expected. */
@@ -90,7 +92,8 @@ export async function trace(experiment: TracedExperiment): Promise<TracedRun> {
   const pictures = picturesOf(experiment, tracer.moments)
   const lines = diagram.steps.map(lineOf)
   const difference = differenceOf(expectedLines(calls), lines)
-  return { diagram, pictures, lines, ...(difference === undefined ? {} : { difference }) }
+  const picture = pictures.at(-1)
+  return { diagram, pictures, picture, lines, ...(difference === undefined ? {} : { difference }) }
 }
 
 function picturesOf(

@@ -173,3 +173,9 @@ export function inheritanceReport(types: readonly TypeDeclaration[]): Inheritanc
     diamonds,
   }
 }
+
+/** @deprecated Use `ComposedObject`. */
+export type Composed<Parts extends readonly object[]> = ComposedObject<Parts>
+
+/** @deprecated Use `TypeDeclaration`. */
+export type Heir = TypeDeclaration

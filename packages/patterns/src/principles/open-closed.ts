@@ -131,3 +131,6 @@ export function editedFiles(
 ): readonly string[] {
   return [...before].flatMap(([path, was]) => (after.get(path) === was || isOpen(path) ? [] : path))
 }
+
+/** @deprecated Use `ExtensionTrial`. */
+export type Extending<Extension, Input, Output> = ExtensionTrial<Extension, Input, Output>

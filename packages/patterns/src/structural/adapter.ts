@@ -162,3 +162,15 @@ export async function* paginate<T, C>(
     page = await fetch(page.next)
   }
 }
+
+/** @deprecated Use `promisify`. */
+export const promising: typeof promisify = promisify
+
+/** @deprecated Use `callbackify`. */
+export const callingBack: typeof callbackify = callbackify
+
+/** @deprecated Use `paginate`. */
+export const paging: typeof paginate = paginate
+
+/** @deprecated Use `AdaptedObject`. */
+export type Adapted<T, M extends Mapping<T>> = AdaptedObject<T, M>

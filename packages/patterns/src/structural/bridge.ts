@@ -80,6 +80,8 @@ export interface CacheEntry<V> {
   readonly value: V
   /** In the unit of the clock. The entry is valid before this time, and not at it. */
   readonly expiresAt: number
+  /** @deprecated Use `expiresAt`. Only an entry that an earlier release stored has this instead. */
+  readonly until?: number
 }
 
 /**
@@ -118,7 +120,7 @@ export class ExpiringCache<V> {
   get(key: string): V | undefined {
     const entry = this.#storage.get(key)
     if (entry === undefined) return undefined
-    if (this.#clock() < entry.expiresAt) return entry.value
+    if (this.#clock() < (entry.until ?? entry.expiresAt)) return entry.value
     this.#storage.delete(key)
     return undefined
   }
@@ -172,3 +174,6 @@ export class LoadingCache<V extends object | string | number | bigint | boolean 
     this.#storage.delete(key)
   }
 }
+
+/** @deprecated Use `CacheEntry`. */
+export type Expiring<V> = CacheEntry<V>

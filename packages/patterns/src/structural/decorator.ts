@@ -247,3 +247,6 @@ export function metered<P extends readonly unknown[], R>(
       }
     }
 }
+
+/** @deprecated Use `AsyncFunction`. */
+export type Async<P extends unknown[], R> = AsyncFunction<P, R>

@@ -224,3 +224,12 @@ export function toSource<T>(elements: AsyncIterable<T>): Source<T> {
     return () => end(() => void close().catch(() => undefined))
   }
 }
+
+/** @deprecated Use `toIterable`. */
+export const iterating: typeof toIterable = toIterable
+
+/** @deprecated Use `toSource`. */
+export const announcing: typeof toSource = toSource
+
+/** @deprecated Use `SourceListener`. */
+export type Hearing<T> = SourceListener<T>

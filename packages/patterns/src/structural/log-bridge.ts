@@ -212,3 +212,6 @@ export function fanOut(...sinks: readonly Sink[]): Sink {
     },
   }
 }
+
+/** @deprecated Use `fanOut`. */
+export const fannedOut: typeof fanOut = fanOut

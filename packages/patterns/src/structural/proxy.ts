@@ -267,3 +267,6 @@ function standIn<T extends object>(
     getPrototypeOf: () => Reflect.getPrototypeOf(target()),
   })
 }
+
+/** @deprecated Use `RemoteObject`. */
+export type Remote<T> = RemoteObject<T>

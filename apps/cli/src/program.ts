@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs'
+import { isSource } from '@lockstep/playground/node'
+import { Command } from 'commander'
+
+/**
+ * Loads the function that adds each command. Only the called command is loaded, because loading
+ * takes most of the start.
+ */
+const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>> = {
+  play: async () => (await import('./play.ts')).addPlay,
+  list: async () => (await import('./list.ts')).addList,
+  run: async () => (await import('./run.ts')).addRun,
+  swarm: async () => (await import('./swarm.ts')).addSwarm,
+  campaign: async () => (await import('./campaign/campaign.ts')).addCampaign,
+  cluster: async () => (await import('./cluster.ts')).addCluster,
+  node: async () => (await import('./node.ts')).addNode,
+  kv: async () => (await import('./raft/kv.ts')).addKv,
+  zk: async () => (await import('./zk/zk.ts')).addZk,
+  id: async () => (await import('./idgen/id.ts')).addId,
+  lock: async () => (await import('./lock/lock.ts')).addLock,
+  tx: async () => (await import('./tx/tx.ts')).addTx,
+  // The benches need all the packages that they compare with, so only a checkout has them.
+  ...(isSource && { bench: async () => (await import('./bench.ts')).addBench }),
+}
+
+/** The command line with the command that is called, or with all of them if there is no such one. */
+export async function program(called: string | undefined): Promise<Command> {
+  const root = new Command('lockstep')
+    .description(
+      'A workshop for distributed systems: watch real protocols, break them, judge them.',
+    )
+    .version(version(), '-V, --version', 'print the version of Lockstep')
+    .addHelpText('after', '\nExample:\n  lockstep play')
+    // Options after a command belong to that command, even if its parent has one of the same name.
+    .enablePositionalOptions()
+    .exitOverride()
+    .showHelpAfterError("Run the command with '--help' to see what it takes.")
+    .configureOutput({
+      outputError: (text, write) => write(text.replace(/^error: /, 'lockstep: ')),
+    })
+  if (called === '--version' || called === '-V') return root
+  const one =
+    called === undefined || !Object.hasOwn(commands, called) ? undefined : commands[called]
+  for (const load of one === undefined ? Object.values(commands) : [one]) (await load())(root)
+  return root
+}
+
+function version(): string {
+  const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8')
+  return (JSON.parse(manifest) as { readonly version: string }).version
+}

@@ -1,0 +1,9 @@
+/** Names of earlier releases. `docs/upgrading.md` says what to write instead. */
+import type { TimedFault } from './fault.ts'
+import type { RecoveredState } from './process.ts'
+
+/** @deprecated Use `RecoveredState`. */
+export type Saved<Entry, Snapshot> = RecoveredState<Entry, Snapshot>
+
+/** @deprecated Use `TimedFault`. */
+export type Timed = TimedFault
