@@ -1,0 +1,106 @@
+/**
+ * The public surface of the repository: what a program, a script or a dashboard may rely on. Each
+ * name is one line. The lines say nothing of parameters, types or behaviour.
+ */
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { readerOf } from '../../docs/generator/api.ts'
+import type { ModuleReader } from '../../docs/generator/declarations.ts'
+import { packageOf } from '../../docs/generator/entry-points.ts'
+import { published } from '../published.ts'
+import { read } from '../sources.ts'
+
+const root = join(import.meta.dirname, '../..')
+
+/** The file of the recorded lines. */
+export const recordFile: string = join(import.meta.dirname, 'recorded.txt')
+
+/** The sources that route requests, by the name of their server. */
+const servers: Readonly<Record<string, string>> = {
+  node: 'packages/host/src/links/wire.ts',
+  metrics: 'packages/cluster/src/metrics/*.ts',
+  play: 'apps/playground/src/server/*.ts',
+  'id serve': 'apps/cli/src/idgen/service/*.ts',
+}
+
+export function recorded(): readonly string[] {
+  return readFileSync(recordFile, 'utf8')
+    .split(/\r?\n/)
+    .filter((line) => line !== '')
+}
+
+export function surface(): readonly string[] {
+  const packages = published.map(({ folder }) => packageOf(root, relative(root, folder)))
+  const reader = readerOf(root, packages)
+  // An entry point outside of `src` serves the tests of this repository, and is not published.
+  const entryPoints = packages
+    .flatMap((one) => one.entryPoints)
+    .filter(({ file }) => file.includes('/src/'))
+  const routes = Object.entries(servers).flatMap(([server, glob]) =>
+    read(glob).flatMap(({ source }) => routesIn(source).map((path) => `route ${server} ${path}`)),
+  )
+  // Sub-paths that share a file have the same exports, so those are listed under the first one only.
+  const exports = entryPoints.flatMap(({ specifier, file }, at) =>
+    entryPoints.findIndex((one) => one.file === file) === at
+      ? exportsOf(reader, specifier, file)
+      : [`entry ${specifier}`],
+  )
+  return merged(exports, [...commands(), ...routes])
+}
+
+/** An entry point, its exports, their members, and the codes of a type that lists codes. */
+export function exportsOf(
+  reader: ModuleReader,
+  specifier: string,
+  file: string,
+): readonly string[] {
+  const lines = reader.docsOf(file).declarations.flatMap((declaration) => {
+    const { name, kind, signature } = declaration
+    const members = reader
+      .membersOf(declaration)
+      .filter((member) => member.name !== '' && member.name !== 'constructor')
+    const literals =
+      kind === 'type' && name.endsWith('Code') ? withoutComments(signature).match(/'[^']+'/g) : null
+    return [
+      `${kind === 'type' || kind === 'interface' ? 'type' : 'value'} ${specifier} ${name}`,
+      ...(kind === 'class' ? [`type ${specifier} ${name}`] : []),
+      ...members.map((member) => `member ${specifier} ${name}.${member.name}`),
+      ...(literals ?? []).map((code) => `code ${specifier} ${name} ${code}`),
+    ]
+  })
+  return [`entry ${specifier}`, ...lines]
+}
+
+/** The paths in a source: texts that begin with a slash, and patterns such as `/^\/v1\/(a|b)`. */
+export function routesIn(source: string): readonly string[] {
+  const code = withoutComments(source)
+  const plain = Array.from(code.matchAll(/'(\/[\w/-]+)'/g), ([, path = '']) => path)
+  const patterns = [...code.matchAll(/\/\^((?:\\\/\w+)+)\\\/\(([\w|]+)\)/g)]
+  return plain.concat(
+    patterns.flatMap(([, prefix = '', names = '']) =>
+      names.split('|').map((name) => `${prefix.replaceAll('\\', '')}/${name}`),
+    ),
+  )
+}
+
+/** The lines of the first list that the second one lacks. */
+export function lacking(all: readonly string[], some: readonly string[]): readonly string[] {
+  const present = new Set(some)
+  return all.filter((line) => !present.has(line))
+}
+
+/** The lines of both lists, sorted, each once. */
+export function merged(one: readonly string[], other: readonly string[]): readonly string[] {
+  return [...new Set([...one, ...other])].toSorted()
+}
+
+/** Node loads the whole command line much faster than the test runner would. */
+function commands(): readonly string[] {
+  const args = ['--conditions=@lockstep/source', join(root, 'apps/cli/test/print-commands.ts')]
+  return execFileSync(process.execPath, args, { encoding: 'utf8' }).trim().split('\n')
+}
+
+function withoutComments(source: string): string {
+  return source.replaceAll(/^\s*(?:\/\*[\s\S]*?\*\/|\/\/.*)/gm, '')
+}
