@@ -34,7 +34,9 @@ test('a session that fails says why, and leaves no process behind, not even a pa
       socket.send(encodeFrame({ type: 'go-live', request: 1, lab: 'failing', nodes: 2 }))
       await expect.poll(() => heard.map(({ type }) => type), { timeout: 90_000 }).toContain('rows')
       expect(children()).toHaveLength(2)
-      socket.send(encodeFrame({ type: 'fault', request: 2, fault: { do: 'pause', node: 'n1' } }))
+      socket.send(
+        encodeFrame({ type: 'fault', request: 2, at: 0, fault: { do: 'pause', node: 'n1' } }),
+      )
       await once(socket, 'close')
       expect(heard.filter(({ type }) => type === 'refused')).toMatchObject([
         { code: 'session-failed', text: expect.stringContaining('a mistake of the stage') },

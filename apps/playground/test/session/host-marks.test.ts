@@ -11,7 +11,7 @@ test.each(labs)('the stage of $name copes with the marks of the host', ({ views 
     for (const data of [undefined, { peer: 'n2' }]) {
       const mark: TraceEvent = { ...step, kind: 'mark', peer: undefined, name, data }
       const said = [views.sentence(mark) ?? '', views.tell([mark]), views.tell([hangUp, mark])]
-      expect(said.join(' '), name).not.toContain('undefined')
+      expect(said.join(' ')).not.toContain('undefined')
     }
   }
 })

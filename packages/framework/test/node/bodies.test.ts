@@ -41,7 +41,7 @@ async function served(body: () => unknown, setting: Setting = {}) {
   const errors: unknown[] = []
   const server = createServer(requestListener(servlet, { around, onError: (e) => errors.push(e) }))
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => void server.close().closeAllConnections())
+  onTestFinished(() => server.close().closeAllConnections())
   const { port } = server.address() as AddressInfo
   return { port, errors, ask: () => fetch(`http://127.0.0.1:${port}`, setting.request) }
 }

@@ -138,6 +138,6 @@ describe('the fault `silence`', () => {
   })
 })
 
-test.each([0, -1, Number.NaN])('a silenceMs of %d is refused', async (silenceMs) => {
-  await expect(started('n1', echo, { silenceMs })).rejects.toMatchObject({ code: 'bad-limit' })
+test.each([0, -1, Number.NaN])('a silenceMs of %d is refused', async (bad) => {
+  await expect(started('n1', echo, { silenceMs: bad })).rejects.toMatchObject({ code: 'bad-limit' })
 })

@@ -76,7 +76,7 @@ function hashOf(text: string): number {
   return (hash ^ (hash >>> 16)) >>> 0
 }
 
-/** @deprecated Use `roundRobin`. */
+/** @alias @deprecated Use `roundRobin`. */
 export const inTurn: typeof roundRobin = roundRobin
 
 /** @deprecated Use `Target`. */

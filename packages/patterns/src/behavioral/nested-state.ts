@@ -350,7 +350,7 @@ export class ChartInstance<C> {
   }
 }
 
-/** @deprecated Use `ChartInstance`. */
+/** @alias @deprecated Use `ChartInstance`. */
 export const ChartLife: typeof ChartInstance = ChartInstance
 /** @deprecated Use `ChartInstance`. */
 export type ChartLife<C> = ChartInstance<C>

@@ -305,7 +305,7 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
   }
 }
 
-/** @deprecated Use `MachineInstance`. */
+/** @alias @deprecated Use `MachineInstance`. */
 export const Life: typeof MachineInstance = MachineInstance
 /** @deprecated Use `MachineInstance`. */
 export type Life<T extends Table, Context> = MachineInstance<T, Context>

@@ -157,20 +157,20 @@ export function reviveSingleton(_key: string, value: unknown): unknown {
   return instance()
 }
 
-/** @deprecated Use `Singleton`. */
+/** @alias @deprecated Use `Singleton`. */
 export const Sole: typeof Singleton = Singleton
 /** @deprecated Use `Singleton`. */
 export type Sole = Singleton
 
-/** @deprecated Use `SingletonError`. */
+/** @alias @deprecated Use `SingletonError`. */
 export const SoleError: typeof SingletonError = SingletonError
 /** @deprecated Use `SingletonError`. */
 export type SoleError = SingletonError
 
-/** @deprecated Use `singleton`. */
+/** @alias @deprecated Use `singleton`. */
 export const sole: typeof singleton = singleton
 
-/** @deprecated Use `reviveSingleton`. */
+/** @alias @deprecated Use `reviveSingleton`. */
 export const reviveSole: typeof reviveSingleton = reviveSingleton
 
 /** @deprecated Use `SingletonAccess`. */

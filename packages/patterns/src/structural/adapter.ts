@@ -163,13 +163,13 @@ export async function* paginate<T, C>(
   }
 }
 
-/** @deprecated Use `promisify`. */
+/** @alias @deprecated Use `promisify`. */
 export const promising: typeof promisify = promisify
 
-/** @deprecated Use `callbackify`. */
+/** @alias @deprecated Use `callbackify`. */
 export const callingBack: typeof callbackify = callbackify
 
-/** @deprecated Use `paginate`. */
+/** @alias @deprecated Use `paginate`. */
 export const paging: typeof paginate = paginate
 
 /** @deprecated Use `AdaptedObject`. */

@@ -225,10 +225,10 @@ export function toSource<T>(elements: AsyncIterable<T>): Source<T> {
   }
 }
 
-/** @deprecated Use `toIterable`. */
+/** @alias @deprecated Use `toIterable`. */
 export const iterating: typeof toIterable = toIterable
 
-/** @deprecated Use `toSource`. */
+/** @alias @deprecated Use `toSource`. */
 export const announcing: typeof toSource = toSource
 
 /** @deprecated Use `SourceListener`. */

@@ -213,5 +213,5 @@ export function fanOut(...sinks: readonly Sink[]): Sink {
   }
 }
 
-/** @deprecated Use `fanOut`. */
+/** @alias @deprecated Use `fanOut`. */
 export const fannedOut: typeof fanOut = fanOut
