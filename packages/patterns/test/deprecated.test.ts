@@ -4,7 +4,8 @@ import { parse } from '../src/behavioral/interpreter/parser.ts'
 import { ServiceRegistry, WatchersFailed } from '../src/behavioral/mediator.ts'
 import { Chart } from '../src/behavioral/nested-state.ts'
 import { EventBus } from '../src/behavioral/observer.ts'
-import { evaluateTree, experiments, trace } from '../src/deprecated.ts'
+import { evaluateTree } from '../src/deprecated.ts'
+import { experiments, trace } from '../src/lab/deprecated.ts'
 import { type CacheEntry, ExpiringCache } from '../src/structural/bridge.ts'
 
 test.each([
@@ -80,7 +81,7 @@ test('a chart goes on from its standing, with its history', () => {
     states: {
       on: {
         initial: 'low',
-        history: true,
+        remembers: true,
         states: { low: { on: { up: 'on.high' } }, high: {} },
         on: { flip: 'off' },
       },

@@ -32,6 +32,8 @@ describe.skipIf(!findChromium())("'Go live' in a lesson", () => {
     const last = `n${lesson?.scenario.nodes}`
     const { page, errors } = await playground.open(`?experiment=${lesson?.id}`)
     onTestFinished(() => page.close())
+    // On busy cores, processes take long to start.
+    page.setDefaultTimeout(90_000)
     await page.locator('[data-node]').first().waitFor()
     await page.getByTestId('go-live').click()
     await page.getByText(en.console.runNow).waitFor()

@@ -1,8 +1,7 @@
 import { negotiate } from '@lockstep/patterns/behavioral/content-negotiation'
 import { Token } from '../ioc/index.ts'
-import type { AnswerBody, WebAnswer } from './web-answer.ts'
+import { type AnswerBody, isStreamed, type WebAnswer } from './web-answer.ts'
 import { ResponseStatusError } from './response-status-error.ts'
-import { isStreamed } from './streamed-body.ts'
 
 /** Turns values into bodies of one media type, and back. */
 export interface HttpMessageConverter {

@@ -4,24 +4,11 @@
  */
 import type { Exchange } from './exchange.ts'
 import { ResponseEntity } from './handler-result.ts'
-
-/** What streams of Node, streams of the web and iterators offer to those who do not read them. */
-export interface StreamedBody extends AsyncIterable<unknown> {
-  on?(event: 'error', listener: (error: unknown) => void): unknown
-  destroy?(): unknown
-  readonly locked?: boolean
-  cancel?(): Promise<unknown>
-  return?(): Promise<unknown>
-}
+import { isStreamed, type StreamedBody } from './web-answer.ts'
 
 /** The streams that an exchange has seen. Any of them may feed the body of its answer. */
 const seen = new WeakMap<Exchange, Set<StreamedBody>>()
 const sources = new WeakMap<StreamedBody, ReadonlySet<StreamedBody>>()
-
-/** Whether the parts of a value are sent as they come. */
-export function isStreamed(value: unknown): value is StreamedBody {
-  return typeof value === 'object' && value !== null && Symbol.asyncIterator in value
-}
 
 /** Takes charge of a returned value, if it is a stream or an entity with one. */
 export function adopt(exchange: Exchange, returned: unknown): void {

@@ -7,3 +7,17 @@ export interface WebAnswer {
   readonly headers: Readonly<Record<string, string>>
   readonly body?: AnswerBody
 }
+
+/** What streams of Node, streams of the web and iterators offer to those who do not read them. */
+export interface StreamedBody extends AsyncIterable<unknown> {
+  on?(event: 'error', listener: (error: unknown) => void): unknown
+  destroy?(): unknown
+  readonly locked?: boolean
+  cancel?(): Promise<unknown>
+  return?(): Promise<unknown>
+}
+
+/** Whether the parts of a value are sent as they come. */
+export function isStreamed(value: unknown): value is StreamedBody {
+  return typeof value === 'object' && value !== null && Symbol.asyncIterator in value
+}

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
-import { discard, isStreamed, type StreamedBody } from '../mvc/streamed-body.ts'
+import { discard } from '../mvc/streamed-body.ts'
+import { isStreamed, type StreamedBody } from '../mvc/web-answer.ts'
 
 /** The streamed bodies of one request. They end when the answer is over, or when the client leaves. */
 export class Bodies {
