@@ -23,8 +23,8 @@ import { checksum } from './checksum.ts'
  * | 44–51 | length of the file when the segment began, as a double |
  * | 52–55 | CRC-32C of the bytes before |
  *
- * Version 5 had no length of the file. Its checksum was at byte 44, and its frames began at byte
- * 48.
+ * Versions 4 and 5 are the same but for their number. They had no length of the file. Their checksum
+ * was at byte 44, and their frames began at byte 48.
  */
 export interface SegmentHeader {
   readonly number: number
@@ -41,7 +41,7 @@ export interface SegmentHeader {
   readonly isReused: boolean
   /**
    * The length of the file when the segment began. The file can grow later, and it never becomes
-   * shorter while the segment is the last one. 0 in version 5, which did not note the length.
+   * shorter while the segment is the last one. 0 before version 6, which did not note the length.
    */
   readonly fileBytesMin: number
 }
@@ -51,6 +51,7 @@ const version = 6
 
 /** The offset of the header's checksum, for each version that can be read. */
 const checksumOffsets: ReadonlyMap<number, number> = new Map([
+  [4, 44],
   [5, 44],
   [version, 52],
 ])
@@ -147,6 +148,6 @@ function isWhole(header: Buffer, covered: number): boolean {
 function otherFormat(file: string, found: number): HostError {
   return new HostError(
     'wal-format',
-    `${file} has format ${found}, and this version of Lockstep reads the formats ${[...checksumOffsets.keys()].join(' and ')}. Start the node with the version that wrote the file.`,
+    `${file} has format ${found}, and this version of Lockstep reads the formats ${Math.min(...checksumOffsets.keys())} to ${version}. Start the node with the version that wrote the file.`,
   )
 }

@@ -26,6 +26,6 @@ test.each([
   expect(decodeSegmentHeader('a.log', bytes)).toBe(`a header of unknown version ${version}`)
   bytes.writeUInt32LE(checksum(bytes.subarray(0, covered)), covered)
   expect(() => decodeSegmentHeader('a.log', bytes)).toThrow(
-    `a.log has format ${version}, and this version of Lockstep reads the formats 5 and 6. Start the node with the version that wrote the file.`,
+    `a.log has format ${version}, and this version of Lockstep reads the formats 4 to 6. Start the node with the version that wrote the file.`,
   )
 })
