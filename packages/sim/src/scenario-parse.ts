@@ -22,6 +22,7 @@ const span = v.pipe(v.number(), v.minValue(0), v.maxValue(hourMs))
 const clockSpan = v.pipe(v.number(), v.minValue(-centuryMs), v.maxValue(centuryMs))
 const share = v.pipe(v.number(), v.minValue(0), v.maxValue(1))
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64))
+const nodes = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(25))
 
 const at = { at: span, for: v.optional(span) }
 const ofDisk = { ...at, ifSpare: v.optional(v.boolean()) }
@@ -98,7 +99,9 @@ function schema(lab: Lab): v.GenericSchema {
     knob,
     v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(partsMax))),
   ])
-  const drawn = v.strictObject({ ...generated, ...Object.fromEntries(knobs) })
+  // An earlier release repeated the number of nodes here. It is read, and has no effect.
+  const former = { nodes: v.optional(nodes) }
+  const drawn = v.strictObject({ ...generated, ...former, ...Object.fromEntries(knobs) })
   const scripted = v.strictObject({
     script: v.pipe(
       v.array(v.strictTuple([v.pipe(whole, v.maxValue(scriptClientsMax - 1)), span, operation])),
@@ -110,7 +113,7 @@ function schema(lab: Lab): v.GenericSchema {
     v: v.literal(1),
     lab: v.literal(lab.name),
     seed: v.pipe(whole, v.maxValue(0xffff_ffff)),
-    nodes: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(25)),
+    nodes,
     flaws: v.optional(
       v.pipe(v.array(v.picklist(lab.flaws.map(({ name }) => name))), v.maxLength(64)),
     ),
