@@ -31,6 +31,10 @@ interface RunOptions {
   readonly json?: boolean
 }
 
+/** A scenario does not name the version that made it. */
+const otherVersion =
+  'Another version of Lockstep may have made this scenario. A seed gives the same run only in the same version, so the verdict can differ.'
+
 export function addRun(program: Command): void {
   program
     .command('run')
@@ -61,12 +65,17 @@ async function runCommand(name: string, options: RunOptions): Promise<void> {
   if (options.trace !== undefined) await writeTrace(options.trace, result)
   const expected = expectationFor(options, scenario, experiment)
   const missed = options.until !== undefined && first === undefined
-  const short =
-    shortfall(result.verdict, expected, result.marks, experiment) ??
-    (missed ? 'the condition never held' : undefined)
+  const unexpected = shortfall(result.verdict, expected, result.marks, experiment)
+  const short = unexpected ?? (missed ? 'the condition never held' : undefined)
+  const isReplay = target.isStored && options.seed === undefined && options.flaw === undefined
+  const note = isReplay && unexpected !== undefined ? otherVersion : undefined
   const until = options.until && { condition: options.until.text, first }
-  if (options.json === true) document(report(name, scenario, result, expected, short, until))
-  else for (const line of lines(titleOf(lab, name), scenario, result, short, until)) say(line)
+  if (options.json === true) {
+    document({ ...report(name, scenario, result, expected, short, until), note })
+  } else {
+    for (const line of lines(titleOf(lab, name), scenario, result, short, until)) say(line)
+    if (note !== undefined) say(`\n${note}`)
+  }
   process.exitCode = short === undefined ? exit.expected : exit.unexpected
 }
 
@@ -120,7 +129,7 @@ function report(
   expected: Expectation,
   short: string | undefined,
   until: Until | undefined,
-): unknown {
+): object {
   const { verdict, verdicts, marks, steps, operations, messages, end, traceHash } = result
   return {
     target,

@@ -17,6 +17,8 @@ export interface Target {
   readonly scenario: Scenario
   /** Absent for a file or a link. */
   readonly experiment: Experiment | undefined
+  /** Whether the scenario comes from a file or a link. */
+  readonly isStored: boolean
 }
 
 /**
@@ -26,13 +28,14 @@ export interface Target {
 export async function resolveTarget(target: string, labFile: string | undefined): Promise<Target> {
   if (isLabFile(target)) {
     const lab = await loadLab(target)
-    return { lab, scenario: lab.scenario, experiment: undefined }
+    return { lab, scenario: lab.scenario, experiment: undefined, isStored: false }
   }
   const own = labFile === undefined ? undefined : await loadLab(labFile)
   const known = own === undefined ? labs : [own, ...labs]
   const experiment = known.flatMap(({ experiments }) => experiments).find(({ id }) => id === target)
   const scenario = experiment?.scenario ?? readScenario(target, known)
-  return { lab: own?.name === scenario.lab ? own : labNamed(scenario.lab), scenario, experiment }
+  const lab = own?.name === scenario.lab ? own : labNamed(scenario.lab)
+  return { lab, scenario, experiment, isStored: experiment === undefined }
 }
 
 /** Throws a `UsageError` for a flaw that the lab does not have. */
