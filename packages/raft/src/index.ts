@@ -16,6 +16,7 @@ export type {
 export { membersOf } from './core/configuration.ts'
 export { type RaftConfig, type RaftOptions, raftDefaults } from './core/config.ts'
 export type { Assembly, Format, Pieces } from './core/format.ts'
+export type { Limits } from './core/limits.ts'
 export { type Mark, marks } from './core/marks.ts'
 export type {
   AdminRequest,
@@ -39,10 +40,12 @@ export type {
   ReadIndex,
   ReadIndexResult,
   RequestPreVote,
+  RequestVersion,
   RequestVote,
   SnapshotResult,
   TimeoutNow,
   TransferLeadership,
+  Version,
   Vote,
 } from './core/messages.ts'
 export { type RaftNode, replicated } from './core/node.ts'

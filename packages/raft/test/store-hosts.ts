@@ -1,5 +1,7 @@
 import type { NodeId } from '@lockstep/process'
-import type { WalEntry } from '../src/index.ts'
+import type { StoreOp, WalEntry } from '../src/index.ts'
+import { pairsOf } from '../src/core/tree.ts'
+import { itemsOf } from '../src/store/format.ts'
 import type { Rules } from '../src/core/rules.ts'
 import { completeStoreConfig, type StoreOptions } from '../src/store/config.ts'
 import { type StoreContext, StoreNode } from '../src/store/node.ts'
@@ -27,4 +29,27 @@ export class StoreCluster extends Cluster<StoreNode> {
   constructor(disks: readonly (readonly WalEntry[])[], options: ClusterOptions<StoreNode> = {}) {
     super(disks, { build: storeWith, ...options })
   }
+}
+
+/** A transaction that writes the keys `k0`, `k1` and so on. */
+export function putsOf(keys: number): StoreOp {
+  const success = Array.from(
+    { length: keys },
+    (_, at) => ({ type: 'put', key: `k${at}`, value: 'v' }) as const,
+  )
+  return { type: 'txn', compare: [], success, failure: [] }
+}
+
+/** A transaction that removes all keys of `putsOf`. */
+export const removal: StoreOp = {
+  type: 'txn',
+  compare: [],
+  success: [{ type: 'delete-range', key: 'k', end: 'l' }],
+  failure: [],
+}
+
+/** The replicated state of a node, in a form that is equal on all nodes. */
+export function stateOf({ node: { node, store } }: Host<StoreNode>): unknown {
+  const { limits, sessions } = node.replica.state
+  return { limits, store: [...itemsOf(store.state)], sessions: [...pairsOf(sessions.uses)] }
 }

@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Configuration } from './configuration.ts'
+import type { ReplicaLimits } from './limits.ts'
 import type { LogIndex, Term } from './term.ts'
 
 /** The session and number of an operation. A retry repeats both. */
@@ -21,9 +22,15 @@ export type Command<Operation = unknown> =
   | { readonly type: 'noop' }
   /**
    * The members of the cluster from this entry on (thesis §4.1). The first entry of a cluster names
-   * its first members.
+   * its first members, and its first limits.
    */
-  | { readonly type: 'configure'; readonly configuration: Configuration }
+  | {
+      readonly type: 'configure'
+      readonly configuration: Configuration
+      readonly limits?: ReplicaLimits
+    }
+  /** The limits under which the later entries are applied. */
+  | { readonly type: 'limits'; readonly limits: ReplicaLimits }
   /** Moves the time of the log forward, so that deadlines pass. */
   | { readonly type: 'tick' }
   /** Opens a session, named by this entry's index. */

@@ -1,14 +1,15 @@
-import { assert, type NodeId } from '@lockstep/process'
+import { assert, type NodeId, type RecoveredState } from '@lockstep/process'
 import type { Entry } from './command.ts'
 import { Compaction, type SnapshotDisk } from './compaction.ts'
 import type { RaftConfig } from './config.ts'
 import type { ClientResult } from './messages.ts'
 import type { NodeState } from './node-state.ts'
-import type { PersistentState } from './persistent-state.ts'
+import type { PersistentState, WalEntry } from './persistent-state.ts'
 import type { Replica } from './replica.ts'
 import type { Replication } from './replication.ts'
 import type { Chunk, SavedSnapshot, Snapshot } from './snapshot.ts'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
+import { currentState } from './versions.ts'
 
 /** An applied entry with the answer for its client. */
 export interface Applied {
@@ -23,6 +24,7 @@ export interface Applied {
  * Invariant: `0 <= applied <= commit <= last`, and neither index ever falls.
  */
 export class Commitment {
+  readonly #persistent: PersistentState
   readonly #replica: Replica
   readonly #replication: Replication
   readonly #compaction: Compaction
@@ -41,6 +43,7 @@ export class Commitment {
       readonly state: NodeState
     },
   ) {
+    this.#persistent = parts.persistent
     this.#replica = parts.replica
     this.#replication = parts.replication
     this.#state = parts.state
@@ -66,13 +69,18 @@ export class Commitment {
     this.#commit = index
     const entries = this.#state.log.between(this.#applied, index)
     this.#replica.prefetch(entries)
+    let isUpgraded = false
     for (const entry of entries) {
+      isUpgraded ||= this.#replica.isOfOlderVersion && entry.command.type === 'limits'
       this.#applied = asIndex(this.#applied + 1)
       assert(entry.index === this.#applied, 'entries are applied in their order, each once')
       const result = this.#replica.apply(entry)
       if (isAwaited) this.#results.push({ entry, result })
     }
-    if (this.#compaction.isDue) this.#compaction.take(this.#replication.baseBelow(index))
+    this.#keepSettings()
+    // The effect of older entries depends on settings, so no node may ever apply them again.
+    if (isUpgraded) this.#compaction.take(index, true)
+    else if (this.#compaction.isDue) this.#compaction.take(this.#replication.baseBelow(index))
   }
 
   /** The newest snapshot that was taken or installed here. */
@@ -80,11 +88,19 @@ export class Commitment {
     return this.#compaction.snapshot
   }
 
-  /** Continues from the snapshot on the disk. */
-  resume(saved: SavedSnapshot): void {
-    this.#compaction.resume(saved)
-    this.#commit = saved.index
-    this.#applied = saved.index
+  /** Continues from the snapshot and the log on the disk. */
+  start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
+    const { snapshot } = saved
+    if (snapshot !== undefined) {
+      const state = currentState(snapshot.state, this.#replica.format)
+      this.#compaction.resume({ ...snapshot, state })
+      this.#commit = snapshot.index
+      this.#applied = snapshot.index
+    }
+    this.#persistent.replay(saved)
+    const { settings } = this.#persistent
+    if (settings !== undefined) this.#replica.assume(settings)
+    this.#keepSettings()
   }
 
   /**
@@ -96,6 +112,7 @@ export class Commitment {
     if (received !== undefined) return received
     this.#commit = chunk.index
     this.#applied = chunk.index
+    this.#keepSettings()
     return undefined
   }
 
@@ -104,5 +121,10 @@ export class Commitment {
     const results = this.#results
     if (results.length > 0) this.#results = []
     return results
+  }
+
+  /** Until the log has limits, a restart with other settings must not change what its entries did. */
+  #keepSettings(): void {
+    if (this.#replica.isOfOlderVersion) this.#persistent.keep(this.#replica.settings)
   }
 }

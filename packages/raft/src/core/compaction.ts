@@ -79,9 +79,9 @@ export class Compaction {
 
   /**
    * Takes a snapshot, and removes the log up to `base`. Writes the snapshot to the disk if enough
-   * entries came since the last one.
+   * entries came since the last one, or if it `mustLast`.
    */
-  take(base: LogIndex): void {
+  take(base: LogIndex, mustLast: boolean = false): void {
     const { log, applied: index } = this.#state
     const state = this.#replica.save()
     const configuration = log.configurationAt(index)
@@ -90,14 +90,14 @@ export class Compaction {
     log.compact(base)
     this.#context.mark('took a snapshot', { index, base: log.base })
     const { index: last, pieces } = this.#written
-    if (index - last < entriesBetween(this.#config.snapshotEntries, pieces)) return
+    if (!mustLast && index - last < entriesBetween(this.#config.snapshotEntries, pieces)) return
     this.#written = { index, pieces: sizeOf(state, this.#replica.format) }
     this.#context.compact(...this.#toSave(snapshot))
   }
 
   /** Goes on from a snapshot, whether it comes from the disk or from a leader. */
   resume({ index, term, configuration, state, base, baseTerm }: SavedSnapshot): void {
-    this.#replica.restore(state)
+    this.#replica.restore(state, configuration)
     this.#hold({ index, term, configuration, state })
     this.#written = { index, pieces: sizeOf(state, this.#replica.format) }
     this.#state.log.reset(base, baseTerm, { index, configuration })

@@ -1,6 +1,11 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
 
-/** Settings of a Raft node. All nodes of a cluster have the same. */
+/**
+ * Settings of a Raft node. All nodes of a cluster should have the same.
+ *
+ * The four settings of sessions are limits, which change what an entry does. The leader writes its own
+ * into the log, and all nodes apply those. So they may differ between nodes, and change at a restart.
+ */
 export interface RaftConfig {
   /**
    * The shortest election timeout. Each node draws its own, evenly, between this and the longest.

@@ -18,6 +18,7 @@ import type { NodeState } from './node-state.ts'
 import { Ballot } from './ballot.ts'
 import type { Rules } from './rules.ts'
 import { asTerm, noIndex, type Term } from './term.ts'
+import { logVersion } from './versions.ts'
 
 /** The timer after which a node that heard no leader asks for votes. */
 export const electionTimer = 'election'
@@ -148,7 +149,7 @@ export class Elections {
     const { term } = this.#state
     this.#context.mark('started an election', { term })
     const asked: RequestVote = { type: 'RequestVote', term, ...this.#standing }
-    const request = isTransfer ? { ...asked, isTransfer } : asked
+    const request = isTransfer || asked.lastIndex === noIndex ? { ...asked, isTransfer } : asked
     for (const id of this.#voters()) this.#context.sendOnceSynced(id, request)
   }
 
@@ -222,7 +223,15 @@ export class Elections {
   /** The answer to a candidate, in this node's term. */
   voteFor(request: RequestVote, granted: boolean): Vote {
     const vote: Vote = { type: 'Vote', term: this.#state.term, granted }
-    return granted ? this.#withDisk(vote, request) : vote
+    if (!granted) return vote
+    const asksVersion = request.lastIndex === noIndex && request.isTransfer === false
+    return this.#withDisk(asksVersion ? { ...vote, version: logVersion } : vote, request)
+  }
+
+  /** Counts the answer to this candidate's `RequestVote`. */
+  onVote(voter: NodeId, vote: Vote): ElectionResult {
+    if (vote.granted) this.#founding.voted(vote)
+    return this.count(voter, vote)
   }
 
   /** A vote says what the voter's disk holds, if that is not a log. */

@@ -8,6 +8,7 @@ const headBytes = 32
 /** About how many bytes the entry of a command takes on the wire. */
 export function bytesOf(command: Command, format: Format): number {
   if (command.type === 'operate') return operationBytes(command.op, format)
+  if (command.type === 'limits') return headBytes * (1 + Object.keys(command.limits).length)
   if (command.type !== 'configure') return headBytes
   return headBytes * (1 + membersOf(command.configuration).length)
 }

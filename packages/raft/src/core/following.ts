@@ -123,7 +123,9 @@ export class Following {
     const hint = { rejected: prevIndex, hintIndex, hintTerm }
     const result = { type: 'AppendResult', term, success: false, ...hint } as const
     const disk = this.#founding.diskFor({ lastIndex: prevIndex, founding })
-    return disk === 'blank' ? { ...result, isBlank: true } : result
+    const isBlank = disk === 'blank'
+    const mustSay = isBlank || (hintIndex === noIndex && founding !== undefined)
+    return mustSay ? { ...result, isBlank } : result
   }
 
   /**

@@ -8,9 +8,12 @@
 import type { Context } from '@lockstep/process'
 import { drawFounding } from '@lockstep/process/replication'
 import type { Command } from './command.ts'
+import type { ReplicaLimits } from './limits.ts'
+import type { Vote } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import { type LogIndex, noIndex } from './term.ts'
+import { logVersion } from './versions.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
 /** The founding that one node belongs to, or would begin. */
@@ -18,9 +21,18 @@ export class Founding {
   readonly #context: Pick<Context, 'random'>
   readonly #state: NodeState
   readonly #persistent: PersistentState
+  readonly #limits: ReplicaLimits
   #drawn: number | undefined
+  /** The oldest version of the log among the nodes that voted for this founding. */
+  #version: number = logVersion
 
-  constructor(context: Pick<Context, 'random'>, state: NodeState, persistent: PersistentState) {
+  constructor(
+    context: Pick<Context, 'random'>,
+    state: NodeState,
+    persistent: PersistentState,
+    limits: ReplicaLimits,
+  ) {
+    this.#limits = limits
     this.#context = context
     this.#state = state
     this.#persistent = persistent
@@ -38,13 +50,20 @@ export class Founding {
     return this.#drawn
   }
 
-  /** The first entry of a cluster. */
+  /** A node voted for this one. A founder of version 2 names no version, and one of version 1 no disk. */
+  voted({ disk, version }: Pick<Vote, 'disk' | 'version'>): void {
+    if (this.#state.log.last > noIndex) return
+    this.#version = Math.min(this.#version, version ?? (disk === undefined ? 1 : 2))
+  }
+
+  /** The first entry of a cluster, in the newest version that all of its founders read. */
   get entry(): Command {
     const { configuration } = this.#state.log
-    const founding = this.#drawn
+    const founding = this.#version > 1 ? this.#drawn : undefined
     return {
       type: 'configure',
       configuration: founding === undefined ? configuration : { ...configuration, founding },
+      ...(this.#version === logVersion && { limits: this.#limits }),
     }
   }
 

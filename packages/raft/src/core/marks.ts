@@ -49,6 +49,9 @@ export const marks = [
   'refused an overload',
   'refused a message',
   'met another cluster',
+  'changed the limits',
+  'waits for an upgrade',
+  'met an older version',
 ] as const
 
 /** The name of such a state. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '@lockstep/process'
+import type { Milliseconds, NodeId } from '@lockstep/process'
 import type { Entry, Session } from './command.ts'
 import type { ChangeRefusalCode, Configuration, MembershipChange } from './configuration.ts'
 import type { Chunk } from './snapshot.ts'
@@ -39,7 +39,12 @@ export interface RequestVote {
   readonly founding?: number
   /** Without a log: the nodes that found the cluster, as the candidate was told. */
   readonly founders?: readonly NodeId[]
-  /** The leader wants this election. So voters that hear the leader vote too. */
+  /**
+   * The leader wants this election. So voters that hear the leader vote too.
+   *
+   * A candidate without a log says `false` instead of nothing, which asks for `Vote.version`. Version 2
+   * refuses unknown fields, so this is the only way to ask that it lets pass.
+   */
   readonly isTransfer?: boolean
 }
 
@@ -58,6 +63,8 @@ export interface Vote {
   readonly granted: boolean
   /** What the voter's disk holds; a log if not given. */
   readonly disk?: VoterDisk
+  /** The newest version of the log that the voter reads, if the candidate asked for it. */
+  readonly version?: number
 }
 
 /** The leader sends the entries after `prevIndex`; without entries it is a heartbeat (figure 2). */
@@ -97,7 +104,8 @@ export type AppendResult =
       readonly hintIndex: LogIndex
       readonly hintTerm: Term
       /**
-       * The follower lost its disk and has not learned the log again, or the follower is new.
+       * The follower lost its disk and has not learned the log again, or the follower is new. It is
+       * always given where `hintIndex` is 0, except by older versions.
        */
       readonly isBlank?: boolean
     }
@@ -173,10 +181,26 @@ export interface ReadIndexResult {
   readonly index: LogIndex
 }
 
+/** A leader asks a member which version of the log it reads. Older versions do not answer. */
+export interface RequestVersion {
+  readonly type: 'RequestVersion'
+}
+
+/** The answer to `RequestVersion`. */
+export interface Version {
+  readonly type: 'Version'
+  readonly version: number
+}
+
+/** The messages about versions, which belong to no term. */
+export type VersionMessage = RequestVersion | Version
+
 /** A client asks for a session. */
 export interface OpenSession {
   readonly type: 'OpenSession'
   readonly id: number
+  /** The session that the client had before. The answer says how long that one has been idle. */
+  readonly after?: LogIndex
 }
 
 /**
@@ -245,7 +269,13 @@ export interface ClientReply<Result = unknown> {
 
 /** How a request ended on the node that got it. */
 export type ClientResult<Result = unknown> =
-  | { readonly type: 'opened'; readonly session: LogIndex; readonly founding?: number | undefined }
+  | {
+      readonly type: 'opened'
+      readonly session: LogIndex
+      readonly founding?: number | undefined
+      /** The session that the request named applied no command for at least this long. */
+      readonly idleMs?: Milliseconds
+    }
   /** What the state machine answered. */
   | { readonly type: 'applied'; readonly value: Result }
   /** Nothing was done. `leader` is the leader, as far as this node knows. */
@@ -321,7 +351,7 @@ export type ToLeader = Vote | AppendResult | SnapshotResult | LeaderConfirmed | 
 export type ClientMessage = OpenSession | ClientRequest | ClientRead | ForgetLeader | AdminRequest
 
 /** All messages that a node receives. */
-export type ToNode = PeerMessage | ClientMessage
+export type ToNode = PeerMessage | VersionMessage | ClientMessage
 
 /** Every message of the core. */
 export type RaftMessage = ToNode | ClientReply

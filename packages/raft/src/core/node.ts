@@ -2,6 +2,7 @@ import { type Message, type NodeId, type Process, type RecoveredState } from '@l
 import { completeConfig, type RaftConfig, type RaftOptions } from './config.ts'
 import type { Configuration } from './configuration.ts'
 import { Deadline, deadlineTimer } from './deadline.ts'
+import type { PeerMessage, VersionMessage } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import type { WalEntry } from './persistent-state.ts'
 import { Raft } from './raft.ts'
@@ -12,7 +13,9 @@ import type { SavedSnapshot } from './snapshot.ts'
 import { assertSound } from './soundness.ts'
 import type { StateMachine } from './state-machine.ts'
 import { Stopping } from './stopping.ts'
+import { Upgrade } from './upgrade.ts'
 import { isForPeer, isWellFormed, refusalOf } from './validate.ts'
+import { isChunkOfVersion1 } from './versions.ts'
 import { type RaftView, viewOf } from './view.ts'
 
 /**
@@ -33,6 +36,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly #context: NodeContext
   readonly #deadline: Deadline
   readonly #stopping: Stopping
+  readonly #upgrade: Upgrade
   #located:
     | { readonly by: Configuration; readonly addresses: ReadonlyMap<NodeId, string> }
     | undefined
@@ -50,6 +54,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
     this.requests = new Requests(context, config, this.replica, this.raft)
     this.#deadline = new Deadline(context, machine, this.raft)
     this.#stopping = new Stopping(context.id, this.raft)
+    this.#upgrade = new Upgrade(context, this.raft, this.replica)
   }
 
   /** The addresses in the log. The members before the last change must still hear of that change. */
@@ -69,14 +74,21 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
 
   receive(from: NodeId, message: Message): void {
     if (!isWellFormed(message, this.replica.format)) this.#refuse(from, message)
-    else if (isForPeer(message)) {
-      this.#stopping.heard(from)
-      this.raft.receive(from, message)
-    } else this.requests.receive(from, message)
+    else if (isForPeer(message)) this.#hearPeer(from, message)
+    else this.requests.receive(from, message)
+  }
+
+  #hearPeer(from: NodeId, message: PeerMessage | VersionMessage): void {
+    this.#stopping.heard(from)
+    if (message.type === 'RequestVersion' || message.type === 'Version') {
+      this.#upgrade.receive(from, message)
+    } else if (this.#upgrade.isTooOld(from, message)) this.#upgrade.refuse(from)
+    else this.raft.receive(from, message)
   }
 
   /** A client that waits for an answer hears what is wrong. Peers get no answer. */
   #refuse(from: NodeId, message: Message): void {
+    if (isChunkOfVersion1(message)) return this.#upgrade.refuse(from)
     this.raft.refusals.refuse('malformed')
     const refusal = refusalOf(message, this.replica.format)
     if (refusal !== undefined) this.#context.send(from, refusal)
@@ -98,6 +110,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   }
 
   flush(): void {
+    this.#upgrade.flush()
     this.requests.flush()
     this.raft.flush()
     this.#deadline.flush()

@@ -1,9 +1,11 @@
 import { type Context, type NodeId, type RecoveredState, Refusal } from '@lockstep/process'
 import type { Entry } from './command.ts'
+import type { ReplicaLimits } from './limits.ts'
 import type { Log } from './log.ts'
 import type { Marking } from './marks.ts'
 import type { SavedSnapshot } from './snapshot.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from './term.ts'
+import { isKnownEntry } from './versions.ts'
 
 /** A record of the write-ahead log. */
 export type WalEntry =
@@ -17,6 +19,8 @@ export type WalEntry =
       readonly node?: NodeId
       /** This node lost its disk. Until it has this entry, it votes as a node without a log. */
       readonly until?: LogIndex
+      /** The settings under which this node applies the entries of an older version. */
+      readonly settings?: ReplicaLimits
     }
   | Entry
 
@@ -44,6 +48,7 @@ export class PersistentState {
   #votedFor: NodeId | undefined
   #foundings: readonly number[] = []
   #until: LogIndex = noIndex
+  #settings: ReplicaLimits | undefined
   #end = 0
 
   constructor(context: DiskContext, log: Log) {
@@ -64,6 +69,11 @@ export class PersistentState {
     return this.#foundings
   }
 
+  /** The settings under which this node first applied entries of an older version, if it ever did. */
+  get settings(): ReplicaLimits | undefined {
+    return this.#settings
+  }
+
   /** Whether this node has a log, and lost no entry that it ever acknowledged. */
   get isWhole(): boolean {
     return this.#log.last > noIndex && this.#log.last >= this.#until
@@ -78,7 +88,7 @@ export class PersistentState {
    * Reads the records that the disk kept, after the snapshot that the log was reset to.
    *
    * @throws {Refusal} when the disk belongs to another node. This node would break that node's promises,
-   * and its own.
+   * and its own. Also when a newer version wrote a record that this one would have to skip.
    * @throws {Error} when entries are missing: a node that forgot them must not go on.
    */
   replay({ first, entries }: RecoveredState<WalEntry, SavedSnapshot>): void {
@@ -91,7 +101,9 @@ export class PersistentState {
         this.#votedFor = record.votedFor ?? undefined
         this.#foundings = record.foundings ?? []
         this.#until = record.until ?? noIndex
-      } else if (record.index > this.#log.base) {
+        this.#settings = record.settings
+      } else if (!isKnownEntry(record)) throw this.#newer()
+      else if (record.index > this.#log.base) {
         if (record.index > this.#log.last + 1) throw gap(record.index, this.#log.last)
         this.#log.cutAfter(asIndex(record.index - 1))
         this.#log.append(record, this.#end)
@@ -121,6 +133,13 @@ export class PersistentState {
     this.writeVote()
   }
 
+  /** Writes the settings for the entries of an older version down, unless the disk has some. */
+  keep(settings: ReplicaLimits): void {
+    if (this.#settings !== undefined) return
+    this.#settings = settings
+    this.writeVote()
+  }
+
   /** Writes term and vote down once more, and returns their position. */
   writeVote(): number {
     const { id: node } = this.#context
@@ -130,6 +149,7 @@ export class PersistentState {
       ...vote,
       ...(foundings.length > 0 && { foundings }),
       ...(this.#log.last < this.#until && { until: this.#until }),
+      ...(this.#settings !== undefined && { settings: this.#settings }),
     })
   }
 
@@ -146,6 +166,11 @@ export class PersistentState {
     this.#context.mark('found the disk of another node', { owner })
     const text = `${id} has the disk of ${owner}: bring back the disk of ${id}, or give ${id} an empty one`
     return new Refusal('wrong-disk', text)
+  }
+
+  #newer(): Refusal {
+    const text = `the disk of ${this.#context.id} has a record that this version does not know: start the node with the version that wrote it`
+    return new Refusal('newer-disk', text)
   }
 
   #write(record: WalEntry): number {

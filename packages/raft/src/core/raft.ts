@@ -99,7 +99,7 @@ export class Raft implements NodeState {
     })
     this.#contact = contact
     this.#replication = replication
-    const founding = new Founding(context, this, persistent)
+    const founding = new Founding(context, this, persistent, replica.settings)
     this.#founding = founding
     this.#admission = new Admission(context, rules, { founding, replication, state: this })
     this.#elections = new Elections(context, config, rules, { contact, founding, state: this })
@@ -166,8 +166,7 @@ export class Raft implements NodeState {
   // Called by the world
 
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
-    if (saved.snapshot !== undefined) this.#commitment.resume(saved.snapshot)
-    this.#persistent.replay(saved)
+    this.#commitment.start(saved)
     this.#elections.drawTimeout()
     this.#elections.awaitLeader()
   }
@@ -392,7 +391,7 @@ export class Raft implements NodeState {
   #hearFollower(from: NodeId, message: m.ToLeader): void {
     if (message.type === 'Vote') {
       if (this.#role !== 'candidate') return
-      return this.#counted(this.#elections.count(from, message))
+      return this.#counted(this.#elections.onVote(from, message))
     }
     if (this.#role !== 'leader') return
     if (message.type === 'AppendResult') this.#onAppendResult(from, message)

@@ -16,6 +16,7 @@ import { Log } from './log.ts'
 import { PersistentState, type WalEntry } from './persistent-state.ts'
 import type { SavedSnapshot } from './snapshot.ts'
 import { asIndex, asTerm, type LogIndex, noIndex, type Term } from './term.ts'
+import { timeOf } from './versions.ts'
 
 /** What a survivor writes to its disk to found a new cluster, and what its disk held before. */
 export interface Refounding {
@@ -52,7 +53,7 @@ export function refound(
   persistent.replay(saved)
   const { last, lastTerm, configuration } = log
   if (last === noIndex) return undefined
-  const time = log.at(last)?.time ?? snapshot?.state.time ?? 0
+  const time = log.at(last)?.time ?? (snapshot === undefined ? 0 : timeOf(snapshot.state))
   const term = asTerm(persistent.term + 1)
   const alone = {
     voters: [id],

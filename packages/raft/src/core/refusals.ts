@@ -5,6 +5,7 @@ export type Refusal =
   | 'malformed'
   | 'not a member'
   | 'of another cluster'
+  | 'of an older version'
   | 'a leap in terms'
   | 'a second leader of the term'
   | 'answers a message that was never sent'

@@ -1,12 +1,15 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Command, Entry, Session } from './command.ts'
+import type { Configuration } from './configuration.ts'
 import { completeFormat, type Format } from './format.ts'
+import { limitsOf, type ReplicaLimits } from './limits.ts'
 import type { ClientResult } from './messages.ts'
 import type { Rules } from './rules.ts'
-import { resultOf, type SessionLimits, Sessions } from './sessions.ts'
+import { resultOf, type SessionLimits, Sessions, type SessionTable } from './sessions.ts'
 import type { ReplicaState } from './snapshot.ts'
 import type { StateMachine } from './state-machine.ts'
 import type { LogIndex } from './term.ts'
+import { limitsOfVersion1 } from './versions.ts'
 
 const expired: ClientResult = { type: 'session-expired' }
 const superseded: ClientResult = { type: 'superseded' }
@@ -21,14 +24,39 @@ export class Replica {
   readonly machine: StateMachine
   readonly format: Format
   readonly sessions: Sessions
+  /** The limits that this node's settings ask for. They count once they are in the log. */
+  readonly settings: ReplicaLimits
   readonly #rules: Rules
   #time: Milliseconds = 0
+  #limits: ReplicaLimits | undefined
+  /** The settings under which this node applies entries that have no limits before them. */
+  #assumed: ReplicaLimits
+  /** The version of the log, while it is an older one. */
+  #olderVersion: 1 | 2 | undefined
 
   constructor(machine: StateMachine, rules: Rules, limits: SessionLimits) {
     this.machine = machine
     this.format = completeFormat(machine.format)
     this.sessions = new Sessions(limits)
+    this.settings = limitsOf(limits, machine.limits)
+    this.#assumed = this.settings
     this.#rules = rules
+  }
+
+  /** The limits that the applied entries have set; `undefined` before the first ones. */
+  get limits(): ReplicaLimits | undefined {
+    return this.#limits
+  }
+
+  /** Whether the applied entries are of an older version, which had no limits in the log. */
+  get isOfOlderVersion(): boolean {
+    return this.#olderVersion !== undefined
+  }
+
+  /** The entries of an older version were applied under these settings, and will be again. */
+  assume(settings: ReplicaLimits): void {
+    this.#assumed = settings
+    this.#useLimits()
   }
 
   /** The time of the log when the last entry was applied. It never goes back. */
@@ -55,6 +83,7 @@ export class Replica {
       return this.settled(command.session) ?? this.#operate(index, command)
     }
     if (command.type === 'noop') this.machine.newLeader?.()
+    if (command.type === 'configure' || command.type === 'limits') this.#configure(command)
     if (command.type !== 'open') return undefined
     this.sessions.open(index, this.#time)
     return { type: 'opened', session: index }
@@ -63,19 +92,20 @@ export class Replica {
   /** The state as it is now, to look at. Later changes may show in it. */
   get state(): ReplicaState {
     const machine = this.machine.state ?? this.machine.save()
-    return { time: this.#time, sessions: this.sessions.table, machine }
+    return this.#stateOf(this.sessions.table, machine)
   }
 
   /** The state as it is now. What is returned never changes. */
   save(): ReplicaState {
-    return { time: this.#time, sessions: this.sessions.save(), machine: this.machine.save() }
+    return this.#stateOf(this.sessions.save(), this.machine.save())
   }
 
-  /** Goes on from a state that was saved, here or on another node. */
-  restore({ time, sessions, machine }: ReplicaState): void {
+  /** Goes on from a state that was saved, here or on another node, under that configuration. */
+  restore({ time, sessions, machine, limits }: ReplicaState, configuration?: Configuration): void {
     this.#time = time
-    this.sessions.restore(sessions)
+    this.sessions.restore(sessions, time)
     this.machine.restore(machine)
+    this.#setLimits(limits, configuration)
   }
 
   /** The result of a command that must not be applied, or not again; `undefined` for one that may. */
@@ -87,6 +117,35 @@ export class Replica {
       return recorded === undefined ? superseded : { type: 'applied', value: recorded.value }
     }
     return this.sessions.isFull(uses, session) ? overloaded : undefined
+  }
+
+  #stateOf(sessions: SessionTable, machine: unknown): ReplicaState {
+    const state = { time: this.#time, sessions, machine }
+    return this.#limits === undefined ? state : { ...state, limits: this.#limits }
+  }
+
+  #configure(command: Command & { readonly type: 'configure' | 'limits' }): void {
+    if (command.limits !== undefined) {
+      this.#setLimits(command.limits)
+      this.sessions.trim()
+    } else if (this.#limits === undefined && command.type === 'configure') {
+      this.#setLimits(undefined, command.configuration)
+    }
+  }
+
+  /** Without limits, the configuration tells the older versions apart. */
+  #setLimits(limits: ReplicaLimits | undefined, configuration?: Configuration): void {
+    this.#limits = limits
+    if (limits !== undefined || configuration === undefined) this.#olderVersion = undefined
+    else this.#olderVersion = configuration.founding === undefined ? 1 : 2
+    this.#useLimits()
+  }
+
+  #useLimits(): void {
+    const assumed = this.#olderVersion === 1 ? limitsOfVersion1(this.#assumed) : this.#assumed
+    const limits = this.#limits ?? assumed
+    this.sessions.useLimits(limits)
+    this.machine.useLimits?.(limits)
   }
 
   #operate(index: LogIndex, { op, session }: Command & { readonly type: 'operate' }): ClientResult {

@@ -1,4 +1,4 @@
-import { type Context, type NodeId, unreachable } from '@lockstep/process'
+import { type Context, type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
 import type { Applied } from './commitment.ts'
 import type { Command, Session } from './command.ts'
 import type { RaftConfig } from './config.ts'
@@ -23,6 +23,8 @@ interface Pending {
   id: number
   /** A retry has the same key. */
   readonly key: string
+  /** For a session that follows another one: how long that one had been idle. */
+  idleMs?: Milliseconds | undefined
 }
 
 /** A command that is held back for others. */
@@ -113,10 +115,18 @@ export class Requests {
     if (this.#raft.role !== 'leader') return this.#reply(from, id, refusalOf(this.#raft))
     if (request.type === 'ClientRequest') return this.#operate(from, request)
     if (request.type === 'OpenSession') {
-      return this.#propose({ client: from, id, key: `open ${from}` }, { type: 'open' })
+      const idleMs = request.after === undefined ? undefined : this.#idleMsOf(request.after)
+      return this.#propose({ client: from, id, key: `open ${from}`, idleMs }, { type: 'open' })
     }
     const result = this.#administer(from, request)
     if (result !== undefined) this.#reply(from, id, result)
+  }
+
+  /** How long a session has applied no command, at least. 0 unless this node knows that it has ended. */
+  #idleMsOf(session: LogIndex): Milliseconds {
+    const { sessions } = this.#replica
+    const hasEnded = session <= this.#raft.applied && sessions.get(session) === undefined
+    return hasEnded ? Math.max(0, Math.floor(this.#raft.time - sessions.endedUse)) : 0
   }
 
   #operate(from: NodeId, { id, session, op, founding }: ClientRequest): void {
@@ -239,8 +249,10 @@ export class Requests {
     if (pending === undefined || result === undefined) return
     this.#pending.delete(index)
     this.#byKey.delete(pending.key)
-    const answer = result.type === 'opened' ? { ...result, founding: this.#founding } : result
-    this.#reply(pending.client, pending.id, answer)
+    const { client, id, idleMs } = pending
+    if (result.type !== 'opened') return this.#reply(client, id, result)
+    const opened = { ...result, founding: this.#founding }
+    this.#reply(client, id, idleMs === undefined ? opened : { ...opened, idleMs })
   }
 
   get #founding(): number | undefined {
@@ -284,6 +296,7 @@ export class Requests {
     if (known !== undefined) {
       known.client = client
       known.id = id
+      known.idleMs = request.idleMs
       return
     }
     const to = this.#raft.transferTarget

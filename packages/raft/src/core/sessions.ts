@@ -14,6 +14,11 @@ export interface Recorded {
 /** Results of fewer bytes do not count. A window of them fits into a message. */
 const largeBytes = 1024
 
+/** The result of a command as a session keeps it. `bytes` says how large the result is. */
+export function recordedOf(seq: number, value: unknown, bytes: number): Recorded {
+  return bytes < largeBytes ? { seq, value } : { seq, value, bytes }
+}
+
 /** The state of a session. */
 export interface Uses {
   /** The client has the answers of all commands up to this one, so their results are not kept. */
@@ -83,13 +88,14 @@ export interface SessionLimits {
 export class Sessions {
   readonly #uses: TreeMap<LogIndex, Uses> = new TreeMap()
   readonly #byUse: TreeMap<number, LogIndex> = new TreeMap()
-  readonly #limits: SessionLimits
+  #limits: SessionLimits
   /** The sessions that changed since the table was saved last. */
   #own = new Map<LogIndex, OwnUses>()
   /** The newest use of any session; 0 without sessions. */
   #lastUsed = 0
   /** No session expires before this time. */
   #expiresFrom: Milliseconds = 0
+  #endedUse: Milliseconds = 0
 
   constructor(limits: SessionLimits) {
     this.#limits = limits
@@ -97,6 +103,25 @@ export class Sessions {
 
   get size(): number {
     return this.#uses.size
+  }
+
+  /**
+   * No session that has ended was used after this time. It is this node's own estimate, and no part of
+   * the replicated state.
+   */
+  get endedUse(): Milliseconds {
+    return this.#endedUse
+  }
+
+  /** Goes on under other limits. */
+  useLimits(limits: SessionLimits): void {
+    this.#limits = limits
+    this.#expiresFrom = 0
+  }
+
+  /** Ends the sessions that were idle longest, until no more are left than the limits allow. */
+  trim(): void {
+    for (let excess = this.size - this.#limits.sessionsMax; excess > 0; excess--) this.#endOldest()
   }
 
   /** The sessions as they are now, to look at. Later changes show in it. */
@@ -110,13 +135,18 @@ export class Sessions {
     return { uses: this.#uses.save(), byUse: this.#byUse.save() }
   }
 
-  /** Goes on from sessions that were saved. */
-  restore({ uses, byUse }: SessionTable): void {
+  /** Goes on from sessions that were saved at this time of the log. */
+  restore({ uses, byUse }: SessionTable, now: Milliseconds = 0): void {
     this.#own = new Map()
     this.#uses.restore(uses)
     this.#byUse.restore(byUse)
     this.#lastUsed = 0
-    for (const [, { used }] of pairsOf(uses)) this.#lastUsed = Math.max(this.#lastUsed, used)
+    this.#endedUse = now
+    for (const [, { used, at }] of pairsOf(uses)) {
+      this.#lastUsed = Math.max(this.#lastUsed, used)
+      // Sessions end in the order of their last uses.
+      this.#endedUse = Math.min(this.#endedUse, at)
+    }
     this.#expiresFrom = 0
   }
 
@@ -124,9 +154,7 @@ export class Sessions {
   open(session: LogIndex, now: Milliseconds): void {
     this.#use(session, now)
     this.#expiresFrom = Math.min(this.#expiresFrom, now + this.#limits.sessionTimeoutMs)
-    if (this.size <= this.#limits.sessionsMax) return
-    const oldest = this.#oldest()
-    if (oldest !== undefined) this.#forget(oldest)
+    if (this.size > this.#limits.sessionsMax) this.#endOldest()
   }
 
   /** Ends the sessions that were idle for too long. Returns how many. */
@@ -176,7 +204,7 @@ export class Sessions {
       results[at] = results[at - 1] as Recorded
       at--
     }
-    results[at] = bytes < largeBytes ? { seq, value } : { seq, value, bytes }
+    results[at] = recordedOf(seq, value, bytes)
     results.length = kept + 1
   }
 
@@ -213,9 +241,15 @@ export class Sessions {
     }
   }
 
+  #endOldest(): void {
+    const oldest = this.#oldest()
+    if (oldest !== undefined) this.#forget(oldest)
+  }
+
   #forget(session: LogIndex): void {
     const uses = this.#uses.get(session)
     if (uses === undefined) return
+    this.#endedUse = Math.max(this.#endedUse, uses.at)
     this.#uses.delete(session)
     this.#byUse.delete(uses.used)
     this.#own.delete(session)

@@ -89,6 +89,7 @@ export class SnapshotAssembly {
       time: chunk.time,
       sessions: tableOf(this.#sessions),
       machine: this.#machine.build(),
+      ...(chunk.limits !== undefined && { limits: chunk.limits }),
     }
   }
 }

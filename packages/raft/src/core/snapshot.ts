@@ -2,6 +2,7 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Configuration } from './configuration.ts'
 import type { Format } from './format.ts'
 import { hashOf } from './hash.ts'
+import type { ReplicaLimits } from './limits.ts'
 import type { SessionTable, Uses } from './sessions.ts'
 import type { LogIndex, Term } from './term.ts'
 import { pairsOf } from './tree.ts'
@@ -12,6 +13,8 @@ export interface ReplicaState<State = unknown> {
   readonly time: Milliseconds
   readonly sessions: SessionTable
   readonly machine: State
+  /** The limits in force. A log of an older version has none. */
+  readonly limits?: ReplicaLimits
 }
 
 /** The state after the entry at an index, which replaces the log up to there (§7). */
@@ -61,6 +64,8 @@ export interface Chunk {
   readonly lastTerm: Term
   readonly configuration: Configuration
   readonly time: Milliseconds
+  /** The limits in force. A log of an older version has none. */
+  readonly limits?: ReplicaLimits
   /** How many pieces and sessions come before these. */
   readonly offset: number
   /** Pieces of the machine's state, which are opaque to the core. */
@@ -119,8 +124,9 @@ function headOf({
   term,
   configuration,
   state,
-}: Snapshot): Pick<Chunk, 'index' | 'lastTerm' | 'configuration' | 'time'> {
-  return { index, lastTerm: term, configuration, time: state.time }
+}: Snapshot): Pick<Chunk, 'index' | 'lastTerm' | 'configuration' | 'time' | 'limits'> {
+  const { time, limits } = state
+  return { index, lastTerm: term, configuration, time, ...(limits !== undefined && { limits }) }
 }
 
 function usesBytes({ results }: Uses, format: Format): number {
@@ -134,5 +140,6 @@ function sealed(parts: Omit<Chunk, 'checksum'>): Chunk {
 function checksumOf(parts: Omit<Chunk, 'checksum'>): number {
   const { index, lastTerm, configuration, time, offset, pieces, sessions, done } = parts
   const said = [index, lastTerm, configuration, time, offset, pieces, sessions, done]
-  return hashOf(JSON.stringify(said)) >>> 0
+  const all = parts.limits === undefined ? said : [...said, parts.limits]
+  return hashOf(JSON.stringify(all)) >>> 0
 }

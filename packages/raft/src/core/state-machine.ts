@@ -1,13 +1,15 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Format } from './format.ts'
+import type { Limits } from './limits.ts'
 import type { LogIndex } from './term.ts'
 
 /**
  * A state machine that Raft replicates: a counter, a store of keys, a queue.
  *
  * Every node has a copy and applies the same commands in the same order. So `apply` may only depend
- * on the state, the command and its index. It may not use a clock or a random number. Commands,
- * results and states are plain data, as in JSON. A result must fit into a message of the host.
+ * on the state, the command and its index. It may not use a clock or a random number. A setting
+ * that changes what `apply` does must go through `limits` and `useLimits`. Commands, results and
+ * states are plain data, as in JSON. A result must fit into a message of the host.
  *
  * Four methods are enough. The others are for machines that are large or fast, or have deadlines.
  */
@@ -48,6 +50,16 @@ export interface StateMachine<
    * given.
    */
   entriesBetweenSaves?(state: State): number
+  /**
+   * The settings of this node that change what `apply` does, by name. While the node leads, it writes
+   * them into the log. They must not change while the node runs.
+   */
+  readonly limits?: Limits
+  /**
+   * The limits in the log, which hold for all later calls instead of the node's own. A limit is
+   * missing if the leader's version of the machine does not have it.
+   */
+  useLimits?(limits: Limits): void
   /** The state as it is now, to compare and to look at. Later changes may show in it. */
   readonly state?: State
 }

@@ -25,7 +25,15 @@ import {
   wrongIn,
 } from '@lockstep/process/validation'
 import type { Format } from './format.ts'
-import type { ClientMessage, ClientReply, ClientResult, PeerMessage, ToNode } from './messages.ts'
+import { replicaLimits } from './limits.ts'
+import type {
+  ClientMessage,
+  ClientReply,
+  ClientResult,
+  PeerMessage,
+  ToNode,
+  VersionMessage,
+} from './messages.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
 /** The most members of a cluster, and the most steps of a change. */
@@ -60,6 +68,8 @@ const configuration = where(
   },
   '.voters must not name a learner',
 )
+
+const configure = record({ type: opaque, configuration, limits: optional(replicaLimits) })
 
 const member: KnownFields = { id: name }
 const newMember: KnownFields = { id: name, address: optional(address) }
@@ -102,7 +112,7 @@ const uses = where(
 )
 
 const fromClients: Readonly<Record<ClientMessage['type'], KnownFields>> = {
-  OpenSession: { id: count },
+  OpenSession: { id: count, after: optional(positive) },
   ClientRequest: { id: count, session, op: opaque, founding: optional(positive) },
   ClientRead: { id: count, op: opaque, from: oneOf('any', 'stale') },
   TransferLeadership: { id: count, to: name },
@@ -128,6 +138,7 @@ const chunk = record({
   lastTerm: positive,
   configuration,
   time: count,
+  limits: optional(replicaLimits),
   offset: count,
   pieces: listOf(opaque),
   sessions: listOf(record({ session: positive, uses })),
@@ -148,12 +159,12 @@ const failure = record({
 })
 
 const fromPeers: Readonly<
-  Record<Exclude<PeerMessage['type'], 'AppendEntries'>, KnownFields | Check>
+  Record<Exclude<(PeerMessage | VersionMessage)['type'], 'AppendEntries'>, KnownFields | Check>
 > = {
   RequestPreVote: candidacy,
   PreVote: { term: count, granted: flag, disk },
   RequestVote: { ...candidacy, isTransfer: optional(flag) },
-  Vote: { term: positive, granted: flag, disk },
+  Vote: { term: positive, granted: flag, disk, version: optional(positive) },
   TimeoutNow: { term: positive, founding: optional(positive) },
   AppendResult: (value) =>
     (value as Fields)['success'] === true ? success(value) : failure(value),
@@ -167,13 +178,15 @@ const fromPeers: Readonly<
   LeaderConfirmed: { term: positive, round: count },
   ReadIndex: question,
   ReadIndexResult: { ...question, index: count },
+  RequestVersion: {},
+  Version: { version: positive },
 }
 
 const request = oneOfTypes(fromClients)
 const peerMessage = oneOfTypes(fromPeers)
 
 const results: Readonly<Record<ClientResult['type'], KnownFields>> = {
-  opened: { session: positive, founding: optional(positive) },
+  opened: { session: positive, founding: optional(positive), idleMs: optional(count) },
   applied: { value: opaque },
   'not-leader': {
     leader: (value) => (value === null ? undefined : name(value)),
@@ -331,7 +344,9 @@ function isEntryCommand(command: unknown, format: Format): boolean {
     case 'open':
       return hasFields(command, 1)
     case 'configure':
-      return hasFields(command, 2) && passes(configuration, command['configuration'])
+      return passes(configure, command)
+    case 'limits':
+      return hasFields(command, 2) && passes(replicaLimits, command['limits'])
     case 'operate':
       return (
         hasFields(command, 3) &&
@@ -355,6 +370,6 @@ function isFromClient({ type }: { readonly type?: unknown }): boolean {
 }
 
 /** Whether a message is one that nodes send each other. */
-export function isForPeer(message: ToNode): message is PeerMessage {
+export function isForPeer(message: ToNode): message is PeerMessage | VersionMessage {
   return !isFromClient(message)
 }

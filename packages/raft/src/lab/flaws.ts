@@ -264,6 +264,14 @@ export const flaws: readonly RaftFlaw[] = [
     spoils: ({ node: { replica } }) =>
       replace(replica, 'save', (save) => () => ({ ...save(), sessions: noSessions })),
   },
+  {
+    name: 'limits-from-settings',
+    text: 'A node applies entries under the limits of its own settings instead of those in the log, so a restart with other settings changes the past (§2: state machines are deterministic).',
+    spoils: ({ store, node: { replica } }) => {
+      replace(store, 'useLimits', (use) => () => use(replica.settings))
+      replace(replica.sessions, 'useLimits', (use) => () => use(replica.settings))
+    },
+  },
 ]
 
 /**

@@ -6,8 +6,10 @@ import type { AppendEntries } from '../core/messages.ts'
 import type { RaftView } from '../core/view.ts'
 import { type StoreConfig, storeDefaults } from '../store/config.ts'
 import { storeMarks } from '../store/marks.ts'
+import type { StoreContext } from '../store/node.ts'
 import { storeShapes } from '../store/shapes.ts'
 import { administer } from './administration.ts'
+import { withChangedLimits } from './changing-limits.ts'
 import { consoleExamples, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
 import { flaws, storeWith } from './flaws.ts'
@@ -47,6 +49,7 @@ function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
     pipelineMax: __,
     voters: _voters,
     foundedBy: _f,
+    limitsChange: _l,
     ...rest
   } = config
   return rest
@@ -62,10 +65,12 @@ function servers({ nodes, config, flaws: broken }: ResolvedScenario<RaftLabConfi
   const founders = voters === 0 ? ids : ids.slice(0, voters)
   const store = storeWith(broken)
   const rules = config.foundedBy === 'majority' ? foundedByMajority : undefined
-  return ids.map((id) => ({
-    id,
-    build: store({ ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }, rules),
-  }))
+  return ids.map((id) => {
+    const options = { ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }
+    const changing = (context: StoreContext) =>
+      store(withChangedLimits(options, context), rules)(context)
+    return { id, build: config.limitsChange ? changing : store(options, rules) }
+  })
 }
 
 /** The leader of the latest term, according to the nodes themselves. */
@@ -87,6 +92,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     readsFrom: 'leader',
     voters: 0,
     foundedBy: 'all',
+    limitsChange: false,
     attemptTimeoutMs: 150,
     lingerMs: 0,
     confirmDelayMs: 0,

@@ -73,6 +73,11 @@ const texts: Readonly<Partial<Record<Mark, (said: Said, data: unknown) => string
     `gave up ${count(Number(said('open')), 'request')} without an answer`,
   'met another cluster': (said) =>
     `refuses ${said('from')}, which belongs to another cluster or was told other founders; empty the disk that is wrong, or correct the list of nodes`,
+  'changed the limits': () => 'writes the limits of its own settings into the log',
+  'waits for an upgrade': (said) =>
+    `waits for ${said('member')}, which is down or runs an older version; upgrade it, or remove it`,
+  'met an older version': (said) =>
+    `refuses ${said('from')}, which runs an older version; upgrade it`,
   'refused a message': (said) => `refused a message: ${said('reason')}`,
   'missed its leader': (said) => `lost its connection to the leader ${said('leader')}`,
   'refused a rival': (said) =>

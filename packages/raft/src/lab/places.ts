@@ -330,6 +330,12 @@ export const places: Readonly<Record<string, Place>> = {
     config: { pipelineMax: 4 },
     faults: [],
   },
+  // Nodes restart with other limits, and the history grows longer than the tight limit.
+  'limits-from-settings': {
+    work: { clients: 4, operations: 60, thinkMs: 30, timeoutMs: 3500, keys: 2, severalShare: 1 },
+    config: { limitsChange: true },
+    faults: { everyMs: 400, kinds: { crash: 1, stop: 1 }, settings: false },
+  },
   // Each change replaces a whole set of members, and the leader is cut off during the change.
   'one-majority-of-two': {
     ...comingAndGoing,

@@ -35,6 +35,7 @@ export const configSchema: v.GenericSchema = v.pipe(
       electionTimeoutMinMs: span,
       electionTimeoutMaxMs: span,
       foundedBy: v.picklist(['all', 'majority']),
+      limitsChange: v.boolean(),
       preVote: v.boolean(),
       checkQuorum: v.boolean(),
       handOverOnStall: v.boolean(),

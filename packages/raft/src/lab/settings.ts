@@ -16,6 +16,7 @@ import type { RaftLabConfig } from './work.ts'
  *   clock.
  * - A snapshot after every few entries, in pieces of a few items, reaches the followers that are
  *   late.
+ * - Limits that change at a restart find a node that applies entries by its own settings.
  */
 export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
   const hasMore = draw('beyond figure 2') < 0.6
@@ -55,6 +56,7 @@ export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
       historyRevisions: draw('short history') < 0.2 ? 10 : 1000,
       watchBytesMax: draw('watched in parts') < 0.4 ? 1 : 10_000,
       ...(draw('read in parts') < 0.2 ? { answerBytesMax: 120 } : {}),
+      limitsChange: draw('limits change') < 0.25,
       ...(draw('compaction') < 0.5 ? compaction(draw) : {}),
     },
     net: {

@@ -57,6 +57,9 @@ export function glyph(message: Message): Glyph {
     case 'ReadIndex':
     case 'ReadIndexResult':
       return { shape: 'dot', epoch: m.term }
+    case 'RequestVersion':
+    case 'Version':
+      return { shape: 'dot', epoch: undefined }
     case 'OpenSession':
     case 'TransferLeadership':
     case 'ChangeMembership':
@@ -123,6 +126,7 @@ export function sentence(event: TraceEvent): string | undefined {
 export function commandText(command: Command<StoreOp>): string {
   if (command.type === 'noop') return 'no-op'
   if (command.type === 'tick') return 'let time pass'
+  if (command.type === 'limits') return 'new limits'
   if (command.type === 'open') return 'open a session'
   if (command.type === 'configure') return `members: ${membersText(command.configuration)}`
   return askedText(command.op)

@@ -33,6 +33,8 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
   readonly voters: number
   /** The votes that the very first leader needs. */
   readonly foundedBy: 'all' | 'majority'
+  /** Whether each node draws its own limits whenever it starts. */
+  readonly limitsChange: boolean
 }
 
 /**

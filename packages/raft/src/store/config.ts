@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import { checkLeasts, completeConfig, type RaftConfig, type RaftOptions } from '../core/config.ts'
+import type { Limits } from '../core/limits.ts'
 
 /**
  * What one operation may cost. A node does nothing else meanwhile, and longer than an election
@@ -20,7 +21,10 @@ export interface WorkLimits {
   readonly answerBytesMax: number
 }
 
-/** What every copy of the store must agree on. */
+/**
+ * What every copy of the store must agree on. The leader writes its own limits into the log, and all
+ * nodes apply those. So the settings may differ between nodes, and change at a restart.
+ */
 export interface StoreLimits extends WorkLimits {
   /** How many revisions before the newest one can be read and watched. Older ones are compacted. */
   readonly historyRevisions: number
@@ -28,7 +32,7 @@ export interface StoreLimits extends WorkLimits {
   readonly leaseTtlMinMs: Milliseconds
 }
 
-/** Settings of the store beside those of Raft. All nodes of a cluster have the same. */
+/** Settings of the store beside those of Raft. */
 export interface StoreConfig extends StoreLimits {
   /** The most watchers that wait at a node. It refuses more as `overloaded`. */
   readonly watchesMax: number
@@ -48,6 +52,15 @@ export const storeDefaults: StoreConfig = {
   readKeysMax: 50_000,
   removedKeysMax: 10_000,
   answerBytesMax: 2 * 1024 * 1024,
+}
+
+/** The limits of the store among other settings or limits. */
+export function storeLimitsOf(given: Partial<StoreLimits>): StoreLimits & Limits {
+  const { historyRevisions, leaseTtlMinMs, readKeysMax, removedKeysMax, answerBytesMax } = {
+    ...storeDefaults,
+    ...given,
+  }
+  return { historyRevisions, leaseTtlMinMs, readKeysMax, removedKeysMax, answerBytesMax }
 }
 
 /**

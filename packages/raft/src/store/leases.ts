@@ -89,6 +89,15 @@ export class Leases {
     this.#renewedAt = now
   }
 
+  /**
+   * Gives every lease its full time again, and moves it at once. Version 1 of the log did so, which had
+   * no limit on the work of an entry. Its log must lead to the same table as its snapshots hold.
+   */
+  renewEach(now: Milliseconds): void {
+    const leases = Array.from(pairsOf(this.#byId.root), ([, lease]) => lease)
+    for (const lease of leases) this.set({ ...lease, expiresAt: now + lease.ttlMs })
+  }
+
   /** When a lease expires, by the time of the log. */
   expiryOf({ expiresAt, ttlMs }: Lease): Milliseconds {
     return Math.max(expiresAt, this.#renewedAt + ttlMs)

@@ -1,8 +1,9 @@
 // Over 450 lines: every operation of the store, each with all that it changes.
 import { type Milliseconds, unreachable } from '@lockstep/process'
 import { isWhole } from '@lockstep/process/validation'
+import type { Limits } from '../core/limits.ts'
 import type { StateMachine } from '../core/state-machine.ts'
-import type { StoreLimits } from './config.ts'
+import { type StoreLimits, storeLimitsOf } from './config.ts'
 import { storeFormat, type StoreState } from './format.ts'
 import { History, type SavedHistory } from './history.ts'
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
@@ -61,10 +62,11 @@ export interface StoreBytes {
  */
 export class Store implements StateMachine<StoreOp, StoreValue, StoreState, ReadOp> {
   readonly format: typeof storeFormat = storeFormat
+  readonly limits: Limits
   readonly #keys: Keys = new Keys()
   readonly #history: History = new History()
   readonly #leases: Leases = new Leases()
-  readonly #limits: StoreLimits
+  #limits: StoreLimits
   #revision: Revision = 1
   #compacted: Revision = 0
   #now: Milliseconds = 0
@@ -74,7 +76,13 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #keyBytes: number | undefined = 0
 
   constructor(limits: StoreLimits) {
+    this.limits = storeLimitsOf(limits)
     this.#limits = limits
+  }
+
+  /** Goes on under the limits in the log. */
+  useLimits(limits: Limits): void {
+    this.#limits = storeLimitsOf(limits)
   }
 
   /** How many keys there are. */
@@ -170,7 +178,8 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
 
   /** Gives every lease its full time again. Without a leader, nobody could keep a lease alive. */
   newLeader(): void {
-    this.#leases.renewAll(this.#now)
+    if (this.#limits.removedKeysMax === Infinity) this.#leases.renewEach(this.#now)
+    else this.#leases.renewAll(this.#now)
   }
 
   /**

@@ -121,6 +121,8 @@ const forgedOf: Readonly<Record<(ToNode | Watch)['type'], fc.Arbitrary<object>>>
   RequestPreVote: messageOf('RequestPreVote', { term, lastIndex: index, lastTerm: term }),
   Vote: messageOf('Vote', { term, granted: fc.boolean() }),
   PreVote: messageOf('PreVote', { term, granted: fc.boolean() }),
+  RequestVersion: messageOf('RequestVersion', {}),
+  Version: messageOf('Version', { version: fc.integer({ min: 1, max: 4 }) }),
   TimeoutNow: messageOf('TimeoutNow', { term }),
   AppendResult: fc.oneof(
     messageOf('AppendResult', { term, success: fc.constant(true), match: index }),

@@ -10,7 +10,8 @@ const long = process.env['LOCKSTEP_LONG'] === '1'
  * Marks that few runs have, so they have their own tests. A voter that answers has written its log, so it
  * starts an election as soon as the leader tells it to. A transfer only fails if the leader's disk stalls
  * and all these messages are lost, for a whole election timeout. Few runs add voters with empty disks,
- * promote a learner, or cut a configuration from a log. Few disks are swapped.
+ * promote a learner, or cut a configuration from a log. Few disks are swapped. All nodes of a run have one
+ * version.
  */
 const rareMarks: readonly Mark[] = [
   'stepped down for its stalled disk',
@@ -20,6 +21,8 @@ const rareMarks: readonly Mark[] = [
   'promoted a learner',
   'fell back to an earlier configuration',
   'met another cluster',
+  'waits for an upgrade',
+  'met an older version',
 ]
 
 describe('the lab of Raft', () => {

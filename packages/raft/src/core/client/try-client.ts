@@ -42,6 +42,9 @@ import { Window } from './window.ts'
 /** How long the client waits before it asks again for a change of the members. */
 const changeAgainMs: Milliseconds = 100
 
+/** The leader's clock may run this many times as fast as the client's. */
+const clockRateMax = 4
+
 /** The outcome of a command whose time was over before it was sent. */
 const late: Failure = failureOf({ result: undefined, maybe: true })
 
@@ -84,6 +87,11 @@ interface Session {
   /** The cluster that opened it. */
   readonly founding: number | undefined
   readonly window: Window
+  /**
+   * Once it has expired: it applied no command after this time, by the client's clock. `undefined`
+   * until the leader has said so.
+   */
+  lastUseMax?: Milliseconds
 }
 
 /** A place among the open commands. */
@@ -106,6 +114,8 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
   /** What ends the calls of this client early. */
   readonly obstacles: Obstacles
   #session: Session | undefined
+  /** The session that expired last, until another one is open. */
+  #expired: Session | undefined
   /**
    * The open request for a session. It resolves with `undefined` once there is a session, and
    * otherwise with the outcome of the commands that need it.
@@ -161,8 +171,13 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
         if (turn === undefined) continue
         slot = turn
       }
+      const sentAt = this.#port.elapsed()
       const answer = await this.#leader.ask(requestOf(slot, command), deadline, signal)
-      const outcome = this.#end(slot, command, answer)
+      let outcome = this.#end(slot, command, answer)
+      if (outcome === undefined && this.#format.queryIn(command) === undefined) {
+        const isUnapplied = await this.#wasIdleSince(slot.session, sentAt, deadline, options)
+        if (!isUnapplied) outcome = unknownAfter(answer)
+      }
       if (outcome === undefined) continue
       return outcome.type === 'ok' ? outcome : this.obstacles.explained(outcome, signal)
     }
@@ -247,16 +262,39 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     return this.#port.elapsed() + (options?.timeoutMs ?? this.#timeoutMs)
   }
 
-  /** Ends a command in its session; `undefined` when the session is gone and nothing was done. */
+  /** Ends a command in its session; `undefined` when the session is gone, and no copy was lost. */
   #end({ session, seq }: Slot, op: Command, answer: Answer): Outcome<Result> | undefined {
     const { result } = answer
     session.window.end(seq)
-    if (result?.type === 'session-expired' && this.#session === session) this.#session = undefined
+    if (result?.type === 'session-expired' && this.#session === session) {
+      this.#session = undefined
+      this.#expired = session
+    }
     this.#wake()
     const value = valueIn(answer)
     if (value !== undefined) return value as Outcome<Result>
     if (answer.maybe && this.#format.queryIn(op) === undefined) return unknownAfter(answer)
     return result?.type === 'session-expired' ? undefined : failureOf(answer)
+  }
+
+  /**
+   * Whether an expired session has applied nothing since a command was first sent. Only then may the
+   * command be repeated in a new session. The refusal alone does not say so:
+   *
+   * 1. The network doubles the request. The first copy is applied, and its answer is lost.
+   * 2. The session ends, because there are too many.
+   * 3. The second copy is refused as `session-expired`, which is all that the client hears.
+   */
+  async #wasIdleSince(
+    expired: Session,
+    sentAt: Milliseconds,
+    deadline: Milliseconds,
+    options: CallOptions | undefined,
+  ): Promise<boolean> {
+    while (expired.lastUseMax === undefined) {
+      if ((await this.#open(deadline, options)) !== undefined) return false
+    }
+    return expired.lastUseMax < sentAt
   }
 
   /**
@@ -278,11 +316,24 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
   }
 
   async #openOnce(deadline: Milliseconds): Promise<Failure | undefined> {
-    const answer = await this.#leader.ask({ type: 'OpenSession' }, deadline)
+    const expired = this.#expired
+    const plain = { type: 'OpenSession' }
+    const request = expired === undefined ? plain : { ...plain, after: expired.name }
+    let answer = await this.#leader.ask(request, deadline)
+    // An older node does not know `after`.
+    if (answer.result?.type === 'malformed' && request !== plain) {
+      answer = await this.#leader.ask(plain, deadline)
+    }
     this.#opening = undefined
     const { result } = answer
     if (result?.type !== 'opened') return failureOf(answer)
-    const { session: name, founding } = result
+    const { session: name, founding, idleMs = Infinity } = result
+    if (expired !== undefined) {
+      // A session of another cluster has applied nothing in this one.
+      const atLeastMs = founding === expired.founding ? idleMs / clockRateMax : Infinity
+      expired.lastUseMax = this.#port.elapsed() - atLeastMs
+      this.#expired = undefined
+    }
     this.nodes.foundedAs(founding)
     this.#session = { name, founding, window: new Window(this.#pipelineMax) }
     return undefined

@@ -31,7 +31,10 @@ export function lineOf(value: unknown): string {
   if (type === 'entry') {
     return `${String(fields['index'])}/${String(fields['term'])} ${lineOf(fields['command'])}`
   }
-  const given = Object.entries(fields).filter(([, field]) => field !== undefined)
+  const given = Object.entries(fields).filter(
+    // The limits in the first entry of a cluster are the same in nearly every script.
+    ([name, field]) => field !== undefined && !(type === 'configure' && name === 'limits'),
+  )
   const parts = given.map(([name, field]) => `${name}=${lineOf(field)}`)
   return typeof type === 'string' ? [type, ...parts].join(' ') : `{${parts.join(' ')}}`
 }

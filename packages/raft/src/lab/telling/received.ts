@@ -1,6 +1,11 @@
 import { unreachable } from '@lockstep/process'
 import type { Entry } from '../../core/command.ts'
-import type { AppendEntries, AppendResult, RaftMessage } from '../../core/messages.ts'
+import type {
+  AppendEntries,
+  AppendResult,
+  RaftMessage,
+  VersionMessage,
+} from '../../core/messages.ts'
 import type { StoreOp } from '../../store/operation.ts'
 import { askedText } from '../../store/text.ts'
 import { changeText } from '../changes.ts'
@@ -35,6 +40,10 @@ export function receivedText(step: Step, m: LabMessage): readonly (string | unde
     case 'ReadIndex':
     case 'ReadIndexResult':
       return readText(step, m, peer)
+    case 'RequestVersion':
+      return [`${peer} asks ${node} for its version`]
+    case 'Version':
+      return [`${peer} tells ${node} its version`, step.lastMark]
     case 'ClientReply':
       return [`${node} gets an answer from ${peer}`]
     case 'OpenSession':
@@ -161,6 +170,7 @@ type Request = Exclude<
   | OfReads
   | AppendEntries
   | AppendResult
+  | VersionMessage
   | { readonly type: 'ClientReply' }
 >
 

@@ -101,6 +101,20 @@ const members: Phrases = [
     '{node} 把日志重新发给 {follower}；等它有了条目 {until}，它的票才完全算数',
   ],
   [
+    '{node} writes the limits of its own settings into the log',
+    '{node} 把自己配置中的限额写入日志',
+  ],
+  [
+    '{node} waits for {peer}, which is down or runs an older version; upgrade it, or remove it',
+    '{node} 在等待 {peer}：它已宕机或仍在运行旧版本；请升级或移除它',
+  ],
+  [
+    '{node} refuses {peer}, which runs an older version; upgrade it',
+    '{node} 拒绝 {peer}，因为它运行的是旧版本；请升级它',
+  ],
+  ['{peer} asks {node} for its version', '{peer} 询问 {node} 的版本'],
+  ['{peer} tells {node} its version', '{peer} 把自己的版本告诉 {node}'],
+  [
     '{node} refuses {peer}, which belongs to another cluster or was told other founders; empty the disk that is wrong, or correct the list of nodes',
     '{node} 拒绝 {peer}，因为它属于另一个集群，或者它的创建者名单不同；请清空放错的磁盘，或改正节点名单',
   ],
@@ -178,6 +192,7 @@ const clients: Phrases = [
   ['malformed', '格式错误'],
   ['not a member', '发送者不是成员'],
   ['of another cluster', '发送者属于另一个集群'],
+  ['of an older version', '发送者的版本过旧'],
   ['a leap in terms', '任期跳得太远'],
   ['a second leader of the term', '同一任期出现了第二个领导者'],
   ['answers a message that was never sent', '它回答的消息从未发出'],

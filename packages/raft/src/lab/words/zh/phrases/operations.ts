@@ -4,6 +4,7 @@ import type { Phrases } from '@lockstep/sim'
 const asked: Phrases = [
   ['no-op', '空操作'],
   ['let time pass', '推进时间'],
+  ['new limits', '新的限额'],
   ['open a session', '建立会话'],
   ['name the members', '列出成员'],
   ['forget the leader', '忘记领导者'],

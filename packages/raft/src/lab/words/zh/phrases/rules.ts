@@ -146,4 +146,8 @@ export const rules: Phrases = [
     'A snapshot holds the keys but not the sessions, so a node that starts from it refuses operations that the others apply (thesis §6.3).',
     '快照保存了键却没有保存会话，因此从快照启动的节点会拒绝其他节点会执行的操作（博士论文 §6.3）。',
   ],
+  [
+    'A node applies entries under the limits of its own settings instead of those in the log, so a restart with other settings changes the past (§2: state machines are deterministic).',
+    '节点应用条目时使用自己配置中的限额，而不是日志中的限额，因此修改配置后重启会改写历史（§2：状态机必须是确定性的）。',
+  ],
 ]

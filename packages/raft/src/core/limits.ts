@@ -1,0 +1,62 @@
+/**
+ * Limits: the settings that change what an entry does, such as how many sessions there may be.
+ *
+ * A node must never take them from its own settings when it applies an entry. Otherwise a restart
+ * with a higher limit would carry out a command that was refused, and nodes with different settings
+ * would diverge. So the limits are replicated state. The first entry of a cluster names them, a
+ * `limits` entry changes them, and a snapshot holds them.
+ */
+import { type Check, isRecord } from '@lockstep/process/validation'
+import type { SessionLimits } from './sessions.ts'
+
+/** Limits by name: those of the sessions, and those of the state machine. */
+export type Limits = Readonly<Record<string, number>>
+
+/** The limits of a whole replica. */
+export type ReplicaLimits = Limits & SessionLimits
+
+const ofSessions = ['sessionsMax', 'sessionTimeoutMs', 'sessionWindow', 'sessionBytesMax'] as const
+
+/** The most limits of a replica, and the longest name of one. */
+const limitsMax = 64
+const nameLengthMax = 64
+
+/** Accepts the limits in an entry or a snapshot. */
+export const replicaLimits: Check = (value) => {
+  if (!isRecord(value)) return ' must be an object'
+  const all = Object.entries(value)
+  if (all.length > limitsMax) return ` must be at most ${limitsMax}`
+  for (const [name, limit] of all) {
+    if (name.length > nameLengthMax)
+      return ` must have names of at most ${nameLengthMax} characters`
+    const isLimit = typeof limit === 'number' && limit >= 0 && limit <= Number.MAX_SAFE_INTEGER
+    if (!isLimit) return `.${name} must be a number that is not negative`
+  }
+  const missing = ofSessions.find((name) => !(Number(value[name]) >= 1))
+  return missing === undefined ? undefined : `.${missing} must be at least 1`
+}
+
+/**
+ * The limits that the settings of a node ask for, as plain data: infinity becomes the largest whole
+ * number.
+ *
+ * @throws {RangeError} when no other node would accept them.
+ */
+export function limitsOf(sessions: SessionLimits, machine: Limits = {}): ReplicaLimits {
+  const all = [
+    ...Object.entries(machine),
+    ...ofSessions.map((name) => [name, sessions[name]] as const),
+  ]
+  const limits = Object.fromEntries(
+    all.map(([name, limit]) => [name, Math.min(limit, Number.MAX_SAFE_INTEGER)]),
+  )
+  const wrong = replicaLimits(limits)
+  if (wrong !== undefined) throw new RangeError(`limits${wrong}`)
+  return limits as ReplicaLimits
+}
+
+/** Whether two sets of limits have the same names and values. */
+export function areSameLimits(a: Limits, b: Limits): boolean {
+  const names = Object.keys(a)
+  return names.length === Object.keys(b).length && names.every((name) => a[name] === b[name])
+}
