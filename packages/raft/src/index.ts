@@ -1,5 +1,5 @@
+export { RaftClient } from './client.ts'
 export type { CallOptions, ChangeOptions, ReadOptions } from './core/client/call-options.ts'
-export { RaftClient } from './core/client/client.ts'
 export type { MembershipOutcome } from './core/client/membership-outcome.ts'
 export type { Failure, FailureCode, Outcome, UnknownCode } from './core/client/outcome.ts'
 export { RaftError } from './core/client/raft-error.ts'
@@ -48,7 +48,7 @@ export type {
   Version,
   Vote,
 } from './core/messages.ts'
-export { type RaftNode, replicated } from './core/node.ts'
+export { replicated } from './core/node.ts'
 export type { NodeContext } from './core/node-context.ts'
 export type { Role } from './core/node-state.ts'
 export type { WalEntry } from './core/persistent-state.ts'
@@ -57,6 +57,15 @@ export type { SavedSnapshot } from './core/snapshot.ts'
 export type { StateMachine } from './core/state-machine.ts'
 export type { LogIndex, Term } from './core/term.ts'
 export type { RaftView } from './core/view.ts'
+export {
+  type Abort,
+  paper,
+  raft,
+  RaftNode,
+  raftShapes,
+  type Rules,
+  type Watching,
+} from './deprecated.ts'
 export { StoreClient, type WatchBatch } from './store/client.ts'
 export { bytesOfText, type TextOrBytes, textOfBytes } from './store/client/bytes.ts'
 export type { StoreClientOptions } from './store/client/connection.ts'

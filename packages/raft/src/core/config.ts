@@ -120,6 +120,14 @@ export interface RaftConfig {
    * `overloaded`. With one more result, it must fit into a message.
    */
   readonly sessionBytesMax: number
+  /** @deprecated A setting of the store: use `StoreConfig.historyRevisions`. */
+  readonly historyRevisions?: number
+  /** @deprecated A setting of the store: use `StoreConfig.leaseTtlMinMs`. */
+  readonly leaseTtlMinMs?: Milliseconds
+  /** @deprecated A setting of the store: use `StoreConfig.watchesMax`. */
+  readonly watchesMax?: number
+  /** @deprecated A setting of the store: use `StoreConfig.watchBytesMax`. */
+  readonly watchBytesMax?: number
 }
 
 /** The options of a node that takes part in a cluster. */

@@ -1,19 +1,16 @@
 import type { NodeId } from '@lockstep/process'
-import { defineLab, type Lab, nodeIds, type ResolvedScenario } from '@lockstep/sim'
-import { type RaftConfig, raftDefaults } from '../core/config.ts'
+import { defineLab, type Lab, nodeIds } from '@lockstep/sim'
+import { raftDefaults } from '../core/config.ts'
 import { marks } from '../core/marks.ts'
 import type { AppendEntries } from '../core/messages.ts'
 import type { RaftView } from '../core/view.ts'
-import { type StoreConfig, storeDefaults } from '../store/config.ts'
+import { storeDefaults } from '../store/config.ts'
 import { storeMarks } from '../store/marks.ts'
-import type { StoreContext } from '../store/node.ts'
 import { storeShapes } from '../store/shapes.ts'
 import { administer } from './administration.ts'
-import { withChangedLimits } from './changing-limits.ts'
 import { consoleExamples, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
-import { flaws, storeWith } from './flaws.ts'
-import { foundedByMajority } from './founding.ts'
+import { flaws } from './flaws.ts'
 import { RaftInvariants } from './invariants.ts'
 import { journal } from './journal.ts'
 import { judges, type LabOp, type LabValue } from './judges.ts'
@@ -21,6 +18,7 @@ import { knobs } from './knobs.ts'
 import { measuresOf } from './measures.ts'
 import { places } from './places.ts'
 import { configSchema, operationSchema } from './schemas.ts'
+import { newcomer, servers } from './servers.ts'
 import { settings } from './settings.ts'
 import { areSpare } from './spare-disks.ts'
 import { followerLogs, glyph, legend, logRows, sentence, summary } from './stage.ts'
@@ -36,42 +34,11 @@ import {
 } from './work.ts'
 
 export { memberRows } from './administration.ts'
+export { experiments, newcomer } from './deprecated.ts'
 export type { RaftLabConfig } from './work.ts'
 
 /** The most nodes that a live cluster has. */
 const nodesMax = 25
-
-/** The settings of the nodes, without those of the clients. */
-function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
-  const {
-    attemptTimeoutMs: _,
-    readsFrom: _r,
-    pipelineMax: __,
-    voters: _voters,
-    foundedBy: _f,
-    limitsChange: _l,
-    ...rest
-  } = config
-  return rest
-}
-
-/**
- * Builds the nodes. With `voters` set, the nodes after the first `voters` wait until the cluster
- * adds them.
- */
-function servers({ nodes, config, flaws: broken }: ResolvedScenario<RaftLabConfig, LabOp>) {
-  const ids = nodeIds(nodes)
-  const { voters } = config
-  const founders = voters === 0 ? ids : ids.slice(0, voters)
-  const store = storeWith(broken)
-  const rules = config.foundedBy === 'majority' ? foundedByMajority : undefined
-  return ids.map((id) => {
-    const options = { ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }
-    const changing = (context: StoreContext) =>
-      store(withChangedLimits(options, context), rules)(context)
-    return { id, build: config.limitsChange ? changing : store(options, rules) }
-  })
-}
 
 /** The leader of the latest term, according to the nodes themselves. */
 function leaderOf(views: ReadonlyMap<NodeId, unknown>): NodeId | undefined {
@@ -185,8 +152,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     },
     membership: {
       next: (nodes) => nodeIds(nodesMax).find((id) => !nodes.includes(id)),
-      newcomer: ({ config, flaws: broken }) =>
-        storeWith(broken)({ ...nodeConfig(config), nodes: [] }),
+      newcomer,
       administer,
     },
   },

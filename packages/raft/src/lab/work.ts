@@ -21,6 +21,11 @@ import { operationText } from './stage.ts'
 
 /** The settings of the nodes and of the clients. */
 export interface RaftLabConfig extends RaftConfig, StoreConfig {
+  // `RaftConfig` has these settings of the store too, where they are optional.
+  readonly historyRevisions: number
+  readonly leaseTtlMinMs: Milliseconds
+  readonly watchesMax: number
+  readonly watchBytesMax: number
   /** How long a client waits for one node before it asks the next one. */
   readonly attemptTimeoutMs: Milliseconds
   /** How many operations a client runs at the same time. */

@@ -74,6 +74,8 @@ export interface RaftClientOptions {
    * it is sent, because a message that is too large never arrives.
    */
   readonly entryBytesMax?: number
+  /** @deprecated A setting of the store's client: use `StoreClientOptions.watchWaitMs`. */
+  readonly watchWaitMs?: Milliseconds
   /**
    * Once this signal is aborted, the client asks no node any more. Its open commands end as soon as
    * the current call to a node ends. Close the port of the client to end that call at once.

@@ -83,4 +83,5 @@ export {
 } from './host.ts'
 export { Tape } from './tape.ts'
 export { lineOf, Transcript } from './transcript.ts'
+export { paper, type Rules } from '../rules.ts'
 export { asIndex, asTerm } from '../term.ts'

@@ -1,9 +1,10 @@
 import type { NodeId, Port } from '@lockstep/process'
-import type { Format } from '../format.ts'
-import type { CallOptions, ChangeOptions, ReadOptions } from './call-options.ts'
-import type { Configuration, MembershipChange } from '../configuration.ts'
-import { orThrow } from './raft-error.ts'
-import { type RaftClientOptions, TryRaftClient } from './try-client.ts'
+import type { Format } from './core/format.ts'
+import type { CallOptions, ChangeOptions, ReadOptions } from './core/client/call-options.ts'
+import type { Configuration, MembershipChange } from './core/configuration.ts'
+import { orThrow } from './core/client/raft-error.ts'
+import { type RaftClientOptions, TryRaftClient } from './core/client/try-client.ts'
+import { StoreMethods } from './deprecated.ts'
 
 /**
  * A client of a replicated state machine. It finds the leader, and repeats a command until its
@@ -17,7 +18,7 @@ import { type RaftClientOptions, TryRaftClient } from './try-client.ts'
  * A call that does not succeed rejects with a `RaftError`. Give each client its own port: a node
  * takes the second request for a session from the same port for a retry of the first.
  */
-export class RaftClient<Command = unknown, Result = unknown, Query = unknown> {
+export class RaftClient<Command = unknown, Result = unknown, Query = unknown> extends StoreMethods {
   /** The same calls with their outcomes as values. They never reject. */
   readonly try: TryRaftClient<Command, Result, Query>
 
@@ -27,6 +28,7 @@ export class RaftClient<Command = unknown, Result = unknown, Query = unknown> {
     options: RaftClientOptions,
     format?: Partial<Format<Command, Result, unknown, Query>>,
   ) {
+    super(port, options)
     this.try = new TryRaftClient(port, options, format)
   }
 
