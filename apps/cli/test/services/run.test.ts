@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { labs } from '@lockstep/playground/areas'
@@ -38,6 +38,19 @@ describe('run', () => {
     const seven = await report(experiment, '--seed', '7')
     expect(await report(experiment, '--seed', '7')).toEqual(seven)
     expect((await report(experiment, '--seed', '8')).traceHash).not.toBe(seven.traceHash)
+  })
+
+  test('a stored failure that holds today may be of another version', async () => {
+    const [lab] = labs
+    const flaws = lab?.flaws.slice(0, 1).map(({ name }) => name)
+    const idle = { ...lab?.scenario, flaws, faults: [], work: { script: [], timeoutMs: 1000 } }
+    await inDirectory(async (directory) => {
+      const file = join(directory, 'failure.json')
+      await writeFile(file, JSON.stringify(idle))
+      const hint = 'Another version of Lockstep may have made this scenario'
+      expect((await lockstep(['run', file])).stdout).toContain(hint)
+      expect((await lockstep(['run', file, '--seed', '2'])).stdout).not.toContain(hint)
+    })
   })
 
   test('its link runs the same', async () => {

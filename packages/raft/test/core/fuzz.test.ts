@@ -18,6 +18,7 @@ import { isWellFormed } from '../../src/core/validate.ts'
 import { storeFormat } from '../../src/store/format.ts'
 import { isWatch } from '../../src/store/validate.ts'
 import { mutant } from '../mutant.ts'
+import { runsOf } from '../depth.ts'
 
 const three = ['n1', 'n2', 'n3']
 const config = {
@@ -379,7 +380,7 @@ it.each(Object.entries(forgedOf))('a forged %s is often one that a node looks at
 
 describe('a node', () => {
   it('stays sound and never throws, whatever it is sent in whatever state', () => {
-    fc.assert(staysSound({}), { numRuns: 800 })
+    fc.assert(staysSound({}), { numRuns: runsOf(300) })
   })
 
   it.each<[string, Partial<Rules>]>([

@@ -6,6 +6,7 @@ import { raftDefaults, type StoreOp, type StoreOptions } from '../../src/index.t
 import { storeWith } from '../../src/lab/flaws.ts'
 import type { StoreNode } from '../../src/store/node.ts'
 import { putsOf, removal, stateOf, StoreCluster } from '../store-hosts.ts'
+import { runsOf } from '../depth.ts'
 
 type Settings = Map<string, Partial<StoreOptions>>
 const ids = ['n1', 'n2', 'n3'] as const
@@ -136,7 +137,7 @@ type ValueOf<Of> = Of extends fc.Arbitrary<infer Value> ? Value : never
 
 describe('nodes whose settings differ, and change at every restart', () => {
   it('keep their past and reach equal states, from the log or from a snapshot', () => {
-    fc.assert(nodesAgree([]), { numRuns: 60 })
+    fc.assert(nodesAgree([]), { numRuns: runsOf(60) })
   })
 
   it('do not if they apply entries by their own settings', () => {

@@ -81,6 +81,22 @@ describe('entries of an older version', () => {
 })
 
 describe('a leader of a log without limits', () => {
+  it('sends an older member no field that it would refuse, also in a snapshot', () => {
+    const { cluster, settings } = upgraded(2)
+    settings.set('n1', { snapshotEntries: 1, keepEntries: 0 })
+    cluster.crash('n1')
+    cluster.restart('n1')
+    cluster.crash('n3')
+    cluster.campaign('n1')
+    cluster.apply('n1', putsOf(1))
+    cluster.restart('n3')
+    const sent: string[] = []
+    cluster.cut((one) => (sent.push(JSON.stringify(one.message)), versionOf('n3')(one)))
+    for (let beat = 0; beat < 4; beat++) cluster.beat('n1')
+    expect(cluster.at('n3').marks).toContain('installed a snapshot')
+    expect(sent.filter((text) => /limits|settings/.test(text))).toEqual([])
+  })
+
   it('writes none while a member may be older, names that member, and writes them later', () => {
     const { cluster } = upgraded(2)
     const hasLimits = (): boolean => cluster.at('n1').node.node.replica.limits !== undefined

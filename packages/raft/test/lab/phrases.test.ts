@@ -6,6 +6,7 @@ import { parseOperation } from '../../src/lab/console.ts'
 import type { LabOp } from '../../src/lab/judges.ts'
 import { raftLab } from '../../src/lab/lab.ts'
 import type { RaftLabConfig } from '../../src/lab/work.ts'
+import { isLong } from '../depth.ts'
 
 const { views, experiments, flaws, words } = raftLab
 const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])
@@ -61,7 +62,8 @@ test.each(experiments)('what $id says is Chinese', async ({ scenario }) => {
 
 test.each(flaws)('what runs with $name say is Chinese', async ({ name }) => {
   const scenario = swarmScenario(raftLab, [name])
-  for (const seed of [0, 1]) expect(english(await saidIn({ ...scenario, seed }))).toEqual([])
+  for (const seed of isLong ? [0, 1, 2] : [0])
+    expect(english(await saidIn({ ...scenario, seed }))).toEqual([])
 })
 
 test.each(['p9 x', 'get', 'put x', 'cas x', 'range a', 'grant 7', 'compact'])(

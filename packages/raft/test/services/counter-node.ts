@@ -1,5 +1,5 @@
 import { startNode } from '@lockstep/host'
-import type { CounterModule } from './example.ts'
+import type { CounterModule } from '../readme/example.ts'
 
 /** One node of the README's counter in an OS process of its own. It is told its peers, and ends with its parent. */
 const [module = '', id = '', directory = ''] = process.argv.slice(2)

@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 
-const cwd = fileURLToPath(new URL('../../..', import.meta.url))
+const cwd = fileURLToPath(new URL('../..', import.meta.url))
 
 /** The examples in the module's doc comment. */
 function examples(): readonly string[] {
-  const file = new URL('../../../src/core/testing/index.ts', import.meta.url)
+  const file = new URL('../../src/core/testing/index.ts', import.meta.url)
   const [comment = ''] = readFileSync(file, 'utf8').split('*/')
   const text = comment.replaceAll(/^ \* ?/gm, '')
   return [...text.matchAll(/^```ts\n([\s\S]*?)^```/gm)].map(([, code]) => code ?? '')

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { changesOf, History, type SavedHistory } from '../../src/store/history.ts'
 import type { Change } from '../../src/store/key-value.ts'
 import { mutant } from '../mutant.ts'
+import { runsOf } from '../depth.ts'
 
 const action = fc.oneof(
   { weight: 4, arbitrary: fc.record({ do: fc.constant('add' as const), changes: fc.nat(100) }) },
@@ -60,7 +61,7 @@ describe('the history', () => {
   it('agrees with a list of changes from every saved state on, and never changes a saved state', () => {
     fc.assert(
       agrees(() => new History()),
-      { numRuns: 300 },
+      { numRuns: runsOf(40) },
     )
   })
 

@@ -5,6 +5,7 @@ import type { KeyValue } from '../../src/store/key-value.ts'
 import { Keys, type KeyTable, kvsOf } from '../../src/store/keys.ts'
 import { rankOf } from '../../src/core/tree.ts'
 import { mutant } from '../mutant.ts'
+import { runsOf } from '../depth.ts'
 
 /** Two and two of these have one hash. */
 const twins = ['costarring', 'liquid', 'declinate', 'macallums', 'altarage', 'zinke']
@@ -97,7 +98,7 @@ describe('the keys', () => {
     }
     fc.assert(
       agrees(() => new Keys(0)),
-      { numRuns: 80 },
+      { numRuns: runsOf(25) },
     )
   })
 

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Vector, valueAt, VectorList } from '../../src/store/vector.ts'
 import { mutant } from '../mutant.ts'
+import { runsOf } from '../depth.ts'
 
 const action = fc.oneof(
   { weight: 4, arbitrary: fc.record({ do: fc.constant('set' as const), place: fc.nat() }) },
@@ -61,7 +62,7 @@ describe('the vector', () => {
   it('agrees with an array from every saved state on, and never changes a saved state', () => {
     fc.assert(
       agrees(() => new VectorList()),
-      { numRuns: 100 },
+      { numRuns: runsOf(25) },
     )
   })
 

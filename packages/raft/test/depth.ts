@@ -1,0 +1,7 @@
+/** Whether this is `npm run test:long`, whose searches are deeper. */
+export const isLong: boolean = process.env['LOCKSTEP_LONG'] === '1'
+
+/** How many runs a property gets: these few, or twenty times as many in a long test. */
+export function runsOf(quick: number): number {
+  return isLong ? 20 * quick : quick
+}
