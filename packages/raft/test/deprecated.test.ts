@@ -63,6 +63,6 @@ describe('a program of the first release', () => {
 
   it('finds the parts of the lab under their old names', () => {
     expect(experiments).toEqual(raftLab.experiments)
-    expect(newcomer).toBe(raftLab.live?.membership?.newcomer)
+    expect(raftLab.live?.membership).toMatchObject({ newcomer })
   })
 })

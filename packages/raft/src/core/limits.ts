@@ -6,11 +6,19 @@
  * would diverge. So the limits are replicated state. The first entry of a cluster names them, a
  * `limits` entry changes them, and a snapshot holds them.
  */
+import type { Milliseconds } from '@lockstep/process'
 import { type Check, isRecord } from '@lockstep/process/validation'
-import type { SessionLimits } from './sessions.ts'
 
 /** Limits by name: those of the sessions, and those of the state machine. */
 export type Limits = Readonly<Record<string, number>>
+
+/** How many sessions there may be, how long they stay, and how much is kept of each. */
+export interface SessionLimits {
+  readonly sessionsMax: number
+  readonly sessionTimeoutMs: Milliseconds
+  readonly sessionWindow: number
+  readonly sessionBytesMax: number
+}
 
 /** The limits of a whole replica. */
 export type ReplicaLimits = Limits & SessionLimits

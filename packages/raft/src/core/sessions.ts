@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Session } from './command.ts'
+import type { SessionLimits } from './limits.ts'
 import type { LogIndex } from './term.ts'
 import { emptyTree, pairsOf, type Tree, TreeMap } from './tree.ts'
 
@@ -63,14 +64,6 @@ export function tableOf(
 
 /** A table without sessions. */
 export const noSessions: SessionTable = { uses: emptyTree, byUse: emptyTree }
-
-/** How many sessions there may be, how long they stay, and how much is kept of each. */
-export interface SessionLimits {
-  readonly sessionsMax: number
-  readonly sessionTimeoutMs: Milliseconds
-  readonly sessionWindow: number
-  readonly sessionBytesMax: number
-}
 
 /**
  * The sessions of the clients, replicated beside the machine. They keep a retried command from
