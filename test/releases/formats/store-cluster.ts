@@ -87,7 +87,11 @@ export async function withStore<Value>(
     const urls = Object.fromEntries(nodes.map(({ id, url }) => [id, url]))
     for (const node of nodes) node.setPeers(urls)
     const port = host.connectClient({ id: 'app', nodes: urls, ...common })
-    return await work(new StoreCluster(nodes, port)).finally(() => port.close())
+    try {
+      return await work(new StoreCluster(nodes, port))
+    } finally {
+      await port.close()
+    }
   } finally {
     await Promise.all(nodes.map((node) => node.stop(0)))
   }

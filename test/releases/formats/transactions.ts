@@ -66,9 +66,11 @@ export const decisions: Format = {
       },
       endOf: async () => (open.has(name) ? 'open' : 'committed'),
     }))
-    await eventually('the recovery', () => open.size === 0 || undefined).finally(() =>
-      coordinator.close(),
-    )
+    try {
+      await eventually('the recovery', () => open.size === 0 || undefined)
+    } finally {
+      await coordinator.close()
+    }
     return finished
   },
 }
@@ -115,10 +117,11 @@ export const sagas: Format = {
   async read(version, directory) {
     const { engine, calls } = await shopOf(version, directory, async () => {})
     const unfinished = structuredClone(engine.unfinished)
-    await eventually(
-      'the ends of the sagas',
-      () => engine.unfinished.length === 0 || undefined,
-    ).finally(() => engine.close())
+    try {
+      await eventually('the ends of the sagas', () => engine.unfinished.length === 0 || undefined)
+    } finally {
+      await engine.close()
+    }
     return { unfinished, calls }
   },
 }

@@ -23,7 +23,11 @@ async function withTree<Value>(
   const node = await startNode({ id: 'n1', cluster: 'c', build, shapes: zab.treeShapes, ...disk })
   try {
     const client = await connectTree({ cluster: 'c', nodes: { n1: node.url }, timeoutMs: 30_000 })
-    return await work(client, zab).finally(() => client.close())
+    try {
+      return await work(client, zab)
+    } finally {
+      await client.close()
+    }
   } finally {
     await node.stop(0)
   }
