@@ -8,7 +8,7 @@ import type { Milliseconds } from '@lockstep/process'
  * | `committed` | the changes are durable and visible |
  * | `rolled-back` | no change is left |
  * | `open` | the participant still works on it, or waits for the decision |
- * | `unknown` | the participant has forgotten the transaction |
+ * | `unknown` | the participant has forgotten the transaction, or cannot prove its commit after a crash |
  */
 export type BranchEnd = 'committed' | 'rolled-back' | 'open' | 'unknown'
 

@@ -39,16 +39,14 @@ export async function undoChanges(transaction: UndoTransaction, rules: AtRules):
   }
 }
 
-function dirtyWrite({ table, key }: RowChange): TxError {
+/** The error for a row that somebody changed without its global lock. */
+export function dirtyWrite({ table, key }: RowChange): TxError {
   const text = `somebody else changed the row ${key} of ${table}, so the transaction cannot be undone`
   return new TxError('dirty-write', text)
 }
 
 /**
  * Neighbours that can be undone together: they are of one table and one kind, and no row comes twice.
- *
- * A single statement can delete a parent row and then its children. The database accepts them again
- * only if they come back together.
  */
 function groupsOf(changes: readonly RowChange[]): readonly (readonly RowChange[])[] {
   const groups: RowChange[][] = []

@@ -1,4 +1,5 @@
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../resource.ts'
+import { endByEvidence, selectEvidence } from './evidence.ts'
 import { literal, LocalTransaction } from './local-transaction.ts'
 import { placesOf } from './places.ts'
 import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
@@ -12,12 +13,6 @@ type KeptConnections = Map<string, Pick<LocalTransaction, 'releaseAfter'>>
 
 /** PostgreSQL's code for the name of a prepared transaction that does not exist: undefined_object. */
 const noSuchTransaction = '42704'
-
-const ends: Readonly<Record<string, BranchEnd>> = {
-  committed: 'committed',
-  aborted: 'rolled-back',
-  'in progress': 'open',
-}
 
 /**
  * A PostgreSQL database, from version 13 on. The server needs `max_prepared_transactions` above 0:
@@ -62,15 +57,12 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
       return decision === 'commit' ? 'committed' : 'rolled-back'
     } catch (error) {
       if ((error as { code?: unknown }).code !== noSuchTransaction) throw error
-      return this.endOf(branch)
+      return endByEvidence(this.#pool, branch.evidence, 'prepared')
     }
   }
 
-  async endOf({ evidence }: BranchKey): Promise<BranchEnd> {
-    if (evidence === '') return 'unknown'
-    const { rows } = await this.#pool.query('select pg_xact_status($1::xid8) as status', [evidence])
-    const [row] = rows as readonly { readonly status: string | null }[]
-    return ends[row?.status ?? ''] ?? 'unknown'
+  endOf({ evidence }: BranchKey): Promise<BranchEnd> {
+    return endByEvidence(this.#pool, evidence, 'unprepared')
   }
 }
 
@@ -107,9 +99,9 @@ class PostgresBranch<Connection extends PostgresConnection>
   async changes(): Promise<string | undefined> {
     this.#local.close()
     const { rows } = await this.#local.connection.query(
-      'select pg_current_xact_id_if_assigned()::text as xid',
+      selectEvidence('pg_current_xact_id_if_assigned()'),
     )
-    return (rows as readonly { readonly xid: string | null }[])[0]?.xid ?? undefined
+    return (rows as readonly { readonly xid: string }[])[0]?.xid
   }
 
   async prepare(): Promise<void> {
@@ -125,7 +117,7 @@ class PostgresBranch<Connection extends PostgresConnection>
   /** The decision comes soon, and is quicker on the same connection. */
   async #prepareAndKeep(): Promise<string> {
     this.#local.close()
-    const sql = `select pg_current_xact_id() as xid; ${this.#prepareText}`
+    const sql = `${selectEvidence('pg_current_xact_id()')}; ${this.#prepareText}`
     const xid = await this.#local.end(sql, 'PREPARE', this.#kept === undefined ? 'release' : 'keep')
     this.#kept?.set(this.#id, this.#local)
     return xid

@@ -40,6 +40,25 @@ test('rows that a cascade or a REPLACE has deleted come back', async () => {
   expect(await rows('select * from family')).toEqual(before)
 })
 
+test('rows that cascades have changed in other tables come back', async () => {
+  client.exec(`
+    create table shop (id integer primary key, code unique);
+    create table purchase (id integer primary key, shop references shop (code) on delete cascade on update cascade);
+    create table item (id integer primary key, purchase references purchase on delete set null);
+    insert into shop values (1, 10), (2, 20);
+    insert into purchase values (1, 10), (2, 20), (3, 20);
+    insert into item values (1, 1), (2, 2)`)
+  const at = sqliteAtResource(database)
+  await at.enable()
+  const state = () =>
+    Promise.all(['shop', 'purchase', 'item'].map((one) => rows(`select * from ${one}`)))
+  const before = await state()
+  const id = await promised(at, 'update shop set code = code - 10', 'delete from shop where id = 2')
+  expect(await rows('select * from purchase')).toHaveLength(1)
+  await undo(at, id)
+  expect(await state()).toEqual(before)
+})
+
 test('a database with a table that no trigger can watch is refused', async () => {
   client.exec('create temporary table scratch (id primary key)')
   await expect(sqliteAtResource(database).enable()).rejects.toThrow('no trigger sees')

@@ -1,3 +1,4 @@
+import { selectEvidence } from '../../postgres/evidence.ts'
 import { literal, type LocalTransaction } from '../../postgres/local-transaction.ts'
 import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
@@ -12,6 +13,9 @@ import { sqlStates } from './schema.ts'
 
 /** The name of the savepoint before the latest statement. */
 export const savepoint = 'lockstep_statement'
+
+/** This branch prepares by a plain COMMIT, which a setting can keep from waiting for the disk. */
+const isFlushed = "current_setting('synchronous_commit') <> 'off'"
 
 /** The part of a transaction in one PostgreSQL database, as a local transaction that can be undone. */
 export class PostgresAtBranch<Connection extends PostgresConnection>
@@ -57,10 +61,10 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     await this.#turn
     // After its end, the connection may serve somebody else.
     if (this.#local.isEnded) throw this.#local.over()
-    const promise = this.#local.connection.query(`select ${this.#promise} as xid`)
+    const promise = this.#local.connection.query(selectEvidence(this.#promise, isFlushed))
     this.#ending = promise
     const { rows } = await promise
-    return (rows as readonly { readonly xid: string | null }[])[0]?.xid ?? undefined
+    return (rows as readonly { readonly xid: string }[])[0]?.xid
   }
 
   /** Commits in this database. The undo records make this a promise, and not an end. */
@@ -74,9 +78,8 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       this.#local.close()
       await this.#turn
       // The program may have gone back to a savepoint, and then the part has no undo record.
-      return await this.#commitAfter(
-        `select coalesce(${this.#promise}, pg_current_xact_id()::text) as xid; `,
-      )
+      const xid = `coalesce(${this.#promise}, pg_current_xact_id()::text)`
+      return await this.#commitAfter(`${selectEvidence(xid, isFlushed)}; `)
     }
   }
 

@@ -1,13 +1,14 @@
 import type { Milliseconds } from '@lockstep/process'
+import { endByEvidence } from '../../postgres/evidence.ts'
 import { LocalTransaction, literal } from '../../postgres/local-transaction.ts'
 import { placesOf } from '../../postgres/places.ts'
 import type { PostgresConnection, PostgresPool } from '../../postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../postgres/postgres-resource.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../resource.ts'
 import { Turns } from '../../turns.ts'
+import type { BranchPhase } from '../../xid-rules.ts'
 import type { AtOptions } from '../lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
-import { undoChanges } from '../undo.ts'
 import { enableTables } from './enable.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
 import { PostgresUndo } from './postgres-undo.ts'
@@ -18,12 +19,6 @@ const undoTimeoutMs: Milliseconds = 10_000
 
 /** A look at the global locks must see what others have committed just now. */
 const isolation = 'read committed' as const
-
-const ends: Readonly<Record<string, BranchEnd>> = {
-  committed: 'committed',
-  aborted: 'rolled-back',
-  'in progress': 'open',
-}
 
 /**
  * A PostgreSQL database that commits its part at once, and can undo it later (AT). Version 13 or later.
@@ -76,19 +71,24 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
       await this.#undo(branch.id, soundAtRules)
       return 'rolled-back'
     }
-    return (await this.#forget(branch.id)).has(branch.id) ? 'committed' : this.endOf(branch)
+    const wasOpen = (await this.#forget(branch.id)).has(branch.id)
+    return wasOpen ? 'committed' : this.#endOf(branch, 'prepared')
   }
 
-  async endOf({ id, evidence }: BranchKey): Promise<BranchEnd> {
+  endOf(branch: BranchKey): Promise<BranchEnd> {
+    return this.#endOf(branch, 'unprepared')
+  }
+
+  async #endOf({ id, evidence }: BranchKey, phase: BranchPhase): Promise<BranchEnd> {
     // The proof comes first. If the part commits in between, the second question finds it.
-    const proof = evidence === '' ? undefined : await this.#statusOf(evidence)
+    const proof = await endByEvidence(this.#pool, evidence, phase)
     const { rows } = await this.#pool.query(
       'select undone_at is not null as "isUndone" from lockstep.branch where id = $1',
       [id],
     )
     const [row] = rows as readonly { readonly isUndone: boolean }[]
     if (row !== undefined) return row.isUndone ? 'rolled-back' : 'open'
-    return ends[proof ?? ''] ?? 'unknown'
+    return proof
   }
 
   /**
@@ -121,12 +121,6 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     return new Set((rows as readonly { readonly id: string }[]).map(({ id }) => id))
   }
 
-  async #statusOf(transaction: string): Promise<string | undefined> {
-    const sql = 'select pg_xact_status($1::xid8) as status'
-    const { rows } = await this.#pool.query(sql, [transaction])
-    return (rows as readonly { readonly status: string | null }[])[0]?.status ?? undefined
-  }
-
   /** Undoes a branch if it has committed, and makes sure that it never commits later. */
   async #undo(id: string, rules: AtRules): Promise<void> {
     const settings = [
@@ -143,7 +137,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     const { connection } = local
     try {
       await connection.query('select lockstep.begin_undo($1)', [id])
-      await undoChanges(new PostgresUndo(connection, id), rules)
+      await new PostgresUndo(connection).undo(id, rules)
       await connection.query('delete from lockstep.change where branch = $1', [id])
       await local.end('commit', 'COMMIT')
     } catch (error) {

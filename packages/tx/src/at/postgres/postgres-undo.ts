@@ -1,138 +1,184 @@
+/**
+ * Undoes a branch in PostgreSQL.
+ *
+ * The undo records cannot simply be replayed backwards. A cascade or a data-modifying WITH changes
+ * several tables in one statement, and foreign keys hold only at its end. With a cycle of foreign keys,
+ * no order of single rows is valid at all. So one statement gives every row its first image back.
+ *
+ * Unique constraints are the opposite: PostgreSQL checks them row by row. If values have moved between
+ * rows, that statement can fail. Then the records are replayed backwards as far as the foreign keys
+ * allow, which moves the values back in a valid order, and the statement is tried again.
+ */
 import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
 import { TxError } from '../../tx-error.ts'
-import type { Image, RowChange } from '../row-change.ts'
-import type { UndoTransaction } from '../undo.ts'
+import type { Image } from '../row-change.ts'
+import type { AtRules } from '../rules.ts'
+import { dirtyWrite } from '../undo.ts'
+import { PostgresRows, type RowWrite, type UndoRecord } from './postgres-rows.ts'
 
-/** A column, with its name quoted where it needs that. */
-interface Column {
-  readonly name: string
-  readonly isKey: boolean
-  /** The database computes it, and accepts no other value. */
-  readonly isGenerated: boolean
-  /** It gets a value only when the row appears. */
-  readonly isFixed: boolean
-}
+/** The most passes over the rows. Each pass settles at least one level of a chain of foreign keys. */
+const passesMax = 32
 
-const columnsOf = `
-select quote_ident(a.attname) as name,
-  coalesce(a.attnum = any (i.indkey::int2[]), false) as "isKey",
-  a.attgenerated <> '' as "isGenerated",
-  a.attidentity = 'a' as "isFixed"
-from pg_attribute a
-left join pg_index i on i.indrelid = a.attrelid and i.indisprimary
-where a.attrelid = $1::regclass and a.attnum > 0 and not a.attisdropped
-order by a.attnum`
+/** A pass in order may get past only one cascade. So a long transaction goes on out of order. */
+const passesInOrderMax = 16
 
-/** Reads and restores the rows of one branch by their images. An image is the text of the whole row. */
-export class PostgresUndo implements UndoTransaction {
+/** The next number of records to try together: one fewer, and for many records a thirty-second fewer. */
+const fewer = (count: number): number => count - Math.ceil(count / 32)
+
+type Images = ReadonlyMap<UndoRecord, Image>
+
+/** The class of SQLSTATE for a violated constraint. */
+const integrityViolation = '23'
+
+/** Restores the rows of one branch, within a local transaction of the caller. */
+export class PostgresUndo {
   readonly #connection: Pick<PostgresConnection, 'query'>
-  readonly #branch: string
-  readonly #columns = new Map<string, readonly Column[]>()
+  readonly #rows: PostgresRows
 
-  constructor(connection: Pick<PostgresConnection, 'query'>, branch: string) {
+  constructor(connection: Pick<PostgresConnection, 'query'>) {
     this.#connection = connection
-    this.#branch = branch
+    this.#rows = new PostgresRows(connection)
   }
 
-  async changes(): Promise<readonly RowChange[]> {
+  /**
+   * Undoes all changes of a branch.
+   *
+   * @throws {TxError} `dirty-write` if a row was changed by somebody who did not ask for its lock.
+   */
+  async undo(branch: string, rules: AtRules): Promise<void> {
     const { rows } = await this.#connection.query(
-      `select lockstep.full_name(relation) as table, key, before, after
+      `select lockstep.full_name(relation) as table, key, before, after, coalesce(after, before) as sample
        from lockstep.change where branch = $1 order by position desc`,
-      [this.#branch],
+      [branch],
     )
-    return rows as readonly RowChange[]
+    const records = rows as readonly UndoRecord[]
+    const images = new Map(await this.#rows.lock(netChanges(records)))
+    const kept = new Set<string>()
+    for (const [change, now] of images) {
+      const todo = rules.undo(change, now)
+      if (todo === 'refuse') throw dirtyWrite(change)
+      if (todo === 'restore' || now === change.before) continue
+      kept.add(rowOf(change))
+      images.delete(change)
+    }
+    const changes = [...images.keys()]
+    let failure = await this.#attempt(() => this.#restore(changes, images))
+    let left: readonly UndoRecord[] = records.filter((record) => !kept.has(rowOf(record)))
+    for (let pass = 0; failure !== undefined; pass++) {
+      const older = pass < passesInOrderMax ? await this.#replayInOrder(left, changes) : left
+      const rest = older.length < left.length ? older : await this.#replayOutOfOrder(left)
+      if (rest.length === left.length || pass === passesMax) throw failure
+      left = rest
+      failure = await this.#attempt(async () =>
+        this.#restore(changes, await this.#rows.lock(changes)),
+      )
+    }
   }
 
-  async lock(changes: readonly RowChange[]): Promise<readonly Image[]> {
-    const [first] = changes
-    if (first === undefined) return []
-    const { table } = first
-    const same = await this.#sameKey(table)
-    const { rows } = await this.#connection.query(
-      `select given.position, t::text as image from ${given(table)} join ${table} t on ${same} for update of t`,
-      [imagesOf(changes.map(({ before, after }) => after ?? before))],
-    )
-    const found = rows as readonly { readonly position: number; readonly image: string }[]
-    const images = new Map(found.map(({ position, image }) => [position, image]))
-    return changes.map((_, at) => images.get(at + 1) ?? null)
+  /**
+   * Takes rows from `images` to their images from before. The statement can set off cascades of its own,
+   * which change rows that it has just restored. So it is repeated until every row is right.
+   */
+  async #restore(changes: readonly UndoRecord[], images: Images): Promise<void> {
+    let now = images
+    for (let pass = 0; ; pass++) {
+      const wrong = changes.filter((change) => now.get(change) !== change.before)
+      const [first] = wrong
+      if (first === undefined) return
+      if (pass === passesMax) throw notRestored(first)
+      await this.#rows.write(wrong.map((change) => writeOf(change, now.get(change) ?? null)))
+      now = await this.#rows.lock(changes)
+    }
   }
 
-  async restore(changes: readonly RowChange[]): Promise<void> {
-    const [first] = changes
-    if (first === undefined) return
-    if (first.before === null) await this.#remove(first.table, changes)
-    else if (first.after === null) await this.#insert(first.table, changes)
-    // Unique values may have moved from row to row, so the order counts.
-    else for (const change of changes) await this.#update(change)
+  /**
+   * Undoes the latest records one by one. At the first one that the database refuses, it undoes as many as
+   * it can in one statement, in which all other rows must stay as they are. Returns the older records.
+   */
+  async #replayInOrder(
+    all: readonly UndoRecord[],
+    changes: readonly UndoRecord[],
+  ): Promise<readonly UndoRecord[]> {
+    let undone = 0
+    for (const record of all) {
+      if (!(await this.#stepBack(record))) break
+      undone++
+    }
+    const records = all.slice(undone)
+    const standing = [...(await this.#rows.lock(changes))]
+    for (let count = records.length; count > 0; count = fewer(count)) {
+      const wanted = new Map(records.slice(0, count).map((one) => [rowOf(one), one]))
+      const images = new Map(
+        standing.map(([change, now]) => [
+          wanted.get(rowOf(change)) ?? { ...change, before: now },
+          now,
+        ]),
+      )
+      const failure = await this.#attempt(() => this.#restore([...images.keys()], images))
+      if (failure === undefined) return records.slice(count)
+    }
+    return records
   }
 
-  async #remove(table: string, changes: readonly RowChange[]): Promise<void> {
-    const same = await this.#sameKey(table)
-    await this.#connection.query(`delete from ${table} t using ${given(table)} where ${same}`, [
-      imagesOf(changes.map(({ after }) => after)),
-    ])
+  /**
+   * Undoes records one by one, and returns those that the database refused. This reaches the parents of
+   * an `on update cascade`, whose records come after those of their children.
+   */
+  async #replayOutOfOrder(records: readonly UndoRecord[]): Promise<readonly UndoRecord[]> {
+    const skipped: UndoRecord[] = []
+    const lastUndone = new Map<string, number>()
+    for (const record of records) {
+      if (await this.#stepBack(record)) lastUndone.set(rowOf(record), skipped.length)
+      else skipped.push(record)
+    }
+    // A row that has reached an older image needs its newer ones no more.
+    return skipped.filter((record, at) => at >= (lastUndone.get(rowOf(record)) ?? 0))
   }
 
-  async #insert(table: string, changes: readonly RowChange[]): Promise<void> {
-    const names = (await this.#columnsOf(table))
-      .filter(({ isGenerated }) => !isGenerated)
-      .map(({ name }) => name)
-    const values = names.map((name) => `(given.r).${name}`).join(', ')
-    await this.#expect(
-      `insert into ${table} as t (${names.join(', ')}) overriding system value
-       select ${values} from ${given(table)} returning t::text as image`,
-      changes,
-    )
+  async #stepBack(record: UndoRecord): Promise<boolean> {
+    const { table, before } = record
+    const now = (await this.#rows.lock([record])).get(record) ?? null
+    if (now === before) return true
+    // A row that still refers to this one may wait for its own undo. A cascade would take its children too.
+    if (before === null && now !== null && (await this.#rows.cascades(table, now))) return false
+    return (await this.#attempt(() => this.#rows.write([writeOf(record, now)]))) === undefined
   }
 
-  async #update(change: RowChange): Promise<void> {
-    const { table } = change
-    const sets = (await this.#columnsOf(table))
-      .filter(({ isKey, isGenerated, isFixed }) => !isKey && !isGenerated && !isFixed)
-      .map(({ name }) => `${name} = (given.r).${name}`)
-    const same = await this.#sameKey(table)
-    await this.#expect(
-      `update ${table} t set ${sets.join(', ')} from ${given(table)} where ${same} returning t::text as image`,
-      [change],
-    )
-  }
-
-  /** Runs a statement, and makes sure that the rows are exactly as they were. */
-  async #expect(sql: string, changes: readonly RowChange[]): Promise<void> {
-    const before = changes.map((change) => change.before)
-    const { rows } = await this.#connection.query(sql, [imagesOf(before)])
-    const now = new Set((rows as readonly { readonly image: string }[]).map(({ image }) => image))
-    const lost = changes.find((change) => change.before !== null && !now.has(change.before))
-    if (lost === undefined) return
-    const text = `the row ${lost.key} of ${lost.table} did not get its old values back. Does a trigger change it?`
-    throw new TxError('cannot-undo', text)
-  }
-
-  async #sameKey(table: string): Promise<string> {
-    const columns = await this.#columnsOf(table)
-    return columns
-      .filter(({ isKey }) => isKey)
-      .map(({ name }) => `t.${name} = (given.r).${name}`)
-      .join(' and ')
-  }
-
-  async #columnsOf(table: string): Promise<readonly Column[]> {
-    const known = this.#columns.get(table)
-    if (known !== undefined) return known
-    const columns = (await this.#connection.query(columnsOf, [table])).rows as readonly Column[]
-    this.#columns.set(table, columns)
-    return columns
+  /** Runs statements. If they fail because of the state of the rows, returns why, and nothing has changed. */
+  async #attempt(statements: () => Promise<void>): Promise<Error | undefined> {
+    await this.#connection.query('savepoint attempt')
+    try {
+      await statements()
+      await this.#connection.query('release attempt')
+      return undefined
+    } catch (error) {
+      const { code } = error as { readonly code?: unknown }
+      if (code !== 'cannot-undo' && !String(code).startsWith(integrityViolation)) throw error
+      await this.#connection.query('rollback to attempt; release attempt')
+      return error as Error
+    }
   }
 }
 
-/** The images of `$1` as rows of their table, with their positions from 1. */
-function given(table: string): string {
-  return `(
-    select position::int, image::${table} as r
-    from json_array_elements_text($1::json) with ordinality given(image, position) offset 0
-  ) given`
+/** One change for each row, from its first image to its last. `records` has the latest first. */
+function netChanges(records: readonly UndoRecord[]): readonly UndoRecord[] {
+  const changes = new Map<string, UndoRecord>()
+  for (const record of records) {
+    const row = rowOf(record)
+    changes.set(row, { ...(changes.get(row) ?? record), before: record.before })
+  }
+  return [...changes.values()]
 }
 
-function imagesOf(images: readonly Image[]): string {
-  return JSON.stringify(images)
+function rowOf({ table, key }: UndoRecord): string {
+  return `${table} ${key}`
+}
+
+function writeOf({ table, before }: UndoRecord, now: Image): RowWrite {
+  return { table, from: now, to: before }
+}
+
+function notRestored({ table, key }: UndoRecord): TxError {
+  const text = `the row ${key} of ${table} did not get its old values back. Does a trigger change it?`
+  return new TxError('cannot-undo', text)
 }

@@ -1,0 +1,167 @@
+import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
+import type { Image, RowChange } from '../row-change.ts'
+
+/** A column, with its name quoted where it needs that. */
+interface Column {
+  readonly name: string
+  readonly isKey: boolean
+  /** The database computes it, and accepts no other value. */
+  readonly isGenerated: boolean
+  /** It gets a value only when the row appears. */
+  readonly isFixed: boolean
+}
+
+const columnsOf = `
+select quote_ident(a.attname) as name,
+  coalesce(a.attnum = any (i.indkey::int2[]), false) as "isKey",
+  a.attgenerated <> '' as "isGenerated",
+  a.attidentity = 'a' as "isFixed"
+from pg_attribute a
+left join pg_index i on i.indrelid = a.attrelid and i.indisprimary
+where a.attrelid = $1::regclass and a.attnum > 0 and not a.attisdropped
+order by a.attnum`
+
+/** For each foreign key with an action on delete, the condition that a row refers to `t` by it. */
+const cascadesOf = `
+select format('exists (select from %s child where %s)', lockstep.full_name(conrelid), (
+  select string_agg(format('child.%I = t.%I', c.attname, p.attname), ' and ')
+  from unnest(conkey, confkey) k(child, parent)
+  join pg_attribute c on c.attrelid = conrelid and c.attnum = k.child
+  join pg_attribute p on p.attrelid = confrelid and p.attnum = k.parent
+)) as condition
+from pg_constraint where confrelid = $1::regclass and contype = 'f' and confdeltype in ('c', 'n', 'd')`
+
+/** A change, with what finds its row. */
+export interface UndoRecord extends RowChange {
+  /** Any image that the row has had. Only its key is used. */
+  readonly sample: string
+}
+
+/** A write that takes a row from the image `from` to the image `to`. `from !== to`. */
+export interface RowWrite {
+  readonly table: string
+  readonly from: Image
+  readonly to: Image
+}
+
+/** In this order, a unique value is given up before another row takes it. */
+const kinds = ['delete', 'update', 'insert'] as const
+type Kind = (typeof kinds)[number]
+
+/** Reads and writes rows by their images. An image is the text of the whole row. */
+export class PostgresRows {
+  readonly #connection: Pick<PostgresConnection, 'query'>
+  readonly #columns = new Map<string, readonly Column[]>()
+
+  constructor(connection: Pick<PostgresConnection, 'query'>) {
+    this.#connection = connection
+  }
+
+  /** Locks the rows of these changes, and returns how each one stands now. */
+  async lock(changes: readonly UndoRecord[]): Promise<ReadonlyMap<UndoRecord, Image>> {
+    const images = new Map<UndoRecord, Image>()
+    for (const [table, own] of byTable(changes)) {
+      const { rows } = await this.#connection.query(
+        `select found.image from ${given(table, 1)} left join lateral (
+           select t::text as image from ${table} t where ${await this.#sameKey(table)} for update
+         ) found on true order by given.position`,
+        [JSON.stringify(own.map(({ sample }) => sample))],
+      )
+      const found = rows as readonly { readonly image: Image }[]
+      for (const [at, change] of own.entries()) images.set(change, found[at]?.image ?? null)
+    }
+    return images
+  }
+
+  /**
+   * Carries out all writes in one statement. PostgreSQL checks foreign keys at the end of a statement,
+   * so the rows may refer to each other in any way. No row comes twice.
+   */
+  async write(writes: readonly RowWrite[]): Promise<void> {
+    const steps: string[] = []
+    const values: string[] = []
+    for (const kind of kinds) {
+      for (const [table, own] of byTable(writes.filter((one) => kindOf(one) === kind))) {
+        const sql = await this.#statement(kind, table, values.length + 1)
+        if (sql === undefined) continue
+        // The parts of a WITH have no order, unless each one reads the part before it.
+        const inTurn =
+          steps.length === 0 ? '' : `and (select count(*) from step${steps.length}) >= 0`
+        steps.push(`step${steps.length + 1} as (${sql} ${inTurn} returning 1)`)
+        values.push(JSON.stringify(own.map(({ from, to }) => to ?? from)))
+      }
+    }
+    if (steps.length > 0) await this.#connection.query(`with ${steps.join(', ')} select`, values)
+  }
+
+  /** Whether deleting this row would delete or change others. */
+  async cascades(table: string, image: string): Promise<boolean> {
+    const keys = await this.#connection.query(cascadesOf, [table])
+    const conditions = (keys.rows as readonly { readonly condition: string }[]).map(
+      ({ condition }) => condition,
+    )
+    if (conditions.length === 0) return false
+    const sql = `select from (select ($1::text::${table}).*) t where ${conditions.join(' or ')}`
+    return (await this.#connection.query(sql, [image])).rows.length > 0
+  }
+
+  /** A statement that ends in a condition. `undefined` if no column of the table can be updated. */
+  async #statement(kind: Kind, table: string, parameter: number): Promise<string | undefined> {
+    const rows = given(table, parameter)
+    const same = await this.#sameKey(table)
+    if (kind === 'delete') return `delete from ${table} t using ${rows} where ${same}`
+    const columns = (await this.#columnsOf(table)).filter(({ isGenerated }) => !isGenerated)
+    if (kind === 'insert') {
+      const names = columns.map(({ name }) => name)
+      return `insert into ${table} (${names.join(', ')}) overriding system value
+        select ${names.map((name) => `(given.r).${name}`).join(', ')} from ${rows} where true`
+    }
+    const sets = columns
+      .filter(({ isKey, isFixed }) => !isKey && !isFixed)
+      .map(({ name }) => `${name} = (given.r).${name}`)
+    if (sets.length === 0) return undefined
+    return `update ${table} t set ${sets.join(', ')} from ${rows} where ${same}`
+  }
+
+  /** Undo records tell rows apart by the text of the key, so 1.0 and 1.00 are two rows here too. */
+  async #sameKey(table: string): Promise<string> {
+    const key = (await this.#columnsOf(table)).filter(({ isKey }) => isKey).map(({ name }) => name)
+    const textOf = (row: string): string =>
+      `row(${key.map((name) => `${row}.${name}`).join()})::text`
+    const equal = key.map((name) => `t.${name} = (given.r).${name}`)
+    return `${equal.join(' and ')} and (${textOf('t')} = ${textOf('(given.r)')}) is true`
+  }
+
+  async #columnsOf(table: string): Promise<readonly Column[]> {
+    const known = this.#columns.get(table)
+    if (known !== undefined) return known
+    const columns = (await this.#connection.query(columnsOf, [table])).rows as readonly Column[]
+    this.#columns.set(table, columns)
+    return columns
+  }
+}
+
+/** The images in a parameter as rows of their table, with their positions. */
+function given(table: string, parameter: number): string {
+  return `(
+    select position, image::${table} as r
+    from json_array_elements_text($${parameter}::json) with ordinality given(image, position) offset 0
+  ) given`
+}
+
+function kindOf({ from, to }: RowWrite): Kind {
+  if (to === null) return 'delete'
+  return from === null ? 'insert' : 'update'
+}
+
+function byTable<Item extends { readonly table: string }>(
+  items: readonly Item[],
+): ReadonlyMap<string, readonly Item[]> {
+  const tables = new Map<string, Item[]>()
+  for (const item of items) {
+    const own = tables.get(item.table) ?? []
+    own.push(item)
+    tables.set(item.table, own)
+  }
+  return tables
+}
