@@ -8,7 +8,8 @@ import {
   unreachable,
 } from '@lockstep/process'
 import type { BranchEnd } from '../resource.ts'
-import type { BankReply, BankRequest, Booking, BranchRequest, Change, EndOf } from './messages.ts'
+import type { BankReply, BankRequest, Booking, BranchRequest, Change } from './messages.ts'
+import { Xids } from './xids.ts'
 
 /** The number of accounts of each bank, counted from 1. */
 export const accounts = 4
@@ -20,8 +21,12 @@ type Entry = readonly [account: number, amount: number]
 
 /** What stands on the disk of a bank. */
 export type BankEntry =
-  | { readonly type: 'promised'; readonly branch: string; readonly changes: readonly Entry[] }
-  | { readonly type: 'committed'; readonly branch: string; readonly changes: readonly Entry[] }
+  | {
+      readonly type: 'promised' | 'committed'
+      readonly branch: string
+      readonly changes: readonly Entry[]
+      readonly xid?: number
+    }
   | { readonly type: 'rolled back'; readonly branch: string }
 
 /** The decisions of a participant on which atomicity rests. */
@@ -48,6 +53,7 @@ export class BankServer implements Process<Message, BankEntry> {
   readonly #context: Context<Message, BankEntry>
   readonly #idleMs: Milliseconds
   readonly #rules: BankRules
+  readonly #xids: Xids
   readonly #balances = Array.from({ length: accounts }, () => openingBalance)
   readonly #open = new Map<string, Branch>()
   readonly #bookings = new Map<string, Booking>()
@@ -56,9 +62,11 @@ export class BankServer implements Process<Message, BankEntry> {
     this.#context = context
     this.#idleMs = idleMs
     this.#rules = rules
+    this.#xids = new Xids(context.incarnation)
   }
 
   start({ entries }: RecoveredState<BankEntry, unknown>): void {
+    this.#xids.recover(entries)
     for (const entry of entries) this.#apply(entry)
     for (const branch of this.#open.keys()) this.#waitFor(branch)
   }
@@ -97,7 +105,7 @@ export class BankServer implements Process<Message, BankEntry> {
       case 'Change': {
         const refusal = this.#change(request)
         return refusal === undefined
-          ? { type: 'Changed', re }
+          ? { type: 'Changed', re, xid: this.#xids.of(request.branch) }
           : { type: 'Refused', re, text: refusal }
       }
       case 'Deposit':
@@ -116,23 +124,29 @@ export class BankServer implements Process<Message, BankEntry> {
       case 'CommitAlone':
       case 'Commit':
       case 'Rollback':
-      case 'EndOf':
         return this.#answerOf(request)
+      case 'EndOf':
+        return this.#xids.status(request, (branch) => this.#endOf(branch))
       default:
         return undefined
     }
   }
 
-  #answerOf({ id: re, type, branch }: BranchRequest | EndOf): BankReply {
+  #answerOf({ id: re, type, branch, xid }: BranchRequest): BankReply {
     const open = this.#open.get(branch)
     switch (type) {
       case 'Prepare':
       case 'CommitAlone': {
-        if (open === undefined || open.isPromised) {
+        if (open === undefined || open.isPromised || !this.#xids.isCurrent(branch, xid)) {
           return { type: 'Refused', re, text: 'the changes were rolled back' }
         }
         const { changes } = open
-        this.#write({ type: type === 'Prepare' ? 'promised' : 'committed', branch, changes })
+        this.#write({
+          type: type === 'Prepare' ? 'promised' : 'committed',
+          branch,
+          changes,
+          xid: this.#xids.of(branch).number,
+        })
         this.#context.mark(type === 'Prepare' ? 'promised' : 'committed', { branch })
         return { type: type === 'Prepare' ? 'Promised' : 'Committed', re }
       }
@@ -147,8 +161,6 @@ export class BankServer implements Process<Message, BankEntry> {
           this.#context.mark('rolled back', { branch })
           this.#rollBack(branch)
         }
-        return { type: 'Ended', re, end: this.#endOf(branch) }
-      case 'EndOf':
         return { type: 'Ended', re, end: this.#endOf(branch) }
       default:
         return unreachable(type)
@@ -167,6 +179,7 @@ export class BankServer implements Process<Message, BankEntry> {
     if (balance === undefined) return `there is no account ${account}`
     const pending = open.changes.reduce((sum, [own, one]) => sum + (own === account ? one : 0), 0)
     if (balance + pending + amount < 0) return `account ${account} has too little money`
+    if (statement === 1) this.#xids.assign(branch)
     this.#open.set(branch, { changes: [...open.changes, [account, amount]], isPromised: false })
     this.#waitFor(branch)
     return undefined

@@ -1,11 +1,13 @@
-import type { Flaw } from '@lockstep/sim'
+import type { Flaw, ScriptedOperation } from '@lockstep/sim'
 import { resolvingRules, soundAtRules } from '../at/rules.ts'
 import { soundRules, type TxRules } from '../rules.ts'
 import { type SagaRules, soundSagaRules } from '../saga/rules.ts'
 import { soundTccRules, type TccRules } from '../tcc/rules.ts'
+import { soundXidRules, type XidRules } from '../xid-rules.ts'
 import { type BankRules, soundBank } from './bank.ts'
 import type { LabMode } from './config.ts'
 import type { NotingRules } from './noting-bank.ts'
+import type { TxOp } from './work.ts'
 
 /** What a program must do for its coordinator. */
 export interface ProgramRules {
@@ -27,6 +29,7 @@ interface LabFlaw extends Flaw {
   readonly coordinator?: Partial<TxRules>
   readonly program?: Partial<ProgramRules>
   readonly bank?: Partial<BankRules>
+  readonly xid?: Partial<XidRules>
   readonly tcc?: Partial<TccRules>
   readonly at?: Partial<NotingRules>
   readonly saga?: Partial<SagaRules>
@@ -37,7 +40,16 @@ const only = (mode: LabMode): Pick<NonNullable<Flaw['where']>, 'config'> => ({
   config: { mode, log: 'disk' },
 })
 
-/** Rules broken on purpose. Each one makes a half transaction possible. */
+/** A transfer that changes only one bank, so it commits in one phase. */
+function withinEast(client: number, atMs: number, account: number): ScriptedOperation<TxOp> {
+  return [
+    client,
+    atMs,
+    { type: 'transfer', amount: 10, account, from: 'east', to: 'east', node: 'n1' },
+  ]
+}
+
+/** Rules broken on purpose. Each one makes a half transaction or a false answer possible. */
 export const flaws: readonly LabFlaw[] = [
   {
     name: 'commit-before-log',
@@ -107,6 +119,19 @@ export const flaws: readonly LabFlaw[] = [
     bank: { mayGiveUp: () => true },
   },
   {
+    name: 'reused-xid-trusted',
+    text: 'A coordinator trusts the status of a transaction id that the bank has reused after a crash.',
+    // The bank loses a commit in a crash. It is back, and commits for somebody else, before it is asked.
+    where: {
+      ...only('xa'),
+      net: { delayMinMs: 10, delaySpreadMs: 1, tailShare: 0 },
+      disk: { syncMinMs: 30, syncSpreadMs: 0, loseAll: 1 },
+      work: { script: [withinEast(0, 100, 1), withinEast(1, 180, 2)], timeoutMs: 1_200 },
+      faults: [{ at: 175, do: 'crash', node: 'east', for: 10 }],
+    },
+    xid: { isOwn: () => true },
+  },
+  {
     name: 'late-try-accepted',
     text: 'A bank reserves money for a try that comes after its cancel.',
     where: { ...only('tcc'), net: { tailShare: 0.03, tailMs: 600 } },
@@ -170,6 +195,11 @@ export function coordinatorRules(broken: readonly string[]): TxRules {
 /** The rules of the banks, with some of them broken. */
 export function bankRules(broken: readonly string[]): BankRules {
   return Object.assign({}, soundBank, ...chosen(broken).map((flaw) => flaw.bank)) as BankRules
+}
+
+/** The rules for transaction ids, with some of them broken. */
+export function xidRules(broken: readonly string[]): XidRules {
+  return Object.assign({}, soundXidRules, ...chosen(broken).map((flaw) => flaw.xid)) as XidRules
 }
 
 /** The rules of banks that reserve money, with some of them broken. */

@@ -47,16 +47,24 @@ export interface Deposit extends Question {
   readonly amount: number
 }
 
+/** The id that a bank gave a branch, and the incarnation of the bank at that time. */
+export interface Xid {
+  readonly number: number
+  readonly incarnation: number
+}
+
 /** Asks a bank to do something with a whole branch. */
 export interface BranchRequest extends Question {
   readonly type: 'Prepare' | 'CommitAlone' | 'Commit' | 'Rollback'
   readonly branch: string
+  readonly xid?: Xid
 }
 
-/** Asks how a branch ended. */
+/** Asks how a branch ended. With an xid, the bank looks only at that. */
 export interface EndOf extends Question {
   readonly type: 'EndOf'
   readonly branch: string
+  readonly xid?: Xid
 }
 
 /** Asks a bank to reserve what a transaction takes from an account. */
@@ -104,6 +112,8 @@ interface Count extends Question {
 /** The statement, the promise or the commit was carried out. */
 interface Done extends Reply {
   readonly type: 'Changed' | 'Promised' | 'Committed' | 'Tried' | 'Moved' | 'MovedBack'
+  /** After a statement of a branch. */
+  readonly xid?: Xid
 }
 
 /** The bank did not do it. */
@@ -118,6 +128,8 @@ interface Refused extends Reply {
 interface Ended extends Reply {
   readonly type: 'Ended'
   readonly end: BranchEnd
+  /** Of the bank, where it looked at an xid. */
+  readonly incarnation?: number
 }
 
 /** The names of prepared branches. */

@@ -12,6 +12,7 @@ export type NotedEntry =
       readonly branch: string
       readonly changes: readonly RowChange[]
       readonly isFinal: boolean
+      readonly xid?: number
     }
   /** The transaction has committed, so the notes are not needed any more. */
   | { readonly type: 'kept'; readonly branch: string }

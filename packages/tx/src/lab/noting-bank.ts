@@ -15,6 +15,7 @@ import { textOf } from '../tx-error.ts'
 import type { BankView } from './bank.ts'
 import type { BankReply, BankRequest, BranchRequest, Change, Deposit } from './messages.ts'
 import { amountOf, NotedBook, type NotedEntry } from './noted-book.ts'
+import { Xids } from './xids.ts'
 
 /** The decisions of a bank that undoes its changes. */
 export interface NotingRules extends AtRules {
@@ -35,17 +36,20 @@ export class NotingBank implements Process<Message, NotedEntry> {
   readonly #open = new Map<string, readonly RowChange[]>()
   /** The parts that cannot be undone, because somebody else has changed their accounts. */
   readonly #disputed = new Set<string>()
+  readonly #xids: Xids
   #book: NotedBook
 
   constructor(context: Context<Message, NotedEntry>, idleMs: Milliseconds, rules: NotingRules) {
     this.#context = context
     this.#idleMs = idleMs
     this.#rules = rules
+    this.#xids = new Xids(context.incarnation)
     this.#book = new NotedBook(context, [])
   }
 
   start({ entries }: RecoveredState<NotedEntry, unknown>): void {
     this.#book = new NotedBook(this.#context, entries)
+    this.#xids.recover(entries)
   }
 
   receive(from: NodeId, message: Message): void {
@@ -96,7 +100,7 @@ export class NotingBank implements Process<Message, NotedEntry> {
         await this.#undo(request.branch)
         return { type: 'Ended', re, end: this.#endOf(request.branch) }
       case 'EndOf':
-        return { type: 'Ended', re, end: this.#endOf(request.branch) }
+        return this.#xids.status(request, (branch) => this.#endOf(branch))
       case 'FindPrepared': {
         const branches = [...this.#book.notes.keys()]
         return {
@@ -131,7 +135,8 @@ export class NotingBank implements Process<Message, NotedEntry> {
       return { type: 'Refused', re, text: `account ${account} has too little money` }
     this.#open.set(branch, [...changes, { table: 'account', key, before, after }])
     this.#context.setTimer(branch, this.#idleMs)
-    return { type: 'Changed', re }
+    if (statement === 1) this.#xids.assign(branch)
+    return { type: 'Changed', re, xid: this.#xids.of(branch) }
   }
 
   /** A program that knows nothing of transactions waits only for those that have not committed here. */
@@ -144,12 +149,19 @@ export class NotingBank implements Process<Message, NotedEntry> {
     return { type: 'Changed', re }
   }
 
-  #commit({ id: re, type, branch }: BranchRequest): BankReply {
+  #commit({ id: re, type, branch, xid }: BranchRequest): BankReply {
     const changes = this.#open.get(branch)
-    if (changes === undefined) return { type: 'Refused', re, text: 'the changes were rolled back' }
+    if (changes === undefined || !this.#xids.isCurrent(branch, xid))
+      return { type: 'Refused', re, text: 'the changes were rolled back' }
     this.#open.delete(branch)
     const isFinal = type === 'CommitAlone'
-    this.#book.write({ type: 'changed', branch, changes, isFinal })
+    this.#book.write({
+      type: 'changed',
+      branch,
+      changes,
+      isFinal,
+      xid: this.#xids.of(branch).number,
+    })
     this.#context.mark(isFinal ? 'committed' : 'committed for now', { branch })
     return { type: isFinal ? 'Committed' : 'Promised', re }
   }

@@ -1,7 +1,8 @@
 import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
 import { whenUnlocked } from '../at/lock-wait.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../resource.ts'
-import type { BankReply, BankRequest, FencedRequest } from './messages.ts'
+import { provenEnd, type XidRules, type XidSource } from '../xid-rules.ts'
+import type { BankReply, BankRequest, FencedRequest, Xid } from './messages.ts'
 
 /** How long an answer of a bank is waited for. */
 const answerMs: Milliseconds = 200
@@ -20,9 +21,11 @@ export class RemoteBank implements Resource<BankSession> {
   readonly #port: Port
   readonly #bank: NodeId
   readonly #lockWaitMs: Milliseconds
+  readonly #rules: XidRules
 
   /** `lockWaitMs`: how long a change waits for a locked account. */
-  constructor(port: Port, bank: NodeId, lockWaitMs: Milliseconds = 0) {
+  constructor(port: Port, bank: NodeId, lockWaitMs: Milliseconds, rules: XidRules) {
+    this.#rules = rules
     this.#port = port
     this.#bank = bank
     this.#lockWaitMs = lockWaitMs
@@ -30,8 +33,9 @@ export class RemoteBank implements Resource<BankSession> {
 
   begin({ id: branch }: BranchOptions): Promise<Branch<BankSession>> {
     let statements = 0
+    let xid: Xid = { number: 0, incarnation: 0 }
     const ask = async (type: 'Prepare' | 'CommitAlone'): Promise<void> => {
-      await askBank(this.#port, this.#bank, { type, branch })
+      await askBank(this.#port, this.#bank, { type, branch, xid })
     }
     return Promise.resolve({
       session: {
@@ -42,14 +46,19 @@ export class RemoteBank implements Resource<BankSession> {
             run: () => askBank(this.#port, this.#bank, request),
             isLocked: (error: unknown) => error instanceof BankRefusal && error.isLocked,
           }
-          await whenUnlocked(change, { clock: this.#port, lockWaitMs: this.#lockWaitMs })
+          const reply = await whenUnlocked(change, {
+            clock: this.#port,
+            lockWaitMs: this.#lockWaitMs,
+          })
+          if (reply.type === 'Changed') xid = reply.xid ?? xid
         },
       },
-      changes: () => Promise.resolve(statements === 0 ? undefined : branch),
+      changes: () =>
+        Promise.resolve(statements === 0 ? undefined : `${xid.number}/${xid.incarnation}`),
       prepare: () => ask('Prepare'),
       commit: () => (statements === 0 ? Promise.resolve() : ask('CommitAlone')),
       rollback: async () => {
-        await this.finish({ id: branch, evidence: branch }, 'rollback').catch(() => undefined)
+        await this.finish({ id: branch, evidence: '' }, 'rollback').catch(() => undefined)
       },
     })
   }
@@ -59,18 +68,25 @@ export class RemoteBank implements Resource<BankSession> {
     return reply.type === 'Found' ? reply.branches : []
   }
 
-  finish({ id }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
-    return this.#end(decision === 'commit' ? 'Commit' : 'Rollback', id)
-  }
-
-  endOf({ id }: BranchKey): Promise<BranchEnd> {
-    return this.#end('EndOf', id)
-  }
-
-  async #end(type: 'Commit' | 'Rollback' | 'EndOf', branch: string): Promise<BranchEnd> {
+  async finish({ id: branch }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
+    const type = decision === 'commit' ? 'Commit' : 'Rollback'
     const reply = await askBank(this.#port, this.#bank, { type, branch })
     return reply.type === 'Ended' ? reply.end : 'unknown'
   }
+
+  /** After a one-phase commit the bank is asked by the xid, and the answer is weighed as for PostgreSQL. */
+  async endOf({ id: branch, evidence }: BranchKey): Promise<BranchEnd> {
+    const [number = 0, incarnation = 0] = evidence.split('/').map(Number)
+    const xid = { number, incarnation }
+    const reply = await askBank(this.#port, this.#bank, { type: 'EndOf', branch, xid })
+    if (reply.type !== 'Ended') return 'unknown'
+    return provenEnd(reply.end, this.#rules.isOwn(sourceOf(xid), sourceOf(reply), 'unprepared'))
+  }
+}
+
+/** A bank has no replica, so it has one timeline. */
+function sourceOf({ incarnation }: { readonly incarnation?: number }): XidSource {
+  return { incarnation: String(incarnation ?? ''), timeline: '1' }
 }
 
 /** The answer of a bank that did not do what it was asked. */

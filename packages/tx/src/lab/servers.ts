@@ -14,6 +14,7 @@ import {
   programRules,
   sagaRules,
   tccRules,
+  xidRules,
 } from './flaws.ts'
 import { FourBooks, type ModeEntry } from './four-books.ts'
 import type { NotedEntry } from './noted-book.ts'
@@ -38,7 +39,7 @@ export function servers({
     resource: (port: Port, bank: NodeId) =>
       modeOf(port.id, mode) === 'tcc'
         ? new RemoteFencedBank(port, bank)
-        : new RemoteBank(port, bank, timeoutMs),
+        : new RemoteBank(port, bank, timeoutMs, xidRules(flaws)),
     config,
     rules: coordinatorRules(flaws),
     program: programRules(flaws),

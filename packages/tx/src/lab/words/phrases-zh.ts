@@ -42,6 +42,10 @@ const lab: Phrases = [
     '银行等决定等得太久，就违背承诺自行回滚。',
   ],
   [
+    'A coordinator trusts the status of a transaction id that the bank has reused after a crash.',
+    '银行崩溃后复用了事务号，协调者却仍然相信按这个事务号查到的状态。',
+  ],
+  [
     'A bank reserves money for a try that comes after its cancel.',
     '银行为取消之后才到的尝试预留了钱。',
   ],
