@@ -2,6 +2,7 @@ import { LocalServer } from './local-server.ts'
 import { isAvailable } from './need.ts'
 import { etcd } from './programs/etcd.ts'
 import { mariadb } from './programs/mariadb.ts'
+import { pgbouncer } from './programs/pgbouncer.ts'
 import { postgres } from './programs/postgres.ts'
 import { redis } from './programs/redis.ts'
 import { zookeeper } from './programs/zookeeper.ts'
@@ -10,7 +11,7 @@ import { ServerError } from './server-error.ts'
 import type { ServerProgram } from './server-program.ts'
 
 /** The kinds of servers. `LOCKSTEP_REQUIRE` uses the same names. */
-export type ServerKind = 'postgres' | 'mariadb' | 'redis' | 'zookeeper' | 'etcd'
+export type ServerKind = 'postgres' | 'pgbouncer' | 'mariadb' | 'redis' | 'zookeeper' | 'etcd'
 
 /** The options of a server. */
 export interface StartOptions {
@@ -20,6 +21,7 @@ export interface StartOptions {
 
 const programs: Readonly<Record<ServerKind, ServerProgram>> = {
   postgres,
+  pgbouncer,
   mariadb,
   redis,
   zookeeper,

@@ -20,7 +20,7 @@ function packaged(): readonly string[] {
 }
 
 /** PostgreSQL refuses to run as root. So root starts it as the user of its package. */
-async function otherUser(): Promise<{ user?: { uid: number; gid: number } }> {
+export async function otherUser(): Promise<{ user?: { uid: number; gid: number } }> {
   return isRoot() ? { user: await userNamed('postgres') } : {}
 }
 

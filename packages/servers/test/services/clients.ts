@@ -11,6 +11,9 @@ export interface Client {
   close(): Promise<void>
 }
 
+/** The kinds that keep data of their own. */
+export type StoreKind = Exclude<ServerKind, 'pgbouncer'>
+
 type Open = (url: string) => Promise<Client>
 
 const table = 'create table if not exists pairs (name varchar(64) primary key, value varchar(64))'
@@ -112,7 +115,7 @@ const etcd: Open = async (url) => {
 }
 
 /** For each kind of server, connects a client. */
-export const clients: Readonly<Record<ServerKind, Open>> = {
+export const clients: Readonly<Record<StoreKind, Open>> = {
   postgres,
   mariadb,
   redis,

@@ -1,12 +1,12 @@
 import { chmod } from 'node:fs/promises'
 import { connect } from 'node:net'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { hasServer, type RunningServer, type ServerKind, startServer } from '../../src/index.ts'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { hasServer, type RunningServer, startServer } from '../../src/index.ts'
 import { type TemporaryDirectory, temporaryDirectory } from '../../src/temporary.ts'
-import { type Client, clients } from './clients.ts'
+import { type Client, clients, type StoreKind } from './clients.ts'
 import { childrenOf, directoriesOf, isGone } from '../traces.ts'
 
-const kinds: readonly ServerKind[] = ['postgres', 'mariadb', 'redis', 'zookeeper', 'etcd']
+const kinds: readonly StoreKind[] = ['postgres', 'mariadb', 'redis', 'zookeeper', 'etcd']
 
 // Other tests start servers at the same time. What these leave behind is counted in a place of their own.
 let place: TemporaryDirectory
@@ -22,7 +22,7 @@ afterAll(async () => {
 })
 
 async function using(
-  kind: ServerKind,
+  kind: StoreKind,
   what: (server: RunningServer, open: () => Promise<Client>) => Promise<void>,
 ): Promise<void> {
   const server = await startServer(kind)
@@ -35,49 +35,38 @@ async function using(
 
 describe.each(kinds)('%s', (kind) => {
   test.skipIf(!hasServer(kind))(
-    'starts, answers, restarts in good order, and leaves nothing behind',
+    'keeps its data and its port through two kill -9 and a graceful restart, and leaves nothing behind',
     async () => {
       const before = directoriesOf(kind)
       let pids: readonly number[] = []
       let port = 0
       await using(kind, async (server, open) => {
-        const client = await open()
-        await client.write('x', '1')
-        expect(await client.read('x')).toBe('1')
-        await client.close()
-        await server.restart()
-        const next = await open()
-        expect(await next.read('x')).toBe('1')
-        await next.close()
-        pids = [server.pid, ...childrenOf(server.pid)]
         port = server.port
+        const crash = async (): Promise<void> => {
+          const family = [server.pid, ...childrenOf(server.pid)]
+          await server.kill()
+          expect(family.filter((one) => !isGone(one))).toEqual([])
+          expect(await isRefused(port)).toBe(true)
+        }
+        for (const [round, fault] of [crash, crash, undefined].entries()) {
+          const { pid } = server
+          const client = await open()
+          await client.write('x', String(round))
+          await fault?.()
+          await client.close()
+          await server.restart()
+          expect([server.port, server.pid === pid]).toEqual([port, false])
+          const next = await open()
+          expect(await next.read('x')).toBe(String(round))
+          await next.close()
+        }
+        pids = [server.pid, ...childrenOf(server.pid)]
       })
       expect(pids.filter((pid) => !isGone(pid))).toEqual([])
       expect(directoriesOf(kind)).toEqual(before)
       expect(await isRefused(port)).toBe(true)
     },
   )
-
-  test.skipIf(!hasServer(kind))('keeps its data and its port after two kill -9', async () => {
-    await using(kind, async (server, open) => {
-      const { port, pid } = server
-      for (const value of ['1', '2']) {
-        const client = await open()
-        await client.write('x', value)
-        const family = [server.pid, ...childrenOf(server.pid)]
-        await server.kill()
-        expect(family.filter((one) => !isGone(one))).toEqual([])
-        expect(await isRefused(port)).toBe(true)
-        await client.close()
-        await server.restart()
-        const next = await open()
-        expect(await next.read('x')).toBe(value)
-        await next.close()
-      }
-      expect(server.port).toBe(port)
-      expect(server.pid).not.toBe(pid)
-    })
-  })
 
   test.skipIf(!hasServer(kind))(
     'the error of a server that does not start has the end of its log',
@@ -112,15 +101,33 @@ test.skipIf(!hasServer('redis'))(
   },
 )
 
+test.skipIf(!hasServer('postgres') || !hasServer('pgbouncer'))(
+  'PgBouncer leads to the PostgreSQL whose port it is given, and leaves nothing behind',
+  async () => {
+    await expect(startServer('pgbouncer')).rejects.toThrow('server_port')
+    await using('postgres', async (server, open) => {
+      const settings = { server_port: String(server.port) }
+      const pooler = await startServer('pgbouncer', { settings })
+      onTestFinished(() => pooler.stop())
+      const [pooled, direct] = [await clients.postgres(pooler.url), await open()]
+      await pooled.write('x', '1')
+      await pooler.stop()
+      expect(await direct.read('x')).toBe('1')
+      await Promise.all([pooled.close(), direct.close()])
+      expect([isGone(pooler.pid), directoriesOf('pgbouncer')]).toEqual([true, []])
+    })
+  },
+)
+
 /** Settings that each server refuses, with a word from its error. */
-const broken: Readonly<Record<ServerKind, Readonly<Record<string, string>>>> = {
+const broken: Readonly<Record<StoreKind, Readonly<Record<string, string>>>> = {
   postgres: { no_such_setting: '1' },
   mariadb: { 'no-such-setting': '1' },
   redis: { 'no-such-setting': '1' },
   zookeeper: { 'snapshot.compression.method': 'none', serverCnxnFactory: 'no.such.Factory' },
   etcd: { 'no-such-setting': '1' },
 }
-const complaints: Readonly<Record<ServerKind, string>> = {
+const complaints: Readonly<Record<StoreKind, string>> = {
   postgres: 'no_such_setting',
   mariadb: 'no-such-setting',
   redis: 'no-such-setting',

@@ -2,14 +2,14 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { answers } from '../src/answer.ts'
-import { findProgram } from '../src/find-program.ts'
-import { LocalServer } from '../src/local-server.ts'
-import { isAvailable } from '../src/need.ts'
-import type { ServerProgram } from '../src/server-program.ts'
-import { childrenOf, directoriesOf, isGone } from './traces.ts'
+import { answers } from '../../src/answer.ts'
+import { findProgram } from '../../src/find-program.ts'
+import { LocalServer } from '../../src/local-server.ts'
+import { isAvailable } from '../../src/need.ts'
+import type { ServerProgram } from '../../src/server-program.ts'
+import { childrenOf, directoriesOf, isGone } from '../traces.ts'
 
-const fake = join(import.meta.dirname, 'fake-server.ts')
+const fake = join(import.meta.dirname, '../fake-server.ts')
 
 /** A small program instead of a real server. It greets clients and has a child process. */
 const greeter: ServerProgram = {
@@ -72,7 +72,7 @@ describe('a server', () => {
     async () => {
       const owner = spawn(process.execPath, [
         '--conditions=@lockstep/source',
-        join(import.meta.dirname, 'owner.ts'),
+        join(import.meta.dirname, '../owner.ts'),
       ])
       const pid = Number(await firstLine(owner))
       expect(isGone(pid)).toBe(false)

@@ -1,0 +1,42 @@
+import { chown, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { findProgram } from '../find-program.ts'
+import type { ServerProgram } from '../server-program.ts'
+import { otherUser, postgres } from './postgres.ts'
+
+const program = (): string | undefined => findProgram('pgbouncer', ['/usr/sbin'])
+
+/**
+ * PgBouncer before a server of the kind `postgres`. The setting `server_port` is the port of that server,
+ * and all other settings are PgBouncer's own.
+ */
+export const pgbouncer: ServerProgram = {
+  ...postgres,
+  remedy: 'On Debian, install pgbouncer.',
+  // The signal that ends every version at once.
+  stopSignal: 'SIGQUIT',
+  find: () => [program()],
+  prepare: async ({ directory, settings }) => {
+    if (settings['server_port'] === undefined) throw new Error('the setting server_port is missing')
+    const { user } = await otherUser()
+    if (user !== undefined) await chown(directory, user.uid, user.gid)
+  },
+  command: async ({ directory, ports: [port], settings: { server_port: server, ...settings } }) => {
+    const own = {
+      listen_addr: '127.0.0.1',
+      listen_port: String(port),
+      unix_socket_dir: '',
+      auth_type: 'any',
+      ...settings,
+    }
+    const lines = [
+      '[databases]',
+      `postgres = host=127.0.0.1 port=${server} user=postgres`,
+      '[pgbouncer]',
+      ...Object.entries(own).map(([name, value]) => `${name} = ${value}`),
+    ]
+    const config = join(directory, 'pgbouncer.ini')
+    await writeFile(config, `${lines.join('\n')}\n`)
+    return { ...(await otherUser()), file: program() ?? 'pgbouncer', arguments: [config] }
+  },
+}
