@@ -5,8 +5,8 @@ import type { Holder } from './locks.ts'
 export interface LockClaim {
   readonly resource: string
   /**
-   * The name of one acquisition, such as `client/7`. The part before the slash names the client that
-   * hears when it is this holder's turn.
+   * The name of one acquisition, such as `client/9f86d081884c7d65-7`. No other acquisition has it. The
+   * part before the last slash names the client that hears when it is this holder's turn.
    */
   readonly holder: string
   readonly ttlMs: Milliseconds
@@ -80,6 +80,7 @@ export interface LockStore {
   /**
    * Calls `woken` with a holder of this client whenever the holder should ask again. Resolves once
    * nothing is missed any more. Calls may be lost later, so waiting holders also ask by themselves.
+   * Several clients can have the same name. Each one ignores calls for the holders of the others.
    */
   listen(client: string, woken: (holder: string, handover?: Handover) => void): Promise<void>
   /** Tells who has the lock. If several have it, one of them. */

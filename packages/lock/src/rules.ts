@@ -10,6 +10,16 @@ export interface LockRules {
    * unless the two clocks run at rates that differ by more than 1 %.
    */
   heldUntil(askedAtMs: Milliseconds, answeredAtMs: Milliseconds, ttlMs: Milliseconds): Milliseconds
+  /**
+   * The name by which a store knows one acquisition. No other acquisition may ever have it.
+   *
+   * The name of the client and a counter would not do:
+   *
+   * 1. `web/1` has the lock, and its program crashes.
+   * 2. The program restarts under the same name, and asks as `web/1`. The store says that it has the lock.
+   * 3. The old session ends, and the store gives the lock to the next waiter too.
+   */
+  holderName(client: string, instance: string, number: number): string
 }
 
 /** Clocks count whole milliseconds, and the two readings can be cut off differently. */
@@ -21,6 +31,7 @@ const driftMax = 0.01
 /** The rules as they should be. */
 export const soundLock: LockRules = {
   heldUntil: (askedAtMs, _answeredAtMs, ttlMs) => askedAtMs + ttlMs * (1 - driftMax) - roundingMs,
+  holderName: (client, instance, number) => `${client}/${instance}-${number}`,
 }
 
 /**

@@ -9,7 +9,7 @@
  * than 1 %. A holder that was paused can still send a write after its time. Only the token stops that
  * write, at the resource (Kleppmann, 'How to do distributed locking', 2016).
  */
-import { UuidV4 } from '@lockstep/idgen'
+import { type Randomness, systemRandomness, UuidV4 } from '@lockstep/idgen'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { answered } from './answered.ts'
 import {
@@ -33,8 +33,13 @@ export interface ClientOptions {
   readonly answerMs?: Milliseconds
   /** Default: the clock of this machine. */
   readonly clock?: InterruptibleClock
-  /** A name that no other client of the store has. Default: a random UUID. */
+  /**
+   * The name by which `holderOf` and elections show this client. It is only a label: clients with the
+   * same name still exclude each other. Default: a random UUID.
+   */
   readonly client?: string
+  /** What tells this client from all others. Default: the platform's secure source. Simulations give theirs. */
+  readonly randomness?: Randomness
 }
 
 /** The options of `storedLocks`. */
@@ -52,6 +57,9 @@ const askAfter = 1 / 3
 /** How often a client tries to give up a lock before the lock has ended by itself. */
 const leaveAttempts = 10
 
+/** Only clients with the same name must differ in these random bytes. */
+const instanceBytes = 8
+
 type Work<Result> = (lock: Lock) => Promise<Result>
 
 /** Makes locks of a store of your own. */
@@ -66,6 +74,8 @@ export class StoredLocks implements Locks {
   readonly #answerMs: Milliseconds
   readonly #rules: LockRules
   readonly #client: string
+  /** Differs between any two objects, also in two incarnations of one program. */
+  readonly #instance: string
   readonly #turns: Turns
   readonly #keeper: LockKeeper
   #holders = 0
@@ -73,12 +83,18 @@ export class StoredLocks implements Locks {
   readonly #listening: Listening
 
   constructor(options: StoredLocksOptions, rules: LockRules = soundLock) {
-    const { store, clock = systemClock, answerMs = answerMsUsual } = options
+    const {
+      store,
+      clock = systemClock,
+      answerMs = answerMsUsual,
+      randomness = systemRandomness,
+    } = options
     this.#store = store
     this.#clock = clock
     this.#answerMs = answerMs
     this.#rules = rules
-    this.#client = checkedClient(options.client ?? new UuidV4().nextSync())
+    this.#client = checkedClient(options.client ?? new UuidV4({ randomness }).nextSync())
+    this.#instance = drawInstance(randomness)
     this.#turns = new Turns(clock)
     this.#listening = new Listening(store, this.#client, this.#turns, clock)
     this.#keeper = {
@@ -153,7 +169,7 @@ export class StoredLocks implements Locks {
   #claim(resource: string, { ttlMs = ttlMsUsual, holdersMax = 1 }: LockOptions): LockClaim {
     return {
       resource: checkedResource(resource),
-      holder: `${this.#client}/${++this.#holders}`,
+      holder: this.#rules.holderName(this.#client, this.#instance, ++this.#holders),
       ttlMs: checkedTtl(ttlMs),
       holdersMax: checkedHoldersMax(holdersMax),
     }
@@ -247,6 +263,12 @@ export class StoredLocks implements Locks {
   #answer<Answer>(answer: Promise<Answer>, signal?: AbortSignal): Promise<Answer> {
     return answered(answer, this.#clock, this.#answerMs, signal)
   }
+}
+
+function drawInstance(randomness: Randomness): string {
+  const bytes = new Uint8Array(instanceBytes)
+  randomness.draw(bytes)
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
 }
 
 function timeout(resource: string, waitMs: Milliseconds): LockError {

@@ -12,6 +12,8 @@ export interface LockBench {
   readonly store: LockStore
   /** Lets time pass. */
   pass(ms: number): Promise<void>
+  /** Waits until every caller has its answer, or its place in the queue. */
+  settle(): Promise<void>
   /** Lets time pass until the promise is settled. */
   done<Result>(promise: Promise<Result>): Promise<Result>
 }
@@ -51,6 +53,41 @@ export function locksHold(bench: () => LockBench): void {
     await bench().done(second.release())
   })
 
+  test('clients with the same name exclude each other, and are shown by that name', async () => {
+    const name = fresh()
+    const twin = (): Locks => bench().client({ client: 'web-1' })
+    const first = await bench().done(twin().acquire(name))
+    expect(await bench().done(twin().tryAcquire(name))).toBeUndefined()
+    const waiting = twin().acquire(name, { waitMs: 60_000 })
+    await bench().done(first.extend())
+    expect(await bench().done(twin().holderOf(name))).toMatchObject({ client: 'web-1' })
+    expect(await bench().done(first.release())).toBe(true)
+    const second = await bench().done(waiting)
+    expect(second.token).toBeGreaterThan(first.token)
+    await bench().done(second.release())
+  })
+
+  test('a leader that restarts under its name waits for its old lock, and gets a higher term', async () => {
+    const name = fresh()
+    const campaign = (isSilent: boolean) =>
+      new Election({ locks: bench().client({ client: 'node-1', isSilent }), name }).campaign({
+        ttlMs,
+      })
+    const crashed = await bench().done(campaign(true))
+    const restarted = await bench().done(campaign(false))
+    expect([crashed.isLeading(), restarted.isLeading()]).toEqual([false, true])
+    expect(restarted.term).toBeGreaterThan(crashed.term)
+    await bench().done(restarted.resign())
+  })
+
+  test('a holder whose name has only a counter, as in earlier releases, is not taken for its namesake', async () => {
+    const name = fresh()
+    const released = { resource: name, holder: 'web-1/1', ttlMs, holdersMax: 1 }
+    const lock = await bench().done(bench().client({ client: 'web-1' }).acquire(name))
+    expect(await bench().done(bench().store.ask(released, false))).toMatchObject({ is: 'taken' })
+    await bench().done(lock.release())
+  })
+
   test('callers get a lock in the order in which they began to wait', async () => {
     const name = fresh()
     const holder = await bench().done(bench().client().acquire(name))
@@ -65,7 +102,7 @@ export function locksHold(bench: () => LockBench): void {
         inside--
       }
       waiting.push(bench().client().using(name, { waitMs: 60_000 }, work))
-      await bench().pass(50)
+      await bench().settle()
     }
     expect(order).toEqual([])
     await bench().done(holder.release())
@@ -78,7 +115,7 @@ export function locksHold(bench: () => LockBench): void {
     const [a, b, c] = [bench().client(), bench().client(), bench().client()]
     const first = await bench().done(a.acquire(name))
     const waiting = b.acquire(name)
-    await bench().pass(50)
+    await bench().settle()
     const [, barged] = await bench().done(Promise.all([first.release(), c.tryAcquire(name)]))
     expect(barged).toBeUndefined()
     await bench().done((await bench().done(waiting)).release())
@@ -102,9 +139,9 @@ export function locksHold(bench: () => LockBench): void {
     const first = await bench().done(a.acquire(name))
     const leaving = new AbortController()
     const left = b.acquire(name, { signal: leaving.signal }).catch((reason: unknown) => reason)
-    await bench().pass(50)
+    await bench().settle()
     const waiting = c.acquire(name)
-    await bench().pass(50)
+    await bench().settle()
     leaving.abort('enough')
     expect(await bench().done(left)).toBe('enough')
     await bench().done(first.release())
@@ -146,7 +183,7 @@ export function locksHold(bench: () => LockBench): void {
     const closing = bench().client()
     await bench().done(closing.acquire(name, { ttlMs }))
     const waiting = closing.acquire(name, { waitMs: 20 * ttlMs }).catch((error: unknown) => error)
-    await bench().pass(50)
+    await bench().settle()
     await bench().done(closing.close())
     expect(await bench().done(waiting)).toMatchObject({ code: 'unavailable' })
     await expect(closing.tryAcquire(fresh())).rejects.toMatchObject({ code: 'unavailable' })
@@ -164,7 +201,7 @@ export function locksHold(bench: () => LockBench): void {
     const waiting = bench()
       .client()
       .acquire(name, { ttlMs, waitMs: 20 * ttlMs })
-    await bench().pass(50)
+    await bench().settle()
     await bench().done(first.release())
     await bench().done((await bench().done(waiting)).release())
   })
@@ -209,7 +246,7 @@ export function locksHold(bench: () => LockBench): void {
     const orders = [names, names.toReversed(), [names[1], names[0], names[1]] as string[]]
     const working = orders.map((order) =>
       usingAll(bench().client(), order, { waitMs: 60_000 }, async (held) => {
-        await bench().pass(5)
+        await bench().settle()
         return [...held.values()].every((lock) => lock.isHeld()) && held.size
       }),
     )
@@ -257,10 +294,10 @@ export function sharedLocksHold(bench: () => LockBench): void {
     const second = await bench().done(bench().client().acquire(name, readers))
     expect(second.token).toBe(first.token)
     const writing = bench().client().acquire(name, { waitMs: 60_000 })
-    await bench().pass(50)
+    await bench().settle()
     expect(await bench().done(locks.tryAcquire(name, readers))).toBeUndefined()
     const late = bench().client().acquire(name, readers)
-    await bench().pass(50)
+    await bench().settle()
     await bench().done(first.release())
     expect(await bench().done(locks.tryAcquire(name))).toBeUndefined()
     await bench().done(second.release())
@@ -275,7 +312,7 @@ export function sharedLocksHold(bench: () => LockBench): void {
     const name = fresh()
     const writer = await bench().done(bench().client().acquire(name))
     const waiting = Array.from({ length: 4 }, () => bench().client().acquire(name, readers))
-    await bench().pass(50)
+    await bench().settle()
     await bench().done(writer.release())
     const inside = await bench().done(Promise.all(waiting))
     expect(new Set(inside.map(({ token }) => token)).size).toBe(1)
@@ -308,11 +345,11 @@ export function sharedLocksHold(bench: () => LockBench): void {
           .acquire(name, options)
           .then((lock) => inside.push(lock)),
       )
-      await bench().pass(50)
+      await bench().settle()
     }
     for (const entered of [3, 4, 5, 6]) {
       await bench().done(Promise.all(all.slice(0, entered)))
-      await bench().pass(50)
+      await bench().settle()
       expect(inside).toHaveLength(3)
       await bench().done((inside.splice(1, 1)[0] as Lock).release())
     }

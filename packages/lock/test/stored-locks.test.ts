@@ -108,7 +108,7 @@ describe('the client of a lock', () => {
     const lock = await bench.done(bench.client().acquire('r', { ttlMs: 3_000 }))
     const claim: LockClaim = {
       resource: 'r',
-      holder: 'client 1/1',
+      holder: 'client 1/0000000100000000-1',
       ttlMs: 3_000,
       holdersMax: 1,
     }

@@ -9,6 +9,7 @@ export class VirtualBench implements LockBench {
   readonly store: LockStore
   readonly #storeOfClient: () => LockStore
   #clients = 0
+  #draws = 0
 
   /** All clients share the store, or each has one of its own, such as a session with a service. */
   constructor(time: VirtualTime, store: LockStore, storeOfClient = (): LockStore => store) {
@@ -23,11 +24,16 @@ export class VirtualBench implements LockBench {
       store: this.#storeOfClient(),
       clock,
       client,
+      randomness: { draw: (bytes) => new DataView(bytes.buffer).setUint32(0, ++this.#draws) },
     })
   }
 
   pass(ms: number): Promise<void> {
     return this.time.run(ms)
+  }
+
+  settle(): Promise<void> {
+    return this.time.run(50)
   }
 
   async done<Result>(promise: Promise<Result>): Promise<Result> {

@@ -45,6 +45,7 @@ type Sale =
 /** How long an answer of the database is waited for. */
 const answerMs = 250
 const shownMax = 3
+const sharedName = 'web-1'
 
 export class BoxOffice implements Process {
   readonly leavesPromises = true
@@ -71,7 +72,11 @@ export class BoxOffice implements Process {
       {
         store: this.#witness,
         clock: this.#port,
-        client: `${context.id}.${context.incarnation}`,
+        client: config.sharesName ? sharedName : context.id,
+        randomness: {
+          draw: (bytes) =>
+            bytes.set(bytes.map(() => 256 * context.random(`holder ${context.incarnation}`))),
+        },
       },
       rules.lock,
     )

@@ -19,6 +19,8 @@ export interface LockLabConfig {
   readonly hasReplica: boolean
   /** Whether a box office has a lock only after the replica has it. */
   readonly waitsForReplica: boolean
+  /** Whether all box offices give their locks one name. Otherwise each has its own, also after a restart. */
+  readonly sharesName: boolean
 }
 
 /** Times that one can watch. */
@@ -30,4 +32,5 @@ export const lockLabConfig: LockLabConfig = {
   store: 'redis',
   hasReplica: false,
   waitsForReplica: false,
+  sharesName: false,
 }

@@ -71,6 +71,10 @@ const threeSales: NonNullable<Flaw['where']> = {
   healMs: 2_000,
 }
 
+const byNameAndCounter: Partial<LockRules> = {
+  holderName: (client, _instance, number) => `${client}/${number}`,
+}
+
 /** Rules broken on purpose: those of the locks, of Redis, and of the database that they protect. */
 export const labFlaws: readonly LabFlaw[] = [
   {
@@ -173,6 +177,27 @@ export const labFlaws: readonly LabFlaw[] = [
         ),
       },
     },
+  },
+  {
+    name: 'holder-id-reused',
+    text: 'A holder is known by the name of its program and a counter. After a restart, the program takes the queue entry of its previous incarnation for its own.',
+    where: {
+      nodes: 2,
+      config: { store: 'zookeeper', ttlMs: 1_500, waitMs: 5_000, workMs: 2_000 },
+      work: {
+        script: [booking(0, 1_000, 'n1'), booking(1, 1_300, 'n2'), booking(2, 1_900, 'n1')],
+        timeoutMs: 12_000,
+      },
+      faults: [{ at: 1_700, do: 'crash', node: 'n1', for: 100 }],
+      healMs: 6_000,
+    },
+    breaks: { lock: byNameAndCounter },
+  },
+  {
+    name: 'holder-id-shared',
+    text: 'A holder is known by the name of its program and a counter. Two programs with the same name both get the lock.',
+    where: { ...twoSales, config: { sharesName: true, workMs: 300 }, faults: [] },
+    breaks: { lock: byNameAndCounter },
   },
   {
     name: 'redis-answers-early',

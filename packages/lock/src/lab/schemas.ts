@@ -15,6 +15,7 @@ export const configSchema: v.GenericSchema = v.partial(
     store: v.picklist(['redis', 'zookeeper', 'raft']),
     hasReplica: v.boolean(),
     waitsForReplica: v.boolean(),
+    sharesName: v.boolean(),
   } satisfies Readonly<Record<keyof LockLabConfig, unknown>>),
 )
 

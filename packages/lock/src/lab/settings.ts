@@ -2,7 +2,7 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Draw, GeneratedSettings } from '@lockstep/sim'
 import type { LockLabConfig } from './config.ts'
 
-/** Draws short locks and long work, slow networks and disks, and clocks that drift as far as they may. */
+/** Draws short locks, long work, shared names, slow networks and disks, and clocks that drift as far as they may. */
 export function settings(draw: Draw): GeneratedSettings<LockLabConfig> {
   const between = (label: string, least: Milliseconds, most: Milliseconds): Milliseconds =>
     Math.round(least + (most - least) * draw(label) ** 2)
@@ -11,6 +11,7 @@ export function settings(draw: Draw): GeneratedSettings<LockLabConfig> {
       ttlMs: between('ttl', 300, 1_000),
       waitMs: between('wait', 1_500, 2_500),
       workMs: between('work', 0, 150),
+      sharesName: draw('shared name') < 0.3,
     },
     net: {
       delaySpreadMs: between('delay', 2, 30),

@@ -6,11 +6,13 @@
  * was said for the time to live of the lock (`idle_session_timeout`). That makes a lease of it.
  */
 import type { PostgresClient, SqlDatabase } from '@lockstep/idgen'
+import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { HolderSteps } from '../holder-steps.ts'
 import { LockError } from '../lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
 import { nameOf, textOf } from '../queue/names.ts'
+import { backendOf, checkOwnBackends, sharedBackends } from './pooler.ts'
 
 /** The functions of a `Client` of `pg` that the locks use. */
 export interface PostgresConnection extends PostgresClient {
@@ -23,6 +25,8 @@ export interface PostgresConnection extends PostgresClient {
 export interface PostgresLockStoreOptions {
   /** Makes a new `Client` of `pg` that is not connected yet. */
   readonly connect: () => PostgresConnection
+  /** Default: the clock of this machine. */
+  readonly clock?: InterruptibleClock
 }
 
 /**
@@ -43,7 +47,7 @@ interface Place {
   readonly connection: PostgresConnection
   readonly ended: AbortController
   /** The process of the server that has the lock for this connection. */
-  pid: unknown
+  readonly pid: unknown
   hasLock: boolean
   /** Why the connection cannot be used any more. */
   failure: unknown
@@ -52,13 +56,18 @@ interface Place {
 /** Two names with the same hash share a lock. With 64 bits this does not happen by chance. */
 const key = "hashtextextended('lockstep/' || $1, 0)"
 
+/** Each statement that changes a session runs only in the backend `$2`. In another one it gives no row. */
+const inOwnBackend = 'where pg_backend_pid() = $2'
+
 /** Without the second setting, the server would not notice that a caller who waits has left. */
 const prepare = `select set_config('idle_session_timeout', $1, false),
-  set_config('client_connection_check_interval', '1000', false)`
+  set_config('client_connection_check_interval', '1000', false) ${inOwnBackend}`
 
 /** A holder shows its token and its client in the name of its connection, which keeps 63 characters. */
-const drawToken = `select token, pg_backend_pid() as pid, set_config('application_name', token || ' ' || $1, false)
-  from (select nextval('lock_tokens')::text as token) as drawn`
+const drawToken = `select token, set_config('application_name', token || ' ' || $1, false)
+  from (select nextval('lock_tokens')::text as token ${inOwnBackend}) as drawn`
+
+const holdsAny = `select from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()`
 
 const findHolder = `select application_name as name from pg_locks join pg_stat_activity using (pid)
   where locktype = 'advisory' and granted and objsubid = 1 and datname = current_database()
@@ -67,11 +76,15 @@ const findHolder = `select application_name as name from pg_locks join pg_stat_a
 /** Keeps locks in one PostgreSQL server. */
 export class PostgresLockStore implements LockStore {
   readonly #connect: () => PostgresConnection
+  readonly #clock: InterruptibleClock
   readonly #places = new Map<string, Place>()
   readonly #steps = new HolderSteps()
   #woken: (holder: string) => void = () => undefined
+  /** The check of the pooler before the server, if there is one. A check that failed is made again. */
+  #poolerCheck: Promise<void> | undefined
 
-  constructor({ connect }: PostgresLockStoreOptions) {
+  constructor({ connect, clock = systemClock }: PostgresLockStoreOptions) {
+    this.#clock = clock
     this.#connect = connect
   }
 
@@ -92,8 +105,7 @@ export class PostgresLockStore implements LockStore {
   async extend({ holder }: LockClaim): Promise<boolean> {
     const place = this.#places.get(holder)
     if (place === undefined) return false
-    const { rows } = await place.connection.query('select pg_backend_pid() as pid')
-    return isSame(place, rows[0])
+    return (await backendOf(place.connection)) === place.pid
   }
 
   leave({ resource, holder }: LockClaim): Promise<boolean> {
@@ -103,7 +115,11 @@ export class PostgresLockStore implements LockStore {
       try {
         // The next holder need not wait until the server has noticed the end of the connection.
         if (place.hasLock) {
-          await place.connection.query(`select pg_advisory_unlock(${key})`, [nameOf(resource)])
+          await inBackend(
+            place,
+            `select pg_advisory_unlock(${key}) ${inOwnBackend}`,
+            nameOf(resource),
+          )
         }
         return place.hasLock && !place.ended.signal.aborted
       } finally {
@@ -145,11 +161,11 @@ export class PostgresLockStore implements LockStore {
     connection.on('end', () => ended.abort())
     try {
       await connection.connect()
-      await connection.query(prepare, [String(ttlMs)])
+      const pid = await this.#prepare(connection, String(ttlMs))
       const place: Place = {
         connection,
         ended,
-        pid: undefined,
+        pid,
         hasLock: false,
         failure: undefined,
       }
@@ -165,6 +181,40 @@ export class PostgresLockStore implements LockStore {
     } catch (error) {
       leave(connection)
       throw error
+    }
+  }
+
+  /**
+   * Gives a connection its settings, and returns its backend. The server tells each new connection the
+   * id of its backend. A pooler tells one of its own, and then nothing is set before it has been checked.
+   */
+  async #prepare(connection: PostgresConnection, ttl: string): Promise<unknown> {
+    const { processID } = connection as { readonly processID?: unknown }
+    if (typeof processID === 'number') {
+      const { rows } = await connection.query(prepare, [ttl, String(processID)])
+      if (rows.length > 0) return processID
+    }
+    // A backend that comes with a lock is shared, even if the pooler was in session mode before.
+    if ((await connection.query(holdsAny)).rows.length > 0) throw sharedBackends()
+    await (this.#poolerCheck ??= this.#checkPooler(connection))
+    const pid = await backendOf(connection)
+    await inBackend({ connection, pid }, prepare, ttl)
+    return pid
+  }
+
+  async #checkPooler(first: PostgresConnection): Promise<void> {
+    const second = this.#connect()
+    second.on('error', () => undefined)
+    const connecting = second.connect().then(() => second)
+    // If the first connection fails, nobody else waits for this one.
+    connecting.catch(() => undefined)
+    try {
+      await checkOwnBackends(first, connecting, this.#clock)
+    } catch (error) {
+      this.#poolerCheck = undefined
+      throw error
+    } finally {
+      leave(second)
     }
   }
 
@@ -187,11 +237,19 @@ export class PostgresLockStore implements LockStore {
 
 /** Asks for the lock by a call that says whether the connection has it. */
 async function lock(place: Place, call: string, name: string): Promise<void> {
-  const sql = `select pg_backend_pid() as pid, ${call} as "hasLock"`
-  const { rows } = await place.connection.query(sql, [name])
-  const { pid, hasLock } = rows[0] as { readonly pid: unknown; readonly hasLock: boolean }
-  place.pid = pid
-  place.hasLock = hasLock
+  const row = await inBackend(place, `select ${call} as "hasLock" ${inOwnBackend}`, name)
+  place.hasLock = (row as { readonly hasLock: boolean }).hasLock
+}
+
+/** Runs a statement that has the condition `inOwnBackend`, and returns its row. */
+async function inBackend(
+  { connection, pid }: Pick<Place, 'connection' | 'pid'>,
+  sql: string,
+  value: string,
+): Promise<unknown> {
+  const { rows } = await connection.query(sql, [value, String(pid)])
+  if (rows.length === 0) throw sharedBackends()
+  return rows[0]
 }
 
 /** The server ends the session whether it still hears the good-bye or not. */
@@ -201,16 +259,7 @@ function leave(connection: PostgresConnection): void {
 
 /** Draws the token. The idle time of the server begins again here, and so does that of the holder. */
 async function granted({ holder, ttlMs }: LockClaim, place: Place): Promise<LockAnswer> {
-  const { rows } = await place.connection.query(drawToken, [nameOf(clientOf(holder))])
-  if (!isSame(place, rows[0])) {
-    const text = 'a pooler moves statements between connections: let the locks connect directly'
-    throw new Error(text)
-  }
-  const { token } = rows[0] as { readonly token: string }
+  const row = await inBackend(place, drawToken, nameOf(clientOf(holder)))
+  const { token } = row as { readonly token: string }
   return { is: 'granted', token: Number(token), session: { ttlMs, ended: place.ended.signal } }
-}
-
-/** Whether the process that has the lock has answered. */
-function isSame({ pid }: Place, row: unknown): boolean {
-  return (row as { readonly pid: unknown }).pid === pid
 }

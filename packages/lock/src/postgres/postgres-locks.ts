@@ -6,7 +6,8 @@ import { PostgresLockStore, type PostgresLockStoreOptions } from './postgres-loc
  * Locks in one PostgreSQL server, version 14 or later. Call `createPostgresLocks` once before.
  *
  * Each lock, and each caller that waits, has a connection of its own. The connections must go to the
- * server directly: a pooler that shares them between transactions loses the locks.
+ * server directly, or through a pooler in session mode. A pooler in transaction or statement mode is
+ * refused with `invalid-option`.
  *
  * @example
  * const locks = postgresLocks({ connect: () => new Client({ connectionString }) })

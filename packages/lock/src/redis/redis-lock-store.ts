@@ -1,6 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import { LockError } from '../lock-error.ts'
-import type { LockAnswer, LockClaim, LockStore } from '../lock-store.ts'
+import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
 import type { RedisConnection } from './redis-connection.ts'
 import { ScriptRunner, type ScriptRunnerOptions } from './script-runner.ts'
@@ -61,8 +61,9 @@ export class RedisLockStore implements LockStore {
     return this.#scripts.listen(...listener)
   }
 
-  holderOf(resource: string): Promise<Holder | undefined> {
-    return this.#scripts.holderOf(resource)
+  async holderOf(resource: string): Promise<Holder | undefined> {
+    const found = await this.#scripts.holderOf(resource)
+    return found && { client: clientOf(found.holder), token: found.token }
   }
 
   close(): Promise<void> {

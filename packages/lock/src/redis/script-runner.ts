@@ -1,15 +1,21 @@
 import { LockError } from '../lock-error.ts'
-import { clientOf, type LockClaim, type LockStore } from '../lock-store.ts'
-import type { Holder } from '../locks.ts'
+import { type LockClaim, type LockStore } from '../lock-store.ts'
 import { textOf } from '../queue/names.ts'
 import type { RedisConnection } from './redis-connection.ts'
 import { type LockScripts, soundScripts, wordsOf } from './scripts.ts'
+import { subscribe, unsubscribe } from './subscriptions.ts'
 
 /** Where the scripts run, and how their keys are named. */
 export interface ScriptRunnerOptions {
   readonly redis: RedisConnection
   /** The beginning of all keys and channels. `lock` by default. */
   readonly prefix?: string
+}
+
+/** The acquisition that has a lock in one server. */
+export interface NamedHolder {
+  readonly holder: string
+  readonly token: number
 }
 
 /** Runs the scripts of the locks in one Redis server. */
@@ -19,7 +25,7 @@ export class ScriptRunner {
   /** The beginning of the name of each client's channel. */
   readonly #channels: string
   readonly #moreKeys: readonly string[]
-  readonly #subscribed = new Set<string>()
+  readonly #subscribed = new Map<string, (message: string) => void>()
 
   constructor({ redis, prefix = 'lock' }: ScriptRunnerOptions, kind: 'single' | 'redlock') {
     this.#redis = redis
@@ -31,28 +37,26 @@ export class ScriptRunner {
   /** Hears the calls of the scripts for the holders of a client. */
   listen(...[client, woken]: Parameters<LockStore['listen']>): Promise<void> {
     const channel = this.#channels + encodeURI(client)
-    this.#subscribed.add(channel)
-    return this.#redis.subscribe(channel, (message) => {
-      const [, holder = message, token, stamp] = /^(\S+) (\d{1,16}) (\d+)$/.exec(message) ?? []
-      woken(textOf(holder), stamp === undefined ? undefined : { token: Number(token), stamp })
-    })
+    const heard = this.#subscribed.get(channel) ?? callsFor(woken)
+    this.#subscribed.set(channel, heard)
+    return subscribe(this.#redis, channel, heard)
   }
 
   /** Hears no more calls. Other locks may go on with the same connection. */
   async close(): Promise<void> {
-    await Promise.all(Array.from(this.#subscribed, (channel) => this.#redis.unsubscribe(channel)))
+    await Promise.all(
+      Array.from(this.#subscribed, ([channel, heard]) => unsubscribe(this.#redis, channel, heard)),
+    )
   }
 
-  async holderOf(resource: string): Promise<Holder | undefined> {
+  async holderOf(resource: string): Promise<NamedHolder | undefined> {
     const [holder, token] = await this.run('look', {
       resource,
       holder: '',
       ttlMs: 0,
       holdersMax: 1,
     })
-    return holder === undefined
-      ? undefined
-      : { client: clientOf(textOf(holder)), token: Number(token) }
+    return holder === undefined ? undefined : { holder: textOf(holder), token: Number(token) }
   }
 
   /**
@@ -76,5 +80,13 @@ export class ScriptRunner {
       'unavailable',
       `too many callers hold or want the lock of '${resource}': try again later`,
     )
+  }
+}
+
+/** Reads the messages of a channel: the name of a holder, and after a handover its token and stamp. */
+function callsFor(woken: Parameters<LockStore['listen']>[1]): (message: string) => void {
+  return (message) => {
+    const [, holder = message, token, stamp] = /^(\S+) (\d{1,16}) (\d+)$/.exec(message) ?? []
+    woken(textOf(holder), stamp === undefined ? undefined : { token: Number(token), stamp })
   }
 }

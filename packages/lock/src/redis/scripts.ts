@@ -51,8 +51,8 @@ export interface LockScripts {
 /** The key of a lock is kept for a day after its last use. No lock lasts for longer by itself. */
 const keptMs = 24 * 3600 * 1000
 
-/** Every script copies the whole key, so the key has a bound. A caller takes about 64 bytes. */
-export const lockBytesMax: number = 128 * 1024
+/** Every script copies the whole key, so the key has a bound. A caller takes about 80 bytes. */
+export const lockBytesMax: number = 160 * 1024
 
 /**
  * A master of Redlock takes a proposed token for its time, if the token is at most this old. After a loss of

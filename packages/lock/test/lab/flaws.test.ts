@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { lockLab } from '../../src/lab/lab.ts'
 
 /** What each broken rule does to people, by the judge that finds it. */
-test.each([
+const damages = [
   ['fence-ignored', 'exclusion'],
   ['fence-only-on-writes', 'exclusion'],
   ['release-of-others', 'one holder'],
@@ -13,13 +13,33 @@ test.each([
   ['redis-votes-early', 'one holder'],
   ['used-after-loss', 'one holder'],
   ['extension-after-expiry', 'one holder'],
+  ['holder-id-reused', 'fairness'],
+  ['holder-id-shared', 'one holder'],
   ['newest-first', 'fairness'],
   ['herd', 'no herd'],
   ['lock-without-end', 'liveness'],
   ['vanished-waiter-kept', 'liveness'],
   ['tokens-restart', 'order of tokens'],
-])('the flaw %s violates %s', async (flaw, by) => {
+] as const
+
+test('every flaw is listed here', () => {
+  expect(new Set(damages.map(([flaw]) => flaw))).toEqual(
+    new Set(lockLab.flaws.map(({ name }) => name)),
+  )
+})
+
+test.each(damages)('the flaw %s violates %s', async (flaw, by) => {
   const flawed = swarmScenario(lockLab, [flaw])
   const { violation } = await swarm(lockLab, flawed, { firstSeed: 0, runs: 300 })
   expect(violation?.verdict).toMatchObject({ is: 'violated', by })
 })
+
+test.each(['holder-id-reused', 'holder-id-shared'])(
+  'without the flaw, the scenario of %s holds',
+  async (flaw) => {
+    const sound = { ...swarmScenario(lockLab, [flaw]), flaws: [] }
+    const report = await swarm(lockLab, sound, { firstSeed: 0, runs: 2 })
+    expect(report).toMatchObject({ violation: undefined, unknown: undefined })
+    expect(report.marks).toHaveProperty(['waits for the lock'])
+  },
+)

@@ -10,7 +10,7 @@ const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])
 
 /** Names, and what people type in every language. */
 const kept =
-  /\b(?:Redis|Redlock|ZooKeeper|Raft|SET|replica|DEL|book|opera\|ballet|opera n1|NODE|redis|db|final|you|[a-z]\d+(?:\.\d+)?)\b/g
+  /\b(?:Redis|Redlock|ZooKeeper|Raft|SET|replica|web-1|DEL|book|opera\|ballet|opera n1|NODE|redis|db|final|you|[a-z]\d+(?:\.\d+)?)\b/g
 
 /** The texts in which English is left after the translation. */
 function english(texts: Iterable<string>): readonly string[] {

@@ -1,4 +1,4 @@
-import { systemClock } from '@lockstep/process'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { LockStore } from '../../src/lock-store.ts'
 import { forwarding } from '../forwarding.ts'
 
@@ -10,18 +10,19 @@ export class Calm {
   watched(store: LockStore): LockStore {
     return {
       ...forwarding(store),
-      ask: (claim, waits) => this.#counted(store.ask(claim, waits)),
-      leave: (claim) => this.#counted(store.leave(claim)),
+      ask: (claim, waits) => this.counted(store.ask(claim, waits)),
+      leave: (claim) => this.counted(store.leave(claim)),
     }
   }
 
-  /** Lets time pass, and then waits until all callers have their answers: a busy server is slow. */
-  async after(ms: number): Promise<void> {
-    await systemClock.sleep(ms)
+  /** Waits until all callers have their answers. An answer can leave requests to other servers open. */
+  async reached(): Promise<void> {
+    await nextTurn()
+    await Promise.allSettled(this.#open)
     await Promise.allSettled(this.#open)
   }
 
-  #counted<Answer>(answer: Promise<Answer>): Promise<Answer> {
+  counted<Answer>(answer: Promise<Answer>): Promise<Answer> {
     this.#open.add(answer)
     return answer.finally(() => this.#open.delete(answer))
   }

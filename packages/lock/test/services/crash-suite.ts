@@ -45,7 +45,7 @@ export function locksOutliveHolders(
         order.resource,
         () => bench().client(),
         async ({ sales, progress }) => {
-          await bench().pass(50)
+          await bench().settle()
           expect(sales).toEqual([])
           holder.kill('SIGKILL')
           await progress()

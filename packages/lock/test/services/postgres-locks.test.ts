@@ -1,15 +1,16 @@
 import { postgresDatabase } from '@lockstep/idgen'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { Client } from 'pg'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import {
   createPostgresLocks,
   type PostgresConnection,
   PostgresLockStore,
 } from '../../src/postgres/postgres-lock-store.ts'
-import { StoredLocks } from '../../src/stored-locks.ts'
+import type { StoredLocks } from '../../src/stored-locks.ts'
 import { locksHold } from '../lock-suite.ts'
 import { locksOutliveHolders, locksSurviveCrashes } from './crash-suite.ts'
+import { poolersHold } from './pooler-suite.ts'
 import { RealBench } from './real-bench.ts'
 
 const patience = { timeout: 60_000 }
@@ -33,7 +34,34 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
     await server.stop()
   })
 
-  const bench = new RealBench(() => new PostgresLockStore({ connect }))
+  /** The store answers a waiter before the server has queued it, so the bench also waits for that. */
+  const watched = (): PostgresConnection & { readonly processID: unknown } => {
+    const connection = connect()
+    const pid = (): unknown => Reflect.get(connection, 'processID')
+    const queued = async (waiting: Promise<unknown>): Promise<void> => {
+      let isOver = false
+      void Promise.allSettled([waiting]).then(() => (isOver = true))
+      const sql = 'select from pg_locks where not granted and pid = $1'
+      const isQueued = async () => isOver || (await admin.query(sql, [pid()])).rowCount === 1
+      await vi.waitUntil(isQueued, { ...patience, interval: 5 })
+    }
+    return {
+      connect: () => connection.connect(),
+      end: () => connection.end(),
+      on: (event, heard) => connection.on(event, heard),
+      query: (sql, values) => {
+        const answer = connection.query(sql, values)
+        // After a crash of the server nobody can look, and nobody is queued.
+        if (sql.includes('pg_advisory_lock('))
+          bench.calm.counted(queued(answer)).catch(() => undefined)
+        return answer
+      },
+      get processID(): unknown {
+        return pid()
+      },
+    }
+  }
+  const bench: RealBench = new RealBench(() => new PostgresLockStore({ connect: watched }))
   const client = (): StoredLocks => bench.client()
 
   describe.concurrent('while the server runs', () => {
@@ -79,25 +107,8 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
     await expect(shared).rejects.toMatchObject({ code: 'invalid-option' })
   })
 
-  test('a pooler that moves statements between connections is refused', async () => {
-    const pooled = (): PostgresConnection => {
-      const behind = [connect(), connect()] as const
-      let asked = 0
-      return {
-        connect: () => Promise.all(behind.map((one) => one.connect())),
-        end: async () => void (await Promise.all(behind.map((one) => one.end()))),
-        on: (event, heard) => behind.map((one) => one.on(event, heard)),
-        query: (sql, values) => (behind[++asked % 2] as Client).query(sql, values),
-      }
-    }
-    const locks = new StoredLocks({
-      store: new PostgresLockStore({ connect: pooled }),
-      answerMs: 60_000,
-    })
-    await expect(locks.acquire('pooled')).rejects.toMatchObject({
-      message: expect.stringMatching(/a pooler/),
-    })
-    await expect.poll(others, patience).toBe(0)
+  describe.skipIf(!hasServer('pgbouncer'))('behind PgBouncer', () => {
+    poolersHold(() => server)
   })
 
   locksSurviveCrashes(

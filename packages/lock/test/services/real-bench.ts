@@ -8,7 +8,7 @@ import { Calm } from './calm.ts'
 export class RealBench implements LockBench {
   readonly #connect: (isSilent: boolean) => LockStore
   readonly #opened: LockStore[] = []
-  readonly #calm = new Calm()
+  readonly calm: Calm = new Calm()
 
   /** The session of a silent client must end soon, and those of all others should last. */
   constructor(connect: (isSilent: boolean) => LockStore) {
@@ -24,12 +24,17 @@ export class RealBench implements LockBench {
     const store = this.#open(isSilent)
     const own = isSilent
       ? { store, clock: silent(systemClock) }
-      : { store: this.#calm.watched(store) }
+      : { store: this.calm.watched(store) }
     return new StoredLocks({ ...own, ...named, answerMs: 60_000 })
   }
 
-  pass(ms: number): Promise<void> {
-    return this.#calm.after(ms)
+  async pass(ms: number): Promise<void> {
+    await systemClock.sleep(ms)
+    await this.settle()
+  }
+
+  settle(): Promise<void> {
+    return this.calm.reached()
   }
 
   done<Result>(promise: Promise<Result>): Promise<Result> {

@@ -40,7 +40,7 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
       const [a, b] = [bench.client(), bench.client()]
       const lock = await a.acquire('r')
       const waiting = b.acquire('r')
-      await bench.pass(50)
+      await bench.settle()
       expect(await command('KEYS', '*')).toEqual(['lock:{r}'])
       await lock.release()
       await (await waiting).release()
@@ -54,7 +54,7 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
       const mute = new RealBench(() => new RedisLockStore({ redis: connections.redis(url) }))
       const first = await mute.client().acquire('mute')
       const waiting = mute.client().acquire('mute', { waitMs: 60_000 })
-      await mute.pass(50)
+      await mute.settle()
       expect(await first.release()).toBe(true)
       expect(await (await waiting).release()).toBe(true)
       await mute.close()

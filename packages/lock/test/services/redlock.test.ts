@@ -29,7 +29,11 @@ describe.skipIf(!hasServer('redis')).each([
     const masters = servers.map((server) => {
       const redis = connections.redis(server.url)
       return reached.includes(server)
-        ? redis
+        ? {
+            ...redis,
+            eval: (...script: Parameters<typeof redis.eval>) =>
+              bench.calm.counted(redis.eval(...script)),
+          }
         : { ...redis, eval: () => Promise.reject(new Error('unreachable')) }
     })
     return new RedlockStore({ masters, masterAnswerMs, ttlMsMax })

@@ -8,7 +8,8 @@ import { zxidToken } from '../../zab/zab-session.ts'
 import { queueBelow } from '../../zookeeper/tree-queues.ts'
 import { type Show, shows } from '../messages.ts'
 import { memberIds } from '../participants.ts'
-import { nodeOf, type ShownLock } from '../redis/shown-locks.ts'
+import { clientOf } from '../../lock-store.ts'
+import type { ShownLock } from '../redis/shown-locks.ts'
 
 /** The node, and the beginning of the keys, below which the lab keeps its queues. */
 export const queuesPath = '/locks'
@@ -92,6 +93,6 @@ function shown(
   tokenOf: (id: string) => number,
 ): readonly ShownLock[] {
   if (first === undefined) return []
-  const waiting = others.map(({ holder }) => nodeOf(holder))
-  return [{ resource, holders: [nodeOf(first.holder)], token: tokenOf(first.id), waiting }]
+  const waiting = others.map(({ holder }) => clientOf(holder))
+  return [{ resource, holders: [clientOf(first.holder)], token: tokenOf(first.id), waiting }]
 }

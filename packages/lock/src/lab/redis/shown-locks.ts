@@ -1,4 +1,5 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import { clientOf } from '../../lock-store.ts'
 import type { KeyState } from './redis-data.ts'
 
 /** A lock as its server keeps it, for people. */
@@ -19,7 +20,7 @@ export function shownLocks(
   const nodesIn = (lines = ''): readonly NodeId[] =>
     [...lines.matchAll(/\n(\S+) (\d+)/g)]
       .filter(([, , untilMs]) => Number(untilMs) > wallMs)
-      .map(([, holder = '']) => nodeOf(holder))
+      .map(([, holder = '']) => clientOf(holder))
   return states
     .filter(({ key }) => keyOfLock.test(key))
     .map(({ key, text }) => {
@@ -37,9 +38,4 @@ export function shownLocks(
 /** The resource whose lock a key belongs to, as messages name it. */
 export function resourceOf([key = '']: readonly string[]): string {
   return keyOfLock.exec(key)?.[1] ?? ''
-}
-
-/** The node of a holder: 'n1' of 'n1.2/7', which is the seventh holder of its second life. */
-export function nodeOf(holder: string): NodeId {
-  return holder.split('.')[0] ?? holder
 }

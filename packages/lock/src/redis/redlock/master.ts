@@ -1,7 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { LockClaim } from '../../lock-store.ts'
-import type { Holder } from '../../locks.ts'
-import { ScriptRunner, type ScriptRunnerOptions } from '../script-runner.ts'
+import { type NamedHolder, ScriptRunner, type ScriptRunnerOptions } from '../script-runner.ts'
 
 /** What one master says to somebody who asks for a lock. */
 export type Vote =
@@ -84,7 +83,7 @@ export class Master {
   }
 
   /** Resolves with the holder for whom this master votes, or with none. */
-  async holders(resource: string): Promise<readonly Holder[]> {
+  async holders(resource: string): Promise<readonly NamedHolder[]> {
     const holder = await this.#counted(() => this.#scripts.holderOf(resource))
     return holder === undefined ? [] : [holder]
   }

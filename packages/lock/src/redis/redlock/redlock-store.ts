@@ -14,7 +14,7 @@
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { checkedTtl } from '../../claim.ts'
 import { LockError } from '../../lock-error.ts'
-import type { LockAnswer, LockClaim, LockStore } from '../../lock-store.ts'
+import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../../lock-store.ts'
 import type { Holder } from '../../locks.ts'
 import type { RedisConnection } from '../redis-connection.ts'
 import type { ScriptRunnerOptions } from '../script-runner.ts'
@@ -99,10 +99,10 @@ export class RedlockStore implements LockStore {
   async holderOf(resource: string): Promise<Holder | undefined> {
     const asked = await this.#ask((master) => master.holders(resource))
     const votes = asked.flatMap(({ answer = [] }) => answer)
-    for (const { client } of votes) {
-      const tokens = votes.filter((vote) => vote.client === client).map(({ token }) => token)
+    for (const { holder } of votes) {
+      const tokens = votes.filter((vote) => vote.holder === holder).map(({ token }) => token)
       if (tokens.length >= this.#majority)
-        return { client, token: agreedToken(tokens, asked.length).token }
+        return { client: clientOf(holder), token: agreedToken(tokens, asked.length).token }
     }
     const answers = asked.filter(({ answer }) => answer !== undefined).length
     if (answers < this.#majority) throw this.#unavailable(answers)

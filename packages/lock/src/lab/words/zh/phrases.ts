@@ -152,6 +152,14 @@ const flaws: Phrases = [
     '每当没有谁持有或等待锁，令牌又从 1 开始计数。',
   ],
   [
+    'A holder is known by the name of its program and a counter. After a restart, the program takes the queue entry of its previous incarnation for its own.',
+    '持有者只靠程序名和一个计数器来标识。程序重启后，把重启前留在队列里的条目当成了自己的。',
+  ],
+  [
+    'A holder is known by the name of its program and a counter. Two programs with the same name both get the lock.',
+    '持有者只靠程序名和一个计数器来标识。两个同名的程序会同时得到锁。',
+  ],
+  [
     'Redis grants a lock before its disk has it, as with its usual settings, and forgets the lock in a crash.',
     'Redis 在磁盘保存之前就给出锁（它的常用设置也是这样），崩溃后就忘记了锁。',
   ],

@@ -1,0 +1,74 @@
+/**
+ * Tells a pooler in session mode from one that shares backends between its clients.
+ *
+ * An advisory lock belongs to a backend, and is reentrant. So clients that share a backend all get the
+ * same lock. One connection cannot notice that: a quiet pool gives it the same backend every time. But
+ * it gives that backend to a second connection too.
+ */
+import type { PostgresClient } from '@lockstep/idgen'
+import { type InterruptibleClock, type Milliseconds, setAlarm } from '@lockstep/process'
+import { LockError } from '../lock-error.ts'
+
+/**
+ * Which of two connections asks next. The order has no period (Thue-Morse), so a pool that ignores who
+ * asks does not follow it, whether it reuses the last backend or takes its backends in turn.
+ */
+const order = '011010011001011010010110'
+
+/** After this time without an answer, the second connection is taken to wait for a backend. */
+const queuedAfterMs: Milliseconds = 500
+
+/** The error for connections that do not keep a backend to themselves. */
+export function sharedBackends(): LockError {
+  const text =
+    'a pooler shares backends between its clients, so advisory locks cannot exclude them: connect to PostgreSQL directly, or set pool_mode = session'
+  return new LockError('invalid-option', text)
+}
+
+/** The process id of the backend that answers. */
+export async function backendOf(connection: PostgresClient): Promise<unknown> {
+  const { rows } = await connection.query('select pg_backend_pid() as pid')
+  return (rows[0] as { readonly pid: unknown }).pid
+}
+
+/**
+ * Checks that each of two connections keeps one backend to itself. It only reads, so it leaves nothing
+ * on the backends of a pool.
+ *
+ * @throws {LockError} `invalid-option`.
+ */
+export async function checkOwnBackends(
+  first: PostgresClient,
+  second: Promise<PostgresClient>,
+  clock: InterruptibleClock,
+): Promise<void> {
+  const own = await backendOf(first)
+  const asking = second.then(backendOf)
+  if (!(await settlesWithin(asking, clock, queuedAfterMs))) {
+    // The pool may have no other backend. One that shares them serves its clients in order, so the first
+    // connection cannot keep overtaking the second.
+    for (const _ of order) if ((await backendOf(first)) !== own) throw sharedBackends()
+    if (!(await settlesWithin(asking, clock, 0))) return
+  }
+  const other = await asking
+  if (other === own) throw sharedBackends()
+  for (const turn of order) {
+    const [connection, expected] = turn === '0' ? [first, own] : [await second, other]
+    if ((await backendOf(connection)) !== expected) throw sharedBackends()
+  }
+}
+
+function settlesWithin(
+  work: Promise<unknown>,
+  clock: InterruptibleClock,
+  forMs: Milliseconds,
+): Promise<boolean> {
+  return new Promise((resolve) => {
+    const clearAlarm = setAlarm(clock, forMs, () => resolve(false))
+    const settled = (): void => {
+      clearAlarm()
+      resolve(true)
+    }
+    work.then(settled, settled)
+  })
+}

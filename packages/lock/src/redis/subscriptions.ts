@@ -1,0 +1,36 @@
+import type { RedisConnection } from './redis-connection.ts'
+
+type Listener = (message: string) => void
+
+/** The listeners of each channel of a connection. */
+const listening = new WeakMap<RedisConnection, Map<string, Set<Listener>>>()
+
+/**
+ * Adds a listener to a channel. A connection has one subscription for each channel, and clients with the
+ * same name have the same channel, so they share it.
+ */
+export function subscribe(
+  redis: RedisConnection,
+  channel: string,
+  listener: Listener,
+): Promise<void> {
+  const channels = listening.get(redis) ?? new Map<string, Set<Listener>>()
+  const listeners = channels.get(channel) ?? new Set()
+  listening.set(redis, channels.set(channel, listeners.add(listener)))
+  return redis.subscribe(channel, (message) => {
+    for (const heard of listeners) heard(message)
+  })
+}
+
+/** Removes a listener. The subscription ends with its last one. */
+export async function unsubscribe(
+  redis: RedisConnection,
+  channel: string,
+  listener: Listener,
+): Promise<void> {
+  const channels = listening.get(redis)
+  const listeners = channels?.get(channel)
+  if (listeners?.delete(listener) !== true || listeners.size > 0) return
+  channels?.delete(channel)
+  await redis.unsubscribe(channel)
+}
