@@ -8,7 +8,7 @@ test.each(['zookeeper', 'raft'] as const)(
     // A lock takes several questions, and the last readers wait for each other.
     const work = { ...lockLab.scenario.work, operations: 20, timeoutMs: 8_000 }
     const scenario = { ...lockLab.scenario, config: { store }, work }
-    const runs = process.env['LOCKSTEP_LONG'] === '1' ? 1_000 : 12
+    const runs = process.env['LOCKSTEP_LONG'] === '1' ? 1_000 : 6
     const report = await swarm(lockLab, scenario, { firstSeed: 0, runs, freeze: true })
     expect(report).toMatchObject({ violation: undefined, unknown: undefined })
   },

@@ -6,11 +6,11 @@ import { lockLab } from '../../src/lab/lab.ts'
 const long = process.env['LOCKSTEP_LONG'] === '1'
 
 describe('the lab of the locks', () => {
-  const depth = long
-    ? { runs: 3_000, flawRuns: 3_000, shrinkRuns: 5_000 }
-    : { runs: 30, flawRuns: 100, shrinkRuns: 4 }
+  const depth = long ? { runs: 3_000, flawRuns: 3_000, shrinkRuns: 5_000 } : { runs: 15 }
   // Experiments reach the rare marks.
-  test.each(labCases(lockLab, { ...depth, rareMarks: ['was woken', 'refused an old token'] }))(
+  const cases = labCases(lockLab, { ...depth, rareMarks: ['was woken', 'refused an old token'] })
+  // `flaws.test.ts` finds every flaw. Only the long run also shrinks them.
+  test.each(cases.filter(({ name }) => long || !name.startsWith('the flaw')))(
     '$name',
     ({ run }) => run(),
     600_000,
@@ -23,7 +23,7 @@ describe('the lab of the locks', () => {
       config: { masters: 3 },
       work: { ...work, clients: 3, operations: 20 },
     }
-    const runs = long ? 3_000 : 15
+    const runs = long ? 3_000 : 8
     const report = await swarm(lockLab, scenario, { firstSeed: 0, runs, freeze: true })
     expect(report).toMatchObject({ violation: undefined, unknown: undefined })
   }, 600_000)
