@@ -48,13 +48,14 @@ export async function endByEvidence(
   phase: BranchPhase,
 ): Promise<BranchEnd> {
   if (evidence === '') return 'unknown'
-  const [xid = '', timeline, incarnation = ''] = evidence.split('/')
+  // The position of a checkpoint has a slash of its own.
+  const [xid = '', timeline, ...rest] = evidence.split('/')
   try {
     const { rows } = await pool.query(selectStatus, [xid])
     const [now] = rows as readonly (XidSource & { readonly status: string | null })[]
     if (now === undefined) return 'open'
     // Decision logs of earlier releases hold a bare xid, which is taken to be of this timeline.
-    const origin = { incarnation, timeline: timeline ?? now.timeline }
+    const origin = { incarnation: rest.join('/'), timeline: timeline ?? now.timeline }
     return provenEnd(ends[now.status ?? ''] ?? 'unknown', soundXidRules.isOwn(origin, now, phase))
   } catch (error) {
     if ((error as { readonly code?: unknown }).code === inTheFuture) return 'rolled-back'
