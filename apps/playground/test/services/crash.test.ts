@@ -2,7 +2,7 @@ import { judgeLinearizable, keyValue, type KvOp, type KvValue } from '@lockstep/
 import type { History, NodeId } from '@lockstep/process'
 import { describe, expect, test } from 'vitest'
 import { holderOf } from '@lockstep/cluster'
-import { lab, count, keys, LiveTest, work } from '../live/workload.ts'
+import { lab, count, keys, LiveTest, work } from './workload.ts'
 
 const timeout = 240_000
 const clients: readonly NodeId[] = ['c1', 'c2', 'c3', 'c4']

@@ -2,7 +2,7 @@ import { judgeLinearizable, keyValue, type KvOp, type KvValue } from '@lockstep/
 import type { History, Verdict } from '@lockstep/process'
 import { describe, expect, test } from 'vitest'
 import { holderOf } from '@lockstep/cluster'
-import { lab, LiveTest } from '../live/workload.ts'
+import { lab, LiveTest } from './workload.ts'
 
 const timeout = 240_000
 

@@ -3,7 +3,7 @@ import type { Fault, History, NodeId } from '@lockstep/process'
 import type { Mark, StoreView } from '@lockstep/raft'
 import { describe, expect, test } from 'vitest'
 import { holderOf } from '@lockstep/cluster'
-import { lab, LiveTest } from '../live/workload.ts'
+import { lab, LiveTest } from './workload.ts'
 
 const timeout = 240_000
 

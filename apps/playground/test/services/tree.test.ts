@@ -4,7 +4,7 @@ import type { NodeId } from '@lockstep/process'
 import { Group, orThrow, TreeClient, treeShapes } from '@lockstep/zab'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
-import { LiveTest } from '../live/workload.ts'
+import { LiveTest } from './workload.ts'
 
 const lab = labNamed('zk')
 const patience = { timeout: 90_000 }

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/process'
 import { holderOf } from '@lockstep/cluster'
 import { expect, test } from 'vitest'
 import { labs } from '../../src/areas.ts'
-import { count, keys, LiveTest, work } from '../live/workload.ts'
+import { count, keys, LiveTest, work } from './workload.ts'
 
 const zab = labs.find(({ name }) => name === 'zab')
 

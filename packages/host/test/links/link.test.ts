@@ -10,7 +10,7 @@ import { Link } from '../../src/links/link.ts'
 import { Outbox } from '../../src/links/outbox.ts'
 import { wireVersion } from '../../src/links/wire.ts'
 import { Turn } from '../../src/turn.ts'
-import { echo, started } from '../cluster.ts'
+import { clientOf, echo, started } from '../cluster.ts'
 import { turn } from '../wal/crash-files.ts'
 
 const hello = {
@@ -55,12 +55,21 @@ const welcome = plain.encode({ type: 'welcome', id: 'n2', incarnation: 1 })
 describe('a link', () => {
   test('stays when the time for its handshake is over', async () => {
     const events: string[] = []
-    const onEvent = ({ name }: NodeEvent): void => void events.push(name)
-    const handshakeMs = 100
+    const { promise: reached, resolve } = Promise.withResolvers<undefined>()
+    const onEvent = ({ name }: NodeEvent): void => {
+      events.push(name)
+      if (name === 'reached a peer') resolve(undefined)
+    }
+    const handshakeMs = 60_000
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
     const n2 = await started('n2', echo, { handshakeMs })
-    await started('n1', echo, { handshakeMs, peers: { n2: n2.url }, onEvent })
-    await expect.poll(() => events).toContain('reached a peer')
-    await new Promise((resolve) => setTimeout(resolve, 5 * handshakeMs))
+    const n1 = await started('n1', echo, { handshakeMs, peers: { n2: n2.url }, onEvent })
+    await reached
+    vi.advanceTimersByTime(5 * handshakeMs)
+    vi.useRealTimers()
+    // A link that was closed has told so by the time that a new one has carried a call.
+    expect(await clientOf(n1).call('n1', { type: 'echo' }, 30_000)).toBeDefined()
     expect(events.filter((name) => name.endsWith(' a peer'))).toEqual(['reached a peer'])
   })
 

@@ -1,5 +1,5 @@
-import { startNode } from '../src/index.ts'
-import { counter } from './counter.ts'
+import { startNode } from '../../src/index.ts'
+import { counter } from '../counter.ts'
 
 /** Runs a counter in its own OS process. Prints its address, and ends when its parent ends. */
 const [directory = ''] = process.argv.slice(2)

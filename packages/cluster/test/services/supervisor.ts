@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { Cluster, lastLines } from '../src/index.ts'
-import { lab } from './counter.ts'
+import { Cluster, lastLines } from '../../src/index.ts'
+import { lab } from '../counter.ts'
 
 /**
  * Supervises a cluster of three nodes in the directory of its argument, and pauses one of them when
@@ -9,7 +9,7 @@ import { lab } from './counter.ts'
  */
 const [directory = ''] = process.argv.slice(2)
 const cluster = await Cluster.start({
-  program: { file: fileURLToPath(new URL('./counter-node.ts', import.meta.url)) },
+  program: { file: fileURLToPath(new URL('../counter-node.ts', import.meta.url)) },
   lab,
   cluster: 'test',
   nodes: 3,

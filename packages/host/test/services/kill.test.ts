@@ -2,8 +2,8 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-import { connectClient } from '../src/index.ts'
-import { temporaryDirectory } from './temporary.ts'
+import { connectClient } from '../../src/index.ts'
+import { temporaryDirectory } from '../temporary.ts'
 
 const script = fileURLToPath(new URL('kill-child.ts', import.meta.url))
 

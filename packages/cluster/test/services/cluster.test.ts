@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { inDirectory } from '@lockstep/servers'
 import { expect, test } from 'vitest'
-import { Cluster, ClusterClient, liveScenario, type NodeProgram } from '../src/index.ts'
-import { lab } from './counter.ts'
+import { Cluster, ClusterClient, liveScenario, type NodeProgram } from '../../src/index.ts'
+import { lab } from '../counter.ts'
 
 const program: NodeProgram = {
-  file: fileURLToPath(new URL('./counter-node.ts', import.meta.url)),
+  file: fileURLToPath(new URL('../counter-node.ts', import.meta.url)),
   nodeArgs: ['--conditions=@lockstep/source'],
 }
 

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { inDirectory } from '@lockstep/servers'
 import { expect, test } from 'vitest'
-import { isRunning } from '../src/index.ts'
+import { isRunning } from '../../src/index.ts'
 
 const script = fileURLToPath(new URL('supervisor.ts', import.meta.url))
 
