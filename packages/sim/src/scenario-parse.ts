@@ -35,6 +35,7 @@ const fault = v.variant('do', [
   v.strictObject({ do: v.literal('cut'), from: id, to: id, both: v.optional(v.boolean()), ...at }),
   v.strictObject({ do: v.literal('mend'), from: id, to: id, both: v.optional(v.boolean()), ...at }),
   v.strictObject({ do: v.literal('isolate'), node: id, ...at }),
+  v.strictObject({ do: v.literal('silence'), node: id, ...at }),
   v.strictObject({
     do: v.literal('partition'),
     groups: v.pipe(v.array(v.pipe(v.array(id), v.maxLength(64))), v.maxLength(64)),

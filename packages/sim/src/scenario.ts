@@ -77,6 +77,7 @@ export const faultKinds = [
   'lose-disk',
   'swap-disk',
   'intrude',
+  'silence',
 ] as const
 
 /** One of `faultKinds`. */

@@ -107,6 +107,7 @@ function drawFault(kind: FaultKind, draw: Draw, targets: PossibleTargets): Fault
     case 'stop':
     case 'pause':
     case 'isolate':
+    case 'silence':
       return { do: kind, node }
     case 'cut':
       return { do: 'cut', from: node, to: pick(draw('to'), servers), both: true }

@@ -15,6 +15,8 @@ import { deflateSync } from 'fflate'
 import { describe, expect } from 'vitest'
 import { counterLab } from './counter-lab.ts'
 
+import { faultKinds } from '../src/scenario.ts'
+
 const lab: Lab = counterLab
 const good: Scenario = counterLab.scenario
 const full: Scenario = writeOut(counterLab, { ...counterLab.scenario, seed: 5 })
@@ -39,6 +41,14 @@ describe('reading a scenario', () => {
       expect(parseScenario(good, [lab])).toEqual(good)
     },
   )
+
+  test.each(faultKinds)('a drawn %s is read again', (kind) => {
+    const faults = { everyMs: 100, kinds: { [kind]: 1 }, settings: false }
+    for (let seed = 0; seed < 8; seed++) {
+      const written: Scenario = writeOut(counterLab, { ...counterLab.scenario, faults, seed })
+      expect(parseScenario(JSON.parse(JSON.stringify(written)), [lab])).toEqual(written)
+    }
+  })
 
   test('a bad field is refused with its path, what was expected and what was found', () => {
     expect(refusal({ seed: -1 })).toBe('seed: expected at least 0, found -1')
