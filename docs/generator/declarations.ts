@@ -15,6 +15,8 @@ export interface Declaration {
   readonly members: readonly Member[]
   /** The names of the classes or interfaces that it extends, or of which it is an alias. */
   readonly parents: readonly string[]
+  /** The earlier declaration, where a type and a value have one name. */
+  readonly namesake?: Declaration
   /** Whether its comment says so, or it comes by way of a `deprecated.ts`. */
   readonly isDeprecated: boolean
   /** The path from the repository's root. */
@@ -190,7 +192,8 @@ function writtenName(name: ESTree.ModuleExportName): string {
 
 /** Overloads of a function are one declaration, and the first comment counts. */
 function joined(before: Declaration | undefined, next: Declaration): Declaration {
-  if (before?.kind !== 'function' || next.kind !== 'function') return next
+  if (before === undefined) return next
+  if (before.kind !== 'function' || next.kind !== 'function') return { ...next, namesake: before }
   const signature = `${before.signature}\n${next.signature}`
   return { ...before, signature, comment: before.comment ?? next.comment }
 }

@@ -23,6 +23,8 @@ describe('a planted mistake is found:', () => {
     interface Base { inherited: number }
     export interface Options extends Base { own?: string }
     export class Client { static make() {} get(): void {} #hidden = 1 }
+    export interface Port { call(): void }
+    export const Port = 1
     export type ErrorCode = 'full' | 'gone'
   `
   const surfaceOf = (text: string): readonly string[] =>
@@ -37,6 +39,7 @@ describe('a planted mistake is found:', () => {
     ],
     ['get()', 'fetch()', 'member p Client.get'],
     ['get()', 'private get()', 'member p Client.get'],
+    ['call()', 'ring()', 'member p Port.call'],
     ['own?', 'mine?', 'member p Options.own'],
     [' extends Base', '', 'member p Options.inherited'],
     [" | 'gone'", '', "code p ErrorCode 'gone'"],

@@ -55,7 +55,12 @@ export function exportsOf(
   specifier: string,
   file: string,
 ): readonly string[] {
-  const lines = reader.docsOf(file).declarations.flatMap((declaration) => {
+  const declarations = reader
+    .docsOf(file)
+    .declarations.flatMap((one) =>
+      one.namesake ? [one, { ...one.namesake, name: one.name }] : one,
+    )
+  const lines = declarations.flatMap((declaration) => {
     const { name, kind, signature } = declaration
     const members = reader
       .membersOf(declaration)
