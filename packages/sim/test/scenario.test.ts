@@ -14,7 +14,6 @@ import fc from 'fast-check'
 import { deflateSync } from 'fflate'
 import { describe, expect } from 'vitest'
 import { counterLab } from './counter-lab.ts'
-
 import { faultKinds } from '../src/scenario.ts'
 
 const lab: Lab = counterLab
