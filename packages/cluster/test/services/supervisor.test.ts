@@ -13,7 +13,8 @@ test('if a supervisor is killed, its nodes end, also the one that stands still',
 }, async () => {
   await inDirectory(async (directory) => {
     const execArgv = ['--conditions=@lockstep/source']
-    const supervisor = fork(script, [directory], { execArgv })
+    // The orphans wake their whole process group, so they must not share it with the nodes of other tests.
+    const supervisor = fork(script, [directory], { execArgv, detached: true })
     const [pids]: unknown[] = await once(supervisor, 'message')
     expect(pids).toHaveLength(3)
     supervisor.kill('SIGKILL')
