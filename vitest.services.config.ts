@@ -14,6 +14,8 @@ export default configOf({
           : folder.replace(/^\w+\/(\w+)\/.*/, '@lockstep/$1'),
       root: dirname(folder),
       include: ['services/**/*.test.ts'],
+      // The trial runs of the benchmarks, and the longest searches.
+      exclude: process.env['LOCKSTEP_LONG'] === '1' ? [] : ['services/long/**'],
       testTimeout: 120_000,
       // Concurrent tests wait for the ends of leases together.
       maxConcurrency: 8,

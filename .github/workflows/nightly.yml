@@ -53,8 +53,8 @@ jobs:
       - run: npm ci
       - run: npm run release -- --dry-run
       - run: npm run test:long
-      - run: sudo apt-get update && sudo apt-get install --yes redis-server postgresql
-      - run: npm run test:services -- services/campaign postgres-foreign-keys
+      - run: sudo apt-get update && sudo apt-get install --yes redis-server postgresql mariadb-server zookeeper etcd-server
+      - run: npm run test:services -- services/long services/campaign postgres-foreign-keys
         env:
           LOCKSTEP_LONG: 1
           LOCKSTEP_REQUIRE: redis,postgres

@@ -12,6 +12,11 @@ export async function pack(folder: string): Promise<void> {
   await outputOf(root, 'npm', ['pack', `--pack-destination=${folder}`, ...workspaces])
 }
 
+/** Where `pack` has put a package. */
+export function tarballIn(folder: string, { name, version }: PublishedPackage): string {
+  return join(folder, `${name.slice(1).replace('/', '-')}-${version}.tgz`)
+}
+
 /** The project of a stranger. It knows our packages only as tarballs, which lie beside its folder. */
 export class OutsideProject {
   readonly path: string
@@ -26,9 +31,9 @@ export class OutsideProject {
     others: readonly string[] = [],
     flags: readonly string[] = [],
   ): Promise<void> {
-    const tarballOf = ({ name, version }: PublishedPackage): readonly [string, string] => [
-      name,
-      `file:${dirname(this.path)}/${name.slice(1).replace('/', '-')}-${version}.tgz`,
+    const tarballOf = (one: PublishedPackage): readonly [string, string] => [
+      one.name,
+      `file:${tarballIn(dirname(this.path), one)}`,
     ]
     const dependencies = Object.fromEntries([
       ...ours.map(tarballOf),

@@ -14,10 +14,12 @@ const written: readonly string[] = ['.cache', '.vite', '.vite-temp', '.package-l
 /** A copy of the repository without its history, to change and to run tools in. Its packages are installed. */
 export async function copyOfRepository(): Promise<TemporaryDirectory> {
   const copy = await temporaryDirectory('lockstep-repository-')
-  const left: readonly string[] = ['.git', '.lockstep', 'node_modules', 'dist']
+  const left: readonly string[] = ['.git', '.lockstep', 'node_modules']
   await cp(root, copy.path, {
     recursive: true,
     verbatimSymlinks: true,
+    // What is built stays up to date, so tools build only what a test changes.
+    preserveTimestamps: true,
     filter: (path) => !left.includes(relative(root, path).split('/').at(-1) ?? ''),
   })
   for (const installed of globSync('{,apps/*/,packages/*/}node_modules', { cwd: root })) {

@@ -1,17 +1,19 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { findChromium, Playground } from '@lockstep/playground/browser'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
+import { publint } from 'publint'
 import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { campaignLineOf, textOf } from '../deployment.ts'
 import { entryPointsOf, examplesOf, promisedBy, published } from '../published.ts'
 import { isAsPrinted, stepsOf } from '../tutorial.ts'
 import { CounterService } from './counter-service.ts'
-import { OutsideProject, outputOf, pack } from './outside-project.ts'
+import { OutsideProject, outputOf, pack, tarballIn } from './outside-project.ts'
 
 const directory = await temporaryDirectory('lockstep-tarballs-')
 const project = new OutsideProject(join(directory.path, 'all'))
@@ -33,6 +35,12 @@ function typeErrorsOf(...files: readonly string[]): Promise<string> {
   const ofNode = ['--module', 'nodenext', '--target', 'esnext', '--types', 'node']
   return project.run('node_modules/.bin/tsc', '--noEmit', ...strict, ...ofNode, ...files)
 }
+
+test.each(published)('publint finds no fault in the tarball of $name', async (one) => {
+  const { buffer: tarball } = new Uint8Array(await readFile(tarballIn(directory.path, one)))
+  const { messages } = await publint({ pack: { tarball }, strict: true, level: 'error' })
+  expect(messages).toEqual([])
+})
 
 describe('every entry point', () => {
   test.each([

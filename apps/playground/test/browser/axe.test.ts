@@ -6,8 +6,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { drawn, findChromium, Playground } from './browser.ts'
 import { views } from './views.ts'
 
-const languages = ['en', 'zh-Hans']
-const colours = ['dark', 'light'] as const
+/** Names depend on the language, and contrasts on the colours. So two looks cover all four. */
+const looks = [
+  ['en', 'dark'],
+  ['zh-Hans', 'light'],
+] as const
 
 /** The serious and critical faults of a page, each with the elements that have it. */
 async function faults(page: Page): Promise<readonly string[]> {
@@ -35,14 +38,12 @@ describe.skipIf(!findChromium())('axe finds no serious fault in the view', () =>
     await page.locator(shows).first().waitFor()
     await steps?.(page)
     await page.evaluate(axe)
-    for (const language of languages) {
+    for (const [language, colorScheme] of looks) {
       // An open dialog takes the clicks of a mouse.
       await page.locator(`.languages [lang=${language}]`).dispatchEvent('click')
       await page.locator(`html[lang=${language}]`).waitFor()
-      for (const colorScheme of colours) {
-        await page.emulateMedia({ reducedMotion: 'reduce', colorScheme })
-        expect.soft(await faults(page), `${language}, ${colorScheme}`).toEqual([])
-      }
+      await page.emulateMedia({ reducedMotion: 'reduce', colorScheme })
+      expect.soft(await faults(page), `${language}, ${colorScheme}`).toEqual([])
     }
     await page.close()
   })

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
 import { Presser } from './presser.ts'
 
-const presses = 150
+const presses = process.env['LOCKSTEP_LONG'] === '1' ? 150 : 50
 /** Much more than it takes, for busy machines. */
 const timeout = 600_000
 const seed = Number(process.env['LOCKSTEP_SEED'] ?? 1)

@@ -1,6 +1,6 @@
 import { hasServer } from '@lockstep/servers'
 import { expect, test } from 'vitest'
-import { benchLocks, jain } from '../../src/locks/locks.ts'
+import { benchLocks, jain } from '../../../src/locks/locks.ts'
 
 test.skipIf(!hasServer('redis'))('the bench of locks measures every package', async () => {
   const rows = await benchLocks({

@@ -1,7 +1,7 @@
 import { labNamed } from '@lockstep/playground/areas'
 import { findChromium } from '@lockstep/playground/browser'
 import { expect, test } from 'vitest'
-import { benchPage } from '../../src/page/page.ts'
+import { benchPage } from '../../../src/page/page.ts'
 
 test.skipIf(!findChromium())('the bench of the page measures every figure', async () => {
   const rows = await benchPage(labNamed('raft'), { measureMs: 3_000 })

@@ -1,6 +1,6 @@
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
-import { benchRaft } from '../../src/raft.ts'
+import { benchRaft } from '../../../src/raft.ts'
 
 describe('the bench of the live cluster', () => {
   test('measures every figure of both sides in one run', async () => {

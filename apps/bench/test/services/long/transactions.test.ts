@@ -1,6 +1,6 @@
 import { hasServer } from '@lockstep/servers'
 import { expect, test } from 'vitest'
-import { benchTransactions } from '../../src/transactions/transactions.ts'
+import { benchTransactions } from '../../../src/transactions/transactions.ts'
 
 test.skipIf(!hasServer('postgres'))('the bench of transactions measures every figure', async () => {
   const rows = await benchTransactions({ outstanding: [1, 4], rounds: 1, roundMs: 50, inDoubt: 25 })

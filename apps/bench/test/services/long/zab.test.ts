@@ -1,6 +1,6 @@
 import { hasServer } from '@lockstep/servers'
 import { expect, test } from 'vitest'
-import { benchZab } from '../../src/zab.ts'
+import { benchZab } from '../../../src/zab.ts'
 
 test('the bench of the tree measures every figure of both sides in one run', {
   timeout: 400_000,
