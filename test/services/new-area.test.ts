@@ -7,7 +7,13 @@ import { follow, titleOf } from './follow.ts'
 import { copyOfRepository } from './repository-copy.ts'
 
 const page = join(import.meta.dirname, '../../docs/new-area.md')
-const steps = stepsOf(readFileSync(page, 'utf8'))
+
+/** These commands build the whole repository once more, and no later step needs them. */
+const rebuilds = /^npm (start|run test:services)/
+const steps = stepsOf(readFileSync(page, 'utf8')).filter(
+  (step) =>
+    process.env['LOCKSTEP_LONG'] === '1' || step.does !== 'run' || !rebuilds.test(step.command),
+)
 
 describe('the tutorial for a new area', () => {
   let copy: TemporaryDirectory

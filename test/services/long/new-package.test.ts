@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import type { TemporaryDirectory } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { copyOfRepository, environmentIn } from './repository-copy.ts'
+import { copyOfRepository, environmentIn } from '../repository-copy.ts'
 
 /** A package with a mistake for each tool. Nothing outside of its folder names it. */
 const files: Readonly<Record<string, string>> = {
