@@ -104,7 +104,10 @@ export interface RaftConfig {
    * one. This is the longest wait; 0 means none. Choose less than a round trip where that is long.
    */
   readonly lingerMs: Milliseconds
-  /** The most requests that a leader keeps open; it refuses more as `overloaded`. */
+  /**
+   * The most requests that a leader keeps open; it refuses more as `overloaded`. As many places again are
+   * reserved for clients that would otherwise starve.
+   */
   readonly pendingMax: number
   /** The most client sessions. When there are more, the one that was idle longest ends. */
   readonly sessionsMax: number

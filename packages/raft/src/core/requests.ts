@@ -15,6 +15,7 @@ import type {
 } from './messages.ts'
 import type { Raft } from './raft.ts'
 import type { Replica } from './replica.ts'
+import { Starvation } from './starvation.ts'
 import { type LogIndex, noIndex, noTerm, type Term } from './term.ts'
 
 /** An open request. A retry replaces the request that it repeats. */
@@ -81,6 +82,7 @@ export class Requests {
   readonly #byKey = new Map<string, Pending>()
   /** The open change of the membership. A retry replaces it. */
   #changing: Changing | undefined
+  readonly #starvation = new Starvation()
   readonly #gathering: Gathering<Proposal>
   readonly #gatheringReads: Gathering<Read>
   /** The newest entry that was proposed here. */
@@ -346,8 +348,18 @@ export class Requests {
     this.#reply(client, id, { type: 'applied', value: this.#replica.machine.query(query, now) })
   }
 
+  /** Beyond the usual places there are as many again, for one request of each starving client. */
+  #hasPlaceFor(client: NodeId): boolean {
+    if (this.open < this.#max) return true
+    return this.open < 2 * this.#max && this.#starvation.isStarving(client, this.#context.elapsed())
+  }
+
   #isFull(client: NodeId, id: number, hasRoom = true): boolean {
-    if (hasRoom && this.open < this.#max) return false
+    if (hasRoom && this.#hasPlaceFor(client)) {
+      this.#starvation.accepted(client)
+      return false
+    }
+    this.#starvation.refused(client, this.#context.elapsed())
     this.#context.mark('refused an overload', { open: this.open })
     this.#reply(client, id, { type: 'overloaded' })
     return true

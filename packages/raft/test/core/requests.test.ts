@@ -100,6 +100,19 @@ describe('a leader', () => {
     expect(host.marks).toContain('refused an overload')
   })
 
+  it('has places in reserve for clients that it has refused for a while, and only so many', () => {
+    const host = leader({ config: { pendingMax: 1 } })
+    for (const client of ['c1', 'c2', 'c3']) open(host, client)
+    host.now += 250
+    host.take()
+    const [late] = [open(host, 'c4'), open(host, 'c2')]
+    const second = open(host, 'c3')
+    expect(answers(host)).toEqual([
+      ['c4', late, { type: 'overloaded' }],
+      ['c3', second, { type: 'overloaded' }],
+    ])
+  })
+
   it('refuses a command that is too large for an entry, and names its size', () => {
     const host = leader({ config: { entryBytesMax: 100 } })
     open(host, 'c1')
