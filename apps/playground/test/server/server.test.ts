@@ -132,20 +132,23 @@ describe('a session', () => {
     expect(await closed).toMatchObject({ code: 1008 })
   })
 
-  test.for([
-    ['no MessagePack', Buffer.from([0xc1, 0xff])],
-    ['half a value', encodeFrame({ type: 'undo', request: 1 }).slice(0, 7)],
-    ['no request', encodeFrame({ type: 'nonsense', request: 1 })],
-    ['a field too many', encodeFrame({ type: 'undo', request: 1, more: 1 })],
-    ['a bad field', encodeFrame({ type: 'look', request: 1, step: -1 })],
-    ['text', 'hello'],
-  ] as const)('refuses a frame that is %s and goes on', async ([, frame]) => {
+  test('refuses each kind of malformed frame, and goes on', async () => {
+    const frames = {
+      'no MessagePack': Buffer.from([0xc1, 0xff]),
+      'half a value': encodeFrame({ type: 'undo', request: 1 }).slice(0, 7),
+      'no request': encodeFrame({ type: 'nonsense', request: 1 }),
+      'a field too many': encodeFrame({ type: 'undo', request: 1, more: 1 }),
+      'a bad field': encodeFrame({ type: 'look', request: 1, step: -1 }),
+      text: 'hello',
+    }
     const { socket, next } = await open()
     await next()
-    socket.send(frame)
-    expect(await next()).toMatchObject({ type: 'refused', code: 'malformed', request: 0 })
-    socket.send(encodeFrame({ type: 'undo', request: 7 }))
-    expect(await next()).toMatchObject({ type: 'refused', code: 'nothing-open', request: 7 })
+    for (const [kind, frame] of Object.entries(frames)) {
+      socket.send(frame)
+      expect({ kind, ...(await next()) }).toMatchObject({ kind, code: 'malformed', request: 0 })
+      socket.send(encodeFrame({ type: 'undo', request: 7 }))
+      expect(await next()).toMatchObject({ type: 'refused', code: 'nothing-open', request: 7 })
+    }
   })
 
   test('does not start processes where it may not', async () => {

@@ -7,7 +7,9 @@ import { Page } from './page.ts'
 /** All participants of the lab's own scenario, as the page hears of them. */
 async function opened(lab: Lab): Promise<{ readonly page: Page; readonly ids: readonly string[] }> {
   const page = new Page()
-  await page.run({ type: 'open', scenario: { ...lab.scenario, faults: [] } })
+  // Each fault runs the scenario again, so it has little work.
+  const work = { ...lab.scenario.work, operations: 6 }
+  await page.run({ type: 'open', scenario: { ...lab.scenario, work, faults: [] } })
   const { nodes = [], clients = [] } = page.opened ?? {}
   return { page, ids: [...nodes, ...clients] }
 }
