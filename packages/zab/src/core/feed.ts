@@ -80,6 +80,9 @@ export class Feed {
     while (channel.hasRoom && this.#parts !== undefined) this.#sendPart(this.#parts)
     const end = this.#isVoter ? history.last.index : (committed ?? this.#target)
     this.#invite(epoch)
+    // Proposals would keep the channel of a late follower full, and its clients would get no answer.
+    const isLate = acked !== undefined && this.#sent < (committed ?? 0)
+    if (isLate && this.#sent >= history.base.index) this.#tell(history, this.#sent)
     while (channel.hasRoom && this.#parts === undefined && this.#sent < end) {
       if (this.#sent < history.base.index) return false
       this.#sendTxns(history, this.#isInvited ? end : this.#target)

@@ -51,6 +51,16 @@ describe('a follower gets from its leader', () => {
     expect(pump(4, true)).toEqual(['Inform 1'])
   })
 
+  it('commits too, while it is so late that proposals fill its channel', () => {
+    const { history, pump, confirm } = feeding(true, { batchBytesMax: 1, inFlightMax: 5 })
+    pump(undefined, false)
+    for (const txn of epochOf(2, 20)) history.append(txn)
+    for (const told of ['UpToDate', 'Commit']) {
+      confirm()
+      expect(pump(23, true)).toEqual([told, ...Array.from({ length: 4 }, () => 'Proposal 1')])
+    }
+  })
+
   it('large operations in packets of their own', () => {
     expect(feeding(true, { batchBytesMax: 80 }).pump(undefined, false)).toEqual([
       'Proposal 2',
