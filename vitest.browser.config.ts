@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os'
 import { configOf } from './vitest.base.ts'
 
 /** The tests that need Chromium: `npm run test:browser`. */
@@ -6,4 +7,6 @@ export default configOf({
   root: 'apps/playground',
   include: ['test/browser/**/*.test.ts'],
   testTimeout: 120_000,
+  // A browser waits for frames much of the time.
+  maxWorkers: availableParallelism(),
 })

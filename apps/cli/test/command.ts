@@ -21,7 +21,10 @@ export interface Started {
 }
 
 /** Starts the command as a user would. */
-export function startLockstep(args: readonly string[], options: { cwd?: string } = {}): Started {
+export function startLockstep(
+  args: readonly string[],
+  options: { readonly cwd?: string; readonly detached?: boolean } = {},
+): Started {
   const child = spawn(process.execPath, [binary, ...args], {
     ...options,
     stdio: ['pipe', 'pipe', 'pipe'],

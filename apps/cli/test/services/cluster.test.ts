@@ -1,6 +1,6 @@
 import { chmod, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { isRunning } from '@lockstep/cluster'
 import { inDirectory } from '@lockstep/servers'
 import { lockstep, startLockstep } from '../command.ts'
@@ -165,7 +165,11 @@ describe('cluster', { timeout }, () => {
 
   test('leaves no node behind when it is killed itself', async () => {
     await inDirectory(async (directory) => {
-      const { child, line } = startLockstep(['cluster', 'raft', '--dir', directory])
+      // The orphans wake their whole process group, and with it the paused nodes of other tests.
+      const { child, line } = startLockstep(['cluster', 'raft', '--dir', directory], {
+        detached: true,
+      })
+      onTestFinished(() => void child.kill('SIGKILL'))
       await line('3 nodes in')
       const { nodes } = JSON.parse(await readFile(join(directory, 'cluster.json'), 'utf8')) as File
       child.kill('SIGKILL')

@@ -16,12 +16,6 @@ async function swarm(...args: string[]): Promise<Report & { readonly code: numbe
 }
 
 describe('swarm', () => {
-  test('the paper’s rules hold', async () => {
-    const { code, verdict } = await swarm('--runs', '24')
-    expect(verdict.is).toBe('holds')
-    expect(code).toBe(0)
-  })
-
   test('a flaw is found, made small, and replays to the same violation from its file and its link', async () => {
     await inDirectory(async (directory) => {
       const out = join(directory, 'found.json')
@@ -40,13 +34,14 @@ describe('swarm', () => {
   })
 
   test.for([
-    ['that holds', '--runs', '24'],
-    ['that finds a flaw', '--runs', '300', '--flaw', 'apply-twice'],
-  ])('the result of a swarm %s is the same for any number of workers', async ([, ...args]) => {
+    ['holds', '--runs', '24'],
+    ['violated', '--runs', '300', '--flaw', 'apply-twice'],
+  ])('a swarm that ends as %s is the same for any number of workers', async ([is, ...args]) => {
     await inDirectory(async (directory) => {
       const out = ['--out', join(directory, 'found.json')]
       const { speed: _, ...one } = await swarm(...args, ...out, '--workers', '1')
       const { speed: __, ...three } = await swarm(...args, ...out, '--workers', '3')
+      expect(one).toMatchObject({ code: 0, verdict: { is } })
       expect(three).toEqual(one)
     })
   })
