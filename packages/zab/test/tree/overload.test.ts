@@ -87,6 +87,12 @@ test('a session outlasts disks that stall for longer than its timeout and that o
   )
 })
 
+test('a client connects although each commit takes longer than its first attempt', async () => {
+  await play([async (client) => void orThrow(await client.create('/a'))], {
+    disk: { syncMinMs: 400, syncSpreadMs: 0, loseAll: 0 },
+  })
+})
+
 test('a low limit for operations does not stop the heartbeats of many sessions', async () => {
   await play(
     [

@@ -73,6 +73,8 @@ export class ClientSession {
   #backoff: Backoff | undefined
   /** What a request hears whose time is over: the last refusal of a server, or the end of the session. */
   #reason: Setback = failed('no-answer')
+  /** How many attempts to connect got no answer since the last one that succeeded. */
+  #unanswered = 0
   #isRunning = false
   #isSendDue = false
 
@@ -170,7 +172,8 @@ export class ClientSession {
       timeoutMs,
       credentials,
     }
-    const reply = asTreeReply(await this.#port.call(node, request, attemptTimeoutMs))
+    const reply = asTreeReply(await this.#port.call(node, request, this.#connectTimeoutMs))
+    if (reply === undefined) this.#unanswered++
     const outcome =
       reply === undefined ? this.#silence() : outcomeOfResult(reply.result, reply.zxid)
     if (outcome.type !== 'ok') return outcome
@@ -184,11 +187,22 @@ export class ClientSession {
       onProgress: () => this.#sendSoon(),
     }
     this.#id = session
+    this.#unanswered = 0
     this.#reason = failed('no-answer')
     this.#line = new Line(this.#port, options, this.#listeners)
     this.#sendSoon()
     await this.#line.run()
     return undefined
+  }
+
+  /**
+   * Each attempt to connect is a transaction. If all of them gave up before a slow ensemble commits, they
+   * would only make it slower. So an attempt waits twice as long as the last unanswered one.
+   */
+  get #connectTimeoutMs(): Milliseconds {
+    const { attemptTimeoutMs, sessionTimeoutMs } = this.#settings
+    const grownMs = attemptTimeoutMs * 2 ** this.#unanswered
+    return Math.max(attemptTimeoutMs, Math.min(grownMs, sessionTimeoutMs / 2))
   }
 
   /** What it means that a server did not answer. If all refuse the connection, it is no use to wait. */
