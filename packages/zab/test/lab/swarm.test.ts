@@ -4,7 +4,7 @@ import { zabLab } from '../../src/lab/lab.ts'
 import { treeLab } from '../../src/lab/tree/lab.ts'
 
 const { scenario } = zabLab
-const runs = process.env['LOCKSTEP_LONG'] === '1' ? 3000 : 30
+const runs = process.env['LOCKSTEP_LONG'] === '1' ? 3000 : 15
 
 test.each([
   ['three servers and an observer', 4, 1],

@@ -4,7 +4,7 @@ import { run, type Scenario } from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
 import { labs } from '../../src/areas.ts'
 import type { FromSession } from '../../src/session/protocol.ts'
-import { Page } from './page.ts'
+import { Page } from '../session/page.ts'
 
 const [lab] = labs as [(typeof labs)[number]]
 const calm: Scenario = {
