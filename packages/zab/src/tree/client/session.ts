@@ -197,11 +197,11 @@ export class ClientSession {
 
   /**
    * Each attempt to connect is a transaction. If all of them gave up before a slow ensemble commits, they
-   * would only make it slower. So an attempt waits twice as long as the last unanswered one.
+   * would only make it slower. So the wait doubles whenever no server has answered.
    */
   get #connectTimeoutMs(): Milliseconds {
-    const { attemptTimeoutMs, sessionTimeoutMs } = this.#settings
-    const grownMs = attemptTimeoutMs * 2 ** this.#unanswered
+    const { nodes, attemptTimeoutMs, sessionTimeoutMs } = this.#settings
+    const grownMs = attemptTimeoutMs * 2 ** Math.floor(this.#unanswered / nodes.length)
     return Math.max(attemptTimeoutMs, Math.min(grownMs, sessionTimeoutMs / 2))
   }
 
