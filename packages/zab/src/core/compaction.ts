@@ -33,7 +33,7 @@ export class Compaction {
 
   /**
    * Hears that the last `count` transactions were just applied. Followers still need those after the index
-   * `needed`, and only a snapshot removes these.
+   * `needed`. These outlast one snapshot, so only a follower that is late by a whole interval starts over.
    */
   applied(count: number, needed: number): void {
     const { index } = this.#replica.applied
@@ -41,7 +41,8 @@ export class Compaction {
     this.#bytes += this.#storage.history.bytesBetween(index - count, index)
     this.#unforgotten += count
     if (this.#isSnapshotDue) {
-      this.#storage.compact(this.#replica.state, this.#keep)
+      const unsent = Math.min(index - needed, this.#txns)
+      this.#storage.compact(this.#replica.state, Math.max(this.#keep, unsent))
       this.#context.mark('took a snapshot', { index })
       this.#txns = 0
       this.#bytes = 0

@@ -14,8 +14,8 @@ export interface Follower {
   /** It lost its disk, and takes part again once this transaction is committed. */
   returnsAt: number | undefined
   isInvited: boolean
-  /** It has served clients since an earlier epoch of this leader. */
-  isServing: boolean
+  /** The last transaction that it got in the last epoch of this leader, in which it served clients. */
+  sentBefore: number | undefined
   /** Its answer to the new epoch. */
   recency: AckEpoch | undefined
   /** What it gets, once the epoch is sure. */
@@ -27,7 +27,7 @@ export interface Follower {
 /** The leader begins another epoch. A follower of its last one remembers what the leader does. */
 export function beginAnew(follower: Follower, memory: Memory): void {
   follower.memory = memory
-  follower.isServing = true
+  follower.sentBefore = follower.feed?.sent
   follower.isInvited = false
   follower.recency = undefined
   follower.feed = undefined

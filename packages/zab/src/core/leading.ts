@@ -1,3 +1,4 @@
+/** The three phases of a leader share its followers and its epoch, so they stand in one file. */
 import { type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
 import { drawFounding, type Leaps, majority, majorityIndex } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'
@@ -112,10 +113,12 @@ export class Leading {
     return inEpoch - majority(this.#config.voters.length)
   }
 
-  /** The index up to which every follower with a feed has got the history. */
+  /** The index up to which every follower has got the history. */
   get sentToAll(): number {
     let sent = Number.POSITIVE_INFINITY
-    for (const { feed } of this.#followers.values()) sent = Math.min(sent, feed?.sent ?? sent)
+    for (const { feed, sentBefore } of this.#followers.values()) {
+      sent = Math.min(sent, feed?.sent ?? sentBefore ?? sent)
+    }
     return sent
   }
 
@@ -139,7 +142,7 @@ export class Leading {
       memory: undefined,
       returnsAt: undefined,
       isInvited: false,
-      isServing: false,
+      sentBefore: undefined,
       recency: undefined,
       feed: undefined,
       acked: undefined,
@@ -416,7 +419,7 @@ export class Leading {
     const plan = this.#rules.synchronize(history, recency)
     const { id, channel, isVoter } = follower
     // A snapshot would skip transactions whose clients wait there, so the follower must start over.
-    if (plan.way === 'snap' && follower.isServing) return this.close(id)
+    if (plan.way === 'snap' && follower.sentBefore !== undefined) return this.close(id)
     const isEstablished = this.#phase === 'broadcast'
     const target = isVoter || !isEstablished ? history.last.index : this.#committed
     const state = () => this.#replica.state

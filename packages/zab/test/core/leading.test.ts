@@ -103,7 +103,7 @@ describe('a leader', () => {
     expect(alone.marks.filter((mark) => mark === 'took a snapshot')).toHaveLength(2)
   })
 
-  it('forgets nothing that a slow follower still needs, until a snapshot is due', () => {
+  it('forgets nothing that a slow follower still needs, until the second snapshot', () => {
     const n1 = new Driven({ keepTxns: 0, forgetTxns: 1, snapshotTxns: 20, inFlightMax: 4 })
     n1.elect()
     n1.follow()
@@ -113,10 +113,11 @@ describe('a leader', () => {
       n1.say('n2', { type: 'Ping' })
       n1.say('n2', { type: 'Ack', zxid: { epoch: 1, counter } })
     }
-    for (let counter = 1; counter < 20; counter++) commit(counter)
+    for (let counter = 1; counter < 40; counter++) commit(counter)
+    expect(n1.marks).toContain('took a snapshot')
     expect(history.base.index).toBe(n1.node.view().followers[1]?.sent)
     expect(history.base.index).toBeLessThan(5)
-    commit(20)
+    commit(40)
     expect(history.base.index).toBe(20)
   })
 
@@ -260,6 +261,22 @@ describe('a leader', () => {
     n1.say('n2', { type: 'Ack', zxid: { epoch: 2, counter: 1 } })
     expect(n1.pile.operations).toEqual(['last', 'more'])
     expect(n1.marks).not.toContain('stopped leading')
+  })
+
+  it('keeps what a late follower lacks when a snapshot falls into the rollover', () => {
+    const n1 = new Driven({ counterMax: 8, inFlightMax: 4, snapshotTxns: 8, keepTxns: 0 })
+    n1.elect()
+    n1.follow()
+    for (let counter = 1; counter <= 8; counter++) {
+      n1.node.zab.submit('x', counter)
+      n1.say('n2', { type: 'Ping' })
+    }
+    const last = { epoch: 1, counter: 8 }
+    n1.say('n2', { type: 'AckEpoch', currentEpoch: 1, last, needsSnapshot: false })
+    n1.say('n2', { type: 'AckNewLeader', zxid: last })
+    expect(n1.marks).toContain('took a snapshot')
+    expect(n1.node.view()).toMatchObject({ currentEpoch: 2, committed: 8 })
+    expect(n1.node.zab.storage.history.base.index).toBeLessThan(5)
   })
 
   it('does not take the answer to one epoch for that to the next', () => {
