@@ -7,12 +7,15 @@ import type { ZabLabConfig } from './work.ts'
  * - Slow disks that lose all unsynced writes find a server that promises something before its sync.
  * - Few transactions between snapshots, and few in the history, bring late followers to every way of
  *   synchronization.
- * - Few numbers in an epoch make a leader begin a new one.
+ * - Few numbers in an epoch make a leader begin a new one. That takes four syncs in a row, so a slow disk
+ *   gets more numbers. With fewer, the ensemble could not commit as fast as its clients ask.
  * - Small batches and few packets in flight stretch the synchronization, so that faults hit it.
  */
 export function settings(draw: Draw): GeneratedSettings<ZabLabConfig> {
   const delaySpreadMs = Math.round(2 + 30 * draw('delay') ** 2)
   const isSlow = draw('slow disk') < 0.6
+  const syncSpreadMs = isSlow ? Math.round(80 * draw('sync')) : 5
+  const counterMin = 5 + Math.floor(syncSpreadMs / 16)
   return {
     config: {
       batchTxns: draw('batch') < 0.6 ? 1 : 64,
@@ -25,7 +28,9 @@ export function settings(draw: Draw): GeneratedSettings<ZabLabConfig> {
             ...(draw('forgets') < 0.3 && { forgetTxns: 1 }),
           }
         : {}),
-      ...(draw('short epochs') < 0.2 ? { counterMax: 5 + Math.floor(20 * draw('counter')) } : {}),
+      ...(draw('short epochs') < 0.2
+        ? { counterMax: counterMin + Math.floor(20 * draw('counter')) }
+        : {}),
       ...(draw('few requests') < 0.1 ? { pendingMax: 2 } : {}),
       ...(draw('few bytes') < 0.1 ? { pendingBytesMax: 200, inFlightBytesMax: 100 } : {}),
       ...(draw('small turns') < 0.3 ? { applyTxns: 1 } : {}),
@@ -39,7 +44,7 @@ export function settings(draw: Draw): GeneratedSettings<ZabLabConfig> {
     },
     disk: {
       syncMinMs: isSlow ? 5 : 1,
-      syncSpreadMs: isSlow ? Math.round(80 * draw('sync')) : 5,
+      syncSpreadMs,
       loseAll: draw('lose all') < 0.5 ? 1 : 0.3,
     },
   }
