@@ -63,10 +63,15 @@ export class DirectoryFiles implements Files {
   }
 
   async open(name: string): Promise<SyncedFile> {
-    // With O_DSYNC, a write and its sync need only one call in the thread pool.
-    const file = await open(join(this.#path, name), constants.O_WRONLY | constants.O_DSYNC)
+    // With O_DSYNC, a write and its sync need only one call in the thread pool. Windows lacks the flag,
+    // and on macOS it leaves the bytes in the drive's cache, which `datasync` flushes (F_FULLFSYNC).
+    const syncsItself = process.platform === 'linux'
+    const flags = constants.O_WRONLY | (syncsItself ? constants.O_DSYNC : 0)
+    const file = await open(join(this.#path, name), flags)
     return {
-      write: (parts, at) => writeAll(file, parts, at),
+      write: syncsItself
+        ? (parts, at) => writeAll(file, parts, at)
+        : (parts, at) => writeAll(file, parts, at).then(() => file.datasync()),
       close: () => file.close(),
     }
   }
@@ -79,10 +84,16 @@ export class DirectoryFiles implements Files {
     return rm(join(this.#path, name), { force: true })
   }
 
-  async syncDirectory(): Promise<void> {
-    await using directory = await open(this.#path, 'r')
-    await directory.sync()
+  syncDirectory(): Promise<void> {
+    return syncDirectory(this.#path)
   }
+}
+
+/** Makes the names in a directory durable. */
+export async function syncDirectory(path: string): Promise<void> {
+  // Windows syncs only a handle that may write. Other systems open a directory only for reading.
+  await using directory = await open(path, process.platform === 'win32' ? 'r+' : 'r')
+  await directory.sync()
 }
 
 async function writeAll(file: FileHandle, parts: readonly Uint8Array[], at: number): Promise<void> {

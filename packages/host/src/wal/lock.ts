@@ -1,13 +1,19 @@
 import { randomBytes } from 'node:crypto'
-import { mkdir, open, readdir, rename, rm, rmdir } from 'node:fs/promises'
-import { connect, createServer, type Server } from 'node:net'
+import {
+  mkdir,
+  open,
+  readdir,
+  realpath,
+  rename,
+  rm,
+  rmdir,
+  symlink,
+  unlink,
+} from 'node:fs/promises'
+import { connect, type Server } from 'node:net'
 import { join } from 'node:path'
-import { HostError } from '../host-error.ts'
-
-/** A directory that belongs to this process until `release`. */
-export interface DirectoryLock {
-  release(): Promise<void>
-}
+import { type DirectoryLock, hasCode, inUse, listening } from './owner.ts'
+import { lockByPipe } from './pipe-lock.ts'
 
 /** No node can have this name, so the lock also fits into a directory with a folder for each node. */
 const lockName = 'owner.lock'
@@ -26,15 +32,17 @@ const lockName = 'owner.lock'
  * 2. A process that finds a dead owner removes the socket by its name. No other socket ever has
  *    this name, so a process that is late cannot remove the socket of a new owner.
  *
+ * On Windows the lock is a named pipe instead.
+ *
  * @throws `HostError` with code `directory-locked` if a running process has the directory.
  */
 export async function lockDirectory(directory: string): Promise<DirectoryLock> {
+  if (process.platform === 'win32') return lockByPipe(directory)
   const path = join(directory, lockName)
   const name = `${process.pid}-${randomBytes(8).toString('hex')}`
   const mine = `${path}.${name}`
-  await using opened = await open(directory, 'r')
-  // The address of a socket has about 100 bytes. Linux has a short path for every open directory.
-  const near = process.platform === 'linux' ? `/proc/self/fd/${opened.fd}` : directory
+  await using shortcut = await shortcutTo(directory)
+  const near = shortcut.path
   await mkdir(mine)
   let server: Server | undefined
   try {
@@ -48,15 +56,16 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   return { release: () => released(path, name, server) }
 }
 
-async function listening(path: string): Promise<Server> {
-  const server = createServer((visitor) => visitor.destroy())
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject)
-    server.listen(path, resolve)
-  })
-  // A visitor that cannot be accepted knows already that the owner lives.
-  server.on('error', () => undefined)
-  return server.unref()
+/** A short path to a directory, until it is disposed. The address of a socket has only about 100 bytes. */
+async function shortcutTo(directory: string): Promise<AsyncDisposable & { readonly path: string }> {
+  if (process.platform === 'linux') {
+    const opened = await open(directory, 'r')
+    return { path: `/proc/self/fd/${opened.fd}`, [Symbol.asyncDispose]: () => opened.close() }
+  }
+  // The temporary directory of a Mac is itself too long.
+  const path = `/tmp/lockstep-${randomBytes(8).toString('hex')}`
+  await symlink(await realpath(directory), path)
+  return { path, [Symbol.asyncDispose]: () => unlink(path) }
 }
 
 /** Renames a folder. Returns false if the new name belongs to a folder that is not empty. */
@@ -74,8 +83,7 @@ async function isMoved(from: string, to: string): Promise<boolean> {
 async function removeDead(directory: string, near: string): Promise<void> {
   for (const name of await namesIn(join(directory, lockName))) {
     if (await answers(join(near, lockName, name))) {
-      const text = `${directory} is in use by process ${Number.parseInt(name, 10)}. Stop that process, or choose another directory.`
-      throw new HostError('directory-locked', text)
+      throw inUse(directory, Number.parseInt(name, 10))
     }
     await rm(join(directory, lockName, name), { force: true })
   }
@@ -113,8 +121,4 @@ async function namesIn(directory: string): Promise<readonly string[]> {
     if (hasCode(error, 'ENOENT')) return []
     throw error
   }
-}
-
-function hasCode(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof Error && 'code' in error && codes.includes(String(error.code))
 }

@@ -96,7 +96,7 @@ interface PendingMarker {
  * After `saveSnapshot`, later appends wait for the marker. After `compact` they do not wait, and
  * the marker follows when the file is ready.
  *
- * The directory must belong to this process alone. Its file system must honour O_DSYNC and fsync.
+ * The directory must belong to this process alone. Its file system must honour syncs.
  */
 export class WriteAheadLog {
   readonly #files: Files

@@ -2,7 +2,8 @@ import { mkdir } from 'node:fs/promises'
 import type { RecoveredState } from '@lockstep/process'
 import { HostError } from '../host-error.ts'
 import { DirectoryFiles } from './files.ts'
-import { type DirectoryLock, lockDirectory } from './lock.ts'
+import { lockDirectory } from './lock.ts'
+import type { DirectoryLock } from './owner.ts'
 import { type OpenedLog, WriteAheadLog } from './log.ts'
 
 /** Says how large a log may be. */

@@ -4,7 +4,8 @@ import { mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-import { type DirectoryLock, lockDirectory } from '../../src/wal/lock.ts'
+import { lockDirectory } from '../../src/wal/lock.ts'
+import type { DirectoryLock } from '../../src/wal/owner.ts'
 import { temporaryDirectory } from '../temporary.ts'
 
 const script = fileURLToPath(new URL('lock-child.ts', import.meta.url))

@@ -1,4 +1,5 @@
-import { constants, mkdir, open, readFile, rename } from 'node:fs/promises'
+import { mkdir, open, readFile, rename } from 'node:fs/promises'
+import { platform } from 'node:os'
 import { dirname } from 'node:path'
 
 /** Reads a text file. Returns `undefined` if the file does not exist. */
@@ -30,7 +31,8 @@ export async function writeDurably(path: string, text: string): Promise<void> {
 
 /** The rename is durable only after this. */
 async function syncDirectory(path: string): Promise<void> {
-  const directory = await open(path, constants.O_RDONLY)
+  // Windows syncs only a handle that may write.
+  const directory = await open(path, platform() === 'win32' ? 'r+' : 'r')
   try {
     await directory.sync()
   } finally {

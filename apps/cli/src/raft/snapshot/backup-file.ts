@@ -2,6 +2,7 @@ import { createHash, type Hash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { syncDirectory } from '@lockstep/host/wal'
 import type { KeyValue } from '@lockstep/raft'
 import * as v from 'valibot'
 
@@ -220,16 +221,6 @@ async function* linesOf(path: string): AsyncGenerator<Buffer> {
     if (length > lineBytesMax) throw new BackupError(`${path} is not a backup: a line is too long.`)
   }
   if (length > 0) yield Buffer.concat(parts)
-}
-
-/** Makes the names in a directory durable. */
-export async function syncDirectory(directory: string): Promise<void> {
-  const handle = await open(directory, 'r')
-  try {
-    await handle.sync()
-  } finally {
-    await handle.close()
-  }
 }
 
 function partOf(path: string): string {

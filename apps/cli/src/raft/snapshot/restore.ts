@@ -1,11 +1,13 @@
 import { randomInt } from 'node:crypto'
-import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { mkdir, mkdtemp, readdir, rename, rm, rmdir } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { startNode } from '@lockstep/host'
+import { syncDirectory } from '@lockstep/host/wal'
 import { type Revision, StoreSeed } from '@lockstep/raft'
 import { nodeIds } from '@lockstep/sim'
 import { UsageError } from '../../terminal/usage.ts'
-import { type BackupSummary, readBackup, syncDirectory } from './backup-file.ts'
+import { type BackupSummary, readBackup } from './backup-file.ts'
 
 /** What was restored. */
 export interface Restored {
@@ -45,6 +47,8 @@ export async function restoreBackup(
       await (await startNode(options)).stop(0)
     }
     await refuseUsed(directory)
+    // Windows renames nothing onto a directory, not even onto an empty one.
+    if (existsSync(directory)) await rmdir(directory)
     await rename(aside, directory)
     await syncDirectory(parent)
   } finally {
