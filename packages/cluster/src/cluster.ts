@@ -14,7 +14,13 @@ import { LastingControl } from './lasting-control.ts'
 import { logFileOf } from './log/log-file.ts'
 import type { LogLevel } from './log/log-line.ts'
 import { liveScenario, serversOf } from './live-scenario.ts'
-import { type Ended, type NodeProcess, type NodeProgram, startNodeProcess } from './node-process.ts'
+import {
+  type Ended,
+  hasSignals,
+  type NodeProcess,
+  type NodeProgram,
+  startNodeProcess,
+} from './node-process.ts'
 import { isNodeName, readRoster, type Roster, writeRoster } from './roster.ts'
 import type { Secret } from './secret.ts'
 
@@ -269,6 +275,8 @@ export class Cluster {
   #pause(id: NodeId): void {
     const place = this.#place(id)
     if (place.standing !== 'up') throw refusal(`${id} does not run now.`)
+    if (!hasSignals())
+      throw refusal('Windows cannot pause a process. Pause a node in a simulation.')
     place.standing = 'paused'
     place.running?.signal('SIGSTOP')
     this.#tell({ type: 'paused', id })

@@ -8,6 +8,7 @@ import {
   isListening,
   type Listening,
   type LiveNodeOptions,
+  stopNow,
 } from './supervision.ts'
 
 /** How a node process ended. */
@@ -65,6 +66,11 @@ const startWithinMs = 60_000
 const stopWithinMs = 10_000
 const saidBytesMax = 4096
 
+/** Whether one process can pause another, or ask it to end, by a signal. Windows can only kill. */
+export function hasSignals(): boolean {
+  return process.platform !== 'win32'
+}
+
 /**
  * Starts the process of a node, and waits until it listens. The process ends when the channel to
  * its supervisor closes, so it never outlives the supervisor. `signal` gives up the start.
@@ -90,8 +96,11 @@ export async function startNodeProcess(
   )
   const { pid } = child
   if (pid === undefined) throw new Error(`${id} has no process`)
+  const tell = (message: string): void => {
+    if (child.connected) child.send(message, () => {})
+  }
   const finish = async (ask: () => void): Promise<void> => {
-    child.kill('SIGCONT')
+    if (hasSignals()) child.kill('SIGCONT')
     ask()
     const overdue = setTimeout(() => child.kill('SIGKILL'), stopWithinMs)
     await ended
@@ -105,11 +114,8 @@ export async function startNodeProcess(
     metrics: listening.metrics,
     ended,
     signal: (name) => void child.kill(name),
-    stop: () => finish(() => child.kill('SIGTERM')),
-    end: () =>
-      finish(() => {
-        if (child.connected) child.send(endNow, () => {})
-      }),
+    stop: () => finish(() => (hasSignals() ? child.kill('SIGTERM') : tell(stopNow))),
+    end: () => finish(() => tell(endNow)),
   }
 }
 

@@ -10,7 +10,13 @@ import { type MetricsServer, serveMetrics } from './metrics/metrics-server.ts'
 import { OptionError } from './option-error.ts'
 import { readSecret } from './secret.ts'
 import { type EndingSignal, endingSignal, exitCodeOfSignal } from './signals.ts'
-import { endNow, fromArgument, type Listening, type LiveNodeOptions } from './supervision.ts'
+import {
+  endNow,
+  fromArgument,
+  type Listening,
+  type LiveNodeOptions,
+  stopNow,
+} from './supervision.ts'
 
 /** What a person or a supervisor does with the process of a node. */
 interface Operator {
@@ -76,14 +82,23 @@ function supervisor(): Operator {
     listening: (_, listening) => process.send?.(listening),
     // The supervisor shows stderr as the reason for a death, so the log stays out of it.
     write: () => {},
-    ending: endingSignal(['SIGTERM']),
-    dismissed: new Promise((done) => {
-      process.once('disconnect', done)
-      process.on('message', (message) => {
-        if (message === endNow) done()
-      })
-    }),
+    ending: Promise.race([
+      endingSignal(['SIGTERM']),
+      untilTold(stopNow).then(() => 'SIGTERM' as const),
+    ]),
+    dismissed: Promise.race([
+      new Promise<void>((done) => process.once('disconnect', done)),
+      untilTold(endNow),
+    ]),
   }
+}
+
+function untilTold(expected: string): Promise<void> {
+  return new Promise((done) => {
+    process.on('message', (message) => {
+      if (message === expected) done()
+    })
+  })
 }
 
 async function run(lab: Lab, options: LiveNodeOptions, operator: Operator): Promise<void> {

@@ -95,5 +95,8 @@ export function isListening(message: unknown): message is Listening {
   )
 }
 
+/** The message of a supervisor that stands for SIGTERM on Windows, where that signal kills at once. */
+export const stopNow = 'stop now'
+
 /** The message of a supervisor to a node process that ends along with all others. */
 export const endNow = 'end now'

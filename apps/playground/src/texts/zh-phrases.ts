@@ -86,6 +86,10 @@ const faults: Phrases = [
   ['{node} starts just now.', '{node} 正在启动。'],
   ['{node} is down already.', '{node} 已经停机。'],
   ['{node} does not run now.', '{node} 现在没有运行。'],
+  [
+    'Windows cannot pause a process. Pause a node in a simulation.',
+    'Windows 无法暂停进程。请在模拟中暂停节点。',
+  ],
   ['{node} is not paused.', '{node} 没有暂停。'],
   ['{node} runs. Kill it first, and then restart it.', '{node} 正在运行。请先强制结束它，再重启。'],
   ['{client} runs. Crash it first.', '{client} 正在运行。请先让它崩溃。'],
