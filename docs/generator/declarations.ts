@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { type ESTree, parseSync } from 'vite'
 import { type DocComment, docCommentOf } from './doc-comment.ts'
 import { holdsDeprecated } from './entry-points.ts'
@@ -87,7 +87,7 @@ export class ModuleReader {
   }
 
   #targetOf(file: string, specifier: string): string | undefined {
-    return specifier.startsWith('.') ? join(file, '..', specifier) : this.#fileOf(specifier)
+    return specifier.startsWith('.') ? posix.join(file, '..', specifier) : this.#fileOf(specifier)
   }
 
   #declaration(file: string, name: string): Declaration {

@@ -1,5 +1,6 @@
-import { globSync, readdirSync, readFileSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { pathsIn } from './paths.ts'
 
 /** One thing that others can import: a package, or a sub-path of it. */
 interface EntryPoint {
@@ -40,7 +41,7 @@ export function packageOf(root: string, folder: string): Package {
   const text = readFileSync(join(root, folder, 'package.json'), 'utf8')
   const { name, description = '', exports = {} } = JSON.parse(text) as Manifest
   const closed = Object.keys(exports).flatMap((path) =>
-    exports[path] === null ? [join(name, path.replace('*', ''))] : [],
+    exports[path] === null ? [posix.join(name, path.replace('*', ''))] : [],
   )
   const entryPoints = Object.entries(exports).flatMap(([path, conditions]) => {
     const source = typeof conditions === 'string' ? undefined : conditions?.['@lockstep/source']
@@ -63,15 +64,12 @@ function sourcesOf(
   source: string,
   name: string,
 ): readonly EntryPoint[] {
-  const [before = '', after] = join(folder, source).split('*')
+  const [before = '', after] = posix.join(folder, source).split('*')
   if (after === undefined) {
-    return [{ specifier: join(name, path), file: join(folder, source) }]
+    return [{ specifier: posix.join(name, path), file: posix.join(folder, source) }]
   }
-  const files = globSync(`${before}**/*${after}`, { cwd: root }).map((file) =>
-    relative(root, join(root, file)).split(sep).join('/'),
-  )
-  return files.toSorted().map((file) => ({
-    specifier: join(name, path.replace('*', file.slice(before.length, -after.length))),
+  return pathsIn(root, `${before}**/*${after}`).map((file) => ({
+    specifier: posix.join(name, path.replace('*', file.slice(before.length, -after.length))),
     file,
   }))
 }

@@ -1,7 +1,8 @@
-import { globSync, readFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
 import { Marked } from 'marked'
 import { escaped } from './markdown.ts'
+import { pathsIn } from './paths.ts'
 
 /** A document of the repository as a page of the site. */
 export interface Guide {
@@ -16,7 +17,7 @@ export interface Guide {
 /** The Markdown documents of a repository, as paths from its root. */
 export function documentsOf(root: string): readonly string[] {
   const patterns = ['README*.md', 'docs/*.md', '{packages,apps}/*/README.md', '*.md']
-  return [...new Set(patterns.flatMap((pattern) => globSync(pattern, { cwd: root }).toSorted()))]
+  return [...new Set(patterns.flatMap((pattern) => pathsIn(root, pattern)))]
 }
 
 /** The name by which links reach a heading. GitHub gives the same one. */
@@ -32,7 +33,9 @@ export function guidesOf(root: string): readonly Guide[] {
   const documents = documentsOf(root)
   return documents.map((document) => {
     const markdown = readFileSync(join(root, document), 'utf8')
-    const marked = renderer(documents.map((other) => relative(dirname(document), other)))
+    const marked = renderer(
+      documents.map((other) => posix.relative(posix.dirname(document), other)),
+    )
     const sections: { heading: string; text: string }[] = []
     for (const { type, raw } of marked.lexer(markdown)) {
       const last = sections.at(-1)
@@ -42,7 +45,7 @@ export function guidesOf(root: string): readonly Guide[] {
     }
     const isChinese = document.endsWith('.zh.md')
     return {
-      page: join('guides', document.replace(/md$/, 'html')),
+      page: posix.join('guides', document.replace(/md$/, 'html')),
       title: `${sections[0]?.heading ?? document}${isChinese ? '（中文）' : ''}`,
       language: isChinese ? 'zh-Hans' : 'en',
       html: marked.parse(markdown, { async: false }),

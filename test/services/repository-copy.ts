@@ -12,8 +12,10 @@ const run = promisify(execFile)
 const written: readonly string[] = ['.cache', '.vite', '.vite-temp', '.package-lock.json']
 
 /** A copy of the repository without its history, to change and to run tools in. Its packages are installed. */
-export async function copyOfRepository(): Promise<TemporaryDirectory> {
-  const copy = await temporaryDirectory('lockstep-repository-')
+export async function copyOfRepository(
+  prefix = 'lockstep-repository-',
+): Promise<TemporaryDirectory> {
+  const copy = await temporaryDirectory(prefix)
   const left: readonly string[] = ['.git', '.lockstep', 'node_modules']
   await cp(root, copy.path, {
     recursive: true,

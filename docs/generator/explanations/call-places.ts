@@ -1,4 +1,4 @@
-import { relative, sep } from 'node:path'
+import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import {
   type CodePlace,
@@ -6,10 +6,14 @@ import {
   type TracedExperiment,
   Tracer,
 } from '../../../packages/patterns/src/lab.ts'
+import { withSlashes } from '../paths.ts'
 
 const framesMax = 100
 const tracer = 'packages/patterns/src/lab/tracer.ts'
 const proxy = 'packages/patterns/src/structural/proxy.ts'
+
+/** A line of a stack. Its file is a URL or an absolute path, and may have spaces and parentheses. */
+const frame = /^ +at (?:async )?(?:.*? \()?((?:file:\/\/|\/|[A-Za-z]:[\\/]).*\.ts):(\d+):\d+\)?$/gm
 
 /**
  * Runs an experiment, and returns the stack of each step's call. The innermost place comes first.
@@ -48,13 +52,10 @@ export async function stacksOf(
 
 /** The places of a stack, without those of the tracer and its stand-ins. */
 function placesIn(stack: string, root: string): readonly CodePlace[] {
-  const places = Array.from(
-    stack.matchAll(/((?:file:\/\/)?\/[^\s()]+\.ts):(\d+):\d+/g),
-    ([, file = '', line]): CodePlace => {
-      const path = file.startsWith('file:') ? fileURLToPath(file) : file
-      return { path: relative(root, path).split(sep).join('/'), line: Number(line) }
-    },
-  )
+  const places = Array.from(stack.matchAll(frame), ([, file = '', line]): CodePlace => {
+    const path = file.startsWith('file:') ? fileURLToPath(file) : file
+    return { path: withSlashes(relative(root, path)), line: Number(line) }
+  })
   return places.filter(({ path }, i) => {
     // A stand-in is a proxy, which calls the tracer and is called by it.
     const isStandIn =

@@ -1,5 +1,5 @@
-import { globSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
 import type {
   CodePlace,
   Explanation,
@@ -8,6 +8,7 @@ import type {
 } from '../../../packages/patterns/src/lab.ts'
 import { ModuleReader } from '../declarations.ts'
 import { pageOf } from '../pages.ts'
+import { pathsIn } from '../paths.ts'
 import { stacksOf } from './call-places.ts'
 import { originOf } from './experiments.ts'
 import { type Declared, ModuleText } from './module-text.ts'
@@ -75,13 +76,13 @@ function excerptsOf(
   const callers = stacks.flatMap((stack) => stack.find(({ path }) => isComponent(path))?.path ?? [])
   const read = (path: string): ModuleText =>
     new ModuleText(path, readFileSync(join(root, path), 'utf8'))
-  for (const file of globSync(`${home}/lab/experiments/*.ts`, { cwd: root })) {
+  for (const file of pathsIn(root, `${home}/lab/experiments/*.ts`)) {
     const module = read(file)
     const run = module.runOf(id)
     if (run === undefined) continue
     const used = closure(module, module.namesIn(run), () => true)
     const specifiers = new Map([...module.imported].filter(([name]) => used.has(name)))
-    const paths = [...specifiers.values()].map((specifier) => join(file, '..', specifier))
+    const paths = [...specifiers.values()].map((specifier) => posix.join(file, '..', specifier))
     const own = { path: file, parts: [...partsOf(module, used), module.linesOf(run)] }
     const components = [
       ...new Set([`${home}/${pattern}.ts`, ...(showsInternals ? callers : paths)]),

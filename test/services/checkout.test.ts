@@ -1,0 +1,60 @@
+/** Checkouts as people have them. The page's site and explanations must come out as they do here. */
+import { execFile } from 'node:child_process'
+import { globSync, readFileSync } from 'node:fs'
+import { cp } from 'node:fs/promises'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { inDirectory } from '@lockstep/servers'
+import { expect, onTestFinished, test } from 'vitest'
+import { copyOfRepository } from './repository-copy.ts'
+
+const root = join(import.meta.dirname, '../..')
+const run = promisify(execFile)
+
+const contentOf = (folder: string) =>
+  globSync('**/*.{html,json}', { cwd: folder })
+    .toSorted()
+    .map((path) => [path, readFileSync(join(folder, path), 'utf8')])
+
+test.each([
+  ['api', 'docs/generator/main.ts'],
+  ['patterns', 'docs/generator/explanations/main.ts'],
+])('%s is complete with the paths of Windows, in an odd folder', async (name, generator) => {
+  const copy = await copyOfRepository('lockstep 学习笔记 (1) ')
+  onTestFinished(() => copy.remove())
+  const imitation = ['--import', './test/services/windows-paths.ts']
+  const args = ['--conditions=@lockstep/source', ...imitation, generator, join(copy.path, 'out')]
+  await run(process.execPath, args, { cwd: copy.path })
+  const built = contentOf(join(root, 'apps/playground/dist/page', name))
+  expect(built).not.toEqual([])
+  expect(contentOf(join(copy.path, 'out'))).toEqual(built)
+})
+
+test('Git for Windows checks out no CRLF', async () => {
+  await inDirectory(async (cwd) => {
+    const git = (...args: string[]) => run('git', ['-c', 'core.autocrlf=true', ...args], { cwd })
+    for (const file of ['.gitattributes', 'package.json'])
+      await cp(join(root, file), join(cwd, file))
+    await git('init')
+    await git('add', '.')
+    await git('checkout-index', '--all', '--prefix=out/')
+    expect(readFileSync(join(cwd, 'out/package.json'), 'utf8')).not.toContain('\r')
+  })
+})
+
+test('an old Node without the bundled one gets one sentence before anything is built', async () => {
+  await inDirectory(async (cwd) => {
+    for (const file of ['package.json', 'apps/cli/bin']) {
+      await cp(join(root, file), join(cwd, file), { recursive: true })
+    }
+    const old = "Object.defineProperty(process.versions,'node',{value:'22.18.0'})"
+    const { PATH, HOME } = process.env
+    const options = `--node-options=--import=data:text/javascript,${old}`
+    await expect(
+      run('npm', ['start', '--silent', options], { cwd, env: { PATH, HOME } }),
+    ).rejects.toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(/^lockstep needs Node 24 or newer here;.*\n$/),
+    })
+  })
+})

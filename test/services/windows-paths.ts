@@ -1,0 +1,25 @@
+/** Loaded by `--import`: the generator of the site then sees paths as Windows has them, with `\`. */
+import { registerHooks } from 'node:module'
+
+const shims: Readonly<Record<string, string>> = {
+  'node:path': `
+    import path from 'node:path'
+    export const { posix } = path
+    export const { sep, join, resolve, relative, dirname } = path.win32`,
+  'node:fs': `
+    import fs from 'node:fs'
+    const taking = (call) => (path, ...rest) =>
+      call(typeof path === 'string' ? path.replaceAll('\\\\', '/') : path, ...rest)
+    export const [readFileSync, readdirSync, writeFileSync, mkdirSync, rmSync] =
+      [fs.readFileSync, fs.readdirSync, fs.writeFileSync, fs.mkdirSync, fs.rmSync].map(taking)
+    export const globSync = (glob, { cwd }) =>
+      fs.globSync(glob, { cwd: cwd.replaceAll('\\\\', '/') }).map((path) => path.replaceAll('/', '\\\\'))`,
+}
+
+registerHooks({
+  resolve(specifier, context, next) {
+    const shim = context.parentURL?.includes('/docs/generator/') ? shims[specifier] : undefined
+    if (shim === undefined) return next(specifier, context)
+    return { url: `data:text/javascript,${encodeURIComponent(shim)}`, shortCircuit: true }
+  },
+})
