@@ -6,7 +6,7 @@ import { examplesOf, promisedBy, published } from './published.ts'
 /** Without our command in the project, `npx lockstep` would fetch a package that is not ours. */
 function leadsAstray(readme: string): boolean {
   const [before = '', after] = readme.split('npx lockstep')
-  return after !== undefined && !before.includes('npm install @lockstep/cli')
+  return after !== undefined && !before.includes('npm install DIR/lockstep-')
 }
 
 describe.each(published)('$name', (one) => {
@@ -51,6 +51,6 @@ test('the playground brings what all labs need', () => {
 })
 
 test('a command before its installation is found', () => {
-  expect(leadsAstray('npx lockstep play, after npm install @lockstep/cli')).toBe(true)
-  expect(leadsAstray('npm install @lockstep/cli, then npx lockstep play')).toBe(false)
+  expect(leadsAstray('npx lockstep play, after npm install DIR/lockstep-*.tgz')).toBe(true)
+  expect(leadsAstray('npm install DIR/lockstep-*.tgz, then npx lockstep play')).toBe(false)
 })
