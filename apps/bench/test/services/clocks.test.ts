@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { benchClocks, type ClockRow } from '../../src/ids/clocks.ts'
 
-const readme = join(import.meta.dirname, '../../../../packages/idgen/README.md')
+const figures = join(import.meta.dirname, '../../../../docs/figures.md')
 
-/** Writes a row as the README does. */
+/** Writes a row as the document does. */
 const line = (row: ClockRow): string => `| ${Object.values(row).join(' | ')} |`
 
-test('under a bad clock ours repeat nothing, and the table in the README is what comes out', async () => {
+test('under a bad clock ours repeat nothing, and the table of figures is what comes out', async () => {
   const rows = await benchClocks()
   const ours = rows.filter(({ generator }) => generator.includes('of ours'))
   expect(ours).toHaveLength(9)
@@ -16,6 +16,6 @@ test('under a bad clock ours repeat nothing, and the table in the README is what
   expect(
     rows.filter((row) => line(row).includes('twice')).map(({ generator }) => generator),
   ).toEqual(['nodejs-snowflake', '@sapphire/snowflake', 'snowyflake', 'simple-flakeid (Yitter)'])
-  const lines = readFileSync(readme, 'utf8').split('\n')
+  const lines = readFileSync(figures, 'utf8').split('\n')
   for (const row of rows) expect(lines).toContain(line(row))
 })
