@@ -5,11 +5,14 @@ import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { inDirectory } from '@lockstep/servers'
-import { expect, onTestFinished, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { copyOfRepository } from './repository-copy.ts'
 
 const root = join(import.meta.dirname, '../..')
 const run = promisify(execFile)
+
+const copy = await copyOfRepository('lockstep 学习笔记 (1) ')
+afterAll(() => copy.remove())
 
 const contentOf = (folder: string) =>
   globSync('**/*.{html,json}', { cwd: folder })
@@ -20,8 +23,6 @@ test.each([
   ['api', 'docs/generator/main.ts'],
   ['patterns', 'docs/generator/explanations/main.ts'],
 ])('%s is complete with the paths of Windows, in an odd folder', async (name, generator) => {
-  const copy = await copyOfRepository('lockstep 学习笔记 (1) ')
-  onTestFinished(() => copy.remove())
   const imitation = ['--import', './test/services/windows-paths.ts']
   const args = ['--conditions=@lockstep/source', ...imitation, generator, join(copy.path, 'out')]
   await run(process.execPath, args, { cwd: copy.path })

@@ -9,9 +9,7 @@ type Row = Readonly<Record<string, string | number>>
 export function addBench(program: Command): void {
   program
     .command('bench')
-    .description(
-      'Measures how fast something is on this machine. Only figures of the same run compare.',
-    )
+    .description('Runs a benchmark on this machine. Compare only figures from the same run.')
     .addArgument(new Argument('<what>', 'what to measure').choices(Object.keys(benches)))
     .option('--json', 'print one JSON document')
     .addHelpText('after', '\nExample:\n  lockstep bench sim')

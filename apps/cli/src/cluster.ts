@@ -34,20 +34,20 @@ export function addCluster(program: Command): void {
   const cluster = program
     .command('cluster')
     .description(
-      'Runs a live cluster with one OS process per node, and a prompt to use and break it.',
+      'Runs a live cluster with one OS process per node, and a prompt for operations and faults.',
     )
     .argument('<lab>', 'a lab that runs live, such as raft, or its file')
     .option('--nodes <number>', 'how many nodes', wholeNumber(1, 9), 3)
     .option(
       '--observers <number>',
-      'how many more nodes without a vote, if the lab has such',
+      'how many non-voting nodes to add, if the lab supports them',
       wholeNumber(1, 6),
     )
     .option(
       '--dir <directory>',
       'the directory for the disks of the nodes; by default .lockstep/<lab>',
     )
-    .option('--restart', 'start a node again when it dies')
+    .option('--restart', 'restart a node when it crashes')
   withLiveChoices(cluster)
     .addHelpText('after', '\nExample:\n  lockstep cluster raft --nodes 5')
     .action(clusterCommand)

@@ -18,7 +18,7 @@ interface PlayOptions {
 export function addPlay(program: Command): void {
   program
     .command('play')
-    .description('Serves the playground page and prints its address.')
+    .description('Serves the playground and prints its URL.')
     .argument('[lab]', 'the lab to open: its name, or a file such as ./my-lab.ts')
     .option('--port <number>', 'the port to listen on; 0 takes any free one', port, playPort)
     .option('--host <address>', 'the address to listen on', '127.0.0.1')

@@ -27,7 +27,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
 export async function program(called: string | undefined): Promise<Command> {
   const root = new Command('lockstep')
     .description(
-      'A workshop for distributed systems: watch real protocols, break them, judge them.',
+      'A distributed systems workshop: watch real protocols, inject faults, and check the results.',
     )
     .version(version(), '-V, --version', 'print the version of Lockstep')
     .addHelpText('after', '\nExample:\n  lockstep play')

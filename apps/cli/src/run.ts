@@ -38,7 +38,7 @@ const otherVersion =
 export function addRun(program: Command): void {
   program
     .command('run')
-    .description('Runs an experiment or a scenario once and judges it.')
+    .description('Runs an experiment or a scenario once, and checks it.')
     .argument('<target>', 'an experiment, a scenario file, a link, or the file of a lab')
     .option('--lab <file>', 'the file of your own lab, if the target belongs to it')
     .option('--seed <number>', 'run it under another seed', seed)

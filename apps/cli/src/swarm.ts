@@ -39,7 +39,7 @@ interface Found {
 
 export function addSwarm(program: Command): void {
   withSwarmChoices(program.command('swarm'), 300)
-    .description('Runs a lab under many seeds, each with faults of its own, and judges every run.')
+    .description('Runs a lab under many seeds with random faults, and checks every run.')
     .option('--out <file>', 'where to write a violating scenario')
     .addHelpText('after', '\nExample:\n  lockstep swarm raft --runs 1000 --flaw vote-twice')
     .action(swarmCommand)

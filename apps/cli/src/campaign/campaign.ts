@@ -21,10 +21,7 @@ export function addCampaign(program: Command): void {
       .command(name)
       .description(text)
       .option('--name <name>', 'the name of the campaign', campaignName, 'default')
-  withSwarmChoices(
-    verb('start', 'Starts a campaign or goes on with it, and stays to its end.'),
-    100_000,
-  )
+  withSwarmChoices(verb('start', 'Starts or resumes a campaign, and runs until it ends.'), 100_000)
     .option(
       '--range <runs>',
       'the runs of one job; 1000 in a large campaign',
@@ -48,7 +45,7 @@ export function addCampaign(program: Command): void {
     .action(async (file: string | undefined, options: WorkOptions) =>
       (await import('./work.ts')).work(file, options),
     )
-  verb('status', 'Prints the failures, the marks and the speed of a campaign.')
+  verb('status', 'Prints the failures, coverage marks and throughput of a campaign.')
     .addOption(resultsOption())
     .option('--json', 'print one JSON document')
     .action((options: Options) => withResults(options.results, (kept) => status(kept, options)))

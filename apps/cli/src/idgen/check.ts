@@ -16,7 +16,7 @@ interface CheckCommandOptions {
 /** Makes real ids, and lets the judges see all of them. */
 export function addCheck(id: Command): void {
   id.command('check')
-    .description('Makes many Snowflake ids by the real clock, and judges all of them together.')
+    .description('Generates many Snowflake ids with the real clock, and checks all of them.')
     .option('-n, --number <number>', 'how many in all', wholeNumber(1, 1_000_000_000), 10_000_000)
     .option('--processes <number>', 'OS processes, each with a worker id', wholeNumber(1, 256), 1)
     .addOption(

@@ -9,9 +9,9 @@ import { addServe } from './serve.ts'
 export function addId(program: Command): void {
   const id = program
     .command('id')
-    .description('Makes unique ids, serves them, reads them, and checks that no id comes twice.')
+    .description('Generates, serves and decodes unique ids, and checks them for duplicates.')
     .argument('[kind]', 'what to make, or check or serve')
-    .option('--parse <id>', 'read this id: its kind, its time and its parts')
+    .option('--parse <id>', 'decode this id: its kind, timestamp and fields')
     .option(
       '--epoch <ms>',
       'the epoch of a Snowflake id that is parsed, in milliseconds of Unix time',

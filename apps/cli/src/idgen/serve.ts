@@ -54,7 +54,7 @@ export function addServe(id: Command): void {
     .option('--port <number>', 'port 0 takes any free one', port, 7180)
     .option(
       '--rate <ids>',
-      'the most ids per second: for each tag, and for all Snowflake ids together',
+      'the rate limit in ids per second: for each tag, and for all Snowflake ids together',
       wholeNumber(1, 1_000_000_000),
       1_000_000,
     )

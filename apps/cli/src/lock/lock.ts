@@ -19,7 +19,7 @@ export function addLock(program: Command): void {
   program
     .command('lock')
     .description(
-      'Runs a command while holding a lock, so that it runs once at a time on all machines.',
+      'Runs a command under a distributed lock, so that only one machine runs it at a time.',
     )
     .argument('<resource>', 'the name of the lock')
     .argument('<command...>', 'the command with its arguments, after --')
@@ -35,7 +35,7 @@ export function addLock(program: Command): void {
     )
     .option(
       '--ttl <seconds>',
-      'when the lock is free again if this machine falls silent',
+      'how long the lock lasts if this machine stops renewing it',
       wholeNumber(1, daySeconds),
       10,
     )

@@ -27,7 +27,7 @@ export function kvCommand(kv: Command, usage: string, text: string, example: str
     .command(usage)
     .description(text)
     .option('--cluster <directory>', 'the directory of the cluster', '.lockstep/raft')
-    .option('--timeout <ms>', 'how long to go on trying', wholeNumber(1, 600_000), 10_000)
+    .option('--timeout <ms>', 'how long to keep retrying', wholeNumber(1, 600_000), 10_000)
     .addOption(secretFileOption())
     .option('--json', 'print one JSON document')
     .addHelpText('after', `\nExample:\n  lockstep kv ${example}`)

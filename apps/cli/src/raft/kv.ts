@@ -11,7 +11,7 @@ import { addWatch } from './watch.ts'
 export function addKv(program: Command): void {
   const kv = program
     .command('kv')
-    .description('Uses the store of a live cluster, and changes its members.')
+    .description('Uses the key-value store of a live Raft cluster, and changes its membership.')
     .addHelpText(
       'after',
       "\nExample:\n  lockstep kv put x 1\n  lockstep kv get config/ --prefix --json\n  lockstep kv status --cluster .lockstep/raft\n\n'lockstep kv put --help' and so on explain each command.",

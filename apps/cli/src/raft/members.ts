@@ -8,17 +8,15 @@ import { urlsOf } from '../terminal/running-cluster.ts'
 
 /** Shows and changes the members of the cluster. */
 export function addMembers(kv: Command): void {
-  const member = kv.command('member').description('Shows and changes who is in the cluster.')
-  kvCommand(member, 'list', 'Shows which members vote and which only learn.', 'member list').action(
-    list,
-  )
+  const member = kv.command('member').description('Shows and changes the membership.')
+  kvCommand(member, 'list', 'Lists the voters and learners.', 'member list').action(list)
   const step = (type: 'promote' | 'demote' | 'remove', text: string): Command =>
     kvCommand(member, `${type} <node>`, text, `member ${type} n4`).action(
       (id: string, options: KvOptions) => changeBy({ type, id }, options),
     )
-  step('promote', 'Makes a learner a voter, once it has nearly all of the log.')
+  step('promote', 'Promotes a learner to a voter once it has nearly caught up.')
   step('demote', 'Makes a voter a learner.')
-  step('remove', 'Removes a member. Its process runs on until it is stopped.')
+  step('remove', 'Removes a member. Its process keeps running until you stop it.')
   kvCommand(kv, 'transfer <node>', 'Transfers leadership to a voter.', 'transfer n3').action(
     transfer,
   )

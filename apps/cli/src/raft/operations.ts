@@ -37,11 +37,11 @@ interface DeleteCommandOptions extends KvOptions {
 export function addOperations(kv: Command): void {
   ranged(kvCommand(kv, 'get <key>', 'Reads a key, or a range of keys.', 'get config/ --prefix'))
     .option('--rev <revision>', 'read the keys as they were at a past revision', revision)
-    .option('--limit <number>', 'at most so many keys', wholeNumber(1, 1_000_000))
+    .option('--limit <number>', 'the maximum number of keys', wholeNumber(1, 1_000_000))
     .option('--keys-only', 'no values')
     .option('--count-only', 'only say how many keys there are')
     .action((key: string, options: GetOptions) => operate(getOf(key, options), options, rangeLines))
-  kvCommand(kv, 'put <key> <value>', 'Gives a key a value.', 'put x 1 --lease 7')
+  kvCommand(kv, 'put <key> <value>', 'Writes a key.', 'put x 1 --lease 7')
     .option(
       '--lease <id>',
       'a lease; the key disappears with it',
@@ -59,7 +59,7 @@ export function addOperations(kv: Command): void {
   kvCommand(
     kv,
     'cas <key> <from> <to>',
-    'Writes a key if it holds a value; - stands for a missing key. The exit code is 3 if it held another value.',
+    'Compare-and-swap: writes a key if it holds the expected value; - stands for a missing key. The exit code is 3 if it held another value.',
     'cas x 1 2',
   ).action((key: string, from: string, to: string, options: KvOptions) =>
     operate({ type: 'cas', key, from: from === '-' ? null : from, to }, options),
@@ -72,7 +72,7 @@ export function addOperations(kv: Command): void {
 /** Adds the options that turn a key into a range of keys. */
 export function ranged(command: Command): Command {
   return command
-    .option('--prefix', 'all keys that begin so')
+    .option('--prefix', 'all keys with this prefix')
     .option('--to <key>', 'all keys from the first one up to, not including, this one')
 }
 

@@ -24,7 +24,7 @@ interface RecoverOptions {
 export function addRecover(kv: Command): void {
   kv.command('recover <node>')
     .description(
-      'Founds a new cluster from the disk of one node, after a majority of the disks was lost for good. The cluster must not run.',
+      'Bootstraps a new cluster from one surviving disk, after a majority of the disks is lost. Stop the cluster first.',
     )
     .option('--cluster <directory>', 'the directory of the cluster', '.lockstep/raft')
     .option('--accept-loss', 'do it; without this option the command only says what the disk holds')

@@ -19,11 +19,11 @@ interface RestoreOptions {
 export function addSnapshot(kv: Command): void {
   const snapshot = kv
     .command('snapshot')
-    .description('Makes a backup of a running cluster, and a new cluster from a backup.')
+    .description('Backs up a running cluster, and restores a backup as a new cluster.')
   kvCommand(
     snapshot,
     'save <file>',
-    'Saves all keys of one revision, and the leases. Other clients go on meanwhile.',
+    'Saves all keys of one revision, and the leases. Other clients are not blocked.',
     'snapshot save monday.backup',
   ).action((file: string, options: KvOptions) => orSentence(() => save(file, options)))
   snapshot
@@ -37,7 +37,7 @@ export function addSnapshot(kv: Command): void {
   snapshot
     .command('restore <file>')
     .description(
-      'Makes the disks of a new cluster that begins with a backup. The old cluster must not run on: clients could not tell which one is right.',
+      'Creates the disks of a new cluster from a backup. Stop the old cluster first, or clients cannot tell which one is authoritative.',
     )
     .requiredOption('--directory <directory>', 'where the disks of the new cluster go')
     .option('--nodes <number>', 'how many nodes the new cluster has', wholeNumber(1, 9), 3)

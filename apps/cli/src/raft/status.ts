@@ -26,7 +26,7 @@ export function addStatus(kv: Command): void {
   kvCommand(
     kv,
     'status',
-    'Shows what each node says of itself: role, term, positions in the log, keys, memory, disk, its leader, and how far it lags behind the leader.',
+    'Shows the status of each node: role, term, positions in the log, keys, memory, disk, its leader, and how far it lags behind the leader.',
     'status',
   ).action(status)
 }

@@ -22,7 +22,7 @@ export function addTransactions(kv: Command): void {
   kvCommand(
     kv,
     'txn [lines...]',
-    'Compares keys, and then does all steps of one branch in one revision. Without arguments it reads the lines from the input.',
+    'Compares keys, then runs one branch atomically. Without arguments it reads the lines from stdin.',
     "txn 'if value x = 1' 'if version y > 0' 'then put x 2' 'then get y' 'else get x'",
   )
     .option(

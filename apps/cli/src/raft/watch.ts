@@ -23,7 +23,7 @@ export function addWatch(kv: Command): void {
       'watch config/ --prefix --rev 10',
     ),
   )
-    .option('--rev <revision>', 'from a past revision on', wholeNumber(1, Number.MAX_SAFE_INTEGER))
+    .option('--rev <revision>', 'start at a past revision', wholeNumber(1, Number.MAX_SAFE_INTEGER))
     .action(watch)
 }
 

@@ -18,7 +18,7 @@ export function withLiveChoices(command: Command): Command {
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
     .addOption(setOption())
     .addOption(
-      new Option('--log-level <level>', 'the least level of a line in the log of a node')
+      new Option('--log-level <level>', 'the minimum level of log lines')
         .choices(logLevels)
         .default('info'),
     )

@@ -6,7 +6,7 @@ import { status } from './status.ts'
 
 const database = [
   '--database <name=url>',
-  'a database that takes part, with the name that the program gives it; at: or last: before the url says how; may be given more than once',
+  'a participant, under its name in the program; prefix the url with at: for AT, or last: for a last resource; may be given more than once',
   repeated,
 ] as const
 const name = ['--name <coordinator>', 'the name of the coordinator'] as const
@@ -17,20 +17,18 @@ const json = ['--json', 'print one JSON document'] as const
 export function addTx(program: Command): void {
   const tx = program
     .command('tx')
-    .description('Shows transactions over several databases, and ends those that were left behind.')
+    .description('Lists and resolves in-doubt distributed transactions.')
     .addHelpText('after', '\nExample:\n  lockstep tx status --database east=postgres://app@db/east')
   tx.command('status')
     .description(
-      'Lists everything that databases have promised and that waits for a decision. Reservations (TCC) and sagas are not listed.',
+      'Lists the prepared branches that await a decision. Reservations (TCC) and sagas are not listed.',
     )
     .requiredOption(...database)
     .option(...json)
     .addHelpText('after', '\nExample:\n  lockstep tx status --database east=postgres://app@db/east')
     .action(status)
   tx.command('recover')
-    .description(
-      'Ends what a coordinator left behind. The program with the coordinator must not run.',
-    )
+    .description('Resolves the in-doubt transactions of a coordinator. Stop its program first.')
     .requiredOption(...name)
     .requiredOption(...log)
     .requiredOption(...database)
@@ -42,7 +40,7 @@ export function addTx(program: Command): void {
     .action(recover)
   tx.command('forget')
     .description(
-      'Forgets a damaged transaction, once a person has mended the data. The program with the coordinator must not run.',
+      'Forgets a transaction with a heuristic outcome, once you have repaired the data. Stop the program of its coordinator first.',
     )
     .argument('<transaction>', 'its name, as recover prints it')
     .requiredOption(...name)

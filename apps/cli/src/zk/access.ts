@@ -12,7 +12,7 @@ interface QuotaOptions extends ZkOptions {
 
 /** Shows and sets who may use a node, and how much. */
 export function addAccess(zk: Command): void {
-  zkCommand(zk, 'get-acl <path>', 'Prints who may do what with a node.', 'get-acl /config').action(
+  zkCommand(zk, 'get-acl <path>', 'Prints the ACL of a znode.', 'get-acl /config').action(
     (path: string, options: ZkOptions) =>
       operate(
         options,
@@ -23,7 +23,7 @@ export function addAccess(zk: Command): void {
   zkCommand(
     zk,
     'set-acl <path>',
-    'Replaces the ACL of a node.',
+    'Replaces the ACL of a znode.',
     'set-acl /config world:anyone:r ip:127.0.0.1:cdrwa',
   )
     .argument(
@@ -41,7 +41,7 @@ export function addAccess(zk: Command): void {
   zkCommand(
     zk,
     'get-quota <path>',
-    'Prints the quota of a node, and its usage.',
+    'Prints the quota of a znode, and its usage.',
     'get-quota /app',
   ).action((path: string, options: ZkOptions) =>
     operate(options, (tree) => tree.getQuota(path), quotaLines),
@@ -49,11 +49,11 @@ export function addAccess(zk: Command): void {
   zkCommand(
     zk,
     'set-quota <path>',
-    'Bounds a node and all nodes below it. Without limits the quota is removed.',
+    'Sets the quota of a subtree. Without limits the quota is removed.',
     'set-quota /app --nodes 1000',
   )
-    .option('--nodes <number>', 'the most nodes', limit)
-    .option('--bytes <number>', 'the most bytes of data', limit)
+    .option('--nodes <number>', 'the maximum number of znodes', limit)
+    .option('--bytes <number>', 'the maximum bytes of data', limit)
     .action((path: string, options: QuotaOptions) => {
       const { nodes: nodesMax = null, bytes: bytesMax = null } = options
       const limits = nodesMax === null && bytesMax === null ? null : { nodesMax, bytesMax }

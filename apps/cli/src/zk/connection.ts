@@ -21,7 +21,7 @@ export function zkCommand(zk: Command, usage: string, text: string, example: str
     .command(usage)
     .description(text)
     .option('--cluster <directory>', 'the directory of the cluster', '.lockstep/zk')
-    .option('--timeout <ms>', 'how long to go on trying', wholeNumber(1, 600_000), 10_000)
+    .option('--timeout <ms>', 'how long to keep retrying', wholeNumber(1, 600_000), 10_000)
     .addOption(secretFileOption())
     .option('--auth-file <file>', 'holds a line user:password for each identity in ACLs; chmod 600')
     .option('--json', 'print JSON')

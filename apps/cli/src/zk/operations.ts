@@ -20,13 +20,13 @@ interface VersionOptions extends ZkOptions {
 
 /** Reads and writes nodes of the tree. */
 export function addOperations(zk: Command): void {
-  zkCommand(zk, 'create <path> [data]', 'Creates a node.', 'create /config hello')
-    .option('--sequential', 'add a number that no other child of the parent ever had')
-    .option('--container', 'the node disappears after its last child')
-    .option('--ttl <ms>', 'the node disappears after so long without a change', version)
+  zkCommand(zk, 'create <path> [data]', 'Creates a znode.', 'create /config hello')
+    .option('--sequential', 'append a sequence number that is unique among the siblings')
+    .option('--container', 'delete the znode after its last child')
+    .option('--ttl <ms>', 'delete the znode after this long without a change', version)
     .option(
       '--acl <entry>',
-      'who may do what, such as auth::cdrwa; may be given more than once',
+      'an ACL entry, such as auth::cdrwa; may be given more than once',
       aclEntries,
     )
     .action((path: string, data: string | undefined, options: CreateCommandOptions) =>
@@ -36,7 +36,7 @@ export function addOperations(zk: Command): void {
         (written) => [`created ${written.path}`],
       ),
     )
-  versioned(zkCommand(zk, 'set <path> <data>', 'Writes the data of a node.', 'set /config bye'))
+  versioned(zkCommand(zk, 'set <path> <data>', 'Writes the data of a znode.', 'set /config bye'))
     // A version makes this a compare-and-set.
     .action((path: string, data: string, options: VersionOptions) =>
       operate(
@@ -45,7 +45,7 @@ export function addOperations(zk: Command): void {
         ({ stat }) => [`${path} = ${data}, version ${stat?.version ?? 0}`],
       ),
     )
-  versioned(zkCommand(zk, 'rm <path>', 'Deletes a node without children.', 'rm /config')).action(
+  versioned(zkCommand(zk, 'rm <path>', 'Deletes a znode without children.', 'rm /config')).action(
     (path: string, options: VersionOptions) =>
       operate(
         options,
@@ -57,8 +57,8 @@ export function addOperations(zk: Command): void {
 }
 
 function addReads(zk: Command): void {
-  zkCommand(zk, 'get <path>', 'Prints the data of a node.', 'get /config --latest')
-    .option('--latest', 'read the newest state, and not that of one server')
+  zkCommand(zk, 'get <path>', 'Prints the data of a znode.', 'get /config --latest')
+    .option('--latest', 'a linearizable read instead of a local one')
     .action((path: string, options: ZkOptions & { readonly latest?: boolean }) =>
       operate(
         options,
@@ -74,7 +74,7 @@ function addReads(zk: Command): void {
         (names) => names,
       ),
   )
-  zkCommand(zk, 'stat <path>', 'Prints what is known of a node.', 'stat /config').action(
+  zkCommand(zk, 'stat <path>', 'Prints the metadata (stat) of a znode.', 'stat /config').action(
     (path: string, options: ZkOptions) =>
       operate(
         options,
@@ -85,7 +85,7 @@ function addReads(zk: Command): void {
   zkCommand(
     zk,
     'sync',
-    'Waits until the server of this client has everything that the leader knows of.',
+    'Waits until the connected server has caught up with the leader.',
     'sync',
   ).action((options: ZkOptions) =>
     operate(
@@ -97,7 +97,7 @@ function addReads(zk: Command): void {
 }
 
 function versioned(command: Command): Command {
-  return command.option('--if <version>', 'only if the node has this version', version)
+  return command.option('--if <version>', 'only if the znode has this version', version)
 }
 
 function createOptionsOf({ sequential, container, ttl, acl }: CreateCommandOptions): CreateOptions {

@@ -14,7 +14,7 @@ import { UsageError } from '../terminal/usage.ts'
 export function addRefounding(zk: Command): void {
   zk.command('recover <node>')
     .description(
-      'Gives every voter a copy of one disk, after too many disks were lost. The cluster must not run.',
+      'Gives every voter a copy of one disk, after too many disks were lost. Stop the ensemble first.',
     )
     .option('--cluster <directory>', 'the directory of the cluster', '.lockstep/zk')
     .option('--accept-loss', 'do it; without this option the command only says what the disk holds')

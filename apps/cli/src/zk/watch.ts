@@ -14,10 +14,10 @@ export function addWatch(zk: Command): void {
   zkCommand(
     zk,
     'watch <path>',
-    'Prints what happens to a node and its children, until it is interrupted. With --json each event is one line.',
+    'Prints the events of a znode and its children, until it is interrupted. With --json each event is one line.',
     'watch / --recursive',
   )
-    .option('--recursive', 'also what happens to the nodes below')
+    .option('--recursive', 'include all descendants')
     .action(watch)
 }
 

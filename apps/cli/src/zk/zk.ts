@@ -7,7 +7,7 @@ import { addWatch } from './watch.ts'
 export function addZk(program: Command): void {
   const zk = program
     .command('zk')
-    .description('Uses the tree of a live ZooKeeper cluster of this project.')
+    .description('Uses the znode tree of a live ZAB ensemble.')
     .addHelpText(
       'after',
       "\nExample:\n  lockstep cluster zk\n  lockstep zk create /config hello\n  lockstep zk ls /\n\n'lockstep zk create --help' and so on explain each command.",

@@ -149,7 +149,7 @@ export function inheritanceReport(types: readonly TypeDeclaration[]): Inheritanc
   /** The type and all its ancestors. */
   const lineOf = (name: string, way: readonly string[]): ReadonlySet<string> => {
     if (way.includes(name))
-      throw new RangeError(`types extend each other in a circle: ${[...way, name].join(' > ')}`)
+      throw new RangeError(`types extend each other in a cycle: ${[...way, name].join(' > ')}`)
     const known = lines.get(name)
     if (known !== undefined) return known
     const above = parents.get(name) ?? []

@@ -139,7 +139,7 @@ function checkRules(layers: readonly Layer[]): void {
     if (way.includes(name)) {
       throw new LayerError(
         'layer-cycle',
-        `layers may import each other in a circle: ${[...way, name].join(' > ')}`,
+        `layers may import each other in a cycle: ${[...way, name].join(' > ')}`,
       )
     }
     const layer = byName.get(name)

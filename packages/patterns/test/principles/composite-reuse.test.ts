@@ -166,7 +166,7 @@ describe('composite reuse', () => {
       { name: 'a', extends: ['b'] },
       { name: 'b', extends: ['a'] },
     ]
-    expect(() => inheritanceReport(circle)).toThrow('in a circle: a > b > a')
+    expect(() => inheritanceReport(circle)).toThrow('in a cycle: a > b > a')
   })
 
   test('before: a cached, logged store extends a logged store, which extends a store. After: three parts', () => {

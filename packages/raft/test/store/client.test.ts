@@ -288,7 +288,7 @@ describe('a client', () => {
     [{ type: 'too-large', bytes: 9, bytesMax: 8 }, 'too-large', /has 9 bytes .* at most 8/],
     [{ type: 'superseded' }, 'dropped', /ask again as a new command/],
     [{ type: 'transferring', to: 'n2' }, 'dropped', /transferring leadership to n2/],
-    [{ type: 'overloaded' }, 'overloaded', /fewer commands under way/],
+    [{ type: 'overloaded' }, 'overloaded', /fewer commands in flight/],
   ])('says why nothing was done, and how to mend it: %j', async (result, code, text) => {
     const { client } = clientOf(() => result)
     const outcome = await client.put('x', '1')

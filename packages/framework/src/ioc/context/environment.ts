@@ -74,7 +74,7 @@ export function property<T>(
     throw new BeanError([name], {
       code: 'invalid-property',
       problem: `${JSON.stringify(value)} is not a number`,
-      remedy: 'mend the property',
+      remedy: 'fix the property',
     })
   })
 }

@@ -83,7 +83,7 @@ export function failureOf({ result, maybe }: Answer): Failed {
   if (result.type === 'overloaded') {
     return failed(
       'overloaded',
-      'the leader has too many open requests: ask again after a while, or have fewer commands under way',
+      'the leader has too many open requests: retry later, or keep fewer commands in flight',
     )
   }
   if (result.type === 'too-large') {

@@ -49,7 +49,7 @@ const requests: Phrases = [
     '没有及时得到回答，命令可能已经执行，也可能还会执行：再次请求之前请先读取，或多等一会儿',
   ],
   [
-    'the leader has too many open requests: ask again after a while, or have fewer commands under way',
+    'the leader has too many open requests: retry later, or keep fewer commands in flight',
     '领导者有太多未完成的请求：请稍后再试，或减少同时进行的命令',
   ],
   [
