@@ -57,10 +57,18 @@ describe('a server', () => {
 })
 
 describe('an ensemble', () => {
-  it('holds when a leader brings a voter back, and crashes as soon as it is established', async () => {
-    const scenario = swarmScenario(zabLab, [], ['lose-disk', 'intrude', 'throttle'])
-    const { verdict } = await run(zabLab, { ...scenario, seed: 20_154 })
-    expect(verdict).toMatchObject({ is: 'holds' })
+  // A leader that crashed in that turn would leave a transaction of an epoch that never had a leader.
+  it('orders nothing for a voter without its disk in the turn that establishes its leader', async () => {
+    const marks = await marksWith([
+      { do: 'crash', node: 'n2', at: 1000, for: 100 },
+      { do: 'crash', node: 'n3', at: 1000, for: 100 },
+      { do: 'lose-disk', node: 'n1', at: 1000, for: 50 },
+    ])
+    const first = (wanted: string) =>
+      marks.find(({ name, at }) => name === wanted && at > 1_000_000)
+    const [established, found] = [first('became leader'), first('found a lost disk')]
+    expect(found?.node).toBe(established?.node)
+    expect(found?.step).toBeGreaterThan(established?.step ?? Number.POSITIVE_INFINITY)
   })
 
   it.each([
