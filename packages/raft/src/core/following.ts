@@ -73,6 +73,8 @@ export class Following {
   #onAppendEntries(from: NodeId, sent: AppendEntries): AppendResult | undefined {
     const { log, term, commit } = this.#state
     if (sent.term < term) return this.#rejects(sent)
+    if (sent.prevIndex === noIndex && !this.#mayTake(sent.founding, sent.until))
+      return this.#refusesAsBlank(noIndex)
     const end = asIndex(sent.prevIndex + sent.entries.length)
     if (end <= commit) return this.#matches(commit)
     const append = behind(log.base, sent)
@@ -92,12 +94,28 @@ export class Following {
     const { log, term, commit } = this.#state
     const { index, lastTerm } = chunk
     const isOld = chunk.term < term
+    if (!isOld && !this.#mayTake(chunk.configuration.founding, chunk.until))
+      return this.#refusesAsBlank(index)
     const isInLog = log.termAt(index) === lastTerm
     if (isOld || this.#rules.needsSnapshot(index, commit, isInLog)) {
       const received = isOld ? 0 : this.#commitment.install(from, chunk)
       if (received !== undefined) return { type: 'SnapshotResult', term, index, received }
     } else this.#commitment.commitUpTo(index)
     return this.#matches(this.#state.commit)
+  }
+
+  /** Whether this node takes the beginning of a log. Without a founding, a founder looks like a lost disk. */
+  #mayTake(founding: number | undefined, until: LogIndex | undefined): boolean {
+    if (this.#state.log.last > noIndex || founding === undefined) return true
+    return this.#rules.mayBeginLog(
+      this.#founding.diskFor({ lastIndex: asIndex(1), founding }),
+      until,
+    )
+  }
+
+  #refusesAsBlank(rejected: LogIndex): AppendResult {
+    const hint = { rejected, hintIndex: noIndex, hintTerm: noTerm }
+    return { type: 'AppendResult', term: this.#state.term, success: false, ...hint, isBlank: true }
   }
 
   /** The answer that the log equals the leader's up to an index. */

@@ -108,7 +108,7 @@ export class Replication {
     const { log, commit } = this.#state
     const { last, groups } = log
     this.#uncommittedBytes = log.bytesBetween(commit, last)
-    this.setFollowers(ids, last === noIndex)
+    this.setFollowers(ids)
     if (hasQuorum(groups, (id) => disks.get(id) === 'log')) return
     for (const id of ids) if (disks.get(id) === 'blank') this.#disks.teach(id, last)
   }

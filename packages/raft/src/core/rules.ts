@@ -129,6 +129,18 @@ export interface Rules {
   mayTeach(lostAt: LogIndex, commit: LogIndex, canReplaceLeader: boolean): boolean
 
   /**
+   * Beyond the paper: whether a follower without a log takes the first entries, or a snapshot. These fit
+   * every empty log, so a leader would never hear of a lost disk, and `mayTeach` would never be asked:
+   *
+   * 1. n1 sends entry 1 to n3, gets no answer, and is cut off.
+   * 2. n2 and n3 elect n2, and commit entry 2. Then n3 loses its disk.
+   * 3. n1 sends entry 1 again. With n3 it has a majority, and commits another entry 2.
+   *
+   * So a blank disk refuses until the leader shows, by naming `until`, that it knows of it.
+   */
+  mayBeginLog(disk: VoterDisk, until: LogIndex | undefined): boolean
+
+  /**
    * Thesis §4.2.1: a learner may vote once it lacks few entries, because commits wait for voters. It must
    * have the entry that made it a learner. So an answer of this leader's term stands behind its match,
    * and not one from before the node lost its disk.
@@ -216,6 +228,7 @@ export const paper: Rules = {
   mustAgree: groupsOf,
   hasLostEntries: ({ isBlank, isNew, denials }) => (isBlank && !isNew) || denials >= 3,
   mayTeach: (lostAt, commit, canReplaceLeader) => commit >= lostAt || !canReplaceLeader,
+  mayBeginLog: (disk, until) => disk !== 'blank' || until !== undefined,
   mayPromote: (match, configurationIndex, last, lagMax) =>
     match >= configurationIndex && last - match <= lagMax,
   mayApply: (seq, received, wasApplied) => seq > received && !wasApplied,

@@ -102,7 +102,8 @@ const install = fc
       term: asTerm(Math.min(lastTerm, of)),
     }
     const chunk = asks ? questionOf(snapshot) : chunkOf(snapshot, offset, bytes, storeFormat)
-    return { type: 'InstallSnapshot', term: of, ...chunk }
+    // A node without a log takes a snapshot only with `until`.
+    return { type: 'InstallSnapshot', term: of, ...chunk, ...(!asks && { until: 1 }) }
   })
 
 function messageOf(type: (ToNode | Watch)['type'], fields: Record<string, fc.Arbitrary<unknown>>) {

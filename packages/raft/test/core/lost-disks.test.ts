@@ -71,6 +71,36 @@ describe('a voter that lost its disk', () => {
     expect(roles(lossOf(figure2Rules))).toEqual(['leader', 'follower', 'leader'])
   })
 
+  describe.each([
+    ['the first entry', {}],
+    ['a snapshot', { snapshotEntries: 1, keepEntries: 0 }],
+  ])('while a deposed leader still offers it %s', (_, settings) => {
+    /** How far the deposed leader n1 commits with n3, after n2 and n3 have committed without it. */
+    function commitsOf(rules: Rules): number {
+      const cluster = clusterOf(3, rules, { config: { ...settings, preVote: false } })
+      cluster.cut(({ from, message }) => from === 'n3' && message.type !== 'Vote')
+      cluster.campaign('n1')
+      cluster.propose('n1')
+      cluster.beat('n1')
+      const { commit } = cluster.inspect('n1')
+      cluster.heal()
+      cluster.isolate('n1')
+      cluster.campaign('n2')
+      expect(cluster.inspect('n2').commit).toBeGreaterThan(commit)
+      cluster.heal()
+      cluster.isolate('n2')
+      cluster.wipe('n3')
+      cluster.propose('n1')
+      for (let beat = 0; beat < 6; beat++) cluster.beat('n1')
+      return cluster.inspect('n1').commit - commit
+    }
+
+    it('gives that leader no majority', () => {
+      expect(commitsOf(paper)).toBe(0)
+      expect(commitsOf({ ...paper, mayBeginLog: () => true })).toBe(1)
+    })
+  })
+
   it('does not stand in the way of those that keep a majority', () => {
     const cluster = clusterOf(3)
     cluster.campaign('n1')

@@ -37,6 +37,7 @@ export const figure2Rules: Rules = {
   isElected: (groups, disks) => hasQuorum(groups, (id) => disks.get(id) !== undefined),
   isSameCluster: () => true,
   hasLostEntries: () => false,
+  mayBeginLog: () => true,
   mayConfirm: (term, ownTerm) => term === ownTerm,
 }
 
