@@ -297,7 +297,7 @@ export class Raft implements NodeState {
   // Elections (§5.2)
 
   #onElectionTimeout(): void {
-    if (!this.#elections.mayStand) return
+    if (!this.#elections.mayStand) return this.#become('follower', undefined)
     this.#elections.timedOut()
     if (this.#config.preVote) this.#askForPreVotes(false)
     else this.#stand(false)

@@ -126,6 +126,19 @@ describe('a follower that is asked to read', () => {
     expect(answers(all)).toEqual([[2, 'applied']])
   })
 
+  it('gives up its question when its leader falls silent, although it may not stand itself', () => {
+    const all = new Cluster([[], [], []], { config, voters: 2 })
+    all.campaign('n1')
+    const change = { steps: [{ type: 'add-learner', id: 'n3' }] }
+    all.ask('n1', 'admin', { type: 'ChangeMembership', id: 9, change } as Message)
+    all.deliver()
+    answers(all)
+    all.isolate('n3')
+    read(all, 'n3', 1)
+    all.campaign('n3')
+    expect(answers(all)).toEqual([[1, 'deposed']])
+  })
+
   it('has no answer from a leader that hears no majority', () => {
     const all = cluster()
     all.cut(({ from, to }) => from === 'n3' || to === 'n3')

@@ -42,7 +42,8 @@ export class AnyNode {
       const result = reply === undefined ? undefined : this.#asking.resultIn(reply)
       if (result?.type === 'applied' || result?.type === 'malformed')
         return { result, maybe: false }
-      if (reply === undefined) this.#nodes.silent()
+      // A removed node answers too, but only ever with a refusal.
+      this.#nodes.silent()
       target++
       await backoff.after(result?.type, signal)
     }

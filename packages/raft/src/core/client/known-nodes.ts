@@ -74,7 +74,7 @@ export class KnownNodes {
     if (!this.#members.includes(id)) void this.#ask()
   }
 
-  /** A member did not answer, or belongs to another cluster now. */
+  /** A member did not answer, refused a read, or belongs to another cluster now. */
   silent(): void {
     if (this.#port.elapsed() - this.#asked >= this.#doubtEveryMs) void this.#ask()
   }
