@@ -4,7 +4,7 @@ import type { LogIndex } from './term.ts'
 
 /** What a leader heard of a follower that refuses its log. */
 export interface Refused {
-  /** Whether the follower says that it lost its disk, or is new. */
+  /** Whether the follower says that it lost its disk, or is new, and this cannot be old news. */
   readonly isBlank: boolean
   /** Whether this leader added the follower, and has had no answer with entries since. */
   readonly isNew: boolean
@@ -89,7 +89,7 @@ export class FollowerDisks {
   refused(
     follower: NodeId,
     match: LogIndex,
-    { rejected, isBlank = false }: AppendResult & { readonly success: false },
+    { rejected, hintIndex, isBlank = false }: AppendResult & { readonly success: false },
   ): Refused {
     let denials = this.#denials.get(follower) ?? 0
     if (match > 0 && rejected <= match && !this.#counted.has(follower)) {
@@ -97,6 +97,8 @@ export class FollowerDisks {
       this.#denials.set(follower, ++denials)
     }
     const isNew = this.#new.has(follower) || this.#learning.has(follower)
-    return { isBlank, isNew, denials }
+    // A refusal from the time when the follower was learning may arrive after it has caught up.
+    const isNews = match === 0 || (hintIndex === 0 && rejected > match)
+    return { isBlank: isBlank && isNews, isNew, denials }
   }
 }

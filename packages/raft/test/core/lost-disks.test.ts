@@ -2,7 +2,13 @@ import type { Groups } from '@lockstep/process/replication'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { paper, type Rules } from '../../src/core/rules.ts'
-import { Cluster, type ClusterOptions, figure2Rules, Host } from '../../src/core/testing/index.ts'
+import {
+  Cluster,
+  type ClusterOptions,
+  figure2Rules,
+  Host,
+  type Sent,
+} from '../../src/core/testing/index.ts'
 import type { VoterDisk } from '../../src/core/voter-disk.ts'
 
 const config = { preVote: true, checkQuorum: true }
@@ -99,6 +105,24 @@ describe('a voter that lost its disk', () => {
       expect(commitsOf(paper)).toBe(0)
       expect(commitsOf({ ...paper, mayBeginLog: () => true })).toBe(1)
     })
+  })
+
+  it('is not taken for lost again when its old refusals arrive after it has caught up', () => {
+    const cluster = clusterOf(3)
+    cluster.campaign('n1')
+    cluster.wipe('n3')
+    const refusals: Sent[] = []
+    cluster.cut((sent) => {
+      if ('isBlank' in sent.message) refusals.push(sent)
+      return false
+    })
+    for (let beat = 0; beat < 8; beat++) cluster.beat('n1')
+    const { last } = cluster.at('n1').raft.log
+    expect(cluster.at('n3').raft.log.last).toBe(last)
+    expect(refusals).not.toEqual([])
+    for (const { message } of refusals.splice(0)) cluster.at('n1').receive('n3', message)
+    // A leader that believes in a loss appends an entry, to commit it without that node.
+    expect(cluster.at('n1').raft.log.last).toBe(last)
   })
 
   it('does not stand in the way of those that keep a majority', () => {
