@@ -23,7 +23,8 @@ async function imitate(platform: string): Promise<readonly string[]> {
     const followsWindows = isDirectory && platform === 'win32' && real !== 'win32'
     const file = await open(path, followsWindows ? 'r' : flags, mode)
     if (followsWindows && flags === 'r') file.sync = () => Promise.reject(new Error('EPERM'))
-    file.datasync = async () => void synced.push(await fs.readFile(path, 'latin1'))
+    // The log may have renamed a file since it was opened.
+    file.datasync = async () => void synced.push(await fs.readFile(path, 'latin1').catch(() => ''))
     return file
   }
   syncBuiltinESMExports()
