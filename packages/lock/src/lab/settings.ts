@@ -6,22 +6,28 @@ import type { LockLabConfig } from './config.ts'
 export function settings(draw: Draw): GeneratedSettings<LockLabConfig> {
   const between = (label: string, least: Milliseconds, most: Milliseconds): Milliseconds =>
     Math.round(least + (most - least) * draw(label) ** 2)
+  const workMs = between('work', 0, 150)
+  const delaySpreadMs = between('delay', 2, 30)
+  const syncSpreadMs = between('sync', 2, 60)
+  // A fair lock serves everybody else first, so a caller must be able to wait for five slow bookings.
+  // Each holds the lock for its work, one sync and about nine messages.
+  const queueMs = 5 * (workMs + syncSpreadMs + 9 * delaySpreadMs)
   return {
     config: {
       ttlMs: between('ttl', 300, 1_000),
-      waitMs: between('wait', 1_500, 2_500),
-      workMs: between('work', 0, 150),
+      waitMs: Math.max(queueMs, between('wait', 1_500, 2_500)),
+      workMs,
       sharesName: draw('shared name') < 0.3,
     },
     net: {
-      delaySpreadMs: between('delay', 2, 30),
+      delaySpreadMs,
       tailShare: 0.05 * draw('tail') ** 2,
       loss: draw('loss') < 0.5 ? 0 : 0.1 * draw('loss share'),
       duplicate: draw('duplicate') < 0.5 ? 0 : 0.2 * draw('duplicate share'),
     },
     disk: {
       syncMinMs: 1,
-      syncSpreadMs: between('sync', 2, 60),
+      syncSpreadMs,
       loseAll: draw('lose all') < 0.5 ? 1 : 0.3,
     },
     // The rates of two clocks may differ by less than 1 %.
