@@ -62,7 +62,7 @@ describe.skipIf(!findChromium())('the page on a static host', () => {
 
   test.each([
     ['judgeLinear', 'judgeLinearizable'],
-    ['way of one put', 'The way of one put'],
+    ['path of one write', 'The path of one write'],
   ])('finds "%s" in the guides and the API pages', async (typed, name) => {
     const { page, errors } = await site.open('api/raft/index.html')
     await page.getByRole('searchbox').fill('nowhereatall')
