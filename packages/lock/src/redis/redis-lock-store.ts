@@ -24,6 +24,8 @@ export class RedisLockStore implements LockStore {
   readonly #redis: RedisConnection
   readonly #scripts: ScriptRunner
   readonly #replicasMin: number
+  /** The last place of each waiter. Redis forgets it if a request is late, and the waiter names it again. */
+  readonly #places = new WeakMap<LockClaim, string>()
 
   constructor({ replicasMin = 0, ...options }: RedisLockStoreOptions) {
     if (replicasMin > 0 && options.redis.wait === undefined) {
@@ -35,11 +37,14 @@ export class RedisLockStore implements LockStore {
   }
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
-    const [said, number, , stamp = ''] = await this.#scripts.run('ask', claim, [waits ? 1 : 0])
+    const had = this.#places.get(claim)
+    const values = waits ? [1, ...(had === undefined ? [] : [had])] : [0]
+    const [said, number, place = '', stamp = ''] = await this.#scripts.run('ask', claim, values)
     if (said === 'granted') {
       await this.#replicated()
       return { is: 'granted', token: Number(number) }
     }
+    if (waits) this.#places.set(claim, place)
     const taken = { is: 'taken', againMs: Math.max(1, Number(number)) } as const
     // Replicas may not know of a handover. Without the stamp the holder asks again, and waits for them.
     return this.#replicasMin === 0 ? { ...taken, stamp } : taken

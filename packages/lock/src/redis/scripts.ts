@@ -7,7 +7,8 @@
  *     c/4 1767225610350 1 2
  *
  * A release hands the lock to the first waiter, and tells it the token. The lock ends when the place would
- * have ended. So the waiter knows the time of its lock, and need not ask again.
+ * have ended. So the waiter knows the time of its lock, and need not ask again. If its next request comes too
+ * late for the place or for that lock, the request names the place, and the waiter returns to it.
  *
  * A master of Redlock gets a second key, see `youth`. It only wakes the first waiter, who must count votes.
  *
@@ -22,7 +23,7 @@ export interface LockScripts {
    * Asks for the lock. The further values:
    *
    * 5. '1' if the asker waits in the queue, '2' if it overtakes the queue, and '0' otherwise.
-   * 6. With Redlock: the longest time to live of any lock.
+   * 6. With Redlock: the longest time to live of any lock. Otherwise: the place that the asker had, if any.
    * 7. With Redlock: the least token.
    * 8. With Redlock: the token that the asker proposes.
    *
@@ -124,8 +125,25 @@ local function head()
   return head()
 end`
 
-/** `ownPlace` takes the asker out of the queue. An asker that was not there comes last. */
-const placing = `
+/**
+ * `ownPlace` takes the asker out of the queue. An asker that was not there comes last. `slotOf` finds where
+ * the line of a place belongs.
+ *
+ * All masters of Redlock must sort equal places alike. Lua's own order of texts depends on the locale.
+ */
+const placing = String.raw`
+local function isBehindAsker(name)
+  for i = 1, #name do
+    local difference = name:byte(i) - (asker:byte(i) or 0)
+    if difference ~= 0 then return difference > 0 end
+  end
+end
+local function slotOf(place)
+  for from, name, other in queue:gmatch('()\n(%S+) %d+ %d+ (%d+)') do
+    if other + 0 > place or (other + 0 == place and isBehindAsker(name)) then return from end
+  end
+  return #queue + 1
+end
 local function ownPlace()
   local place, at = takeOut(asker)
   return place or (queue:sub(-17):match(' (%d+)$') or 0) + 1, at or #queue + 1
@@ -185,6 +203,10 @@ if token and youngMs <= 0 then
 end`
 
 const ask = String.raw`${get}${clock}${youth}${proposing}${askAlone}${parse}${granting}${queueing}${placing}
+if not KEYS[2] and ARGV[6] and not isHolder then
+  local _, at = takeOut(asker)
+  queueUp(ARGV[6] + 0, at or slotOf(ARGV[6] + 0))
+end
 local first = head()
 if #text > ${lockBytesMax} and (first or #holders > 0) and not text:find('\n' .. asker .. ' ', 1, true) then
   return {'full'}
@@ -224,26 +246,12 @@ local mayServe = true
 ${serve}
 return {isHolder and 1 or 0}`
 
-/**
- * A vote has taken the asker out of this queue, so it returns to the place that the other masters know.
- *
- * All masters must sort equal places alike. Lua's own order of texts depends on the locale.
- */
-const stepBack = String.raw`${read}${granting}${queueing}${placing}${youth}
-local function isBehindAsker(name)
-  for i = 1, #name do
-    local difference = name:byte(i) - (asker:byte(i) or 0)
-    if difference ~= 0 then return difference > 0 end
-  end
-end
+/** A vote has taken the asker out of this queue, so it returns to the place that the other masters know. */
+const stepBack = `${read}${granting}${queueing}${placing}${youth}
 if isHolder and token ~= ARGV[7] then hold(asker, heldUntil, allowed) end
 if ARGV[5] ~= '0' then
   local place = math.max(ARGV[5] + 0, takeOut(asker) or 0)
-  local at = #queue + 1
-  for from, name, other in queue:gmatch('()\n(%S+) %d+ %d+ (%d+)') do
-    if other + 0 > place or (other + 0 == place and isBehindAsker(name)) then at = from break end
-  end
-  queueUp(place, at)
+  queueUp(place, slotOf(place))
 end
 local mayServe = true
 ${serve}

@@ -71,6 +71,34 @@ test('a handover that is over gives no lock to a caller who waits again', async 
   await expect(bench.done(waiting)).rejects.toMatchObject({ code: 'timeout' })
 })
 
+test.each([
+  ['the lock that was handed to it', 150],
+  ['its place', 420],
+])('a waiter whose request comes after %s expired is still served in order', async (_, heldMs) => {
+  let stall = true
+  const { time, bench } = redisWith((redis, clock) => ({
+    subscribe: () => Promise.resolve(),
+    eval: async (script, keys, values) => {
+      if (stall && values[0]?.startsWith('late/') && clock.elapsed() > 50) {
+        stall = false
+        await clock.sleep(350)
+      }
+      return redis.eval(script, keys, values)
+    },
+  }))
+  const served: string[] = []
+  const callers = ['first', 'late', 'third', 'fourth', 'fifth'].map(async (client, turn) => {
+    await time.sleep(turn)
+    await bench.client({ client }).using('r', { ttlMs: 300 }, async () => {
+      served.push(client)
+      await time.sleep(turn === 0 ? heldMs : 200)
+    })
+  })
+  await bench.done(Promise.all(callers))
+  // The lock does not stay idle for a waiter that may be dead, so one caller gets ahead.
+  expect(served).toEqual(['first', 'third', 'late', 'fourth', 'fifth'])
+})
+
 test.each([2, 30])(
   'each of %i callers needs one script to get the lock, and one to release it',
   async (count) => {

@@ -22,9 +22,15 @@ const question: fc.Arbitrary<Question> = fc.tuple(
 /** Long enough that nothing ends during the test. */
 const ttlMs = '3600000'
 
-function valuesOf([script, holder, waits, holdersMax]: Question): readonly string[] {
+function valuesOf(
+  [script, holder, waits, holdersMax]: Question,
+  isRedlock: boolean,
+): readonly string[] {
   const fifth = script === 'stepBack' ? Math.min(holdersMax, 9) : Number(waits)
-  return [holder, ttlMs, String(holdersMax), 'turn:', String(fifth), '0', '0', '0']
+  const common = [holder, ttlMs, String(holdersMax), 'turn:', String(fifth)]
+  if (isRedlock || script !== 'ask') return [...common, '0', '0', '0']
+  // Some waiters name a place that they had.
+  return waits && holder.endsWith('1') ? [...common, '2'] : common
 }
 
 /** A text without its long numbers, which depend on the time. */
@@ -52,7 +58,7 @@ test.skipIf(!hasServer('redis'))(
           const expected: string[] = []
           heard.length = 0
           for (const asked of questions) {
-            const values = valuesOf(asked)
+            const values = valuesOf(asked, isRedlock)
             const script = soundScripts[asked[0]]
             const { answer, published } = simulated.eval(script, keys, values)
             expected.push(...published.map(({ channel, text }) => `${channel} ${text}`))
