@@ -133,20 +133,29 @@ export const client: ReturnType<typeof paced<TxLabConfig, TxOp, TxValue>> = pace
 /**
  * Counts all banks twice, until both counts are equal. Then nothing happened in between, and the
  * counts belong to one moment. The final reader also waits until no bank waits for a decision.
+ *
+ * Slow disks can leave the other clients with a backlog, and no two counts are equal while they work
+ * it off. So the final reader's timeout starts again whenever the banks have more bookings than ever.
  */
 async function audit(
   port: Port,
   programs: readonly NodeId[],
   timeoutMs: Milliseconds,
 ): Promise<Audit | undefined> {
-  const deadline = port.elapsed() + timeoutMs
+  const isFinal = port.id === finalReaderId
+  let deadline = port.elapsed() + timeoutMs
   let before: Audit | undefined
+  let bookingsMax: number | undefined
   for (;;) {
     const now = await count(port, programs)
+    if (isFinal && now !== undefined && now.bookings.length > (bookingsMax ?? -1)) {
+      if (bookingsMax !== undefined) deadline = port.elapsed() + timeoutMs
+      bookingsMax = now.bookings.length
+    }
     const isSame = now !== undefined && JSON.stringify(now) === JSON.stringify(before)
     const isOver = port.elapsed() >= deadline
     const isDecided = now?.prepared.length === 0
-    if (isSame && (isDecided || isOver || port.id !== finalReaderId)) return now
+    if (isSame && (isDecided || isOver || !isFinal)) return now
     if (isOver) return undefined
     before = now
     await port.sleep(attemptMs / 10)
