@@ -17,6 +17,7 @@ import type { LabRules } from './flaws.ts'
 import type {
   Book,
   Booked,
+  InDoubt,
   NotBooked,
   Refusal,
   Show,
@@ -124,7 +125,6 @@ export class BoxOffice implements Process {
     return new QueueLockStore(treeSessions(this.#port, ttlMs, watching, woken))
   }
 
-  /** Says nothing where nobody knows whether the seat was sold. */
   async #answer(from: NodeId, { id: re, show }: Book): Promise<void> {
     const sale = await this.#sale(show)
     if (sale.is === 'sold') {
@@ -135,6 +135,9 @@ export class BoxOffice implements Process {
     } else if (sale.is === 'refused') {
       const refused: NotBooked = { type: 'NotBooked', re, why: sale.why }
       this.#context.send(from, refused)
+    } else {
+      const doubt: InDoubt = { type: 'InDoubt', re }
+      this.#context.send(from, doubt)
     }
   }
 

@@ -13,6 +13,7 @@ const texts: Texts = {
   Book: (m) => `a request for a seat of the ${m.show}`,
   Booked: (m) => `seat ${m.seat}`,
   NotBooked: () => 'a refusal',
+  InDoubt: () => 'an answer',
   Eval: (m) => scriptText(m),
   Evaled: (m) => {
     const token = grantedToken(m)

@@ -67,12 +67,15 @@ export type TokenRefused = Answer<'TokenRefused', { highest: number }>
 
 export type Booked = Answer<'Booked', { seat: number; token: number }>
 export type NotBooked = Answer<'NotBooked', { why: Refusal }>
+/** The database has not answered the write, so the seat may be sold or not. */
+export type InDoubt = Answer<'InDoubt'>
 
 /** Every message of the lab, beside those of ZAB and Raft. */
 export type LabMessage =
   | Book
   | Booked
   | NotBooked
+  | InDoubt
   | Eval
   | Evaled
   | Subscribe

@@ -37,6 +37,7 @@ export function glyph(message: Message): Glyph {
   switch (m.type) {
     case 'Book':
     case 'NotBooked':
+    case 'InDoubt':
       return { shape: 'chevron', epoch: undefined }
     case 'Booked':
       return { shape: 'chevron', epoch: tokenNumber(m.token) }

@@ -13,6 +13,7 @@ import type { LockLabConfig } from './config.ts'
 import {
   type Book,
   type Booked,
+  type InDoubt,
   type NotBooked,
   type Refusal,
   type Show,
@@ -83,6 +84,7 @@ const pacedClient = paced<LockLabConfig, LockOp, LockValue>(
     const isPatient = port.id === finalReaderId
     const reply = await (isPatient ? askUntil(port, op, timeoutMs) : ask(port, op, timeoutMs))
     if (reply === undefined) return { type: 'info', why: 'no answer' }
+    if (reply.type === 'InDoubt') return { type: 'info', why: refusals['database-silent'] }
     if (reply.type === 'NotBooked') return { type: 'fail', why: refusals[reply.why] }
     return { type: 'ok', value: { seat: reply.seat, token: reply.token } }
   },
@@ -93,7 +95,7 @@ async function askUntil(
   port: Port,
   op: LockOp,
   timeoutMs: Milliseconds,
-): Promise<Booked | NotBooked | undefined> {
+): Promise<Booked | NotBooked | InDoubt | undefined> {
   const deadline = port.elapsed() + timeoutMs
   for (;;) {
     const reply = await ask(port, op, Math.max(1, deadline - port.elapsed()))
@@ -106,9 +108,9 @@ async function ask(
   port: Port,
   { node, show }: LockOp,
   timeoutMs: Milliseconds,
-): Promise<Booked | NotBooked | undefined> {
+): Promise<Booked | NotBooked | InDoubt | undefined> {
   const request: Omit<Book, 'id'> = { type: 'Book', show }
-  return (await port.call(node, request, timeoutMs)) as Booked | NotBooked | undefined
+  return (await port.call(node, request, timeoutMs)) as Booked | NotBooked | InDoubt | undefined
 }
 
 /** Lines that the console understands. */
