@@ -36,7 +36,7 @@ export interface ExecutionOptions {
   readonly rowsMax?: number
   /** How to wait for one macrotask. By default the platform's way. */
   readonly turn?: Turn
-  /** Called after every step of a process, with the row that began it. */
+  /** Called after every step of a process and every change of its clock, with the row that began it. */
   readonly onStep?: (id: NodeId, process: Process, row: number) => void
 }
 

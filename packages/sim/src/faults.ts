@@ -352,7 +352,17 @@ export class Faults {
     if (jump !== undefined) clock.jump(microseconds(jump))
     if (rate !== undefined) world.setRate(whose, rate)
     const offset = Math.round(clock.offset(world.now))
-    world.trace.add(world.now, world.steps, rows.clock, index, -1, world.cause, '', offset)
+    const row = world.trace.add(
+      world.now,
+      world.steps,
+      rows.clock,
+      index,
+      -1,
+      world.cause,
+      '',
+      offset,
+    )
+    if ('disk' in whose) world.show(whose, row)
     return () => this.#clock(whose, jump === undefined ? undefined : -jump, before)
   }
 

@@ -1,5 +1,6 @@
 import { traceKinds } from '@lockstep/process'
 import * as v from 'valibot'
+import { pictureKinds } from './lab/pictures.ts'
 
 /** Longer texts and guides are refused: a guide travels in a link, and is shown as it is. */
 const textMax = 2_000
@@ -8,6 +9,7 @@ const listMax = 16
 
 const text = v.pipe(v.string(), v.maxLength(textMax))
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(200))
+const time = v.pipe(v.number(), v.finite(), v.minValue(0))
 const names = v.pipe(v.array(name), v.maxLength(listMax))
 
 const moment = v.union([
@@ -37,6 +39,8 @@ export const guideSchema: v.GenericSchema = v.strictObject({
         when: v.exactOptional(moment),
         look: v.exactOptional(names),
         ask: v.exactOptional(ask),
+        pictures: v.exactOptional(v.pipe(v.array(v.picklist(pictureKinds)), v.maxLength(3))),
+        windowMs: v.exactOptional(v.strictTuple([time, time])),
         words: v.strictObject({
           text,
           ask: v.exactOptional(text),

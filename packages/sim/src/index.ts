@@ -15,13 +15,15 @@ export {
 } from './kit/define-lab.ts'
 export { fixedOperations } from './kit/fixed-operations.ts'
 export { type OperationOutcome, paced, type Perform } from './kit/paced.ts'
-export { commonSentence } from './kit/sentences.ts'
+export { commonName } from './kit/names.ts'
+export { commonReport, commonSentence } from './kit/sentences.ts'
 export { listed } from './kit/listed.ts'
-export { causeOf, commonTelling } from './kit/telling.ts'
+export { causeOf, commonStep, commonTelling } from './kit/telling.ts'
 export { spread } from './kit/spread.ts'
-export type { Experiment } from './lab/experiment.ts'
+export type { Experiment, Staging } from './lab/experiment.ts'
 export type { EventMoment, Moment, Question, Step, Task } from './lab/guide.ts'
 export type { Journal } from './lab/journal.ts'
+export { evenly, type Knob, knobPosition, withKnob } from './lab/knob.ts'
 export type {
   ClientSeat,
   Draw,
@@ -47,6 +49,22 @@ export {
 } from './lab/participant.ts'
 export { commonPhrasesZh } from './lab/phrases/zh.ts'
 export { Phrasebook } from './lab/phrasebook.ts'
+export {
+  type BitField,
+  type BitRow,
+  type Box,
+  type BoxRow,
+  type ChartDot,
+  type Coloured,
+  type Label,
+  type PictureKind,
+  pictureKinds,
+  type Portrait,
+  type Reading,
+  type Span,
+} from './lab/pictures.ts'
+export { commonSentencesZh } from './lab/sentences/zh.ts'
+export { Speaker, type SpeakerOptions } from './lab/speaker.ts'
 export type {
   BoardCell,
   BoardRow,
@@ -64,9 +82,12 @@ export type {
   AreaWords,
   ExperimentWords,
   GlossaryEntry,
+  KnobWords,
   OwnGuide,
   Phrases,
+  Sentences,
   StepWords,
+  Topic,
   Words,
 } from './lab/words.ts'
 export { decodeLink, encodeLink } from './link.ts'

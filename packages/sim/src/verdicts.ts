@@ -1,7 +1,10 @@
 import type { History, NodeId, Verdict } from '@lockstep/process'
 import type { Lab } from './lab/lab.ts'
 import { finalReaderId } from './lab/participant.ts'
+import { Speaker } from './lab/speaker.ts'
 import type { Seen } from './world.ts'
+
+const english = new Speaker()
 
 /** What a run shows beside its history. */
 export interface Evidence {
@@ -52,9 +55,10 @@ export function worstOf(verdicts: readonly Verdict[]): Verdict {
 function ofInvariants({ violations, steps }: Evidence): Verdict {
   const first = violations[0]
   if (first === undefined) {
-    return { is: 'holds', text: `Invariants: held through ${steps} steps` }
+    return { is: 'holds', ...english.stated({ say: 'invariants-held', steps }) }
   }
-  return { is: 'violated', by: first.invariant, text: first.text, step: first.step }
+  const { invariant: by, text, fact, step } = first
+  return { is: 'violated', by, text, ...(fact && { fact }), step }
 }
 
 /** After the heal every client must get an answer, the final one to each of its questions. */
@@ -71,22 +75,21 @@ function ofLiveness(history: History, evidence: Evidence): Verdict {
   const ends = new Map(history.map(({ id, type }) => [id, type]))
   const asked = history.filter(({ type }) => type === 'invoke')
   if (unfinished.length > 0) {
-    const text = `Not live: ${unfinished.join(', ')} got no answer in time after the heal`
+    const said = english.stated({ say: 'unanswered', clients: unfinished })
     const waiting = asked.filter(
       ({ id, client }) => ends.get(id) === 'invoke' && unfinished.some((one) => isOf(client, one)),
     )
     // A client can also hang between two operations.
-    if (waiting.length === 0) return { is: 'violated', by, text, step: steps - 1 }
-    return { is: 'violated', by, text, operations: waiting.map(({ id }) => id) }
+    if (waiting.length === 0) return { is: 'violated', by, ...said, step: steps - 1 }
+    return { is: 'violated', by, ...said, operations: waiting.map(({ id }) => id) }
   }
   const reads = asked.filter(({ client }) => isOf(client, finalReaderId))
   const failed = reads.filter(({ id }) => ends.get(id) !== 'ok')
   if (failed.length > 0) {
-    const text = `Not live: ${failed.length} of ${reads.length} final reads failed after the heal`
-    return { is: 'violated', by, text, operations: failed.map(({ id }) => id) }
+    const said = english.stated({ say: 'reads-failed', reads: failed.length, all: reads.length })
+    return { is: 'violated', by, ...said, operations: failed.map(({ id }) => id) }
   }
-  const text = `Live: ${reads.length} of ${reads.length} final reads answered after the heal`
-  return { is: 'holds', text }
+  return { is: 'holds', ...english.stated({ say: 'live', reads: reads.length, all: reads.length }) }
 }
 
 /** Whether a name in the history belongs to a client. Its operations can have names such as c1.2. */

@@ -296,17 +296,13 @@ export class SimWorld implements Machinery, Wires {
   violated(node: SimNode, broken: InvariantViolation): void {
     this.violations.push({ ...broken, step: this.steps, node: node.id })
     const { invariant, text } = broken
-    this.trace.add(
-      this.now,
-      this.steps,
-      rows.violation,
-      node.index,
-      -1,
-      this.cause,
-      invariant,
-      0,
-      text,
-    )
+    const { now, steps, cause } = this
+    this.trace.add(now, steps, rows.violation, node.index, -1, cause, invariant, 0, text)
+  }
+
+  /** Lets the observer look at a node whose view may have changed in this row. */
+  show(node: SimNode, row: number): void {
+    this.#options.onStep?.(node, row)
   }
 
   /** When the next event is due, or `undefined` when nothing will ever happen again. */
@@ -471,7 +467,7 @@ export class SimWorld implements Machinery, Wires {
     }
     const broken = this.#options.invariants?.stepped(running.process, node.id, running.number)
     if (broken !== undefined) this.violated(node, broken)
-    this.#options.onStep?.(node, this.cause)
+    this.show(node, this.cause)
     const { disk } = node
     if (running.finishedWrites !== undefined && disk.durableWrites >= running.finishedWrites)
       this.#down(node, 'stopped', disk.unsynced)

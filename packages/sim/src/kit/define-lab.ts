@@ -3,8 +3,9 @@ import * as v from 'valibot'
 import type { Experiment } from '../lab/experiment.ts'
 import type { Draw, GeneratedSettings, Lab } from '../lab/lab.ts'
 import { type Client, finalReaderId, nodeIds, personId, type Server } from '../lab/participant.ts'
+import { Speaker } from '../lab/speaker.ts'
 import type { Views } from '../lab/views.ts'
-import type { ExperimentWords } from '../lab/words.ts'
+import type { ExperimentWords, Words } from '../lab/words.ts'
 import type {
   ClockSettings,
   DiskSettings,
@@ -13,8 +14,8 @@ import type {
   Scenario,
 } from '../scenario.ts'
 import { fixedOperations, type Operations } from './fixed-operations.ts'
-import { commonSentence } from './sentences.ts'
-import { commonTelling } from './telling.ts'
+import { commonReport, commonSentence } from './sentences.ts'
+import { commonStep, commonTelling } from './telling.ts'
 
 /** A server as a lab lists it: a node of the protocol unless it says that it is a service. */
 export type ServerDefinition = Omit<Server, 'is'> & { readonly is?: Server['is'] }
@@ -158,6 +159,26 @@ const views: Omit<Views<unknown, unknown>, 'operation' | 'console'> = {
   tell: commonTelling,
 }
 
+/** The reports of a lab, and their English. A lab that writes English sentences itself has no reports. */
+function reporting(
+  own: Optional<unknown, unknown, unknown>['views'] = {},
+  words: Words | undefined,
+): Partial<Views<unknown, unknown>> {
+  if (own.sentence !== undefined || own.tell !== undefined) return {}
+  const { report = commonReport } = own
+  const { reportStep = (events) => commonStep(events, { ...own, report }) } = own
+  const english = new Speaker({ sentences: words?.en.sentences ?? {} })
+  return {
+    report,
+    reportStep,
+    sentence: (event) => {
+      const fact = report(event)
+      return fact && english.say(fact)
+    },
+    tell: (events) => english.tell(reportStep(events)),
+  }
+}
+
 /**
  * Makes a lab out of what is special about it. Network, disks, clocks, faults, pictures and
  * sentences have defaults; `paced`, `spread` and `fixedOperations` give the usual clients and work.
@@ -205,7 +226,7 @@ export function defineLab<Config extends object, Op, Value>(
     clocks: { ...clocks, ...given.clocks },
     scenario: usual,
     schemas: { config: configSchema, op },
-    views: { ...views, ...given.views, operation, console },
+    views: { ...views, ...given.views, ...reporting(given.views, given.words), operation, console },
     processes: (resolved) => [
       ...serversOf(definition, resolved).map((server): Server => ({ is: 'node', ...server })),
       ...clientsOf(resolved, finalReads),

@@ -1,26 +1,19 @@
-import type { NodeId, TraceEvent } from '@lockstep/process'
-import { listed } from './listed.ts'
+import type { Fact, NodeId, TraceEvent } from '@lockstep/process'
 
-/**
- * What happened to the links of one step, as a sentence: 'The network separates n1 from n2 and n3'.
- * `events` are cuts or mends; each has a link in one direction.
- */
-export function linksText(events: readonly TraceEvent[]): string {
+/** What happened to the links of one step. `events` are cuts or mends; each has a link in one direction. */
+export function linksReport(events: readonly TraceEvent[]): Fact {
   const isCut = events[0]?.kind === 'cut'
-  const links = events.map(({ node, peer }) => [String(node), String(peer)] as const)
-  const [one, other, ...more] = partsOf(links).toSorted((a, b) => a.length - b.length)
+  const links = events.map(({ node = '', peer = '' }) => [node, peer] as const)
+  const [nodes, others, ...more] = partsOf(links).toSorted((a, b) => a.length - b.length)
   // A participant that reaches nobody is cut off from nodes and clients: too many to name.
-  if (one?.length === 1 && other !== undefined && other.length > 4) {
-    return isCut ? `The network cuts ${one[0]} off` : `The network reaches ${one[0]} again`
+  if (nodes?.length === 1 && others !== undefined && others.length > 4) {
+    return { say: isCut ? 'isolated' : 'rejoined', node: nodes }
   }
-  if (one !== undefined && other !== undefined && more.length === 0) {
-    const [from, to] = [listed(one), listed(other)]
-    return isCut
-      ? `The network separates ${from} from ${to}`
-      : `The network connects ${from} with ${to} again`
+  if (nodes !== undefined && others !== undefined && more.length === 0) {
+    return { say: isCut ? 'partitioned' : 'reconnected', nodes, others }
   }
-  const named = links.map(([from, to]) => `${from} → ${to}`).join(', ')
-  return isCut ? `Links are cut: ${named}` : `Links work again: ${named}`
+  const named = links.map(([node, peer]) => ({ say: 'link', node, peer }))
+  return { say: isCut ? 'links-cut' : 'links-restored', links: named }
 }
 
 /**

@@ -1,29 +1,40 @@
-import type { TraceEvent } from '@lockstep/process'
+import type { Fact, TraceEvent } from '@lockstep/process'
+import { Speaker } from '../lab/speaker.ts'
 
-/** What the world does to any participant, as a sentence; `undefined` for what is not worth one. */
+const english = new Speaker()
+
+/** What the runtime does to any participant; `undefined` for what is not worth a sentence. */
+export function commonReport(event: TraceEvent): Fact | undefined {
+  const { kind, node = '', peer = '', name, value } = event
+  if (kind === 'start') return value === 1 ? undefined : { say: 'restarted', node }
+  if (kind === 'crash') return name === 'stopped' ? { say: 'stopped', node } : crashOf(node, value)
+  if (kind === 'disk') return { say: disks[name] ?? 'disk-copied', node, peer }
+  if (kind === 'intrude') return { say: 'forged', name, node, peer }
+  const say = plain[kind]
+  return say === undefined ? undefined : { say, node }
+}
+
+/** `commonReport` as an English sentence. */
 export function commonSentence(event: TraceEvent): string | undefined {
-  const { kind, node, peer, name, value, data } = event
-  if (kind === 'start') return value === 1 ? undefined : `${node} came back`
-  if (kind === 'stop') return `${node} was asked to stop`
-  if (kind === 'crash' && name === 'stopped') return `${node} ended in good order`
-  if (kind === 'crash') return `${node} crashed${lost(value)}`
-  if (kind === 'pause') return `${node} stands still`
-  if (kind === 'resume') return `${node} goes on`
-  if (kind === 'clock') return `The clock of ${node} was changed`
-  if (kind === 'disk') return diskText(node, peer, name)
-  if (kind === 'intrude') return `A stranger sends ${name} to ${node} in the name of ${peer}`
-  return kind === 'violation' ? `${name} is violated: ${String(data)}` : undefined
+  const fact = commonReport(event)
+  return fact && english.say(fact)
 }
 
-function diskText(node: string | undefined, peer: string | undefined, name: string): string {
-  if (name === 'empty') return `${node} lost its disk`
-  if (name === 'own') return `${node} got its own disk back`
-  return name === 'foreign'
-    ? `${node} got a disk from another cluster`
-    : `${node} got a copy of the disk of ${peer}`
+const plain: Readonly<Record<string, string>> = {
+  violation: 'violated',
+  stop: 'asked-to-stop',
+  pause: 'paused',
+  resume: 'resumed',
+  clock: 'clock-changed',
 }
 
-function lost(writes: number): string {
-  if (writes === 0) return ''
-  return ` and lost ${writes} unsynced write${writes === 1 ? '' : 's'}`
+const disks: Readonly<Record<string, string>> = {
+  empty: 'disk-lost',
+  own: 'disk-returned',
+  foreign: 'disk-foreign',
+}
+
+function crashOf(node: string, count: number): Fact {
+  if (count > 1) return { say: 'crashed-losing', node, count }
+  return { say: count === 0 ? 'crashed' : 'crashed-losing-one', node }
 }

@@ -1,67 +1,106 @@
-import { dropReasons, type TraceEvent, type TraceKind } from '@lockstep/process'
-import { linksText } from './links.ts'
-import { listed } from './listed.ts'
-import { commonSentence } from './sentences.ts'
+import {
+  dropReasons,
+  type Fact,
+  type Message,
+  type TraceEvent,
+  type TraceKind,
+} from '@lockstep/process'
+import type { Label } from '../lab/pictures.ts'
+import { Speaker } from '../lab/speaker.ts'
+import type { Views } from '../lab/views.ts'
+import { linksReport } from './links.ts'
+import { commonReport } from './sentences.ts'
 
-/** What happened in a step of any protocol, in one or two sentences: its cause, and what left. */
-export function commonTelling(events: readonly TraceEvent[]): string {
+/** How a lab names its messages and its marks. */
+type Naming = Partial<Pick<Views<never, never>, 'glyph' | 'report'>>
+
+const english = new Speaker()
+/** A step with more marks than this is told by its last ones. */
+const marksMax = 2
+
+/**
+ * What happened in a step of any protocol. If the lab reports marks of the step, these say it. Otherwise its cause
+ * and its messages do, by their labels.
+ */
+export function commonStep(events: readonly TraceEvent[], naming: Naming = {}): readonly Fact[] {
   const [first] = events
-  if (first === undefined) return ''
+  if (first === undefined) return []
   const same = events.filter(({ kind }) => kind === first.kind)
-  if (first.kind === 'cut' || first.kind === 'mend') return `${linksText(same)}.`
+  if (first.kind === 'cut' || first.kind === 'mend') return [linksReport(same)]
   if (first.kind === 'start' && same.length > 1) {
-    return `${listed(same.map(({ node }) => String(node)))} start.`
+    return [{ say: 'all-started', nodes: same.map(({ node = '' }) => node) }]
   }
-  const cause = causeOf(first)
+  const marks = events
+    .flatMap((event) => (event.kind === 'mark' ? (naming.report?.(event) ?? []) : []))
+    .slice(-marksMax)
+  if (marks.length > 0) return [naming.report?.(first) ?? [], marks].flat().filter(isFirstOfItself)
   const sent = events.filter(({ kind }) => kind === 'send')
-  if (first.kind === 'send' || sent.length === 0) return `${cause}.`
-  return `${cause}. ${sent[0]?.node} sends ${messages(sent)}.`
+  const { kind, node = '', peer = '' } = first
+  const labels = sent.map((one) => labelOf(one, naming)).filter(isFirstOfItself)
+  const peers = [...new Set(sent.map((one) => one.peer ?? ''))]
+  const cause = naming.report?.(first) ?? causeReport(first, naming)
+  if (sent.length === 0) return [cause]
+  if (cause.say === 'received' && peers.join() === peer) {
+    return [{ ...cause, say: 'answered', answers: labels }]
+  }
+  const sending = { say: 'sent', node: sent[0]?.node ?? node, labels, peers }
+  // A timer or the start of an operation says less than the message that follows.
+  return kind === 'send' || kind === 'fire' || kind === 'invoke' ? [sending] : [cause, sending]
 }
 
-/** What began a step: a message, a timer, a disk, a client or a fault. */
+/** `commonStep` in English, with the types of the messages as their labels. */
+export function commonTelling(events: readonly TraceEvent[]): string {
+  return english.tell(commonStep(events))
+}
+
+/** What began a step, in English: a message, a timer, a disk, a client or a fault. */
 export function causeOf(event: TraceEvent): string {
-  return causes[event.kind]?.(event) ?? commonSentence(event) ?? `${event.node} goes on`
+  return english.say(causeReport(event, {}))
+}
+
+function causeReport(event: TraceEvent, naming: Naming): Fact {
+  const { kind, node = '', peer = '' } = event
+  if (kind === 'deliver') return { say: 'received', node, peer, label: labelOf(event, naming) }
+  if (kind === 'send') return { say: 'sent', node, peers: peer, labels: labelOf(event, naming) }
+  const say = causes[kind]?.(event)
+  return say === undefined ? (commonReport(event) ?? { say: 'went-on', node }) : { say, node, peer }
+}
+
+const losses: Readonly<Record<string, string>> = {
+  cut: 'lost-on-cut',
+  'receiver-down': 'lost-to-crash',
+}
+
+const phases: Readonly<Record<string, string>> = {
+  heal: 'run-heals',
+  quiet: 'run-quiet',
+  final: 'run-final',
+  end: 'run-ends',
 }
 
 const causes: Readonly<Partial<Record<TraceKind, (event: TraceEvent) => string>>> = {
-  start: ({ node, value }) => (value === 1 ? `${node} starts` : `${node} comes back`),
-  deliver: ({ node, peer, name }) => `${node} gets ${name} from ${peer}`,
-  send: ({ node, peer, name }) => `${node} sends ${name} to ${peer}`,
-  duplicate: ({ node, peer }) => `A message from ${node} to ${peer} is doubled on its way`,
-  drop: (event) => `A message from ${event.node} does not reach ${event.peer}${lossText(event)}`,
-  fire: ({ node, name }) => `The timer '${name}' of ${node} ends`,
-  sync: ({ node }) => `The disk of ${node} has finished a write`,
-  'hang-up': ({ node, peer }) => `${node} notices that its connection to ${peer} has closed`,
-  invoke: ({ node }) => `${node} begins an operation`,
-  ok: ({ node }) => `${node} has its answer`,
-  fail: ({ node }) => `${node} hears that its operation failed`,
-  info: ({ node }) => `${node} stops waiting, and does not know whether its operation happened`,
-  slow: ({ node, peer, value }) =>
-    `Messages from ${node} to ${peer} are ${value === 0 ? 'as quick as before' : 'slow from now on'}`,
-  lose: ({ node, peer, value }) =>
-    `Messages from ${node} to ${peer} get ${value === 0 ? 'through again' : 'lost from now on'}`,
-  stall: ({ node, value }) =>
-    `The disk of ${node} is ${value === 0 ? 'as quick as before' : 'slow from now on'}`,
-  throttle: ({ node, value }) =>
-    `${node} works ${value === 0 ? 'as quickly as before' : 'slowly from now on'}`,
-  phase: ({ name }) => phaseText(name),
+  start: ({ value }) => (value === 1 ? 'started' : 'restarted'),
+  duplicate: () => 'duplicated',
+  drop: ({ value }) => losses[dropReasons[value] ?? ''] ?? 'lost',
+  fire: () => 'timer-fired',
+  sync: () => 'synced',
+  'hang-up': () => 'hung-up',
+  invoke: () => 'invoked',
+  ok: () => 'succeeded',
+  fail: () => 'failed',
+  info: () => 'timed-out',
+  slow: ({ value }) => (value === 0 ? 'link-fast' : 'link-slow'),
+  lose: ({ value }) => (value === 0 ? 'link-reliable' : 'link-lossy'),
+  stall: ({ value }) => (value === 0 ? 'disk-fast' : 'disk-slow'),
+  throttle: ({ value }) => (value === 0 ? 'unthrottled' : 'throttled'),
+  phase: ({ name }) => phases[name] ?? 'run-begins',
 }
 
-function lossText({ peer, value }: TraceEvent): string {
-  const reason = dropReasons[value]
-  if (reason === 'cut') return ', because the link is cut'
-  return reason === 'receiver-down' ? `, because ${peer} is down` : ''
+function labelOf({ name, data }: TraceEvent, { glyph }: Naming): Label {
+  const isMessage = typeof data === 'object' && data !== null && 'type' in data
+  return (isMessage ? glyph?.(data as Message).label : undefined) ?? name
 }
 
-function phaseText(name: string): string {
-  if (name === 'heal') return 'All faults end, and crashed participants come back'
-  if (name === 'quiet') return 'Nothing is broken any more, so every client must get answers'
-  if (name === 'final') return 'A last client reads everything back'
-  return name === 'end' ? 'The run is over' : 'The run begins'
-}
-
-function messages(sent: readonly TraceEvent[]): string {
-  const names = [...new Set(sent.map(({ name }) => name))]
-  const peers = [...new Set(sent.map(({ peer }) => peer))]
-  return `${names.join(' and ')} to ${listed(peers.map(String))}`
+function isFirstOfItself(label: Label, at: number, all: readonly Label[]): boolean {
+  return all.findIndex((other) => JSON.stringify(other) === JSON.stringify(label)) === at
 }

@@ -1,4 +1,5 @@
-import type { NodeId, TraceKind } from '@lockstep/process'
+import type { Milliseconds, NodeId, TraceKind } from '@lockstep/process'
+import type { PictureKind } from './pictures.ts'
 
 /**
  * One step of a guide through a run, without its words.
@@ -20,11 +21,15 @@ export interface Step {
    * |---|---|
    * | `n3` | a participant |
    * | `n3>n1` | the link from one to the other |
-   * | `logs` | the picture below the stage |
+   * | `logs` | the logs or the boxes |
    * | `verdict` | what the judges say of the run |
    */
   readonly look?: readonly string[]
   readonly ask?: Question | Task
+  /** These replace the experiment's own for this step. */
+  readonly pictures?: readonly PictureKind[]
+  readonly windowMs?: readonly [from: Milliseconds, to: Milliseconds]
+  readonly code?: string
 }
 
 /**

@@ -1,4 +1,5 @@
 import type {
+  Fact,
   History,
   Message,
   NodeId,
@@ -51,6 +52,8 @@ export interface Stranger {
 export interface InvariantViolation {
   readonly invariant: string
   readonly text: string
+  /** The same as a code with fields, for other languages. */
+  readonly fact?: Fact
 }
 
 /**

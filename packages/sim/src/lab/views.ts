@@ -1,6 +1,8 @@
-import type { Message, NodeId, TraceEvent } from '@lockstep/process'
+import type { Fact, Message, NodeId, TraceEvent } from '@lockstep/process'
+import type { ResolvedScenario } from '../scenario.ts'
 import type { Journal } from './journal.ts'
 import type { Measures } from './measures.ts'
+import type { Label, Portrait } from './pictures.ts'
 
 /** How a participant is drawn. The lab's legend says what each shape means. */
 export type Shape =
@@ -21,6 +23,10 @@ export interface Glyph {
   readonly shape: GlyphShape
   /** The number that gives the colour; `undefined` leaves the message grey. */
   readonly epoch: number | undefined
+  /** What the message says, in the field's words and a few characters: `PREPARE`. Its type by default. */
+  readonly label?: Label
+  /** Whether it is routine, like a heartbeat. Only the ring draws it then, and without its label. */
+  readonly isQuiet?: boolean
 }
 
 /** What the stage shows of a participant: little, plain, and equal as JSON when nothing changed. */
@@ -38,6 +44,8 @@ export interface Summary {
     readonly synced: number
     readonly commit: number
     readonly applied: number
+    /** A snapshot has replaced the entries up to here. */
+    readonly compacted?: number
   }
   /** The votes of a participant that is drawn `dotted`. */
   readonly votes?: { readonly granted: readonly NodeId[]; readonly needed: number }
@@ -54,6 +62,8 @@ export interface LogRow {
   /** What is shown for the epoch. If it is not given, its number is shown. */
   readonly label?: string
   readonly text: string
+  /** What the entry's cell shows, in about eight characters: `x=2`. The text by default. */
+  readonly short?: Label
 }
 
 /** How far a follower's log is, as its leader sees it. `0 <= match < next`. */
@@ -117,17 +127,26 @@ export interface Views<Op, Value> {
   log?(view: unknown): readonly LogRow[]
   /** What a leader knows of the logs of its followers. */
   followers?(view: unknown): readonly FollowerLog[]
-  /** What the picture below the stage shows of a participant, for labs without logs. At most 12 rows. */
+  /** What the pictures show of a participant. Reads what `process.view()` returned. */
+  portrait?(view: unknown, id: NodeId): Portrait
+  /** A telling name, such as 'Coordinator'. Without one, servers go by their ids and c1 is 'Client 1'. */
+  name?(id: NodeId, scenario: ResolvedScenario): Label | undefined
+  /** What an event means, for the event list; `undefined` leaves it out. `commonReport` knows the faults. */
+  report?(event: TraceEvent): Fact | undefined
+  /** What a step did, in one or two facts. `events` are all its rows, with their data. `commonStep` by default. */
+  reportStep?(events: readonly TraceEvent[]): readonly Fact[]
+  /** Rows of cells for the picture of boxes, at most 12. The `boxes` of `portrait` can show more. */
   board?(view: unknown): readonly BoardRow[]
   /** A live process in numbers, for monitoring. Reads what `process.view()` returned. */
   measures?(view: unknown): Measures
   /** What the log of a live node says of its process. */
   readonly journal?: Journal
-  /** A sentence for the event list, such as 'n2 became leader of term 4'; `undefined` leaves the event out. */
+  /** A sentence for the event list, such as 'n2 became leader of term 4'; `undefined` leaves the event out. `defineLab` makes it of `report`. */
   sentence(event: TraceEvent): string | undefined
   /**
    * One sentence about a step: what reached a participant, and what it did: 'n1 gets the request of n3
-   * and votes for it'. `events` are all rows of the step, with their data.
+   * and votes for it'. `events` are all rows of the step, with their data. `defineLab` makes it of
+   * `reportStep`.
    */
   tell(events: readonly TraceEvent[]): string
   /** An operation and, once it is known, its value, in a few words: 'put x = 3'. */

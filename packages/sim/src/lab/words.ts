@@ -5,7 +5,8 @@ import type { Step } from './guide.ts'
  *
  * In all words `{leader}` stands for the participant that a moment named, and `{leader.term}` for a
  * value of it at this moment. `[term]` shows the glossary's text on hover, and `[terms|term]` does
- * so for another form of the word.
+ * so for another form of the word. `{knob.pause}` is the value of a knob. Backticks mark code, and two
+ * asterisks mark emphasis.
  */
 export interface StepWords {
   readonly text: string
@@ -23,13 +24,53 @@ export interface ExperimentWords {
   /** One short sentence for the catalogue. */
   readonly summary: string
   readonly steps: Readonly<Record<string, StepWords>>
+  /** Three short lines for the end of the lesson. */
+  readonly remember?: readonly string[]
+  /** What the subject is called in other systems, one line for each: 'Redisson: `RFencedLock`'. */
+  readonly elsewhere?: readonly string[]
+  /** By the id of the knob. */
+  readonly knobs?: Readonly<Record<string, KnobWords>>
+  /** The textbook terms that this lesson explains best. */
+  readonly topics?: readonly Topic[]
 }
+
+/** The words of a knob. */
+export interface KnobWords {
+  /** What it changes: 'Pause of {n1}'. */
+  readonly label: string
+  /** For a slider: what stands after its number, such as 'ms'. */
+  readonly unit?: string
+  /** For buttons: one text for each value. */
+  readonly choices?: readonly string[]
+}
+
+/** A term by which people look for a lesson. */
+export interface Topic {
+  readonly name: string
+  /** Other spellings and synonyms. Only the search reads them. */
+  readonly also?: readonly string[]
+  /** The step that explains it. The first one by default. */
+  readonly step?: string
+  /** Whether the first page lists it. An area has room for about eight. */
+  readonly isOnMap?: boolean
+}
+
+/**
+ * A whole sentence or label for each code of a `Fact`, without a full stop.
+ *
+ * | hole | is replaced by |
+ * |---|---|
+ * | `{token}` | the field; a list is joined as the language does it |
+ * | `{@node}` | the telling names of the participants in the field |
+ * | `{count?seat\|seats}` | the first word if the field is 1 or a list of one, and otherwise the second |
+ */
+export type Sentences = Readonly<Record<string, string>>
 
 /** A guide that stands in a scenario itself, with its words: a teacher's own. */
 export interface OwnGuide {
   readonly title: string
   readonly summary?: string
-  readonly steps: readonly (Omit<Step, 'id'> & { readonly words: StepWords })[]
+  readonly steps: readonly (Omit<Step, 'id' | 'code'> & { readonly words: StepWords })[]
 }
 
 /** One word of the field and what it means, in a sentence. */
@@ -44,7 +85,11 @@ export interface AreaWords {
   readonly experiments: Readonly<Record<string, ExperimentWords>>
   /** By the English word: 'term'. */
   readonly glossary?: Readonly<Record<string, GlossaryEntry>>
-  /** What the area's code says in English, in this language. */
+  /** The titles of the chapters, by `Experiment.chapter`. */
+  readonly chapters?: Readonly<Record<string, string>>
+  /** The sentences of the area's facts. */
+  readonly sentences?: Sentences
+  /** What the area says as English text, in this language: its legend, roles, flaws and console errors. */
   readonly phrases?: Phrases
 }
 

@@ -17,6 +17,8 @@ import { parseScenario } from '../scenario-parse.ts'
 import { shrink } from '../shrink.ts'
 import { swarm, swarmScenario } from '../swarm.ts'
 import { writeOut } from '../write-out.ts'
+import { must } from './must.ts'
+import { mustBeTold, mustBeTranslated } from './word-cases.ts'
 
 /** One thing that a lab must show. */
 export interface LabCase {
@@ -54,7 +56,8 @@ export function labCases<Config, Op, Value>(
       run: () => cases.keepsRole(role),
     })),
     { name: 'the legend explains what is drawn', run: () => cases.isExplained() },
-    { name: 'every step of every guide has its words', run: () => cases.isTold() },
+    { name: 'every step of every guide has its words', run: async () => mustBeTold(lab) },
+    { name: 'every language has the same sentences', run: async () => mustBeTranslated(lab) },
     {
       name: 'a swarm finds nothing wrong and reaches every mark',
       run: () => cases.holds(runs, rareMarks),
@@ -174,31 +177,6 @@ class Cases<Config, Op, Value> {
     must(unexplained.size === 0, `the legend lacks ${[...unexplained].join(', ')}`)
   }
 
-  /** In each language that the lab speaks. A question names its choices, or they are names and numbers. */
-  async isTold(): Promise<void> {
-    const { experiments, words } = this.#lab
-    for (const [language, { experiments: told }] of Object.entries(words)) {
-      const known = new Set(experiments.map(({ id }) => id))
-      const foreign = Object.keys(told).filter((id) => !known.has(id))
-      must(foreign.length === 0, `${language} speaks of unknown experiments: ${foreign.join(', ')}`)
-      for (const { id, steps } of experiments) {
-        const own = told[id]
-        if (own === undefined) throw new Error(`${id} has no words in ${language}`)
-        const missing = steps.filter((step) => {
-          const said = own.steps[step.id]
-          return said === undefined || (step.ask !== undefined && said.ask === undefined)
-        })
-        const text = missing.map((step) => step.id).join(', ')
-        must(missing.length === 0, `${id} has no words in ${language} for: ${text}`)
-        const spare = Object.keys(own.steps).filter((name) => !steps.some((one) => one.id === name))
-        must(
-          spare.length === 0,
-          `${id} has no steps for these words in ${language}: ${spare.join()}`,
-        )
-      }
-    }
-  }
-
   async holds(runs: number, rareMarks: readonly string[]): Promise<void> {
     const { scenario, marks } = this.#lab
     const report = await swarm(this.#lab, scenario, { firstSeed: 0, runs, freeze: true })
@@ -308,8 +286,4 @@ function mustBeProven({ verdicts, history }: Pick<Run, 'verdicts' | 'history'>):
     const isProven = operations.length > 0 && operations.every((id) => known.has(id))
     must(isProven, `'${by}' names no step and no operations: ${text}`)
   }
-}
-
-function must(condition: boolean, text: string): void {
-  if (!condition) throw new Error(text)
 }

@@ -1,84 +1,17 @@
+import { commonSentencesEn } from '../sentences/en.ts'
+import { commonSentencesZh } from '../sentences/zh.ts'
 import type { Phrases } from '../words.ts'
 
-/** What happens to any participant. */
+/** The kit's own sentences, for labs that take them as English text from `commonSentence` and `commonTelling`. */
 const events: Phrases = [
-  ['{node} came back', '{node} 恢复运行'],
-  ['{node} was asked to stop', '{node} 被要求停止'],
-  ['{node} ended in good order', '{node} 正常结束'],
-  ['{node} crashed', '{node} 崩溃了'],
-  ['{node} crashed and lost {#n} unsynced write', '{node} 崩溃了，丢失 {n} 次未落盘的写入'],
-  ['{node} crashed and lost {#n} unsynced writes', '{node} 崩溃了，丢失 {n} 次未落盘的写入'],
-  ['{node} stands still', '{node} 暂停了'],
-  ['{node} goes on', '{node} 继续运行'],
-  ['The clock of {node} was changed', '{node} 的时钟被改变'],
-  ['{node} lost its disk', '{node} 丢失了磁盘'],
-  ['{node} got a disk from another cluster', '{node} 换上了另一个集群的磁盘'],
-  ['{node} got its own disk back', '{node} 换回了自己的磁盘'],
-  ['{node} got a copy of the disk of {peer}', '{node} 换上了 {peer} 的磁盘副本'],
-  [
-    'A stranger sends {name} to {node} in the name of {peer}',
-    '外来者以 {peer} 的名义向 {node} 发送 {name}',
-  ],
-  ['{rule} is violated: {why}', '违反规则“{rule}”：{why}'],
-  ['{node} threw: {error}', '{node} 抛出异常：{error}'],
-]
-
-/** What began a step, and what the step sent. */
-const steps: Phrases = [
   ['.', '。'],
-  ['{nodes} start', '{nodes|、} 启动'],
-  ['{node} starts', '{node} 启动'],
-  ['{node} comes back', '{node} 恢复运行'],
-  ['{node} gets {name} from {peer}', '{node} 收到 {peer} 发来的 {name}'],
-  ['{node} sends {names} to {peers}', '{node} 向 {peers|、} 发送 {names|、}'],
-  [
-    'A message from {node} to {peer} is doubled on its way',
-    '{node} 发给 {peer} 的消息在途中重复了',
-  ],
-  ['A message from {node} does not reach {peer}', '{node} 的消息没有到达 {peer}'],
-  [
-    'A message from {node} does not reach {peer}, because the link is cut',
-    '{node} 的消息没有到达 {peer}，因为链路断开了',
-  ],
-  [
-    'A message from {node} does not reach {peer}, because {down} is down',
-    '{node} 的消息没有到达 {peer}，因为 {down} 没有运行',
-  ],
-  ["The timer '{name}' of {node} ends", '{node} 的定时器“{name}”到期'],
-  ['The disk of {node} has finished a write', '{node} 的磁盘完成了一次写入'],
-  [
-    '{node} notices that its connection to {peer} has closed',
-    '{node} 发现它与 {peer} 的连接已经断开',
-  ],
-  ['{node} begins an operation', '{node} 发起一个操作'],
-  ['{node} has its answer', '{node} 得到了回答'],
-  ['{node} hears that its operation failed', '{node} 得知操作失败'],
-  [
-    '{node} stops waiting, and does not know whether its operation happened',
-    '{node} 不再等待，也不知道操作是否已经执行',
-  ],
-  ['The network separates {nodes} from {others}', '网络把 {nodes|、} 与 {others|、} 隔开'],
-  ['The network connects {nodes} with {others} again', '网络重新连接了 {nodes|、} 与 {others|、}'],
-  ['The network cuts {node} off', '网络把 {node} 隔开'],
-  ['The network reaches {node} again', '网络又能连到 {node}'],
-  ['Links are cut: {links}', '链路断开：{links|、}'],
-  ['Links work again: {links}', '链路恢复：{links|、}'],
-  ['Messages from {node} to {peer} are slow from now on', '从 {node} 到 {peer} 的消息开始变慢'],
-  ['Messages from {node} to {peer} get lost from now on', '从 {node} 到 {peer} 的消息开始丢失'],
-  ['The disk of {node} is slow from now on', '{node} 的磁盘开始变慢'],
-  ['{node} works slowly from now on', '{node} 的处理开始变慢'],
-  ['Messages from {node} to {peer} are as quick as before', '从 {node} 到 {peer} 的消息恢复原速'],
-  ['Messages from {node} to {peer} get through again', '从 {node} 到 {peer} 的消息不再丢失'],
-  ['The disk of {node} is as quick as before', '{node} 的磁盘恢复原速'],
-  ['{node} works as quickly as before', '{node} 的处理恢复原速'],
-  ['All faults end, and crashed participants come back', '所有故障结束，崩溃的参与者恢复运行'],
-  [
-    'Nothing is broken any more, so every client must get answers',
-    '已经没有故障，所以每个客户端都必须得到回答',
-  ],
-  ['A last client reads everything back', '最后一个客户端把所有内容读回来'],
-  ['The run is over', '运行结束'],
-  ['The run begins', '运行开始'],
+  ['{node} threw: {error}', '{node} 抛出异常：{error}'],
+  ...Object.entries(commonSentencesEn).map(([code, english]): Phrases[number] => [
+    english.replaceAll('{@', '{'),
+    (commonSentencesZh[code] ?? english).replaceAll(/\{@?(\w+)\}/g, (_, name: string) =>
+      name.endsWith('s') ? `{${name}|、}` : `{${name}}`,
+    ),
+  ]),
 ]
 
 /** Names of judges and invariants. */
@@ -93,26 +26,13 @@ const judges: Phrases = [
 ]
 
 const verdicts: Phrases = [
-  ['There is no judge.', '没有任何检查。'],
-  ['Invariants: held through {#n} steps', '不变式：在 {n} 步中始终成立'],
+  ['There is nothing to judge yet.', '还没有可以检查的内容。'],
   [
     'Client {client} waits for something outside of the simulated world',
     '客户端 {client} 在等待模拟世界之外的东西',
   ],
   ['The run was ended at its limit of {#n} steps', '运行达到 {n} 步的上限，已被终止'],
   ['The run was ended at its limit of {#n} events', '运行达到 {n} 个事件的上限，已被终止'],
-  [
-    'Not live: {clients} got no answer in time after the heal',
-    '不满足活性：故障恢复后，{clients|、} 没有按时得到回答',
-  ],
-  [
-    'Not live: {#n} of {#all} final reads failed after the heal',
-    '不满足活性：故障恢复后，{all} 次最终读取中有 {n} 次失败',
-  ],
-  [
-    'Live: {#n} of {#all} final reads answered after the heal',
-    '满足活性：故障恢复后，{all} 次最终读取中有 {n} 次得到了回答',
-  ],
 ]
 
 /** Operations as evidence. They keep their order, because a key or a value may contain a comma. */
@@ -258,7 +178,6 @@ const pictures: Phrases = [
 /** The Chinese of what simulator, judges and kit say in every lab. */
 export const commonPhrasesZh: Phrases = [
   ...events,
-  ...steps,
   ...judges,
   ...verdicts,
   ...operations,

@@ -1,0 +1,81 @@
+import type { Fact, FactValue, NodeId } from '@lockstep/process'
+import type { Label } from './pictures.ts'
+import { commonSentencesEn } from './sentences/en.ts'
+import type { Sentences } from './words.ts'
+
+/** What a speaker knows. */
+export interface SpeakerOptions {
+  readonly language?: 'en' | 'zh'
+  /** By code. The English sentences of the kit are always known. */
+  readonly sentences?: Sentences
+  /** The telling names of participants. All others go by their ids. */
+  readonly names?: ReadonlyMap<NodeId, Label>
+}
+
+/** `{field}`, `{@field}` or `{field?one|many}`. */
+export const sentenceHole: RegExp = /\{(@?)(\w+)(?:\?([^|{}]*)\|([^{}]*))?\}/g
+
+const grammars = {
+  en: { comma: ', ', and: ' and ', stop: '.', gap: ' ' },
+  zh: { comma: '、', and: '、', stop: '。', gap: '' },
+} as const
+
+const chinese = String.raw`[\p{Script=Han}，。：；、（）“”]`
+/** Marks the borders of holes. Chinese has a space beside a Latin name, and none beside a Chinese one. */
+const border = '\u{e000}'
+const spareSpace = new RegExp(`(?<=${chinese})(?:${border} | ${border})(?=${chinese})`, 'gu')
+
+/** Makes sentences of facts, in one language. */
+export class Speaker {
+  readonly #grammar: (typeof grammars)['en' | 'zh']
+  readonly #sentences: ReadonlyMap<string, string>
+  readonly #names: ReadonlyMap<NodeId, Label>
+
+  constructor({ language = 'en', sentences = {}, names = new Map() }: SpeakerOptions = {}) {
+    this.#grammar = grammars[language]
+    this.#sentences = new Map(Object.entries({ ...commonSentencesEn, ...sentences }))
+    this.#names = names
+  }
+
+  /** A label without a full stop. An unknown code or a missing field stays visible in braces. */
+  say(label: Label | number): string {
+    if (typeof label !== 'object') return String(label)
+    const template = this.#sentences.get(label.say) ?? `{${label.say}}`
+    const filled = template.replace(
+      sentenceHole,
+      (hole, at: string, field: string, one?: string, many?: string) => {
+        const value = Object.hasOwn(label, field) ? label[field] : undefined
+        if (value === undefined) return hole
+        const items: readonly FactValue[] = [value].flat()
+        const count = Array.isArray(value) ? items.length : value
+        if (one !== undefined) return count === 1 ? one : (many ?? '')
+        const words = items.map((item) =>
+          at === '@' && typeof item === 'string' ? this.name(item) : this.say(item),
+        )
+        return border + this.#listed(words) + border
+      },
+    )
+    return filled.replace(spareSpace, '').replaceAll(border, '')
+  }
+
+  /** One sentence for each fact. */
+  tell(facts: readonly Fact[]): string {
+    const { stop, gap } = this.#grammar
+    return facts.map((fact) => this.say(fact) + stop).join(gap)
+  }
+
+  /** What people call a participant. */
+  name(id: NodeId): string {
+    return this.say(this.#names.get(id) ?? id)
+  }
+
+  /** A fact with its sentence, as verdicts and violations carry it. */
+  stated(fact: Fact): { readonly text: string; readonly fact: Fact } {
+    return { text: this.say(fact), fact }
+  }
+
+  #listed(words: readonly string[]): string {
+    const { comma, and } = this.#grammar
+    return words.length < 2 ? words.join('') : words.slice(0, -1).join(comma) + and + words.at(-1)
+  }
+}

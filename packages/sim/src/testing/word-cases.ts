@@ -1,0 +1,84 @@
+/** What the words of a lab must have, in each language that it speaks. */
+import type { Experiment } from '../lab/experiment.ts'
+import { knobPosition } from '../lab/knob.ts'
+import { sentenceHole } from '../lab/speaker.ts'
+import type { AreaWords, ExperimentWords, Words } from '../lab/words.ts'
+import { must } from './must.ts'
+
+interface Told {
+  readonly experiments: readonly Experiment<unknown>[]
+  readonly words: Words
+}
+
+/** Every chapter, step, question and knob has its words, and no words are left over. */
+export function mustBeTold({ experiments, words }: Told): void {
+  const known = new Set(experiments.map(({ id }) => id))
+  for (const [language, area] of languagesOf(words)) {
+    const foreign = Object.keys(area.experiments).filter((id) => !known.has(id))
+    must(foreign.length === 0, `${language} speaks of unknown experiments: ${foreign.join(', ')}`)
+    for (const experiment of experiments) {
+      const { id, chapter } = experiment
+      const own = area.experiments[id]
+      must(own !== undefined, `${id} has no words in ${language}`)
+      const hasChapter = chapter === undefined || area.chapters?.[chapter] !== undefined
+      must(hasChapter, `the chapter ${chapter} has no title in ${language}`)
+      mustFitSteps(experiment, own, language)
+      mustFitKnobs(experiment, own, language)
+    }
+  }
+}
+
+/** Each language has the codes that English has, and uses no field that English does not. */
+export function mustBeTranslated({ words }: Told): void {
+  const english = words.en.sentences ?? {}
+  for (const [language, { sentences = {} }] of languagesOf(words)) {
+    for (const code of Object.keys({ ...english, ...sentences })) {
+      const [original, translated] = [english[code], sentences[code]]
+      must(original !== undefined, `en has no sentence for '${code}'`)
+      must(translated !== undefined, `${language} has no sentence for '${code}'`)
+      const unknown = fieldsOf(translated).filter((one) => !fieldsOf(original).includes(one))
+      must(unknown.length === 0, `'${code}' in ${language} has other fields: ${unknown.join(', ')}`)
+    }
+  }
+}
+
+function mustFitSteps(
+  { id, steps }: Experiment<unknown>,
+  own: ExperimentWords,
+  language: string,
+): void {
+  const missing = steps.filter((step) => {
+    const said = own.steps[step.id]
+    return said === undefined || (step.ask !== undefined && said.ask === undefined)
+  })
+  const text = missing.map((step) => step.id).join(', ')
+  must(missing.length === 0, `${id} has no words in ${language} for: ${text}`)
+  const named = [...Object.keys(own.steps), ...(own.topics ?? []).flatMap(({ step }) => step ?? [])]
+  const spare = named.filter((name) => !steps.some((one) => one.id === name))
+  must(spare.length === 0, `${id} has no steps for these words in ${language}: ${spare.join()}`)
+}
+
+function mustFitKnobs(
+  experiment: Experiment<unknown>,
+  own: ExperimentWords,
+  language: string,
+): void {
+  const { id, scenario, knobs = [] } = experiment
+  for (const knob of knobs) {
+    const name = `the knob ${knob.id} of ${id}`
+    const said = own.knobs?.[knob.id]
+    must(knobPosition(scenario, knob) >= 0, `${name} lacks the value of its scenario`)
+    must(said !== undefined, `${name} has no words in ${language}`)
+    const isSlider = said.choices === undefined && knob.values.every(Number.isFinite)
+    const hasChoices = said.choices?.length === knob.values.length
+    must(isSlider || hasChoices, `${name} needs a choice for each value in ${language}`)
+  }
+}
+
+function languagesOf(words: Words): readonly (readonly [string, AreaWords])[] {
+  return Object.entries<AreaWords>({ ...words })
+}
+
+function fieldsOf(sentence: string): readonly string[] {
+  return Array.from(sentence.matchAll(sentenceHole), ([, , field = '']) => field)
+}
