@@ -38,6 +38,7 @@ export function App(props: { connect: Connect }): JSX.Element {
     () => openings > 0,
   )
   createEffect(on(language, () => void model.learn(), { defer: true }))
+  createEffect(on([model.experiment, view.face], () => view.setPicture(undefined)))
   onMount(() => onCleanup(listenForKeys(() => keyCommands(app))))
   return (
     <AppContext.Provider value={app}>

@@ -2,8 +2,8 @@ import { createSignal, type JSX, onCleanup, Show } from 'solid-js'
 import { useApp } from './app/context.ts'
 import type { Model } from './app/model.ts'
 import { createSetting } from './app/settings.ts'
-import { Board } from './board/board.tsx'
-import { Telling } from './board/telling.tsx'
+import { Pictures } from './pictures/pictures.tsx'
+import { Telling } from './pictures/telling.tsx'
 import { CentreState } from './panels/centre-state.tsx'
 import { Notices } from './panels/notices.tsx'
 import { Rail } from './panels/rail.tsx'
@@ -14,7 +14,6 @@ import { Splitter } from './parts/splitter.tsx'
 import { SequenceSide } from './sequence/sequence-side.tsx'
 import { SequenceTimeline } from './sequence/sequence-timeline.tsx'
 import { Sequence } from './sequence/sequence.tsx'
-import { Stage } from './stage/stage.tsx'
 import { Timeline } from './timeline/timeline.tsx'
 import { texts } from './texts.ts'
 
@@ -87,21 +86,19 @@ export function Frame(): JSX.Element {
   )
 }
 
-/** The run, what just happened, and what the nodes hold. */
+/** The pictures of the run, and what just happened. */
 function Centre(): JSX.Element {
   const { model } = useApp()
   return (
     <main class="centre">
       <div class="centre-stage">
-        <Show when={model.traced()} fallback={<Stage />}>
-          {(run) => <Sequence run={run()} />}
-        </Show>
+        <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
+        <Show when={model.traced()}>{(run) => <Sequence run={run()} />}</Show>
         <CentreState />
         <Starting />
         <Notices />
       </div>
       <Telling />
-      <Board />
     </main>
   )
 }

@@ -9,7 +9,17 @@ export function experimentCards(
 ): readonly ExperimentCard[] {
   const simulated = labs.flatMap(({ experiments }) =>
     experiments.map(
-      ({ id, minutes, after = [], steps, compare = [], scenario, expect }): SimulatedCard => ({
+      ({
+        id,
+        minutes,
+        after = [],
+        steps,
+        compare = [],
+        scenario,
+        expect,
+        marks: _,
+        ...staging
+      }): SimulatedCard => ({
         kind: 'simulated',
         id,
         minutes,
@@ -18,6 +28,7 @@ export function experimentCards(
         compare,
         area: scenario.lab,
         scenario,
+        staging,
         expect,
       }),
     ),

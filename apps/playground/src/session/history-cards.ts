@@ -14,7 +14,15 @@ export function historyCards(
     if (event.type === 'invoke') {
       operations.set(id, event.op)
       const text = views.operation(event.op)
-      cards.set(id, { id, client, text, invokedAt: at, endedAt: undefined, outcome: 'invoke' })
+      cards.set(id, {
+        id,
+        client,
+        text,
+        asked: text,
+        invokedAt: at,
+        endedAt: undefined,
+        outcome: 'invoke',
+      })
       continue
     }
     const card = cards.get(id)

@@ -35,6 +35,7 @@ import { LiveTrace } from './live-trace.ts'
 import type { MemberChange } from './protocol.ts'
 import { RowsBuilder } from './rows.ts'
 import { type LiveStart, parseLine, type Run, type RunRequest } from './run.ts'
+import { speechOf, toldOf } from './speech.ts'
 
 /** After this time every process has had time to report. */
 const lateMs = 150
@@ -121,6 +122,7 @@ class LiveRun implements Run {
       nodes,
       clients: [personId, loadId],
       epoch: lab.views.legend.epoch,
+      speech: speechOf(lab, this.#scenario, [...nodes, personId]),
       ...(next === undefined ? {} : { next }),
       fromRow: 0,
     })
@@ -224,12 +226,8 @@ class LiveRun implements Run {
     const event = this.#events.get(row)
     if (event === undefined) throw new Refusal('no-step', `Row ${row} is from too long ago.`)
     const message = event.kind === 'deliver' ? this.#events.get(event.cause)?.data : event.data
-    this.#start.send({
-      type: 'told',
-      request,
-      row,
-      text: this.#lab.views.tell([{ ...event, data: message }]),
-    })
+    const told = toldOf(this.#lab, [{ ...event, data: message }])
+    this.#start.send({ type: 'told', request, row, ...told })
   }
 
   #message({ request, row }: RunRequest & { readonly type: 'message' }): void {

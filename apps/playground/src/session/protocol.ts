@@ -1,4 +1,5 @@
 import type {
+  Fact,
   Fault,
   HistoryEvent,
   Milliseconds,
@@ -13,9 +14,13 @@ import type {
   Flaw,
   FollowerLog,
   Glyph,
+  Label,
   Legend,
   LogRow,
+  Portrait,
   Scenario,
+  Sentences,
+  Staging,
   Step,
   Summary,
 } from '@lockstep/sim'
@@ -29,10 +34,10 @@ import type {
  * live cluster does it for real.
  *
  * Every request gets one answer with its number. That is the `opened` or `traced` of a new run, the
- * `words`, `found`, `views`, `told` or `message` that it asked for, or else `done` or `refused`. Over a WebSocket each
- * message is one MessagePack frame. Over a message port it is a structured clone.
+ * `words`, `found`, `swept`, `views`, `told` or `message` that it asked for, or else `done` or `refused`.
+ * Over a WebSocket each message is one MessagePack frame. Over a message port it is a structured clone.
  */
-export const protocolVersion = 5
+export const protocolVersion = 6
 
 /** A language of the page. */
 export type Language = 'en' | 'zh'
@@ -53,6 +58,8 @@ export type ToSession =
       readonly flaw: string
     }
   | { readonly type: 'stop-search'; readonly request: number }
+  /** Runs scenarios for their verdicts alone. The present run stays. A newer sweep ends this one. */
+  | { readonly type: 'sweep'; readonly request: number; readonly scenarios: readonly Scenario[] }
   /** Runs a traced experiment. It replaces the present run. */
   | { readonly type: 'trace'; readonly request: number; readonly experiment: string }
   /** Starts a live cluster of OS processes and watches it. */
@@ -112,6 +119,7 @@ export type FromSession =
       readonly next?: NodeId
       /** What epochs are called here, such as 'term'. */
       readonly epoch: string
+      readonly speech: Speech
       readonly fromRow: number
     }
   /** A traced run, complete. A `judged` follows. It has no rows, and nothing can be done to it. */
@@ -159,6 +167,14 @@ export type FromSession =
       readonly request: number
       readonly row: number
       readonly text: string
+      /** The same for any language, if the lab reports facts. */
+      readonly facts?: readonly Fact[]
+    }
+  /** The verdict of each scenario of a sweep. */
+  | {
+      readonly type: 'swept'
+      readonly request: number
+      readonly verdicts: readonly Verdict['is'][]
     }
   | {
       readonly type: 'message'
@@ -211,6 +227,15 @@ export type FromSession =
       readonly text: string
     }
 
+/** The most scenarios of one sweep. */
+export const sweptMax = 64
+
+/** The telling names of a run's participants, and the sentences for its facts. */
+export interface Speech {
+  readonly names: readonly (readonly [id: NodeId, name: Label])[]
+  readonly sentences: Readonly<Record<Language, Sentences>>
+}
+
 /** A node that joins or leaves a live cluster. A new node first learns, and then votes. */
 export interface MemberChange {
   readonly do: 'add' | 'remove'
@@ -262,6 +287,7 @@ interface Card {
 export interface SimulatedCard extends Card {
   readonly kind: 'simulated'
   readonly scenario: Scenario
+  readonly staging: Staging
 }
 
 /** An experiment whose calls are traced. */
@@ -294,8 +320,8 @@ export interface Rows {
   readonly names: readonly string[]
   /** How the messages of `send` and `duplicate` rows are drawn. */
   readonly glyphs: readonly (readonly [row: number, glyph: Glyph])[]
-  /** Sentences for the event list. */
-  readonly sentences: readonly (readonly [row: number, sentence: string])[]
+  /** Sentences for the event list, each with its fact if the lab reports facts. */
+  readonly sentences: readonly (readonly [row: number, sentence: string, fact?: Fact])[]
 }
 
 export interface SummaryChange {
@@ -304,8 +330,10 @@ export interface SummaryChange {
   readonly summary: ShownSummary
   /** How its log changed: the rows before `from` stay, and `rows` follow them. */
   readonly log?: { readonly from: number; readonly rows: readonly LogRow[] }
-  /** Its rows of the picture below the stage, if they changed. */
+  /** Its rows of cells, if they changed. */
   readonly board?: readonly BoardRow[]
+  /** What the pictures show of it, if that changed. */
+  readonly portrait?: Portrait
 }
 
 /** A summary with its note written out. */
@@ -318,6 +346,8 @@ export interface OperationCard {
   readonly client: NodeId
   /** 'put x = 3', and with the outcome once it is known: 'get x → 3'. */
   readonly text: string
+  /** The same without the outcome. */
+  readonly asked: string
   readonly invokedAt: number
   readonly endedAt: number | undefined
   readonly outcome: HistoryEvent['type']

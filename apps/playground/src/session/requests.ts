@@ -1,6 +1,6 @@
 import type { Fault } from '@lockstep/process'
 import * as v from 'valibot'
-import { liveNodesMax, type ToSession } from './protocol.ts'
+import { liveNodesMax, sweptMax, type ToSession } from './protocol.ts'
 
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64))
 const request = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
@@ -52,6 +52,11 @@ const schema = v.variant('type', [
   v.strictObject({ type: v.literal('open'), request, scenario: v.looseObject({}) }),
   v.strictObject({ type: v.literal('search'), request, lab: id, flaw: id }),
   v.strictObject({ type: v.literal('stop-search'), request }),
+  v.strictObject({
+    type: v.literal('sweep'),
+    request,
+    scenarios: v.pipe(v.array(v.looseObject({})), v.maxLength(sweptMax)),
+  }),
   v.strictObject({ type: v.literal('trace'), request, experiment: id }),
   v.strictObject({
     type: v.literal('go-live'),

@@ -1,4 +1,4 @@
-import type { NodeId, TraceEvent, TraceKind } from '@lockstep/process'
+import type { Fact, NodeId, TraceEvent, TraceKind } from '@lockstep/process'
 import type { Glyph, Views } from '@lockstep/sim'
 import type { Rows } from './protocol.ts'
 
@@ -35,7 +35,9 @@ export class RowsBuilder {
       rows.glyphs.push([event.row, this.#views.glyph(event.data)])
     }
     const sentence = this.#views.sentence(event)
-    if (sentence !== undefined) rows.sentences.push([event.row, sentence])
+    if (sentence === undefined) return
+    const fact = this.#views.report?.(event)
+    rows.sentences.push(fact === undefined ? [event.row, sentence] : [event.row, sentence, fact])
   }
 
   /** The rows since the last call. */
@@ -74,7 +76,7 @@ interface Columns {
   readonly name: number[]
   readonly value: number[]
   readonly glyphs: [row: number, glyph: Glyph][]
-  readonly sentences: [row: number, sentence: string][]
+  readonly sentences: [row: number, sentence: string, fact?: Fact][]
 }
 
 function columns(from: number): Columns {

@@ -5,7 +5,7 @@ import type { FromSession, ToSession } from './protocol.ts'
 /** A request that replaces the run of a session, or has nothing to do with one. */
 type Beginning = Extract<
   ToSession,
-  { readonly type: 'words' | 'search' | 'stop-search' | 'open' | 'trace' | 'go-live' }
+  { readonly type: 'words' | 'search' | 'stop-search' | 'sweep' | 'open' | 'trace' | 'go-live' }
 >
 
 /** A request about the present run. */

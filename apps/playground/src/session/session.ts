@@ -1,6 +1,6 @@
 import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
 import { trace } from '@lockstep/patterns/lab'
-import { Refusal, unreachable } from '@lockstep/process'
+import { Refusal, unreachable, type Verdict } from '@lockstep/process'
 import { type Lab, parseScenario, platformTurn, ScenarioError, type Turn } from '@lockstep/sim'
 import { type TracedArea, ways } from '../areas.ts'
 import { experimentCards, wordsIn } from './cards.ts'
@@ -8,6 +8,7 @@ import { FlawSearch } from './flaw-search.ts'
 import { protocolVersion, type ToSession } from './protocol.ts'
 import type { LiveStart, Run, Send } from './run.ts'
 import { SimulatedRun } from './simulated-run.ts'
+import { Sweep } from './sweep.ts'
 import { TracedRun } from './traced-run.ts'
 
 /** Starts a live run of a lab. */
@@ -31,6 +32,7 @@ export class Session {
   readonly #turn: Turn
   #run: Run | undefined
   #search: FlawSearch | undefined
+  #sweep: Sweep | undefined
   /** To start or end a live run takes time. Later requests wait for it. */
   readonly #requests = new CommandQueue()
   readonly #ending = new AbortController()
@@ -46,10 +48,11 @@ export class Session {
     void this.#requests.run(() => this.#orRefuse(request, this.#take(request)))
   }
 
-  /** Ends the present run, and the search. */
+  /** Ends the present run, the search and the sweep. */
   async end(): Promise<void> {
     this.#ending.abort()
     this.#search?.stop()
+    this.#sweep?.stop()
     await this.#requests.idle()
     await this.#endRun()
   }
@@ -75,6 +78,9 @@ export class Session {
         return this.#words(request)
       case 'search':
         void this.#orRefuse(request, this.#searchFor(request))
+        return
+      case 'sweep':
+        void this.#orRefuse(request, this.#sweepThrough(request))
         return
       case 'stop-search':
         this.#search?.stop()
@@ -132,6 +138,21 @@ export class Session {
     }
     this.#search = new FlawSearch({ lab: found, flaw, request, send, turn: this.#turn })
     await this.#search.run()
+  }
+
+  async #sweepThrough({
+    request,
+    scenarios,
+  }: ToSession & { readonly type: 'sweep' }): Promise<void> {
+    this.#sweep?.stop()
+    const sweep = new Sweep(this.#turn)
+    this.#sweep = sweep
+    const verdicts: Verdict['is'][] = []
+    for (const given of scenarios) {
+      const scenario = parseScenario(given, this.#options.labs)
+      verdicts.push(await sweep.verdictOf(this.#labNamed(scenario.lab), scenario))
+    }
+    this.#options.send({ type: 'swept', request, verdicts })
   }
 
   async #open(opening: ToSession & { readonly type: 'open' }): Promise<void> {

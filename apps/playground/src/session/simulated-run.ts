@@ -116,9 +116,9 @@ export class SimulatedRun implements Run {
   }
 
   #tell({ request, row }: RunRequest & { readonly type: 'tell' }): void {
-    const text = this.#simulation.tell(row)
-    if (text === undefined) throw new Refusal('no-step', `The run has no row ${row}.`)
-    this.#send({ type: 'told', request, row, text })
+    const told = this.#simulation.tell(row)
+    if (told === undefined) throw new Refusal('no-step', `The run has no row ${row}.`)
+    this.#send({ type: 'told', request, row, ...told })
   }
 
   #message({ request, row }: RunRequest & { readonly type: 'message' }): void {

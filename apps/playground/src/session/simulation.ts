@@ -11,6 +11,7 @@ import {
 import { historyCards } from './history-cards.ts'
 import type { FromSession } from './protocol.ts'
 import { isSameRow, RowsBuilder } from './rows.ts'
+import { speechOf, type Told, toldOf } from './speech.ts'
 import { SummaryWatch } from './summary-watch.ts'
 
 const rowsAChunk = 8_192
@@ -84,7 +85,7 @@ export class Simulation {
   }
 
   /** One sentence about the step of a row; `undefined` if there is no such row. */
-  tell(row: number): string | undefined {
+  tell(row: number): Told | undefined {
     const { trace } = this.#execution
     if (row >= trace.length) return undefined
     const { step, at } = trace.event(row)
@@ -97,7 +98,7 @@ export class Simulation {
     while (isOfStep(first - 1)) first--
     const events: TraceEvent[] = []
     for (let next = first; isOfStep(next); next++) events.push(this.#whole(trace.event(next)))
-    return this.#options.lab.views.tell(events)
+    return toldOf(this.#options.lab, events)
   }
 
   /** A delivery with the message, which the trace keeps at its sending. */
@@ -147,15 +148,18 @@ export class Simulation {
     const { lab, request, scenario, send } = this.#options
     this.#fromRow = fromRow
     this.#rows = new RowsBuilder(lab.views, fromRow)
+    const { clients } = this.#execution
+    const nodes = this.#execution.states().map(({ id }) => id)
     send({
       type: 'opened',
       request,
       world: 'simulated',
       scenario,
       link: encodeLink(scenario),
-      nodes: this.#execution.states().map(({ id }) => id),
-      clients: this.#execution.clients,
+      nodes,
+      clients,
       epoch: lab.views.legend.epoch,
+      speech: speechOf(lab, this.#execution.scenario, [...nodes, ...clients]),
       fromRow,
     })
   }

@@ -2,18 +2,19 @@ import type { NodeId } from '@lockstep/process'
 import type { LogRow, Views } from '@lockstep/sim'
 import type { SummaryChange } from './protocol.ts'
 
-/** What the page knows of a participant. */
+/** What the page knows of a participant. All but the log are JSON, to be compared. */
 interface Known {
   readonly summary: string
   readonly log: readonly LogRow[]
   readonly board: string
+  readonly portrait: string
 }
 
-const unknown: Known = { summary: '', log: [], board: '[]' }
+const unknown: Known = { summary: '', log: [], board: '[]', portrait: '{}' }
 /** The page shows the end of a log, so only its newest rows are compared and sent. */
 const logRowsMax = 60
 
-/** Notices when the stage, or the picture below it, must show a participant differently. */
+/** Notices when the pictures must show a participant differently. */
 export class SummaryWatch {
   readonly #views: Views<unknown, unknown>
   readonly #known = new Map<NodeId, Known>()
@@ -27,23 +28,28 @@ export class SummaryWatch {
   look(node: NodeId, view: unknown, row: number): void {
     const views = this.#views
     const said = views.summary(view)
-    const note = said.note ?? `${views.legend.epoch} ${said.epoch}`
-    const summary = { ...said, note }
+    const summary = { ...said, note: said.note ?? `${views.legend.epoch} ${said.epoch}` }
+    const board = views.board?.(view) ?? []
+    const portrait = views.portrait?.(view, node) ?? {}
     const before = this.#known.get(node) ?? unknown
-    const text = JSON.stringify(summary)
-    const rows = views.board?.(view)
-    const board = rows === undefined ? before.board : JSON.stringify(rows)
-    if (before.summary === text && before.board === board) return
-    const isSame = before.summary === text || said.log === undefined
-    const log = isSame ? before.log : (views.log?.(view).slice(-logRowsMax) ?? [])
-    this.#known.set(node, { summary: text, log, board })
+    const now = {
+      summary: JSON.stringify(summary),
+      board: JSON.stringify(board),
+      portrait: JSON.stringify(portrait),
+    }
+    const isNew = (part: keyof typeof now): boolean => before[part] !== now[part]
+    if (!isNew('summary') && !isNew('board') && !isNew('portrait')) return
+    const hasNewLog = isNew('summary') && said.log !== undefined
+    const log = hasNewLog ? (views.log?.(view).slice(-logRowsMax) ?? []) : before.log
+    this.#known.set(node, { ...now, log })
     const change = logChange(before.log, log)
     this.#changes.push({
       row,
       node,
       summary,
       ...(change === undefined ? {} : { log: change }),
-      ...(before.board === board || rows === undefined ? {} : { board: rows }),
+      ...(isNew('board') ? { board } : {}),
+      ...(isNew('portrait') ? { portrait } : {}),
     })
   }
 

@@ -2,6 +2,7 @@
 import type { Relation } from '@lockstep/patterns/lab'
 import { kinds } from './kinds.ts'
 import { numbersIn } from './numbers.ts'
+import { pictures } from './pictures.ts'
 import { reader } from './reader.ts'
 
 const { count, fixed3, upTo1, ms, aboutMs, signedMs } = numbersIn('en')
@@ -51,6 +52,7 @@ export const en = {
   },
 
   ...reader,
+  pictures,
 
   share: {
     copyLink: 'Copy link to this run',

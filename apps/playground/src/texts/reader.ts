@@ -6,7 +6,7 @@ function minutes(n: number): string {
   return `${count.format(n)} ${n === 1 ? 'minute' : 'minutes'}`
 }
 
-/** What a reader sees: the first page, the guides, and the picture below the stage. */
+/** What a reader sees: the first page, the guides and the comparison. */
 export const reader = {
   campaigns: {
     title: 'Campaigns',
@@ -68,6 +68,11 @@ export const reader = {
     toLesson: 'Guide',
     toLessonHint: 'Show the same run with its guide',
     nothingYet: 'Nothing has happened yet. Press Play.',
+    remember: 'To remember',
+    elsewhere: 'In other systems',
+    strip: 'Each cell is a whole run. Red: a check fails.',
+    redAt: (values: readonly string[]) =>
+      values.length === 0 ? 'No value makes a check fail' : `A check fails at ${values.join(', ')}`,
     crash: 'Crash a node, cut a link',
     crashHow: 'right-click it',
     ask: 'Be a client: write and read',
@@ -83,17 +88,5 @@ export const reader = {
     answers: 'Answers',
     each: 'Time of an answer',
     verdict: 'Verdict',
-  },
-
-  board: {
-    title: 'What the nodes hold',
-    logs: 'Logs',
-    logsHint: (epoch: string) =>
-      `Each row is a node’s log. Each cell is an entry with its ${epoch}. Filled cells are committed. Dashed cells may still be lost.`,
-    entry: (index: number, text: string, isCommitted: boolean) =>
-      `Entry ${count.format(index)}: ${text}${isCommitted ? ', committed' : ', may still be lost'}`,
-    match: 'the leader knows that the logs are equal up to here',
-    next: 'the leader sends this entry next',
-    nothing: 'Nothing here yet.',
   },
 }

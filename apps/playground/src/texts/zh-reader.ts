@@ -63,6 +63,11 @@ export const readerZh: typeof reader = {
     toLesson: '讲解',
     toLessonHint: '查看同一次运行的讲解',
     nothingYet: '还没有发生任何事。请按“播放”。',
+    remember: '要点',
+    elsewhere: '在其他系统中',
+    strip: '每一格都是一次完整的运行，红色表示检查未通过。',
+    redAt: (values) =>
+      values.length === 0 ? '所有取值都能通过检查' : `检查未通过的取值：${values.join('、')}`,
     crash: '让节点崩溃，断开链路',
     crashHow: '右键点击它',
     ask: '你来当客户端：写入和读取',
@@ -78,17 +83,5 @@ export const readerZh: typeof reader = {
     answers: '回答',
     each: '每次回答的用时',
     verdict: '结论',
-  },
-
-  board: {
-    title: '各节点保存的内容',
-    logs: '日志',
-    logsHint: (epoch) =>
-      `每一行是一个节点的日志，每一格是一个条目和它的${epoch}。实心格已提交，虚线格还可能丢失。`,
-    entry: (index, text, isCommitted) =>
-      `条目 ${count.format(index)}：${text}，${isCommitted ? '已提交' : '还可能丢失'}`,
-    match: '领导者确认到这里为止日志一致',
-    next: '领导者接下来发送这一条',
-    nothing: '这里还没有内容。',
   },
 }

@@ -2,6 +2,7 @@
 import type { Texts } from './en.ts'
 import { numbersIn } from './numbers.ts'
 import { kindsZh } from './zh-kinds.ts'
+import { picturesZh } from './zh-pictures.ts'
 import { readerZh } from './zh-reader.ts'
 
 const { count, fixed3, upTo1, ms, aboutMs, signedMs } = numbersIn('zh-Hans')
@@ -57,6 +58,7 @@ export const zh: Texts = {
   },
 
   ...readerZh,
+  pictures: picturesZh,
 
   share: {
     copyLink: '复制这次运行的链接',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
-import { isDone, type Place, placesOf } from '../../src/page/guide/places.ts'
+import { doneAt, type Place, placesOf } from '../../src/page/guide/places.ts'
 import { Run } from '../../src/page/run/run.ts'
 import { columns, type Row } from './rows.ts'
 
@@ -60,10 +60,14 @@ test('a moment that does not come is said to be missing, and the next one is sti
 test('a task is done by a later moment or by a violation, and by nothing else', () => {
   const [first] = placesOf(run, [{ id: 'first', when: { kind: 'crash', as: 'leader' } }])
   if (first === undefined) throw new Error('the guide has one place')
-  expect(isDone(run, { task: { mark: 'became leader', node: '!leader' } }, first, [])).toBe(true)
-  expect(isDone(run, { task: { mark: 'became leader', node: 'leader' } }, first, [])).toBe(false)
-  expect(isDone(run, { task: { violated: 'order' } }, first, ['order'])).toBe(true)
-  expect(isDone(run, { task: { violated: 'order' } }, first, ['truth'])).toBe(false)
+  const next = doneAt(run, { task: { mark: 'became leader', node: '!leader' } }, first, [])
+  expect(rows[next ?? -1]).toMatchObject({ node: 'n2', name: 'became leader' })
+  expect(
+    doneAt(run, { task: { mark: 'became leader', node: 'leader' } }, first, []),
+  ).toBeUndefined()
+  const verdicts = [{ is: 'violated', by: 'order', text: '' }] as const
+  expect(doneAt(run, { task: { violated: 'order' } }, first, verdicts)).toBe(run.length - 1)
+  expect(doneAt(run, { task: { violated: 'truth' } }, first, verdicts)).toBeUndefined()
 })
 
 test('a condition that multiplies its work over a long run ends soon, without a moment', () => {

@@ -1,8 +1,8 @@
-import type { ExperimentWords, OwnGuide, Question, Step, Task } from '@lockstep/sim'
+import type { ExperimentWords, Knob, OwnGuide, Question, Step } from '@lockstep/sim'
 import { type Accessor, createEffect, createMemo, createSignal, on } from 'solid-js'
 import type { Finished } from './finished.ts'
 import type { Model } from './model.ts'
-import { isDone, type Place, placesOf, tracedPlaces } from '../guide/places.ts'
+import { doneAt, type Place, placesOf, tracedPlaces } from '../guide/places.ts'
 
 /** The guide through the run that is shown: its steps, the present one, and the reader's answers. */
 export interface Guide {
@@ -10,6 +10,9 @@ export interface Guide {
   readonly words: Accessor<ExperimentWords | undefined>
   /** Where the steps are in the run. Empty until the run is complete. */
   readonly places: Accessor<readonly Place[]>
+  /** When the last step takes place, in microseconds. */
+  readonly lastAt: Accessor<number>
+  readonly knobs: Accessor<readonly Knob[]>
   /** The number of the present step, from 0. */
   readonly index: Accessor<number>
   /** The place of the present step. */
@@ -27,6 +30,8 @@ export interface Guide {
   readonly go: (index: number) => void
   /** Opens the guide at a step, and rests at its moment once the run is there, if that is wanted. */
   readonly arrive: (index: number, rests: boolean) => void
+  /** Rests at the present step once the run, which has been changed, is complete again. */
+  readonly stay: () => void
 }
 
 const noSteps: readonly Step[] = []
@@ -41,14 +46,7 @@ export function createGuide(model: Model, finished: Finished): Guide {
     equals: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   })
   const steps = (): readonly Step[] => own()?.steps ?? model.experiment()?.steps ?? noSteps
-  const places = createMemo<readonly Place[]>((before) => {
-    const run = model.run()
-    const traced = model.traced()
-    if (traced !== undefined) return tracedPlaces(traced, steps())
-    if (run === undefined || run.opening.world === 'live') return []
-    // A run that is executed again after an edit keeps its places until it is complete.
-    return model.recording.judged() === undefined ? before : placesOf(run, steps())
-  }, [])
+  const places = createPlaces(model, steps)
   createEffect(
     on([id, own], ([card, guide]) => {
       setIndex(0)
@@ -58,20 +56,15 @@ export function createGuide(model: Model, finished: Finished): Guide {
   )
   createEffect(() => {
     const there = places()[index()]
-    if (!arriving() || there === undefined) return
+    if (!arriving() || there === undefined || model.recording.judged() === undefined) return
     setArriving(false)
-    if (there.isFound) model.player.rest(there.row)
+    model.player.rest(there.row)
   })
   const step = (): Step | undefined => steps()[index()]
   const place = (): Place | undefined => places()[index()]
   const meaning = (name: string): string => place()?.names.get(name) ?? name
   const answer = (): string | undefined => answers().get(step()?.id ?? '')
-  const isSolved = createMemo(() => {
-    const ask = step()?.ask
-    return ask !== undefined && 'task' in ask
-      ? isTaskDone(model, ask, place())
-      : answer() !== undefined
-  })
+  const isDone = createTask(model, step, place)
   createEffect(() => {
     const now = id()
     if (now !== undefined && index() > 0 && index() === steps().length - 1) finished.add(now)
@@ -80,12 +73,14 @@ export function createGuide(model: Model, finished: Finished): Guide {
     steps,
     words: () => own()?.words ?? model.words().experiments[id() ?? ''],
     places,
+    lastAt: createMemo(() => model.run()?.timeOf(places().at(-1)?.row ?? 0) ?? 0),
+    knobs: () => knobsOf(model),
     index,
     place,
     targets: createMemo(() => (step()?.look ?? []).map((name) => resolved(name, meaning))),
     answer,
     choose: (choice) => setAnswers((before) => new Map([...before, [step()?.id ?? '', choice]])),
-    isSolved,
+    isSolved: () => isDone() || answer() !== undefined,
     meaning,
     go: (next) => {
       const to = Math.max(0, Math.min(next, steps().length - 1))
@@ -102,16 +97,47 @@ export function createGuide(model: Model, finished: Finished): Guide {
       setIndex(Math.min(next, steps().length - 1))
       setArriving(rests)
     },
+    stay: () => setArriving(true),
   }
 }
 
-/** Whether the run, as it is now, has what a task asks for. */
-function isTaskDone(model: Model, task: Task, from: Place | undefined): boolean {
-  const run = model.run()
-  const judged = model.recording.judged()
-  if (run === undefined || from === undefined || judged === undefined) return false
-  const violated = judged.verdicts.flatMap((one) => (one.is === 'violated' ? [one.by] : []))
-  return isDone(run, task, from, violated)
+/** Where the steps are in the run. Nowhere while another experiment opens: the run is not yet its own. */
+function createPlaces(model: Model, steps: Accessor<readonly Step[]>): Accessor<readonly Place[]> {
+  return createMemo<readonly Place[]>((before) => {
+    if (model.isSwitching()) return []
+    const run = model.run()
+    const traced = model.traced()
+    if (traced !== undefined) return tracedPlaces(traced, steps())
+    if (run === undefined || run.opening.world === 'live') return []
+    // A run that is executed again after an edit keeps its places until it is complete.
+    return model.recording.judged() === undefined ? before : placesOf(run, steps())
+  }, [])
+}
+
+/**
+ * Whether the task of a step is done. Once the reader has changed the run so that it will be, the player goes
+ * there. The task counts as done when it has arrived.
+ */
+function createTask(
+  model: Model,
+  step: Accessor<Step | undefined>,
+  place: Accessor<Place | undefined>,
+): Accessor<boolean> {
+  const row = createMemo(() => {
+    const [run, judged, from, ask] = [model.run(), model.recording.judged(), place(), step()?.ask]
+    const isTask = ask !== undefined && 'task' in ask
+    return isTask && run && judged && from ? doneAt(run, ask, from, judged.verdicts) : undefined
+  })
+  createEffect(
+    on(row, (there) => there !== undefined && model.player.travel(there), { defer: true }),
+  )
+  return createMemo(() => model.player.shown().row >= (row() ?? Number.POSITIVE_INFINITY))
+}
+
+function knobsOf(model: Model): readonly Knob[] {
+  const card = model.experiment()
+  const isOpen = card?.kind === 'simulated' && !model.isSwitching()
+  return (isOpen ? card.staging.knobs : undefined) ?? []
 }
 
 /** The guide of a scenario in the form of all others. Its steps are numbered. */

@@ -51,6 +51,8 @@ export class Model {
   readonly words: Accessor<AreaWords>
   /** The experiment that the run began with; `undefined` for a link or a file. */
   readonly experiment: Accessor<ExperimentCard | undefined>
+  /** Whether another experiment is being opened. Until then the run is that of the one before. */
+  readonly isSwitching: Accessor<boolean>
   /** How far the search for a run in which a broken rule does harm is. */
   readonly searching: Accessor<Answer<'searching'> | undefined>
   /** The change of the members of a live cluster that is under way. */
@@ -60,6 +62,7 @@ export class Model {
   /** The experiment to which people return from a live cluster. */
   simulated: ExperimentCard | undefined
   readonly #setSearching: Setter<Answer<'searching'> | undefined>
+  readonly #setSwitching: Setter<boolean>
   readonly #setStatus: Setter<Status>
   readonly #setWords: (words: AreaWords) => void
   readonly #setWelcome: Setter<Answer<'welcome'> | undefined>
@@ -78,6 +81,9 @@ export class Model {
     const [experiment, setExperiment] = createSignal<ExperimentCard>()
     const [changing, setChanging] = createSignal<MemberChange>()
     const [selection, select] = createSignal<Selection>()
+    const [isSwitching, setSwitching] = createSignal(false)
+    this.isSwitching = isSwitching
+    this.#setSwitching = setSwitching
     this.changing = changing
     this.#setChanging = setChanging
     this.status = status
@@ -248,9 +254,11 @@ export class Model {
     aim: number | undefined,
   ): Promise<boolean> {
     const before = this.experiment()
+    this.#setSwitching(card !== before)
     this.#setExperiment(card)
     const opened = await this.#attempt(request, aim)
     if (!opened) this.#setExperiment(before)
+    this.#setSwitching(false)
     return opened
   }
 

@@ -108,6 +108,7 @@ export class Recording {
       case 'words':
       case 'searching':
       case 'found':
+      case 'swept':
       case 'told':
       case 'message':
       case 'done':

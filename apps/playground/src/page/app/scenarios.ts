@@ -99,7 +99,10 @@ function writtenGuide(model: Model): OwnGuide | undefined {
   return {
     title,
     summary,
-    steps: card.steps.map(({ id, ...step }) => ({ ...step, words: steps[id] ?? { text: '' } })),
+    steps: card.steps.map(({ id, code: _, ...step }) => ({
+      ...step,
+      words: steps[id] ?? { text: '' },
+    })),
   }
 }
 

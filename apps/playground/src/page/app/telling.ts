@@ -1,4 +1,7 @@
 import { type Accessor, createEffect, createSignal, onCleanup } from 'solid-js'
+import type { Answer } from '../session/session.ts'
+import { speakerOf } from '../speech.ts'
+import { say } from '../texts.ts'
 import type { Model } from './model.ts'
 
 const restingMs = 30
@@ -6,7 +9,7 @@ const playingMs = 250
 
 /** One sentence about the step that is shown, from the session. Empty before the first one. */
 export function createTelling(model: Model): Accessor<string> {
-  const [text, setText] = createSignal('')
+  const [told, setTold] = createSignal<Answer<'told'>>()
   let waiting: ReturnType<typeof setTimeout> | undefined
   let newest = 0
   const ask = async (): Promise<void> => {
@@ -14,18 +17,23 @@ export function createTelling(model: Model): Accessor<string> {
     const mine = ++newest
     const { row } = model.player.moment
     if (model.run() === undefined || row < 0) {
-      setText('')
+      setTold(undefined)
       return
     }
     // A run that was replaced meanwhile has no such row. The next change asks again.
     const answer = await model.ask({ type: 'tell', row }).catch(() => undefined)
-    if (mine === newest && answer?.type === 'told') setText(answer.text)
+    if (mine === newest && answer?.type === 'told') setTold(answer)
   }
   createEffect(() => {
     model.player.shown()
     model.run()
+    if (model.isSwitching()) setTold(undefined)
     waiting ??= setTimeout(() => void ask(), model.player.playing() ? playingMs : restingMs)
   })
   onCleanup(() => clearTimeout(waiting))
-  return text
+  return () => {
+    const { text = '', facts } = told() ?? {}
+    const run = model.run()
+    return run === undefined || facts === undefined ? say(text) : speakerOf(run).tell(facts)
+  }
 }

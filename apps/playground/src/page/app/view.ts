@@ -1,3 +1,4 @@
+import type { PictureKind } from '@lockstep/sim'
 import { type Accessor, createSignal } from 'solid-js'
 import { type Face, readAddress } from './address.ts'
 import { createSetting } from './settings.ts'
@@ -10,6 +11,9 @@ type Dialog = 'help' | 'palette' | 'partition'
 export interface View {
   readonly face: Accessor<Face>
   readonly setFace: (face: Face) => void
+  /** The tab of the pictures that the reader chose. `undefined` is the main picture. */
+  readonly picture: Accessor<PictureKind | undefined>
+  readonly setPicture: (kind: PictureKind | undefined) => void
   readonly theme: Accessor<Theme>
   readonly toggleTheme: () => void
   readonly wide: Accessor<boolean>
@@ -57,7 +61,10 @@ export function createView(): View {
   const [shownTime, setShownTime] = createSignal<readonly [from: number, to: number]>()
   const [dialog, setDialog] = createSignal<Dialog>()
   const [query, setQuery] = createSignal('')
+  const [picture, setPicture] = createSignal<PictureKind>()
   return {
+    picture,
+    setPicture: (next) => setPicture(next),
     face,
     setFace: (next) => setFace(next),
     theme,

@@ -2,11 +2,11 @@ import { createEffect, createMemo, For, type JSX, on, onCleanup, Show } from 'so
 import { type App, AppContext, useApp } from '../app/context.ts'
 import { Model } from '../app/model.ts'
 import { runTitle } from '../app/scenarios.ts'
-import { Telling } from '../board/telling.tsx'
+import { Telling } from '../pictures/telling.tsx'
 import { LessonBar } from '../lesson/lesson-bar.tsx'
 import { PlayerBar } from '../lesson/player-bar.tsx'
 import { Notices } from '../panels/notices.tsx'
-import { Stage } from '../stage/stage.tsx'
+import { Pictures } from '../pictures/pictures.tsx'
 import { texts } from '../texts.ts'
 import { costAt } from './cost.ts'
 import { type Side, sidesOf } from '../app/sides.ts'
@@ -64,7 +64,7 @@ function Column(props: { title: string }): JSX.Element {
     <section class="column" aria-label={props.title}>
       <h2>{props.title}</h2>
       <div class="lesson-stage">
-        <Stage />
+        <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
       </div>
       <Telling />
       <Show when={cost()}>

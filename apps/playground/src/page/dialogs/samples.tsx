@@ -17,6 +17,7 @@ export function ShapeSample(props: { shape: Shape | 'down' | 'paused' }): JSX.El
         const down = shape === 'down'
         const look: NodeLook = {
           id: '',
+          name: '',
           life: down ? 'down' : shape === 'paused' ? 'paused' : 'up',
           summary: {
             shape: shape === 'down' || shape === 'paused' ? 'circle' : shape,

@@ -1,43 +1,73 @@
 import type { NodeId } from '@lockstep/process'
+import { type Knob, knobPosition } from '@lockstep/sim'
 import { sceneAt } from '../conditions/scene-at.ts'
 import type { Run } from '../run/run.ts'
+import { speakerOf } from '../speech.ts'
 import type { Place } from './places.ts'
 
 /** A piece of a guide's text. */
 export type Part =
-  | { readonly is: 'text'; readonly text: string }
-  /** A participant that the page can point at. */
-  | { readonly is: 'node'; readonly text: NodeId }
+  | { readonly is: 'text' | 'code' | 'strong'; readonly text: string }
+  /** A participant that the page can point at, by its telling name. */
+  | { readonly is: 'node'; readonly text: string; readonly id: NodeId }
   /** A word of the glossary, as it stands in the sentence. */
   | { readonly is: 'word'; readonly text: string; readonly key: string }
 
-/** `{leader}`, `{leader.term}`, `[term]` or `[terms|term]`. */
-const hole = /\{([^{}]+)\}|\[([^[\]|]+)(?:\|([^[\]]+))?\]/gu
+/** `` `code` ``, `**strong**`, `{leader}`, `{leader.term}`, `[term]` or `[terms|term]`. */
+const hole = /`([^`]+)`|\*\*([^*]+)\*\*|\{([^{}]+)\}|\[([^[\]|]+)(?:\|([^[\]]+))?\]/gu
+const chinese = String.raw`[\p{Script=Han}，。：；、？（）“”]`
+const spaceBetweenChinese = new RegExp(`^${chinese} ${chinese}$`, 'u')
 
 /**
  * Reads a text of a guide, and fills in what the run says at its place. A name that the run does not
  * give stays as it is written.
  */
-export function partsOf(text: string, run: Run | undefined, place: Place | undefined): Part[] {
+export function partsOf(
+  text: string,
+  run: Run | undefined,
+  place: Place | undefined,
+  knobs: readonly Knob[] = [],
+): Part[] {
   const parts: Part[] = []
   let end = 0
   for (const match of text.matchAll(hole)) {
-    const [whole, path, word, key] = match
+    const [whole, code, strong, path, word = '', key = word] = match
     if (match.index > end) parts.push({ is: 'text', text: text.slice(end, match.index) })
-    if (path !== undefined) parts.push(valueOf(path, run, place))
-    else if (word !== undefined) parts.push({ is: 'word', text: word, key: key ?? word })
+    if (code !== undefined) parts.push({ is: 'code', text: code })
+    else if (strong !== undefined) parts.push({ is: 'strong', text: strong })
+    else if (path === undefined) parts.push({ is: 'word', text: word, key })
+    else parts.push(knobValue(path, run, knobs) ?? valueOf(path, run, place))
     end = match.index + whole.length
   }
   if (end < text.length) parts.push({ is: 'text', text: text.slice(end) })
-  return parts
+  return parts.map(withoutSpareSpaces)
+}
+
+/** Chinese has a space beside a Latin name, and none beside a Chinese one. Its texts always write one. */
+function withoutSpareSpaces(part: Part, i: number, parts: readonly Part[]): Part {
+  if (part.is !== 'text') return part
+  const [before, after] = [parts[i - 1]?.text.at(-1) ?? '', parts[i + 1]?.text.at(0) ?? '']
+  const isSpare = (three: string): boolean => spaceBetweenChinese.test(three)
+  const from = isSpare((before + part.text + after).slice(0, 3)) && before !== '' ? 1 : 0
+  const isCutOff = isSpare(part.text.slice(-2) + after)
+  return { ...part, text: part.text.slice(from, isCutOff ? -1 : undefined) }
+}
+
+function knobValue(path: string, run: Run | undefined, knobs: readonly Knob[]): Part | undefined {
+  const knob = knobs.find(({ id }) => path === `knob.${id}`)
+  if (knob === undefined || run === undefined) return undefined
+  const value = knob.values[knobPosition(run.opening.scenario, knob)]
+  // A clock goes back by 80 ms, and not by -80 ms.
+  return { is: 'text', text: typeof value === 'number' ? String(Math.abs(value)) : '?' }
 }
 
 function valueOf(path: string, run: Run | undefined, place: Place | undefined): Part {
   const [name = '', field] = path.split('.')
   const id = place?.names.get(name) ?? name
-  if (field === undefined) return { is: 'node', text: id }
+  if (field === undefined)
+    return { is: 'node', id, text: run === undefined ? id : speakerOf(run).name(id) }
   const node = run && place && sceneAt(run, Math.max(0, place.row)).nodes[id]
   const value: unknown = node && Object.entries(node).find(([key]) => key === field)?.[1]
   const isPlain = typeof value === 'string' || typeof value === 'number'
-  return isPlain ? { is: 'text', text: String(value) } : { is: 'node', text: path }
+  return isPlain ? { is: 'text', text: String(value) } : { is: 'node', id: path, text: path }
 }

@@ -1,9 +1,10 @@
 import { Budget } from '@lockstep/patterns/behavioral/interpreter/budget'
 import { ExpressionError } from '@lockstep/patterns/behavioral/interpreter/errors'
 import { Expression } from '@lockstep/patterns/behavioral/interpreter/expression'
-import type { NodeId } from '@lockstep/process'
+import type { NodeId, Verdict } from '@lockstep/process'
 import type { EventMoment, Moment, Step, Task } from '@lockstep/sim'
 import { sceneAt } from '../conditions/scene-at.ts'
+import { findingsOf } from '../run/findings.ts'
 import type { Run } from '../run/run.ts'
 
 /** The participants that the moments of a guide have named, such as `leader`. */
@@ -56,15 +57,18 @@ export function tracedPlaces(
   })
 }
 
-/** Whether a task is done: its moment comes after the step, or a judge has found the violation. */
-export function isDone(
+/** The row at which a task is done: its moment after the step, or the violation. `undefined` if the run has none. */
+export function doneAt(
   run: Run,
   { task }: Task,
   from: Place,
-  violated: readonly string[],
-): boolean {
-  if (typeof task === 'object' && 'violated' in task) return violated.includes(task.violated)
-  return placeAfter(run, task, from, new Budget(stepsMax)).isFound
+  verdicts: readonly Verdict[],
+): number | undefined {
+  if (typeof task === 'object' && 'violated' in task) {
+    return findingsOf(run, verdicts).find(({ by }) => by === task.violated)?.row
+  }
+  const { isFound, row } = placeAfter(run, task, from, new Budget(stepsMax))
+  return isFound ? row : undefined
 }
 
 function placeAfter(run: Run, when: Moment, last: Place, budget: Budget): Place {

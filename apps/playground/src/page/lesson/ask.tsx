@@ -1,5 +1,5 @@
 import type { Question } from '@lockstep/sim'
-import { For, type JSX, Match, Show, Switch } from 'solid-js'
+import { For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { isRight } from '../app/guide.ts'
 import { texts } from '../texts.ts'
@@ -50,7 +50,11 @@ export function Ask(): JSX.Element {
     const text = (): string => {
       // A choice of somebody's own guide may have the name of something that every object has.
       const choices = new Map(Object.entries(words()?.choices ?? {}))
-      return choices.get(props.choice) ?? guide.meaning(props.choice)
+      // Any other choice is a participant, a name that a moment gave, or a number.
+      return (
+        choices.get(props.choice) ??
+        (Number.isNaN(Number(props.choice)) ? `{${props.choice}}` : props.choice)
+      )
     }
     const standing = (): string | undefined => {
       if (!guide.isSolved()) return undefined
@@ -65,9 +69,8 @@ export function Ask(): JSX.Element {
         aria-pressed={guide.answer() === props.choice}
         onClick={() => guide.choose(props.choice)}
       >
-        <Switch fallback={text()}>
-          <Match when={standing() === 'right'}>✓ {text()}</Match>
-        </Switch>
+        <Show when={standing() === 'right'}>✓ </Show>
+        <Said text={text()} isPlain />
       </button>
     )
   }

@@ -1,18 +1,17 @@
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { Board } from '../board/board.tsx'
-import { Telling } from '../board/telling.tsx'
+import { Pictures } from '../pictures/pictures.tsx'
+import { Telling } from '../pictures/telling.tsx'
 import { CentreState } from '../panels/centre-state.tsx'
 import { Notices } from '../panels/notices.tsx'
 import { SequenceSide } from '../sequence/sequence-side.tsx'
 import { Sequence } from '../sequence/sequence.tsx'
-import { Stage } from '../stage/stage.tsx'
 import { LessonBar } from './lesson-bar.tsx'
 import { PlayerBar } from './player-bar.tsx'
 import { Story } from './story.tsx'
 
 /**
- * One experiment for a reader: the story, the stage, what just happened, the logs, and the player.
+ * One experiment for a reader: the story, the picture, what just happened, and the player.
  * A pattern also has its words, pictures and code.
  */
 export function Lesson(): JSX.Element {
@@ -23,14 +22,12 @@ export function Lesson(): JSX.Element {
       <Story />
       <main class="lesson-centre">
         <div class="lesson-stage">
-          <Show when={model.traced()} fallback={<Stage />}>
-            {(run) => <Sequence run={run()} />}
-          </Show>
+          <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
+          <Show when={model.traced()}>{(run) => <Sequence run={run()} />}</Show>
           <CentreState />
           <Notices />
         </div>
         <Telling />
-        <Board />
         <PlayerBar />
       </main>
       <Show when={model.traced()}>{(run) => <SequenceSide run={run()} />}</Show>

@@ -1,7 +1,8 @@
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { goToViolation } from '../app/walks.ts'
-import { say, texts } from '../texts.ts'
+import { texts } from '../texts.ts'
+import { sayIn } from '../speech.ts'
 
 /** What the judges say of the run. */
 export function Outcome(): JSX.Element {
@@ -12,7 +13,7 @@ export function Outcome(): JSX.Element {
       {(said) => (
         <div class="outcome" data-verdict={said().is}>
           <strong>{texts.verdict[said().is]}</strong>
-          <p>{say(said().text)}</p>
+          <p>{sayIn(model.run(), said())}</p>
           <Show when={said().is === 'violated'}>
             <button type="button" class="link" onClick={() => goToViolation(model)}>
               {texts.verdict.toViolation}

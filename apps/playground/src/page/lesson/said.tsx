@@ -3,18 +3,28 @@ import { useApp } from '../app/context.ts'
 import { type Part, partsOf } from '../guide/parts.ts'
 import { epochVariable } from '../stage/ink.ts'
 
-/** A text of the guide: participants can be pressed, and words of the glossary explain themselves. */
-export function Said(props: { text: string }): JSX.Element {
+/**
+ * A text of the guide: participants can be pressed, and words of the glossary explain themselves. Within a
+ * button it `isPlain`.
+ */
+export function Said(props: { text: string; isPlain?: boolean }): JSX.Element {
   const { model, guide } = useApp()
-  const parts = (): readonly Part[] => partsOf(props.text, model.run(), guide.place())
+  const parts = (): readonly Part[] =>
+    partsOf(props.text, model.run(), guide.place(), guide.knobs())
   return (
     <For each={parts()}>
       {(part) => (
         <Switch fallback={part.text}>
-          <Match when={part.is === 'node'}>
-            <Participant id={part.text} />
+          <Match when={part.is === 'code'}>
+            <code>{part.text}</code>
           </Match>
-          <Match when={part.is === 'word' && part}>
+          <Match when={part.is === 'strong'}>
+            <strong>{part.text}</strong>
+          </Match>
+          <Match when={props.isPlain !== true && part.is === 'node' && part}>
+            {(node) => <Participant id={node().id} name={node().text} />}
+          </Match>
+          <Match when={props.isPlain !== true && part.is === 'word' && part}>
             {(word) => <Word text={word().text} name={word().key} />}
           </Match>
         </Switch>
@@ -23,7 +33,7 @@ export function Said(props: { text: string }): JSX.Element {
   )
 }
 
-function Participant(props: { id: string }): JSX.Element {
+function Participant(props: { id: string; name: string }): JSX.Element {
   const { model } = useApp()
   const epoch = (): number | undefined =>
     model.run()?.summaries.after(props.id, model.player.shown().row)?.epoch
@@ -34,7 +44,7 @@ function Participant(props: { id: string }): JSX.Element {
       style={{ '--epoch': epochVariable(epoch()) }}
       onClick={() => model.select({ kind: 'node', id: props.id })}
     >
-      {props.id}
+      {props.name}
     </button>
   )
 }

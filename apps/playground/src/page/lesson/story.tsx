@@ -5,8 +5,10 @@ import { following } from '../app/catalogue.ts'
 import { texts } from '../texts.ts'
 import { Ask } from './ask.tsx'
 import { Deeds } from './deeds.tsx'
+import { Knobs } from './knobs.tsx'
 import { Outcome } from './outcome.tsx'
 import { Said } from './said.tsx'
+import { Takeaways } from './takeaways.tsx'
 
 /** The guide: one step at a time, with its question, and the way on. */
 export function Story(): JSX.Element {
@@ -14,6 +16,9 @@ export function Story(): JSX.Element {
   const step = () => guide.steps()[guide.index()]
   const words = () => guide.words()?.steps[step()?.id ?? '']
   const isLast = (): boolean => guide.index() >= guide.steps().length - 1
+  /** The names and values in the text come from the run. */
+  const isWaiting = (): boolean =>
+    guide.place() === undefined && (words()?.text.includes('{') ?? false)
   return (
     <aside class="story-panel panel" aria-label={texts.lesson.story}>
       <div class="story-head">
@@ -22,7 +27,12 @@ export function Story(): JSX.Element {
       </div>
       <Show when={step()}>
         <Dots />
-        <div class="story-step" aria-live="polite" data-testid="step">
+        <div
+          class="story-step"
+          classList={{ waiting: isWaiting() }}
+          aria-live="polite"
+          data-testid="step"
+        >
           <p class="story-text">
             <Said text={words()?.text ?? ''} />
           </p>
@@ -32,6 +42,9 @@ export function Story(): JSX.Element {
           <Ask />
           <Show when={guide.targets().includes('verdict')}>
             <Outcome />
+          </Show>
+          <Show when={isLast()}>
+            <Takeaways title={texts.lesson.remember} lines={guide.words()?.remember} />
           </Show>
         </div>
         <div class="row story-ways">
@@ -54,8 +67,12 @@ export function Story(): JSX.Element {
             </button>
           </Show>
         </div>
+        <Knobs />
       </Show>
       <span class="spring" />
+      <Show when={isLast()}>
+        <Takeaways title={texts.lesson.elsewhere} lines={guide.words()?.elsewhere} />
+      </Show>
       <Deeds />
     </aside>
   )

@@ -1,6 +1,6 @@
 import { createEffect, createSignal, type JSX, onCleanup } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { say } from '../texts.ts'
+import { sayIn } from '../speech.ts'
 
 const restsMs = 1200
 
@@ -21,14 +21,14 @@ export function Announcer(): JSX.Element {
       setSaid(sentenceAt(now))
     }, restsMs)
   })
-  const sentenceAt = (row: number): string =>
-    model.traced()?.lines[row]?.trim() ??
-    model.run()?.trace.sentences.findLast((sentence) => sentence.row <= row)?.text ??
-    ''
+  const sentenceAt = (row: number): string => {
+    const sentence = model.run()?.trace.sentences.findLast((one) => one.row <= row)
+    return sayIn(model.run(), sentence ?? { text: model.traced()?.lines[row]?.trim() ?? '' })
+  }
   onCleanup(() => clearTimeout(waiting))
   return (
     <div class="for-ears" aria-live="polite">
-      {say(said())}
+      {said()}
     </div>
   )
 }

@@ -3,8 +3,9 @@ import { useApp } from '../app/context.ts'
 import { sentencesMatching } from '../app/sentences.ts'
 import { VirtualList } from '../parts/virtual-list.tsx'
 import type { Sentence } from '../run/trace.ts'
-import { say, texts } from '../texts.ts'
+import { texts } from '../texts.ts'
 import { EventSearch } from './event-search.tsx'
+import { sayIn } from '../speech.ts'
 
 const rowHeight = 24
 
@@ -56,7 +57,7 @@ function EventRow(props: { sentence: Sentence; ahead: boolean; now: boolean }): 
       type="button"
       class="event"
       tabindex="-1"
-      title={say(props.sentence.text)}
+      title={sayIn(model.run(), props.sentence)}
       data-kind={model.run()?.trace.kind[props.sentence.row]}
       classList={{ ahead: props.ahead, now: props.now }}
       onClick={() => {
@@ -65,7 +66,7 @@ function EventRow(props: { sentence: Sentence; ahead: boolean; now: boolean }): 
       }}
     >
       <time>{texts.clockMs(model.run()?.trace.at[props.sentence.row] ?? 0)}</time>
-      <span>{say(props.sentence.text)}</span>
+      <span>{sayIn(model.run(), props.sentence)}</span>
     </button>
   )
 }

@@ -5,10 +5,11 @@ import { useApp } from '../app/context.ts'
 import { clientActions } from '../app/actions.ts'
 import { findingsIn } from '../app/findings.ts'
 import { ActionButtons } from '../parts/action-buttons.tsx'
-import { say, texts } from '../texts.ts'
+import { texts } from '../texts.ts'
 import type { Run } from '../run/run.ts'
 import { Causes } from './causes.tsx'
 import { outcomeOf } from './outcome.ts'
+import { sayIn } from '../speech.ts'
 
 /** One operation: its client, its time, how it ended, and what the judges say about it. */
 export function OperationInspector(props: { id: number }): JSX.Element {
@@ -63,10 +64,10 @@ function Contradictions(props: { id: number }): JSX.Element {
   )
   return (
     <For each={findings()}>
-      {({ text, operations }) => (
+      {({ operations, ...finding }) => (
         <>
           <p class="verdict-text" data-verdict="violated">
-            {say(text)}
+            {sayIn(model.run(), finding)}
           </p>
           <OperationList operations={operations.filter(({ id }) => id !== props.id)} />
         </>

@@ -5,7 +5,8 @@ import CircleHelp from 'lucide-solid/icons/circle-question-mark'
 import { type JSX, Match, Switch } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { flawsOf } from '../app/lab.ts'
-import { say, texts } from '../texts.ts'
+import { texts } from '../texts.ts'
+import { sayIn } from '../speech.ts'
 
 /** The verdict in one word. A click shows its reasons. */
 export function VerdictChip(): JSX.Element {
@@ -26,7 +27,7 @@ export function VerdictChip(): JSX.Element {
       data-testid="verdict-chip"
       classList={{ 'on-purpose': onPurpose() }}
       data-verdict={is() ?? 'none'}
-      title={say(model.recording.judged()?.verdict.text ?? text())}
+      title={sayIn(model.run(), model.recording.judged()?.verdict ?? { text: text() })}
       onClick={() => {
         model.select(undefined)
         view.setSideOpen(true)

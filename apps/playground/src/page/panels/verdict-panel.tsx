@@ -6,6 +6,7 @@ import { flawsOf } from '../app/lab.ts'
 import { goToViolation, showEvidence } from '../app/walks.ts'
 import { say, texts } from '../texts.ts'
 import { OperationList } from './operation-inspector.tsx'
+import { sayIn } from '../speech.ts'
 
 /** The verdicts of all judges, and the operations that prove them. */
 export function VerdictPanel(): JSX.Element {
@@ -90,13 +91,14 @@ function Evidence(): JSX.Element {
 }
 
 function VerdictText(props: { verdict: Verdict; main?: boolean }): JSX.Element {
+  const { model } = useApp()
   return (
     <p
       class="verdict-text"
       classList={{ main: props.main === true }}
       data-verdict={props.verdict.is}
     >
-      {say(props.verdict.text)}
+      {sayIn(model.run(), props.verdict)}
       <Show when={props.verdict.is !== 'holds' ? props.verdict : undefined}>
         {(broken) => <span class="meta">{texts.verdict.by(broken().by)}</span>}
       </Show>

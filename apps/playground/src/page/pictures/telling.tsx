@@ -2,9 +2,9 @@ import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { createTelling } from '../app/telling.ts'
 import { stepText } from '../sequence/step-text.ts'
-import { say, texts } from '../texts.ts'
+import { texts } from '../texts.ts'
 
-/** What just happened, in one sentence under the stage. */
+/** What just happened, in one sentence under the picture. */
 export function Telling(): JSX.Element {
   const { model } = useApp()
   const told = createTelling(model)
@@ -15,7 +15,7 @@ export function Telling(): JSX.Element {
     // While the processes of a live cluster start, the stage says so.
     if (traced === undefined && (model.run() === undefined || isStarting())) return ''
     if (shown().row < 0) return texts.lesson.nothingYet
-    return traced === undefined ? say(told()) : stepText(traced, shown().row)
+    return traced === undefined ? told() : stepText(traced, shown().row)
   }
   return (
     <p class="telling" data-testid="telling">

@@ -1,4 +1,4 @@
-import type { Verdict } from '@lockstep/process'
+import type { Fact, Verdict } from '@lockstep/process'
 import type { OperationCard } from '../../session/protocol.ts'
 import type { Run } from './run.ts'
 
@@ -6,6 +6,8 @@ import type { Run } from './run.ts'
 export interface Finding {
   /** The sentence of the judge. */
   readonly text: string
+  readonly fact?: Fact
+  readonly by: string
   /** The row after which everybody could see the violation. */
   readonly row: number
   /** The operations that contradict each other, in the order in which they began. */
@@ -17,10 +19,10 @@ export function findingsOf(run: Run, verdicts: readonly Verdict[]): readonly Fin
   return verdicts
     .flatMap((verdict): Finding[] => {
       if (verdict.is !== 'violated') return []
-      const { text, step, operations: ids = [] } = verdict
+      const { by, text, fact, step, operations: ids = [] } = verdict
       const operations = run.operations.filter(({ id }) => ids.includes(id))
       const row = step === undefined ? rowOfLastAnswer(run, operations) : rowOfStep(run, step)
-      return [{ text, row, operations }]
+      return [{ by, text, ...(fact && { fact }), row, operations }]
     })
     .sort((a, b) => a.row - b.row)
 }

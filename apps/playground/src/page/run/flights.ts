@@ -1,6 +1,7 @@
 import { type DropReason, dropReasons, type NodeId } from '@lockstep/process'
 import type { Glyph } from '@lockstep/sim'
 import { countUpTo } from './changes.ts'
+import { linkKey } from './states.ts'
 import type { Trace } from './trace.ts'
 
 /** One message from the row that sent or doubled it to the row that ended it. */
@@ -27,6 +28,8 @@ export class Flights {
   readonly all: Flight[] = []
   readonly lost: Flight[] = []
   readonly byRow: Map<number, Flight> = new Map()
+  /** The links that carry a message at some time, by `linkKey`. */
+  readonly links: Set<string> = new Set()
   readonly #byEnd: Map<number, Flight> = new Map()
   readonly #byNumber: Map<string, Flight> = new Map()
   readonly #rows: number[] = []
@@ -102,6 +105,7 @@ export class Flights {
     }
     this.#blockEnd[Math.floor(this.all.length / blockSize)] = Number.POSITIVE_INFINITY
     this.all.push(flight)
+    this.links.add(linkKey(flight.from, flight.to))
     this.#rows.push(row)
     this.byRow.set(row, flight)
     this.#byNumber.set(`${flight.from}#${trace.value[row]}`, flight)

@@ -1,6 +1,12 @@
 import type { NodeId } from '@lockstep/process'
-import type { BoardRow, LogRow, Scenario } from '@lockstep/sim'
-import type { OperationCard, Rows, ShownSummary, SummaryChange } from '../../session/protocol.ts'
+import type { BoardRow, LogRow, PictureKind, Portrait, Scenario } from '@lockstep/sim'
+import type {
+  OperationCard,
+  Rows,
+  ShownSummary,
+  Speech,
+  SummaryChange,
+} from '../../session/protocol.ts'
 import { Changes, ChangesByKey } from './changes.ts'
 import { Flights } from './flights.ts'
 import { Pace } from './pace.ts'
@@ -22,6 +28,7 @@ export interface Opening {
   readonly next?: NodeId
   /** The lab's word for epochs, such as 'term'. */
   readonly epoch: string
+  readonly speech?: Speech
 }
 
 /**
@@ -39,7 +46,10 @@ export class Run implements Track {
   readonly summaries: ChangesByKey<NodeId, ShownSummary> = new ChangesByKey()
   /** The newest entries of each log, for labs that have one. */
   readonly logs: ChangesByKey<NodeId, readonly LogRow[]> = new ChangesByKey()
-  /** What the picture below the stage shows of each participant, for labs without logs. */
+  /** What the pictures show of each participant, and the kinds of picture that this has fed. */
+  readonly portraits: ChangesByKey<NodeId, Portrait> = new ChangesByKey()
+  readonly portrayed: Set<PictureKind> = new Set()
+  /** The rows of cells of each participant, for labs that have them. */
   readonly boards: ChangesByKey<NodeId, readonly BoardRow[]> = new ChangesByKey()
   operations: readonly OperationCard[] = []
   /** Rows of marks, and rows of violations, in order. */
@@ -106,7 +116,7 @@ export class Run implements Track {
    * followed.
    */
   summarize(changes: readonly SummaryChange[]): void {
-    for (const { row, node, summary, log, board } of changes) {
+    for (const { row, node, summary, log, board, portrait } of changes) {
       noteAgain(this.summaries.of(node), row, summary)
       if (log !== undefined) {
         const logs = this.logs.of(node)
@@ -115,12 +125,21 @@ export class Run implements Track {
         logs.note(row, [...kept, ...log.rows].slice(-logRowsMax))
       }
       if (board !== undefined) noteAgain(this.boards.of(node), row, board)
+      if (portrait !== undefined) this.#portray(node, row, portrait)
     }
+  }
+
+  #portray(node: NodeId, row: number, portrait: Portrait): void {
+    noteAgain(this.portraits.of(node), row, portrait)
+    const { boxes, bits, readings, dots } = portrait
+    if (boxes !== undefined) this.portrayed.add('boxes')
+    if (bits !== undefined) this.portrayed.add('bits')
+    if (readings !== undefined || dots !== undefined) this.portrayed.add('chart')
   }
 
   /** Forgets `row` and everything after it. Earlier rows stay. */
   truncate(row: number): void {
-    for (const changes of [this.summaries, this.logs, this.boards])
+    for (const changes of [this.summaries, this.logs, this.boards, this.portraits])
       for (const known of changes.all.values()) known.truncate(row)
     this.#nodes.truncate(row)
     if (row >= this.trace.length) return

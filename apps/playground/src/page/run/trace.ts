@@ -1,4 +1,4 @@
-import type { NodeId, TraceKind } from '@lockstep/process'
+import type { Fact, NodeId, TraceKind } from '@lockstep/process'
 import type { Glyph } from '@lockstep/sim'
 import type { Rows } from '../../session/protocol.ts'
 import { countUpTo } from './changes.ts'
@@ -7,6 +7,7 @@ import { countUpTo } from './changes.ts'
 export interface Sentence {
   readonly row: number
   readonly text: string
+  readonly fact?: Fact
 }
 
 /**
@@ -51,7 +52,8 @@ export class Trace {
       this.value.push(rows.value[i] ?? 0)
     }
     for (const [row, glyph] of rows.glyphs) this.glyphs.set(row, glyph)
-    for (const [row, text] of rows.sentences) this.sentences.push({ row, text })
+    for (const [row, text, fact] of rows.sentences)
+      this.sentences.push({ row, text, ...(fact && { fact }) })
   }
 
   /** Forgets `row` and all rows after it. */

@@ -1,4 +1,3 @@
-import type { NodeId } from '@lockstep/process'
 import type { Life } from '../run/states.ts'
 import type { Point } from './geometry.ts'
 import type { Ink } from './ink.ts'
@@ -9,7 +8,7 @@ import type { Ink } from './ink.ts'
  */
 export function drawClient(
   context: CanvasRenderingContext2D,
-  { id, life }: { readonly id: NodeId; readonly life: Life },
+  { name, life }: { readonly name: string; readonly life: Life },
   { x, y }: Point,
   ink: Ink,
   stands: { readonly isCrowded: boolean; readonly isHovered: boolean },
@@ -19,7 +18,7 @@ export function drawClient(
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.lineWidth = 1
-  const width = isCrowded ? 8 : Math.max(28, context.measureText(id).width + 12)
+  const width = isCrowded ? 8 : Math.max(28, context.measureText(name).width + 12)
   const half = isCrowded ? 4 : 11
   context.beginPath()
   context.roundRect(x - width / 2, y - half, width, 2 * half, half / 2)
@@ -30,7 +29,7 @@ export function drawClient(
   context.stroke()
   context.setLineDash([])
   context.fillStyle = life === 'down' ? ink.text3 : ink.text2
-  if (!isCrowded) context.fillText(id, x, y)
+  if (!isCrowded) context.fillText(name, x, y)
   if (life !== 'paused') return
   context.fillStyle = ink.text
   context.fillRect(x - 4, y - half - 10, 3, 8)

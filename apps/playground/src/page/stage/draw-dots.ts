@@ -1,3 +1,5 @@
+import type { Speaker } from '@lockstep/sim'
+import { Captions, widthOf } from '../pictures/captions.ts'
 import { traceGlyph } from './glyphs.ts'
 import { epochColour, type Ink } from './ink.ts'
 import type { Dot } from './scene.ts'
@@ -10,6 +12,7 @@ const trailFromPx = 5
 const trailToPx = 18
 /** With more messages than this at once, trails and edges would hide them. */
 const crowdMin = 400
+const labelledMax = 12
 
 /**
  * Draws messages by shape and colour. All of one colour are one path: thousands of single ones would
@@ -41,6 +44,37 @@ export function drawDots(
     if (!isCrowded) context.stroke()
     context.fillStyle = colour
     context.fill()
+  }
+}
+
+/** Writes the labels of messages beside them, if they are few. */
+export function drawDotLabels(
+  context: CanvasRenderingContext2D,
+  dots: readonly Dot[],
+  ink: Ink,
+  speaker: Speaker,
+): void {
+  const labelled = dots.filter(({ flight: { glyph } }) => glyph?.isQuiet !== true)
+  if (labelled.length > labelledMax) return
+  const captions = new Captions(0, context.canvas.clientWidth)
+  for (const { x, y, flight } of labelled) {
+    const text = speaker.say(flight.glyph?.label ?? flight.name)
+    const left = x - widthOf(text) / 2
+    captions.place({ text, look: 'message' }, [
+      [left, y - 16],
+      [left, y + 16],
+    ])
+  }
+  context.font = `11px ${ink.mono}`
+  context.textAlign = 'center'
+  context.textBaseline = 'middle'
+  context.lineJoin = 'round'
+  context.lineWidth = 4
+  context.strokeStyle = ink.ground
+  context.fillStyle = ink.text
+  for (const { x, y, text } of captions.all) {
+    context.strokeText(text, x + widthOf(text) / 2, y)
+    context.fillText(text, x + widthOf(text) / 2, y)
   }
 }
 

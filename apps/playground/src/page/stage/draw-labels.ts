@@ -22,7 +22,7 @@ const mediumFromPx = 30
 /** Writes the name of a node, its role, and its epoch or another note into its shape. */
 export function drawLabels(
   context: CanvasRenderingContext2D,
-  { id, summary, life }: NodeLook,
+  { name, summary, life }: NodeLook,
   at: Point,
   r: number,
   ink: Ink,
@@ -40,7 +40,7 @@ export function drawLabels(
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.fillStyle = isDown ? ink.text2 : ink.text
-  write(id, lines.id, ink.mono, 600)
+  write(name, lines.id, ink.mono, 600)
   context.fillStyle = ink.text2
   const state = summary === undefined ? texts.stage.starting : texts.stage.state.down
   write(isDown ? state : say(summary?.role ?? ''), lines.role, ink.sans)

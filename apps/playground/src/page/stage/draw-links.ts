@@ -1,5 +1,5 @@
 import type { Run } from '../run/run.ts'
-import { type Link, wholeLink } from '../run/states.ts'
+import { type Link, linkKey, wholeLink } from '../run/states.ts'
 import { texts } from '../texts.ts'
 import { type Curve, cutCurve, headingOn, pointOn } from './geometry.ts'
 import type { Ink } from './ink.ts'
@@ -7,7 +7,7 @@ import type { Way, Ways } from './scene.ts'
 
 const gapPx = 11
 
-/** Draws the links with their cuts. The `hovered` one stands out. */
+/** Draws the links that carry messages, and those with faults. The `hovered` one stands out. */
 export function drawLinks(
   context: CanvasRenderingContext2D,
   run: Run,
@@ -23,8 +23,8 @@ export function drawLinks(
   for (const way of ways.betweenNodes()) {
     const link = run.states.link(way.from, way.to, row)
     const isHovered = hovered?.from === way.from && hovered.to === way.to
-    if (link === wholeLink && !isHovered) traceCurve(context, way.curve)
-    else special.push([way, link, isHovered])
+    if (link !== wholeLink || isHovered) special.push([way, link, isHovered])
+    else if (run.flights.links.has(linkKey(way.from, way.to))) traceCurve(context, way.curve)
   }
   context.stroke()
   for (const [way, link, isHovered] of special) {

@@ -43,7 +43,7 @@ export function layOut(
   const centre = { x: width / 2, y: height / 2 - 4 }
   const isRing = nodes.length <= ringMax
   const wanted = isRing ? Math.max(32, Math.min(50, height / 11, width / 12)) : 30
-  const rimX = width / 2 - 44
+  const rimX = width / 2 - 52
   const radiusY = Math.max(wanted * 1.6, height / 2 - wanted - nodeMargin)
   const roomy = widthFor(nodes.length * (2 * wanted + gap), radiusY)
   const radiusX = Math.max(

@@ -1,9 +1,11 @@
 import type { NodeId } from '@lockstep/process'
+import { finalReaderId } from '@lockstep/sim'
 import type { Moment } from '../app/player.ts'
 import type { Selection } from '../app/selection.ts'
 import type { Run } from '../run/run.ts'
+import { speakerOf } from '../speech.ts'
 import { drawClient } from './draw-client.ts'
-import { drawDots } from './draw-dots.ts'
+import { drawDotLabels, drawDots } from './draw-dots.ts'
 import { drawLinks } from './draw-links.ts'
 import { drawNode } from './draw-nodes.ts'
 import { lookAt } from './look.ts'
@@ -35,7 +37,7 @@ export class Picture {
    * that happened.
    */
   arrange(run: Run, row: number, width: number, height: number): boolean {
-    const { clients } = run.opening
+    const clients = run.opening.clients.filter((id) => isOnStage(run, id, row))
     const nodes = run.nodesAt(row)
     const who = `${nodes.join()}|${clients.join()}`
     if (who === this.#who && width === this.layout.width && height === this.layout.height)
@@ -74,6 +76,7 @@ export class Picture {
       selection?.kind === 'message' ? selection.row : undefined,
       hovered.kind === 'message' ? hovered.dot.flight.row : undefined,
     )
+    drawDotLabels(context, this.#dots, ink, speakerOf(run))
   }
 
   pick(point: Point): Target {
@@ -90,10 +93,22 @@ export class Picture {
     const { clients, height } = this.layout
     const isCrowded = clients.size * crowdedPx > 2 * height
     for (const [id, at] of clients) {
-      drawClient(context, { id, life: run.lifeAt(id, row) }, at, this.#ink, {
-        isCrowded,
-        isHovered: hovered === id,
-      })
+      drawClient(
+        context,
+        { name: speakerOf(run).name(id), life: run.lifeAt(id, row) },
+        at,
+        this.#ink,
+        {
+          isCrowded,
+          isHovered: hovered === id,
+        },
+      )
     }
   }
+}
+
+/** A client that never acts is left out. The final reader appears when its turn has come. */
+function isOnStage(run: Run, id: NodeId, row: number): boolean {
+  if (id !== finalReaderId) return run.active.has(id) || run.opening.world === 'live'
+  return ['final', 'end'].includes(run.states.phases.after('phase', row) ?? '')
 }

@@ -2,7 +2,9 @@ import type { Model } from '../app/model.ts'
 import type { Flight } from '../run/flights.ts'
 import { placeIn, type TipAt } from '../stage/tooltip.tsx'
 import { outcomeOf } from '../panels/outcome.ts'
-import { say, texts } from '../texts.ts'
+import { texts } from '../texts.ts'
+import type { Run } from '../run/run.ts'
+import { sayIn } from '../speech.ts'
 import type { Bar } from './bars.ts'
 import { toTime } from './scale.ts'
 import type { TimeWindow } from './time-window.ts'
@@ -59,7 +61,7 @@ export class Scrubbing {
     }
     const bar = this.#surface.barAt?.(x, y)
     const flight = this.#surface.lineAt?.(x, y)
-    const tip = bar === undefined ? flight && tipOf(flight) : tipOfBar(bar)
+    const tip = bar === undefined ? flight && tipOf(flight) : tipOfBar(bar, this.#model.run())
     this.#tell(tip && { tip, at: { x, y }, width, height })
   }
 
@@ -108,10 +110,10 @@ export class Scrubbing {
 }
 
 /** An operation, its outcome, and what the judges say about it. */
-function tipOfBar({ operation, findings }: Bar): TipAt['tip'] {
+function tipOfBar({ operation, findings }: Bar, run: Run | undefined): TipAt['tip'] {
   return {
     heading: `${operation.client} ${operation.text}`,
-    lines: [outcomeOf(operation), ...findings.map(({ text }) => say(text))],
+    lines: [outcomeOf(operation), ...findings.map((finding) => sayIn(run, finding))],
   }
 }
 

@@ -1,9 +1,9 @@
 import type { BoardCell, BoardRow } from '@lockstep/sim'
 import { createMemo, For, type JSX } from 'solid-js'
-import { useApp } from '../app/context.ts'
-import type { Run } from '../run/run.ts'
-import { epochVariable } from '../stage/ink.ts'
-import { say, texts } from '../texts.ts'
+import { useApp } from '../../app/context.ts'
+import type { Run } from '../../run/run.ts'
+import { epochVariable } from '../../stage/ink.ts'
+import { say, texts } from '../../texts.ts'
 
 /** A participant's rows, and which of them stand elsewhere too. */
 interface Part {
@@ -12,7 +12,7 @@ interface Part {
 }
 
 /** What the participants hold or gave, such as ids with their parts. Rows with the same key are marked. */
-export function Rows(props: { run: Run }): JSX.Element {
+export function BoardRows(props: { run: Run }): JSX.Element {
   const { model } = useApp()
   const parts = createMemo<readonly Part[]>(() => {
     const { row } = model.player.shown()
@@ -32,7 +32,7 @@ export function Rows(props: { run: Run }): JSX.Element {
   })
   return (
     <div class="board-rows" data-testid="board-rows">
-      <For each={parts()} fallback={<p class="empty">{texts.board.nothing}</p>}>
+      <For each={parts()} fallback={<p class="empty">{texts.pictures.empty}</p>}>
         {(part) => (
           <section aria-label={part.id}>
             <h3>{part.id}</h3>

@@ -1,0 +1,120 @@
+import { type Knob, knobPosition, type KnobWords, type Scenario, withKnob } from '@lockstep/sim'
+import { createMemo, createSignal, createUniqueId, For, Index, type JSX, Show } from 'solid-js'
+import { useApp } from '../app/context.ts'
+import { createStrips, type Strip } from '../app/strips.ts'
+import { texts } from '../texts.ts'
+import { Said } from './said.tsx'
+
+/** The settings of the experiment that the reader can change, each with the verdicts of all its values. */
+export function Knobs(): JSX.Element {
+  const { model, guide } = useApp()
+  const scenario = createMemo((): Scenario | undefined => model.run()?.opening.scenario)
+  const stripOf = createStrips(model, guide.knobs, scenario)
+  const turn = async (knob: Knob, position: number): Promise<void> => {
+    const now = scenario()
+    if (now === undefined || position === knobPosition(now, knob)) return
+    const { at } = model.player.moment
+    if (await model.open(withKnob(now, knob, position), model.experiment(), at)) guide.stay()
+  }
+  return (
+    <For each={guide.knobs()}>
+      {(knob) => (
+        <Show when={scenario() && guide.words()?.knobs?.[knob.id]}>
+          {(words) => (
+            <KnobView
+              knob={knob}
+              words={words()}
+              position={knobPosition(scenario() as Scenario, knob)}
+              strip={stripOf(knob)}
+              turn={(position) => void turn(knob, position)}
+            />
+          )}
+        </Show>
+      )}
+    </For>
+  )
+}
+
+interface KnobProps {
+  knob: Knob
+  words: KnobWords
+  position: number
+  strip: Strip
+  turn: (position: number) => void
+}
+
+function KnobView(props: KnobProps): JSX.Element {
+  const label = createUniqueId()
+  return (
+    <div class="knob" role="group" aria-labelledby={label} data-testid={`knob-${props.knob.id}`}>
+      <Show when={props.words.choices} fallback={<Slider {...props} label={label} />}>
+        {(choices) => (
+          <>
+            <h2 id={label}>
+              <Said text={props.words.label} />
+            </h2>
+            <div class="row wrap">
+              <Index each={choices()}>
+                {(choice, i) => (
+                  <button
+                    type="button"
+                    class="button choice"
+                    data-verdict={props.strip[i]}
+                    title={texts.verdict[props.strip[i] ?? 'running']}
+                    aria-pressed={i === props.position}
+                    onClick={() => props.turn(i)}
+                  >
+                    <Said text={choice()} isPlain />
+                  </button>
+                )}
+              </Index>
+            </div>
+          </>
+        )}
+      </Show>
+    </div>
+  )
+}
+
+function Slider(props: KnobProps & { label: string }): JSX.Element {
+  /** Where the reader holds the slider. The run follows when they let go. */
+  const [held, setHeld] = createSignal<number>()
+  const textAt = (position: number): string => {
+    const value = props.knob.values.at(position)
+    return `${typeof value === 'number' ? texts.count(value) : ''} ${props.words.unit ?? ''}`.trim()
+  }
+  const shown = (): string =>
+    props.position < 0 && held() === undefined ? '' : textAt(held() ?? props.position)
+  const red = (): readonly string[] =>
+    props.strip.flatMap((is, i) => (is === 'violated' ? [textAt(i)] : []))
+  return (
+    <>
+      <h2 id={props.label}>
+        <Said text={props.words.label} /> <output>{shown()}</output>
+      </h2>
+      <input
+        type="range"
+        min="0"
+        max={props.knob.values.length - 1}
+        value={props.position}
+        aria-labelledby={props.label}
+        aria-valuetext={shown()}
+        onInput={(event) => setHeld(Number(event.currentTarget.value))}
+        onChange={(event) => {
+          setHeld(undefined)
+          props.turn(Number(event.currentTarget.value))
+        }}
+      />
+      <div class="strip" role="img" aria-label={texts.lesson.redAt(red())}>
+        <Index each={props.strip}>
+          {(is, i) => <span data-verdict={is()} title={textAt(i)} onClick={() => props.turn(i)} />}
+        </Index>
+      </div>
+      <p class="meta ends">
+        <span>{textAt(0)}</span>
+        <span>{textAt(-1)}</span>
+      </p>
+      <p class="meta">{texts.lesson.strip}</p>
+    </>
+  )
+}

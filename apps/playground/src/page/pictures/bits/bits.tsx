@@ -1,0 +1,56 @@
+import { Index, type JSX, Show } from 'solid-js'
+import { epochVariable } from '../../stage/ink.ts'
+import { texts } from '../../texts.ts'
+import type { Shot } from '../shot.ts'
+import { bitRowsOf, type ShownBits, type ShownField } from './rows.ts'
+
+/** A field with fewer bits has no room for its heading. */
+const headedBitsMin = 4
+
+/** Numbers bit by bit, with the name and the value of each field. */
+export function Bits(props: { shot: Shot }): JSX.Element {
+  return (
+    <div class="bits" data-testid="bits">
+      <Index each={bitRowsOf(props.shot)} fallback={<p class="empty">{texts.pictures.nothing}</p>}>
+        {(row) => <Row row={row()} />}
+      </Index>
+    </div>
+  )
+}
+
+function Row(props: { row: ShownBits }): JSX.Element {
+  const fields = (part: (field: () => ShownField) => JSX.Element): JSX.Element => (
+    <Index each={props.row.fields}>
+      {(field) => (
+        <span
+          title={`${field().name} · ${field().size} · ${field().value}`}
+          style={{ '--epoch': epochVariable(field().colour), 'flex-grow': field().bits.length }}
+        >
+          {part(field)}
+        </span>
+      )}
+    </Index>
+  )
+  return (
+    <div class="bit-row" classList={{ wrong: props.row.isWrong }}>
+      <Show when={props.row.isHeaded}>
+        <p class="bit-headings">
+          {fields((field) => (
+            <Show when={field().bits.length >= headedBitsMin}>
+              <strong>{field().name}</strong> <small>{field().size}</small>
+            </Show>
+          ))}
+        </p>
+      </Show>
+      <p class="bit-cells" aria-hidden="true">
+        {fields((field) => (
+          <Index each={Array.from(field().bits)}>{(bit) => <i data-bit={bit()}>{bit()}</i>}</Index>
+        ))}
+      </p>
+      <p class="bit-values">{fields((field) => field().value)}</p>
+      <p class="bit-number">
+        <span>{props.row.owner}</span> <b>{props.row.value}</b> <span>{props.row.note}</span>
+      </p>
+    </div>
+  )
+}

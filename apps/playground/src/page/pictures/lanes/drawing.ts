@@ -1,0 +1,83 @@
+import type { Run } from '../../run/run.ts'
+import { speakerOf } from '../../speech.ts'
+import { texts } from '../../texts.ts'
+import { type Caption, Captions } from '../captions.ts'
+import { changesSince } from '../history.ts'
+import type { Shot } from '../shot.ts'
+import { type Arrow, arrowsOf } from './arrows.ts'
+import { around, type Bar, lifeBars, overlapBars, spanBars } from './bars.ts'
+import { type Frame, frameOf, type Lane } from './frame.ts'
+
+/** Lanes over time: what each participant held, and the messages between them. Nothing is after the moment. */
+export interface LanesDrawing {
+  readonly frame: Frame
+  readonly bars: readonly Bar[]
+  readonly arrows: readonly Arrow[]
+  readonly captions: readonly Caption[]
+  /** Where violations became visible. */
+  readonly violations: readonly number[]
+}
+
+export function drawLanes(shot: Shot, width: number, height: number): LanesDrawing {
+  const frame = frameOf(shot, width, height)
+  const captions = new Captions(frame.left - (frame.isNarrow ? 6 : 16), width)
+  const { run, moment, findings } = shot
+  const overlaps = overlapBars(frame, captions)
+  const spans = frame.lanes.flatMap((lane) => spanBars(frame, lane, captions))
+  const lives = frame.lanes.flatMap((lane) => lifeBars(frame, lane, captions))
+  for (const lane of frame.lanes) noteFaults(frame, lane, captions)
+  return {
+    frame,
+    bars: [...overlaps, ...spans, ...lives],
+    arrows: arrowsOf(frame, captions),
+    captions: captions.all,
+    violations: findings
+      .filter(({ row }) => row <= moment.row && run.timeOf(row) >= frame.window[0])
+      .map(({ row }) => frame.x(run.timeOf(row))),
+  }
+}
+
+/** Writes beside a lane what faults did to its clock, its disk and its links. */
+function noteFaults(frame: Frame, lane: Lane, captions: Captions): void {
+  const { run, moment, cast } = frame.shot
+  const { states } = run
+  const [from] = frame.window
+  const note = (at: number, text: string): void =>
+    captions.place({ text: `▾ ${text}`, look: 'note' }, around(frame.x(at) - 3, lane))
+  const { clock, disk, cut, delay } = texts.pictures.faults
+  for (const { at, value } of changesSince(
+    run,
+    states.offsets.all.get(lane.id),
+    from,
+    moment.row,
+  )) {
+    note(at, clock(value))
+  }
+  for (const { at, value } of changesSince(run, states.stalls.all.get(lane.id), from, moment.row)) {
+    if (value > 0) note(at, disk(value))
+  }
+  const troubles = cast.flatMap((peer) =>
+    changesSince(run, states.links.all.get(`${lane.id}>${peer}`), from, moment.row).map(
+      ({ at, value }) => ({ at, peer, ...value }),
+    ),
+  )
+  for (const at of new Set(troubles.map((one) => one.at))) {
+    const now = troubles.filter((one) => one.at === at)
+    const cutOff = now.filter((one) => one.cut && isNoted(frame, lane, one.peer, run.rowAt(at)))
+    if (cutOff.length > 0) note(at, cut(namesOf(run, cutOff)))
+    const slow = now.filter((one) => one.slow > 0)
+    if (slow[0] !== undefined) note(at, delay(namesOf(run, slow), slow[0].slow))
+  }
+}
+
+/** A cut of both directions is noted once: at the end that has lost more links, or else at the upper one. */
+function isNoted({ shot: { run, cast } }: Frame, { id }: Lane, peer: string, row: number): boolean {
+  const lost = (one: string): number =>
+    cast.filter((other) => run.states.link(one, other, row).cut).length
+  if (!run.states.link(peer, id, row).cut) return true
+  return (lost(id) - lost(peer) || cast.indexOf(peer) - cast.indexOf(id)) > 0
+}
+
+function namesOf(run: Run, links: readonly { readonly peer: string }[]): readonly string[] {
+  return links.map(({ peer }) => speakerOf(run).name(peer))
+}

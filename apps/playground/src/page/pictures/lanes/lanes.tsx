@@ -1,0 +1,96 @@
+import { createMemo, createUniqueId, Index, type JSX } from 'solid-js'
+import { epochVariable } from '../../stage/ink.ts'
+import { lanesAlternative } from '../alternative.ts'
+import { Participant } from '../participant.tsx'
+import type { Shot } from '../shot.ts'
+import { createSize } from '../size.ts'
+import { CaptionTexts, Ruler } from '../svg-parts.tsx'
+import type { Arrow } from './arrows.ts'
+import type { Bar } from './bars.ts'
+import { drawLanes } from './drawing.ts'
+import { barPx } from './frame.ts'
+
+const rulerTop = 24
+
+/** A lane over time for each participant. */
+export function Lanes(props: { shot: Shot }): JSX.Element {
+  const [size, watch] = createSize()
+  const hatch = createUniqueId()
+  const drawing = createMemo(() => drawLanes(props.shot, size().width, size().height))
+  const frame = () => drawing().frame
+  const line = (x: number) => ({ x1: x, x2: x, y1: rulerTop, y2: frame().height })
+  return (
+    <div class="lanes" classList={{ narrow: frame().isNarrow }} ref={watch} data-testid="lanes">
+      <svg
+        role="img"
+        aria-label={lanesAlternative(drawing()).join('; ')}
+        width={size().width}
+        height={frame().height}
+      >
+        <pattern
+          id={hatch}
+          width="7"
+          height="7"
+          patternUnits="userSpaceOnUse"
+          patternTransform="rotate(45)"
+        >
+          <line class="hatch" y2="7" />
+        </pattern>
+        <Ruler window={frame().window} x={frame().x} top={rulerTop} bottom={frame().height} />
+        <Index each={frame().lanes}>
+          {(lane) => (
+            <path class="lane" d={`M${frame().left} ${lane().top + barPx / 2}H${frame().right}`} />
+          )}
+        </Index>
+        <Index each={drawing().bars}>{(bar) => <BarShape bar={bar()} hatch={hatch} />}</Index>
+        <Index each={drawing().violations}>
+          {(x) => <line class="violation" {...line(x())} />}
+        </Index>
+        <line class="now" {...line(frame().x(props.shot.moment.at))} />
+        <Index each={drawing().arrows}>{(arrow) => <ArrowShape arrow={arrow()} />}</Index>
+        <CaptionTexts captions={drawing().captions} />
+      </svg>
+      <Index each={frame().lanes}>
+        {(lane) => <Participant standing={lane()} style={{ top: `${lane().top}px` }} />}
+      </Index>
+    </div>
+  )
+}
+
+function BarShape(props: { bar: Bar; hatch: string }): JSX.Element {
+  const isHatched = (): boolean => props.bar.look === 'paused' || props.bar.look === 'down'
+  return (
+    <rect
+      class="bar"
+      classList={{ wrong: props.bar.isWrong === true }}
+      data-look={props.bar.look}
+      x={props.bar.x}
+      y={props.bar.y}
+      width={props.bar.width}
+      height={props.bar.height}
+      rx="4"
+      style={{
+        '--epoch': epochVariable(props.bar.colour),
+        fill: isHatched() ? `url(#${props.hatch})` : undefined,
+      }}
+    >
+      <title>{props.bar.title}</title>
+    </rect>
+  )
+}
+
+function ArrowShape(props: { arrow: Arrow }): JSX.Element {
+  const degrees = (): number => {
+    const { from, to } = props.arrow
+    return (Math.atan2(to[1] - from[1], to[0] - from[0]) * 180) / Math.PI
+  }
+  return (
+    <g class="arrow" style={{ '--epoch': epochVariable(props.arrow.colour) }}>
+      <path d={`M${props.arrow.from.join(' ')}L${props.arrow.to.join(' ')}`} />
+      <path
+        d={props.arrow.isLost ? 'M-4 -4L4 4M-4 4L4 -4' : 'M0 0L-7 3L-7 -3Z'}
+        transform={`translate(${props.arrow.to.join(' ')}) rotate(${degrees()})`}
+      />
+    </g>
+  )
+}

@@ -1,0 +1,108 @@
+import { type PictureKind, pictureKinds, type Staging } from '@lockstep/sim'
+import { createMemo, createSignal, For, type JSX, Match, onCleanup, Show, Switch } from 'solid-js'
+import { useApp } from '../app/context.ts'
+import type { Run } from '../run/run.ts'
+import { sayIn } from '../speech.ts'
+import { Stage } from '../stage/stage.tsx'
+import { texts } from '../texts.ts'
+import { Bits } from './bits/bits.tsx'
+import { Boxes } from './boxes/boxes.tsx'
+import { Chart } from './chart/chart.tsx'
+import { Lanes } from './lanes/lanes.tsx'
+import { Logs } from './logs/logs.tsx'
+import { kindsOf, type Setting, settingOf, type Shot, usualPictures } from './shot.ts'
+
+/** The main picture of the run, with a tab for each other one. The workbench begins with the ring. */
+export function Pictures(props: { run: Run }): JSX.Element {
+  const { model, view, guide } = useApp()
+  const staging = createMemo((): Staging => {
+    const card = model.experiment()
+    const own = card?.kind === 'simulated' ? card.staging : {}
+    return view.face() === 'lesson' ? { ...own, ...guide.steps()[guide.index()] } : own
+  })
+  // `model.run` tells of new rows, although the run stays the same object.
+  const run = (): Run => model.run() ?? props.run
+  const kinds = createMemo(() => kindsOf(run()))
+  const main = (): readonly PictureKind[] =>
+    (view.face() === 'workbench' ? undefined : staging().pictures) ?? usualPictures(kinds())
+  const tabs = createMemo(() => [
+    ...new Set([...main().slice(0, 1), ...pictureKinds.filter((kind) => kinds().has(kind))]),
+  ])
+  const chosen = (): PictureKind | undefined =>
+    tabs().find((kind) => kind === view.picture()) ?? main()[0]
+  const shown = (): readonly PictureKind[] =>
+    chosen() === main()[0] ? main() : [chosen() ?? 'ring']
+  const setting = createMemo(() =>
+    settingOf(run(), staging(), guide.lastAt(), model.recording.judged()?.verdicts ?? []),
+  )
+  return (
+    <div class="pictures">
+      <div class="tabs" role="group" aria-label={texts.pictures.title}>
+        <For each={tabs()}>
+          {(kind) => (
+            <button
+              type="button"
+              data-testid={`tab-${kind}`}
+              aria-pressed={kind === chosen()}
+              onClick={() => view.setPicture(kind === main()[0] ? undefined : kind)}
+            >
+              {texts.pictures.kinds[kind]}
+            </button>
+          )}
+        </For>
+      </div>
+      <div class="stack" data-main={shown()[0]} data-with={shown()[1]}>
+        <For each={shown()}>
+          {(kind) => <Picture kind={kind} setting={setting()} isMain={kind === shown()[0]} />}
+        </For>
+      </div>
+      <Show when={view.face() !== 'workbench' && setting().findings.find(isPlayed)}>
+        {(finding) => <p class="finding">{sayIn(run(), finding())}</p>}
+      </Show>
+    </div>
+  )
+
+  function isPlayed({ row }: { readonly row: number }): boolean {
+    return row <= model.player.shown().row
+  }
+}
+
+function Picture(props: { kind: PictureKind; setting: Setting; isMain: boolean }): JSX.Element {
+  const { model, view, guide } = useApp()
+  const { player } = model
+  // Lanes and charts move with every frame. The other pictures change with events, and need fewer updates.
+  const [exact, setExact] = createSignal(player.moment)
+  onCleanup(model.frames.paint(() => setExact(player.moment)))
+  const moving = (): Shot => ({ ...props.setting, moment: exact() })
+  const resting = (): Shot => ({ ...props.setting, moment: player.shown() })
+  const isPointed = (): boolean =>
+    view.face() === 'lesson' && !props.isMain && guide.targets().includes('logs')
+  return (
+    <div
+      class="picture"
+      classList={{ pointed: isPointed() }}
+      data-kind={props.kind}
+      role="group"
+      aria-label={texts.pictures.kinds[props.kind]}
+      tabindex={props.kind === 'ring' ? undefined : 0}
+    >
+      <Switch fallback={<Stage />}>
+        <Match when={props.kind === 'lanes'}>
+          <Lanes shot={moving()} />
+        </Match>
+        <Match when={props.kind === 'chart'}>
+          <Chart shot={moving()} />
+        </Match>
+        <Match when={props.kind === 'logs'}>
+          <Logs shot={resting()} />
+        </Match>
+        <Match when={props.kind === 'boxes'}>
+          <Boxes shot={resting()} isBrief={!props.isMain} />
+        </Match>
+        <Match when={props.kind === 'bits'}>
+          <Bits shot={resting()} />
+        </Match>
+      </Switch>
+    </div>
+  )
+}

@@ -1,0 +1,50 @@
+import { Index, type JSX } from 'solid-js'
+import { epochVariable } from '../stage/ink.ts'
+import { texts } from '../texts.ts'
+import type { Caption } from './captions.ts'
+import type { TimeWindow } from './shot.ts'
+import { ticksBetween } from './ticks.ts'
+
+const tickPx = 110
+
+/** The times of a window, each with a faint line from `top` to `bottom`. */
+export function Ruler(props: {
+  window: TimeWindow
+  x: (at: number) => number
+  top: number
+  bottom: number
+}): JSX.Element {
+  const ticks = (): readonly number[] => {
+    const [from, to] = props.window
+    const count = (props.x(to) - props.x(from)) / tickPx
+    return ticksBetween(from, to, count).filter((at) => props.x(to) - props.x(at) > 28)
+  }
+  return (
+    <Index each={ticks()}>
+      {(at) => (
+        <g class="tick" transform={`translate(${props.x(at())})`}>
+          <text y={props.top - 8}>{texts.pictures.ms(at())}</text>
+          <line y1={props.top} y2={props.bottom} />
+        </g>
+      )}
+    </Index>
+  )
+}
+
+export function CaptionTexts(props: { captions: readonly Caption[] }): JSX.Element {
+  return (
+    <Index each={props.captions}>
+      {(caption) => (
+        <text
+          class="caption"
+          data-look={caption().look}
+          x={caption().x}
+          y={caption().y}
+          style={{ '--epoch': epochVariable(caption().colour) }}
+        >
+          {caption().text}
+        </text>
+      )}
+    </Index>
+  )
+}

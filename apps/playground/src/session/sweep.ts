@@ -1,0 +1,37 @@
+import { Refusal, type Verdict } from '@lockstep/process'
+import { execute, type Lab, type Scenario, type Turn } from '@lockstep/sim'
+
+const stepsATurn = 2_000
+/** A knob must not keep the session busy with runs that a reader has made long. They count as unknown. */
+const stepsMax = 100_000
+
+/** Runs variants of a scenario for their verdicts alone: one for each cell of a knob's strip. */
+export class Sweep {
+  readonly #turn: Turn
+  #isStopped = false
+
+  constructor(turn: Turn) {
+    this.#turn = turn
+  }
+
+  /** The sweep gives up at its next turn. */
+  stop(): void {
+    this.#isStopped = true
+  }
+
+  /** Rejects with a `Refusal` if it was stopped. */
+  async verdictOf(lab: Lab, scenario: Scenario): Promise<Verdict['is']> {
+    const turn = this.#turn
+    const execution = execute(lab, scenario, {
+      keeping: { rows: 'none', hash: 'none' },
+      stepsMax,
+      turn,
+    })
+    for (let hasEnded = false; !hasEnded; ) {
+      await turn()
+      if (this.#isStopped) throw new Refusal('overtaken', 'A newer request replaced this one.')
+      hasEnded = await execution.advance({ steps: execution.steps + stepsATurn })
+    }
+    return execution.finish().verdict.is
+  }
+}

@@ -1,0 +1,60 @@
+import { numbersIn } from './numbers.ts'
+
+const { count, aboutMs, signedMs } = numbersIn('en')
+
+/** A length of time in whole milliseconds. */
+function lasting(us: number): string {
+  return aboutMs(Math.round(us / 1000) * 1000)
+}
+
+/** What the page itself writes into the pictures. */
+export const pictures = {
+  title: 'Pictures',
+  kinds: {
+    lanes: 'Timeline',
+    logs: 'Logs',
+    boxes: 'State',
+    bits: 'Bits',
+    chart: 'Chart',
+    ring: 'Nodes',
+  },
+  ms: aboutMs,
+  nothing: 'Nothing here yet.',
+
+  paused: 'paused',
+  down: 'down',
+  lasted: {
+    paused: (us: number) => `paused for ${lasting(us)}`,
+    down: (us: number) => `down for ${lasting(us)}`,
+  },
+  expired: 'expired',
+  overlap: 'both at once',
+  overlapped: (us: number) => `both at once for ${lasting(us)}`,
+  failed: 'failed',
+  unknown: 'unknown',
+  faults: {
+    clock: (us: number) => (us === 0 ? 'clock is right again' : `clock ${signedMs(us)}`),
+    disk: (us: number) => `slow disk ${signedMs(us)}`,
+    cut: (peers: readonly string[]) => `cut off from ${peers.join(', ')}`,
+    delay: (peers: readonly string[], us: number) => `${signedMs(us)} to ${peers.join(', ')}`,
+  },
+
+  index: 'index',
+  machine: 'state machine',
+  snapshot: (index: number) => `snapshot ≤ ${count.format(index)}`,
+  logsHint: (epoch: string) =>
+    `Each entry has its ${epoch} and its command. Filled entries are committed. Dashed ones may still be lost.`,
+  entry: (index: number, text: string, isCommitted: boolean) =>
+    `Entry ${count.format(index)}: ${text}${isCommitted ? ', committed' : ', may still be lost'}`,
+  match: 'matchIndex: the leader knows that the logs are equal up to here',
+  next: 'nextIndex: the leader sends this entry next',
+  conflict: (index: number) =>
+    `Two different entries are committed at index ${count.format(index)}.`,
+
+  empty: 'empty',
+  lost: 'lost in the crash',
+  more: (rows: number) => `${count.format(rows)} more`,
+  bitCount: (bits: number) => `${bits} ${bits === 1 ? 'bit' : 'bits'}`,
+  trueTime: 'true time',
+  twice: 'the same value twice',
+}

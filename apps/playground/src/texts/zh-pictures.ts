@@ -1,0 +1,61 @@
+import { numbersIn } from './numbers.ts'
+import type { pictures } from './pictures.ts'
+
+const { count } = numbersIn('zh-Hans')
+/** Chinese figures write the unit as 'ms' too. */
+const { aboutMs, signedMs } = numbersIn('en')
+
+/** A length of time in whole milliseconds. */
+function lasting(us: number): string {
+  return aboutMs(Math.round(us / 1000) * 1000)
+}
+
+/** What the page itself writes into the pictures, in Simplified Chinese. */
+export const picturesZh: typeof pictures = {
+  title: '图示',
+  kinds: {
+    lanes: '时间线',
+    logs: '日志',
+    boxes: '状态',
+    bits: '二进制位',
+    chart: '曲线',
+    ring: '节点',
+  },
+  ms: aboutMs,
+  nothing: '这里还没有内容。',
+
+  paused: '停顿',
+  down: '宕机',
+  lasted: {
+    paused: (us) => `停顿 ${lasting(us)}`,
+    down: (us) => `宕机 ${lasting(us)}`,
+  },
+  expired: '过期',
+  overlap: '同时持有',
+  overlapped: (us) => `同时持有 ${lasting(us)}`,
+  failed: '失败',
+  unknown: '结果未知',
+  faults: {
+    clock: (us) => (us === 0 ? '时钟恢复正常' : `时钟 ${signedMs(us)}`),
+    disk: (us) => `磁盘变慢 ${signedMs(us)}`,
+    cut: (peers) => `链路断开：${peers.join('、')}`,
+    delay: (peers, us) => `延迟 ${signedMs(us)}：${peers.join('、')}`,
+  },
+
+  index: '索引',
+  machine: '状态机',
+  snapshot: (index) => `快照 ≤ ${count.format(index)}`,
+  logsHint: (epoch) => `每个条目标有${epoch}和命令。实心条目已提交，虚线条目还可能丢失。`,
+  entry: (index, text, isCommitted) =>
+    `条目 ${count.format(index)}：${text}，${isCommitted ? '已提交' : '还可能丢失'}`,
+  match: 'matchIndex：领导者确认到这里为止日志一致',
+  next: 'nextIndex：领导者接下来发送这一条',
+  conflict: (index) => `索引 ${count.format(index)} 上提交了两个不同的条目。`,
+
+  empty: '空',
+  lost: '已随崩溃丢失',
+  more: (rows) => `还有 ${count.format(rows)} 行`,
+  bitCount: (bits) => `${bits} 位`,
+  trueTime: '真实时间',
+  twice: '同一个值出现两次',
+}

@@ -1,0 +1,50 @@
+import { join, resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+import { drawn, Playground } from './browser.ts'
+
+/**
+ * Takes pictures of steps of lessons: `npm run screenshots:lessons -- FOLDER lock-pause:3,6 raft-election:2`.
+ * `--lang`, `--width`, `--theme` and `--view` choose the look.
+ */
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    lang: { type: 'string', default: 'en' },
+    width: { type: 'string', default: '1440' },
+    theme: { type: 'string', default: 'light' },
+    view: { type: 'string', default: 'lesson' },
+  },
+})
+const [folder, ...lessons] = positionals
+if (folder === undefined || lessons.length === 0)
+  throw new Error('Give a folder, and then LESSON:STEP.')
+const { lang, width, theme, view } = values
+
+const playground = await Playground.start()
+try {
+  const { page, errors } = await playground.open('', Number(width))
+  await page.emulateMedia({
+    colorScheme: theme === 'dark' ? 'dark' : 'light',
+    reducedMotion: 'reduce',
+  })
+  for (const lesson of lessons) {
+    const [experiment = '', steps = '1'] = lesson.split(':')
+    for (const step of steps.split(',')) {
+      await page.goto(
+        new URL(`?${new URLSearchParams({ lang, view, experiment, step })}`, page.url()).href,
+      )
+      await page.locator('[data-testid=telling] span:not(:empty)').first().waitFor()
+      await page
+        .locator('.story-step.waiting, .strip span:not([data-verdict])')
+        .first()
+        .waitFor({ state: 'detached' })
+      await drawn(page)
+      const path = join(resolve(folder), `${experiment}-${step}-${width}-${lang}.png`)
+      await page.screenshot({ path })
+      console.log(path)
+    }
+  }
+  for (const error of errors) console.error(error)
+} finally {
+  await playground.end()
+}

@@ -1,0 +1,145 @@
+/** Plays every step of an area's lessons in both languages, and reads what a reader would see. */
+import { type Experiment, type Lab, pictureKinds, run as simulate, withKnob } from '@lockstep/sim'
+import { describe, expect, test } from 'vitest'
+import { partsOf } from '../../../src/page/guide/parts.ts'
+import { placesOf } from '../../../src/page/guide/places.ts'
+import { kindsOf, settingOf, usualPictures } from '../../../src/page/pictures/shot.ts'
+import { sayIn, speakerOf } from '../../../src/page/speech.ts'
+import { setPhrases, speak } from '../../../src/page/texts.ts'
+import { played } from '../played.ts'
+import { seenIn } from './seen.ts'
+
+interface Exceptions {
+  /** By `lesson/step`: numbers that are no values of the run, such as the 8 of 'Figure 8'. */
+  readonly general?: Readonly<Record<string, readonly string[]>>
+  /** Types of messages that are the field's own words, such as `AppendEntries`. */
+  readonly terms?: readonly string[]
+}
+
+/** Numbers that stand alone: not the 1 of n1, nor the 2 of 2PC. A zxid is one number. */
+function numbersIn(text: string): readonly string[] {
+  const found = text.match(/(?<![A-Za-z\d])\d+(?:[.:]\d+|,\d{3})*(?![A-Za-z\d])/g) ?? []
+  return found.map((one) => one.replaceAll(',', ''))
+}
+
+/** Every number of a picture, also that of `t2` or `x=3`. */
+function valuesIn(text: string): readonly string[] {
+  const plain = text.replaceAll(/(?<=\d),(?=\d{3})/g, '').replaceAll(/\b[nc]\d+\b/g, '')
+  return [...(plain.match(/\d+(?:[.:]\d+)*/g) ?? []), ...(plain.match(/\d+/g) ?? [])]
+}
+
+const markup = /\{@?[\w.?|-]+\}|\*\*|`|undefined|NaN|\[object/
+
+/** What is wrong with the steps of a lesson in one language. */
+async function problemsOf(
+  lab: Lab,
+  lesson: Experiment,
+  language: 'en' | 'zh',
+  exceptions: Exceptions,
+) {
+  const { id, scenario, steps, knobs = [] } = lesson
+  const { general = {}, terms = [] } = exceptions
+  setPhrases(lab.words[language]?.phrases ?? [])
+  await speak(language)
+  const words = lab.words[language]?.experiments[id]
+  const { page, run, verdicts } = await played(scenario)
+  const places = placesOf(run, steps)
+  const lastAt = run.timeOf(places.at(-1)?.row ?? 0)
+  const wireNames = [...new Set(run.flights.all.map(({ name }) => name))].filter(
+    (name) => /[a-z][A-Z]/.test(name) && !terms.includes(name),
+  )
+  const problems: string[] = []
+  const read = (where: string, texts: readonly string[]) => {
+    const raw = texts.filter(
+      (text) =>
+        markup.test(text) || wireNames.some((name) => new RegExp(`\\b${name}\\b`).test(text)),
+    )
+    problems.push(...[...new Set(raw)].map((text) => `${where} shows '${text}'`))
+  }
+  for (const [i, step] of steps.entries()) {
+    const place = places[i]
+    const row = run.eventEnd(place?.row ?? 0)
+    const staging = { ...lesson, ...step }
+    const shot = {
+      ...settingOf(run, staging, lastAt, verdicts),
+      moment: { row, at: run.timeOf(row) },
+    }
+    const seen = seenIn(shot, staging.pictures ?? usualPictures(kindsOf(run)))
+    const { text = '', ask = '', answer = '', choices = {} } = words?.steps[step.id] ?? {}
+    const partsIn = (said: string) => partsOf(said, run, place, knobs)
+    const told = await page.answer(page.ask({ type: 'tell', row }))
+    const sentence =
+      told.type === 'told' && told.facts !== undefined
+        ? speakerOf(run).tell(told.facts)
+        : '{no facts}'
+    const guide = [
+      text,
+      ask,
+      answer,
+      ...Object.values(choices),
+      ...(words?.remember ?? []),
+      ...(words?.elsewhere ?? []),
+    ]
+    const prose = guide.map((said) =>
+      partsIn(said)
+        .map((part) => (part.is === 'code' ? '' : part.text))
+        .join(''),
+    )
+    read(step.id, [...seen, ...seenIn(shot, pictureKinds), sentence, ...prose])
+    // The knob shows its own value, and names such as 'Client 1' are no values.
+    const named = partsIn(text.replaceAll(/\{knob\.\w+\}/g, '')).flatMap((part) =>
+      part.is === 'node' ? [] : numbersIn(part.text),
+    )
+    const shown = new Set([...seen.flatMap(valuesIn), ...(general[`${id}/${step.id}`] ?? [])])
+    problems.push(
+      ...named
+        .filter((value) => !shown.has(value))
+        .map((value) => `${step.id} names ${value}, which is not among: ${seen.join(' | ')}`),
+    )
+  }
+  read(
+    'the verdict',
+    verdicts.map((verdict) => sayIn(run, verdict)),
+  )
+  read(
+    'the event list',
+    run.trace.sentences.map((sentence) => sayIn(run, sentence)),
+  )
+  await page.end()
+  return problems
+}
+
+/** What every lesson of a lab must show. */
+export function describeLessons(lab: Lab, exceptions: Exceptions = {}): void {
+  describe.each(lab.experiments)('$id', (lesson) => {
+    test.each(['en', 'zh'] as const)(
+      'shows in %s each value that it names, and nothing raw',
+      async (language) => {
+        expect(await problemsOf(lab, lesson, language, exceptions)).toEqual([])
+      },
+    )
+
+    test('has a chapter, a picture, code, topics, and three lines to remember', () => {
+      expect(lesson).toMatchObject({
+        chapter: expect.any(String),
+        pictures: expect.any(Array),
+        code: expect.any(String),
+      })
+      for (const area of [lab.words.en, lab.words.zh]) {
+        const { remember = [], elsewhere = [], topics = [] } = area?.experiments[lesson.id] ?? {}
+        expect([remember.length, elsewhere.length > 0, topics.length > 0]).toEqual([3, true, true])
+      }
+    })
+
+    if (lesson.expect.is !== 'violated') return
+    test('has a knob that makes the run hold', async () => {
+      const variants = (lesson.knobs ?? []).flatMap((knob) =>
+        knob.values.map((_, position) => withKnob(lesson.scenario, knob, position)),
+      )
+      let holds = false
+      for (const variant of variants)
+        holds ||= (await simulate(lab, variant)).verdict.is === 'holds'
+      expect(holds).toBe(true)
+    })
+  })
+}

@@ -1,0 +1,17 @@
+import type { Scenario } from '@lockstep/sim'
+import { Run } from '../../src/page/run/run.ts'
+import { Page } from '../session/page.ts'
+
+/** A complete run as the page holds it, its verdicts, and the session that can tell more of it. */
+export async function played(scenario: Scenario) {
+  const page = new Page()
+  const judged = await page.run({ type: 'open', scenario })
+  if (page.opened === undefined || judged.type === 'refused') throw new Error('not opened')
+  const run = new Run(page.opened)
+  for (const message of page.messages) {
+    if (message.type === 'rows') run.append(message.rows)
+    if (message.type === 'summaries') run.summarize(message.changes)
+    if (message.type === 'history') run.operations = message.operations
+  }
+  return { page, run, verdicts: judged.verdicts }
+}
