@@ -1,4 +1,5 @@
 import { numbersIn } from './numbers.ts'
+import { termOf } from './term.ts'
 
 const { count } = numbersIn('en')
 
@@ -50,7 +51,7 @@ export const reader = {
     about: (n: number, before: readonly string[]) =>
       before.length === 0
         ? `${minutes(n)} · nothing to know before`
-        : `${minutes(n)} · easier after: ${before.join(', ')}`,
+        : `${minutes(n)} · after: ${before.map(termOf).join(', ')}`,
     stepOf: (n: number, of: number) => `Step ${count.format(n)} of ${count.format(of)}`,
     toStep: (n: number) => `Go to step ${count.format(n)}`,
     back: 'Back',

@@ -1,5 +1,6 @@
 import { numbersIn } from './numbers.ts'
 import type { reader } from './reader.ts'
+import { termOf } from './term.ts'
 
 const { count } = numbersIn('zh-Hans')
 
@@ -46,7 +47,7 @@ export const readerZh: typeof reader = {
     about: (n, before) =>
       before.length === 0
         ? `${count.format(n)} 分钟 · 不需要预备知识`
-        : `${count.format(n)} 分钟 · 建议先看：${before.join('、')}`,
+        : `${count.format(n)} 分钟 · 建议先看：${before.map(termOf).join('、')}`,
     stepOf: (n, of) => `第 ${count.format(n)} 步，共 ${count.format(of)} 步`,
     toStep: (n) => `转到第 ${count.format(n)} 步`,
     back: '上一步',

@@ -61,6 +61,7 @@ export class BoxOffice implements Process {
   /** The locks of the sales under way. */
   readonly #held = new Set<Lock>()
   #waiting = 0
+  #watched: string | undefined
   #sold: readonly SoldSeat[] = []
 
   constructor(context: Context, config: LockLabConfig, rules: LabRules) {
@@ -109,8 +110,14 @@ export class BoxOffice implements Process {
   view(): BoxOfficeView {
     return {
       is: 'office',
-      locks: [...this.#held].map(({ resource, token }) => ({ resource, token })),
+      id: this.#context.id,
+      locks: [...this.#held].map(({ resource, token, signal }) => ({
+        resource,
+        token,
+        isLost: signal.aborted,
+      })),
       waiting: this.#waiting,
+      watched: this.#watched,
       sold: this.#sold,
     }
   }
@@ -122,7 +129,10 @@ export class BoxOffice implements Process {
       this.wokenBy = path
       this.#context.mark('was woken')
     }
-    return new QueueLockStore(treeSessions(this.#port, ttlMs, watching, woken))
+    const watched = (path: string): void => {
+      this.#watched = path
+    }
+    return new QueueLockStore(treeSessions(this.#port, ttlMs, watching, { watched, woken }))
   }
 
   async #answer(from: NodeId, { id: re, show }: Book): Promise<void> {
@@ -190,8 +200,15 @@ function refusalOf(error: unknown): Refusal {
 /** How a box office stands, for people. */
 export interface BoxOfficeView {
   readonly is: 'office'
-  /** The locks that it believes to have. */
-  readonly locks: readonly { readonly resource: string; readonly token: number }[]
+  readonly id: NodeId
+  /** The locks of its sales. A sale goes on after the loss of its lock. */
+  readonly locks: readonly {
+    readonly resource: string
+    readonly token: number
+    readonly isLost: boolean
+  }[]
+  /** The entry in ZooKeeper that it has watched last. */
+  readonly watched?: string | undefined
   /** The number of sales that wait for a lock. */
   readonly waiting: number
   /** The newest seats that this life has sold. */

@@ -2,6 +2,7 @@ import type { NodeId, Process } from '@lockstep/process'
 import type { Invariants, InvariantViolation } from '@lockstep/sim'
 import { BoxOffice } from './box-office.ts'
 import type { LockLabConfig } from './config.ts'
+import { english } from './reports.ts'
 import type { Attempt } from './witness.ts'
 
 /**
@@ -34,8 +35,8 @@ export class LockInvariants implements Invariants {
       for (const [other, { locks }] of this.#offices) {
         for (const one of locks) {
           if (one === lock || one.resource !== lock.resource || !one.isHeld()) continue
-          const text = `${other} and ${id} both believe that they have the lock of ${lock.resource}`
-          return { invariant: 'one holder', text }
+          const fact = { say: 'two-holders', nodes: [other, id], show: lock.resource }
+          return { invariant: 'one holder', ...english.stated(fact) }
         }
       }
     }
@@ -50,8 +51,8 @@ export class LockInvariants implements Invariants {
       this.#ahead.set(attempt, ahead)
       const [overtaken] = ahead.find(([, other]) => attempt.isGranted && other.hasPlace()) ?? []
       if (overtaken === undefined) continue
-      const text = `${id} got the lock of ${attempt.resource} before ${overtaken}, which has waited for longer`
-      return { invariant: 'fairness', text }
+      const fact = { say: 'overtaken', node: id, overtaken, show: attempt.resource }
+      return { invariant: 'fairness', ...english.stated(fact) }
     }
     return undefined
   }
@@ -62,7 +63,7 @@ export class LockInvariants implements Invariants {
     const first = this.#woken.get(wokenBy) ?? id
     this.#woken.set(wokenBy, first)
     if (first === id) return undefined
-    return { invariant: 'no herd', text: `One release woke both ${first} and ${id}` }
+    return { invariant: 'no herd', ...english.stated({ say: 'herd', nodes: [first, id] }) }
   }
 
   #queueOf(resource: string): readonly (readonly [NodeId, Attempt])[] {

@@ -2,6 +2,7 @@
 import type { History, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
 import { type Show, shows } from './messages.ts'
+import { english } from './reports.ts'
 import type { LockOp, LockValue } from './work.ts'
 
 /** The most expensive mistakes come first. */
@@ -42,13 +43,13 @@ function judgeExclusion(history: History<LockOp, LockValue>): Verdict | undefine
     const name = `${show} ${seat}`
     const before = first.get(name)
     if (before !== undefined) {
-      const text = `Seat ${seat} of the ${show} was sold twice`
-      return { is: 'violated', by: 'exclusion', text, operations: [before, operation] }
+      const said = english.stated({ say: 'sold-twice', seat, show })
+      return { is: 'violated', by: 'exclusion', ...said, operations: [before, operation] }
     }
     first.set(name, operation)
   }
   if (bookings.length === 0) return undefined
-  return { is: 'holds', text: `Exclusive: ${bookings.length} seats, each sold once` }
+  return { is: 'holds', ...english.stated({ say: 'exclusive' }) }
 }
 
 /** If a sale began after another one of its show had ended, its token must be higher. */
@@ -64,11 +65,11 @@ function judgeTokens(history: History<LockOp, LockValue>): Verdict | undefined {
         if (highest === undefined || one.token > highest.token) highest = one
       }
       if (highest === undefined || later.token > highest.token) continue
-      const text = `A later sale of the ${show} has a token that is not higher`
+      const said = english.stated({ say: 'token-fell', show })
       const operations = [highest.operation, later.operation]
-      return { is: 'violated', by: 'order of tokens', text, operations }
+      return { is: 'violated', by: 'order of tokens', ...said, operations }
     }
   }
   if (bookings.length === 0) return undefined
-  return { is: 'holds', text: `In order: the tokens of ${bookings.length} sales` }
+  return { is: 'holds', ...english.stated({ say: 'tokens-rise', sales: bookings.length }) }
 }

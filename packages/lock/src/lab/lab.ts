@@ -14,6 +14,9 @@ import { experiments } from './experiments.ts'
 import { labFlaws, type LabRules, rulesWith } from './flaws.ts'
 import { LockInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
+import { glyph } from './labels.ts'
+import { name as nameOf, portrait } from './portraits.ts'
+import { report } from './reports.ts'
 import { databaseId, memberIds, redisIds, replicaId } from './participants.ts'
 import type { KeyState } from './redis/redis-data.ts'
 import { RedisReplica } from './redis/redis-replica.ts'
@@ -21,8 +24,7 @@ import { RedisServer } from './redis/redis-server.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { SeatDatabase, type SeatRow } from './seat-database.ts'
 import { settings } from './settings.ts'
-import { tell } from './telling.ts'
-import { board, glyph, legend, sentence, summary } from './views.ts'
+import { legend, summary } from './views.ts'
 import { words } from './words.ts'
 import {
   consoleExamples,
@@ -127,7 +129,7 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
   words,
   operation: operationText,
   console: { examples: consoleExamples, parse: parseOperation },
-  views: { legend, glyph, summary, board, sentence, tell },
+  views: { legend, glyph, summary, portrait, name: nameOf, report },
   // Real disks stall now and then.
   live: { config: { ttlMs: 3_000, waitMs: 10_000 } },
 })

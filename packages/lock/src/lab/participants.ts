@@ -16,3 +16,8 @@ export function redisIds(masters: number): readonly NodeId[] {
   if (masters === 1) return ['redis']
   return Array.from({ length: masters }, (_, i) => `r${i + 1}`)
 }
+
+/** Each application has a colour of its own: 1 for n1. Any other name is grey. */
+export function colourOf(id: NodeId): number {
+  return Number(/^n(\d+)$/.exec(id)?.[1] ?? 0)
+}

@@ -33,6 +33,7 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
   readonly #context: Context<Message, SeatRow, readonly SeatRow[]>
   readonly #rules: SeatRules
   readonly #rows = new Map<Show, SeatRow>()
+  readonly #lastSales = new Map<Show, LastSale>()
   #entries = 0
 
   constructor(context: Context<Message, SeatRow, readonly SeatRow[]>, rules: SeatRules) {
@@ -46,7 +47,7 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
 
   receive(from: NodeId, message: Message): void {
     if (!v.is(seatRequest, message)) return
-    this.#context.sendOnceSynced(from, this.#answer(message))
+    this.#context.sendOnceSynced(from, this.#answer(from, message))
   }
 
   timeout(): void {
@@ -54,10 +55,15 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
   }
 
   view(): SeatView {
-    return { is: 'database', rows: [...this.#rows.values()] }
+    return {
+      is: 'database',
+      rows: [...this.#rows.values()],
+      lastSales: [...this.#lastSales.values()],
+      checksTokens: !this.#rules.mayPass(2, 1),
+    }
   }
 
-  #answer(request: Read | Write): Sold | Written | TokenRefused {
+  #answer(node: NodeId, request: Read | Write): Sold | Written | TokenRefused {
     const { id: re, show, token } = request
     const { sold, highest } = this.#rows.get(show) ?? { sold: 0, highest: 0 }
     if (!this.#rules.mayPass(highest, token)) {
@@ -68,6 +74,9 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
       this.#keep({ show, sold, highest: this.#rules.highestAfterRead(highest, token) })
       return { type: 'Sold', re, sold }
     }
+    // A duplicate of a message is no second sale.
+    const isRepeated = request.sold <= sold && this.#lastSales.get(show)?.token !== token
+    this.#lastSales.set(show, { show, seat: request.sold, token, node, isRepeated })
     this.#keep({ show, sold: request.sold, highest: Math.max(highest, token) })
     return { type: 'Written', re }
   }
@@ -81,8 +90,19 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
   }
 }
 
+/** The latest write of a show, and whether its seat was sold before. */
+interface LastSale {
+  readonly show: Show
+  readonly seat: number
+  readonly token: number
+  readonly node: NodeId
+  readonly isRepeated: boolean
+}
+
 /** How the database stands, for people. */
 export interface SeatView {
   readonly is: 'database'
   readonly rows: readonly SeatRow[]
+  readonly lastSales: readonly LastSale[]
+  readonly checksTokens: boolean
 }

@@ -6,6 +6,8 @@ import { sessions } from './words/en/sessions.ts'
 import { kinds } from './words/en/kinds.ts'
 import { queues } from './words/en/queues.ts'
 import { redlock } from './words/en/redlock.ts'
+import { sentences } from './words/en/sentences.ts'
+import { sentences as sentencesZh } from './words/zh/sentences.ts'
 import { failover as failoverZh } from './words/zh/failover.ts'
 import { fences as fencesZh } from './words/zh/fences.ts'
 import { glossary as glossaryZh } from './words/zh/glossary.ts'
@@ -19,7 +21,16 @@ import { redlock as redlockZh } from './words/zh/redlock.ts'
 export const words: Words = {
   en: {
     experiments: { ...queues, ...fences, ...failover, ...redlock, ...sessions, ...kinds },
+    chapters: {
+      redis: 'One Redis',
+      expiry: 'Expiry and fencing tokens',
+      failover: 'Replication and failover',
+      redlock: 'Redlock',
+      zookeeper: 'ZooKeeper',
+      compared: 'Four locks compared',
+    },
     glossary,
+    sentences,
   },
   zh: {
     experiments: {
@@ -30,7 +41,16 @@ export const words: Words = {
       ...sessionsZh,
       ...kindsZh,
     },
+    chapters: {
+      redis: '单机 Redis',
+      expiry: '锁过期与 fencing token',
+      failover: '主从复制与切换',
+      redlock: 'RedLock',
+      zookeeper: 'ZooKeeper',
+      compared: '四种锁的对比',
+    },
     glossary: glossaryZh,
+    sentences: sentencesZh,
     phrases,
   },
 }

@@ -131,8 +131,8 @@ export function parseOperation(line: string, nodes: readonly NodeId[]): LockOp {
   throw new Error(`there is no node ${node}; ask one of: ${nodes.join(', ')}`)
 }
 
-/** An operation and what it gave: 'book opera at n1 → seat 7'. */
+/** An operation and what it gave: 'book opera n1 → 7'. */
 export function operationText({ show, node }: LockOp, value?: LockValue): string {
-  const asked = `book ${show} at ${node}`
-  return value === undefined ? asked : `${asked} → seat ${value.seat}`
+  const asked = `book ${show} ${node}`
+  return value === undefined ? asked : `${asked} → ${value.seat}`
 }

@@ -36,6 +36,8 @@ export interface Summary {
   readonly role: string
   /** The number that gives the colour: a term, an epoch, a worker id. 0 is grey. */
   readonly epoch: number
+  /** Gives the colour in place of the epoch, also to the participant's messages that have none. */
+  readonly colour?: number
   /** The line below the role. If it is not given, the stage shows the epoch by the legend's word. */
   readonly note?: string
   /** Positions in the log. `0 <= applied <= commit`, `synced <= end`. */

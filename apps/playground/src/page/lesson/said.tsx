@@ -35,13 +35,12 @@ export function Said(props: { text: string; isPlain?: boolean }): JSX.Element {
 
 function Participant(props: { id: string; name: string }): JSX.Element {
   const { model } = useApp()
-  const epoch = (): number | undefined =>
-    model.run()?.summaries.after(props.id, model.player.shown().row)?.epoch
+  const summary = () => model.run()?.summaries.after(props.id, model.player.shown().row)
   return (
     <button
       type="button"
       class="said-node"
-      style={{ '--epoch': epochVariable(epoch()) }}
+      style={{ '--epoch': epochVariable(summary()?.colour ?? summary()?.epoch) }}
       onClick={() => model.select({ kind: 'node', id: props.id })}
     >
       {props.name}

@@ -86,7 +86,7 @@ function guidedWindow(run: Run, cast: readonly NodeId[], last: number): TimeWind
   if (last === 0) return [0, roundLength(run.delay * delaysShown.usual)]
   const first = Math.min(last, run.flights.all.find((one) => isDrawn(one, cast))?.sentAt ?? 0)
   const length = Math.max(last - first, run.delay * delaysShown.least)
-  return [Math.max(0, first - length * 0.05), first + length * 1.16]
+  return [Math.max(0, first - length * 0.05), first + length * 1.24]
 }
 
 /** A power of two, so that the scale of a live run rests although its usual delay changes. */

@@ -12,7 +12,7 @@ export interface Standing {
   readonly life: Life
   /** Its role and its epoch, or that it is down. */
   readonly notes: readonly string[]
-  readonly epoch: number | undefined
+  readonly colour: number | undefined
 }
 
 export function standingOf({ run, moment: { row } }: Shot, id: NodeId): Standing {
@@ -23,8 +23,14 @@ export function standingOf({ run, moment: { row } }: Shot, id: NodeId): Standing
   const role = life === 'up' ? say(summary?.role ?? '') : texts.pictures[life]
   const notes = [role, life === 'down' ? '' : say(summary?.note ?? '')]
   const isTelling = (note: string): boolean =>
-    note !== '' && note.toLowerCase() !== name.toLowerCase()
-  return { id, name, life, notes: notes.filter(isTelling), epoch: summary?.epoch }
+    note !== '' && !name.toLowerCase().includes(note.toLowerCase())
+  return {
+    id,
+    name,
+    life,
+    notes: notes.filter(isTelling),
+    colour: summary?.colour ?? summary?.epoch,
+  }
 }
 
 /** An operation of a client as far as it has come. Its result stays hidden until it is there. */

@@ -19,7 +19,7 @@ export function drawNode(
   if (at === undefined) return
   const down = look.life === 'down'
   const r = radiusOf(look, layout)
-  const colour = down ? ink.text3 : epochColour(ink, look.summary?.epoch)
+  const colour = down ? ink.text3 : epochColour(ink, look.summary?.colour ?? look.summary?.epoch)
   drawBody(context, look, at, r, colour, ink)
   if (stands.pinned || stands.hovered) {
     context.strokeStyle = stands.pinned ? ink.text : ink.text3

@@ -19,7 +19,8 @@ export function drawPointed(
   context.globalAlpha = haloAlpha
   for (const target of targets) {
     const [from = '', to] = target.split('>')
-    const colour = epochColour(ink, run.summaries.after(from, row)?.epoch)
+    const summary = run.summaries.after(from, row)
+    const colour = epochColour(ink, summary?.colour ?? summary?.epoch)
     const at = layout.nodes.get(from) ?? layout.clients.get(from)
     const way = to === undefined ? undefined : ways.of(from, to)
     if (way !== undefined) {

@@ -1,10 +1,9 @@
 /** The servers of `@lockstep/zab` and `@lockstep/raft` as they are. Only their view is this lab's: the queues. */
 import type { Build, Milliseconds } from '@lockstep/process'
 import { prefixOf, replicatedStore, type StoreNode } from '@lockstep/raft'
-import { type Stat, treeServer, type ZabNode } from '@lockstep/zab'
+import { treeServer, type ZabNode } from '@lockstep/zab'
 import { queueOfKeys } from '../../queue/leased-key-sessions.ts'
 import type { QueueEntry } from '../../queue/queue-session.ts'
-import { zxidToken } from '../../zab/zab-session.ts'
 import { queueBelow } from '../../zookeeper/tree-queues.ts'
 import { type Show, shows } from '../messages.ts'
 import { memberIds } from '../participants.ts'
@@ -66,33 +65,24 @@ export function raftMember(leaseTtlMinMs: Milliseconds): Build {
 }
 
 function inTree({ replica }: ZabNode, show: Show): readonly ShownLock[] {
-  const read = (type: 'children' | 'exists', path: string) =>
-    (
-      replica.query({
-        query: { type, path },
-        who: { digests: [], address: null, isSuper: true },
-      }) as { answer: { names?: readonly string[]; stat: Stat } }
-    ).answer
-  const parent = `${queuesPath}/${show}`
-  const queue = queueBelow(parent, read('children', parent).names ?? [])
-  return shown(show, queue, (id) => zxidToken(read('exists', id).stat.czxid))
+  const path = `${queuesPath}/${show}`
+  const { answer } = replica.query({
+    query: { type: 'children', path },
+    who: { digests: [], address: null, isSuper: true },
+  }) as { answer: { names?: readonly string[] } }
+  return shown(show, queueBelow(path, answer.names ?? []))
 }
 
 function inStore({ store }: StoreNode, show: Show): readonly ShownLock[] {
   const start = `${queuesPath}/${show}/`
   const found = store.query({ type: 'range', ...prefixOf(start) })
   const kvs = found.type === 'range' ? found.kvs : []
-  return shown(show, queueOfKeys(start, kvs), () =>
-    Math.min(...kvs.map((one) => one.createRevision)),
-  )
+  return shown(show, queueOfKeys(start, kvs))
 }
 
-function shown(
-  resource: Show,
-  [first, ...others]: readonly QueueEntry[],
-  tokenOf: (id: string) => number,
-): readonly ShownLock[] {
+function shown(resource: Show, [first, ...others]: readonly QueueEntry[]): readonly ShownLock[] {
   if (first === undefined) return []
   const waiting = others.map(({ holder }) => clientOf(holder))
-  return [{ resource, holders: [clientOf(first.holder)], token: tokenOf(first.id), waiting }]
+  const entries = [first, ...others].map(({ id }) => id)
+  return [{ resource, holders: [clientOf(first.holder)], waiting, entries }]
 }

@@ -32,12 +32,12 @@ export const watchHolder: Watching = async (tree, path, changed, signal) => {
   return first && watchPredecessor(tree, first.id, changed, signal)
 }
 
-/** The sessions of a box office with our ZooKeeper. `woken` hears which entry has ended a wait. */
+/** The sessions of a box office with our ZooKeeper. `watched` hears each entry that it watches, and `woken` the one that ends a wait. */
 export function treeSessions(
   port: Port,
   sessionTimeoutMs: Milliseconds,
   watching: Watching,
-  woken: (path: string) => void,
+  { watched, woken }: Readonly<Record<'watched' | 'woken', (path: string) => void>>,
 ): OpenQueueSession {
   const all = memberIds('zookeeper')
   // n1 begins with z1, n2 with z2.
@@ -45,12 +45,16 @@ export function treeSessions(
   const nodes = [...all.slice(first), ...all.slice(0, first)]
   const open = (): TreeSession => {
     const tree = zabSession(new TreeClient(port, { nodes, sessionTimeoutMs, ...patience }))
+    const noted: TreeSession['watch'] = (path, ...rest) => {
+      watched(path)
+      return tree.watch(path, ...rest)
+    }
     const watch: TreeSession['watch'] = (path, changed, signal) =>
       watching(
-        tree,
+        { ...tree, watch: noted },
         path,
-        (watched) => {
-          if (!signal.aborted) woken(watched)
+        (gone) => {
+          if (!signal.aborted) woken(gone)
           changed()
         },
         signal,

@@ -1,20 +1,38 @@
-import { booking, type LockExperiment, type LockScenario, steady } from './steady.ts'
+import { evenly } from '@lockstep/sim'
+import {
+  booking,
+  type LockExperiment,
+  type LockScenario,
+  readable,
+  ruleKnob,
+  source,
+} from './steady.ts'
 
-/** n1 stands still in the middle of a sale, for longer than its lock lasts. */
+/** n1 is paused in the middle of a sale, for longer than its lock lasts. */
 const paused: LockScenario = {
-  ...steady,
-  work: { script: [booking(0, 300, 'n1'), booking(1, 500, 'n2')], timeoutMs: 2_000 },
-  faults: [{ at: 350, do: 'pause', node: 'n1', for: 700 }],
+  ...readable,
+  work: { script: [booking(0, 300, 'n1'), booking(1, 750, 'n2')], timeoutMs: 2_000 },
+  faults: [{ at: 410, do: 'pause', node: 'n1', for: 700 }],
 }
+
+const pauseKnobs = [
+  { id: 'pause', path: 'faults.0.for', values: evenly(50, 900, 50) },
+  ruleKnob('fence-ignored'),
+]
 
 const pause: LockExperiment = {
   id: 'lock-pause',
+  chapter: 'expiry',
+  pictures: ['lanes'],
+  cast: ['n1', 'redis', 'n2', 'db'],
+  code: source('rules.ts#mayPass'),
+  knobs: pauseKnobs,
   minutes: 4,
   after: ['lock-turns'],
   compare: ['lock-pause-fenced'],
   steps: [
     { id: 'start', look: ['n1', 'db'] },
-    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
+    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
     {
       id: 'pause',
       when: { kind: 'pause', node: 'n1' },
@@ -22,10 +40,10 @@ const pause: LockExperiment = {
       ask: { choices: ['waits', 'gets'], right: 'gets' },
     },
     { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
-    { id: 'sold', when: { kind: 'ok', node: 'c2' }, look: ['n2', 'logs'] },
+    { id: 'sold', when: { kind: 'ok', node: 'c2' }, look: ['n2'] },
     { id: 'resume', when: { kind: 'resume', node: 'n1' }, look: ['n1', 'n1>db'] },
-    { id: 'twice', when: { kind: 'ok', node: 'c1' }, look: ['logs'] },
-    { id: 'verdict', look: ['verdict'] },
+    { id: 'twice', when: { kind: 'deliver', node: 'db', peer: 'n1' }, look: ['db'] },
+    { id: 'verdict', when: { kind: 'ok', node: 'c1' }, look: ['verdict'] },
   ],
   scenario: { ...paused, flaws: ['fence-ignored'] },
   expect: { is: 'violated', by: 'exclusion' },
@@ -33,19 +51,24 @@ const pause: LockExperiment = {
 
 const fenced: LockExperiment = {
   id: 'lock-pause-fenced',
+  chapter: 'expiry',
+  pictures: ['lanes'],
+  cast: ['n1', 'redis', 'n2', 'db'],
+  code: source('rules.ts#mayPass'),
+  knobs: pauseKnobs,
   minutes: 3,
   after: ['lock-pause'],
   compare: ['lock-pause'],
   steps: [
     { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
     { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
-    { id: 'seen', when: { kind: 'deliver', node: 'db', peer: 'n2' }, look: ['db', 'logs'] },
+    { id: 'seen', when: { kind: 'deliver', node: 'db', peer: 'n2' }, look: ['db'] },
     {
       id: 'refused',
       when: { mark: 'refused an old token' },
       look: ['db', 'n1>db'],
     },
-    { id: 'told', when: { kind: 'fail', node: 'c1' }, look: ['c1'] },
+    { id: 'told', when: { kind: 'fail', node: 'c1' }, look: ['n1'] },
     { id: 'break', look: ['verdict'], ask: { task: { violated: 'exclusion' } } },
   ],
   scenario: paused,
@@ -55,6 +78,14 @@ const fenced: LockExperiment = {
 
 const forgets: LockExperiment = {
   id: 'lock-redis-forgets',
+  chapter: 'expiry',
+  pictures: ['lanes'],
+  cast: ['n1', 'redis', 'n2'],
+  code: source('redis/scripts.ts#askAlone'),
+  knobs: [
+    { id: 'crash', path: 'faults.0.at', values: evenly(340, 520, 20) },
+    ruleKnob('redis-answers-early'),
+  ],
   minutes: 3,
   after: ['lock-pause-fenced'],
   steps: [
@@ -67,18 +98,52 @@ const forgets: LockExperiment = {
       ask: { choices: ['n1', 'nobody'], right: 'nobody' },
     },
     { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
-    { id: 'verdict', look: ['verdict'] },
+    { id: 'verdict', when: { kind: 'send', node: 'n2', name: 'Write' }, look: ['verdict'] },
   ],
   scenario: {
-    ...steady,
+    ...readable,
     disk: { syncMinMs: 100, syncSpreadMs: 0, loseAll: 1 },
     config: { workMs: 250 },
-    work: { script: [booking(0, 300, 'n1'), booking(1, 360, 'n2')], timeoutMs: 2_000 },
-    faults: [{ at: 330, do: 'crash', node: 'redis', for: 20 }],
+    work: { script: [booking(0, 300, 'n1'), booking(1, 450, 'n2')], timeoutMs: 2_000 },
+    faults: [{ at: 380, do: 'crash', node: 'redis', for: 40 }],
     flaws: ['redis-answers-early'],
   },
   expect: { is: 'violated', by: 'one holder' },
 }
 
+const slowAnswer: LockExperiment = {
+  id: 'lock-late-answer',
+  chapter: 'expiry',
+  pictures: ['lanes'],
+  cast: ['n1', 'redis', 'n2'],
+  code: source('rules.ts#soundLock'),
+  knobs: [
+    { id: 'delay', path: 'faults.0.by', values: evenly(20, 300, 20) },
+    ruleKnob('time-from-answer'),
+  ],
+  minutes: 3,
+  after: ['lock-holder-crashes'],
+  steps: [
+    { id: 'start', look: ['redis>n1'] },
+    { id: 'grant', when: { kind: 'deliver', node: 'redis', peer: 'n1' }, look: ['redis'] },
+    {
+      id: 'second',
+      when: { mark: 'has the lock', node: 'n2' },
+      look: ['n2'],
+      ask: { choices: ['asked', 'answered'], right: 'asked' },
+    },
+    { id: 'late', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'n2'] },
+    { id: 'verdict', when: { kind: 'deliver', node: 'n1', peer: 'db' }, look: ['verdict'] },
+  ],
+  scenario: {
+    ...readable,
+    config: { ttlMs: 200, workMs: 20 },
+    work: { script: [booking(0, 300, 'n1'), booking(1, 520, 'n2')], timeoutMs: 2_000 },
+    faults: [{ at: 200, do: 'slow', from: 'redis', to: 'n1', by: 240, for: 800 }],
+    flaws: ['time-from-answer'],
+  },
+  expect: { is: 'violated', by: 'one holder' },
+}
+
 /** Locks that end before their holder does, and what a token helps. */
-export const fenceExperiments: readonly LockExperiment[] = [pause, fenced, forgets]
+export const fenceExperiments: readonly LockExperiment[] = [pause, fenced, slowAnswer, forgets]

@@ -1,9 +1,15 @@
 import type { TimedFault } from '@lockstep/process'
 import type { LockLabConfig } from '../config.ts'
-import { booking, type LockExperiment, steady } from './steady.ts'
+import { memberIds, redisIds, replicaId } from '../participants.ts'
+import { evenly, type Knob } from '@lockstep/sim'
+import { booking, type LockExperiment, source, steady } from './steady.ts'
 
 interface Kind {
   readonly id: string
+  /** The servers of the lock. */
+  readonly servers: readonly string[]
+  readonly code: string
+  readonly knobs?: readonly Knob[]
   readonly config: Partial<LockLabConfig>
   /** The most important server crashes while n1 has the lock. */
   readonly faults: readonly TimedFault[]
@@ -17,14 +23,33 @@ const holds = { is: 'holds' } as const
 const kinds: readonly Kind[] = [
   {
     id: 'lock-kinds-zookeeper',
+    servers: memberIds('zookeeper'),
+    code: 'zookeeper/tree-queues.ts#enter',
     config: { store: 'zookeeper' },
     faults: crashOf('z3'),
     expect: holds,
   },
-  { id: 'lock-kinds-raft', config: { store: 'raft' }, faults: crashOf('s1'), expect: holds },
-  { id: 'lock-kinds-redlock', config: { masters: 3 }, faults: crashOf('r1'), expect: holds },
+  {
+    id: 'lock-kinds-raft',
+    servers: memberIds('raft'),
+    code: 'queue/leased-key-sessions.ts#queueOfKeys',
+    config: { store: 'raft' },
+    faults: crashOf('s1'),
+    expect: holds,
+  },
+  {
+    id: 'lock-kinds-redlock',
+    servers: redisIds(3),
+    code: 'redis/redlock/redlock-store.ts#ask',
+    config: { masters: 3 },
+    faults: crashOf('r1'),
+    expect: holds,
+  },
   {
     id: 'lock-kinds-replica',
+    servers: ['redis', replicaId],
+    code: 'redis/redis-lock-store.ts##replicated',
+    knobs: [{ id: 'lag', path: 'faults.0.by', values: evenly(50, 600, 50) }],
     config: { hasReplica: true },
     faults: [
       { at: 500, do: 'slow', from: 'redis', to: 'replica', by: 500, for: 1_000 },
@@ -36,13 +61,18 @@ const kinds: readonly Kind[] = [
 
 /** The same sales and the same crash for each kind of lock that should survive the loss of a server. */
 export const kindExperiments: readonly LockExperiment[] = kinds.map(
-  ({ id, config, faults, expect }) => ({
+  ({ id, servers, code, knobs = [], config, faults, expect }) => ({
     id,
+    chapter: 'compared',
+    pictures: ['lanes'],
+    cast: ['n1', ...servers, 'n2'],
+    code: source(code),
+    knobs,
     minutes: 2,
     after: ['lock-failover', 'lock-redlock', 'lock-zookeeper'],
     compare: kinds.map((other) => other.id).filter((other) => other !== id),
     steps: [
-      { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
+      { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
       { id: 'crash', when: { kind: 'crash', as: 'server' }, look: ['server'] },
       { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
       { id: 'verdict', look: ['verdict'] },

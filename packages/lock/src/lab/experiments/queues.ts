@@ -1,28 +1,69 @@
-import { booking, type LockExperiment, steady } from './steady.ts'
+import { evenly } from '@lockstep/sim'
+import { booking, type LockExperiment, readable, ruleKnob, source } from './steady.ts'
+
+const alone: LockExperiment = {
+  id: 'lock-set-nx-px',
+  chapter: 'redis',
+  pictures: ['lanes'],
+  cast: ['n1', 'redis', 'n2', 'db'],
+  code: source('redis/scripts.ts#askAlone'),
+  minutes: 3,
+  steps: [
+    { id: 'start', look: ['db'] },
+    { id: 'ask', when: { kind: 'deliver', node: 'redis', peer: 'n1' }, look: ['redis'] },
+    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
+    {
+      id: 'second',
+      when: { kind: 'send', node: 'n2', peer: 'redis' },
+      look: ['n2'],
+      ask: { choices: ['ok', 'taken'], right: 'taken' },
+    },
+    {
+      id: 'release',
+      when: { kind: 'send', node: 'redis', name: 'Published' },
+      look: ['redis'],
+      code: source('redis/scripts.ts#leaveAlone'),
+    },
+    { id: 'end', when: { kind: 'ok', node: 'c2' }, look: ['verdict'] },
+  ],
+  scenario: {
+    ...readable,
+    config: { workMs: 50, ttlMs: 500 },
+    work: { script: [booking(0, 300, 'n1'), booking(1, 380, 'n2')], timeoutMs: 2_000 },
+    faults: [],
+  },
+  expect: { is: 'holds' },
+}
 
 const turns: LockExperiment = {
   id: 'lock-turns',
+  chapter: 'redis',
+  pictures: ['lanes'],
+  cast: ['n1', 'redis', 'n2', 'n3'],
+  code: source('redis/scripts.ts#serve'),
   minutes: 3,
+  after: ['lock-set-nx-px'],
   compare: ['lock-unfair'],
   steps: [
     { id: 'start', look: ['db'] },
-    { id: 'first', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
-    { id: 'queue', when: { mark: 'waits for the lock', node: 'n3' }, look: ['redis', 'logs'] },
+    { id: 'first', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
+    { id: 'queue', when: { mark: 'waits for the lock', node: 'n3' }, look: ['redis'] },
     {
       id: 'call',
       when: { kind: 'send', node: 'redis', name: 'Published', as: 'redis' },
       look: ['redis'],
       ask: { choices: ['n2', 'n3'], right: 'n2' },
     },
-    { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'logs'] },
-    { id: 'third', when: { mark: 'has the lock', node: 'n3' }, look: ['n3', 'logs'] },
+    { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n2'] },
+    { id: 'third', when: { mark: 'has the lock', node: 'n3' }, look: ['n3'] },
     { id: 'end', when: { kind: 'ok', node: 'c3' }, look: ['verdict'] },
   ],
   scenario: {
-    ...steady,
+    ...readable,
     nodes: 3,
+    config: { workMs: 80, ttlMs: 1_500 },
     work: {
-      script: [booking(0, 300, 'n1'), booking(1, 320, 'n2'), booking(2, 360, 'n3')],
+      script: [booking(0, 300, 'n1'), booking(1, 340, 'n2'), booking(2, 400, 'n3')],
       timeoutMs: 2_000,
     },
     faults: [],
@@ -32,15 +73,20 @@ const turns: LockExperiment = {
 
 const unfair: LockExperiment = {
   id: 'lock-unfair',
+  chapter: 'redis',
+  pictures: ['lanes'],
+  cast: ['n1', 'redis', 'n2', 'n3'],
+  code: source('redis/scripts.ts#placing'),
+  knobs: [ruleKnob('newest-first')],
   minutes: 2,
   after: ['lock-turns'],
   compare: ['lock-turns'],
   steps: [
-    { id: 'early', when: { mark: 'waits for the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'early', when: { mark: 'waits for the lock', node: 'n2' }, look: ['n2'] },
     {
       id: 'late',
       when: { mark: 'waits for the lock', node: 'n3' },
-      look: ['n3', 'logs'],
+      look: ['n3'],
       ask: { choices: ['n2', 'n3'], right: 'n3' },
     },
     { id: 'served', when: { mark: 'has the lock', node: 'n3' }, look: ['n2', 'n3'] },
@@ -52,6 +98,11 @@ const unfair: LockExperiment = {
 
 const crash: LockExperiment = {
   id: 'lock-holder-crashes',
+  chapter: 'redis',
+  pictures: ['lanes'],
+  cast: ['n1', 'redis', 'n2'],
+  code: source('redis/scripts.ts#parse'),
+  knobs: [{ id: 'ttl', path: 'config.ttlMs', values: evenly(200, 1000, 100) }],
   minutes: 3,
   after: ['lock-turns'],
   steps: [
@@ -59,22 +110,27 @@ const crash: LockExperiment = {
     {
       id: 'crash',
       when: { kind: 'crash', node: 'n1' },
-      look: ['n1', 'logs'],
+      look: ['n1'],
       ask: { choices: ['never', 'later'], right: 'later' },
     },
-    { id: 'over', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'over', when: { mark: 'has the lock', node: 'n2' }, look: ['n2'] },
     { id: 'break', look: ['verdict'], ask: { task: { violated: 'liveness' } } },
   ],
   scenario: {
-    ...steady,
+    ...readable,
+    config: { workMs: 100, ttlMs: 400 },
     work: { script: [booking(0, 300, 'n1'), booking(1, 400, 'n2')], timeoutMs: 2_000 },
-    faults: [{ at: 350, do: 'crash', node: 'n1', for: 500 }],
+    faults: [{ at: 410, do: 'crash', node: 'n1', for: 500 }],
   },
   expect: { is: 'holds' },
 }
 
 const watchdog: LockExperiment = {
   id: 'lock-watchdog',
+  chapter: 'redis',
+  pictures: ['lanes'],
+  cast: ['n1', 'redis', 'n2'],
+  code: source('held-lock.ts##extendAlways'),
   minutes: 3,
   after: ['lock-holder-crashes'],
   steps: [
@@ -86,12 +142,12 @@ const watchdog: LockExperiment = {
       look: ['n1'],
       ask: { choices: ['yes', 'no'], right: 'no' },
     },
-    { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n2'] },
     { id: 'lost', when: { mark: 'lost the lock', node: 'n1' }, look: ['n1'] },
     { id: 'break', look: ['verdict'], ask: { task: { violated: 'one holder' } } },
   ],
   scenario: {
-    ...steady,
+    ...readable,
     config: { workMs: 1_200 },
     work: { script: [booking(0, 300, 'n1'), booking(1, 400, 'n2')], timeoutMs: 4_000 },
     faults: [{ at: 850, do: 'pause', node: 'n1', for: 500 }],
@@ -101,4 +157,4 @@ const watchdog: LockExperiment = {
 }
 
 /** How a lock goes from one program to the next. */
-export const queueExperiments: readonly LockExperiment[] = [turns, unfair, crash, watchdog]
+export const queueExperiments: readonly LockExperiment[] = [alone, turns, unfair, crash, watchdog]

@@ -1,30 +1,42 @@
-import { booking, type LockExperiment, type LockScenario, steady } from './steady.ts'
+import { evenly } from '@lockstep/sim'
+import {
+  booking,
+  type LockExperiment,
+  type LockScenario,
+  readable,
+  ruleKnob,
+  source,
+} from './steady.ts'
 
 const three: LockScenario = {
-  ...steady,
-  config: { masters: 3, workMs: 250 },
-  work: { script: [booking(0, 300, 'n1'), booking(1, 400, 'n2')], timeoutMs: 2_000 },
+  ...readable,
+  config: { masters: 3, workMs: 150 },
+  work: { script: [booking(0, 300, 'n1'), booking(1, 450, 'n2')], timeoutMs: 2_000 },
   faults: [],
 }
 
 const majority: LockExperiment = {
   id: 'lock-redlock',
+  chapter: 'redlock',
+  pictures: ['lanes'],
+  cast: ['n1', 'r1', 'r2', 'r3', 'n2'],
+  code: source('redis/redlock/redlock-store.ts#ask'),
   minutes: 3,
   after: ['lock-turns'],
   steps: [
     { id: 'start', look: ['r1', 'r2', 'r3'] },
-    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
+    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
     {
       id: 'crash',
       when: { kind: 'crash', node: 'r1' },
-      look: ['r1', 'logs'],
+      look: ['r1'],
       ask: { choices: ['yes', 'no'], right: 'yes' },
     },
-    { id: 'sold', when: { kind: 'ok', node: 'c1' }, look: ['n1', 'logs'] },
-    { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'sold', when: { kind: 'ok', node: 'c1' }, look: ['n1'] },
+    { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n2'] },
     { id: 'end', when: { kind: 'ok', node: 'c2' }, look: ['verdict'] },
   ],
-  scenario: { ...three, faults: [{ at: 350, do: 'crash', node: 'r1', for: 1_000 }] },
+  scenario: { ...three, faults: [{ at: 400, do: 'crash', node: 'r1', for: 1_000 }] },
   expect: { is: 'holds' },
 }
 
@@ -33,11 +45,16 @@ const cut = { at: 200, do: 'cut', from: 'n1', to: 'r3', both: true, for: 1_000 }
 
 const forgetful: LockScenario = {
   ...three,
-  faults: [cut, { at: 380, do: 'crash', node: 'r2', for: 10 }],
+  faults: [cut, { at: 400, do: 'crash', node: 'r2', for: 30 }],
 }
 
 const early: LockExperiment = {
   id: 'lock-redlock-early',
+  chapter: 'redlock',
+  pictures: ['lanes'],
+  cast: ['n1', 'r1', 'r2', 'r3', 'n2'],
+  code: source('redis/scripts.ts#youth'),
+  knobs: [ruleKnob('redis-votes-early')],
   minutes: 3,
   after: ['lock-redlock'],
   compare: ['lock-redlock-late'],
@@ -52,7 +69,7 @@ const early: LockExperiment = {
       ask: { choices: ['1', '2', '3'], right: '2' },
     },
     { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
-    { id: 'verdict', look: ['verdict'] },
+    { id: 'verdict', when: { kind: 'send', node: 'n2', name: 'Write' }, look: ['verdict'] },
   ],
   scenario: { ...forgetful, flaws: ['redis-votes-early'] },
   expect: { is: 'violated', by: 'one holder' },
@@ -60,6 +77,11 @@ const early: LockExperiment = {
 
 const late: LockExperiment = {
   id: 'lock-redlock-late',
+  chapter: 'redlock',
+  pictures: ['lanes'],
+  cast: ['n1', 'r1', 'r2', 'r3', 'n2'],
+  code: source('redis/scripts.ts#youth'),
+  knobs: [ruleKnob('redis-votes-early')],
   minutes: 2,
   after: ['lock-redlock-early'],
   compare: ['lock-redlock-early'],
@@ -75,53 +97,27 @@ const late: LockExperiment = {
 
 const clock: LockExperiment = {
   id: 'lock-redlock-clock',
+  chapter: 'redlock',
+  pictures: ['lanes'],
+  cast: ['n1', 'r1', 'r2', 'r3', 'n2'],
+  code: source('redis/scripts.ts#parse'),
+  knobs: [{ id: 'jump', path: 'faults.1.jump', values: evenly(0, 800, 50) }],
   minutes: 3,
   after: ['lock-redlock', 'lock-pause-fenced'],
   steps: [
     { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['r1', 'r2'] },
-    { id: 'jump', when: { kind: 'clock', node: 'r2' }, look: ['r2', 'logs'] },
+    { id: 'jump', when: { kind: 'clock', node: 'r2' }, look: ['r2'] },
     { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
     {
       id: 'verdict',
+      when: { kind: 'deliver', node: 'n1', peer: 'db' },
       look: ['verdict'],
       ask: { choices: ['yes', 'no'], right: 'no' },
     },
   ],
-  scenario: { ...three, faults: [cut, { at: 380, do: 'clock', node: 'r2', jump: 1_000 }] },
-  expect: { is: 'violated', by: 'one holder' },
-}
-
-const slowAnswer: LockExperiment = {
-  id: 'lock-late-answer',
-  minutes: 3,
-  after: ['lock-holder-crashes'],
-  steps: [
-    { id: 'start', look: ['redis>n1'] },
-    { id: 'grant', when: { kind: 'deliver', node: 'redis', peer: 'n1' }, look: ['redis', 'logs'] },
-    {
-      id: 'second',
-      when: { mark: 'has the lock', node: 'n2' },
-      look: ['n2', 'logs'],
-      ask: { choices: ['asked', 'answered'], right: 'asked' },
-    },
-    { id: 'late', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'n2'] },
-    { id: 'verdict', look: ['verdict'] },
-  ],
-  scenario: {
-    ...steady,
-    config: { ttlMs: 150, workMs: 100 },
-    work: { script: [booking(0, 300, 'n1'), booking(1, 320, 'n2')], timeoutMs: 2_000 },
-    faults: [{ at: 200, do: 'slow', from: 'redis', to: 'n1', by: 200, for: 800 }],
-    flaws: ['time-from-answer'],
-  },
+  scenario: { ...three, faults: [cut, { at: 420, do: 'clock', node: 'r2', jump: 500 }] },
   expect: { is: 'violated', by: 'one holder' },
 }
 
 /** Locks in several Redis servers, and the times that they rest on. */
-export const redlockExperiments: readonly LockExperiment[] = [
-  slowAnswer,
-  majority,
-  early,
-  late,
-  clock,
-]
+export const redlockExperiments: readonly LockExperiment[] = [majority, early, late, clock]

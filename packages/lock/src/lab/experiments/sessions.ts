@@ -1,5 +1,12 @@
 import { memberIds } from '../participants.ts'
-import { booking, type LockExperiment, type LockScenario, steady } from './steady.ts'
+import {
+  booking,
+  type LockExperiment,
+  type LockScenario,
+  ruleKnob,
+  source,
+  steady,
+} from './steady.ts'
 
 /** The servers elect their leader. Then three programs want the lock, one after the other. */
 const queue: LockScenario = {
@@ -16,21 +23,25 @@ const queue: LockScenario = {
 
 const predecessors: LockExperiment = {
   id: 'lock-zookeeper',
+  chapter: 'zookeeper',
+  pictures: ['boxes', 'lanes'],
+  cast: ['n1', 'n2', 'n3', 'z1'],
+  code: source('zookeeper/tree-queues.ts#enter'),
   minutes: 3,
   after: ['lock-turns'],
   compare: ['lock-herd'],
   steps: [
-    { id: 'start', look: memberIds('zookeeper') },
-    { id: 'first', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
-    { id: 'second', when: { mark: 'waits for the lock', node: 'n2' }, look: ['n2', 'logs'] },
-    { id: 'third', when: { mark: 'waits for the lock', node: 'n3' }, look: ['n3', 'logs'] },
+    { id: 'start', look: ['z1'] },
+    { id: 'first', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
+    { id: 'second', when: { mark: 'waits for the lock', node: 'n2' }, look: ['n2'] },
+    { id: 'third', when: { mark: 'waits for the lock', node: 'n3' }, look: ['n3'] },
     {
       id: 'call',
       when: { kind: 'deliver', node: 'n1', name: 'Written' },
       look: ['n1'],
       ask: { choices: ['1', '2'], right: '1' },
     },
-    { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n2'] },
     { id: 'end', when: { kind: 'ok', node: 'c3' }, look: ['verdict'] },
   ],
   scenario: queue,
@@ -39,11 +50,16 @@ const predecessors: LockExperiment = {
 
 const herd: LockExperiment = {
   id: 'lock-herd',
+  chapter: 'zookeeper',
+  pictures: ['boxes', 'lanes'],
+  cast: ['n1', 'n2', 'n3', 'z1'],
+  code: source('lab/ensemble/sessions.ts#watchHolder'),
+  knobs: [ruleKnob('herd')],
   minutes: 2,
   after: ['lock-zookeeper'],
   compare: ['lock-zookeeper'],
   steps: [
-    { id: 'queue', when: { mark: 'waits for the lock', node: 'n3' }, look: ['n2', 'n3', 'logs'] },
+    { id: 'queue', when: { mark: 'waits for the lock', node: 'n3' }, look: ['n2', 'n3'] },
     {
       id: 'call',
       when: { kind: 'deliver', node: 'n1', name: 'Written' },
@@ -59,18 +75,22 @@ const herd: LockExperiment = {
 
 const expiry: LockExperiment = {
   id: 'lock-session',
+  chapter: 'zookeeper',
+  pictures: ['lanes'],
+  cast: ['n1', 'z1', 'n2', 'db'],
+  code: source('zookeeper/tree-queues.ts#keepAlive'),
   minutes: 3,
   after: ['lock-zookeeper', 'lock-pause-fenced'],
   steps: [
-    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'logs'] },
+    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
     {
       id: 'silence',
       when: { mark: 'waits for the lock', node: 'n2' },
       look: ['n1', 'z1'],
       ask: { choices: ['n1', 'n2'], right: 'n1' },
     },
-    { id: 'lost', when: { mark: 'lost the lock', node: 'n1' }, look: ['n1', 'logs'] },
-    { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'logs'] },
+    { id: 'lost', when: { mark: 'lost the lock', node: 'n1' }, look: ['n1'] },
+    { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n2'] },
     { id: 'refused', when: { mark: 'refused an old token' }, look: ['db'] },
     { id: 'end', look: ['verdict'] },
   ],

@@ -1,4 +1,4 @@
-import type { Experiment, Scenario, ScriptedOperation } from '@lockstep/sim'
+import type { Experiment, Knob, Scenario, ScriptedOperation } from '@lockstep/sim'
 import type { LockLabConfig } from '../config.ts'
 import type { LockOp } from '../work.ts'
 
@@ -22,4 +22,17 @@ export const steady: Omit<LockScenario, 'work' | 'faults'> = {
 /** A client that books a seat of the opera at a time. Client 0 is c1. */
 export function booking(client: number, atMs: number, node: string): ScriptedOperation<LockOp> {
   return [client, atMs, { type: 'book', show: 'opera', node }]
+}
+
+/** Messages take 15 ms, so that their arrows can be read beside a time to live. */
+export const readable: typeof steady = { ...steady, net: { ...steady.net, delayMinMs: 15 } }
+
+/** Breaks a rule, or keeps it. */
+export function ruleKnob(flaw: string): Knob {
+  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
+}
+
+/** Names a declaration of this package for the tab with the code. */
+export function source(declaration: string): string {
+  return `packages/lock/src/${declaration}`
 }

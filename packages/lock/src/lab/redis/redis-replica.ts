@@ -43,6 +43,6 @@ export class RedisReplica implements Process<Message, States, States> {
   }
 
   view(): RedisView {
-    return { is: 'redis', locks: shownLocks(this.#states, this.#context.wall()) }
+    return { is: 'redis', locks: shownLocks(this.#states, this.#context.wall()), isDurable: true }
   }
 }

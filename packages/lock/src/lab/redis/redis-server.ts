@@ -1,4 +1,11 @@
-import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
+import type {
+  Context,
+  Message,
+  Milliseconds,
+  NodeId,
+  Process,
+  RecoveredState,
+} from '@lockstep/process'
 import * as v from 'valibot'
 import type { LockScripts } from '../../redis/scripts.ts'
 import type { Copy, Eval, Evaled, Published, Subscribed, Waited } from '../messages.ts'
@@ -38,6 +45,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
   /** The channel of each client that has one. */
   readonly #channels = new Map<NodeId, string>()
   #entries = 0
+  #ttlMs: Milliseconds | undefined
   readonly #copies = new Copies()
 
   constructor(
@@ -75,7 +83,8 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
   }
 
   view(): RedisView {
-    return { is: 'redis', locks: shownLocks(this.#redis.all(), this.#context.wall()) }
+    const locks = shownLocks(this.#redis.all(), this.#context.wall())
+    return { is: 'redis', locks, isDurable: this.#settings.isDurable, ttlMs: this.#ttlMs }
   }
 
   /** Each server process has another number. */
@@ -86,6 +95,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
   #eval(from: NodeId, { id, script, keys, values }: Eval): void {
     const { scripts, isDurable, replica } = this.#settings
     const { answer, changes, published } = this.#redis.eval(scripts[script], keys, values)
+    if (script === 'ask') this.#ttlMs = Number(values[1])
     if (isDurable && changes.length > 0) this.#keep(changes)
     if (replica !== undefined && changes.length > 0) {
       const number = this.#copies.next()
@@ -114,4 +124,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
 export interface RedisView {
   readonly is: 'redis'
   readonly locks: readonly ShownLock[]
+  readonly isDurable: boolean
+  /** The time to live of the latest request. */
+  readonly ttlMs?: Milliseconds | undefined
 }

@@ -6,8 +6,11 @@ import type { KeyState } from './redis-data.ts'
 export interface ShownLock {
   readonly resource: string
   readonly holders: readonly NodeId[]
-  readonly token: number
   readonly waiting: readonly NodeId[]
+  /** In Redis: what is left of the first holder's time to live. */
+  readonly endsInMs?: Milliseconds
+  /** In an ensemble: the entries of the holder and the waiters. */
+  readonly entries?: readonly string[]
 }
 
 const keyOfLock = /^lock:\{(.+)\}$/
@@ -24,18 +27,12 @@ export function shownLocks(
   return states
     .filter(({ key }) => keyOfLock.test(key))
     .map(({ key, text }) => {
-      const [holders, queue] = text.split('|')
-      const token = Number.parseInt(text, 10)
+      const [holders = '', queue] = text.split('|')
       return {
-        resource: resourceOf([key]),
+        resource: keyOfLock.exec(key)?.[1] ?? '',
         holders: nodesIn(holders),
-        token,
         waiting: nodesIn(queue),
+        endsInMs: Number(/ (\d+)/.exec(holders)?.[1] ?? wallMs) - wallMs,
       }
     })
-}
-
-/** The resource whose lock a key belongs to, as messages name it. */
-export function resourceOf([key = '']: readonly string[]): string {
-  return keyOfLock.exec(key)?.[1] ?? ''
 }

@@ -32,7 +32,7 @@ function CardView(props: { card: Card; isBrief: boolean }): JSX.Element {
     <div
       class="holder"
       data-life={props.card.life}
-      style={{ '--epoch': epochVariable(props.card.epoch) }}
+      style={{ '--epoch': epochVariable(props.card.colour) }}
     >
       <Participant standing={props.card} />
       <Index each={props.card.operations}>

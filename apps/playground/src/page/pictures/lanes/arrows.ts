@@ -14,6 +14,7 @@ export interface Arrow {
 
 /** More arrows than these would be a wall. The newest ones are drawn. */
 const arrowsMax = 150
+const labelsMax = 48
 /** The share of its way at which a lost message ends. */
 const lostAt = 0.55
 /** The least share of its way that a message has come, so that one sees where it goes. */
@@ -26,34 +27,43 @@ export function arrowsOf(frame: Frame, captions: Captions): readonly Arrow[] {
   run.flights.between(run.rowAt(frame.window[0]), moment.row + 1, (flight) => {
     if (isDrawn(flight, cast)) flights.push(flight)
   })
+  const ways = flights.slice(-arrowsMax).map((flight) => wayOf(frame, flight))
   const labelled = new Set<string>()
-  return flights
-    .slice(-arrowsMax)
-    .reverse()
-    .map((flight) => {
-      const way = wayOf(frame, flight)
-      const text = speakerOf(run).say(flight.glyph?.label ?? flight.name)
-      // The messages of a broadcast share one label.
-      const broadcast = `${flight.from} ${flight.sentAt} ${text}`
-      const colour = flight.glyph?.epoch
-      if (!labelled.has(broadcast)) {
-        captions.place({ text, look: 'message', colour }, placesAlong(frame, way, widthOf(text)))
-      }
-      labelled.add(broadcast)
-      const hasEnded = flight.endRow <= moment.row
-      const isLost = hasEnded && flight.fate !== 'delivered'
-      const reach = flight.fate === 'loss' || flight.fate === 'cut' ? lostAt : 1
-      const passed = (moment.at - flight.sentAt) / Math.max(1, way.arrivesAt - flight.sentAt)
-      const share = hasEnded ? reach : Math.max(leftAt, Math.min(reach, passed))
-      return { from: way.from, to: pointAt(way, share), isLost, colour }
-    })
+  return ways.toReversed().map((way) => {
+    const { flight } = way
+    const colour = colourOf(frame, flight)
+    const text = speakerOf(run).say(flight.glyph?.label ?? flight.name)
+    // The messages of a broadcast share one label.
+    const broadcast = `${flight.from} ${flight.sentAt} ${text}`
+    if (!labelled.has(broadcast) && labelled.size < labelsMax) {
+      captions.place(
+        { text, look: 'message', colour },
+        placesAlong(frame, way, ways, widthOf(text)),
+      )
+    }
+    labelled.add(broadcast)
+    const hasEnded = flight.endRow <= moment.row
+    const isLost = hasEnded && flight.fate !== 'delivered'
+    const reach = flight.fate === 'loss' || flight.fate === 'cut' ? lostAt : 1
+    const passed = (moment.at - flight.sentAt) / Math.max(1, way.arrivesAt - flight.sentAt)
+    const share = hasEnded ? reach : Math.max(leftAt, Math.min(reach, passed))
+    return { from: way.from, to: pointAt(way, share), isLost, colour }
+  })
+}
+
+function colourOf({ shot: { run } }: Frame, { glyph, from, to, row }: Flight): number | undefined {
+  return (
+    glyph?.epoch ?? run.summaries.after(from, row)?.colour ?? run.summaries.after(to, row)?.colour
+  )
 }
 
 interface Way extends Pick<Arrow, 'from' | 'to'> {
+  readonly flight: Flight
   readonly arrivesAt: number
 }
 
-function wayOf({ shot, x, laneOf }: Frame, { from, to, sentAt, endAt }: Flight): Way {
+function wayOf({ shot, x, laneOf }: Frame, flight: Flight): Way {
+  const { from, to, sentAt, endAt } = flight
   const { top = 0, bottom = 0 } = laneOf(from) ?? {}
   const { top: otherTop = 0, bottom: otherBottom = 0 } = laneOf(to) ?? {}
   const isDown = top < otherTop
@@ -61,6 +71,7 @@ function wayOf({ shot, x, laneOf }: Frame, { from, to, sentAt, endAt }: Flight):
   return {
     from: [x(sentAt), isDown ? bottom : top],
     to: [x(arrivesAt), isDown ? otherTop : otherBottom],
+    flight,
     arrivesAt,
   }
 }
@@ -69,23 +80,32 @@ function pointAt({ from, to }: Way, share: number): readonly [number, number] {
   return [from[0] + (to[0] - from[0]) * share, from[1] + (to[1] - from[1]) * share]
 }
 
-/** Places on both sides of a way, between the lanes that it crosses, from the sender on. */
+/** Where a way is at a height. NaN if it does not get there. */
+function xAt({ from, to }: Way, y: number): number {
+  const share = (y - from[1]) / (to[1] - from[1])
+  return share >= 0 && share <= 1 ? from[0] + (to[0] - from[0]) * share : Number.NaN
+}
+
+/** Places on both sides of a way, between the lanes that it crosses. Those that fewest other ways cross come first. */
 function placesAlong(
   { lanes, gap }: Frame,
   way: Way,
+  ways: readonly Way[],
   width: number,
 ): readonly (readonly [number, number])[] {
-  const [[, fromY], [, toY]] = [way.from, way.to]
-  const isDown = fromY < toY
   const middles = lanes
     .map(({ bottom }) => bottom + gap / 2)
-    .filter((y) => y > Math.min(fromY, toY) && y < Math.max(fromY, toY))
-  const offsets = [0, -14, 14, -28, 28, -42, 42].filter((by) => Math.abs(by) <= gap / 2 - 8)
-  const heights = (isDown ? middles : middles.reverse()).flatMap((y) => offsets.map((by) => y + by))
-  // A request mostly goes down and its answer up, so their labels stand outside of the pair.
-  return heights.flatMap((y) => {
-    const [x] = pointAt(way, (y - fromY) / (toY - fromY))
-    const sides = [[x - width - 6, y] as const, [x + 6, y] as const]
-    return isDown ? sides : sides.reverse()
+    .filter((y) => !Number.isNaN(xAt(way, y)))
+  const offsets = [0, -15, 15, -30, 30, -45, 45].filter((by) => Math.abs(by) <= gap / 2 - 8)
+  const heights = (way.from[1] < way.to[1] ? middles : middles.reverse()).flatMap((y) =>
+    offsets.map((by) => y + by),
+  )
+  const places = heights.flatMap((y) => {
+    const others = ways.map((other) => xAt(other, y))
+    return [xAt(way, y) - width - 5, xAt(way, y) + 5].map((x) => ({
+      place: [x, y] as const,
+      crossings: others.filter((other) => other > x - 3 && other < x + width + 3).length,
+    }))
   })
+  return places.sort((a, b) => a.crossings - b.crossings).map(({ place }) => place)
 }

@@ -47,7 +47,7 @@ function captionSpan(
   captions: Captions,
 ): void {
   const inside = bar.width - paddingPx - 2
-  const behind = nextX - bar.x - bar.width - paddingPx - 4
+  const behind = nextX - bar.x - bar.width - paddingPx
   const isInside = widthOf(text) <= inside || inside >= behind
   const x = bar.x + paddingPx + (isInside ? 0 : bar.width)
   const caption = { text: shortened(text, isInside ? inside : behind) }

@@ -20,7 +20,7 @@ export interface LanesDrawing {
 
 export function drawLanes(shot: Shot, width: number, height: number): LanesDrawing {
   const frame = frameOf(shot, width, height)
-  const captions = new Captions(frame.left - (frame.isNarrow ? 6 : 16), width)
+  const captions = new Captions(frame.isNarrow ? 2 : frame.left - 50, width)
   const { run, moment, findings } = shot
   const overlaps = overlapBars(frame, captions)
   const spans = frame.lanes.flatMap((lane) => spanBars(frame, lane, captions))

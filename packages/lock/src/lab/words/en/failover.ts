@@ -1,42 +1,79 @@
+import type { AreaWords } from '@lockstep/sim'
+
 /** A replica takes over from its Redis. */
-export const failover = {
+export const failover: AreaWords['experiments'] = {
   'lock-failover': {
-    title: 'A replica that does not know the lock',
-    summary: 'Redis crashes before its replica has a copy of the lock.',
+    title: 'Failover: Sentinel promotes a replica without the lock',
+    summary: 'The master crashes before the lock is replicated.',
     steps: {
       start: {
-        text: 'Redis copies its data to a [replica]. If Redis crashes, a server with this copy takes over. The network between them is slow here.',
+        text: 'The master replicates asynchronously to a [replica], here over a slow link. If the master fails, [Sentinel] promotes the replica.',
       },
       lock: {
-        text: '{n1} has the [lock]. Redis has answered at once, and the copy is still on its way.',
+        text: '{n1} holds the [lock]. The master has responded at once, and the copy is still in flight.',
       },
-      crash: { text: 'Redis crashes. The copy has not arrived.' },
+      crash: { text: 'The master crashes before the copy has arrived.' },
       over: {
-        text: 'A server with the data of the [replica] takes over under the same name.',
-        ask: 'Who has the lock, as this server sees it?',
-        answer: 'Nobody. The copy is older than the lock.',
+        text: "The run does what Sentinel would: the master's address now serves the replica's data.",
+        ask: 'Who holds the lock, as the new master sees it?',
+        answer: "The replica's data is older than the lock.",
         choices: { nobody: 'Nobody' },
       },
-      second: { text: 'So {n2} gets the lock, and {n1} still believes that it has it.' },
+      second: { text: 'So {n2} gets the lock, while {n1} still holds it.' },
       verdict: {
-        text: 'The [fencing token] saves the seats again. Compare with the same run where {n1} waits for the replica.',
+        text: 'Only the [fencing token] protects the seats. Move the crash, or let the holder wait for the replica.',
       },
     },
+    knobs: {
+      crash: { label: 'Time of the crash', unit: 'ms' },
+      wait: { label: '`WAIT` for the replica', choices: ['Off', 'On'] },
+    },
+    remember: [
+      'Redis replicates asynchronously.',
+      'A failover can lose a lock that was granted.',
+      'Sentinel gives availability, not mutual exclusion.',
+    ],
+    elsewhere: ['Redis: Sentinel and Redis Cluster both fail over like this'],
+    topics: [
+      {
+        name: 'Failover',
+        also: [
+          'a lock lost in a failover',
+          'master and replica',
+          'master-slave',
+          'asynchronous replication',
+        ],
+        step: 'over',
+        isOnMap: true,
+      },
+      { name: 'Sentinel', also: ['Redis Sentinel'] },
+    ],
   },
   'lock-failover-waits': {
-    title: 'Wait for the replica first',
+    title: 'WAIT: use the lock only once it is replicated',
     summary: 'A lock counts only if the replica has it too.',
     steps: {
       wait: {
-        text: 'Redis has given {n1} the [lock]. {n1} does not use it yet. It asks Redis to answer once the [replica] has it: the command WAIT.',
+        text: 'The master has granted the [lock], but {n1} does not use it yet. `WAIT` returns once the [replica] has it.',
       },
       crash: {
-        text: 'Redis crashes before the copy has arrived. {n1} gets no answer, so it has no lock.',
+        text: 'The master crashes first. {n1} gets no response, so it never holds the lock.',
       },
-      second: { text: 'The next server gives the lock to {n2}, and the replica has a copy.' },
+      second: { text: 'The new master grants the lock to {n2}, and the replica confirms it.' },
       end: {
-        text: '{n2} is the only one with a lock. The price: each lock takes as long as the way to the replica and back.',
+        text: '{n2} was the only holder. The price is a round trip to the replica for each lock.',
       },
     },
+    knobs: {
+      crash: { label: 'Time of the crash', unit: 'ms' },
+      wait: { label: '`WAIT` for the replica', choices: ['Off', 'On'] },
+    },
+    remember: [
+      '`WAIT` blocks until enough replicas have the write.',
+      'Wait for every replica that can be promoted.',
+      'Without a replica, nobody gets a lock.',
+    ],
+    elsewhere: ['Redis: `WAIT numreplicas timeout`'],
+    topics: [{ name: 'Redis WAIT', also: ['synchronous replication'] }],
   },
 }

@@ -1,74 +1,149 @@
+import type { AreaWords } from '@lockstep/sim'
+
 /** Locks that end before their holder does. */
-export const fences = {
+export const fences: AreaWords['experiments'] = {
   'lock-pause': {
-    title: 'A program sleeps through its lock',
-    summary: 'A pause is longer than the lock lasts, and a seat is sold twice.',
+    title: 'Lock expiry: a GC pause outlasts the TTL',
+    summary: 'The lock expires during a pause, and a seat is sold twice.',
     steps: {
       start: {
-        text: 'This run breaks a rule on purpose. The database does not check who writes. It trusts that a [lock] is enough.',
+        text: 'In this run the database does not check who writes. It trusts that a [lock] is enough.',
       },
       lock: {
-        text: '{n1} has the lock of the opera for 400 ms. It reads that no seat is sold, so it will sell seat 1.',
+        text: '{n1} holds the lock, with a [TTL] of 400 ms. It will read how many seats are sold, and sell the next one.',
       },
       pause: {
-        text: 'Before the write, {n1} stands still for 700 ms. Garbage collection or a busy machine can do this to any program.',
+        text: 'Between its read and its write, {n1} is paused for {knob.pause} ms. A stop-the-world GC can do this to any program.',
         ask: '{n2} needs the lock too. What will happen?',
-        answer: 'The [time to live] ends. Redis cannot know that {n1} will come back.',
+        answer: 'The key expires. Redis cannot tell a pause from a crash.',
         choices: { waits: 'It waits for {n1}', gets: 'It gets the lock' },
       },
       second: {
-        text: '{n2} has the lock, and also reads that no seat is sold. {n1} still believes that it has the lock.',
+        text: 'The key has expired, and {n2} gets the lock. {n1} still believes that it holds it.',
       },
-      sold: { text: '{n2} sells seat 1 to {c2}.' },
+      sold: { text: '{n2} sells seat 1.' },
       resume: {
-        text: '{n1} wakes up in the middle of its sale, and goes on as if nothing had happened. It could check the lock first, but a pause can also come after the check.',
+        text: '{n1} resumes in the middle of its sale. It could check the lock first, but a pause can also come right after the check.',
       },
-      twice: { text: '{c1} has seat 1 too.' },
+      twice: { text: 'Its write arrives, and seat 1 is sold again.' },
       verdict: {
-        text: 'No lock with a time to live can prevent this. The database itself has to help: compare with the same run with tokens.',
+        text: 'No lock with a TTL can prevent this. The database has to help: turn on its check of the [fencing token].',
       },
     },
+    knobs: {
+      pause: { label: 'Pause of {n1}', unit: 'ms' },
+      rule: { label: 'The database checks the fencing token', choices: ['Off', 'On'] },
+    },
+    remember: [
+      'A holder can lose its lock without knowing it.',
+      'A longer TTL only makes that rarer.',
+      'Only the protected resource can stop a late write.',
+    ],
+    elsewhere: ['Java: stop-the-world pauses of the garbage collector'],
+    topics: [
+      {
+        name: 'Lock expiry',
+        also: ['lock expires during a pause', 'two holders', 'overselling'],
+        step: 'pause',
+        isOnMap: true,
+      },
+    ],
   },
   'lock-pause-fenced': {
-    title: 'A token stops the sleeper',
-    summary: 'The same pause, but the database compares numbers.',
+    title: 'Fencing token: the database rejects a stale holder',
+    summary: 'The same pause, but the database compares tokens.',
     steps: {
       lock: {
-        text: '{n1} has the [lock]. With it comes a [fencing token], a number that is higher for each holder.',
+        text: '{n1} holds the [lock]. With it comes a [fencing token], a number that rises with each holder.',
       },
-      second: { text: '{n1} has slept for too long, and {n2} has the lock. Its token is higher.' },
+      second: { text: '{n1} is paused, its lock has expired, and {n2} gets a higher token.' },
       seen: {
-        text: '{n2} sends its token with each request. The database remembers the highest one, already when {n2} reads.',
+        text: 'Each request carries its token. The database remembers the highest one, even that of a read.',
       },
       refused: {
-        text: '{n1} wakes up and writes. Its token is lower, so the database refuses the write.',
+        text: '{n1} resumes and writes. Its token is lower, so the database rejects the write.',
       },
-      told: { text: '{c1} hears that it has no seat, and can try again.' },
+      told: { text: 'The sale of {n1} fails, and its client can try again.' },
       break: {
-        text: 'Every seat was sold once. The lock makes programs take turns, and the token protects the data.',
+        text: 'The lock makes applications take turns. The token protects the data.',
         ask: 'Break a rule of the database, so that a seat is sold twice.',
-        answer: 'An old token got through. It must count for reads as well as for writes.',
+        answer: 'A stale token got through.',
       },
     },
+    knobs: {
+      pause: { label: 'Pause of {n1}', unit: 'ms' },
+      rule: { label: 'The database checks the fencing token', choices: ['Off', 'On'] },
+    },
+    remember: [
+      'Tokens rise with each new holder.',
+      'The resource rejects any token below the highest that it has seen.',
+      'Reads must raise that mark too.',
+    ],
+    elsewhere: ['Redisson: `RFencedLock`', 'ZooKeeper: the zxid; etcd: the revision'],
+    topics: [{ name: 'Fencing token', also: ['fence', 'fencing'], step: 'refused', isOnMap: true }],
   },
-  'lock-redis-forgets': {
-    title: 'Redis forgets a lock',
-    summary: 'Redis answers before its disk has the lock, and crashes.',
+  'lock-late-answer': {
+    title: 'Lock validity: count from the request',
+    summary: 'The response takes longer than the lock lasts.',
     steps: {
       start: {
-        text: 'This run breaks a rule on purpose. Redis answers before its disk has saved anything. Its usual settings do the same.',
+        text: 'Responses from Redis to {n1} are delayed by {knob.delay} ms. This run also breaks a rule on purpose.',
       },
-      lock: { text: '{n1} has the [lock]. Only the memory of Redis knows it.' },
-      crash: {
-        text: 'Redis crashes, and is back after 20 ms.',
-        ask: 'Who has the lock, as Redis sees it?',
-        answer: 'Nobody. The lock was not on the disk.',
-        choices: { nobody: 'Nobody' },
+      grant: { text: 'Redis grants the [lock] for 200 ms. The response is in flight.' },
+      second: {
+        text: 'The [TTL] has passed, and {n2} holds the lock. {n1} has not even heard that it had one.',
+        ask: 'From when must {n1} count its TTL?',
+        answer: 'Redis began to count before it responded.',
+        choices: { asked: 'From its request', answered: 'From the response' },
       },
-      second: { text: 'So {n2} gets the lock as well. Both believe that they are alone.' },
+      late: {
+        text: 'The response arrives. {n1} counts from now, and believes that it holds the lock.',
+      },
       verdict: {
-        text: 'The judge sees two holders. No seat is sold twice, because the [fencing token] of {n2} is higher. The setting appendfsync always prevents it.',
+        text: 'A holder that counts from its request sees that this lock has expired, and does not use it.',
       },
     },
+    knobs: {
+      delay: { label: 'Delay of the response', unit: 'ms' },
+      rule: { label: 'The holder counts from', choices: ['The response', 'The request'] },
+    },
+    remember: [
+      'The TTL starts in Redis, not at the client.',
+      'Validity is the TTL minus the time of the request.',
+      'Subtract a margin for clock drift too.',
+    ],
+    elsewhere: ['Redlock: the lock validity time'],
+    topics: [{ name: 'Lock validity time', also: ['network delay', 'late response'] }],
+  },
+  'lock-redis-forgets': {
+    title: 'Redis persistence: a crash loses the lock',
+    summary: 'Redis responds before the lock is on disk, and crashes.',
+    steps: {
+      start: {
+        text: 'In this run Redis responds before its disk has the write. Its default settings do the same.',
+      },
+      lock: { text: '{n1} holds the [lock]. The key exists only in memory.' },
+      crash: {
+        text: 'Redis crashes, and will restart at once.',
+        ask: 'Who holds the lock, as Redis sees it?',
+        answer: 'The key never reached the disk.',
+        choices: { nobody: 'Nobody' },
+      },
+      second: { text: 'So {n2} gets the lock as well.' },
+      verdict: {
+        text: 'There are two holders. Only the higher [fencing token] of {n2} protects the seats.',
+      },
+    },
+    knobs: {
+      crash: { label: 'Time of the crash', unit: 'ms' },
+      rule: { label: '`appendfsync always`', choices: ['Off', 'On'] },
+    },
+    remember: [
+      'By default, Redis acknowledges writes that are not on disk.',
+      'A restart can therefore forget a lock that is held.',
+      '`appendfsync always` prevents it, and costs a sync for each write.',
+    ],
+    elsewhere: ['Redis: `appendonly yes` and `appendfsync always`'],
+    topics: [{ name: 'Redis persistence', also: ['AOF', 'appendfsync'] }],
   },
 }

@@ -1,31 +1,37 @@
+import type { GlossaryEntry } from '@lockstep/sim'
+
 /** Words of the field. */
-export const glossary = {
+export const glossary: Readonly<Record<string, GlossaryEntry>> = {
   lock: {
     word: 'lock',
-    text: 'A right that only one program has at a time. Others wait until it is released.',
+    text: 'A right that only one application has at a time. Others wait until it is released.',
   },
-  'time to live': {
-    word: 'time to live',
-    text: 'The time after which a lock ends by itself if its holder does not extend it.',
+  TTL: {
+    word: 'TTL',
+    text: 'Time to live: a lock expires after this time unless its holder renews it.',
   },
   replica: {
     word: 'replica',
-    text: 'A server that has a copy of the data of another one, and can take over from it.',
+    text: "A server that keeps a copy of the master's data, and can take over from it.",
+  },
+  Sentinel: {
+    word: 'Sentinel',
+    text: 'Processes that monitor a Redis master, and promote a replica when it fails.',
   },
   Redlock: {
     word: 'Redlock',
-    text: 'A lock that belongs to the program for which more than half of several independent Redis servers vote.',
+    text: 'A lock that belongs to whoever has set its key on a majority of independent Redis servers.',
   },
   session: {
     word: 'session',
-    text: 'The connection of a program with ZooKeeper. It ends if ZooKeeper hears nothing for too long, and everything that belongs to it disappears.',
+    text: "A client's connection to ZooKeeper. It expires without heartbeats, and its ephemeral znodes are deleted.",
   },
   watch: {
     word: 'watch',
-    text: 'A request to ZooKeeper for one call when something changes or disappears.',
+    text: 'A request to ZooKeeper for one notification when a znode changes or is deleted.',
   },
   'fencing token': {
     word: 'fencing token',
-    text: 'A number that comes with a lock and is higher for each holder. The protected resource refuses lower numbers.',
+    text: 'A number that comes with a lock and rises with each holder. The protected resource rejects lower ones.',
   },
 }

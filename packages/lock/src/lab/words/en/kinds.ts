@@ -1,63 +1,96 @@
-import type { ExperimentWords } from '@lockstep/sim'
-
-const verdict = {
-  text: 'Compare this run with the three other kinds. The work is the same, and the page counts messages and waits.',
-}
+import type { AreaWords } from '@lockstep/sim'
 
 /** The same sales and the same crash for each kind of lock. */
-export const kinds: Readonly<Record<string, ExperimentWords>> = {
+export const kinds: AreaWords['experiments'] = {
   'lock-kinds-zookeeper': {
-    title: 'Four kinds: ZooKeeper',
-    summary: 'The leader crashes while a program has the lock.',
+    title: 'ZooKeeper lock: the leader crashes',
+    summary: 'The lock survives an election.',
     steps: {
-      lock: { text: '{n1} has the [lock]. A majority of the servers has its entry on disk.' },
+      lock: { text: '{n1} holds the [lock]. A majority of the servers has its znode on disk.' },
       crash: {
-        text: 'The leader {server} crashes. Nobody gets a lock until the others have elected a new leader.',
+        text: 'The leader, {server}, crashes. Nobody gets a lock until the others have elected a new one.',
       },
       next: {
-        text: 'The new leader knew the entry of {n1}, so {n2} came after {n1}. Its [fencing token] is from a later epoch.',
+        text: 'The new leader had the znode of {n1}, so {n2} came after it. Its [fencing token] is from a later epoch.',
       },
-      verdict,
+      verdict: {
+        text: 'Press Compare to see the same work on the three other locks, with their messages and latencies.',
+      },
     },
+    remember: [
+      'A committed znode survives a failover.',
+      'During an election, no lock is granted.',
+      'Each lock costs a write to a majority.',
+    ],
+    elsewhere: ['Curator: `InterProcessMutex`'],
+    topics: [{ name: 'Redis or ZooKeeper for locks', also: ['lock comparison'], isOnMap: true }],
   },
   'lock-kinds-raft': {
-    title: 'Four kinds: Raft',
-    summary: 'The lock of etcd is a key with a lease. It survives its leader.',
+    title: 'etcd lock: a key with a lease',
+    summary: 'The lock survives its Raft leader.',
     steps: {
       lock: {
-        text: '{n1} has the [lock], because its key is the oldest one. The key ends with a lease, as in etcd.',
+        text: '{n1} holds the [lock], because its key is the oldest one. The key ends with a lease, as in etcd.',
       },
       crash: {
-        text: 'The leader {server} crashes. The others have the key and its lease in their logs.',
+        text: 'The leader, {server}, crashes. The others have the key and its lease in their logs.',
       },
       next: {
-        text: '{n1} has deleted its key, and {n2} has the lock. The revision that created its key is its [fencing token].',
+        text: '{n1} has deleted its key, and {n2} holds the lock. The revision that created its key is its [fencing token].',
       },
-      verdict,
+      verdict: {
+        text: 'Press Compare to see the same work on the three other locks, with their messages and latencies.',
+      },
     },
+    remember: [
+      'The key with the lowest create revision holds the lock.',
+      'A lease plays the part of a session.',
+      'Raft carries both through a failover.',
+    ],
+    elsewhere: ['etcd: `concurrency.Mutex`'],
+    topics: [{ name: 'etcd lock' }],
   },
   'lock-kinds-redlock': {
-    title: 'Four kinds: Redlock',
-    summary: 'One of three independent servers crashes, and nobody needs an election.',
+    title: 'Redlock: a crash without an election',
+    summary: 'One of three independent servers crashes.',
     steps: {
-      lock: { text: '{n1} has the votes of all three servers of [Redlock].' },
-      crash: { text: '{server} crashes. The two other votes are still a majority.' },
+      lock: { text: '{n1} holds a [Redlock] on three independent servers.' },
+      crash: { text: '{server} crashes. The other two are still a majority.' },
       next: {
         text: '{n2} has waited for {n1}. The servers never talk to each other, so safety rests on their clocks.',
       },
-      verdict,
+      verdict: {
+        text: 'Press Compare to see the same work on the three other locks, with their messages and latencies.',
+      },
     },
+    remember: [
+      'Redlock has no leader to elect.',
+      'A minority of the servers may fail.',
+      'Its safety depends on clocks.',
+    ],
+    elsewhere: ['Redisson: `RedissonRedLock`, now deprecated'],
+    topics: [{ name: 'Availability of Redlock' }],
   },
   'lock-kinds-replica': {
-    title: 'Four kinds: Redis with a replica',
-    summary: 'The cheapest kind gives the lock twice.',
+    title: 'Redis with a replica: fast, and not exclusive',
+    summary: 'The cheapest lock is granted twice.',
     steps: {
       lock: {
-        text: '{n1} has the [lock] after one question. The copy for the [replica] is still on its way.',
+        text: '{n1} holds the [lock] after one round trip. The copy for the [replica] is still in flight.',
       },
-      crash: { text: '{server} crashes, and a server with the data of the replica takes over.' },
-      next: { text: '{n2} gets the lock at once, although {n1} still has it.' },
-      verdict,
+      crash: { text: "The master crashes, and the replica's data takes its place." },
+      next: { text: '{n2} gets the lock at once, although {n1} still holds it.' },
+      verdict: {
+        text: 'Press Compare to see the same work on the three other locks, with their messages and latencies.',
+      },
     },
+    knobs: { lag: { label: 'Replication lag', unit: 'ms' } },
+    remember: [
+      'One Redis grants a lock in one round trip.',
+      'A failover within the replication lag loses it.',
+      'Use it where doing the work twice is harmless.',
+    ],
+    elsewhere: ['Redisson: `RLock`'],
+    topics: [{ name: 'Replication lag' }],
   },
 }

@@ -1,93 +1,162 @@
-/** How a lock goes from one program to the next. */
-export const queues = {
-  'lock-turns': {
-    title: 'One after the other',
-    summary: 'Three programs need one lock, and a queue makes it fair.',
+import type { AreaWords } from '@lockstep/sim'
+
+/** How a lock goes from one application to the next. */
+export const queues: AreaWords['experiments'] = {
+  'lock-set-nx-px': {
+    title: 'SET NX PX: a lock in one Redis',
+    summary: 'A key that only one can set, and that expires by itself.',
     steps: {
       start: {
-        text: 'Three box offices sell seats. Each sale reads how many seats are sold, and writes one more. Two sales at the same time would sell the same seat.',
+        text: 'Two applications sell seats. A sale reads the number of sold seats and writes the next one. Two sales at once would sell the same seat, so they need a [lock].',
       },
-      first: {
-        text: 'So a sale needs a [lock]. Redis gives the lock of the opera to {n1}, because {n1} asked first.',
+      ask: {
+        text: '{n1} asks Redis to set the key only if it does not exist (`NX`), with a [TTL] of 500 ms (`PX`). That is `SET key value NX PX`. Lockstep does it in a Lua script, which also keeps a queue.',
       },
-      queue: { text: '{n2} and {n3} asked too. Redis keeps them in a queue.' },
-      call: {
-        text: '{n1} has sold its seat and released the lock. Redis now calls one program.',
-        ask: 'Which one?',
-        answer: '{n2} came first. Nobody has to ask again and again.',
+      lock: {
+        text: 'The key was free, so {n1} holds the lock. The value of the key names the holder. The dashed bar is the TTL that is left.',
       },
-      second: { text: '{n2} has the lock, and reads that one seat is sold.' },
-      third: {
-        text: 'Now {n3} has the lock. Each lock brings a number that is higher than before.',
+      second: {
+        text: '{n2} sends the same request.',
+        ask: 'What does Redis answer?',
+        answer: 'The key exists, so `NX` fails.',
+        choices: { ok: 'OK', taken: 'Taken' },
       },
-      end: { text: 'Three clients have three different seats.' },
+      release: {
+        text: '{n1} has sold seat 1 and unlocks. The script checks the value first, so nobody can delete the lock of another holder.',
+      },
+      end: { text: '{n2} got the lock next, and sold seat 2.' },
     },
+    remember: [
+      '`NX` gives mutual exclusion, and `PX` prevents a deadlock.',
+      'Set both in one command, or a crash can leave a key without a TTL.',
+      'Unlock by compare-and-delete, in one script.',
+    ],
+    elsewhere: ['Redisson: `RLock`', 'Spring Data Redis: `setIfAbsent(key, value, timeout)`'],
+    topics: [
+      {
+        name: 'SET NX PX',
+        also: ['SET key value NX PX', 'SETNX', 'Redis lock', 'single Redis'],
+        step: 'ask',
+        isOnMap: true,
+      },
+      { name: 'Distributed lock', also: ['mutual exclusion', 'mutex'] },
+    ],
+  },
+  'lock-turns': {
+    title: 'Fair lock: waiters form a queue',
+    summary: 'Three applications need one lock, and get it in FIFO order.',
+    steps: {
+      start: {
+        text: 'Three applications want the same [lock]. With plain `SET NX`, the losers would retry, and the luckiest one would win.',
+      },
+      first: { text: '{n1} asks first, and gets the lock.' },
+      queue: { text: '{n2} and {n3} find it taken. Redis puts them into a queue.' },
+      call: {
+        text: '{n1} unlocks. Redis hands the lock to one waiter, and notifies it.',
+        ask: 'Which one?',
+        answer: '{n2} came first. Nobody has to spin.',
+      },
+      second: { text: '{n2} holds the lock, and {n3} is now first in the queue.' },
+      third: {
+        text: 'Now it is the turn of {n3}. Each holder gets a higher [fencing token] than the one before.',
+      },
+      end: { text: 'The three held the lock one after the other, in the order of their requests.' },
+    },
+    remember: [
+      'A fair lock serves waiters in FIFO order.',
+      'A notification replaces polling.',
+      'Places in the queue expire too, so a dead waiter blocks nobody.',
+    ],
+    elsewhere: ['Redisson: `getFairLock`', 'Java: `new ReentrantLock(true)`'],
+    topics: [{ name: 'Fair lock', also: ['fairness', 'wait queue'] }],
   },
   'lock-unfair': {
-    title: 'The last one is served first',
-    summary: 'A lock can exclude correctly and still let a program starve.',
+    title: 'Starvation: an unfair lock',
+    summary: 'A lock can be exclusive and still let a waiter starve.',
     steps: {
-      early: { text: '{n1} has the [lock], and {n2} begins to wait.' },
+      early: { text: '{n1} holds the [lock], and {n2} begins to wait.' },
       late: {
-        text: '{n3} comes later. A rule is broken here: Redis puts each new program at the front.',
-        ask: 'Which program gets the lock next?',
+        text: '{n3} comes later. This run breaks a rule: Redis puts each newcomer at the front.',
+        ask: 'Who gets the lock next?',
         answer:
-          '{n3} does. A lock without a queue is as unfair: the program that asks at the right moment wins.',
+          '{n3} does. A lock without a queue is just as unfair: whoever asks at the right moment wins.',
       },
-      served: {
-        text: '{n3} has overtaken {n2}. While new programs keep coming, {n2} never gets its turn.',
-      },
-      verdict: {
-        text: 'No seat was sold twice. But the lock has promised an order, and has not kept it.',
-      },
+      served: { text: '{n3} has overtaken {n2}. While newcomers keep arriving, {n2} starves.' },
+      verdict: { text: 'No seat was sold twice, but the lock did not keep its order.' },
     },
-  },
-  'lock-watchdog': {
-    title: 'The watchdog is blocked too',
-    summary: 'A timer extends the lock, until the event loop stands still.',
-    steps: {
-      lock: {
-        text: 'The sale of {n1} takes 1200 ms. The [time to live] of its [lock] is only 400 ms.',
-      },
-      extend: {
-        text: 'So a timer extends the lock after each third of this time. This timer is called the watchdog.',
-      },
-      block: {
-        text: '{n1} has had the lock for more than 400 ms. Now a long computation blocks its event loop.',
-        ask: 'Does the watchdog still extend the lock?',
-        answer: 'The watchdog is a timer of the same event loop, so it stands still too.',
-        choices: { yes: 'Yes', no: 'No' },
-      },
-      next: { text: 'Redis has heard nothing for 400 ms, and gives the lock to {n2}.' },
-      lost: {
-        text: '{n1} runs again. Its watchdog sees on the clock that the time is over, and gives the lock up without an answer of Redis.',
-      },
-      break: {
-        text: '{n1} now knows of the loss. A write that it still sends is stopped by the [fencing token].',
-        ask: 'Break a rule, so that both programs believe that they have the lock.',
-        answer: 'A program must measure the time of its lock itself.',
-      },
-    },
+    knobs: { rule: { label: 'Order of the queue', choices: ['Newest first', 'FIFO'] } },
+    remember: [
+      'Mutual exclusion does not imply fairness.',
+      'Retrying `SET NX` is an unfair lock.',
+      'Under contention, an unfair lock can starve a waiter.',
+    ],
+    elsewhere: ['Java: `ReentrantLock` and `synchronized` are unfair by default'],
+    topics: [{ name: 'Starvation', also: ['unfair lock'] }],
   },
   'lock-holder-crashes': {
-    title: 'The holder of a lock crashes',
-    summary: 'A dead program cannot release its lock. Time does it.',
+    title: 'TTL: the lock holder crashes',
+    summary: 'A dead holder cannot unlock. The TTL does it.',
     steps: {
-      lock: { text: '{n1} has the [lock], and sells a seat.' },
+      lock: { text: '{n1} holds the [lock], with a [TTL] of {knob.ttl} ms.' },
       crash: {
-        text: '{n1} crashes. Nobody is left who could release the lock.',
+        text: '{n1} crashes. Nobody is left who could unlock.',
         ask: 'When will {n2} get the lock?',
-        answer: 'After 400 ms without a sign of {n1}, Redis deletes the lock.',
-        choices: { never: 'Never', later: 'After a while' },
+        answer: 'Redis drops the lock when its TTL has passed.',
+        choices: { never: 'Never', later: 'When the key expires' },
       },
-      over: {
-        text: 'This time is the [time to live]. A living program extends it again and again. Now it is over, and {n2} has the lock.',
-      },
+      over: { text: 'The key has expired, and {n2} holds the lock.' },
       break: {
-        text: 'A long time to live makes others wait after a crash. A short one ends while its holder still works.',
+        text: 'A long TTL makes others wait after a crash. A short one can expire while its holder still works.',
         ask: 'Break a rule, so that somebody waits for ever.',
-        answer: 'Somebody who is gone now blocks all others.',
+        answer: 'That is a deadlock: a dead application blocks all others.',
       },
     },
+    knobs: { ttl: { label: 'TTL', unit: 'ms' } },
+    remember: [
+      'Every distributed lock needs an expiry.',
+      'After a crash, others wait for up to one TTL.',
+      'A lock that expires is a lease.',
+    ],
+    elsewhere: ['Redisson: `leaseTime`', 'etcd: the TTL of a lease'],
+    topics: [{ name: 'Lock TTL', also: ['TTL', 'time to live', 'lock timeout', 'deadlock'] }],
+  },
+  'lock-watchdog': {
+    title: 'Watchdog: the lock renews itself',
+    summary: 'A timer renews the lock, until the whole process is paused.',
+    steps: {
+      lock: { text: 'The [lock] has a [TTL] of 400 ms, but this sale takes three times as long.' },
+      extend: {
+        text: 'So a timer renews the lock after each third of the TTL. This timer is the watchdog.',
+      },
+      block: {
+        text: '{n1} has held the lock for longer than one TTL. Now the whole process is paused.',
+        ask: 'Does the watchdog still renew the lock?',
+        answer: 'It runs in the same process, so it is paused too.',
+        choices: { yes: 'Yes', no: 'No' },
+      },
+      next: { text: 'The key expires, and {n2} gets the lock. {n1} has noticed nothing.' },
+      lost: {
+        text: '{n1} resumes. Its own clock says that the TTL has passed, so it gives the lock up without asking Redis.',
+      },
+      break: {
+        text: 'A write that {n1} still sends is stopped by the [fencing token].',
+        ask: 'Break a rule, so that both go on believing that they hold the lock.',
+        answer: 'A holder must measure the time of its lock itself.',
+      },
+    },
+    remember: [
+      'A watchdog lets a short TTL cover long work.',
+      'It stops with its process: in a crash, and in a pause.',
+      'So renewal does not replace fencing tokens.',
+    ],
+    elsewhere: ['Redisson: `lockWatchdogTimeout`, 30 s by default', 'etcd: `LeaseKeepAlive`'],
+    topics: [
+      {
+        name: 'Watchdog',
+        also: ['lock renewal', 'Redisson', 'extend'],
+        step: 'extend',
+        isOnMap: true,
+      },
+    ],
   },
 }

@@ -1,100 +1,113 @@
+import type { AreaWords } from '@lockstep/sim'
+
 /** Locks in several Redis servers, and the times that they rest on. */
-export const redlock = {
-  'lock-late-answer': {
-    title: 'An answer that comes too late',
-    summary: 'A lock lasts for 150 ms, and its answer takes 205 ms.',
-    steps: {
-      start: {
-        text: 'This run breaks a rule on purpose. The network from Redis to {n1} is slow: each answer takes 205 ms.',
-      },
-      grant: { text: 'Redis gives {n1} the [lock] for 150 ms. The answer is on its way.' },
-      second: {
-        text: 'The [time to live] is over, and {n2} has the lock. {n1} has not even heard that it had one.',
-        ask: 'From which moment must {n1} count the time of its lock?',
-        answer: 'From its question. Redis began to count before it answered.',
-        choices: { asked: 'From its question', answered: 'From the answer' },
-      },
-      late: {
-        text: 'The answer arrives. {n1} counts from this moment, and believes that it has the lock for 150 ms.',
-      },
-      verdict: {
-        text: 'Both believe that they have the lock. Without the broken rule, {n1} sees that its lock is over, and asks for a new one.',
-      },
-    },
-  },
+export const redlock: AreaWords['experiments'] = {
   'lock-redlock': {
-    title: 'A lock in three servers',
-    summary: 'More than half of the Redis servers give a lock, so one may crash.',
+    title: 'Redlock: a majority of independent Redis servers',
+    summary: 'A majority grants the lock, so one server may crash.',
     steps: {
       start: {
-        text: 'One Redis server is a risk: if it stops, nobody gets a [lock]. Here are three servers that know nothing of each other.',
+        text: 'One Redis is a single point of failure. [Redlock] uses several masters that know nothing of each other.',
       },
       lock: {
-        text: '{n1} has asked all three, and needs the votes of two. This way of locking is called [Redlock].',
+        text: '{n1} has asked all three. It holds the [lock] once a majority has set the key.',
       },
       crash: {
-        text: '{r1} crashes and forgets its vote.',
-        ask: 'Does {n1} still have the lock?',
-        answer: '{r2} and {r3} still vote for {n1}. Nobody else can have two of three votes.',
+        text: '{r1} crashes, and loses its key.',
+        ask: 'Does {n1} still hold the lock?',
+        answer: '{r2} and {r3} still have its key, so nobody else can reach a majority.',
         choices: { yes: 'Yes', no: 'No' },
       },
-      sold: { text: '{n1} sells its seat, and releases the lock at all servers.' },
-      second: { text: '{n2} has the lock, with the votes of {r2} and {r3}.' },
-      end: { text: 'Both clients have a seat, although {r1} is still down.' },
+      sold: { text: '{n1} has sold its seat, and unlocks at all servers.' },
+      second: { text: '{n2} gets the lock from {r2} and {r3}.' },
+      end: { text: 'Both sales succeeded, although {r1} is still down.' },
     },
+    remember: [
+      'A lock needs more than half of the masters.',
+      'Two majorities always share a server.',
+      'Nothing is replicated, so no failover can lose the lock.',
+    ],
+    elsewhere: ['Redisson: `RedissonRedLock`, now deprecated'],
+    topics: [
+      {
+        name: 'Redlock',
+        also: ['red lock', 'majority of Redis servers'],
+        step: 'lock',
+        isOnMap: true,
+      },
+    ],
   },
   'lock-redlock-early': {
-    title: 'A server that comes back too early',
-    summary: 'A server forgets its vote in a crash, and votes again at once.',
+    title: 'Redlock: a server restarts without its keys',
+    summary: 'A server forgets a lock in a crash, and grants it again at once.',
     steps: {
-      start: {
-        text: 'This run breaks a rule on purpose. {n1} cannot reach {r3}. Two servers are enough for [Redlock].',
-      },
-      lock: { text: '{n1} has the [lock], with the votes of {r1} and {r2}.' },
-      crash: {
-        text: '{r2} crashes, and is back after 10 ms. It kept its locks only in memory, so it has forgotten its vote.',
-      },
+      start: { text: '{n1} cannot reach {r3}. The other two servers are enough for [Redlock].' },
+      lock: { text: '{n1} holds the [lock], through {r1} and {r2}.' },
+      crash: { text: '{r2} crashes and restarts. Its keys were only in memory.' },
       ask: {
-        text: '{n2} asks for the same lock, and reaches all three servers.',
-        ask: 'How many votes will {n2} get?',
-        answer: '{r1} refuses. {r3} has never voted, and {r2} has forgotten that it did.',
+        text: '{n2} asks for the same lock, and reaches all servers.',
+        ask: 'How many will grant it?',
+        answer: '{r1} refuses. {r3} never had the key, and {r2} has forgotten it.',
       },
-      second: { text: '{n2} has the lock too. {r2} has voted for both.' },
-      verdict: {
-        text: 'Two programs believe that they are alone. Compare with the same run where {r2} waits before it votes again.',
-      },
+      second: { text: '{n2} holds the lock too. {r2} was a part of both majorities.' },
+      verdict: { text: 'Turn on the delayed restart: {r2} then waits before it grants anything.' },
     },
+    knobs: { rule: { label: 'Delayed restart', choices: ['Off', 'On'] } },
+    remember: [
+      'Majorities only exclude each other if servers remember.',
+      'A restart without data breaks that.',
+      'Use a sync for each write, or a delayed restart.',
+    ],
+    elsewhere: ['Redis documentation: crash recovery and fsync in Redlock'],
+    topics: [{ name: 'Redlock and restarts' }],
   },
   'lock-redlock-late': {
-    title: 'A server that waits after a crash',
-    summary: 'A server without memory gives no lock until all old ones are over.',
+    title: 'Delayed restart: Redlock waits out the TTL',
+    summary: 'A server without its data grants nothing until all old locks have expired.',
     steps: {
-      crash: { text: '{r2} crashes, and forgets that it voted for {n1}.' },
+      crash: { text: '{r2} crashes, and forgets the key of {n1}.' },
       ask: {
-        text: '{n2} asks for the [lock]. {r2} knows that it has lost its data. So it gives no lock for 400 ms, as long as any lock can last.',
+        text: '{n2} asks for the [lock]. {r2} knows that it has lost its data, so it refuses for 400 ms: the longest [TTL].',
       },
-      sold: { text: '{n1} sells its seat. Nobody has disturbed it.' },
-      second: { text: 'Then {n2} has the lock. [Redlock] needs this wait, or disks.' },
+      sold: { text: '{n1} finishes its sale undisturbed.' },
+      second: { text: 'Only then does {n2} get the lock.' },
     },
+    knobs: { rule: { label: 'Delayed restart', choices: ['Off', 'On'] } },
+    remember: [
+      'After a restart, a server must sit out the longest TTL.',
+      'By then, every lock that it forgot has expired.',
+      'If a majority restarts, no lock is available for that long.',
+    ],
+    elsewhere: ['Redis documentation: delayed restarts'],
+    topics: [{ name: 'Delayed restart' }],
   },
   'lock-redlock-clock': {
-    title: 'A clock jumps, and a lock ends',
-    summary: 'Redlock trusts the clocks of its servers.',
+    title: 'Clock drift: Redlock trusts its clocks',
+    summary: 'A clock jumps ahead, and a key expires early.',
     steps: {
       lock: {
-        text: '{n1} has the [lock] for 400 ms, with the votes of {r1} and {r2}. It cannot reach {r3}.',
+        text: '{n1} holds the [lock] for 400 ms, through {r1} and {r2}. It cannot reach {r3}.',
       },
       jump: {
-        text: 'Somebody sets the clock of {r2} forward by a second. For {r2}, the lock of {n1} is over.',
+        text: 'The clock of {r2} jumps ahead by {knob.jump} ms. Redis expires keys by its wall clock.',
       },
-      second: { text: '{r2} and {r3} give the lock to {n2}. {n1} knows nothing of it.' },
+      second: { text: '{r2} and {r3} grant the lock to {n2}. {n1} knows nothing of it.' },
       verdict: {
-        text: 'No rule of [Redlock] was broken, and yet two programs have the lock.',
+        text: 'No rule of [Redlock] was broken, and yet there are two holders.',
         ask: 'Was a seat sold twice?',
-        answer:
-          'No. The [fencing token] of {n2} is higher, so the database refused {n1}. Use Redlock together with tokens.',
+        answer: 'The [fencing token] of {n2} is higher, so the database rejected {n1}.',
         choices: { yes: 'Yes', no: 'No' },
       },
     },
+    knobs: { jump: { label: 'Jump of the clock', unit: 'ms' } },
+    remember: [
+      'Redlock assumes that clocks drift little against the TTL.',
+      'One clock that jumps can give two holders.',
+      'Use Redlock together with fencing tokens.',
+    ],
+    elsewhere: ["Martin Kleppmann, 'How to do distributed locking'"],
+    topics: [
+      { name: 'Clock drift', also: ['clock jump', 'clock drift against the TTL'], step: 'jump' },
+    ],
   },
 }

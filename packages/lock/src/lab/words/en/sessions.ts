@@ -1,68 +1,96 @@
+import type { AreaWords } from '@lockstep/sim'
+
 /** Locks in ZooKeeper: queues whose entries end with the session of their owner. */
-export const sessions = {
+export const sessions: AreaWords['experiments'] = {
   'lock-zookeeper': {
-    title: 'Each one watches the one before',
-    summary: 'ZooKeeper keeps a queue, and a release wakes one program.',
+    title: 'Ephemeral sequential nodes: the ZooKeeper lock',
+    summary: 'Each waiter watches its predecessor, so a release wakes one.',
     steps: {
       start: {
-        text: 'Here three servers of ZooKeeper keep the [lock]. Each program that wants it adds an entry at the end of a queue.',
+        text: 'Three ZooKeeper servers keep the [lock]; the picture shows one of them. Whoever wants the lock creates an ephemeral sequential znode.',
       },
-      first: { text: 'The entry of {n1} is the first one. So {n1} has the lock.' },
-      second: {
-        text: '{n2} is second. It asks ZooKeeper for a [watch] of the entry of {n1}, and waits.',
-      },
-      third: { text: '{n3} is third. It watches only the entry of {n2}.' },
+      first: { text: 'The znode of {n1} has the lowest number. So {n1} holds the lock.' },
+      second: { text: '{n2} is second. It sets a [watch] on the znode before its own, and waits.' },
+      third: { text: '{n3} is third. It watches only the znode of {n2}.' },
       call: {
-        text: '{n1} has sold its seat and removes its entry.',
-        ask: 'How many programs does ZooKeeper call?',
-        answer:
-          'Only {n2} watched this entry. If all watched the first entry, each release would wake them all. That is called a herd.',
+        text: '{n1} has sold its seat, and will delete its znode.',
+        ask: 'How many waiters does ZooKeeper notify?',
+        answer: 'Only {n2} watches this znode.',
       },
-      next: {
-        text: 'The entry of {n2} is now the first one. {n3} has heard nothing, and needs to do nothing.',
-      },
-      end: { text: 'Three clients have three different seats.' },
+      next: { text: 'The znode of {n2} is now the lowest. {n3} was not disturbed.' },
+      end: { text: 'Each sold another seat, in the order of their znodes.' },
     },
+    remember: [
+      'The lowest sequence number holds the lock.',
+      'Each waiter watches only its predecessor.',
+      'An ephemeral znode disappears with its session.',
+    ],
+    elsewhere: ['Curator: `InterProcessMutex`', 'ZooKeeper: `CreateMode.EPHEMERAL_SEQUENTIAL`'],
+    topics: [
+      {
+        name: 'Ephemeral sequential nodes',
+        also: ['ZooKeeper lock', 'watching its predecessor', 'Curator'],
+        step: 'third',
+        isOnMap: true,
+      },
+    ],
   },
   'lock-herd': {
-    title: 'A release wakes the herd',
-    summary: 'All programs watch the holder, and all but one wake up for nothing.',
+    title: 'Thundering herd: all waiters watch the holder',
+    summary: 'A release wakes every waiter, and all but one for nothing.',
     steps: {
       queue: {
-        text: '{n2} and {n3} wait. A rule is broken here: both have a [watch] of the entry of {n1}.',
+        text: '{n2} and {n3} wait. This run breaks a rule: both have a [watch] on the znode of {n1}.',
       },
       call: {
-        text: '{n1} has sold its seat and removes its entry.',
-        ask: 'How many programs does ZooKeeper call?',
-        answer: 'ZooKeeper calls both, although only {n2} can get the [lock].',
+        text: '{n1} has sold its seat, and will delete its znode.',
+        ask: 'How many waiters does ZooKeeper notify?',
+        answer: 'It notifies both, although only {n2} can get the [lock].',
       },
-      woken: { text: '{n3} wakes up for nothing. It must read the queue and ask for a new watch.' },
+      woken: { text: '{n3} wakes up for nothing. It must list the queue and set a new watch.' },
       verdict: {
-        text: 'With a thousand programs, each release would cause a thousand calls and a thousand reads.',
+        text: 'With a thousand waiters, each release would cause a thousand notifications and a thousand reads.',
       },
     },
+    knobs: { rule: { label: 'Each waiter watches', choices: ['The holder', 'Its predecessor'] } },
+    remember: [
+      'One release can wake all waiters.',
+      'The load then grows with the length of the queue.',
+      'Watching the predecessor wakes only one.',
+    ],
+    elsewhere: ["ZooKeeper's recipes: the herd effect", 'Java: `notifyAll` against `notify`'],
+    topics: [{ name: 'Thundering herd', also: ['herd effect'], step: 'woken' }],
   },
   'lock-session': {
-    title: 'A session ends',
-    summary: 'ZooKeeper does not hear from the holder of a lock, and the next one gets it.',
+    title: 'Session expiry: a ZooKeeper lock is lost',
+    summary: 'ZooKeeper no longer hears from the holder, and deletes its znode.',
     steps: {
       lock: {
-        text: '{n1} has the [lock], and sells a seat. Its entry in ZooKeeper belongs to its [session].',
+        text: '{n1} holds the [lock]. Its znode is ephemeral: it lives as long as its [session].',
       },
       silence: {
-        text: '{n2} waits. The network between {n1} and ZooKeeper breaks soon. {n1} still reaches the database.',
-        ask: 'Which program learns first that the lock of {n1} is over?',
+        text: '{n2} waits. Soon {n1} will be cut off from ZooKeeper, but not from the database.',
+        ask: 'Who learns first that the lock of {n1} is over?',
         answer:
-          '{n1} counts the time since its last question that was answered. It stops a little before ZooKeeper does.',
+          '{n1} counts from its last acknowledged heartbeat, and gives up a little before ZooKeeper does.',
       },
-      lost: { text: '{n1} knows by its own clock that its lock is lost.' },
+      lost: {
+        text: '{n1} knows by its own clock that the lock is lost. Its sale goes on all the same.',
+      },
       next: {
-        text: 'ZooKeeper has ended the session and removed the entry of {n1}. {n2} has the lock.',
+        text: 'ZooKeeper has expired the session and deleted the znode. {n2} holds the lock.',
       },
       refused: {
-        text: '{n1} did not stop its sale, and writes now. The database knows the higher [fencing token] of {n2}, and refuses.',
+        text: '{n1} writes now. The database has seen the higher [fencing token] of {n2}, and rejects the write.',
       },
       end: { text: 'No seat was sold twice.' },
     },
+    remember: [
+      'The session timeout is the TTL of a ZooKeeper lock.',
+      'A holder that is alive can lose its session.',
+      'So ZooKeeper locks need fencing tokens too.',
+    ],
+    elsewhere: ['Curator: `ConnectionState.LOST`'],
+    topics: [{ name: 'Lock and session expiry' }],
   },
 }

@@ -1,40 +1,68 @@
-import type { failover as english } from '../en/failover.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const failover: typeof english = {
+/** A replica takes over from its Redis. */
+export const failover: AreaWords['experiments'] = {
   'lock-failover': {
-    title: '不知道这把锁的副本',
-    summary: '副本还没有收到锁的数据，Redis 就崩溃了。',
+    title: '主从切换：哨兵提升的从节点上没有锁',
+    summary: '锁还没有复制到从节点，主节点就崩溃了。',
     steps: {
       start: {
-        text: 'Redis 把数据复制到[副本|replica]（replica）。如果 Redis 崩溃，带有这份数据的服务器就会接管。这里两者之间的网络很慢。',
+        text: '主节点把数据异步复制给[从节点|replica]，这里的链路比较慢。主节点故障时，[哨兵|Sentinel]会提升从节点。',
       },
-      lock: { text: '{n1} 得到[锁|lock]（lock）。Redis 马上就回答了，而复制的数据还在路上。' },
-      crash: { text: 'Redis 崩溃。复制的数据还没有到。' },
+      lock: { text: '{n1} 获得[锁|lock]。主节点立即响应，复制的数据还在途中。' },
+      crash: { text: '数据还没到达从节点，主节点就崩溃了。' },
       over: {
-        text: '一台带有[副本|replica]数据的服务器以同样的名字接管。',
-        ask: '在这台服务器看来，谁持有锁？',
-        answer: '没有谁。这份数据比锁更旧。',
-        choices: { nobody: '没有谁' },
+        text: '这次运行模拟哨兵的切换：主节点的地址上，现在是从节点的数据。',
+        ask: '在新的主节点看来，谁持有锁？',
+        answer: '从节点的数据里还没有这把锁。',
+        choices: { nobody: '没有人' },
       },
-      second: { text: '所以 {n2} 得到了锁，而 {n1} 仍然以为自己持有锁。' },
+      second: { text: '于是 {n2} 获得了锁，而 {n1} 也仍然持有它。' },
       verdict: {
-        text: '[隔离令牌|fencing token]（fencing token）又一次保护了座位。请与 {n1} 等待副本的同一次运行比较。',
+        text: '保护座位的只剩下 [fencing token]。试着改变崩溃时刻，或者让持有者等待从节点。',
       },
     },
+    knobs: {
+      crash: { label: '崩溃时刻', unit: 'ms' },
+      wait: { label: '用 `WAIT` 等待从节点', choices: ['关', '开'] },
+    },
+    remember: [
+      'Redis 的主从复制是异步的。',
+      '主从切换可能丢掉已经授予的锁。',
+      '哨兵保证的是可用性，而不是互斥。',
+    ],
+    elsewhere: ['Redis：哨兵和 Redis Cluster 都是这样切换的'],
+    topics: [
+      {
+        name: '主从切换',
+        also: ['主从', '主从复制', '故障转移', '异步复制', '锁丢失'],
+        step: 'over',
+        isOnMap: true,
+      },
+      { name: '哨兵', also: ['哨兵模式', 'Sentinel'] },
+    ],
   },
   'lock-failover-waits': {
-    title: '先等待副本',
-    summary: '只有副本也有这把锁，锁才算数。',
+    title: 'WAIT：复制完成后才使用锁',
+    summary: '从节点也有了这把锁，加锁才算成功。',
     steps: {
       wait: {
-        text: 'Redis 把[锁|lock]（lock）给了 {n1}。{n1} 还不使用它，而是请 Redis 等[副本|replica]（replica）也有了锁再回答：这就是命令 WAIT。',
+        text: '主节点已授予[锁|lock]，但 {n1} 暂不使用。`WAIT` 要等[从节点|replica]收到后才返回。',
       },
-      crash: { text: '复制的数据还没有到，Redis 就崩溃了。{n1} 没有得到回答，所以没有锁。' },
-      second: { text: '接管的服务器把锁给了 {n2}，副本也有了这份数据。' },
-      end: {
-        text: '只有 {n2} 持有锁。代价是：每次加锁都要等数据到达副本再返回。',
-      },
+      crash: { text: '主节点先崩溃了。{n1} 收不到响应，也就不算持有锁。' },
+      second: { text: '新的主节点把锁授予 {n2}，从节点也已确认。' },
+      end: { text: '持有者只有 {n2}。代价是每次加锁都多一次到从节点的往返。' },
     },
+    knobs: {
+      crash: { label: '崩溃时刻', unit: 'ms' },
+      wait: { label: '用 `WAIT` 等待从节点', choices: ['关', '开'] },
+    },
+    remember: [
+      '`WAIT` 会阻塞到足够多的从节点收到写入。',
+      '必须等待所有可能被提升的从节点。',
+      '从节点不可用时，谁也加不了锁。',
+    ],
+    elsewhere: ['Redis：`WAIT numreplicas timeout`'],
+    topics: [{ name: 'Redis WAIT', also: ['同步复制'] }],
   },
 }

@@ -1,72 +1,131 @@
-import type { fences as english } from '../en/fences.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const fences: typeof english = {
+/** Locks that end before their holder does. */
+export const fences: AreaWords['experiments'] = {
   'lock-pause': {
-    title: '程序睡过了锁的时间',
-    summary: '暂停的时间比锁的有效期更长，一个座位卖了两次。',
+    title: '锁过期：GC 停顿超过 TTL',
+    summary: '锁在停顿期间过期，同一个座位被售出两次。',
     steps: {
-      start: {
-        text: '这次运行故意破坏一条规则。数据库不检查是谁在写入。它相信有[锁|lock]（lock）就够了。',
-      },
-      lock: {
-        text: '{n1} 得到歌剧的锁，有效期 400 毫秒。它读到还没有卖出座位，所以要卖 1 号座位。',
-      },
+      start: { text: '在这次运行中，数据库不校验写入者，它相信有[锁|lock]就够了。' },
+      lock: { text: '{n1} 获得锁，[过期时间|TTL]为 400 ms。它将读取已售数量，再售出下一个座位。' },
       pause: {
-        text: '写入之前，{n1} 停顿了 700 毫秒。垃圾回收或繁忙的机器会让任何程序这样停顿。',
-        ask: '{n2} 也需要这把锁。会发生什么？',
-        answer: '[生存时间|time to live]（time to live）到了。Redis 不可能知道 {n1} 还会回来。',
-        choices: { waits: '它等待 {n1}', gets: '它得到锁' },
+        text: '读完之后、写入之前，{n1} 停顿了 {knob.pause} ms。任何程序都可能遇到这样的 GC 停顿（STW）。',
+        ask: '{n2} 也需要这把锁，结果会怎样？',
+        answer: '键会过期。Redis 分不清停顿和崩溃。',
+        choices: { waits: '一直等待 {n1}', gets: '得到锁' },
       },
-      second: { text: '{n2} 得到锁，也读到还没有卖出座位。{n1} 仍然以为自己持有锁。' },
-      sold: { text: '{n2} 把 1 号座位卖给 {c2}。' },
-      resume: {
-        text: '{n1} 在售票中途醒来，像什么都没有发生一样继续。它可以先检查锁，但停顿也可能发生在检查之后。',
-      },
-      twice: { text: '{c1} 也得到了 1 号座位。' },
+      second: { text: '键已过期，{n2} 获得了锁。{n1} 仍然以为锁是自己的。' },
+      sold: { text: '{n2} 售出 1 号座。' },
+      resume: { text: '{n1} 恢复运行，继续售票。它可以先检查锁，但停顿也可能恰好发生在检查之后。' },
+      twice: { text: '它的写入到达数据库，1 号座被再次售出。' },
       verdict: {
-        text: '任何带有生存时间的锁都无法防止这种情况。数据库自己必须帮忙：请与使用令牌的同一次运行比较。',
+        text: '任何会过期的锁都无法避免这一点，必须由数据库来把关：请打开 [fencing token] 校验。',
       },
     },
+    knobs: {
+      pause: { label: '{n1} 的停顿', unit: 'ms' },
+      rule: { label: '数据库校验 fencing token', choices: ['关', '开'] },
+    },
+    remember: [
+      '持有者可能在不知情时失去锁。',
+      '加长过期时间只能降低概率。',
+      '只有被保护的资源才能拦住迟到的写入。',
+    ],
+    elsewhere: ['Java：垃圾回收的 STW 停顿'],
+    topics: [
+      { name: '锁过期', also: ['锁提前过期', '锁失效', '超卖'], step: 'pause', isOnMap: true },
+    ],
   },
   'lock-pause-fenced': {
-    title: '令牌拦住睡过头的程序',
-    summary: '同样的停顿，但数据库会比较号码。',
+    title: 'Fencing token：数据库拒绝过期的持有者',
+    summary: '同样的停顿，但数据库会比较令牌。',
     steps: {
       lock: {
-        text: '{n1} 得到[锁|lock]（lock）。随锁而来的是[隔离令牌|fencing token]（fencing token），每个持有者的号码都比前一个大。',
+        text: '{n1} 获得[锁|lock]，同时得到一个 [fencing token]：每换一个持有者，这个数就变大。',
       },
-      second: { text: '{n1} 睡得太久，{n2} 得到了锁。它的令牌更大。' },
-      seen: {
-        text: '{n2} 的每个请求都带着令牌。数据库记住最大的令牌，{n2} 读取时就已经记住了。',
-      },
-      refused: { text: '{n1} 醒来并写入。它的令牌更小，所以数据库拒绝这次写入。' },
-      told: { text: '{c1} 得知自己没有座位，可以再试一次。' },
+      second: { text: '{n1} 停顿期间锁已过期，{n2} 得到了更大的令牌。' },
+      seen: { text: '每个请求都带着令牌。数据库记住见过的最大值，读请求也不例外。' },
+      refused: { text: '{n1} 恢复后发出写入。它的令牌更小，被数据库拒绝。' },
+      told: { text: '{n1} 的这次售票失败，客户端可以重试。' },
       break: {
-        text: '每个座位只卖了一次。锁让程序轮流工作，令牌保护数据。',
-        ask: '破坏数据库的一条规则，让一个座位卖出两次。',
-        answer: '旧令牌通过了检查。读取和写入都必须检查令牌。',
+        text: '锁让应用轮流执行，令牌保护数据。',
+        ask: '违反数据库的一条规则，让同一个座位被售出两次。',
+        answer: '过期的令牌通过了校验。',
       },
     },
+    knobs: {
+      pause: { label: '{n1} 的停顿', unit: 'ms' },
+      rule: { label: '数据库校验 fencing token', choices: ['关', '开'] },
+    },
+    remember: [
+      '令牌随持有者单调递增。',
+      '资源拒绝所有小于已见最大值的令牌。',
+      '读请求也必须更新这个最大值。',
+    ],
+    elsewhere: ['Redisson：`RFencedLock`', 'ZooKeeper：zxid；etcd：revision'],
+    topics: [
+      {
+        name: 'Fencing token',
+        also: ['隔离令牌', '防护令牌', '栅栏令牌'],
+        step: 'refused',
+        isOnMap: true,
+      },
+    ],
   },
-  'lock-redis-forgets': {
-    title: 'Redis 忘记了一把锁',
-    summary: 'Redis 在磁盘保存锁之前就回答，然后崩溃。',
+  'lock-late-answer': {
+    title: '锁的有效期：从发出请求算起',
+    summary: '响应在路上的时间比锁的有效期还长。',
     steps: {
       start: {
-        text: '这次运行故意破坏一条规则。Redis 在磁盘保存之前就回答。它的常用设置也是这样。',
+        text: 'Redis 发给 {n1} 的响应会延迟 {knob.delay} ms。这次运行还故意违反了一条规则。',
       },
-      lock: { text: '{n1} 得到[锁|lock]（lock）。只有 Redis 的内存知道这件事。' },
-      crash: {
-        text: 'Redis 崩溃，20 毫秒后恢复。',
-        ask: '在 Redis 看来，谁持有锁？',
-        answer: '没有谁。锁没有写到磁盘上。',
-        choices: { nobody: '没有谁' },
+      grant: { text: 'Redis 授予[锁|lock]，有效期 200 ms。响应还在途中。' },
+      second: {
+        text: '[过期时间|TTL]已到，{n2} 获得了锁。{n1} 甚至还不知道自己曾经加锁成功。',
+        ask: '{n1} 应该从何时开始计时？',
+        answer: 'Redis 在响应之前就开始计时了。',
+        choices: { asked: '发出请求时', answered: '收到响应时' },
       },
-      second: { text: '所以 {n2} 也得到了锁。两个程序都以为只有自己持有锁。' },
-      verdict: {
-        text: '检查发现了两个持有者。没有座位卖出两次，因为 {n2} 的[隔离令牌|fencing token]（fencing token）更大。设置 appendfsync always 可以防止这种情况。',
-      },
+      late: { text: '响应到达。{n1} 从现在开始计时，以为自己持有锁。' },
+      verdict: { text: '如果从发出请求时算起，就会发现这把锁已经过期，不会再使用它。' },
     },
+    knobs: {
+      delay: { label: '响应延迟', unit: 'ms' },
+      rule: { label: '持有者的计时起点', choices: ['收到响应', '发出请求'] },
+    },
+    remember: [
+      '过期时间从 Redis 一侧开始计算。',
+      '有效期等于过期时间减去加锁耗时。',
+      '还要减去时钟漂移的余量。',
+    ],
+    elsewhere: ['RedLock：锁的有效时间（validity time）'],
+    topics: [{ name: '锁的有效期', also: ['有效时间', '网络延迟'] }],
+  },
+  'lock-redis-forgets': {
+    title: 'Redis 持久化：崩溃后丢锁',
+    summary: '锁还没有落盘 Redis 就已响应，随后崩溃。',
+    steps: {
+      start: { text: '在这次运行中，Redis 不等写入落盘就响应。它的默认配置也是如此。' },
+      lock: { text: '{n1} 持有[锁|lock]，但这个键只存在于内存中。' },
+      crash: {
+        text: 'Redis 崩溃，随即重启。',
+        ask: '在 Redis 看来，谁持有锁？',
+        answer: '这个键从未落盘。',
+        choices: { nobody: '没有人' },
+      },
+      second: { text: '于是 {n2} 也获得了锁。' },
+      verdict: { text: '出现了两个持有者。保护座位的只剩下 {n2} 更大的 [fencing token]。' },
+    },
+    knobs: {
+      crash: { label: '崩溃时刻', unit: 'ms' },
+      rule: { label: '`appendfsync always`', choices: ['关', '开'] },
+    },
+    remember: [
+      '默认情况下，Redis 确认写入时数据还没有落盘。',
+      '因此重启可能丢掉仍被持有的锁。',
+      '`appendfsync always` 可以避免，代价是每次写入都要刷盘。',
+    ],
+    elsewhere: ['Redis：`appendonly yes` 加 `appendfsync always`'],
+    topics: [{ name: 'Redis 持久化', also: ['AOF', 'appendfsync', '刷盘'] }],
   },
 }

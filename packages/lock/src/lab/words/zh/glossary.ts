@@ -1,30 +1,22 @@
-import type { glossary as english } from '../en/glossary.ts'
+import type { GlossaryEntry } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const glossary: typeof english = {
-  lock: { word: '锁', text: '同一时刻只有一个程序拥有的权利。其他程序等待它被释放。' },
-  'time to live': {
-    word: '生存时间',
-    text: '如果持有者不延长锁，锁在这段时间后自动结束。',
+/** Words of the field. */
+export const glossary: Readonly<Record<string, GlossaryEntry>> = {
+  lock: { word: '锁', text: '同一时刻只能由一个应用持有的权利，其他应用必须等它释放。' },
+  TTL: { word: '过期时间', text: 'TTL（time to live）：持有者不续期，锁就在这段时间后自动失效。' },
+  replica: { word: '从节点', text: '保存主节点数据副本的服务器，可以接替主节点。' },
+  Sentinel: {
+    word: '哨兵',
+    text: '监控 Redis 主节点的一组进程，主节点故障时把从节点提升为主节点。',
   },
-  replica: {
-    word: '副本',
-    text: '保存另一台服务器数据的服务器，可以接管它的工作。',
-  },
-  Redlock: {
-    word: 'Redlock',
-    text: '一种锁：在几台互相独立的 Redis 服务器中，得到超过半数选票的程序持有它。',
-  },
+  Redlock: { word: 'RedLock', text: '在过半的独立 Redis 节点上设置了键，才算持有的锁。' },
   session: {
     word: '会话',
-    text: '程序与 ZooKeeper 之间的连接。如果 ZooKeeper 太久没有收到消息，会话就结束，属于它的一切也随之消失。',
+    text: '客户端与 ZooKeeper 的连接。长时间没有心跳就会过期，它的临时节点随之删除。',
   },
-  watch: {
-    word: '监听',
-    text: '向 ZooKeeper 提出的请求：某样东西变化或消失时通知一次。',
-  },
+  watch: { word: '监听', text: '请 ZooKeeper 在 znode 变化或删除时通知一次。' },
   'fencing token': {
-    word: '隔离令牌',
-    text: '随锁一起得到的号码，每个持有者的号码都更大。受保护的资源拒绝更小的号码。',
+    word: 'fencing token',
+    text: '随锁发放、单调递增的令牌。被保护的资源拒绝较小的令牌。',
   },
 }

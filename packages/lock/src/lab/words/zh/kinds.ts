@@ -1,55 +1,80 @@
-import type { kinds as english } from '../en/kinds.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-const verdict = { text: '把这次运行与另外三种锁对比。它们的工作相同，页面会统计消息数和等待时间。' }
-
-/** The same words in Chinese. */
-export const kinds: typeof english = {
+/** The same sales and the same crash for each kind of lock. */
+export const kinds: AreaWords['experiments'] = {
   'lock-kinds-zookeeper': {
-    title: '四种锁：ZooKeeper',
-    summary: '程序持有锁时，领导者崩溃。',
+    title: 'ZooKeeper 锁：领导者崩溃',
+    summary: '重新选举之后，锁依然有效。',
     steps: {
-      lock: { text: '{n1} 得到[锁|lock]（lock）。多数服务器的磁盘上都有它的节点。' },
-      crash: { text: '领导者 {server} 崩溃。选出新的领导者之前，没有谁能得到锁。' },
+      lock: { text: '{n1} 持有[锁|lock]，它的 znode 已在过半服务器上落盘。' },
+      crash: { text: '领导者 {server} 崩溃。选出新的领导者之前，谁也无法加锁。' },
       next: {
-        text: '新的领导者知道 {n1} 的节点，所以 {n2} 排在 {n1} 之后。它的[隔离令牌|fencing token]（fencing token）来自更晚的纪元。',
+        text: '新的领导者有 {n1} 的 znode，所以 {n2} 排在它之后。它的 [fencing token] 来自更新的纪元。',
       },
-      verdict,
+      verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
     },
+    remember: [
+      '已提交的 znode 不会因故障转移而丢失。',
+      '选举期间无法加锁。',
+      '每次加锁都要写入过半节点。',
+    ],
+    elsewhere: ['Curator：`InterProcessMutex`'],
+    topics: [
+      {
+        name: 'Redis 锁与 ZooKeeper 锁对比',
+        also: ['分布式锁对比', '分布式锁选型'],
+        isOnMap: true,
+      },
+    ],
   },
   'lock-kinds-raft': {
-    title: '四种锁：Raft',
-    summary: 'etcd 的锁是带租约的键。领导者崩溃后，锁仍然存在。',
+    title: 'etcd 锁：带租约的键',
+    summary: 'Raft 领导者崩溃之后，锁依然有效。',
     steps: {
-      lock: {
-        text: '{n1} 的键最早创建，所以它得到[锁|lock]（lock）。和 etcd 一样，键随租约（lease）结束。',
-      },
-      crash: { text: '领导者 {server} 崩溃。其他服务器的日志里有这个键和它的租约。' },
+      lock: { text: '{n1} 的键最早创建，所以它持有[锁|lock]。和 etcd 一样，这个键随租约结束。' },
+      crash: { text: '领导者 {server} 崩溃。其他节点的日志里有这个键和它的租约。' },
       next: {
-        text: '{n1} 删除了自己的键，{n2} 得到锁。创建键时的修订号就是它的[隔离令牌|fencing token]（fencing token）。',
+        text: '{n1} 删除了自己的键，{n2} 获得锁。创建这个键时的 revision 就是它的 [fencing token]。',
       },
-      verdict,
+      verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
     },
+    remember: [
+      '创建 revision 最小的键持有锁。',
+      '租约相当于会话。',
+      'Raft 保证两者在故障转移后都不丢失。',
+    ],
+    elsewhere: ['etcd：`concurrency.Mutex`'],
+    topics: [{ name: 'etcd 分布式锁' }],
   },
   'lock-kinds-redlock': {
-    title: '四种锁：Redlock',
-    summary: '三台独立的服务器中有一台崩溃，不需要选举。',
+    title: 'RedLock：崩溃后无需选举',
+    summary: '三个独立节点中的一个崩溃。',
     steps: {
-      lock: { text: '{n1} 得到 [Redlock] 全部三台服务器的选票。' },
-      crash: { text: '{server} 崩溃。另外两票仍是多数。' },
-      next: { text: '{n2} 等到了 {n1} 释放。服务器之间从不通信，所以安全性依赖它们的时钟。' },
-      verdict,
+      lock: { text: '{n1} 在三个独立节点上获得了 [RedLock|Redlock]。' },
+      crash: { text: '{server} 崩溃，其余两个节点仍然过半。' },
+      next: { text: '{n2} 等到 {n1} 解锁后才获得锁。节点之间从不通信，安全性依赖各自的时钟。' },
+      verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
     },
+    remember: ['RedLock 没有领导者，不需要选举。', '允许少数节点故障。', '它的安全性依赖时钟。'],
+    elsewhere: ['Redisson：`RedissonRedLock`（已弃用）'],
+    topics: [{ name: 'RedLock 的可用性' }],
   },
   'lock-kinds-replica': {
-    title: '四种锁：带副本的 Redis',
-    summary: '开销最小的一种，把锁给出了两次。',
+    title: 'Redis 主从：最快，但不保证互斥',
+    summary: '开销最小的锁被授予了两次。',
     steps: {
-      lock: {
-        text: '{n1} 只请求一次就得到[锁|lock]（lock）。发给[副本|replica]（replica）的数据还在路上。',
-      },
-      crash: { text: '{server} 崩溃，一台使用副本数据的服务器接替它。' },
-      next: { text: '{n2} 立刻得到锁，而 {n1} 仍然持有它。' },
-      verdict,
+      lock: { text: '只用一次往返，{n1} 就获得了[锁|lock]。发给[从节点|replica]的数据还在途中。' },
+      crash: { text: '主节点崩溃，由从节点的数据接替。' },
+      next: { text: '{n2} 立即获得了锁，而 {n1} 仍然持有它。' },
+      verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
     },
+    knobs: { lag: { label: '复制延迟', unit: 'ms' } },
+    remember: [
+      '单个 Redis 一次往返就能加锁。',
+      '在复制延迟之内发生切换，锁就会丢失。',
+      '适用于重复执行也无害的场景。',
+    ],
+    elsewhere: ['Redisson：`RLock`'],
+    topics: [{ name: '复制延迟' }],
   },
 }

@@ -1,104 +1,25 @@
 import type { Phrases } from '@lockstep/sim'
 
-/** What the pictures mean, and what stands in them. */
+/** The legend, and what stands in the ring. */
 const pictures: Phrases = [
   ['Distributed locks', '分布式锁'],
   ['token', '令牌'],
   ['token {#n}', '令牌 {n}'],
-  [
-    'box office that believes to have a lock, whose token gives the colour',
-    '认为自己持有锁的售票处，颜色表示令牌',
-  ],
-  ['box office without a lock', '没有锁的售票处'],
-  ['server of the locks, or the database', '锁的服务器或数据库'],
-  ['request or answer of a client', '客户端的请求或回答'],
-  ['question about a lock, or its answer', '关于锁的询问或回答'],
-  ['call to the next one in the queue', '对队列中下一个程序的通知'],
-  ['copy of the locks for a replica, or its answer', '给副本的锁数据，或副本的回答'],
-  ['question to the database, or its answer', '对数据库的询问或回答'],
+  ['application that believes it holds a lock', '自认为持有锁的应用'],
+  ['application without a lock', '未持有锁的应用'],
+  ['lock server or database', '锁服务器或数据库'],
+  ["a client's request or its response", '客户端的请求或响应'],
+  ['lock request or its response', '加锁请求或响应'],
   ['message between the servers of ZooKeeper or Raft', 'ZooKeeper 或 Raft 服务器之间的消息'],
+  ['notification of the next waiter', '对下一个等待者的通知'],
+  ['replication or its acknowledgement', '主从复制或确认'],
+  ['database request or its response', '数据库请求或响应'],
   ['leader', '领导者'],
   ['selling', '售票中'],
   ['waiting', '等待中'],
   ['idle', '空闲'],
   ['database', '数据库'],
-  ['{#n} locked', '{n} 把锁被占用'],
   ['{#n} sold', '已售 {n}'],
-  ['opera', '歌剧'],
-  ['ballet', '芭蕾'],
-  ['opera {#n}', '歌剧 {n}'],
-  ['ballet {#n}', '芭蕾 {n}'],
-  ['nobody has this lock', '没有谁持有这把锁'],
-  ['has the lock', '持有锁'],
-  ['waits for the lock', '等待锁'],
-  ['the number of seats that are sold', '已经卖出的座位数'],
-  ['the highest token so far; lower ones are refused', '目前最大的令牌；更小的会被拒绝'],
-  ['the token with which this seat was sold', '卖出这个座位时使用的令牌'],
-]
-
-/** What participants do. */
-const events: Phrases = [
-  [
-    '{node} has the lock of the {show}, with token {#token}',
-    '{node} 得到 {show} 的锁，令牌为 {token}',
-  ],
-  [
-    '{node} lost the lock of the {show} with token {#token}',
-    '{node} 失去了令牌为 {token} 的 {show} 锁',
-  ],
-  [
-    '{node} refused token {#token} for the {show}, because it knows token {#highest}',
-    '{node} 拒绝了 {show} 的令牌 {token}，因为它已见过令牌 {highest}',
-  ],
-  ['{node} waits for the lock of the {show}', '{node} 等待 {show} 的锁'],
-  ['{node} hears that the watched entry is gone', '{node} 得知所监听的节点已消失'],
-  ['{node} has extended the lock of the {show}', '{node} 延长了 {show} 的锁'],
-  ['{node} now leads the servers', '{node} 成为服务器的领导者'],
-  ['{node} gets {what} from {peer}', '{node} 收到 {peer} 的{what}'],
-  ['{node} sends {peer} {what}', '{node} 向 {peer} 发送{what}'],
-  ['A timer of {node} ends', '{node} 的一个定时器到期'],
-]
-
-/** What messages bring. */
-const messages: Phrases = [
-  ['a request for a seat of the {show}', '{show} 座位请求'],
-  ['seat {#n}', '{n} 号座位'],
-  ['a refusal', '拒绝'],
-  ['a request for the lock of the {show}', '{show} 锁的请求'],
-  ['an extension of the lock of the {show}', '延长 {show} 锁的请求'],
-  ['a release of the lock of the {show}', '释放 {show} 锁的请求'],
-  ['the return of its vote for the lock of the {show}', '退还 {show} 锁的选票'],
-  ['the lock with token {#n}', '令牌为 {n} 的锁'],
-  ['the answer that the lock is taken', '“锁已被占用”的回答'],
-  ['the answer that the lock was its own', '“锁属于它”的回答'],
-  ['the answer that the lock is not its own', '“锁不属于它”的回答'],
-  ['a request for a call when the lock is free', '“锁空闲时请通知”的请求'],
-  ['the promise of a call', '“会通知”的承诺'],
-  ['a call that the lock is free', '“锁已空闲”的通知'],
-  ['a question whether the replica has the lock', '“副本是否有这把锁”的询问'],
-  ['the answer that the replica has the lock', '“副本有这把锁”的回答'],
-  ['a copy of its locks', '锁的副本数据'],
-  ['the answer that the copy is there', '“副本数据已收到”的回答'],
-  [
-    'a question how many seats of the {show} are sold, with token {#token}',
-    '“{show} 卖出多少座位”的询问，令牌为 {token}',
-  ],
-  ['the sale of seat {#n}, with token {#token}', '{n} 号座位的售出记录，令牌为 {token}'],
-  ['the answer that {#n} seats are sold', '“已卖出 {n} 个座位”的回答'],
-  ['the answer that the sale is saved', '“售出记录已保存”的回答'],
-  ['the answer that its token is too old', '“令牌太旧”的回答'],
-  ['a request for a session', '建立会话的请求'],
-  ['a sign of life', '心跳'],
-  ['a new entry for the queue', '队列的新节点'],
-  ['a question who stands in the queue', '“队列中有谁”的询问'],
-  ['a request for a queue', '建立队列的请求'],
-  ['a request for a call when an entry is gone', '“节点消失时请通知”的请求'],
-  ['the removal of its entry', '删除自己节点的请求'],
-  ['a request', '请求'],
-  ['an answer', '回答'],
-  ['news of the watched entry', '所监听节点的消息'],
-  ['a consensus message', '共识消息'],
-  ['a call that the entry is gone', '“节点已消失”的通知'],
 ]
 
 /** Rules that are broken on purpose. */
@@ -169,26 +90,13 @@ const flaws: Phrases = [
   ],
 ]
 
-/** What judges say, and why a client got no seat. */
+/** The names of the checks, and why a client got no seat. */
 const verdicts: Phrases = [
   ['exclusion', '互斥'],
   ['order of tokens', '令牌顺序'],
   ['fairness', '公平性'],
-  ['no herd', '无羊群效应'],
-  [
-    '{one} got the lock of {show} before {other}, which has waited for longer',
-    '{one} 先得到了 {show} 的锁，而 {other} 等得更久',
-  ],
-  ['One release woke both {one} and {other}', '一次释放同时唤醒了 {one} 和 {other}'],
+  ['no herd', '无惊群效应'],
   ['one holder', '唯一持有者'],
-  ['Seat {#n} of the {show} was sold twice', '{show} 的 {n} 号座位卖出了两次'],
-  ['Exclusive: {#n} seats, each sold once', '互斥：{n} 个座位，每个只卖出一次'],
-  ['A later sale of the {show} has a token that is not higher', '{show} 较晚的售票没有更大的令牌'],
-  ['In order: the tokens of {#n} sales', '顺序正确：{n} 次售票的令牌'],
-  [
-    '{one} and {other} both believe that they have the lock of {show}',
-    '{one} 和 {other} 都认为自己持有 {show} 的锁',
-  ],
   ['others had the lock for too long', '别的程序占用锁的时间太长'],
   ['the server of the locks did not answer in time', '锁的服务器没有及时回答'],
   ['the lock was lost', '锁已经失去'],
@@ -200,8 +108,6 @@ const verdicts: Phrases = [
 
 /** What people type and read in the console. The commands stay English. */
 const console: Phrases = [
-  ['book {show} at {node}', 'book {show}（{node}）'],
-  ['book {show} at {node} → seat {#n}', 'book {show}（{node}） → {n} 号座位'],
   [
     'expected: book opera|ballet NODE, such as book opera n1',
     '应输入：book opera|ballet NODE，例如 book opera n1',
@@ -210,11 +116,4 @@ const console: Phrases = [
 ]
 
 /** Everything that the code of the lab says. */
-export const phrases: Phrases = [
-  ...pictures,
-  ...events,
-  ...messages,
-  ...flaws,
-  ...verdicts,
-  ...console,
-]
+export const phrases: Phrases = [...pictures, ...flaws, ...verdicts, ...console]

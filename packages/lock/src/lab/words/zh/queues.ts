@@ -1,86 +1,151 @@
-import type { queues as english } from '../en/queues.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const queues: typeof english = {
-  'lock-turns': {
-    title: '一个接一个',
-    summary: '三个程序需要同一把锁，队列保证公平。',
+/** How a lock goes from one application to the next. */
+export const queues: AreaWords['experiments'] = {
+  'lock-set-nx-px': {
+    title: 'SET NX PX：单机 Redis 分布式锁',
+    summary: '一个只有一方能设置、并且会自动过期的键。',
     steps: {
       start: {
-        text: '三个售票处卖座位。每次售票先读出已经卖了多少座位，再写入加一后的数字。两次售票同时进行，就会卖出同一个座位。',
+        text: '两个应用同时售票。每次售票先读取已售数量，再加一写回。并发执行就会把同一个座位卖两次，所以需要[分布式锁|lock]。',
       },
-      first: {
-        text: '所以售票需要一把[锁|lock]（lock）。{n1} 最先请求，Redis 把歌剧的锁给了 {n1}。',
+      ask: {
+        text: '{n1} 请求 Redis：键不存在才设置（`NX`），[过期时间|TTL]为 500 ms（`PX`）。这就是 `SET key value NX PX`。Lockstep 用 Lua 脚本完成这一步，顺便维护等待队列。',
       },
-      queue: { text: '{n2} 和 {n3} 也请求了。Redis 让它们排队。' },
-      call: {
-        text: '{n1} 卖出了座位，并释放了锁。Redis 现在通知一个程序。',
-        ask: '通知哪一个？',
-        answer: '{n2} 先到。没有谁需要反复询问。',
+      lock: { text: '键原本不存在，{n1} 加锁成功。键的值标明持有者，虚线部分是剩余的过期时间。' },
+      second: {
+        text: '{n2} 发出同样的请求。',
+        ask: 'Redis 会怎样回答？',
+        answer: '键已存在，`NX` 条件不成立。',
+        choices: { ok: 'OK', taken: '已被占用' },
       },
-      second: { text: '{n2} 得到锁，并读到已经卖出一个座位。' },
-      third: { text: '现在 {n3} 得到锁。每次得到锁时，都会附带一个比以前更大的号码。' },
-      end: { text: '三个客户端得到三个不同的座位。' },
+      release: { text: '{n1} 售出 1 号座后解锁。脚本先比较键的值再删除，因此不会误删别人的锁。' },
+      end: { text: '{n2} 随后获得锁，售出 2 号座。' },
     },
+    remember: [
+      '`NX` 保证互斥，`PX` 防止死锁。',
+      '两者必须在同一条命令里设置，否则崩溃会留下永不过期的键。',
+      '解锁要在一个脚本里完成“比较再删除”。',
+    ],
+    elsewhere: ['Redisson：`RLock`', 'Spring Data Redis：`setIfAbsent(key, value, timeout)`'],
+    topics: [
+      {
+        name: 'SET NX PX',
+        also: ['SET key value NX PX', 'SETNX', 'Redis 分布式锁', '单机', '单机 Redis'],
+        step: 'ask',
+        isOnMap: true,
+      },
+      { name: '分布式锁', also: ['互斥', '互斥锁'] },
+    ],
+  },
+  'lock-turns': {
+    title: '公平锁：按先来后到排队',
+    summary: '三个应用争用一把锁，按先进先出的顺序获得。',
+    steps: {
+      start: {
+        text: '三个应用争用同一把[锁|lock]。如果只用 `SET NX`，失败者只能不断重试，谁运气好谁得到。',
+      },
+      first: { text: '{n1} 最先请求，获得了锁。' },
+      queue: { text: '{n2} 和 {n3} 加锁失败，Redis 把它们放入等待队列。' },
+      call: {
+        text: '{n1} 解锁。Redis 把锁直接交给一个等待者，并通知它。',
+        ask: '交给谁？',
+        answer: '{n2} 先到。等待者不需要自旋。',
+      },
+      second: { text: '{n2} 持有锁，{n3} 成为队首。' },
+      third: { text: '轮到 {n3}。每个持有者得到的 [fencing token] 都比前一个大。' },
+      end: { text: '三个应用按请求的顺序依次持有锁。' },
+    },
+    remember: [
+      '公平锁按先进先出的顺序服务等待者。',
+      '用通知代替轮询。',
+      '队列中的位置也会过期，宕机的等待者不会挡住别人。',
+    ],
+    elsewhere: ['Redisson：`getFairLock`', 'Java：`new ReentrantLock(true)`'],
+    topics: [{ name: '公平锁', also: ['等待队列', '排队'] }],
   },
   'lock-unfair': {
-    title: '后来者先得',
-    summary: '锁即使正确互斥，也可能让某个程序饥饿。',
+    title: '饥饿：非公平锁',
+    summary: '锁即使互斥，也可能让等待者饿死。',
     steps: {
-      early: { text: '{n1} 持有[锁|lock]（lock），{n2} 开始等待。' },
+      early: { text: '{n1} 持有[锁|lock]，{n2} 开始等待。' },
       late: {
-        text: '{n3} 来得更晚。这里破坏了一条规则：Redis 把每个新来的程序排在最前面。',
-        ask: '下一个得到锁的是谁？',
-        answer: '是 {n3}。没有队列的锁同样不公平：谁恰好在合适的时刻请求，谁就得到锁。',
+        text: '{n3} 后到。这次运行故意违反规则：Redis 把新来的放在队首。',
+        ask: '谁会先得到锁？',
+        answer: '{n3}。没有队列的锁同样不公平：谁恰好赶上，谁就得到。',
       },
-      served: { text: '{n3} 插到了 {n2} 前面。只要不断有新程序到来，就永远轮不到 {n2}。' },
-      verdict: { text: '没有座位卖出两次。但锁承诺了顺序，却没有遵守。' },
+      served: { text: '{n3} 插到了 {n2} 前面。只要不断有新请求，{n2} 就一直得不到锁。' },
+      verdict: { text: '没有座位被重复售出，但锁没有遵守顺序。' },
     },
-  },
-  'lock-watchdog': {
-    title: '看门狗也被阻塞',
-    summary: '定时器不断延长锁，直到事件循环停住。',
-    steps: {
-      lock: {
-        text: '{n1} 售票需要 1200 毫秒，而[锁|lock]（lock）的[生存时间|time to live]（time to live）只有 400 毫秒。',
-      },
-      extend: {
-        text: '所以每过三分之一的时间，定时器就延长一次锁。这个定时器叫作看门狗（watchdog）。',
-      },
-      block: {
-        text: '{n1} 持有锁已超过 400 毫秒。现在一段很长的计算阻塞了它的事件循环。',
-        ask: '看门狗还会延长锁吗？',
-        answer: '看门狗是同一个事件循环里的定时器，所以它也停住了。',
-        choices: { yes: '会', no: '不会' },
-      },
-      next: { text: 'Redis 已有 400 毫秒没有收到消息，于是把锁给了 {n2}。' },
-      lost: { text: '{n1} 继续运行。看门狗从时钟看出时间已到，不等 Redis 回答就放弃了锁。' },
-      break: {
-        text: '{n1} 现在知道锁已失去。它若仍然写入，会被[隔离令牌|fencing token]（fencing token）拦住。',
-        ask: '破坏一条规则，让两个程序都认为自己持有锁。',
-        answer: '程序必须自己计算锁的时间。',
-      },
-    },
+    knobs: { rule: { label: '队列顺序', choices: ['后来先得', '先来先得'] } },
+    remember: [
+      '互斥不等于公平。',
+      '反复重试 `SET NX` 就是非公平锁。',
+      '竞争激烈时，非公平锁可能导致饥饿。',
+    ],
+    elsewhere: ['Java：`ReentrantLock` 默认非公平，`synchronized` 也是'],
+    topics: [{ name: '饥饿', also: ['非公平锁', '插队'] }],
   },
   'lock-holder-crashes': {
-    title: '持有锁的程序崩溃',
-    summary: '崩溃的程序无法释放锁，时间会释放它。',
+    title: '过期时间：持有者崩溃',
+    summary: '崩溃的持有者无法解锁，只能等锁过期。',
     steps: {
-      lock: { text: '{n1} 得到[锁|lock]（lock），正在卖一个座位。' },
+      lock: { text: '{n1} 持有[锁|lock]，[过期时间|TTL]为 {knob.ttl} ms。' },
       crash: {
-        text: '{n1} 崩溃。再也没有谁能释放这把锁。',
+        text: '{n1} 崩溃，再也没有人来解锁。',
         ask: '{n2} 什么时候能得到锁？',
-        answer: '{n1} 沉默 400 毫秒后，Redis 会删除这把锁。',
-        choices: { never: '永远不能', later: '过一会儿' },
+        answer: '过期时间一到，Redis 就会删除这把锁。',
+        choices: { never: '永远不能', later: '键过期之后' },
       },
-      over: {
-        text: '这段时间叫作[生存时间|time to live]（time to live）。运行中的程序会不断延长它。现在时间到了，{n2} 得到锁。',
-      },
+      over: { text: '键已过期，{n2} 获得了锁。' },
       break: {
-        text: '生存时间太长，崩溃后其他程序就要久等。太短，持有者还在工作，锁就到期了。',
-        ask: '破坏一条规则，让某个程序永远等下去。',
-        answer: '一个已经不在的程序挡住了所有其他程序。',
+        text: '过期时间太长，崩溃后别人要等很久；太短，业务没做完锁就过期了。',
+        ask: '违反一条规则，让某个应用永远等下去。',
+        answer: '这就是死锁：已崩溃的应用挡住了所有人。',
       },
     },
+    knobs: { ttl: { label: '过期时间', unit: 'ms' } },
+    remember: [
+      '分布式锁必须能够过期。',
+      '持有者崩溃后，别人最多等待一个过期时间。',
+      '会过期的锁本质上是租约。',
+    ],
+    elsewhere: ['Redisson：`leaseTime`', 'etcd：租约的 TTL'],
+    topics: [{ name: '锁的过期时间', also: ['TTL', '锁超时', '死锁'] }],
+  },
+  'lock-watchdog': {
+    title: '看门狗：自动续期',
+    summary: '定时器不断为锁续期，直到整个进程停顿。',
+    steps: {
+      lock: { text: '[锁|lock]的[过期时间|TTL]是 400 ms，而这次售票需要三倍的时间。' },
+      extend: { text: '因此每过三分之一的过期时间，定时器就为锁续期一次。这个定时器叫看门狗。' },
+      block: {
+        text: '{n1} 持锁的时间已经超过一个过期时间。现在整个进程发生停顿。',
+        ask: '看门狗还会续期吗？',
+        answer: '看门狗在同一个进程里，也一起停顿了。',
+        choices: { yes: '是', no: '否' },
+      },
+      next: { text: '键过期，{n2} 获得了锁。{n1} 毫不知情。' },
+      lost: { text: '{n1} 恢复运行。它从自己的时钟得知锁已过期，不必询问 Redis 就放弃了锁。' },
+      break: {
+        text: '{n1} 此后发出的写入会被 [fencing token] 拦住。',
+        ask: '违反一条规则，让两个应用都继续认为自己持有锁。',
+        answer: '持有者必须自己计算锁的剩余时间。',
+      },
+    },
+    remember: [
+      '看门狗让较短的过期时间也能覆盖耗时的业务。',
+      '进程崩溃或停顿时，看门狗也随之停止。',
+      '所以续期不能代替 fencing token。',
+    ],
+    elsewhere: ['Redisson：`lockWatchdogTimeout`，默认 30 秒', 'etcd：`LeaseKeepAlive`'],
+    topics: [
+      {
+        name: '看门狗',
+        also: ['续期', '锁续期', '续约', 'Redisson'],
+        step: 'extend',
+        isOnMap: true,
+      },
+    ],
   },
 }

@@ -1,63 +1,87 @@
-import type { sessions as english } from '../en/sessions.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const sessions: typeof english = {
+/** Locks in ZooKeeper: queues whose entries end with the session of their owner. */
+export const sessions: AreaWords['experiments'] = {
   'lock-zookeeper': {
-    title: '每个程序只监听前一个',
-    summary: 'ZooKeeper 维护队列，每次释放只唤醒一个程序。',
+    title: '临时顺序节点：ZooKeeper 分布式锁',
+    summary: '每个等待者只监听前一个节点，一次释放只唤醒一个。',
     steps: {
       start: {
-        text: '这里由三台 ZooKeeper 服务器保存[锁|lock]（lock）。想要锁的程序，都在队列末尾添加一个节点。',
+        text: '三台 ZooKeeper 服务器保存这把[锁|lock]，图中画出其中一台。想加锁的应用各自创建一个临时顺序节点。',
       },
-      first: { text: '{n1} 的节点排在第一，所以 {n1} 得到锁。' },
-      second: {
-        text: '{n2} 排第二。它请 ZooKeeper [监听|watch]（watch）{n1} 的节点，然后等待。',
-      },
-      third: { text: '{n3} 排第三。它只监听 {n2} 的节点。' },
+      first: { text: '{n1} 的 znode 序号最小，所以它持有锁。' },
+      second: { text: '{n2} 排在第二。它[监听|watch]自己前面的 znode，然后等待。' },
+      third: { text: '{n3} 排在第三，只监听 {n2} 的 znode。' },
       call: {
-        text: '{n1} 卖出了座位，并删除自己的节点。',
-        ask: 'ZooKeeper 会通知几个程序？',
-        answer:
-          '只有 {n2} 监听了这个节点。如果所有程序都监听第一个节点，每次释放都会唤醒它们全部。这叫作羊群效应（herd）。',
+        text: '{n1} 完成售票，即将删除自己的 znode。',
+        ask: 'ZooKeeper 会通知几个等待者？',
+        answer: '只有 {n2} 监听着这个 znode。',
       },
-      next: { text: '现在 {n2} 的节点排在第一。{n3} 没有收到通知，也不需要做任何事。' },
-      end: { text: '三个客户端得到三个不同的座位。' },
+      next: { text: '现在 {n2} 的 znode 序号最小。{n3} 没有被打扰。' },
+      end: { text: '三个应用按 znode 的顺序售出了不同的座位。' },
     },
+    remember: [
+      '序号最小者持有锁。',
+      '每个等待者只监听前一个节点。',
+      '会话结束，临时节点自动删除。',
+    ],
+    elsewhere: ['Curator：`InterProcessMutex`', 'ZooKeeper：`CreateMode.EPHEMERAL_SEQUENTIAL`'],
+    topics: [
+      {
+        name: '临时顺序节点',
+        also: ['ZooKeeper 分布式锁', '临时有序节点', '监听前一个节点', 'Curator'],
+        step: 'third',
+        isOnMap: true,
+      },
+    ],
   },
   'lock-herd': {
-    title: '一次释放惊动羊群',
-    summary: '所有程序都监听持有者，除了一个，其余都白白醒来。',
+    title: '惊群效应：所有等待者都监听持有者',
+    summary: '一次释放唤醒所有等待者，只有一个能拿到锁。',
     steps: {
       queue: {
-        text: '{n2} 和 {n3} 在等待。这里破坏了一条规则：它们都[监听|watch]（watch）{n1} 的节点。',
+        text: '{n2} 和 {n3} 在等待。这次运行故意违反规则：两者都[监听|watch] {n1} 的 znode。',
       },
       call: {
-        text: '{n1} 卖出了座位，并删除自己的节点。',
-        ask: 'ZooKeeper 会通知几个程序？',
-        answer: '两个都通知，尽管只有 {n2} 能得到[锁|lock]（lock）。',
+        text: '{n1} 完成售票，即将删除自己的 znode。',
+        ask: 'ZooKeeper 会通知几个等待者？',
+        answer: '两个都会通知，但只有 {n2} 能得到[锁|lock]。',
       },
-      woken: { text: '{n3} 白白醒来。它必须重新读取队列，再设置新的监听。' },
-      verdict: { text: '如果有一千个程序，每次释放就会引起一千次通知和一千次读取。' },
+      woken: { text: '{n3} 被白白唤醒，只能重新列出队列、再次监听。' },
+      verdict: { text: '如果有一千个等待者，每次释放就会引发一千次通知和一千次读取。' },
     },
+    knobs: { rule: { label: '等待者监听的对象', choices: ['持有者', '前一个节点'] } },
+    remember: [
+      '一次释放可能唤醒所有等待者。',
+      '负载因此随队列长度增长。',
+      '只监听前一个节点，就只唤醒一个。',
+    ],
+    elsewhere: ['ZooKeeper 文档：herd effect', 'Java：`notifyAll` 与 `notify` 的区别'],
+    topics: [{ name: '惊群效应', also: ['惊群', '羊群效应'], step: 'woken' }],
   },
   'lock-session': {
-    title: '会话结束',
-    summary: 'ZooKeeper 听不到锁的持有者，于是下一个程序得到锁。',
+    title: '会话过期：ZooKeeper 锁丢失',
+    summary: 'ZooKeeper 收不到持有者的心跳，删除了它的 znode。',
     steps: {
-      lock: {
-        text: '{n1} 得到[锁|lock]（lock），正在卖一个座位。它在 ZooKeeper 中的节点属于它的[会话|session]（session）。',
-      },
+      lock: { text: '{n1} 持有[锁|lock]。它的 znode 是临时节点，与[会话|session]同生共死。' },
       silence: {
-        text: '{n2} 在等待。{n1} 和 ZooKeeper 之间的网络很快会断开，但 {n1} 仍能访问数据库。',
-        ask: '哪个程序最先知道 {n1} 的锁已经结束？',
-        answer: '{n1} 从最后一次得到回答的请求开始计时。它比 ZooKeeper 稍早停止。',
+        text: '{n2} 在等待。很快 {n1} 就会与 ZooKeeper 断开，但仍能访问数据库。',
+        ask: '谁先知道 {n1} 的锁已经失效？',
+        answer: '{n1} 从最后一次得到确认的心跳开始计时，比 ZooKeeper 稍早放弃。',
       },
-      lost: { text: '{n1} 根据自己的时钟知道，锁已经失去。' },
-      next: { text: 'ZooKeeper 结束了会话，并删除了 {n1} 的节点。{n2} 得到锁。' },
+      lost: { text: '{n1} 根据自己的时钟得知锁已丢失，但售票仍在继续。' },
+      next: { text: 'ZooKeeper 让会话过期并删除了 znode，{n2} 获得了锁。' },
       refused: {
-        text: '{n1} 没有停止售票，现在才写入。数据库已见过 {n2} 更大的[隔离令牌|fencing token]（fencing token），于是拒绝。',
+        text: '{n1} 这时才写入。数据库已见过 {n2} 更大的 [fencing token]，拒绝了这次写入。',
       },
-      end: { text: '没有座位卖出两次。' },
+      end: { text: '没有座位被重复售出。' },
     },
+    remember: [
+      '会话超时就是 ZooKeeper 锁的过期时间。',
+      '还活着的持有者也可能失去会话。',
+      '所以 ZooKeeper 锁同样需要 fencing token。',
+    ],
+    elsewhere: ['Curator：`ConnectionState.LOST`'],
+    topics: [{ name: '会话过期导致丢锁' }],
   },
 }

@@ -1,0 +1,55 @@
+import type { Message } from '@lockstep/process'
+import type { Glyph } from '@lockstep/sim'
+
+/** What this lab reads of the requests that the clients of ZAB and Raft send. */
+interface Request extends Message {
+  readonly asks?: readonly {
+    readonly type: string
+    readonly watch?: unknown
+    readonly writes?: readonly { readonly type: string; readonly mode?: unknown }[]
+  }[]
+  readonly op?: { readonly type: string }
+  readonly news?: readonly { readonly type: string }[]
+}
+
+/** The codes of the labels, by the type of a message or of the operation in it. */
+const codes = new Map<unknown, string>([
+  ['TreeConnect', 'open-session'],
+  ['OpenSession', 'open-session'],
+  ['grant', 'open-session'],
+  ['TreeListen', 'keep-alive'],
+  ['keep-alive', 'keep-alive'],
+  ['set', 'keep-alive'],
+  ['ephemeral', 'create'],
+  ['txn', 'create'],
+  ['delete', 'delete'],
+  ['read', 'list'],
+  ['range', 'list'],
+  ['ClientRead', 'list'],
+  ['Watch', 'watch'],
+  ['TreeAsk', 'request'],
+  ['ClientRequest', 'request'],
+  ['TreeReply', 'reply'],
+  ['ClientReply', 'reply'],
+  ['WatchReply', 'reply'],
+])
+
+/** The steps of the lock recipe. All other messages are routine. */
+const recipe: ReadonlySet<string> = new Set(['create', 'delete', 'watch', 'notify'])
+
+/** How a message to, from or within an ensemble is drawn. */
+export function ensembleGlyph(message: Message): Glyph {
+  const say = codeOf(message)
+  const shape = say === 'consensus' ? 'dot' : say === 'notify' ? 'disc' : 'triangle'
+  return { shape, epoch: undefined, label: { say }, isQuiet: !recipe.has(say) }
+}
+
+function codeOf(message: Message): string {
+  const { type, asks: [ask] = [], op, news = [] } = message as Request
+  const usual = codes.get(type)
+  if (usual === undefined) return 'consensus'
+  if (news.some((one) => one.type === 'event')) return 'notify'
+  if (ask?.watch === true) return 'watch'
+  const write = ask?.writes?.[0]
+  return codes.get(write?.mode ?? (write ?? ask ?? op)?.type) ?? usual
+}

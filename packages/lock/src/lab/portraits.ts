@@ -1,0 +1,134 @@
+import type { NodeId } from '@lockstep/process'
+import type { Box, BoxRow, Label, Portrait, ResolvedScenario, Span } from '@lockstep/sim'
+import type { BoxOfficeView } from './box-office.ts'
+import type { LockLabConfig } from './config.ts'
+import { type MemberView, queuesPath } from './ensemble/members.ts'
+import { colourOf, databaseId, replicaId } from './participants.ts'
+import type { RedisView } from './redis/redis-server.ts'
+import type { ShownLock } from './redis/shown-locks.ts'
+import type { SeatView } from './seat-database.ts'
+import { tokenNumber } from './tokens.ts'
+import type { View } from './views.ts'
+
+/** Who believes to hold a lock, what the store says of it, and what the database has. */
+export function portrait(view: unknown): Portrait {
+  const one = view as View
+  if (one.is === 'office') return ofOffice(one)
+  if (one.is === 'database') return ofDatabase(one)
+  return one.is === 'redis' ? ofRedis(one) : ofMember(one)
+}
+
+const prefixes: Readonly<Record<string, string>> = { r: 'Redis', z: 'ZooKeeper', s: 'Raft' }
+
+/** What people call a participant. */
+export function name(id: NodeId, { config }: ResolvedScenario): Label | undefined {
+  if (id === databaseId) return { say: 'database' }
+  if (id === replicaId) return { say: 'replica' }
+  if (id === 'redis') return (config as LockLabConfig).hasReplica ? { say: 'master' } : 'Redis'
+  const [, letter = '', number = ''] = /^([nrzs])(\d+)$/.exec(id) ?? []
+  if (letter === 'n') return { say: 'app', number }
+  return letter === '' ? undefined : `${prefixes[letter]} ${number}`
+}
+
+function ofOffice({ id, locks, waiting, watched, sold }: BoxOfficeView): Portrait {
+  const held = locks.map(({ resource, token, isLost }): Span => {
+    const key = `${resource} ${token} ${isLost}`
+    if (isLost) return { key, label: { say: 'works-unlocked' } }
+    return {
+      key,
+      label: { say: 'holds', token: tokenNumber(token) },
+      colour: colourOf(id),
+      exclusive: resource,
+    }
+  })
+  const waits: readonly Span[] = waiting === 0 ? [] : [{ key: 'waits', label: { say: 'waits' } }]
+  const rows: readonly BoxRow[] = [
+    ...[...held, ...waits].map(({ label, colour = 0 }) => ({ name: label, colour })),
+    ...(waiting === 0 || watched === undefined
+      ? []
+      : [{ name: { say: 'watches' }, value: entryName(watched) }]),
+    ...sold.map(({ show, seat }) => ({
+      name: show,
+      value: { say: 'seat', seat },
+      unique: `${show} ${seat}`,
+    })),
+  ]
+  return { spans: [...held, ...waits], boxes: [{ title: { say: 'own-view' }, rows }] }
+}
+
+function ofDatabase({ rows, lastSales, checksTokens }: SeatView): Portrait {
+  const sales = lastSales.map(({ show, seat, token, node, isRepeated }): Span => {
+    const label = { say: isRepeated ? 'sold-again' : 'sold', seat }
+    return {
+      key: `${show} ${seat} ${token}`,
+      label,
+      colour: colourOf(node),
+      isWrong: isRepeated,
+    }
+  })
+  const fences = (checksTokens ? rows : []).map(({ show, highest }): Span => {
+    const token = tokenNumber(highest)
+    return { key: `${show} ${highest}`, label: { say: 'fence', token } }
+  })
+  const table = rows.map(({ show, sold, highest }) => ({
+    name: show,
+    value: { say: 'count', sold },
+    ...(checksTokens && { note: { say: 'fence', token: tokenNumber(highest) } }),
+  }))
+  return {
+    spans: [...fences, ...sales],
+    boxes: [{ title: { say: 'seats' }, rows: table, isDurable: true }],
+  }
+}
+
+function ofRedis({ locks, ttlMs, isDurable }: RedisView): Portrait {
+  const rows = locks.flatMap(({ resource, holders, waiting }) => [
+    ...holders.map((node) => ({
+      name: `lock:${resource}`,
+      value: { say: 'name', node },
+      colour: colourOf(node),
+    })),
+    ...waiting.map((node) => ({ name: { say: 'name', node }, note: { say: 'waits' }, depth: 1 })),
+  ])
+  return {
+    spans: locks.flatMap((lock) => storeSpans(lock, ttlMs)),
+    boxes: [{ title: { say: 'keys' }, rows, isDurable }],
+  }
+}
+
+function ofMember({ of, locks }: MemberView): Portrait {
+  const rows = locks.flatMap(({ resource, holders, waiting, entries = [] }): readonly BoxRow[] => [
+    { name: `${queuesPath}/${resource}` },
+    ...[...holders, ...waiting].map((node, place) => ({
+      name: entryName(entries[place] ?? ''),
+      value: { say: 'name', node },
+      note: { say: of === 'Raft' ? 'leased' : 'ephemeral' },
+      depth: 1,
+      colour: place === 0 ? colourOf(node) : 0,
+    })),
+  ])
+  const box: Box = { title: { say: of === 'Raft' ? 'keys' : 'znodes' }, rows, isDurable: true }
+  return { spans: locks.flatMap((lock) => storeSpans(lock, undefined)), boxes: [box] }
+}
+
+/** The holder of a lock and its queue, as the store has them. */
+function storeSpans(
+  { resource, holders, waiting, endsInMs }: ShownLock,
+  ttl: number | undefined,
+): readonly Span[] {
+  const held = holders.map(
+    (node): Span => ({
+      key: `${resource} ${node}`,
+      label: ttl === undefined ? { say: 'name', node } : { say: 'key', node, ttl },
+      colour: colourOf(node),
+      ...(endsInMs !== undefined && { forMs: endsInMs }),
+    }),
+  )
+  const queue = { key: `${resource} ${waiting.join()}`, label: { say: 'queue', nodes: waiting } }
+  return waiting.length === 0 ? held : [...held, queue]
+}
+
+/** The end of an entry's name: its sequence number in ZooKeeper. */
+function entryName(path: string): string {
+  return `…${path.slice(-11)}`
+}

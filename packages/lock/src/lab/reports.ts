@@ -1,0 +1,37 @@
+import type { Fact, TraceEvent } from '@lockstep/process'
+import { commonReport, Speaker } from '@lockstep/sim'
+import { tokenNumber } from './tokens.ts'
+import { sentences } from './words/en/sentences.ts'
+
+/** Gives verdicts and violations their English. */
+export const english: Speaker = new Speaker({ sentences })
+
+/** By mark. The labs of ZAB and Raft tell all other marks of their servers. */
+const codes: ReadonlyMap<string, string> = new Map([
+  ['waits for the lock', 'queued'],
+  ['was woken', 'woken'],
+  ['has the lock', 'acquired'],
+  ['extended the lock', 'renewed'],
+  ['lost the lock', 'lock-lost'],
+  ['refused an old token', 'fenced'],
+  ['became leader', 'elected'],
+])
+
+/** What happened; `undefined` for what is not worth a sentence. */
+export function report(event: TraceEvent): Fact | undefined {
+  const { kind, node = '', name, data } = event
+  if (kind !== 'mark') return commonReport(event)
+  const say = codes.get(name)
+  const {
+    show = '',
+    token = 0,
+    highest = 0,
+  } = (data ?? {}) as {
+    readonly show?: string
+    readonly token?: number
+    readonly highest?: number
+  }
+  return say === undefined
+    ? undefined
+    : { say, node, show, token: tokenNumber(token), highest: tokenNumber(highest) }
+}

@@ -1,0 +1,75 @@
+import type { Sentences } from '@lockstep/sim'
+
+/** What the lab reports, by code. */
+export const sentences: Sentences = {
+  // Participants.
+  app: 'App {number}',
+  database: 'Database',
+  master: 'Redis master',
+  replica: 'Redis replica',
+  name: '{@node}',
+
+  // Messages.
+  book: 'book',
+  seat: 'seat {seat}',
+  refused: 'refused',
+  'in-doubt': 'in doubt',
+  acquire: 'lock PX {ttl}',
+  renew: 'renew',
+  release: 'unlock',
+  'return-vote': 'return vote',
+  taken: 'taken',
+  'your-turn': 'your turn',
+  'handed-over': 'your turn: {token}',
+  replicate: 'replicate',
+  replicated: 'replicated',
+  read: 'read',
+  write: 'set sold={sold}',
+  count: 'sold={sold}',
+  'stale-token': 'stale token',
+  'open-session': 'open session',
+  'keep-alive': 'keep-alive',
+  create: 'create',
+  delete: 'delete',
+  list: 'list',
+  watch: 'watch',
+  notify: 'deleted',
+  request: 'request',
+  reply: 'reply',
+  consensus: 'a consensus message',
+
+  // Lanes and boxes.
+  holds: 'holds lock · token {token}',
+  waits: 'waits',
+  'works-unlocked': 'lock lost, still working',
+  watches: 'watches',
+  'own-view': 'What it believes',
+  key: '{@node} · TTL {ttl} ms',
+  queue: 'queue: {@nodes}',
+  keys: 'Keys',
+  znodes: 'Znodes',
+  ephemeral: 'ephemeral',
+  leased: 'with a lease',
+  seats: 'Seats',
+  sold: 'seat {seat} sold',
+  'sold-again': 'seat {seat} again',
+  fence: 'token ≥ {token}',
+
+  // Events.
+  queued: '{@node} waits for the lock {show}',
+  woken: 'The watch of {@node} fires: the znode is gone',
+  acquired: '{@node} acquires the lock {show} with token {token}',
+  renewed: 'The watchdog of {@node} has renewed the lock {show}',
+  'lock-lost': '{@node} notices that it has lost the lock {show}',
+  fenced: '{@node} rejects token {token}, because it has seen token {highest}',
+  elected: '{@node} is elected leader',
+
+  // Verdicts.
+  'sold-twice': 'Seat {seat} of the {show} was sold twice',
+  exclusive: 'Mutual exclusion: no seat was sold twice',
+  'token-fell': 'A later sale of the {show} has a token that is not higher',
+  'tokens-rise': 'Monotonic: the tokens of {sales} {sales?sale|sales} only rise',
+  'two-holders': '{@nodes} both believe that they hold the lock {show}',
+  overtaken: '{@node} got the lock {show} before {@overtaken}, which had waited longer',
+  herd: 'Thundering herd: one release woke {@nodes}',
+}

@@ -1,0 +1,75 @@
+import type { Sentences } from '@lockstep/sim'
+
+/** What the lab reports, in Chinese. */
+export const sentences: Sentences = {
+  // Participants.
+  app: '应用 {number}',
+  database: '数据库',
+  master: 'Redis 主节点',
+  replica: 'Redis 从节点',
+  name: '{@node}',
+
+  // Messages.
+  book: '订座',
+  seat: '{seat} 号座',
+  refused: '拒绝',
+  'in-doubt': '结果未知',
+  acquire: '加锁 PX {ttl}',
+  renew: '续期',
+  release: '解锁',
+  'return-vote': '退回选票',
+  taken: '已被占用',
+  'your-turn': '轮到你了',
+  'handed-over': '轮到你了：{token}',
+  replicate: '异步复制',
+  replicated: '已复制',
+  read: '读取',
+  write: '写入 sold={sold}',
+  count: 'sold={sold}',
+  'stale-token': '令牌过期',
+  'open-session': '建立会话',
+  'keep-alive': '心跳',
+  create: 'create',
+  delete: 'delete',
+  list: '列出队列',
+  watch: 'watch',
+  notify: '删除通知',
+  request: '请求',
+  reply: '响应',
+  consensus: '共识消息',
+
+  // Lanes and boxes.
+  holds: '持有锁 · 令牌 {token}',
+  waits: '等待',
+  'works-unlocked': '锁已丢失，仍在执行',
+  watches: '监听',
+  'own-view': '它所认为的状态',
+  key: '{@node} · TTL {ttl} ms',
+  queue: '队列：{@nodes}',
+  keys: '键',
+  znodes: 'znode',
+  ephemeral: '临时节点',
+  leased: '带租约',
+  seats: '座位',
+  sold: '{seat} 号座售出',
+  'sold-again': '{seat} 号座重复售出',
+  fence: '令牌 ≥ {token}',
+
+  // Events.
+  queued: '{@node} 开始等待锁 {show}',
+  woken: '{@node} 的监听被触发：znode 已删除',
+  acquired: '{@node} 获得锁 {show}，令牌为 {token}',
+  renewed: '{@node} 的看门狗为锁 {show} 续期成功',
+  'lock-lost': '{@node} 发现锁 {show} 已经丢失',
+  fenced: '{@node} 已见过令牌 {highest}，因此拒绝令牌 {token}',
+  elected: '{@node} 当选为领导者',
+
+  // Verdicts.
+  'sold-twice': '{show} 的 {seat} 号座被售出了两次',
+  exclusive: '满足互斥：没有座位被重复售出',
+  'token-fell': '{show} 较晚的一次售票没有拿到更大的令牌',
+  'tokens-rise': '令牌单调递增：共检查 {sales} 次售票',
+  'two-holders': '{@nodes} 都认为自己持有锁 {show}',
+  overtaken: '{@overtaken} 等得更久，{@node} 却先获得了锁 {show}',
+  herd: '惊群效应：一次释放同时唤醒了 {@nodes}',
+}
