@@ -151,7 +151,7 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
     const { page, errors } = await open(`experiment=${election}&step=5`)
     await page.locator('[data-node="n3"][data-role="leader"]').click()
     const logs = page.getByTestId('logs')
-    await logs.getByTitle(texts.board.match).first().waitFor()
+    await logs.getByTitle(texts.pictures.match).first().waitFor()
     await logs.getByTitle(texts.board.next).first().waitFor()
     expect(errors).toEqual([])
     await page.close()

@@ -124,7 +124,10 @@ function storeSpans(
       ...(endsInMs !== undefined && { forMs: endsInMs }),
     }),
   )
-  const queue = { key: `${resource} ${waiting.join()}`, label: { say: 'queue', nodes: waiting } }
+  const queue = {
+    key: `${resource} queue ${waiting.join()}`,
+    label: { say: 'queue', nodes: waiting },
+  }
   return waiting.length === 0 ? held : [...held, queue]
 }
 

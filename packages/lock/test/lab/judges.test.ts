@@ -22,8 +22,9 @@ function judged(...sales: readonly Sale[]) {
 
 describe('the judges of locks', () => {
   test('find a seat that was sold twice, and name both sales', () => {
-    expect(judged([1, 2, 1, 10], [3, 8, 2, 20], [4, 9, 2, 30])['exclusion']).toEqual({
+    expect(judged([1, 2, 1, 10], [3, 8, 2, 20], [4, 9, 2, 30])['exclusion']).toMatchObject({
       is: 'violated',
+      fact: { say: 'sold-twice', seat: 2 },
       by: 'exclusion',
       text: 'Seat 2 of the opera was sold twice',
       operations: [1, 2],

@@ -103,7 +103,7 @@ const forgets: LockExperiment = {
   scenario: {
     ...readable,
     disk: { syncMinMs: 100, syncSpreadMs: 0, loseAll: 1 },
-    config: { workMs: 250 },
+    config: { workMs: 250, ttlMs: 900 },
     work: { script: [booking(0, 300, 'n1'), booking(1, 450, 'n2')], timeoutMs: 2_000 },
     faults: [{ at: 380, do: 'crash', node: 'redis', for: 40 }],
     flaws: ['redis-answers-early'],
@@ -118,7 +118,7 @@ const slowAnswer: LockExperiment = {
   cast: ['n1', 'redis', 'n2'],
   code: source('rules.ts#soundLock'),
   knobs: [
-    { id: 'delay', path: 'faults.0.by', values: evenly(20, 300, 20) },
+    { id: 'delay', path: 'faults.0.by', values: evenly(20, 220, 20) },
     ruleKnob('time-from-answer'),
   ],
   minutes: 3,
@@ -137,9 +137,9 @@ const slowAnswer: LockExperiment = {
   ],
   scenario: {
     ...readable,
-    config: { ttlMs: 200, workMs: 20 },
-    work: { script: [booking(0, 300, 'n1'), booking(1, 520, 'n2')], timeoutMs: 2_000 },
-    faults: [{ at: 200, do: 'slow', from: 'redis', to: 'n1', by: 240, for: 800 }],
+    config: { ttlMs: 150, workMs: 40 },
+    work: { script: [booking(0, 300, 'n1'), booking(1, 470, 'n2')], timeoutMs: 2_000 },
+    faults: [{ at: 200, do: 'slow', from: 'redis', to: 'n1', by: 200, for: 800 }],
     flaws: ['time-from-answer'],
   },
   expect: { is: 'violated', by: 'one holder' },

@@ -1,6 +1,7 @@
+import type { Life } from '../../run/states.ts'
 import { texts } from '../../texts.ts'
 import { type Captions, shortened, widthOf } from '../captions.ts'
-import { changesSince } from '../history.ts'
+import { changesSince, type Timed } from '../history.ts'
 import { barPx, type Frame, type Lane, trackPx } from './frame.ts'
 import { overlapsOf, type Stretch } from './stretches.ts'
 
@@ -24,13 +25,19 @@ const notePx = 10
 /** The spans of a lane, with their captions. */
 export function spanBars(frame: Frame, lane: Lane, captions: Captions): readonly Bar[] {
   const { at } = frame.shot.moment
+  const crashes = livesOf(frame, lane).flatMap((one) => (one.value === 'down' ? [one.at] : []))
   return lane.stretches.flatMap((stretch, i) => {
     const { from, to, track, colour, isWrong, expires, text } = stretch
     const [x, end] = [frame.x(from), frame.x(Math.min(to, at))]
     const y = lane.top + track * trackPx
     const bar = { x, y, width: Math.max(3, end - x), height: barPx, colour, isWrong, title: text }
     const next = lane.stretches.find((other, j) => j > i && other.track === track)
-    captionSpan(stretch, bar, next === undefined ? frame.right : frame.x(next.from), captions)
+    // Behind its bar, the text of a span that a crash has ended would seem to hold while its owner is down.
+    const limit = Math.min(
+      next?.from ?? Number.POSITIVE_INFINITY,
+      crashes.find((one) => one >= to) ?? Number.POSITIVE_INFINITY,
+    )
+    captionSpan(stretch, bar, frame.x(limit), captions)
     if (expires && to <= at) {
       captions.place({ text: texts.pictures.expired, look: 'note' }, around(end + 2, lane))
     }
@@ -56,10 +63,14 @@ function captionSpan(
   ])
 }
 
+function livesOf({ shot: { run, moment }, window }: Frame, { id }: Lane): readonly Timed<Life>[] {
+  return changesSince(run, run.states.lives.all.get(id), window[0], moment.row)
+}
+
 /** The times in which a participant is paused or down. */
 export function lifeBars(frame: Frame, lane: Lane, captions: Captions): readonly Bar[] {
-  const { run, moment } = frame.shot
-  const lives = changesSince(run, run.states.lives.all.get(lane.id), frame.window[0], moment.row)
+  const { moment } = frame.shot
+  const lives = livesOf(frame, lane)
   return lives.flatMap(({ at, value: look }, i) => {
     if (look === 'up') return []
     const ended = lives[i + 1]?.at

@@ -89,7 +89,7 @@ export const fences: AreaWords['experiments'] = {
       start: {
         text: 'Responses from Redis to {n1} are delayed by {knob.delay} ms. This run also breaks a rule on purpose.',
       },
-      grant: { text: 'Redis grants the [lock] for 200 ms. The response is in flight.' },
+      grant: { text: 'Redis grants the [lock] for 150 ms. The response is in flight.' },
       second: {
         text: 'The [TTL] has passed, and {n2} holds the lock. {n1} has not even heard that it had one.',
         ask: 'From when must {n1} count its TTL?',

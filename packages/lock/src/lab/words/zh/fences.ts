@@ -79,7 +79,7 @@ export const fences: AreaWords['experiments'] = {
       start: {
         text: 'Redis 发给 {n1} 的响应会延迟 {knob.delay} ms。这次运行还故意违反了一条规则。',
       },
-      grant: { text: 'Redis 授予[锁|lock]，有效期 200 ms。响应还在途中。' },
+      grant: { text: 'Redis 授予[锁|lock]，有效期 150 ms。响应还在途中。' },
       second: {
         text: '[过期时间|TTL]已到，{n2} 获得了锁。{n1} 甚至还不知道自己曾经加锁成功。',
         ask: '{n1} 应该从何时开始计时？',
