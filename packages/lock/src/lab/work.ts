@@ -82,7 +82,7 @@ const pacedClient = paced<LockLabConfig, LockOp, LockValue>(
     if (!nodes.includes(op.node)) return { type: 'fail', why: `there is no node ${op.node}` }
     const { timeoutMs } = scenario.work
     const isPatient = port.id === finalReaderId
-    const reply = await (isPatient ? askUntil(port, op, timeoutMs) : ask(port, op, timeoutMs))
+    const reply = await (isPatient ? askUntil(port, op, 2 * timeoutMs) : ask(port, op, timeoutMs))
     if (reply === undefined) return { type: 'info', why: 'no answer' }
     if (reply.type === 'InDoubt') return { type: 'info', why: refusals['database-silent'] }
     if (reply.type === 'NotBooked') return { type: 'fail', why: refusals[reply.why] }
@@ -90,7 +90,10 @@ const pacedClient = paced<LockLabConfig, LockOp, LockValue>(
   },
 )
 
-/** Asks again until there is a seat, or the time is over. */
+/**
+ * Asks again until there is a seat, or the time is over. Other clients can still have a backlog, and a sale
+ * that loses its lock to a slow message queues again. So the final reader needs time for two rounds of the queue.
+ */
 async function askUntil(
   port: Port,
   op: LockOp,
