@@ -1,21 +1,44 @@
 import type { Command } from 'commander'
 import { labs, tracedAreas } from '@lockstep/playground/areas'
 import { experimentCards, wordsIn } from '@lockstep/playground/experiments'
+import { LessonSearch } from '@lockstep/playground/search'
 import { withDeprecatedFields } from './deprecated.ts'
-import { document, say, table } from './terminal/output.ts'
+import { document, note, say, table } from './terminal/output.ts'
 
 export function addList(program: Command): void {
   program
     .command('list')
-    .description('Lists the labs with their flaws, and the experiments.')
+    .description(
+      'Lists the labs with their flaws, and the experiments. With a term, searches the lessons.',
+    )
+    .argument('[term...]', 'a topic in English or Chinese; the exit code is 1 if no lesson has it')
     .option('--json', 'print one JSON document')
-    .addHelpText('after', '\nExample:\n  lockstep list --json')
+    .addHelpText('after', '\nExamples:\n  lockstep list --json\n  lockstep list two-phase commit')
     .action(list)
 }
 
-function list({ json = false }: { readonly json?: boolean }): void {
-  if (json) document(catalogue())
+const hitsMax = 10
+
+function list(term: readonly string[], { json = false }: { readonly json?: boolean }): void {
+  if (term.length > 0) search(term.join(' '), json)
+  else if (json) document(catalogue())
   else for (const line of lines()) say(line)
+}
+
+/** Prints the best lessons for a term, in Chinese if the term is. Steps count from 1, as on the page. */
+function search(term: string, isJson: boolean): void {
+  const words = wordsIn(/\p{Script=Han}/u.test(term) ? 'zh' : 'en', labs, tracedAreas).experiments
+  const lessons = new LessonSearch([...labs, ...tracedAreas])
+    .find(term)
+    .slice(0, hitsMax)
+    .map(({ experiment: id, step }) => ({ id, step: step + 1, title: words[id]?.title ?? id }))
+  if (lessons.length === 0) process.exitCode = 1
+  if (isJson) document({ lessons })
+  else if (lessons.length === 0)
+    note(`No lesson mentions '${term}'. 'lockstep list' shows all of them.`)
+  else
+    for (const line of table(lessons.map(({ id, step, title }) => [id, `step ${step}`, title])))
+      say(line)
 }
 
 function catalogue(): unknown {

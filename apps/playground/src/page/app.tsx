@@ -1,12 +1,13 @@
 import { createEffect, type JSX, Match, on, onCleanup, onMount, Show, Switch } from 'solid-js'
 import { type Address, readAddress } from './app/address.ts'
+import { shownGroup } from './app/catalogue.ts'
 import { keyCommands } from './app/commands.ts'
 import { type App as Parts, AppContext } from './app/context.ts'
 import { createFinished } from './app/finished.ts'
 import { followAddress } from './app/history.ts'
 import { listenForKeys } from './app/keys.ts'
 import { Model } from './app/model.ts'
-import { openAddress } from './app/scenarios.ts'
+import { openAddress, runTitle } from './app/scenarios.ts'
 import { createView } from './app/view.ts'
 import { Compare } from './compare/compare.tsx'
 import { Help } from './dialogs/help.tsx'
@@ -18,7 +19,7 @@ import { Home } from './home/home.tsx'
 import { Lesson } from './lesson/lesson.tsx'
 import { Announcer } from './panels/announcer.tsx'
 import type { Connect } from './session/transport.ts'
-import { language } from './texts.ts'
+import { language, texts } from './texts.ts'
 
 /** The page: one model in three faces, with its dialogs and its keys. */
 export function App(props: { connect: Connect }): JSX.Element {
@@ -31,12 +32,13 @@ export function App(props: { connect: Connect }): JSX.Element {
   }
   const model = new Model(props.connect, () => void open(readAddress(location)))
   const finished = createFinished()
-  const app: Parts = { model, view, finished, guide: createGuide(model, finished) }
-  followAddress(
-    app,
-    (address) => void open(address),
-    () => openings > 0,
-  )
+  const guide = createGuide(model, finished)
+  const app: Parts = { model, view, finished, guide, open: (address) => void open(address) }
+  followAddress(app, () => openings > 0)
+  createEffect(() => {
+    const subject = view.face() === 'home' ? shownGroup(model, view)?.title : runTitle(model)
+    document.title = subject === undefined ? texts.product : `${subject} · ${texts.product}`
+  })
   createEffect(on(language, () => void model.learn(), { defer: true }))
   createEffect(on([model.experiment, view.face], () => view.setPicture(undefined)))
   onMount(() => onCleanup(listenForKeys(() => keyCommands(app))))

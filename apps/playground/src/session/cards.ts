@@ -62,6 +62,13 @@ export function wordsIn(
   return {
     experiments: Object.assign({}, ...spoken.map(({ experiments }) => experiments)),
     glossary: Object.assign({}, ...spoken.map(({ glossary }) => glossary)),
+    chapters: Object.fromEntries(
+      labs.flatMap(({ name, words }) =>
+        Object.entries({ ...words.en.chapters, ...words[language]?.chapters }).map(
+          ([id, title]) => [`${name}.${id}`, title],
+        ),
+      ),
+    ),
     phrases: areas.flatMap((words) => words[language]?.phrases ?? []),
   }
 }

@@ -53,7 +53,10 @@ type Known = Pick<LiveMembersOptions, 'cluster' | 'name' | 'secret'>
  * that is not an area from `file`.
  */
 export async function startLive(lab: Lab, start: LiveStart, file?: string): Promise<Run> {
-  const scenario = liveScenario(lab, { nodes: start.nodes })
+  const { nodes, flaws = [] } = start
+  // The times of a lesson are made for a simulated network and disk.
+  const settings = { ...start.settings, ...lab.live?.config }
+  const scenario = liveScenario(lab, { nodes, flaws, settings })
   const run = new LiveRun(lab, scenario, start, await makeLiveDirectory())
   try {
     await run.begin(file)
@@ -131,6 +134,8 @@ class LiveRun implements Run {
       lab,
       cluster: name,
       nodes: this.#start.nodes,
+      settings: { ...this.#scenario.config },
+      flaws: this.#scenario.flaws,
       directory,
       secret,
       signal,

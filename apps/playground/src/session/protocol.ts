@@ -24,6 +24,7 @@ import type {
   Step,
   Summary,
 } from '@lockstep/sim'
+import type { Hit } from '../search/lesson-search.ts'
 
 /**
  * The messages between the page and the session that runs the world.
@@ -34,7 +35,7 @@ import type {
  * live cluster does it for real.
  *
  * Every request gets one answer with its number. That is the `opened` or `traced` of a new run, the
- * `words`, `found`, `swept`, `views`, `told` or `message` that it asked for, or else `done` or `refused`.
+ * `words`, `hits`, `found`, `swept`, `views`, `told` or `message` that it asked for, or else `done` or `refused`.
  * Over a WebSocket each message is one MessagePack frame. Over a message port it is a structured clone.
  */
 export const protocolVersion = 6
@@ -45,6 +46,8 @@ export type Language = 'en' | 'zh'
 export type ToSession =
   /** Asks for everything that the areas say in a language. */
   | { readonly type: 'words'; readonly request: number; readonly language: Language }
+  /** Searches the lessons for a term. */
+  | { readonly type: 'find'; readonly request: number; readonly query: string }
   /** Runs a scenario in the simulator. It replaces the present run. */
   | { readonly type: 'open'; readonly request: number; readonly scenario: Scenario }
   /**
@@ -68,6 +71,9 @@ export type ToSession =
       readonly request: number
       readonly lab: string
       readonly nodes: number
+      /** Settings of the lab. Those that it has for live clusters count more. */
+      readonly settings?: object
+      readonly flaws?: readonly string[]
     }
   /** Does something to the run at an instant (microseconds). A live cluster does it now. */
   | { readonly type: 'fault'; readonly request: number; readonly at: number; readonly fault: Fault }
@@ -102,8 +108,10 @@ export type FromSession =
       /** Whether this session can start live clusters. */
       readonly live: boolean
     }
-  /** The words of all areas. Where an experiment has none in the language, they are English. */
+  /** The words of all areas, with chapters by `lab.chapter`. Where an experiment has none in the language, they are English. */
   | { readonly type: 'words'; readonly request: number; readonly words: AreaWords }
+  /** The best lessons for a term, the best one first. */
+  | { readonly type: 'hits'; readonly request: number; readonly hits: readonly Hit[] }
   /** A run begins, or changes from `fromRow` on. The rows before `fromRow` stay. */
   | {
       readonly type: 'opened'

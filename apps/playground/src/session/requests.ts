@@ -1,5 +1,6 @@
 import type { Fault } from '@lockstep/process'
 import * as v from 'valibot'
+import { queryMax } from '../search/lesson-search.ts'
 import { liveNodesMax, sweptMax, type ToSession } from './protocol.ts'
 
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64))
@@ -49,6 +50,11 @@ const faultSchema: v.GenericSchema<unknown, Fault> = v.variant('do', [
 /** All requests of a page. The session itself checks the scenario, field by field. */
 const schema = v.variant('type', [
   v.strictObject({ type: v.literal('words'), request, language: v.picklist(['en', 'zh']) }),
+  v.strictObject({
+    type: v.literal('find'),
+    request,
+    query: v.pipe(v.string(), v.maxLength(queryMax)),
+  }),
   v.strictObject({ type: v.literal('open'), request, scenario: v.looseObject({}) }),
   v.strictObject({ type: v.literal('search'), request, lab: id, flaw: id }),
   v.strictObject({ type: v.literal('stop-search'), request }),
@@ -63,6 +69,8 @@ const schema = v.variant('type', [
     request,
     lab: id,
     nodes: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(liveNodesMax)),
+    settings: v.exactOptional(v.looseObject({})),
+    flaws: v.exactOptional(v.pipe(v.array(id), v.maxLength(64))),
   }),
   v.strictObject({ type: v.literal('fault'), request, at, fault: faultSchema }),
   v.strictObject({

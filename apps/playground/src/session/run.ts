@@ -5,7 +5,17 @@ import type { FromSession, ToSession } from './protocol.ts'
 /** A request that replaces the run of a session, or has nothing to do with one. */
 type Beginning = Extract<
   ToSession,
-  { readonly type: 'words' | 'search' | 'stop-search' | 'sweep' | 'open' | 'trace' | 'go-live' }
+  {
+    readonly type:
+      | 'words'
+      | 'find'
+      | 'search'
+      | 'stop-search'
+      | 'sweep'
+      | 'open'
+      | 'trace'
+      | 'go-live'
+  }
 >
 
 /** A request about the present run. */
@@ -25,6 +35,8 @@ export interface Run {
 /** What a session tells the live run that it starts. */
 export interface LiveStart {
   readonly nodes: number
+  readonly settings?: object | undefined
+  readonly flaws?: readonly string[] | undefined
   readonly request: number
   readonly send: Send
   /** Tells that the page has left. Then the start is given up. */

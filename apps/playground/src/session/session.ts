@@ -3,6 +3,7 @@ import { trace } from '@lockstep/patterns/lab'
 import { Refusal, unreachable, type Verdict } from '@lockstep/process'
 import { type Lab, parseScenario, platformTurn, ScenarioError, type Turn } from '@lockstep/sim'
 import { type TracedArea, ways } from '../areas.ts'
+import { LessonSearch } from '../search/lesson-search.ts'
 import { experimentCards, wordsIn } from './cards.ts'
 import { FlawSearch } from './flaw-search.ts'
 import { protocolVersion, type ToSession } from './protocol.ts'
@@ -10,6 +11,8 @@ import type { LiveStart, Run, Send } from './run.ts'
 import { SimulatedRun } from './simulated-run.ts'
 import { Sweep } from './sweep.ts'
 import { TracedRun } from './traced-run.ts'
+
+const hitsMax = 8
 
 /** Starts a live run of a lab. */
 export type GoLive = (lab: Lab, start: LiveStart) => Promise<Run>
@@ -33,6 +36,7 @@ export class Session {
   #run: Run | undefined
   #search: FlawSearch | undefined
   #sweep: Sweep | undefined
+  #lessons: LessonSearch | undefined
   /** To start or end a live run takes time. Later requests wait for it. */
   readonly #requests = new CommandQueue()
   readonly #ending = new AbortController()
@@ -76,6 +80,8 @@ export class Session {
         return this.#goLive(request)
       case 'words':
         return this.#words(request)
+      case 'find':
+        return this.#find(request)
       case 'search':
         void this.#orRefuse(request, this.#searchFor(request))
         return
@@ -127,6 +133,12 @@ export class Session {
   #words({ request, language }: ToSession & { readonly type: 'words' }): void {
     const { labs, tracedAreas, send } = this.#options
     send({ type: 'words', request, words: wordsIn(language, labs, tracedAreas) })
+  }
+
+  #find({ request, query }: ToSession & { readonly type: 'find' }): void {
+    const { labs, tracedAreas, send } = this.#options
+    this.#lessons ??= new LessonSearch([...labs, ...tracedAreas])
+    send({ type: 'hits', request, hits: this.#lessons.find(query).slice(0, hitsMax) })
   }
 
   async #searchFor({ request, lab, flaw }: ToSession & { readonly type: 'search' }): Promise<void> {
@@ -181,7 +193,7 @@ export class Session {
 
   async #goLive(going: ToSession & { readonly type: 'go-live' }): Promise<void> {
     const { goLive, send } = this.#options
-    const { nodes, request } = going
+    const { nodes, settings, flaws, request } = going
     const lab = this.#labNamed(going.lab)
     if (goLive === undefined || lab.live === undefined) {
       throw new Refusal(
@@ -190,7 +202,14 @@ export class Session {
       )
     }
     await this.#endRun()
-    this.#run = await goLive(lab, { nodes, request, send, signal: this.#ending.signal })
+    this.#run = await goLive(lab, {
+      nodes,
+      settings,
+      flaws,
+      request,
+      send,
+      signal: this.#ending.signal,
+    })
   }
 
   #labNamed(name: string): Lab {

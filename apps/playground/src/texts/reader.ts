@@ -1,7 +1,7 @@
 import { numbersIn } from './numbers.ts'
-import { termOf } from './term.ts'
+import { termOf } from '../search/term.ts'
 
-const { count } = numbersIn('en')
+const { count, aboutMs } = numbersIn('en')
 
 function minutes(n: number): string {
   return `${count.format(n)} ${n === 1 ? 'minute' : 'minutes'}`
@@ -29,21 +29,24 @@ export const reader = {
     mark: (name: string, times: number) => `${name}: ${count.format(times)}`,
   },
   home: {
-    open: 'All experiments',
-    title: 'Watch distributed systems run. Break them. Find out why.',
-    lead: 'Everything here is real code. It runs in your browser step by step, and on real machines as it is. You can stop a node, cut a link or break a rule at any moment. Judges tell you whether the system kept its promises.',
+    open: 'All areas',
+    title: 'Distributed systems: run them, break them, understand them.',
+    lead: 'Consensus, locks, transactions, IDs, Spring and design patterns. Every lesson runs real code, and a checker judges every result.',
+    search: 'Search for a topic',
+    searchHint: 'Search: 2PC, zxid, Redlock, AOP…',
+    notFound: (query: string) =>
+      `No lesson mentions “${query}”. Try a shorter term, in English or Chinese.`,
     see: { title: 'See an election', text: 'Five nodes choose a leader.' },
-    break: { title: 'Break a rule', text: 'A write is confirmed, and then it is gone.' },
-    live: { title: 'Run it for real', text: 'Start processes, kill one, and keep writing.' },
+    break: { title: 'Break a rule', text: 'A write is acknowledged, and then it is lost.' },
+    live: { title: 'Run a live cluster', text: 'Start processes, kill one, and keep writing.' },
     liveElsewhere:
       'This page cannot start processes. Run “npm start” in a copy of Lockstep on your own machine, and open its page.',
     api: 'Guides and API',
     areas: 'Areas',
     progress: (done: number, all: number) =>
-      `${count.format(done)} of ${count.format(all)} finished`,
+      `${count.format(done)} of ${count.format(all)} lessons finished`,
     done: 'Finished',
     minutes: (n: number) => `${count.format(n)} min`,
-    after: (titles: readonly string[]) => `Easier after: ${titles.join(', ')}`,
   },
 
   lesson: {
@@ -57,7 +60,7 @@ export const reader = {
     back: 'Back',
     next: 'Next',
     onward: (title: string) => `Next: ${title}`,
-    all: 'All experiments',
+    all: 'All areas',
     missing:
       'This moment does not come in the run as it is now. Go on, or return to the original run.',
     right: 'Right.',
@@ -85,9 +88,10 @@ export const reader = {
     hint: 'Show this run beside another one',
     kept: (flaws: readonly string[]) => `The same run with the rule kept: ${flaws.join(', ')}`,
     nothing: 'There is no run to compare this one with. Break a rule first.',
+    parts: (us: number) => `The runs first differ at ${aboutMs(us)}`,
     messages: 'Messages',
-    answers: 'Answers',
-    each: 'Time of an answer',
+    answers: 'Responses',
+    each: 'Mean latency',
     verdict: 'Verdict',
   },
 }

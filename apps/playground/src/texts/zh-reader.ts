@@ -1,8 +1,8 @@
 import { numbersIn } from './numbers.ts'
 import type { reader } from './reader.ts'
-import { termOf } from './term.ts'
+import { termOf } from '../search/term.ts'
 
-const { count } = numbersIn('zh-Hans')
+const { count, aboutMs } = numbersIn('zh-Hans')
 
 /** What a reader sees, in Simplified Chinese. */
 export const readerZh: typeof reader = {
@@ -26,20 +26,22 @@ export const readerZh: typeof reader = {
     mark: (name, times) => `${name}：${count.format(times)} 次`,
   },
   home: {
-    open: '所有实验',
-    title: '观看分布式系统运行，破坏它，找出原因。',
-    lead: '这里的一切都是真实的代码。它在浏览器中一步一步地运行，也可以原样运行在真实的机器上。你可以随时停掉节点、断开链路或破坏规则。检查程序会告诉你，系统是否遵守了承诺。',
+    open: '全部领域',
+    title: '看懂分布式系统：运行它，破坏它，理解它。',
+    lead: '共识、锁、事务、ID、Spring 与设计模式。每一课运行的都是真实代码，每个结果都由检查器判定。',
+    search: '搜索知识点',
+    searchHint: '搜索：2PC、zxid、雪花算法、循环依赖…',
+    notFound: (query) => `没有课程提到“${query}”。请换一个更短的词，中英文均可。`,
     see: { title: '观看一次选举', text: '五个节点选出一个领导者。' },
-    break: { title: '破坏一条规则', text: '一次写入得到了确认，然后消失了。' },
-    live: { title: '真实运行', text: '启动进程，强制结束一个，继续写入。' },
+    break: { title: '破坏一条规则', text: '一次写入得到了确认，然后丢失了。' },
+    live: { title: '运行真实集群', text: '启动进程，强制结束一个，继续写入。' },
     liveElsewhere:
       '这个页面无法启动进程。请在自己机器上的 Lockstep 副本中运行“npm start”，然后打开它的页面。',
     api: '指南与 API',
     areas: '领域',
-    progress: (done, all) => `已完成 ${count.format(done)} 个，共 ${count.format(all)} 个`,
+    progress: (done, all) => `共 ${count.format(all)} 课，已学 ${count.format(done)} 课`,
     done: '已完成',
     minutes: (n) => `${count.format(n)} 分钟`,
-    after: (titles) => `建议先看：${titles.join('、')}`,
   },
 
   lesson: {
@@ -53,7 +55,7 @@ export const readerZh: typeof reader = {
     back: '上一步',
     next: '下一步',
     onward: (title) => `下一个：${title}`,
-    all: '所有实验',
+    all: '全部领域',
     missing: '在现在的运行中，这个时刻不会出现。请继续，或者回到原来的运行。',
     right: '正确。',
     wrong: '不太对。',
@@ -80,9 +82,10 @@ export const readerZh: typeof reader = {
     hint: '把这次运行与另一次并排显示',
     kept: (flaws) => `遵守规则的同一次运行：${flaws.join('、')}`,
     nothing: '没有可以比较的运行。请先破坏一条规则。',
+    parts: (us) => `两次运行从 ${aboutMs(us)}起出现差异`,
     messages: '消息',
-    answers: '回答',
-    each: '每次回答的用时',
+    answers: '响应',
+    each: '平均延迟',
     verdict: '结论',
   },
 }

@@ -33,7 +33,8 @@ try {
       await page.goto(
         new URL(`?${new URLSearchParams({ lang, view, experiment, step })}`, page.url()).href,
       )
-      if (view !== 'workbench') await page.locator('.moments button').first().waitFor()
+      if (view !== 'workbench')
+        await page.locator('.moments button').first().waitFor({ state: 'attached' })
       await page.locator('[data-testid=telling] span:not(:empty)').first().waitFor()
       await page
         .locator('.story-step.waiting, .strip span:not([data-verdict])')

@@ -60,5 +60,7 @@ function scriptGlyph({ script, values: [, ttl = ''] }: Eval): Glyph {
 function answerGlyph({ answer }: Evaled): Glyph {
   const [said] = wordsOf(answer)
   if (said === 'granted') return drawn('triangle', 'OK')
-  return said === 'taken' ? drawn('triangle', { say: 'taken' }) : quiet('triangle', said ?? '')
+  return said === 'taken'
+    ? drawn('triangle', { say: 'taken' })
+    : quiet('triangle', said === '1' ? 'OK' : { say: 'refused' })
 }

@@ -1,5 +1,5 @@
 /**
- * What the page shows: the catalogue, one experiment for a reader, the same run with every
+ * What the page shows: the map or an area, one experiment for a reader, the same run with every
  * instrument, or beside another run.
  */
 export type Face = 'home' | 'lesson' | 'workbench' | 'compare'
@@ -9,6 +9,8 @@ const named: readonly Face[] = ['workbench', 'compare']
 /** What the address of the page says: which face, which run, and which moment of it. */
 export interface Address {
   readonly face: Face
+  /** On the first page: the name of the area whose lessons it lists. */
+  readonly area: string | undefined
   /** The id of an experiment. */
   readonly experiment: string | undefined
   /** The scenario, if it is not that of the experiment. */
@@ -19,8 +21,18 @@ export interface Address {
   readonly atMs: number | undefined
 }
 
+/** The map of all areas. */
+export const homeAddress: Address = {
+  face: 'home',
+  area: undefined,
+  experiment: undefined,
+  link: undefined,
+  step: 0,
+  atMs: undefined,
+}
+
 /** These parameters belong to the run. All others, such as the language, stay. */
-const own = ['experiment', 'view', 'step', 'at'] as const
+const own = ['area', 'experiment', 'view', 'step', 'at'] as const
 
 /** Reads an address. A number that makes no sense counts as missing. */
 export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Address {
@@ -32,6 +44,7 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
   const at = Number(given.get('at') ?? Number.NaN)
   return {
     face: named.find((face) => face === given.get('view')) ?? (isHome ? 'home' : 'lesson'),
+    area: given.get('area') ?? undefined,
     experiment,
     link,
     step: Number.isSafeInteger(step) && step > 0 ? step - 1 : 0,
@@ -40,10 +53,14 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
 }
 
 /** Writes an address into a URL. */
-export function writeAddress(into: URL, { face, experiment, link, step, atMs }: Address): URL {
+export function writeAddress(
+  into: URL,
+  { face, area, experiment, link, step, atMs }: Address,
+): URL {
   const url = new URL(into)
   for (const name of own) url.searchParams.delete(name)
   url.hash = link ?? ''
+  if (area !== undefined) url.searchParams.set('area', area)
   if (experiment !== undefined) url.searchParams.set('experiment', experiment)
   if (named.includes(face)) url.searchParams.set('view', face)
   if (step > 0) url.searchParams.set('step', String(step + 1))

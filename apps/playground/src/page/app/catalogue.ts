@@ -1,5 +1,6 @@
 import type { ExperimentCard } from '../../session/protocol.ts'
 import type { Model } from './model.ts'
+import type { View } from './view.ts'
 import { say, texts } from '../texts.ts'
 
 /** Experiments that belong together, in the order in which they teach. */
@@ -29,6 +30,11 @@ export function groupsOf(model: Model): readonly Group[] {
     found.set(name, group)
   }
   return [...found.values()]
+}
+
+/** The group whose lessons the first page lists. `undefined` on the map. */
+export function shownGroup(model: Model, view: View): Group | undefined {
+  return groupsOf(model).find(({ name }) => name === view.area())
 }
 
 /** The experiment that follows in its group. */

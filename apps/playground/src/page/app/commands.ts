@@ -2,7 +2,7 @@ import { texts } from '../texts.ts'
 import type { App } from './context.ts'
 import type { Model } from './model.ts'
 import { crashOrRestart, nodeActions } from './actions.ts'
-import { openConsole, openRules, openSearch } from './focus.ts'
+import { openConsole, openLessonSearch, openRules, openSearch } from './focus.ts'
 import { keepBranch } from './branches.ts'
 import { joiningNode, memberActions } from './members.ts'
 import { copyLink } from './history.ts'
@@ -100,7 +100,9 @@ function doRows(app: App): readonly Row[] {
 }
 
 function pageRows({ view }: App): readonly Row[] {
+  const search: Row = [texts.home.search, ['/'], openLessonSearch]
   return [
+    ...(view.face() === 'workbench' ? [] : [search]),
     [texts.commands.help, ['?'], () => view.setDialog('help')],
     [texts.commands.palette, ['Mod+k'], () => view.setDialog('palette')],
   ]

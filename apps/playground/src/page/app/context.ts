@@ -1,4 +1,5 @@
 import { createContext, useContext } from 'solid-js'
+import type { Address } from './address.ts'
 import type { Guide } from './guide.ts'
 import type { Finished } from './finished.ts'
 import type { View } from './view.ts'
@@ -10,6 +11,8 @@ export interface App {
   readonly view: View
   readonly guide: Guide
   readonly finished: Finished
+  /** Goes to a place of the page. */
+  readonly open: (address: Address) => void
 }
 
 export const AppContext = createContext<App>()

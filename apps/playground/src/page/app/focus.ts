@@ -4,6 +4,7 @@ import type { View } from './view.ts'
 export const focusIds = {
   console: 'client-console',
   search: 'event-search',
+  lessons: 'lesson-search',
   rules: 'rules-to-break',
 } as const
 
@@ -23,6 +24,11 @@ export function openConsole(view: View): void {
 export function openSearch(view: View): void {
   view.setSideOpen(true)
   focus(focusIds.search)
+}
+
+/** Moves the focus to the search for lessons. */
+export function openLessonSearch(): void {
+  document.getElementById(focusIds.lessons)?.focus()
 }
 
 /** Opens the list of safety rules in the workbench, and moves the focus there. */

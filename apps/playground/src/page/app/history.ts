@@ -1,6 +1,6 @@
 import { createEffect, on, onCleanup } from 'solid-js'
 import { texts } from '../texts.ts'
-import { type Address, readAddress, writeAddress } from './address.ts'
+import { type Address, homeAddress, readAddress, writeAddress } from './address.ts'
 import type { App } from './context.ts'
 import { isEdited } from './scenarios.ts'
 
@@ -14,11 +14,11 @@ function presentAddress({ model, view, guide }: App): Address {
   const experiment = model.experiment()
   const isSimulated = run?.opening.world === 'simulated'
   const isOwn = isSimulated && (experiment === undefined || isEdited(model))
-  const home = { face, experiment: undefined, link: undefined, step: 0, atMs: undefined }
-  if (face === 'home') return home
+  if (face === 'home') return { ...homeAddress, area: view.area() }
   const isAtStep = face === 'lesson' && (guide.place()?.row ?? -1) === row
   return {
     face,
+    area: undefined,
     experiment: experiment?.id,
     link: isOwn ? run.opening.link : undefined,
     step: face === 'lesson' ? guide.index() : 0,
@@ -31,12 +31,8 @@ function presentAddress({ model, view, guide }: App): Address {
  * new run or face is a new entry of the history. While an address is being opened, it says more than
  * the page does, so it stays as it is.
  */
-export function followAddress(
-  app: App,
-  open: (address: Address) => void,
-  isOpening: () => boolean,
-): void {
-  const { model } = app
+export function followAddress(app: App, isOpening: () => boolean): void {
+  const { model, open } = app
   let shown = placeOf(readAddress(location))
   let waiting: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
@@ -71,8 +67,8 @@ export function followAddress(
   })
 }
 
-function placeOf({ face, experiment }: Address): string {
-  return `${face} ${experiment ?? ''}`
+function placeOf({ face, area, experiment }: Address): string {
+  return `${face} ${experiment ?? area ?? ''}`
 }
 
 /** Copies the address of the run, with its moment and its step. */

@@ -118,11 +118,16 @@ export class Model {
     return this.#openAs(card, { type: 'trace', experiment: card.id }, undefined)
   }
 
-  /** Runs the same code as OS processes. Where that is impossible, it tells how to get there. */
-  async goLive(lab: string, nodes: number): Promise<void> {
+  /** Runs the same code, with the same settings and rules, as OS processes. Where that is impossible, it tells how to get there. */
+  async goLive({
+    lab,
+    nodes,
+    config = {},
+    flaws = [],
+  }: Pick<Scenario, 'lab' | 'nodes' | 'config' | 'flaws'>): Promise<void> {
     if (this.welcome()?.live === false) return this.notices.tell(texts.home.liveElsewhere, 'error')
     this.simulated = this.experiment() ?? this.simulated
-    if (await this.#attempt({ type: 'go-live', lab, nodes }, undefined))
+    if (await this.#attempt({ type: 'go-live', lab, nodes, settings: config, flaws }, undefined))
       this.#setExperiment(undefined)
     else this.recording.stopWaiting()
   }

@@ -109,6 +109,7 @@ export class Recording {
       case 'searching':
       case 'found':
       case 'swept':
+      case 'hits':
       case 'told':
       case 'message':
       case 'done':

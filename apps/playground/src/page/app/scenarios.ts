@@ -15,6 +15,7 @@ const seeds = 2 ** 32
 export async function openAddress(app: App, address: Address): Promise<void> {
   const { model, view, guide } = app
   const { face, experiment, link, step, atMs } = address
+  view.setArea(address.area)
   view.setFace(face)
   if (face === 'home') {
     model.player.pause()

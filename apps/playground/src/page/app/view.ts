@@ -11,6 +11,9 @@ type Dialog = 'help' | 'palette' | 'partition'
 export interface View {
   readonly face: Accessor<Face>
   readonly setFace: (face: Face) => void
+  /** The area whose lessons the first page lists in place of the map. */
+  readonly area: Accessor<string | undefined>
+  readonly setArea: (area: string | undefined) => void
   /** The tab of the pictures that the reader chose. `undefined` is the main picture. */
   readonly picture: Accessor<PictureKind | undefined>
   readonly setPicture: (kind: PictureKind | undefined) => void
@@ -62,7 +65,10 @@ export function createView(): View {
   const [dialog, setDialog] = createSignal<Dialog>()
   const [query, setQuery] = createSignal('')
   const [picture, setPicture] = createSignal<PictureKind>()
+  const [area, setArea] = createSignal(readAddress(location).area)
   return {
+    area,
+    setArea: (next) => setArea(next),
     picture,
     setPicture: (next) => setPicture(next),
     face,

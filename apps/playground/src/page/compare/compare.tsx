@@ -9,6 +9,7 @@ import { Notices } from '../panels/notices.tsx'
 import { Pictures } from '../pictures/pictures.tsx'
 import { texts } from '../texts.ts'
 import { costAt } from './cost.ts'
+import { partingOf } from './parting.ts'
 import { type Side, sidesOf } from '../app/sides.ts'
 
 /** Two to four runs side by side, at the same moment, with what each has cost so far. */
@@ -43,18 +44,37 @@ function Beside(props: { side: Side }): JSX.Element {
   createEffect(
     on([app.model.player.shown, model.recording.judged], ([{ at }]) => model.player.seek(at)),
   )
+  const partsAt = createMemo(() => {
+    const [one, two] = [app.model.run(), model.run()]
+    return one && two && app.model.recording.judged() && model.recording.judged()
+      ? partingOf(one, two)
+      : undefined
+  })
   onCleanup(() => {
     stop()
     model.end()
   })
   return (
     <AppContext.Provider value={other}>
-      <Column title={props.side.title} />
+      <Column title={props.side.title}>
+        <Show when={partsAt()}>
+          {(at) => (
+            <button
+              type="button"
+              class="link"
+              data-testid="parting"
+              onClick={() => app.model.player.seek(at())}
+            >
+              {texts.compare.parts(at())}
+            </button>
+          )}
+        </Show>
+      </Column>
     </AppContext.Provider>
   )
 }
 
-function Column(props: { title: string }): JSX.Element {
+function Column(props: { title: string; children?: JSX.Element }): JSX.Element {
   const { model } = useApp()
   const cost = () => {
     const run = model.run()
@@ -62,9 +82,14 @@ function Column(props: { title: string }): JSX.Element {
   }
   return (
     <section class="column" aria-label={props.title}>
-      <h2>{props.title}</h2>
+      <div class="column-head">
+        <h2>{props.title}</h2>
+        {props.children}
+      </div>
       <div class="lesson-stage">
-        <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
+        <Show when={model.run()} fallback={<p class="centre-state">{texts.loading}</p>}>
+          {(run) => <Pictures run={run()} />}
+        </Show>
       </div>
       <Telling />
       <Show when={cost()}>

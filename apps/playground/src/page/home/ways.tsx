@@ -6,13 +6,7 @@ import { texts } from '../texts.ts'
 
 type Welcome = Answer<'welcome'>
 
-/** What a small picture of five nodes shows: the index of a node, and its epoch. */
-type Marked = readonly (readonly [node: number, epoch: number])[]
-
-const corners = Array.from({ length: 5 }, (_, i) => {
-  const angle = (2 * Math.PI * i) / 5 - Math.PI / 2
-  return { x: 48 + 32 * Math.cos(angle), y: 46 + 32 * Math.sin(angle) }
-})
+const liveNodes = 3
 
 /**
  * Three ways to begin: see, break, and run for real. A way that is chosen while the session still
@@ -25,7 +19,7 @@ export function Ways(): JSX.Element {
     if (way === 'live') {
       if (!live) return model.notices.tell(texts.home.liveElsewhere)
       view.setFace('workbench')
-      void model.goLive(ways.live, liveNodes)
+      void model.goLive({ lab: ways.live, nodes: liveNodes })
       return
     }
     const card = experiments.find(({ id }) => id === ways[way])
@@ -42,64 +36,19 @@ export function Ways(): JSX.Element {
     queueMicrotask(() => open(welcome, way))
   })
   return (
-    <div class="ways-in">
-      <Way {...texts.home.see} testid="way-see" marked={[[2, 1]]} open={() => choose('see')} />
-      <Way
-        {...texts.home.break}
-        testid="way-break"
-        marked={[
-          [2, 1],
-          [4, 2],
-        ]}
-        open={() => choose('break')}
-      />
-      <Way {...texts.home.live} testid="way-live" marked={[]} isReal open={() => choose('live')} />
-    </div>
-  )
-}
-
-const liveNodes = 3
-
-function Way(props: {
-  title: string
-  text: string
-  testid: string
-  marked: Marked
-  isReal?: boolean
-  open: () => void
-}): JSX.Element {
-  return (
-    <button type="button" class="way-in" data-testid={props.testid} onClick={() => props.open()}>
-      <Ring marked={props.marked} isReal={props.isReal === true} />
-      <span>
-        <strong>{props.title}</strong>
-        <span>{props.text}</span>
-      </span>
-    </button>
-  )
-}
-
-/** Five nodes and their links. */
-function Ring(props: { marked: Marked; isReal: boolean }): JSX.Element {
-  const epochOf = (node: number): number =>
-    props.marked.find(([marked]) => marked === node)?.[1] ?? 0
-  return (
-    <svg width="96" height="92" viewBox="0 0 96 92" aria-hidden="true">
-      <For each={corners}>
-        {(from, i) => (
-          <For each={corners.slice(i() + 1)}>
-            {(to) => <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} />}
-          </For>
-        )}
-      </For>
-      <For each={corners}>
-        {({ x, y }, i) => (
-          <g style={{ '--epoch': `var(--epoch-${epochOf(i())})` }} data-marked={epochOf(i()) > 0}>
-            <circle cx={x} cy={y} r="10" />
-            {props.isReal && <path d={`M${x - 2} ${y - 3.5} l4 3.5 l-4 3.5`} />}
-          </g>
-        )}
-      </For>
-    </svg>
+    <For each={['see', 'break', 'live'] as const}>
+      {(way) => (
+        <button
+          type="button"
+          class="button large"
+          classList={{ primary: way === 'see' }}
+          data-testid={`way-${way}`}
+          title={texts.home[way].text}
+          onClick={() => choose(way)}
+        >
+          {texts.home[way].title}
+        </button>
+      )}
+    </For>
   )
 }

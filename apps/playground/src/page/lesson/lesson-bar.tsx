@@ -1,8 +1,10 @@
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { sidesOf } from '../app/sides.ts'
-import { groupTitle } from '../app/catalogue.ts'
+import { groupOf, groupTitle } from '../app/catalogue.ts'
 import { runTitle } from '../app/scenarios.ts'
+import { Search } from '../home/search.tsx'
+import { Link } from '../parts/link.tsx'
 import { LiveSwitch } from '../panels/live-switch.tsx'
 import { LanguageSwitch } from '../panels/language-switch.tsx'
 import { ShareMenu } from '../panels/share-menu.tsx'
@@ -13,18 +15,17 @@ import { Brand } from '../parts/brand.tsx'
 /** Where the reader is, and the way to the workbench. */
 export function LessonBar(): JSX.Element {
   const { model, view } = useApp()
-  const area = (): string => {
-    const card = model.experiment()
-    return card === undefined ? '' : groupTitle(model, card)
-  }
   return (
     <header class="lesson-bar">
       <Brand />
       <p class="crumbs">
-        <span>{area()}</span>
+        <Show when={model.experiment()}>
+          {(card) => <Link to={{ area: groupOf(card()) }}>{groupTitle(model, card())}</Link>}
+        </Show>
         <strong>{runTitle(model)}</strong>
       </p>
       <span class="spring" />
+      <Search />
       <LiveSwitch />
       <Show when={sidesOf(model).length > 0}>
         <button

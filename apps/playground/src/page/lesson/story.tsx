@@ -1,4 +1,5 @@
 import { For, type JSX, Show } from 'solid-js'
+import { homeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
 import { openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
 import { following } from '../app/catalogue.ts'
@@ -113,7 +114,7 @@ function Dots(): JSX.Element {
 
 /** The next experiment, or the catalogue after the last one. */
 function Onward(): JSX.Element {
-  const { model, view } = useApp()
+  const { model, open } = useApp()
   const next = () => {
     const card = model.experiment()
     return card === undefined ? undefined : following(model, card)
@@ -125,7 +126,7 @@ function Onward(): JSX.Element {
       data-testid="onward"
       onClick={() => {
         const card = next()
-        if (card === undefined) view.setFace('home')
+        if (card === undefined) open(homeAddress)
         else void openExperiment(model, card)
       }}
     >

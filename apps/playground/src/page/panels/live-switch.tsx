@@ -15,7 +15,7 @@ export function LiveSwitch(): JSX.Element {
     if (isLive()) void openExperiment(model, model.simulated ?? model.welcome()?.experiments[0])
     else if (run !== undefined) {
       view.setFace('workbench')
-      void model.goLive(run.scenario.lab, run.scenario.nodes)
+      void model.goLive(run.scenario)
     }
   }
   return (

@@ -1,10 +1,12 @@
 import { createEffect, createMemo, For, type JSX, on, Show } from 'solid-js'
+import { termOf } from '../../search/term.ts'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import type { Model } from '../app/model.ts'
 import { openExperiment, titleOf } from '../app/scenarios.ts'
 import { createSetting } from '../app/settings.ts'
 import { type Group, groupOf, groupsOf } from '../app/catalogue.ts'
+import { Ask } from '../lesson/ask.tsx'
 import { Fold } from '../parts/fold.tsx'
 import { Splitter } from '../parts/splitter.tsx'
 import { texts } from '../texts.ts'
@@ -15,7 +17,7 @@ import { Watches } from './watches.tsx'
 
 /** The experiments with their stories, the rules that can be broken, and facts of the run. */
 export function Rail(): JSX.Element {
-  const { model } = useApp()
+  const { model, guide } = useApp()
   const [about, setAbout] = createSetting('size.about', 300)
   let lower!: HTMLDivElement
   // A new story begins at its beginning.
@@ -43,6 +45,9 @@ export function Rail(): JSX.Element {
           lower = element
         }}
       >
+        <Show when={'task' in (guide.steps()[guide.index()]?.ask ?? {})}>
+          <Ask />
+        </Show>
         <Story />
         <Watches />
         <Rules />
@@ -83,7 +88,7 @@ function Groups(): JSX.Element {
 /** In its group the name of a pattern is enough. The top bar says what it shows. */
 function shortTitle(model: Model, card: ExperimentCard): string {
   const title = titleOf(model, card)
-  return card.kind === 'traced' ? (title.split(/[:：]/)[0] ?? title) : title
+  return card.kind === 'traced' ? termOf(title) : title
 }
 
 /** One group is open at a time. At first it is the group of the present experiment. */

@@ -1,20 +1,18 @@
 import type { JSX } from 'solid-js'
+import { homeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
 
 /** The name of the page. It leads to the first page. */
 export function Brand(): JSX.Element {
-  const { model, view } = useApp()
+  const { open } = useApp()
   return (
     <button
       type="button"
       class="brand"
       title={texts.home.open}
       data-testid="home"
-      onClick={() => {
-        model.player.pause()
-        view.setFace('home')
-      }}
+      onClick={() => open(homeAddress)}
     >
       <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
         <circle cx="10" cy="5" r="2.6" />

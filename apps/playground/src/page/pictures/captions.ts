@@ -29,6 +29,7 @@ export function shortened(text: string, roomPx: number): string {
 /** The captions of a drawing. None covers another, and none leaves the drawing. */
 export class Captions {
   readonly all: Caption[] = []
+  readonly #taken: Pick<Caption, 'x' | 'y' | 'text'>[] = []
   readonly #left: number
   readonly #right: number
 
@@ -46,11 +47,19 @@ export class Captions {
     const free = places.find(
       ([x, y]) => x >= this.#left && x + width <= this.#right && !this.#covers(x, y, width),
     )
-    if (free !== undefined && width > 0) this.all.push({ ...caption, x: free[0], y: free[1] })
+    if (free === undefined || width === 0) return
+    const [x, y] = free
+    this.all.push({ ...caption, x, y })
+    this.reserve(caption.text, x, y)
+  }
+
+  /** Keeps the room of a text free. */
+  reserve(text: string, x: number, y: number): void {
+    this.#taken.push({ x, y, text })
   }
 
   #covers(x: number, y: number, width: number): boolean {
-    return this.all.some(
+    return this.#taken.some(
       (other) =>
         Math.abs(other.y - y) < linePx &&
         x < other.x + widthOf(other.text) + 4 &&

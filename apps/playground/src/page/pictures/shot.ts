@@ -27,7 +27,7 @@ export interface Shot extends Setting {
 /** How many usual delays of a message a window lasts without a guide, and at least. */
 const delaysShown = { usual: 60, least: 12 } as const
 /** The share of a window that lies before the moment, once the moment has left the window. */
-const pastShare = 0.88
+const pastShare = 0.82
 
 /** Decides who and when the pictures show. `lastAt` is the time of the guide's last step, or 0. */
 export function settingOf(

@@ -22,6 +22,7 @@ export function drawLanes(shot: Shot, width: number, height: number): LanesDrawi
   const frame = frameOf(shot, width, height)
   const captions = new Captions(frame.isNarrow ? 2 : frame.left - 50, width)
   const { run, moment, findings } = shot
+  if (frame.isNarrow) for (const { name, top } of frame.lanes) captions.reserve(name, 10, top - 10)
   const overlaps = overlapBars(frame, captions)
   const spans = frame.lanes.flatMap((lane) => spanBars(frame, lane, captions))
   const lives = frame.lanes.flatMap((lane) => lifeBars(frame, lane, captions))

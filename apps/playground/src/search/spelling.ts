@@ -1,0 +1,40 @@
+/** A text in the forms in which the search compares it. */
+export interface Spelling {
+  /** Its words, in lower case and in the singular. Each Chinese character counts as a word. */
+  readonly words: readonly string[]
+  /** The words without anything between them, so that 'Read Index' equals 'ReadIndex'. */
+  readonly joined: string
+}
+
+const word = /\p{Script=Han}|[^\P{L}\p{Script=Han}]+|\p{N}+/gu
+/** Words that a question has around its subject. */
+const filler = /\b(?:the|an?|of|is|what|how|does|vs)\b|什么是|是什么|的/gu
+
+/** Full-width letters, case, punctuation, plurals and British spelling make no difference. */
+export function spellingOf(text: string): Spelling {
+  const plain = text.normalize('NFKC').toLowerCase().replaceAll(filler, ' ')
+  const words = (plain.match(word) ?? []).map((one) =>
+    one
+      .replace(/(?<=...)is(ation|e|ed|ing)(?=s?$)/, 'iz$1')
+      .replace(/(?<=...)our/, 'or')
+      .replace(/(?<=..[^s])s$/, ''),
+  )
+  return { words, joined: words.join('') }
+}
+
+/** Whether a text has the words of another one in a row. With `isTyped`, the last of them may be unfinished. */
+export function contains({ words }: Spelling, part: Spelling, isTyped = false): boolean {
+  const isUnfinished = isTyped && (part.words.at(-1)?.length ?? 0) >= 3
+  return ` ${words.join(' ')} `.includes(` ${part.words.join(' ')}${isUnfinished ? '' : ' '}`)
+}
+
+/** Whether two long texts differ by one letter too many, too few, wrong, or swapped with its neighbour. */
+export function isMistyped({ joined: one }: Spelling, { joined: other }: Spelling): boolean {
+  if (Math.min(one.length, other.length) < 6 || Math.abs(one.length - other.length) > 1)
+    return false
+  let same = 0
+  while (same < one.length && one[same] === other[same]) same++
+  const [a, b] = [one.slice(same), other.slice(same)]
+  const swapped = a.charAt(1) + a.charAt(0) + a.slice(2)
+  return a.slice(1) === b.slice(1) || a.slice(1) === b || a === b.slice(1) || swapped === b
+}
