@@ -4,31 +4,42 @@ import { gzipSync } from 'node:zlib'
 import type { Playground } from '@lockstep/playground/browser'
 import { builtPage } from '@lockstep/playground/server'
 
-/** Sizes in KB of what a browser loads before a person does anything, compressed by gzip. */
-export interface LoadSizes {
-  readonly html: number
-  readonly styles: number
-  readonly scripts: number
-  /** The worker that runs the simulations. */
-  readonly session: number
+/** What a browser loads for a lesson that runs without a server. */
+export interface LessonLoad {
+  /** Everything together, compressed by gzip. */
+  readonly kilobytes: number
+  /** From the beginning of the navigation until the first step stands in its run. The median of some loads. */
+  readonly readyMs: number
 }
 
-/** Opens the first page, and adds up the files that it loads. */
-export async function measureLoad(playground: Playground): Promise<LoadSizes> {
-  const { page } = await playground.open('?session=worker')
-  await page.waitForLoadState('networkidle')
-  const urls = await page.evaluate(() =>
-    performance.getEntriesByType('resource').map(({ name }) => name),
-  )
-  const workers = page.workers().map((worker) => worker.url())
-  await page.close()
-  const sizeOf = (files: readonly string[]): number =>
-    [...new Set(files)].reduce((sum, url) => sum + kilobytes(new URL(url).pathname), 0)
+const loads = 5
+
+/** Opens a lesson with an empty cache, and adds up the files that the page and its worker load. */
+export async function measureLoad(playground: Playground, experiment: string): Promise<LessonLoad> {
+  const files = new Set(['/index.html'])
+  const times: number[] = []
+  for (let load = 0; load < loads; load++) {
+    const { page } = await playground.open(`?session=worker&experiment=${experiment}`)
+    const ready = await page.waitForFunction(
+      'document.querySelector(".moments button") && performance.now()',
+    )
+    times.push(Number(await ready.jsonValue()))
+    await page.waitForLoadState('networkidle')
+    const loaded = 'performance.getEntriesByType("resource").map(({ name }) => name)'
+    const lists = [
+      page.evaluate<string[]>(loaded),
+      ...page.workers().map((one) => one.evaluate<string[]>(loaded)),
+    ]
+    const urls = [
+      ...(await Promise.all(lists)).flat(),
+      ...page.workers().map((worker) => worker.url()),
+    ]
+    for (const url of urls) files.add(new URL(url).pathname)
+    await page.close()
+  }
   return {
-    html: kilobytes('index.html'),
-    styles: sizeOf(urls.filter((url) => url.endsWith('.css'))),
-    scripts: sizeOf(urls.filter((url) => url.endsWith('.js') && !workers.includes(url))),
-    session: sizeOf(workers),
+    kilobytes: [...files].reduce((sum, file) => sum + kilobytes(file), 0),
+    readyMs: times.toSorted((a, b) => a - b)[Math.floor(loads / 2)] ?? Number.NaN,
   }
 }
 

@@ -1,3 +1,4 @@
+import { labs, tracedAreas } from '@lockstep/playground/areas'
 import { Playground } from '@lockstep/playground/browser'
 import type { Lab } from '@lockstep/sim'
 import { measureFrames } from './frames.ts'
@@ -10,26 +11,30 @@ export interface PageRow {
   readonly goal: number | ''
 }
 
-/** Measures the built page in Chromium: how much it loads, and how long its scripts take a frame. */
+/** Measures the built page in Chromium: how much a lesson of each area loads, and how long its scripts take a frame. */
 export async function benchPage(
   lab: Lab,
   { measureMs }: { readonly measureMs: number },
 ): Promise<readonly PageRow[]> {
   const playground = await Playground.start()
   try {
-    const { html, styles, scripts, session } = await measureLoad(playground)
+    const loads: PageRow[] = []
+    for (const {
+      name,
+      experiments: [first],
+    } of [...labs, ...tracedAreas]) {
+      const { kilobytes, readyMs } = await measureLoad(playground, first?.id ?? '')
+      loads.push(
+        row(`a lesson of ${name}, KB by gzip`, kilobytes, 350),
+        row(`a lesson of ${name}, ready after ms`, readyMs, 500),
+      )
+    }
     const { inFlight, sortedMs } = await measureFrames(playground, lab, measureMs)
     const quantile = (share: number): number =>
       sortedMs[Math.ceil(sortedMs.length * share) - 1] ?? Number.NaN
-    const firstLoad = html + styles + scripts
     return [
-      row('HTML, KB by gzip', html),
-      row('styles, KB by gzip', styles),
-      row('scripts, KB by gzip', scripts),
-      row('first load, KB by gzip', firstLoad, 200),
-      row('worker, KB by gzip', session),
-      row('first load with the session, KB by gzip', firstLoad + session),
-      row('messages under way', inFlight),
+      ...loads,
+      row('messages in flight', inFlight),
       row('frames', sortedMs.length),
       row('scripts of a frame p50, ms', quantile(0.5)),
       row('scripts of a frame p95, ms', quantile(0.95), 8),

@@ -1,4 +1,14 @@
-import { createEffect, type JSX, Match, on, onCleanup, onMount, Show, Switch } from 'solid-js'
+import {
+  createEffect,
+  createMemo,
+  type JSX,
+  Match,
+  on,
+  onCleanup,
+  onMount,
+  Show,
+  Switch,
+} from 'solid-js'
 import { type Address, readAddress } from './app/address.ts'
 import { shownGroup } from './app/catalogue.ts'
 import { keyCommands } from './app/commands.ts'
@@ -39,7 +49,8 @@ export function App(props: { connect: Connect }): JSX.Element {
     const subject = view.face() === 'home' ? shownGroup(model, view)?.title : runTitle(model)
     document.title = subject === undefined ? texts.product : `${subject} · ${texts.product}`
   })
-  createEffect(on(language, () => void model.learn(), { defer: true }))
+  const area = createMemo(() => model.experiment()?.area ?? model.run()?.opening.scenario.lab)
+  createEffect(on([language, area, model.welcome], () => void model.learn(area()), { defer: true }))
   createEffect(on([model.experiment, view.face], () => view.setPicture(undefined)))
   onMount(() => onCleanup(listenForKeys(() => keyCommands(app))))
   return (

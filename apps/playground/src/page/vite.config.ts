@@ -1,5 +1,6 @@
 import { defineConfig, type Plugin } from 'vite'
 import solid from 'vite-plugin-solid'
+import { splitAreas } from './split/plugin.ts'
 
 /**
  * Lets the browser fetch `main.tsx` together with `start.ts`, which imports it only after the
@@ -29,6 +30,6 @@ export default defineConfig({
   },
   // Packages that also run in Node ask in this way where they are. The page then leaves that code out.
   define: { 'typeof process': '"undefined"' },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [splitAreas()] },
   build: { target: 'es2023', outDir: '../../dist/page', emptyOutDir: true },
 })

@@ -44,8 +44,13 @@ export const protocolVersion = 6
 export type Language = 'en' | 'zh'
 
 export type ToSession =
-  /** Asks for everything that the areas say in a language. */
-  | { readonly type: 'words'; readonly request: number; readonly language: Language }
+  /** Asks for the titles of all lessons in a language, and for everything that one area says. */
+  | {
+      readonly type: 'words'
+      readonly request: number
+      readonly language: Language
+      readonly area?: string
+    }
   /** Searches the lessons for a term. */
   | { readonly type: 'find'; readonly request: number; readonly query: string }
   /** Runs a scenario in the simulator. It replaces the present run. */
@@ -108,7 +113,7 @@ export type FromSession =
       /** Whether this session can start live clusters. */
       readonly live: boolean
     }
-  /** The words of all areas, with chapters by `lab.chapter`. Where an experiment has none in the language, they are English. */
+  /** The words, with chapters by `lab.chapter`. Where an experiment has none in the language, they are English. */
   | { readonly type: 'words'; readonly request: number; readonly words: AreaWords }
   /** The best lessons for a term, the best one first. */
   | { readonly type: 'hits'; readonly request: number; readonly hits: readonly Hit[] }

@@ -49,7 +49,12 @@ const faultSchema: v.GenericSchema<unknown, Fault> = v.variant('do', [
 
 /** All requests of a page. The session itself checks the scenario, field by field. */
 const schema = v.variant('type', [
-  v.strictObject({ type: v.literal('words'), request, language: v.picklist(['en', 'zh']) }),
+  v.strictObject({
+    type: v.literal('words'),
+    request,
+    language: v.picklist(['en', 'zh']),
+    area: v.exactOptional(id),
+  }),
   v.strictObject({
     type: v.literal('find'),
     request,

@@ -1,11 +1,15 @@
 import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
-import { trace } from '@lockstep/patterns/lab'
 import { Refusal, unreachable, type Verdict } from '@lockstep/process'
-import { type Lab, parseScenario, platformTurn, ScenarioError, type Turn } from '@lockstep/sim'
-import { type TracedArea, ways } from '../areas.ts'
-import { LessonSearch } from '../search/lesson-search.ts'
-import { experimentCards, wordsIn } from './cards.ts'
+import {
+  type Lab,
+  parseScenario,
+  platformTurn,
+  type Scenario,
+  ScenarioError,
+  type Turn,
+} from '@lockstep/sim'
 import { FlawSearch } from './flaw-search.ts'
+import { type Library, wordsOf } from './library.ts'
 import { protocolVersion, type ToSession } from './protocol.ts'
 import type { LiveStart, Run, Send } from './run.ts'
 import { SimulatedRun } from './simulated-run.ts'
@@ -18,8 +22,7 @@ const hitsMax = 8
 export type GoLive = (lab: Lab, start: LiveStart) => Promise<Run>
 
 export interface SessionOptions {
-  readonly labs: readonly Lab[]
-  readonly tracedAreas: readonly TracedArea[]
+  readonly library: Library
   readonly send: Send
   /** Absent if no processes can be started here. */
   readonly goLive?: GoLive
@@ -36,7 +39,6 @@ export class Session {
   #run: Run | undefined
   #search: FlawSearch | undefined
   #sweep: Sweep | undefined
-  #lessons: LessonSearch | undefined
   /** To start or end a live run takes time. Later requests wait for it. */
   readonly #requests = new CommandQueue()
   readonly #ending = new AbortController()
@@ -81,9 +83,10 @@ export class Session {
       case 'words':
         return this.#words(request)
       case 'find':
-        return this.#find(request)
+        void this.#orRefuse(request, this.#find(request))
+        return
       case 'search':
-        void this.#orRefuse(request, this.#searchFor(request))
+        void this.#orRefuse(request, this.#searchFor(request, await this.#labNamed(request.lab)))
         return
       case 'sweep':
         void this.#orRefuse(request, this.#sweepThrough(request))
@@ -111,44 +114,35 @@ export class Session {
   }
 
   #welcome(): void {
-    const { labs, tracedAreas, send, goLive } = this.#options
+    const { library, send, goLive } = this.#options
     send({
       type: 'welcome',
       version: protocolVersion,
       live: goLive !== undefined,
-      labs: labs.map((lab) => ({
-        name: lab.name,
-        title: lab.title,
-        flaws: lab.flaws,
-        roles: lab.roles,
-        legend: lab.views.legend,
-        consoleExamples: lab.views.console.examples,
-        live: lab.live !== undefined,
-      })),
-      experiments: experimentCards(labs, tracedAreas),
-      ways,
+      ...library.catalogue,
     })
   }
 
-  #words({ request, language }: ToSession & { readonly type: 'words' }): void {
-    const { labs, tracedAreas, send } = this.#options
-    send({ type: 'words', request, words: wordsIn(language, labs, tracedAreas) })
+  async #words({ request, language, area }: ToSession & { readonly type: 'words' }): Promise<void> {
+    const { library, send } = this.#options
+    send({ type: 'words', request, words: await wordsOf(library, language, area) })
   }
 
-  #find({ request, query }: ToSession & { readonly type: 'find' }): void {
-    const { labs, tracedAreas, send } = this.#options
-    this.#lessons ??= new LessonSearch([...labs, ...tracedAreas])
-    send({ type: 'hits', request, hits: this.#lessons.find(query).slice(0, hitsMax) })
+  async #find({ request, query }: ToSession & { readonly type: 'find' }): Promise<void> {
+    const { library, send } = this.#options
+    send({ type: 'hits', request, hits: (await library.search()).find(query).slice(0, hitsMax) })
   }
 
-  async #searchFor({ request, lab, flaw }: ToSession & { readonly type: 'search' }): Promise<void> {
+  async #searchFor(
+    { request, flaw }: ToSession & { readonly type: 'search' },
+    lab: Lab,
+  ): Promise<void> {
     this.#search?.stop()
     const { send } = this.#options
-    const found = this.#labNamed(lab)
-    if (!found.flaws.some(({ name }) => name === flaw)) {
-      throw new Refusal('unknown-flaw', `The lab ${lab} has no rule called ${flaw}.`)
+    if (!lab.flaws.some(({ name }) => name === flaw)) {
+      throw new Refusal('unknown-flaw', `The lab ${lab.name} has no rule called ${flaw}.`)
     }
-    this.#search = new FlawSearch({ lab: found, flaw, request, send, turn: this.#turn })
+    this.#search = new FlawSearch({ lab, flaw, request, send, turn: this.#turn })
     await this.#search.run()
   }
 
@@ -161,16 +155,15 @@ export class Session {
     this.#sweep = sweep
     const verdicts: Verdict['is'][] = []
     for (const given of scenarios) {
-      const scenario = parseScenario(given, this.#options.labs)
-      verdicts.push(await sweep.verdictOf(this.#labNamed(scenario.lab), scenario))
+      const { lab, scenario } = await this.#read(given)
+      verdicts.push(await sweep.verdictOf(lab, scenario))
     }
     this.#options.send({ type: 'swept', request, verdicts })
   }
 
   async #open(opening: ToSession & { readonly type: 'open' }): Promise<void> {
     const { send } = this.#options
-    const scenario = parseScenario(opening.scenario, this.#options.labs)
-    const lab = this.#labNamed(scenario.lab)
+    const { lab, scenario } = await this.#read(opening.scenario)
     const { request } = opening
     const run = new SimulatedRun({ lab, scenario, request, send, turn: this.#turn })
     await this.#endRun()
@@ -179,13 +172,17 @@ export class Session {
   }
 
   async #trace({ experiment: id, request }: ToSession & { readonly type: 'trace' }): Promise<void> {
-    const { tracedAreas, send } = this.#options
+    const { library, send } = this.#options
+    const card = library.catalogue.experiments.find((known) => known.id === id)
+    const { tracedAreas } = await library.load(card?.area)
     const experiment = tracedAreas
       .flatMap(({ experiments }) => experiments)
       .find((known) => known.id === id)
     if (experiment === undefined) {
       throw new Refusal('unknown-experiment', `There is no traced experiment ${id}.`)
     }
+    // The module has all lessons of the patterns, which no other lesson should have to download.
+    const { trace } = await import('@lockstep/patterns/lab')
     const run = await trace(experiment)
     await this.#endRun()
     this.#run = new TracedRun({ experiment: id, run, request, send })
@@ -194,7 +191,7 @@ export class Session {
   async #goLive(going: ToSession & { readonly type: 'go-live' }): Promise<void> {
     const { goLive, send } = this.#options
     const { nodes, settings, flaws, request } = going
-    const lab = this.#labNamed(going.lab)
+    const lab = await this.#labNamed(going.lab)
     if (goLive === undefined || lab.live === undefined) {
       throw new Refusal(
         'not-live',
@@ -212,8 +209,14 @@ export class Session {
     })
   }
 
-  #labNamed(name: string): Lab {
-    const lab = this.#options.labs.find((one) => one.name === name)
+  /** Checks a scenario of unknown origin, and loads its lab. */
+  async #read(given: Scenario): Promise<{ readonly lab: Lab; readonly scenario: Scenario }> {
+    const scenario = parseScenario(given, (await this.#options.library.load(given.lab)).labs)
+    return { lab: await this.#labNamed(scenario.lab), scenario }
+  }
+
+  async #labNamed(name: string): Promise<Lab> {
+    const lab = (await this.#options.library.load(name)).labs.find((one) => one.name === name)
     if (lab === undefined) throw new Refusal('unknown-lab', `There is no lab ${name}.`)
     return lab
   }

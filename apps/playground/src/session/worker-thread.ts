@@ -1,10 +1,11 @@
 /** The session in a worker thread of the server. Requests and answers are frames. */
 import { parentPort, workerData } from 'node:worker_threads'
 import type { Lab } from '@lockstep/sim'
-import { labs, tracedAreas } from '../areas.ts'
+import { labs, tracedAreas, ways } from '../areas.ts'
 import { loadLab } from '../node/load-lab.ts'
 import { endWithinMs, failureOf } from './ending.ts'
 import { decodeFrame, encodeFrame } from './frame.ts'
+import { libraryOf } from './library.ts'
 import type { FromSession } from './protocol.ts'
 import { readRequest } from './requests.ts'
 import { type GoLive, Session } from './session.ts'
@@ -76,7 +77,8 @@ async function begin(): Promise<Session> {
     const { startLive } = await import('./live.ts')
     return startLive(lab, start, own.includes(lab) ? labFile : undefined)
   }
-  return new Session({ labs: [...own, ...labs], tracedAreas, send, ...(live ? { goLive } : {}) })
+  const library = libraryOf({ labs: [...own, ...labs], tracedAreas }, ways)
+  return new Session({ library, send, ...(live ? { goLive } : {}) })
 }
 
 /** An edit may have broken the file. Then the terminal of the server says why the lab is missing. */

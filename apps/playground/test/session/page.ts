@@ -1,5 +1,6 @@
 import type { TraceEvent } from '@lockstep/process'
-import { labs, tracedAreas } from '../../src/areas.ts'
+import { labs, tracedAreas, ways } from '../../src/areas.ts'
+import { libraryOf } from '../../src/session/library.ts'
 import type { FromSession, ToSession } from '../../src/session/protocol.ts'
 import { type GoLive, Session } from '../../src/session/session.ts'
 
@@ -28,8 +29,7 @@ export class Page {
   ) {
     const { lens = (message) => message, ...rest } = options
     this.#session = new Session({
-      labs,
-      tracedAreas,
+      library: libraryOf({ labs, tracedAreas }, ways),
       send: (message) => this.#take(lens(structuredClone(message))),
       ...rest,
     })

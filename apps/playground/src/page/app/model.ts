@@ -189,10 +189,14 @@ export class Model {
     await this.#attempt({ type: 'redo' }, this.player.moment.at)
   }
 
-  /** Learns what the areas say in the language of the page. */
-  async learn(): Promise<void> {
+  /** Learns the titles of all lessons, and all that one area says, in the language of the page. */
+  async learn(area: string | undefined): Promise<void> {
     try {
-      const answer = await this.ask({ type: 'words', language: language() })
+      const answer = await this.ask({
+        type: 'words',
+        language: language(),
+        ...(area !== undefined && { area }),
+      })
       if (answer.type !== 'words') return
       setPhrases(answer.words.phrases ?? [])
       this.#setWords(answer.words)
@@ -241,7 +245,6 @@ export class Model {
   /** After a lost connection the same scenario runs again, and the cursor stays in its place. */
   #welcomed(message: Answer<'welcome'>): void {
     this.#setWelcome(message)
-    void this.learn()
     if (message.version !== protocolVersion) this.notices.tell(texts.rail.otherVersion, 'error')
     const opening = this.run()?.opening
     if (opening === undefined) this.#begin(this)

@@ -3,7 +3,7 @@ import type { Connect } from './transport.ts'
 
 /** A session in a worker of this page. Simulations need no server. */
 export const connectWorker: Connect = (listener) => {
-  const worker = new Worker(new URL('../../session/worker.ts', import.meta.url), {
+  const worker = new Worker(new URL('./worker.ts', import.meta.url), {
     type: 'module',
   })
   worker.addEventListener('message', ({ data }) => listener.message(data as FromSession))

@@ -2,10 +2,10 @@
  * The session in a web worker of the page. Requests and answers are structured clones over the
  * worker's port. It is the same session that the server runs, without live clusters.
  */
-import { labs, tracedAreas } from '../areas.ts'
-import type { FromSession } from './protocol.ts'
-import { readRequest } from './requests.ts'
-import { Session } from './session.ts'
+import type { FromSession } from '../../session/protocol.ts'
+import { readRequest } from '../../session/requests.ts'
+import { Session } from '../../session/session.ts'
+import { splitLibrary } from '../split/library.ts'
 
 /** The parts of a worker's global scope that this file uses. */
 interface WorkerScope {
@@ -15,7 +15,7 @@ interface WorkerScope {
 
 const scope = globalThis as unknown as WorkerScope
 const send = (message: FromSession): void => scope.postMessage(message)
-const session = new Session({ labs, tracedAreas, send })
+const session = new Session({ library: splitLibrary, send })
 
 scope.onmessage = ({ data }) => {
   const request = readRequest(data)

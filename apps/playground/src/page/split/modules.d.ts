@@ -1,0 +1,21 @@
+/** The modules that `describe.ts` makes. */
+
+declare module 'virtual:catalogue' {
+  const catalogue: import('../../session/library.ts').Catalogue
+  export default catalogue
+}
+
+declare module 'virtual:loaders' {
+  const loaders: ReadonlyMap<unknown, () => Promise<import('../../session/library.ts').Areas>>
+  export default loaders
+}
+
+declare module 'virtual:overview-*' {
+  const overview: import('@lockstep/sim').AreaWords
+  export default overview
+}
+
+declare module 'virtual:searched' {
+  const searched: readonly import('../../search/lesson-search.ts').SearchedArea[]
+  export default searched
+}

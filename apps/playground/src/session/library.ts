@@ -1,0 +1,82 @@
+import type { AreaWords, Lab } from '@lockstep/sim'
+import type { TracedArea } from '../areas.ts'
+import { LessonSearch } from '../search/lesson-search.ts'
+import { experimentCards, wordsIn } from './cards.ts'
+import type { ExperimentCard, LabCard, Language, Ways } from './protocol.ts'
+
+/** Labs and traced areas whose code is loaded. */
+export interface Areas {
+  readonly labs: readonly Lab[]
+  readonly tracedAreas: readonly TracedArea[]
+}
+
+/** What a page knows of all areas from the start. */
+export interface Catalogue {
+  readonly labs: readonly LabCard[]
+  readonly experiments: readonly ExperimentCard[]
+  readonly ways: Ways
+}
+
+/** Where a session gets its areas. In a browser each one is a download, so the session asks for one at a time. */
+export interface Library {
+  readonly catalogue: Catalogue
+  /** The words that list the lessons of all areas: titles, summaries, chapters and the topics of the map. */
+  overview(language: Language): Promise<AreaWords>
+  /** At least the area of that name. All areas if none has it. */
+  load(name: unknown): Promise<Areas>
+  search(): Promise<LessonSearch>
+}
+
+/** The library of areas that are loaded already. */
+export function libraryOf(areas: Areas, ways: Ways): Library {
+  const { labs, tracedAreas } = areas
+  let search: LessonSearch | undefined
+  return {
+    catalogue: { labs: labs.map(cardOf), experiments: experimentCards(labs, tracedAreas), ways },
+    overview: async (language) => overviewOf(wordsIn(language, labs, tracedAreas)),
+    load: async () => areas,
+    search: async () => (search ??= new LessonSearch([...labs, ...tracedAreas])),
+  }
+}
+
+/** The overview of all areas, and all words of one. */
+export async function wordsOf(
+  library: Library,
+  language: Language,
+  area: string | undefined,
+): Promise<AreaWords> {
+  if (area === undefined) return library.overview(language)
+  const [overview, { labs, tracedAreas }] = await Promise.all([
+    library.overview(language),
+    library.load(area),
+  ])
+  const isWanted = ({ name }: { readonly name: string }): boolean => name === area
+  const own = wordsIn(language, labs.filter(isWanted), tracedAreas.filter(isWanted))
+  return {
+    ...overview,
+    experiments: { ...overview.experiments, ...own.experiments },
+    glossary: own.glossary ?? {},
+    phrases: [...(own.phrases ?? []), ...(overview.phrases ?? [])],
+  }
+}
+
+function cardOf({ name, title, flaws, roles, views, live }: Lab): LabCard {
+  const { legend, console } = views
+  return {
+    name,
+    title,
+    flaws,
+    roles,
+    legend,
+    consoleExamples: console.examples,
+    live: live !== undefined,
+  }
+}
+
+function overviewOf({ experiments, chapters = {}, phrases = [] }: AreaWords): AreaWords {
+  const brief = Object.entries(experiments).map(([id, { title, summary, topics = [] }]) => {
+    const onMap = topics.filter(({ isOnMap }) => isOnMap).map(({ also: _, ...topic }) => topic)
+    return [id, { title, summary, steps: {}, topics: onMap }] as const
+  })
+  return { experiments: Object.fromEntries(brief), chapters, phrases }
+}
