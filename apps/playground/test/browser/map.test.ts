@@ -1,0 +1,47 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { findChromium, Playground } from './browser.ts'
+
+describe.skipIf(!findChromium())('a reader with a question', () => {
+  let playground: Playground
+
+  beforeAll(async () => {
+    playground = await Playground.start()
+  })
+
+  afterAll(() => playground.end())
+
+  test('searches in another language, lands at the step, and finds the area again by Back', async () => {
+    const { page, errors } = await playground.open('?session=worker')
+    await page.locator('[data-area="lock"]').click()
+    await page.waitForURL(/area=lock/)
+    await page.keyboard.press('/')
+    await page.keyboard.type('惊群')
+    await page.keyboard.press('Enter')
+    await page.waitForURL(/experiment=lock-herd&step=3/)
+    expect(await page.title()).toMatch(/^Thundering herd/)
+    await page.goBack()
+    await page.getByRole('heading', { name: 'Replication and failover' }).waitFor()
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test('turns the knobs of a lesson on a phone, and the verdict follows', async () => {
+    const { page, errors } = await playground.open('?experiment=lock-pause&step=8', 390)
+    const verdict = (is: string) => page.locator(`.outcome[data-verdict="${is}"]`).waitFor()
+    await verdict('violated')
+    const outside = await page
+      .locator('.lesson-bar button, .player-bar :is(button, input)')
+      .evaluateAll((all) => all.filter((one) => one.getBoundingClientRect().right > 390).length)
+    expect(outside).toBe(0)
+    const strip = page.getByTestId('knob-pause').locator('.strip')
+    await strip.locator('[data-verdict="holds"]').first().click()
+    await verdict('holds')
+    await strip.locator('[data-verdict="violated"]').last().click()
+    await verdict('violated')
+    await page.getByTestId('knob-rule').getByRole('button', { name: 'On' }).click()
+    await verdict('holds')
+    await strip.locator('[data-verdict="violated"]').first().waitFor({ state: 'detached' })
+    expect(errors).toEqual([])
+    await page.close()
+  })
+})

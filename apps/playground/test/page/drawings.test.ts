@@ -1,0 +1,93 @@
+import { fc, test as property } from '@fast-check/vitest'
+import { expect, test } from 'vitest'
+import { labNamed } from '../../src/areas.ts'
+import { widthOf } from '../../src/page/pictures/captions.ts'
+import { cardsOf } from '../../src/page/pictures/boxes/cards.ts'
+import { drawLanes } from '../../src/page/pictures/lanes/drawing.ts'
+import { columnsOf } from '../../src/page/pictures/logs/columns.ts'
+import { settingOf, type Shot } from '../../src/page/pictures/shot.ts'
+import { played } from './played.ts'
+
+/** A lesson of the locks, at any time in milliseconds. */
+async function lesson(id: string): Promise<(atMs: number) => Shot> {
+  const experiment = labNamed('lock').experiments.find((one) => one.id === id)
+  if (experiment === undefined) throw new Error(`there is no lesson ${id}`)
+  const { page, run, verdicts } = await played(experiment.scenario)
+  await page.end()
+  const setting = settingOf(run, experiment, 1_200_000, verdicts)
+  return (atMs) => ({ ...setting, moment: { at: atMs * 1000, row: run.rowAt(atMs * 1000) } })
+}
+
+const pause = await lesson('lock-pause')
+
+property.prop([fc.integer({ min: 0, max: 2_000 }), fc.integer({ min: 320, max: 1_400 })])(
+  'lanes show nothing of the future, and no caption covers another',
+  (atMs, width) => {
+    const { frame, bars, arrows, captions } = drawLanes(pause(atMs), width, 600)
+    const now = frame.x(atMs * 1000)
+    expect(
+      bars.filter(({ look, x, width: length }) => look !== 'ahead' && x + length > now + 3.01),
+    ).toEqual([])
+    expect(arrows.filter(({ from: [x] }) => x > now)).toEqual([])
+    const covering = captions.filter((one) =>
+      captions.some(
+        (other) =>
+          other !== one &&
+          Math.abs(other.y - one.y) < 12 &&
+          one.x <= other.x &&
+          other.x < one.x + widthOf(one.text),
+      ),
+    )
+    expect(covering).toEqual([])
+  },
+)
+
+test('a key ends with its time to live, although Redis takes no step then', () => {
+  const redisAt = (atMs: number) =>
+    drawLanes(pause(atMs), 1_000, 600).frame.laneOf('redis')?.stretches[0]
+  const { from = 0 } = redisAt(500) ?? {}
+  for (const atMs of [500, 1_000])
+    expect(redisAt(atMs)).toMatchObject({ to: from + 400_000, expires: true })
+})
+
+test('two holders are red only where that does harm', async () => {
+  const overlaps = (shot: Shot) =>
+    drawLanes(shot, 1_000, 600).bars.filter(({ look }) => look === 'overlap')
+  expect(overlaps(pause(700))).toEqual([])
+  expect(overlaps(pause(1_100))).toMatchObject([{ isWrong: true }])
+  expect(overlaps((await lesson('lock-pause-fenced'))(1_100))).toMatchObject([{ isWrong: false }])
+})
+
+test('a server that is down has lost what it had in memory', async () => {
+  const redlock = await lesson('lock-redlock')
+  const keysAt = (atMs: number) =>
+    cardsOf(redlock(atMs))
+      .filter(({ id }) => id.startsWith('r'))
+      .map(({ boxes }) => boxes[0]?.rows.length)
+  expect([keysAt(390), keysAt(410)]).toEqual([
+    [1, 1, 1],
+    [0, 1, 1],
+  ])
+})
+
+property.prop([
+  fc.integer({ min: 1, max: 500 }),
+  fc.array(fc.nat(500), { maxLength: 6 }),
+  fc.integer({ min: 4, max: 20 }),
+])(
+  'the columns of logs rise, mark each gap, and keep the end and the first landmark',
+  (last, landmarks, count) => {
+    const columns = columnsOf(last, landmarks, count)
+    expect(columns.length).toBeLessThanOrEqual(count)
+    const steps = columns.flatMap((column, i) => {
+      const [gap, before] = [
+        columns[i - 1] === 'gap',
+        columns.slice(0, i).findLast((one) => one !== 'gap') ?? 0,
+      ]
+      return column === 'gap' ? [] : [gap ? column - before > 2 : column - before === 1]
+    })
+    expect(steps).not.toContain(false)
+    const wanted = [last, ...landmarks.slice(0, 1)].filter((index) => index >= 1 && index <= last)
+    expect(columns).toEqual(expect.arrayContaining(wanted))
+  },
+)
