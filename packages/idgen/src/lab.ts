@@ -6,7 +6,6 @@ import {
   type ResolvedScenario,
   type ServerDefinition,
 } from '@lockstep/sim'
-import { board } from './lab/board.ts'
 import { type IdLabConfig, idLabConfig } from './lab/config.ts'
 import { Database, type DatabaseEntry } from './lab/database.ts'
 import { experiments as lessons } from './lab/experiments.ts'
@@ -21,8 +20,10 @@ import { type EvalEntry, RedisServer } from './lab/redis.ts'
 import { databaseId, lenderId, redisId } from './lab/remote.ts'
 import { configSchema, operationSchema } from './lab/schemas.ts'
 import { settings } from './lab/settings.ts'
-import { glyph, legend, logRows, sentence, summary } from './lab/views.ts'
-import { tell } from './lab/telling.ts'
+import { glyph } from './lab/labels.ts'
+import { name as nameOf, portrait } from './lab/portraits.ts'
+import { report } from './lab/reports.ts'
+import { legend, logRows, summary } from './lab/views.ts'
 import { words } from './lab/words.ts'
 import {
   consoleExamples,
@@ -78,7 +79,7 @@ function servers(scenario: ResolvedScenario<IdLabConfig, IdOp>): readonly Server
 /** Nodes that make ids, a service that lends worker ids, and a database and a Redis that count. */
 export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   name: 'idgen',
-  title: 'Ids that never repeat',
+  title: 'Unique IDs',
   config: idLabConfig,
   configSchema,
   op: operationSchema,
@@ -121,7 +122,7 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   words,
   operation: operationText,
   console: { examples: consoleExamples, parse: parseOperation },
-  views: { legend, glyph, summary, log: logRows, board, sentence, tell },
+  views: { legend, glyph, summary, log: logRows, portrait, name: nameOf, report },
   // Processes of a machine have one clock, and real disks stall now and then.
   live: { config: { leaseTtlMs: 5_000, waitMaxMs: 2_000, markAheadMs: 2_000 } },
 })

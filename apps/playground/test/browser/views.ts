@@ -39,7 +39,7 @@ export const views: readonly PageView[] = [
   { name: 'lesson-5', query: 'experiment=raft-election&step=5', shows: '[data-role="leader"]' },
   { name: 'seven-nodes', query: 'experiment=raft-figure-7&step=2', shows: '[data-role="leader"]' },
   { name: 'compare', query: 'experiment=raft-figure-8&view=compare&at=900', shows: compared },
-  { name: 'ids', query: 'experiment=ids-clock-set-back&step=3', shows: '.board-row' },
+  { name: 'ids', query: 'experiment=ids-clock-set-back&step=3', shows: '.bit-row' },
   { name: 'pattern', query: 'experiment=pattern-proxy', shows: code },
   {
     name: 'workbench',

@@ -49,6 +49,8 @@ const againMs: Milliseconds = 100
 const counterAhead = 50
 /** The number of segments, and of UUIDs of each version, that are shown. */
 const shownMax = 3
+/** A mark that is further ahead of the clock is not shown: it would flatten the chart. */
+const nearMs: Milliseconds = 200
 
 export class IdNode implements Process<Message, MarkEntry> {
   readonly leavesPromises = true
@@ -65,6 +67,7 @@ export class IdNode implements Process<Message, MarkEntry> {
   #snowflake: Promise<Opened> | undefined
   #opened: Opened | undefined
   #markMs: Milliseconds | undefined
+  #savedMarkMs: Milliseconds | undefined
   /** The answers under way, with the earliest and the latest time that the clock showed meanwhile. */
   readonly #reading = new Set<{ fromMs: Milliseconds; toMs: Milliseconds }>()
   readonly #clock: InterruptibleClock
@@ -122,6 +125,7 @@ export class IdNode implements Process<Message, MarkEntry> {
 
   start({ entries }: RecoveredState<MarkEntry, unknown>): void {
     this.#markMs = entries.at(-1)?.markMs
+    this.#savedMarkMs = this.#markMs
     void this.#open().catch(() => undefined)
   }
 
@@ -151,6 +155,9 @@ export class IdNode implements Process<Message, MarkEntry> {
         end: Number(end),
       })),
       uuids: Object.fromEntries(this.#uuids),
+      isLeased: this.#config.workerIds === 'leased',
+      wallMs: this.#context.wall(),
+      nearMarkMs: this.#config.markAheadMs <= nearMs ? this.#savedMarkMs : undefined,
     }
   }
 
@@ -279,7 +286,10 @@ export class IdNode implements Process<Message, MarkEntry> {
   #ownMark(): HighWaterMark {
     return {
       load: () => Promise.resolve(this.#markMs),
-      save: (markMs) => this.#port.synced(this.#context.append({ markMs })),
+      save: (markMs) => {
+        this.#savedMarkMs = markMs
+        return this.#port.synced(this.#context.append({ markMs }))
+      },
     }
   }
 
@@ -313,6 +323,11 @@ export interface IdNodeView {
   readonly segments: readonly { readonly first: number; readonly end: number }[]
   /** The newest UUIDs that it made, by version. */
   readonly uuids: Readonly<Record<string, readonly string[]>>
+  /** Whether it leases its worker id. */
+  readonly isLeased: boolean
+  readonly wallMs: Milliseconds
+  /** The newest mark that it wrote to its own disk, if marks are near the clock. */
+  readonly nearMarkMs: Milliseconds | undefined
 }
 
 /** Bytes of the run's own draws: a run must be the same again. */

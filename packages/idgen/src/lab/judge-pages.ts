@@ -1,5 +1,6 @@
 import type { History, Verdict } from '@lockstep/process'
 import { leafMax } from './index-pages.ts'
+import { english } from './reports.ts'
 import type { IdOp, IdValue } from './work.ts'
 
 /** What the inserts of one version of UUID cost together. */
@@ -21,8 +22,8 @@ export function judgePages(history: History<IdOp, IdValue>): Verdict | undefined
     if (event.type !== 'ok' || event.value.type !== 'inserted' || op?.type !== 'insert') continue
     const { touched } = event.value
     if (op.version === 7 && touched > pagesMax(op.count)) {
-      const text = `Too many pages: an insert of ${op.count} UUIDs of version 7 touched ${touched}`
-      return { is: 'violated', by: 'index pages', text, operations: [event.id] }
+      const said = english.stated({ say: 'too-many-pages', count: op.count, touched })
+      return { is: 'violated', by: 'index pages', ...said, operations: [event.id] }
     }
     const cost = costs.get(op.version) ?? { inserts: 0, touched: 0 }
     costs.set(op.version, cost)
@@ -32,11 +33,12 @@ export function judgePages(history: History<IdOp, IdValue>): Verdict | undefined
   if (costs.size === 0) return undefined
   const pages = [...costs]
     .sort(([a], [b]) => a - b)
-    .map(
-      ([version, { inserts, touched }]) =>
-        `${(touched / inserts).toFixed(1)} index pages with version ${version}`,
-    )
-  return { is: 'holds', text: `An insert touches ${pages.join(' and ')}` }
+    .map(([version, { inserts, touched }]) => ({
+      say: 'page-cost',
+      version,
+      pages: (touched / inserts).toFixed(1),
+    }))
+  return { is: 'holds', ...english.stated({ say: 'page-costs', costs: pages }) }
 }
 
 /**

@@ -3,11 +3,12 @@
  * answers that contradict each other, in the order in which clients saw them.
  */
 import { FieldTruth, Uniqueness } from '@lockstep/check'
-import type { History, Verdict } from '@lockstep/process'
+import type { Fact, History, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
 import { SnowflakeLayout } from '../snowflake/layout.ts'
 import { judgePages } from './judge-pages.ts'
 import type { Given } from './messages.ts'
+import { english } from './reports.ts'
 import type { IdOp, IdValue } from './work.ts'
 
 /** The most expensive mistakes come first. */
@@ -43,7 +44,7 @@ function judgeUniqueness(all: readonly Answer[]): Verdict | undefined {
     const duplicates = uniqueness.duplicates()
     if (duplicates > 0) return notUnique(answers, duplicates, uniqueness.count)
   }
-  return count === 0 ? undefined : { is: 'holds', text: `Unique: ${counted(count)}` }
+  return count === 0 ? undefined : { is: 'holds', ...english.stated({ say: 'unique', count }) }
 }
 
 /** Names the first answer with an id that a client had already, and the answer that had it first. */
@@ -56,11 +57,11 @@ function notUnique(answers: readonly Answer[], duplicates: number, count: number
         first.set(id, answer)
         continue
       }
-      const text = `Not unique: ${givenTwice(id, before.given, answer.given)}`
+      const fact = { ...givenTwice(before.given, answer.given), id, duplicates, count }
       return {
         is: 'violated',
         by: 'uniqueness',
-        text: `${text}. Duplicates: ${number(duplicates)} of ${counted(count)}`,
+        ...english.stated(fact),
         operations: [...new Set([before.operation, answer.operation])],
       }
     }
@@ -68,10 +69,10 @@ function notUnique(answers: readonly Answer[], duplicates: number, count: number
   throw new Error(`${duplicates} duplicates, and no id comes twice`)
 }
 
-function givenTwice(id: string, before: Given, again: Given): string {
-  if (before.node !== again.node) return `${before.node} and ${again.node} both gave ${id}`
-  const since = before.life === again.life ? '' : ', the second time after a restart'
-  return `${again.node} gave ${id} twice${since}`
+function givenTwice(before: Given, again: Given): Fact {
+  const { node } = again
+  if (before.node !== node) return { say: 'both-issued', nodes: [before.node, node] }
+  return { say: before.life === again.life ? 'issued-twice' : 'issued-after-restart', node }
 }
 
 /** The highest id that a source gave so far, and the operation that got it. */
@@ -100,15 +101,15 @@ function judgeOrder(history: History<IdOp, IdValue>): Verdict | undefined {
     if (last !== undefined || ids.length > 1) count += ids.length
     for (const id of ids.map(BigInt)) {
       if (last !== undefined && id <= last.id) {
-        const text = `Not in order: ${node} gave ${id} after ${last.id}`
+        const said = english.stated({ say: 'unordered', node, id: `${id}`, before: `${last.id}` })
         const operations = [...new Set([last.operation, operation])]
-        return { is: 'violated', by: 'order', text, operations }
+        return { is: 'violated', by: 'order', ...said, operations }
       }
       last = { id, operation }
     }
     if (last !== undefined && last.id > (highest.get(source)?.id ?? -1n)) highest.set(source, last)
   }
-  return count === 0 ? undefined : { is: 'holds', text: `In order: ${counted(count)}` }
+  return count === 0 ? undefined : { is: 'holds', ...english.stated({ say: 'ordered', count }) }
 }
 
 /** Each id names the worker that made it, and a time that the clock showed while it was made. */
@@ -127,12 +128,4 @@ function judgeTruth(all: readonly Answer[]): Verdict | undefined {
   }
   const verdict = truth?.verdict()
   return verdict?.is === 'violated' ? { ...verdict, operations: untrue.slice(0, 1) } : verdict
-}
-
-function counted(ids: number): string {
-  return `${number(ids)} ${ids === 1 ? 'id' : 'ids'}`
-}
-
-function number(value: number): string {
-  return value.toLocaleString('en-US')
 }

@@ -20,8 +20,8 @@ export const configSchema: v.GenericSchema = v.pipe(
       clockBack: v.picklist(['wait', 'throw', 'borrow', 'reserve']),
       aheadMaxMs: span,
       turnBits: bits(0, 4),
-      workerBits: bits(1, 8),
-      sequenceBits: bits(1, 8),
+      workerBits: bits(1, 10),
+      sequenceBits: bits(1, 12),
       smallStepMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
       waitMaxMs: span,
       markAheadMs: v.pipe(v.number(), v.finite(), v.minValue(8)),
@@ -34,6 +34,10 @@ export const configSchema: v.GenericSchema = v.pipe(
     ({ clockBack, turnBits = idLabConfig.turnBits }) => clockBack !== 'reserve' || turnBits > 0,
     'to reserve turns there must be turnBits',
   ),
+  v.check((given) => {
+    const { turnBits, workerBits, sequenceBits } = { ...idLabConfig, ...given }
+    return (turnBits ?? 0) + (workerBits ?? 0) + (sequenceBits ?? 0) <= 22
+  }, 'turnBits, workerBits and sequenceBits must be at most 22 together'),
 )
 
 /** Reads an operation of a client from data of unknown origin. */

@@ -1,13 +1,9 @@
-import type { Message, TraceEvent } from '@lockstep/process'
-import { commonSentence, type Glyph, type Legend, type LogRow, type Summary } from '@lockstep/sim'
-import { numberOfDay } from './board/ids.ts'
-import { rangeText } from './board/segments.ts'
-import type { DatabaseView, IndexWrite } from './database.ts'
+import type { Legend, LogRow, Summary } from '@lockstep/sim'
+import type { DatabaseView } from './database.ts'
 import type { IdNodeView } from './id-node.ts'
 import type { LenderView } from './lender.ts'
 import type { RedisView } from './redis.ts'
-import { waits } from './marks.ts'
-import type { LabMessage } from './messages.ts'
+import { numberOfDay, rangeText } from './numbers.ts'
 import { idsText } from './work.ts'
 
 /** What the processes of this lab tell people of themselves. */
@@ -17,54 +13,17 @@ export type View = IdNodeView | LenderView | DatabaseView | RedisView
 export const legend: Legend = {
   epoch: 'worker',
   shapes: {
-    circle: 'node that has a worker id, which gives its colour',
-    'small-circle': 'node without a worker id',
-    square: 'service that lends worker ids',
-    drum: 'database, or Redis',
+    circle: 'generator with a worker ID, which gives its colour',
+    'small-circle': 'generator without a worker ID',
+    square: 'lease store for worker IDs',
+    drum: 'database or Redis',
   },
   glyphs: {
-    chevron: 'request or answer of a client',
-    triangle: 'loan of a worker id',
-    dot: 'renewal of a loan, or a mark',
-    square: 'question to a database, or its answer',
+    chevron: 'request of a client, or its response',
+    triangle: 'lease of a worker ID',
+    dot: 'lease renewal, high-water mark or upper bound',
+    square: 'database request or its response',
   },
-}
-
-/** How a message is drawn. */
-export function glyph(message: Message): Glyph {
-  const m = message as LabMessage
-  switch (m.type) {
-    case 'Next':
-    case 'NoIds':
-    case 'Insert':
-    case 'Inserted':
-      return { shape: 'chevron', epoch: undefined }
-    case 'Ids':
-      return { shape: 'chevron', epoch: m.given.workerId }
-    case 'Lend':
-    case 'AllLent':
-      return { shape: 'triangle', epoch: undefined }
-    case 'Lent':
-    case 'Release':
-      return { shape: 'triangle', epoch: m.workerId }
-    case 'TakeSegment':
-    case 'InsertKeys':
-    case 'SegmentTaken':
-    case 'Eval':
-    case 'Evaled':
-      return { shape: 'square', epoch: undefined }
-    case 'Renew':
-    case 'SaveMark':
-      return { shape: 'dot', epoch: m.workerId }
-    case 'Kept':
-    case 'BeginEra':
-    case 'EraBegun':
-    case 'RaiseFloor':
-    case 'FloorRaised':
-      return { shape: 'dot', epoch: undefined }
-    default:
-      return { shape: 'disc', epoch: undefined }
-  }
 }
 
 /** What the stage shows: the worker id is the colour of a node. */
@@ -73,14 +32,14 @@ export function summary(view: unknown): Summary {
   switch (one.is) {
     case 'lender': {
       const { length } = one.loans
-      return { shape: 'square', role: 'lender', epoch: 0, note: `${length} lent` }
+      return { shape: 'square', role: 'lease store', epoch: 0, note: `${length} leased` }
     }
     case 'database':
       return { shape: 'drum', role: 'database', epoch: 0, note: databaseNote(one) }
     case 'redis':
       return { shape: 'drum', role: 'counter', epoch: 0, note: `at ${one.last}` }
     case 'node': {
-      const answers = one.answers === 1 ? '1 answer' : `${one.answers} answers`
+      const answers = one.answers === 1 ? '1 request' : `${one.answers} requests`
       const note = one.held > 0 ? `${one.held} left` : answers
       return one.workerId === null
         ? { shape: 'small-circle', role: 'no id', epoch: 0, note }
@@ -96,7 +55,7 @@ function databaseNote({ taken, floors, indexes }: DatabaseView): string {
   const pages = indexes.reduce((sum, index) => sum + index.pages.length, 0)
   if (pages > 0) return `${pages} pages`
   const [floor] = floors
-  if (floor !== undefined) return `floor ${numberOfDay(floor.bound)}`
+  if (floor !== undefined) return `bound ${numberOfDay(floor.bound)}`
   return `next ${taken.at(-1)?.end ?? 1}`
 }
 
@@ -130,21 +89,4 @@ export function logRows(view: unknown): readonly LogRow[] {
     default:
       return []
   }
-}
-
-/** What happened, as a sentence; `undefined` for what is not worth one. */
-export function sentence(event: TraceEvent): string | undefined {
-  const { kind, node, name, data } = event
-  if (kind !== 'mark') return commonSentence(event)
-  // It happens in every tick that is used up: that would drown the rest.
-  if (name === waits.exhausted) return undefined
-  const said = data as { readonly workerId?: number; readonly holder?: string } | undefined
-  if (name === 'has a worker id') return `${node} is worker ${said?.workerId} now`
-  if (name === 'lost its worker id') return `${node} is no longer worker ${said?.workerId}`
-  if (name === 'wrote pages of an index') {
-    const { version, keys, touched, leaves } = data as IndexWrite
-    return `${node} wrote ${touched} of ${leaves} pages for ${keys} UUIDs of version ${version}`
-  }
-  if (name === 'lent a worker id') return `Worker id ${said?.workerId} is lent to ${said?.holder}`
-  return `${node} ${name}`
 }

@@ -5,6 +5,8 @@ import { glossary } from './words/en/glossary.ts'
 import { restarts } from './words/en/restarts.ts'
 import { uuids } from './words/en/uuids.ts'
 import { workers } from './words/en/workers.ts'
+import { sentences } from './words/en/sentences.ts'
+import { sentences as sentencesZh } from './words/zh/sentences.ts'
 import { clocks as clocksZh } from './words/zh/clocks.ts'
 import { counters as countersZh } from './words/zh/counters.ts'
 import { glossary as glossaryZh } from './words/zh/glossary.ts'
@@ -17,11 +19,27 @@ import { workers as workersZh } from './words/zh/workers.ts'
 export const words: Words = {
   en: {
     experiments: { ...clocks, ...restarts, ...workers, ...counters, ...uuids },
+    chapters: {
+      snowflake: 'Snowflake',
+      clocks: 'Clock rollback',
+      workers: 'Worker IDs',
+      counters: 'Database and Redis counters',
+      uuids: 'UUID',
+    },
     glossary,
+    sentences,
   },
   zh: {
     experiments: { ...clocksZh, ...restartsZh, ...workersZh, ...countersZh, ...uuidsZh },
+    chapters: {
+      snowflake: '雪花算法',
+      clocks: '时钟回拨',
+      workers: '机器号',
+      counters: '数据库与 Redis 发号',
+      uuids: 'UUID',
+    },
     glossary: glossaryZh,
+    sentences: sentencesZh,
     phrases,
   },
 }

@@ -35,7 +35,8 @@ describe('the judges of ids', () => {
     expect(judged(...answers, ...again)['uniqueness']).toEqual({
       is: 'violated',
       by: 'uniqueness',
-      text: 'Not unique: n1 and n2 both gave 8. Duplicates: 3 of 7 ids',
+      text: 'Not unique: n1 and n2 both issued 8. Duplicates: 3 of 7 IDs',
+      fact: { say: 'both-issued', nodes: ['n1', 'n2'], id: '8', duplicates: 3, count: 7 },
       operations: [0, 3],
     })
   })

@@ -39,7 +39,9 @@ export function commonStep(events: readonly TraceEvent[], naming: Naming = {}): 
   const labels = sent.map((one) => labelOf(one, naming)).filter(isFirstOfItself)
   const peers = [...new Set(sent.map((one) => one.peer ?? ''))]
   const cause = naming.report?.(first) ?? causeReport(first, naming)
-  if (sent.length === 0) return [cause]
+  // What a client sends after its result belongs to its next operation.
+  const hasResult = events.some((one) => one.kind === 'ok' || one.kind === 'fail')
+  if (sent.length === 0 || hasResult) return [cause]
   if (cause.say === 'received' && peers.join() === peer) {
     return [{ ...cause, say: 'answered', answers: labels }]
   }

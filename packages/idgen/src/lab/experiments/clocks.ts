@@ -1,21 +1,36 @@
-import { caller, type IdExperiment, type IdScenario, own, steady, work } from './steady.ts'
+import { evenly } from '@lockstep/sim'
+import {
+  caller,
+  type IdExperiment,
+  type IdScenario,
+  own,
+  steady,
+  work,
+  ruleKnob,
+  source,
+  standard,
+} from './steady.ts'
 
 const snowflake: IdExperiment = {
   id: 'ids-snowflake',
+  chapter: 'snowflake',
+  pictures: ['bits'],
+  cast: ['c1', 'c2', 'n1', 'n2'],
+  code: source('snowflake/layout.ts#firstId'),
   minutes: 3,
   steps: [
-    { id: 'start', look: ['n1', 'n2'] },
+    { id: 'start', look: ['n1', 'n2'], pictures: ['ring'] },
     {
       id: 'parts',
       when: { kind: 'ok', node: 'c1' },
-      look: ['logs'],
+      look: ['n1'],
       ask: { choices: ['time', 'worker', 'number'], right: 'number' },
     },
-    { id: 'workers', when: { kind: 'ok', node: 'c2' }, look: ['logs'] },
+    { id: 'workers', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     {
       id: 'order',
       when: { kind: 'ok', node: 'c2' },
-      look: ['logs'],
+      look: ['n1'],
       ask: { choices: ['earlier', 'later'], right: 'later' },
     },
     { id: 'why', look: ['verdict'] },
@@ -23,7 +38,7 @@ const snowflake: IdExperiment = {
   scenario: {
     ...steady,
     nodes: 2,
-    config: own,
+    config: standard,
     work: work(
       caller(0, 'n1', { count: 3, fromMs: 400, everyMs: 100, times: 3 }),
       caller(1, 'n2', { count: 2, fromMs: 500, everyMs: 100, times: 2 }),
@@ -36,13 +51,21 @@ const snowflake: IdExperiment = {
 
 const tickUsedUp: IdExperiment = {
   id: 'ids-tick-used-up',
+  chapter: 'snowflake',
+  pictures: ['bits'],
+  cast: ['c1', 'n1'],
+  code: source('snowflake/ticks.ts#claim'),
   minutes: 2,
   after: ['ids-snowflake'],
   steps: [
-    { id: 'start', look: ['n1'], ask: { choices: ['1', '3', '20'], right: '3' } },
-    { id: 'waits', when: { mark: 'waited for more ids' }, look: ['n1', 'logs'] },
-    { id: 'given', when: { kind: 'ok', node: 'c1' }, look: ['logs'] },
-    { id: 'break', look: ['logs'], ask: { task: { violated: 'field truth' } } },
+    {
+      id: 'start',
+      look: ['n1'],
+      pictures: ['ring'],
+      ask: { choices: ['1', '3', '20'], right: '3' },
+    },
+    { id: 'given', when: { kind: 'ok', node: 'c1' }, look: ['n1'] },
+    { id: 'break', look: ['n1'], ask: { task: { violated: 'field truth' } } },
   ],
   scenario: {
     ...steady,
@@ -58,25 +81,33 @@ const tickUsedUp: IdExperiment = {
 /** The clock of a node is set back while clients ask the node. */
 const setBack: IdScenario = {
   ...steady,
-  config: own,
+  config: standard,
   work: work(caller(0, 'n1')),
   faults: [{ at: 600, do: 'clock', node: 'n1', jump: -80 }],
 }
 
+const jump = { id: 'jump', path: 'faults.0.jump', values: evenly(-160, 0, 10) }
+
 const clockSetBack: IdExperiment = {
   id: 'ids-clock-set-back',
+  chapter: 'clocks',
+  pictures: ['bits', 'chart'],
+  cast: ['c1', 'n1'],
+  windowMs: [480, 740],
+  code: source('snowflake/ticks.ts##move'),
+  knobs: [jump, ruleKnob('rollback-ignored')],
   minutes: 3,
   after: ['ids-snowflake'],
   compare: ['ids-clock-followed-back', 'ids-borrowed-time', 'ids-reserved-turns'],
   steps: [
-    { id: 'start', look: ['n1', 'logs'] },
+    { id: 'start', look: ['n1'] },
     {
       id: 'back',
       when: { kind: 'clock', node: 'n1' },
       look: ['n1'],
       ask: { choices: ['reuse', 'wait'], right: 'wait' },
     },
-    { id: 'waits', when: { mark: 'waited for its clock' }, look: ['n1', 'logs'] },
+    { id: 'waits', when: { mark: 'waited for its clock' }, look: ['n1'] },
     {
       id: 'break',
       when: { kind: 'ok', node: 'c1' },
@@ -91,6 +122,12 @@ const clockSetBack: IdExperiment = {
 
 const clockFollowedBack: IdExperiment = {
   id: 'ids-clock-followed-back',
+  chapter: 'clocks',
+  pictures: ['bits', 'chart'],
+  cast: ['c1', 'n1'],
+  windowMs: [480, 740],
+  code: source('snowflake/rules.ts#sound'),
+  knobs: [jump, ruleKnob('rollback-ignored')],
   minutes: 3,
   after: ['ids-clock-set-back'],
   compare: ['ids-clock-set-back'],
@@ -102,7 +139,7 @@ const clockFollowedBack: IdExperiment = {
       look: ['n1'],
       ask: { choices: ['old', 'new'], right: 'old' },
     },
-    { id: 'twice', when: { kind: 'ok', node: 'c1' }, look: ['logs'] },
+    { id: 'twice', when: { kind: 'ok', node: 'c1' }, look: ['n1'] },
     { id: 'verdict', look: ['verdict'] },
   ],
   scenario: { ...setBack, flaws: ['rollback-ignored'] },
@@ -111,6 +148,12 @@ const clockFollowedBack: IdExperiment = {
 
 const borrowedTime: IdExperiment = {
   id: 'ids-borrowed-time',
+  chapter: 'clocks',
+  pictures: ['bits', 'chart'],
+  cast: ['c1', 'n1'],
+  windowMs: [480, 740],
+  code: source('snowflake/ticks.ts##borrow'),
+  knobs: [jump],
   minutes: 2,
   after: ['ids-clock-set-back'],
   compare: ['ids-clock-set-back', 'ids-reserved-turns'],
@@ -120,32 +163,41 @@ const borrowedTime: IdExperiment = {
     {
       id: 'ahead',
       when: { kind: 'ok', node: 'c1' },
-      look: ['logs'],
+      look: ['n1'],
       ask: { choices: ['time', 'number'], right: 'number' },
     },
-    { id: 'price', when: { kind: 'ok', node: 'c1' }, look: ['logs'] },
+    { id: 'price', when: { kind: 'ok', node: 'c1' }, look: ['n1'] },
   ],
-  scenario: { ...setBack, config: { ...own, clockBack: 'borrow', aheadMaxMs: 100 } },
+  scenario: { ...setBack, config: { ...standard, clockBack: 'borrow', aheadMaxMs: 100 } },
   expect: { is: 'holds' },
 }
 
 const reservedTurns: IdExperiment = {
   id: 'ids-reserved-turns',
+  chapter: 'clocks',
+  pictures: ['bits', 'chart'],
+  cast: ['c1', 'n1'],
+  windowMs: [480, 740],
+  code: source('snowflake/ticks.ts##turnBack'),
+  knobs: [jump],
   minutes: 3,
   after: ['ids-clock-set-back'],
   compare: ['ids-clock-set-back', 'ids-borrowed-time'],
   steps: [
-    { id: 'start', look: ['logs'] },
+    { id: 'start', look: ['n1'] },
     { id: 'back', when: { kind: 'clock', node: 'n1' }, look: ['n1'] },
-    { id: 'turn', when: { kind: 'ok', node: 'c1' }, look: ['logs'] },
+    { id: 'turn', when: { kind: 'ok', node: 'c1' }, look: ['n1'] },
     {
       id: 'price',
       when: { kind: 'ok', node: 'c1' },
-      look: ['logs'],
+      look: ['n1'],
       ask: { choices: ['unique', 'sorted'], right: 'sorted' },
     },
   ],
-  scenario: { ...setBack, config: { ...own, clockBack: 'reserve', turnBits: 2 } },
+  scenario: {
+    ...setBack,
+    config: { ...standard, clockBack: 'reserve', turnBits: 2, workerBits: 8 },
+  },
   expect: { is: 'holds' },
 }
 

@@ -1,4 +1,13 @@
-import { caller, type IdExperiment, type IdScenario, own, steady, work } from './steady.ts'
+import {
+  caller,
+  type IdExperiment,
+  type IdScenario,
+  own,
+  steady,
+  work,
+  ruleKnob,
+  source,
+} from './steady.ts'
 
 /** Segments of ten ids, and a database that is down for more than a second. */
 const database: IdScenario = {
@@ -13,20 +22,55 @@ const database: IdScenario = {
   healMs: 2500,
 }
 
-const databaseDown: IdExperiment = {
-  id: 'ids-database-down',
-  minutes: 4,
+const segments: IdExperiment = {
+  id: 'ids-leaf-segments',
+  chapter: 'counters',
+  pictures: ['boxes', 'lanes'],
+  cast: ['n1', 'db', 'n2'],
+  code: source('segment/rules.ts#leaf'),
+  minutes: 3,
   steps: [
     { id: 'start', look: ['db'] },
-    { id: 'segment', when: { mark: 'loaded a segment', node: 'n1' }, look: ['n1', 'logs'] },
+    { id: 'segment', when: { mark: 'loaded a segment', node: 'n1' }, look: ['n1'] },
+    { id: 'buffer', when: { mark: 'loaded a segment', node: 'n1' }, look: ['n1'] },
+    {
+      id: 'other',
+      when: { mark: 'loaded a segment', node: 'n2' },
+      look: ['n2'],
+      ask: { choices: ['yes', 'no'], right: 'no' },
+    },
+    { id: 'switch', when: { mark: 'loaded a segment', node: 'n1' }, look: ['n1', 'verdict'] },
+  ],
+  scenario: {
+    ...database,
+    work: work(
+      caller(0, 'n1', { kind: 'segment', count: 3, fromMs: 300, everyMs: 50, times: 5 }),
+      caller(1, 'n2', { kind: 'segment', count: 3, fromMs: 370, everyMs: 50, times: 2 }),
+    ),
+    faults: [],
+    healMs: 1000,
+  },
+  expect: { is: 'holds' },
+}
+
+const databaseDown: IdExperiment = {
+  id: 'ids-database-down',
+  chapter: 'counters',
+  pictures: ['boxes', 'lanes'],
+  cast: ['n1', 'db', 'n2'],
+  code: source('segment/segment-ids.ts##take'),
+  minutes: 3,
+  after: ['ids-leaf-segments'],
+  steps: [
+    { id: 'segment', when: { kind: 'ok', node: 'c1' }, look: ['n1'] },
     {
       id: 'crash',
       when: { kind: 'crash', node: 'db' },
       look: ['db'],
       ask: { choices: ['stop', 'go-on'], right: 'go-on' },
     },
-    { id: 'empty', when: { kind: 'fail', node: 'c1' }, look: ['n1', 'logs'] },
-    { id: 'again', when: { mark: 'loaded a segment' }, look: ['db', 'logs'] },
+    { id: 'empty', when: { kind: 'fail', node: 'c1' }, look: ['n1'] },
+    { id: 'again', when: { mark: 'loaded a segment' }, look: ['db'] },
   ],
   scenario: database,
   expect: { is: 'holds' },
@@ -35,18 +79,23 @@ const databaseDown: IdExperiment = {
 
 const segmentBeforeSync: IdExperiment = {
   id: 'ids-segment-before-sync',
+  chapter: 'counters',
+  pictures: ['boxes', 'lanes'],
+  cast: ['n1', 'db', 'n2'],
+  code: source('lab/database.ts##take'),
+  knobs: [ruleKnob('segment-before-sync')],
   minutes: 3,
   after: ['ids-database-down'],
   steps: [
     { id: 'start', look: ['db'] },
-    { id: 'given', when: { kind: 'ok', node: 'c1' }, look: ['db', 'logs'] },
+    { id: 'given', when: { kind: 'ok', node: 'c1' }, look: ['db'] },
     {
       id: 'crash',
       when: { kind: 'crash', node: 'db' },
       look: ['db'],
       ask: { choices: ['1', '11', '21'], right: '1' },
     },
-    { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['logs'] },
+    { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'verdict', look: ['verdict'] },
   ],
   scenario: {
@@ -79,19 +128,24 @@ const redisFailOver: IdScenario = {
 
 const redisLosesIncrements: IdExperiment = {
   id: 'ids-redis-loses-increments',
+  chapter: 'counters',
+  pictures: ['boxes', 'lanes'],
+  cast: ['n1', 'redis', 'db', 'n2'],
+  code: source('redis/redis-sequence.ts##take'),
+  knobs: [ruleKnob('redis-floor-unchecked')],
   minutes: 4,
   compare: ['ids-redis-floor-unchecked'],
   steps: [
     { id: 'start', look: ['redis'] },
-    { id: 'floor', when: { kind: 'ok', node: 'c1' }, look: ['db', 'logs'] },
-    { id: 'crash', when: { kind: 'crash', node: 'redis' }, look: ['redis', 'logs'] },
+    { id: 'floor', when: { kind: 'ok', node: 'c1' }, look: ['db'] },
+    { id: 'crash', when: { kind: 'crash', node: 'redis' }, look: ['redis'] },
     {
       id: 'back',
       when: { kind: 'start', node: 'redis' },
-      look: ['redis', 'logs'],
+      look: ['redis'],
       ask: { choices: ['5', '9', '53'], right: '53' },
     },
-    { id: 'jumps', when: { kind: 'ok', node: 'c2' }, look: ['logs'] },
+    { id: 'jumps', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'break', look: ['verdict'], ask: { task: { violated: 'uniqueness' } } },
   ],
   scenario: redisFailOver,
@@ -100,13 +154,18 @@ const redisLosesIncrements: IdExperiment = {
 
 const redisFloorUnchecked: IdExperiment = {
   id: 'ids-redis-floor-unchecked',
+  chapter: 'counters',
+  pictures: ['boxes', 'lanes'],
+  cast: ['n1', 'redis', 'db', 'n2'],
+  code: source('redis/redis-sequence.ts##take'),
+  knobs: [ruleKnob('redis-floor-unchecked')],
   minutes: 3,
   after: ['ids-redis-loses-increments'],
   compare: ['ids-redis-loses-increments'],
   steps: [
     { id: 'start', look: ['redis', 'db'] },
     { id: 'crash', when: { kind: 'crash', node: 'redis' }, look: ['redis'] },
-    { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['logs'] },
+    { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'verdict', look: ['verdict'] },
   ],
   scenario: { ...redisFailOver, flaws: ['redis-floor-unchecked'] },
@@ -115,6 +174,7 @@ const redisFloorUnchecked: IdExperiment = {
 
 /** Ids that a database or Redis counts. */
 export const counterExperiments: readonly IdExperiment[] = [
+  segments,
   databaseDown,
   segmentBeforeSync,
   redisLosesIncrements,

@@ -1,10 +1,20 @@
-import { caller, type IdExperiment, type IdScenario, own, steady, work } from './steady.ts'
+import { evenly } from '@lockstep/sim'
+import {
+  caller,
+  type IdExperiment,
+  type IdScenario,
+  steady,
+  work,
+  ruleKnob,
+  source,
+  standard,
+} from './steady.ts'
 
 /** A node crashes, and its clock is set back before the node starts again. */
 const restartBehind: IdScenario = {
   ...steady,
   // The mark is near, so the node waits for a moment only.
-  config: { ...own, markAheadMs: 100 },
+  config: { ...standard, markAheadMs: 100 },
   // A client whose node crashes waits for its answer, so another client asks after the restart.
   work: work(caller(0, 'n1', { times: 5 }), caller(1, 'n1', { fromMs: 660, times: 10 })),
   faults: [
@@ -13,8 +23,16 @@ const restartBehind: IdScenario = {
   ],
 }
 
+const jump = { id: 'jump', path: 'faults.1.jump', values: evenly(-240, 0, 20) }
+
 const restartWithMark: IdExperiment = {
   id: 'ids-restart-behind',
+  chapter: 'clocks',
+  pictures: ['bits', 'chart'],
+  cast: ['c1', 'c2', 'n1'],
+  windowMs: [480, 920],
+  code: source('snowflake/rules.ts#sound'),
+  knobs: [jump, ruleKnob('mark-ignored')],
   minutes: 3,
   after: ['ids-clock-set-back'],
   compare: ['ids-restart-forgetful'],
@@ -27,7 +45,7 @@ const restartWithMark: IdExperiment = {
       look: ['n1'],
       ask: { choices: ['clock', 'disk'], right: 'disk' },
     },
-    { id: 'waits', when: { mark: 'waited for its clock' }, look: ['n1', 'logs'] },
+    { id: 'waits', when: { mark: 'waited for its clock' }, look: ['n1'] },
     {
       id: 'break',
       when: { kind: 'ok', node: 'c2' },
@@ -42,14 +60,20 @@ const restartWithMark: IdExperiment = {
 
 const restartForgetful: IdExperiment = {
   id: 'ids-restart-forgetful',
+  chapter: 'clocks',
+  pictures: ['bits', 'chart'],
+  cast: ['c1', 'c2', 'n1'],
+  windowMs: [480, 920],
+  code: source('snowflake/rules.ts#sound'),
+  knobs: [jump, ruleKnob('mark-ignored')],
   minutes: 3,
   after: ['ids-restart-behind'],
   compare: ['ids-restart-behind'],
   steps: [
     { id: 'start', look: ['n1'] },
-    { id: 'crash', when: { kind: 'crash', node: 'n1' }, look: ['n1', 'logs'] },
+    { id: 'crash', when: { kind: 'crash', node: 'n1' }, look: ['n1'] },
     { id: 'back', when: { kind: 'start', node: 'n1' }, look: ['n1'] },
-    { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['logs'] },
+    { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'verdict', look: ['verdict'] },
   ],
   scenario: { ...restartBehind, flaws: ['mark-ignored'] },

@@ -1,4 +1,4 @@
-import type { Experiment, Scenario, ScriptedOperation } from '@lockstep/sim'
+import type { Experiment, Knob, Scenario, ScriptedOperation } from '@lockstep/sim'
 import type { IdLabConfig } from '../config.ts'
 import type { IdKind } from '../messages.ts'
 import type { IdOp } from '../work.ts'
@@ -48,3 +48,16 @@ export function work(...callers: readonly ScriptedOperation<IdOp>[][]): IdScenar
  * seldom, so little happens beside what the experiment shows.
  */
 export const own = { workerIds: 'own', turnBits: 0, markAheadMs: 800 } as const
+
+/** The same with Twitter's layout: 41 bits of time, 10 of worker id and 12 of sequence. */
+export const standard: Partial<IdLabConfig> = { ...own, workerBits: 10, sequenceBits: 12 }
+
+/** Breaks a rule, or keeps it. */
+export function ruleKnob(flaw: string): Knob {
+  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
+}
+
+/** Names a declaration of this package for the tab with the code. */
+export function source(declaration: string): string {
+  return `packages/idgen/src/${declaration}`
+}

@@ -1,6 +1,6 @@
 import type { ScriptedOperation } from '@lockstep/sim'
 import type { IdOp } from '../work.ts'
-import { type IdExperiment, own, steady, work } from './steady.ts'
+import { type IdExperiment, own, steady, work, source } from './steady.ts'
 
 /** Inserts of twenty UUIDs each. */
 function inserts(client: number, version: 4 | 7, fromMs: number): ScriptedOperation<IdOp>[] {
@@ -13,18 +13,22 @@ function inserts(client: number, version: 4 | 7, fromMs: number): ScriptedOperat
 
 const randomKeys: IdExperiment = {
   id: 'ids-random-keys-in-an-index',
+  chapter: 'uuids',
+  pictures: ['bits', 'boxes'],
+  cast: ['n1', 'db'],
+  code: source('uuid/v7.ts##make'),
   minutes: 4,
   steps: [
-    { id: 'start', look: ['db'] },
-    { id: 'first', when: { mark: 'wrote pages of an index' }, look: ['db', 'logs'] },
+    { id: 'start', when: { mark: 'wrote pages of an index' }, look: ['db'] },
+    { id: 'first', when: { mark: 'wrote pages of an index' }, look: ['db'] },
     {
       id: 'grows',
       when: { kind: 'ok', node: 'c2' },
-      look: ['logs'],
+      look: ['n1'],
       ask: { choices: ['v4', 'v7'], right: 'v4' },
     },
-    { id: 'end', when: { kind: 'phase', name: 'heal' }, look: ['logs'] },
-    { id: 'why', look: ['logs'] },
+    { id: 'end', when: { kind: 'phase', name: 'heal' }, look: ['n1'] },
+    { id: 'why', look: ['n1'] },
   ],
   scenario: {
     ...steady,

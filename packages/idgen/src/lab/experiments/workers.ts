@@ -1,4 +1,13 @@
-import { caller, type IdExperiment, type IdScenario, steady, work } from './steady.ts'
+import { evenly } from '@lockstep/sim'
+import {
+  caller,
+  type IdExperiment,
+  type IdScenario,
+  steady,
+  work,
+  ruleKnob,
+  source,
+} from './steady.ts'
 
 /** Three nodes and two worker ids. The lender keeps no marks, so only the lease keeps two nodes apart. */
 const crowded: Omit<IdScenario, 'work' | 'faults'> = {
@@ -26,8 +35,15 @@ const longPause: IdScenario = {
   faults: [{ at: 600, do: 'pause', node: 'n1', for: 805 }],
 }
 
+const pause = { id: 'pause', path: 'faults.0.for', values: evenly(55, 855, 50) }
+
 const workerShared: IdExperiment = {
   id: 'ids-worker-shared',
+  chapter: 'workers',
+  pictures: ['lanes', 'bits'],
+  cast: ['lender', 'n1', 'n2', 'n3'],
+  code: source('lab/lender.ts##lend'),
+  knobs: [ruleKnob('worker-id-shared')],
   minutes: 3,
   after: ['ids-snowflake'],
   steps: [
@@ -38,7 +54,7 @@ const workerShared: IdExperiment = {
       look: ['n1', 'n2', 'n3'],
       ask: { choices: ['always', 'same'], right: 'same' },
     },
-    { id: 'twice', when: { kind: 'ok', node: 'c3' }, look: ['logs'] },
+    { id: 'twice', when: { kind: 'ok', node: 'c3' }, look: ['n1', 'n2'], pictures: ['bits'] },
     { id: 'verdict', look: ['verdict'] },
   ],
   scenario: {
@@ -58,6 +74,11 @@ const workerShared: IdExperiment = {
 
 const leaseLost: IdExperiment = {
   id: 'ids-lease-lost-in-a-pause',
+  chapter: 'workers',
+  pictures: ['lanes', 'bits'],
+  cast: ['n1', 'lender', 'n3'],
+  code: source('snowflake/ticks.ts##mustBeOurs'),
+  knobs: [pause, ruleKnob('lease-not-fenced')],
   minutes: 4,
   after: ['ids-worker-shared'],
   compare: ['ids-lease-not-fenced'],
@@ -75,7 +96,7 @@ const leaseLost: IdExperiment = {
     {
       id: 'refuses',
       when: { mark: 'lost its worker id', node: 'n1' },
-      look: ['n1', 'logs'],
+      look: ['n1'],
       ask: { task: { violated: 'uniqueness' } },
     },
   ],
@@ -86,6 +107,11 @@ const leaseLost: IdExperiment = {
 
 const leaseNotFenced: IdExperiment = {
   id: 'ids-lease-not-fenced',
+  chapter: 'workers',
+  pictures: ['lanes', 'bits'],
+  cast: ['n1', 'lender', 'n3'],
+  code: source('snowflake/ticks.ts##mustBeOurs'),
+  knobs: [pause, ruleKnob('lease-not-fenced')],
   minutes: 3,
   after: ['ids-lease-lost-in-a-pause'],
   compare: ['ids-lease-lost-in-a-pause'],
@@ -93,7 +119,7 @@ const leaseNotFenced: IdExperiment = {
     { id: 'start', look: ['n1'] },
     { id: 'pause', when: { kind: 'pause', node: 'n1' }, look: ['n1'] },
     { id: 'next', when: { mark: 'has a worker id', node: 'n3' }, look: ['n3'] },
-    { id: 'twice', when: { kind: 'ok', node: 'c1' }, look: ['n1', 'n3', 'logs'] },
+    { id: 'twice', when: { kind: 'ok', node: 'c1' }, look: ['n1', 'n3'] },
     { id: 'verdict', look: ['verdict'] },
   ],
   scenario: { ...longPause, flaws: ['lease-not-fenced'] },

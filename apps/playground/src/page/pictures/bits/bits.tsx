@@ -5,7 +5,9 @@ import type { Shot } from '../shot.ts'
 import { bitRowsOf, type ShownBits, type ShownField } from './rows.ts'
 
 /** A field with fewer bits has no room for its heading. */
-const headedBitsMin = 4
+const headedBitsMin = 5
+/** A number with more bits has no room for their digits. */
+const digitsMax = 64
 
 /** Numbers bit by bit, with the name and the value of each field. */
 export function Bits(props: { shot: Shot }): JSX.Element {
@@ -19,6 +21,11 @@ export function Bits(props: { shot: Shot }): JSX.Element {
 }
 
 function Row(props: { row: ShownBits }): JSX.Element {
+  const length = (): number => props.row.fields.reduce((sum, { bits }) => sum + bits.length, 0)
+  const unheaded = (): readonly string[] =>
+    props.row.fields.flatMap(({ name, bits, value }) =>
+      bits.length < headedBitsMin && value !== '' ? [`${name} ${value}`] : [],
+    )
   const fields = (part: (field: () => ShownField) => JSX.Element): JSX.Element => (
     <Index each={props.row.fields}>
       {(field) => (
@@ -32,7 +39,7 @@ function Row(props: { row: ShownBits }): JSX.Element {
     </Index>
   )
   return (
-    <div class="bit-row" classList={{ wrong: props.row.isWrong }}>
+    <div class="bit-row" classList={{ wrong: props.row.isWrong, dense: length() > digitsMax }}>
       <Show when={props.row.isHeaded}>
         <p class="bit-headings">
           {fields((field) => (
@@ -49,7 +56,8 @@ function Row(props: { row: ShownBits }): JSX.Element {
       </p>
       <p class="bit-values">{fields((field) => field().value)}</p>
       <p class="bit-number">
-        <span>{props.row.owner}</span> <b>{props.row.value}</b> <span>{props.row.note}</span>
+        <span>{props.row.owner}</span> <b>{props.row.value}</b>{' '}
+        <span>{[...unheaded(), props.row.note].filter(Boolean).join(' · ')}</span>
       </p>
     </div>
   )

@@ -1,139 +1,197 @@
+import type { AreaWords } from '@lockstep/sim'
+
 /** What a Snowflake id is, and what its generator does when the clock misbehaves. */
-export const clocks = {
+export const clocks: AreaWords['experiments'] = {
   'ids-snowflake': {
-    title: 'What is in an id?',
-    summary: 'Two nodes number the orders of a shop. They never ask each other.',
+    title: 'Snowflake: the 64 bits of an ID',
+    summary: 'Two generators issue unique IDs, and never talk to each other.',
     steps: {
       start: {
-        text: 'A shop needs a number for every order. {n1} and {n2} make these numbers, and no number may come twice.',
+        text: 'Every order needs a unique ID. {n1} and {n2} generate them without asking anyone.',
       },
       parts: {
-        text: '{n1} gave three [Snowflake ids|snowflake] to {c1}. Each row below is one id: the time, the [worker id], and a number.',
-        ask: 'All three ids have the same time. What keeps them apart?',
-        answer: 'The number at the end. It starts at 0 in every millisecond.',
-        choices: { time: 'The time', worker: 'The worker id', number: 'The number at the end' },
+        text: 'A [Snowflake ID|snowflake] has one unused sign bit, 41 bits of timestamp, 10 bits of [worker ID] and 12 bits of sequence.',
+        ask: 'These IDs of {n1} have the same timestamp. What keeps them apart?',
+        answer: 'The sequence. It starts at zero in every millisecond.',
+        choices: { time: 'The timestamp', worker: 'The worker ID', number: 'The sequence' },
       },
       workers: {
-        text: 'Now both nodes made ids in the same millisecond. Their ids differ, because each node has a worker id of its own.',
+        text: 'Both generators have issued IDs in the same millisecond. These differ in their worker ID.',
       },
       order: {
-        text: 'The time is the first part of an id. So an id that was made later is a larger number.',
-        ask: 'Worker 1 made an id at 505 ms, and worker 0 made one at 605 ms. Which id is larger?',
-        answer: 'The later one. The worker id counts only if the times are equal.',
-        choices: { earlier: 'The id of 505 ms', later: 'The id of 605 ms' },
+        text: 'The timestamp has the highest bits, so IDs sort by time.',
+        ask: 'Worker 1 made an ID at 505 ms, and worker 0 made one at 605 ms. Which is larger?',
+        answer: 'The later one. The worker ID only counts if the timestamps are equal.',
+        choices: { earlier: 'That of 505 ms', later: 'That of 605 ms' },
       },
       why: {
-        text: 'No node asked another one, so ids are quick to make. But no clock may go back, and no two nodes may share a worker id.',
+        text: 'No ID needed a network call. But no clock may go back, and no two generators may share a worker ID.',
       },
     },
+    remember: [
+      '1 + 41 + 10 + 12 bits: sign, timestamp, worker ID, sequence.',
+      'That is 69 years, 1,024 workers, and 4,096 IDs per millisecond for each.',
+      'Uniqueness rests on clocks and on worker IDs.',
+    ],
+    elsewhere: ['Java: one positive `long`', 'MyBatis-Plus: `IdType.ASSIGN_ID`'],
+    topics: [
+      {
+        name: 'Snowflake',
+        also: ['Snowflake ID', '64 bits', '1 + 41 + 10 + 12 bits'],
+        step: 'parts',
+        isOnMap: true,
+      },
+      { name: 'Unique IDs', also: ['distributed ID', 'ID generator'] },
+    ],
   },
   'ids-tick-used-up': {
-    title: 'More ids than a millisecond has',
-    summary: 'Eight ids fit into a millisecond here. A client wants twenty.',
+    title: 'Sequence overflow: a millisecond is used up',
+    summary: 'Eight IDs fit into a millisecond here, and a client wants twenty.',
     steps: {
       start: {
-        text: 'The last part of an id has three bits here. So {n1} can make eight ids in a millisecond, and {c1} wants twenty.',
-        ask: 'From how many milliseconds will the twenty ids come?',
-        answer: 'Three: eight ids, eight ids, and four ids.',
-      },
-      waits: {
-        text: '{n1} has made eight ids, and the millisecond is used up. It waits for the next one.',
+        text: 'The sequence has only three bits here, so eight IDs fit into a millisecond. {c1} wants twenty.',
+        ask: 'How many milliseconds will they span?',
+        answer: 'Three: eight IDs, eight IDs and four IDs.',
       },
       given: {
-        text: '{c1} has its twenty ids. In each new millisecond the number at the end starts at 0 again.',
+        text: 'Here is the last ID of each millisecond. When the sequence reached 7, {n1} waited for the next one.',
       },
       break: {
-        text: 'Real layouts have more bits: Twitter’s has room for 4,096 ids in a millisecond. The limit stays, and a generator must respect it.',
-        ask: 'Break a rule, so that {n1} makes ids with the worker id of another node.',
+        text: 'The usual layout has far more room, but it has the same limit.',
+        ask: 'Break a rule, so that {n1} issues IDs with the worker ID of another generator.',
         answer:
-          '{n1} went on counting, and the number ran into the bits of the worker id. Another node may give the same ids.',
+          'The sequence overflowed into the bits of the worker ID. Another generator can issue the same IDs.',
       },
     },
+    remember: [
+      'The sequence limits the IDs per millisecond.',
+      'At the limit, wait for the next millisecond.',
+      'An overflow would corrupt the worker ID.',
+    ],
+    elsewhere: ["Twitter's Snowflake: `tilNextMillis`"],
+    topics: [{ name: 'Sequence overflow' }],
   },
   'ids-clock-set-back': {
-    title: 'A clock is set back',
-    summary: 'The same time comes twice. Will the same ids come twice?',
+    title: 'Clock rollback: wait for the last timestamp',
+    summary: 'The same time comes twice, and the generator waits it out.',
     steps: {
-      start: {
-        text: '{c1} asks {n1} for an id every 20 ms. Each id begins with the time that the clock of {n1} shows.',
-      },
+      start: { text: '{c1} keeps asking for IDs. Each dot will be the timestamp of one ID.' },
       back: {
-        text: 'The clock of {n1} was fast, and is now [set back|clock set back] by 80 ms. So the last 80 ms come a second time.',
-        ask: 'What should {n1} do when the next client asks?',
-        answer: 'Wait. An id with an old time could be an id that exists.',
-        choices: { reuse: 'Make an id with the old time', wait: 'Wait for the clock' },
+        text: 'NTP [sets the clock back|clock rollback] by {knob.jump} ms.',
+        ask: 'What should {n1} do with the next request?',
+        answer: 'An ID with an old timestamp could exist already.',
+        choices: { reuse: 'Use the old time', wait: 'Wait for the clock' },
       },
       waits: {
-        text: '{n1} remembers the time of its last id. It made no id until its clock showed that time again.',
+        text: '{n1} remembers its last timestamp. It issued nothing until its clock had caught up.',
       },
       break: {
-        text: '{c1} waited for a moment, and its id is new. Without this rule, two customers could get the same order number.',
-        ask: 'Find the rule that protects these ids, and break it.',
-        answer: 'Now ids come twice: {n1} forgot or ignored what it had used.',
+        text: '{c1} had to wait, but its ID is new.',
+        ask: 'Switch off the rule that protects these IDs.',
+        answer: 'Now the same timestamps give the same IDs.',
       },
     },
+    knobs: {
+      jump: { label: 'Step of the clock', unit: 'ms' },
+      rule: { label: 'When the clock is behind, the generator', choices: ['Follows it', 'Waits'] },
+    },
+    remember: [
+      'Compare the clock with the last timestamp.',
+      'After a small rollback, wait.',
+      'After a large one, fail rather than repeat.',
+    ],
+    elsewhere: ["Twitter's Snowflake: `lastTimestamp`; it throws at once"],
+    topics: [
+      {
+        name: 'Clock rollback',
+        also: ['clock moved backwards', 'the last timestamp', 'NTP'],
+        step: 'back',
+        isOnMap: true,
+      },
+    ],
   },
   'ids-clock-followed-back': {
-    title: 'A node follows its clock back',
-    summary: 'Some published packages do this. Their ids come twice.',
+    title: 'Duplicate IDs: the generator follows its clock back',
+    summary: 'Without a check of the last timestamp, IDs repeat.',
     steps: {
-      start: {
-        text: 'This run breaks a rule on purpose. The sound rule is: if the clock goes back, wait. Here {n1} does not look.',
-      },
+      start: { text: 'In this run {n1} does not compare its clock with its last timestamp.' },
       back: {
-        text: 'The clock of {n1} is [set back|clock set back] by 80 ms.',
-        ask: 'What will the next id look like?',
-        answer: 'Like an old one: the same time, the same worker id, and the number 0.',
-        choices: { old: 'Like an id that exists', new: 'Like no other id' },
+        text: 'NTP [sets the clock back|clock rollback] by {knob.jump} ms.',
+        ask: 'What will the next ID look like?',
+        answer: 'It has an old timestamp, the same worker ID, and a sequence that starts again.',
+        choices: { old: 'Like an old one', 'new': 'Like no other' },
       },
       twice: {
-        text: '{n1} made the same id as 80 ms ago. Compare the rows below: every part is equal.',
+        text: 'The timestamp repeats, and so do the worker ID and the sequence. All bits are equal.',
       },
       verdict: {
-        text: 'Four ids were given twice. In a shop, four customers would see the order of somebody else.',
+        text: 'Even a rollback that hits no used millisecond breaks the order of the IDs. Under load, every millisecond is used.',
       },
     },
+    knobs: {
+      jump: { label: 'Step of the clock', unit: 'ms' },
+      rule: { label: 'When the clock is behind, the generator', choices: ['Follows it', 'Waits'] },
+    },
+    remember: [
+      'A wall clock can go back.',
+      'An unchecked rollback repeats IDs.',
+      'Tests with little load rarely show it.',
+    ],
+    elsewhere: ['Java: `System.currentTimeMillis()` is not monotonic'],
+    topics: [{ name: 'Duplicate IDs', also: ['ID collision'], step: 'twice' }],
   },
   'ids-borrowed-time': {
-    title: 'Ids from borrowed time',
-    summary: 'The clock goes back, and nobody waits. The ids run ahead of the clock.',
+    title: 'Borrowing time: IDs run ahead of the clock',
+    summary: 'The clock goes back, and nobody waits.',
     steps: {
       start: {
-        text: 'Some programs cannot wait for an id. So {n1} follows another rule here: it may use times that have not come yet.',
+        text: 'Some programs cannot wait for an ID. So {n1} may use timestamps that its clock has not reached.',
       },
-      back: {
-        text: 'The clock of {n1} is [set back|clock set back] by 80 ms. The time of the last id is now in the future.',
-      },
+      back: { text: 'NTP [sets the clock back|clock rollback] by {knob.jump} ms.' },
       ahead: {
-        text: '{c1} got its id at once. {n1} did not use the time of its clock. It used the time of its last id again.',
-        ask: 'Then what makes the new id different from the last one?',
-        answer: 'The number at the end: it counts on.',
-        choices: { time: 'The time', number: 'The number at the end' },
+        text: '{c1} has its ID at once. {n1} has used its last timestamp again, and not its clock.',
+        ask: 'What makes the new ID different?',
+        answer: 'The sequence counts on.',
+        choices: { time: 'The timestamp', number: 'The sequence' },
       },
       price: {
-        text: 'Nobody waits, and ids stay in order. The price: for a while, ids show a time that is up to 80 ms ahead of the clock.',
+        text: 'Nobody waits, and the IDs stay in order. But for a while their timestamps are ahead of the clock.',
       },
     },
+    knobs: { jump: { label: 'Step of the clock', unit: 'ms' } },
+    remember: [
+      'Keep the last timestamp, and count on.',
+      'IDs stay unique and ordered.',
+      'Bound how far they may run ahead.',
+    ],
+    elsewhere: ['Baidu UidGenerator: `CachedUidGenerator` borrows future time'],
+    topics: [{ name: 'Borrowing time', also: ['UidGenerator'] }],
   },
   'ids-reserved-turns': {
-    title: 'A second turn through the same time',
-    summary: 'Two more bits say how often the clock went back.',
+    title: 'Rollback bits: a second turn through the same time',
+    summary: 'Two bits count how often the clock went back.',
     steps: {
       start: {
-        text: 'The ids of {n1} have one more part here, the [turn]. It stands after the time, and is 0 now.',
+        text: 'Here the worker ID gives up two bits for a [turn], which stands after the timestamp.',
       },
-      back: {
-        text: 'The clock of {n1} is [set back|clock set back] by 80 ms. The same times come again.',
-      },
+      back: { text: 'NTP [sets the clock back|clock rollback] by {knob.jump} ms.' },
       turn: {
-        text: '{n1} answered at once, with an old time and turn 1. The old id has turn 0, so the two ids differ.',
+        text: '{n1} responds at once, with an old timestamp and turn 1. The old ID has turn 0.',
       },
       price: {
-        text: 'Nobody waits, and every time is true. But this rule has a price too.',
-        ask: 'Which promise does {n1} give up?',
-        answer: 'The order: after the clock went back, the next id was smaller than the last one.',
-        choices: { unique: 'No id comes twice', sorted: 'A later id is larger' },
+        text: 'Nobody waits, and every timestamp is true. But this has a price too.',
+        ask: 'Which guarantee is lost?',
+        answer: 'The first ID after the rollback was smaller than the one before it.',
+        choices: { unique: 'Uniqueness', sorted: 'Order' },
       },
     },
+    knobs: { jump: { label: 'Step of the clock', unit: 'ms' } },
+    remember: [
+      'Spare bits tell the turns apart.',
+      'IDs stay unique, but are no longer ordered.',
+      'The bits come from the worker ID or the sequence.',
+    ],
+    elsewhere: ['UUID version 1: the clock sequence'],
+    topics: [{ name: 'Rollback bits', also: ['clock sequence'] }],
   },
 }

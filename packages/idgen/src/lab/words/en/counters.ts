@@ -1,94 +1,153 @@
+import type { AreaWords } from '@lockstep/sim'
+
 /** Ids that a database or Redis counts. */
-export const counters = {
-  'ids-database-down': {
-    title: 'Ids while the database is down',
-    summary: 'The database counts, but nodes keep ids in stock.',
+export const counters: AreaWords['experiments'] = {
+  'ids-leaf-segments': {
+    title: 'Leaf: segments and the double buffer',
+    summary: 'A database sequence, taken in segments and served from memory.',
     steps: {
       start: {
-        text: 'A database can simply count: 1, 2, 3. But then every order waits for the database.',
+        text: 'A database sequence is the simplest unique ID. But then every ID costs a write, and the database is a single point of failure.',
       },
       segment: {
-        text: 'So {n1} takes ten numbers at once, a [segment]. It gives them from memory, and loads the next segment early. [Leaf] does the same.',
+        text: '[Leaf] takes a whole [segment] in one write. {n1} has the IDs 1 to 10, and serves them from memory.',
       },
-      crash: {
-        text: 'The database crashes. {n1} still has numbers in memory.',
-        ask: 'What happens to the next clients?',
-        answer: 'They get ids from memory and notice nothing.',
-        choices: { stop: 'They get an error', 'go-on': 'They get ids' },
+      buffer: {
+        text: 'Once a tenth is used, {n1} loads the next segment in the background. That is the double buffer.',
       },
-      empty: {
-        text: 'After 300 ms the numbers in memory are used up. {n1} refuses, and {c1} must ask again later.',
+      other: {
+        text: '{n2} gets a segment of its own.',
+        ask: 'Do the IDs of all generators rise with time?',
+        answer: '{n1} still issues lower IDs than {n2} does. They only rise within one generator.',
+        choices: { yes: 'Yes', no: 'No' },
       },
-      again: {
-        text: 'The database is back, and so are the ids. Larger segments help for longer, but a crash of {n1} wastes more numbers.',
+      switch: {
+        text: '{n1} has switched buffers without a wait, and loaded another segment. It is larger, because the last one went fast.',
       },
     },
+    remember: [
+      'One database write serves a whole segment.',
+      'The second buffer hides the latency of the database.',
+      'A crash wastes IDs, but repeats none.',
+    ],
+    elsewhere: [
+      'Leaf: `leaf_alloc` with `max_id` and `step`; `SegmentBuffer`',
+      'Hibernate: the pooled optimizer',
+    ],
+    topics: [
+      { name: 'Database sequence', also: ['auto increment'], isOnMap: true },
+      {
+        name: 'Leaf segment',
+        also: ['Leaf', 'segment', 'Meituan'],
+        step: 'segment',
+        isOnMap: true,
+      },
+      { name: 'Double buffer', also: ['double buffering'], step: 'buffer', isOnMap: true },
+    ],
+  },
+  'ids-database-down': {
+    title: 'Leaf: IDs while the database is down',
+    summary: 'The buffers bridge a short outage.',
+    steps: {
+      segment: { text: '{n1} and {n2} serve IDs from their [segments|segment].' },
+      crash: {
+        text: 'The database crashes. Both still have IDs in memory.',
+        ask: 'What happens to the next requests?',
+        answer: 'They are served from memory.',
+        choices: { stop: 'They fail', 'go-on': 'They get IDs' },
+      },
+      empty: { text: 'Both buffers of {n1} are used up, so it must reject requests.' },
+      again: {
+        text: 'The database is back, and so are the IDs. Larger segments last longer, but a crash wastes more.',
+      },
+    },
+    remember: [
+      'Segments in memory outlive the database for a while.',
+      'Their size decides for how long.',
+      'When they are used up, fail rather than guess.',
+    ],
+    elsewhere: ['Leaf: adapts `step` so that a segment lasts 15 to 30 minutes'],
+    topics: [{ name: 'Availability of Leaf' }],
   },
   'ids-segment-before-sync': {
-    title: 'The database answers too early',
-    summary: 'It gives numbers away, crashes, and does not remember.',
+    title: 'Lost segment: the database responds before its sync',
+    summary: 'It grants a segment, crashes, and grants it again.',
     steps: {
-      start: {
-        text: 'This run breaks a rule on purpose. The sound rule is: save first, then answer. This database answers before its disk has saved anything.',
-      },
+      start: { text: 'In this run the database responds before its disk has the write.' },
       given: {
-        text: '{n1} has two [segments|segment], the numbers 1 to 20. The disk of the database is slow, and knows nothing of them yet.',
+        text: '{n1} issues IDs from the [segment] 1 to 10. The slow disk of the database knows nothing of it yet.',
       },
       crash: {
-        text: 'The database crashes, and loses what was not on its disk.',
-        ask: 'At which number will it go on?',
-        answer: 'At 1. It does not remember that it gave any numbers.',
+        text: 'The database crashes, and loses what was not on disk.',
+        ask: 'Where will the next segment begin?',
+        answer: 'It does not remember any segment.',
       },
-      twice: {
-        text: '{n2} got a segment that {n1} has. Now both give the same numbers to their clients.',
-      },
-      verdict: {
-        text: 'Every id of {c2} was given to {c1} before. Many databases can be set to answer this early, because it is quick.',
-      },
+      twice: { text: '{n2} has got the same segment, and issues the same IDs.' },
+      verdict: { text: 'A failover to an asynchronous replica has the same effect.' },
     },
+    knobs: { rule: { label: 'Sync before responding', choices: ['Off', 'On'] } },
+    remember: [
+      'A segment must be durable before it is used.',
+      'Relaxed syncs can lose a grant.',
+      'So can asynchronous replication.',
+    ],
+    elsewhere: ['MySQL: `innodb_flush_log_at_trx_commit=1`', 'PostgreSQL: `synchronous_commit`'],
+    topics: [{ name: 'Lost segment' }],
   },
   'ids-redis-loses-increments': {
-    title: 'Redis forgets some numbers',
-    summary: 'Redis is quick, because it answers before it saves. Can it count ids?',
+    title: 'Redis INCR: a counter that can forget',
+    summary: 'Redis responds before it saves. An upper bound makes it safe.',
     steps: {
       start: {
-        text: 'Redis counts here. It answers first and saves later, so a crash can set its counter back.',
+        text: '`INCR` is atomic and fast, so Redis can count IDs. But it saves later, so a crash can set the counter back.',
       },
       floor: {
-        text: 'So {n1} also writes a [floor] into the database: no id above 52 has been given. This takes time, but is needed once for many ids.',
+        text: 'So {n1} keeps an [upper bound] in a database: no ID above 52 has been issued. One write covers many IDs.',
       },
-      crash: {
-        text: 'Redis crashes. The ids up to 8 are given, but not all of them are on its disk.',
-      },
+      crash: { text: 'Redis crashes. The IDs up to 8 are in use.' },
       back: {
-        text: 'Redis is back, and its counter is at 4. The numbers 5 to 8 are in use, and Redis does not know it.',
-        ask: 'Which number should the next client get?',
-        answer: '53. All numbers above the floor are surely free.',
+        text: 'Redis restarts with its counter at 4.',
+        ask: 'Which ID should come next?',
+        answer: 'Only the IDs above the bound are surely free.',
       },
       jumps: {
-        text: '{n2} noticed the restart, and let the counter go on above the floor. Some numbers are given to nobody, and none is given twice.',
+        text: '{n2} has noticed the restart, and moved the counter above the bound. That leaves a gap, but no duplicate.',
       },
       break: {
-        text: 'A gap harms nobody. But if two payments have one number, one of them may never be made.',
-        ask: 'Break the rule that uses the floor.',
-        answer: 'Now the counter starts again, and gives numbers that are in use.',
+        text: 'A gap harms nobody. A duplicate does.',
+        ask: 'Switch off the rule that uses the bound.',
+        answer: 'The counter starts again, and repeats IDs that are in use.',
       },
     },
+    knobs: { rule: { label: 'Resume above the upper bound', choices: ['Off', 'On'] } },
+    remember: [
+      '`INCR` is atomic, but not durable by default.',
+      'A restart or a failover can set it back.',
+      'Keep a durable upper bound, and resume above it.',
+    ],
+    elsewhere: ['Redisson: `RAtomicLong`', 'Spring Data Redis: `increment`'],
+    topics: [{ name: 'Redis INCR', also: ['INCR', 'INCRBY', 'Redis counter'], isOnMap: true }],
   },
   'ids-redis-floor-unchecked': {
-    title: 'A counter without a floor',
-    summary: 'Redis restarts, and the counter begins again.',
+    title: 'Counter reset: Redis restarts and repeats IDs',
+    summary: 'Without the upper bound, the counter begins again.',
     steps: {
       start: {
-        text: 'This run breaks a rule on purpose. The sound rule is: after a restart of Redis, count on above the [floor]. Here the floor is ignored.',
+        text: 'In this run the generators ignore the [upper bound] after a restart of Redis.',
       },
-      crash: { text: 'Redis crashes. The clients have the ids 1 to 8.' },
-      twice: {
-        text: '{n2} asked for new numbers, and the counter began at 1 again. {c1} has these ids already.',
-      },
+      crash: { text: 'Redis crashes. The IDs up to 8 are in use.' },
+      twice: { text: 'The counter has begun at 1 again, and {n2} repeats the IDs of {n1}.' },
       verdict: {
-        text: 'Eight ids were given twice. This also happens when a replica takes over from a Redis server that crashed.',
+        text: 'The same happens when a replica takes over before it has the last increments.',
       },
     },
+    knobs: { rule: { label: 'Resume above the upper bound', choices: ['Off', 'On'] } },
+    remember: [
+      'Redis alone cannot guarantee unique IDs.',
+      'Whatever it forgets is issued again.',
+      'Detect a restart, and skip ahead.',
+    ],
+    elsewhere: ['Redis: `run_id` in `INFO` changes with each start'],
+    topics: [{ name: 'Counter reset' }],
   },
 }

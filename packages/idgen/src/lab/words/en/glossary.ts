@@ -1,55 +1,37 @@
-/** The words of ids that a newcomer meets first. */
-export const glossary = {
+import type { GlossaryEntry } from '@lockstep/sim'
+
+/** Words of the field. */
+export const glossary: Readonly<Record<string, GlossaryEntry>> = {
   snowflake: {
-    word: 'Snowflake id',
-    text: 'A number made of a time, a worker id and a counter. Twitter invented it.',
+    word: 'Snowflake ID',
+    text: 'A 64-bit number made of a timestamp, a worker ID and a sequence. It comes from Twitter.',
   },
-  'worker id': {
-    word: 'worker id',
-    text: 'The number of the node that makes an id. No two nodes may have the same one.',
+  'worker ID': {
+    word: 'worker ID',
+    text: 'The number of the generator that makes an ID. No two may have the same one.',
   },
-  'clock set back': {
-    word: 'clock set back',
-    text: 'A computer’s clock was fast and is corrected. The same time then comes a second time.',
+  'clock rollback': {
+    word: 'clock rollback',
+    text: 'A clock is set back, for example by NTP, so the same time comes again.',
   },
   turn: {
     word: 'turn',
-    text: 'A part of an id that changes when the clock goes back. It keeps new ids apart from old ones.',
+    text: 'A field that changes when the clock goes back, and keeps new IDs apart from old ones.',
   },
   mark: {
-    word: 'mark',
-    text: 'A time on disk that is later than all ids of a node. After a restart, new ids begin there.',
+    word: 'high-water mark',
+    text: 'A time on disk that is later than all IDs of a generator. After a restart, new IDs begin there.',
   },
-  lease: {
-    word: 'lease',
-    text: 'A right that ends by itself. The holder must extend it in time, or another node may get it.',
-  },
-  'garbage collection': {
-    word: 'garbage collection',
-    text: 'The runtime frees unused memory. Some runtimes stop the whole program for that time.',
-  },
-  segment: {
-    word: 'segment',
-    text: 'A range of numbers that one node takes at once. No other node may give these numbers.',
-  },
-  Leaf: {
-    word: 'Leaf',
-    text: 'An id service of the company Meituan. It made segments well known.',
-  },
-  floor: {
-    word: 'floor',
-    text: 'A number in the database. All ids above it are surely free.',
+  lease: { word: 'lease', text: 'A right that expires unless its holder renews it in time.' },
+  segment: { word: 'segment', text: 'A range of IDs that one generator takes at once.' },
+  Leaf: { word: 'Leaf', text: "Meituan's ID service, which made segments well known." },
+  'upper bound': {
+    word: 'upper bound',
+    text: 'A number in a database above which no ID has been issued. The library calls it the floor, because a counter resumes there.',
   },
   UUID: {
     word: 'UUID',
-    text: 'An id of 128 bits that any program can make alone. Two equal ones are very unlikely.',
+    text: 'A 128-bit ID that any program can make alone. A collision is very unlikely.',
   },
-  index: {
-    word: 'index',
-    text: 'The sorted keys of a table. With it, a database finds a row quickly.',
-  },
-  page: {
-    word: 'page',
-    text: 'The smallest piece of an index that a database reads or writes.',
-  },
+  page: { word: 'page', text: 'The smallest part of an index that a database reads or writes.' },
 }

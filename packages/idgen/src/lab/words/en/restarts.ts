@@ -1,46 +1,64 @@
+import type { AreaWords } from '@lockstep/sim'
+
 /** Restarts with a clock that is behind. */
-export const restarts = {
+export const restarts: AreaWords['experiments'] = {
   'ids-restart-behind': {
-    title: 'A restart with the clock behind',
-    summary: 'A node forgets its last id in a crash. Its disk remembers enough.',
+    title: 'High-water mark: a restart with the clock behind',
+    summary: 'A crash erases the last timestamp. The disk remembers enough.',
     steps: {
       start: {
-        text: '{n1} remembers the time of its last id, but only in memory. It also saves a [mark] on its disk: a time that is later than all its ids.',
+        text: '{n1} has its last timestamp only in memory. So it also saves a [high-water mark|mark]: a time later than all its IDs.',
       },
-      crash: { text: '{n1} crashes, and its memory is gone.' },
+      crash: { text: '{n1} crashes, and loses its last timestamp.' },
       back: {
-        text: '{n1} is back, but its clock was [set back|clock set back] by 160 ms. By this clock, its old ids are from the future.',
-        ask: 'How can {n1} know which times are used?',
-        answer: 'It reads the mark from its disk.',
+        text: '{n1} restarts, with its clock [set back|clock rollback] by {knob.jump} ms.',
+        ask: 'How can it know which timestamps are used?',
+        answer: 'It reads the high-water mark.',
         choices: { clock: 'From its clock', disk: 'From its disk' },
       },
-      waits: {
-        text: '{n1} made no id until its clock passed the mark. All old ids are from before the mark.',
-      },
+      waits: { text: '{n1} issued nothing until its clock had passed the mark.' },
       break: {
-        text: '{c2} waited for a moment, and got a new id. Tests seldom find this problem, because clocks seldom go back in tests.',
-        ask: 'Break the rule that protects the ids after a restart.',
-        answer: 'Without the mark, {n1} makes the ids of its former life again.',
+        text: '{c2} had to wait, and got a new ID.',
+        ask: 'Switch off the rule that protects IDs across a restart.',
+        answer: '{n1} now repeats the IDs from before its crash.',
       },
     },
+    knobs: {
+      jump: { label: 'Step of the clock', unit: 'ms' },
+      rule: { label: 'A restart reads the high-water mark', choices: ['Off', 'On'] },
+    },
+    remember: [
+      'The last timestamp must survive a restart.',
+      'A mark ahead of time saves a sync for each ID.',
+      'After a restart, wait for the mark.',
+    ],
+    elsewhere: ['Leaf-snowflake: reports its time to ZooKeeper, and checks it at start'],
+    topics: [{ name: 'High-water mark', also: ['persisted timestamp'] }],
   },
   'ids-restart-forgetful': {
-    title: 'A restart that forgets',
-    summary: 'After the crash the node trusts its clock. Old ids come back.',
+    title: 'Restart without a mark: old IDs come back',
+    summary: 'After the crash, the generator trusts its clock.',
     steps: {
       start: {
-        text: 'This run breaks a rule on purpose. The sound rule is: after a restart, wait until the clock has passed the saved [mark].',
+        text: 'In this run {n1} saves its [high-water mark|mark], but ignores it after a restart.',
       },
-      crash: { text: '{n1} crashes. The ids that it gave are still in use.' },
-      back: {
-        text: '{n1} is back, and its clock is 160 ms behind. {n1} ignores the mark on its disk.',
-      },
-      twice: {
-        text: '{c2} got an id that {c1} has already. {n1} gave both of them, before and after the crash.',
-      },
+      crash: { text: '{n1} crashes. Its IDs are still in use.' },
+      back: { text: '{n1} restarts, with its clock {knob.jump} ms behind.' },
+      twice: { text: '{c2} gets an ID that {c1} got before the crash.' },
       verdict: {
-        text: 'Five ids were given twice. If they are keys of a table, the second order is refused, or replaces the first one.',
+        text: 'If these IDs are primary keys, the second order is rejected, or replaces the first one.',
       },
     },
+    knobs: {
+      jump: { label: 'Step of the clock', unit: 'ms' },
+      rule: { label: 'A restart reads the high-water mark', choices: ['Off', 'On'] },
+    },
+    remember: [
+      'A check in memory ends with the process.',
+      'Clocks are often corrected at boot.',
+      'So persist a mark, and read it.',
+    ],
+    elsewhere: ["Twitter's Snowflake: `lastTimestamp` is only in memory"],
+    topics: [{ name: 'Duplicates after a restart' }],
   },
 }

@@ -1,28 +1,37 @@
+import type { AreaWords } from '@lockstep/sim'
+
 /** UUIDs as keys of a table. */
-export const uuids = {
+export const uuids: AreaWords['experiments'] = {
   'ids-random-keys-in-an-index': {
-    title: 'Random keys in an index',
-    summary: 'Two kinds of UUIDs, one table each. One of them makes the database work hard.',
+    title: 'UUID: random keys in an index',
+    summary: 'Version 4 scatters inserts over the whole index. Version 7 does not.',
     steps: {
-      start: {
-        text: 'A [UUID] needs no clock that is right and no worker id. {c1} uses version 4, which is random. {c2} uses version 7, which begins with the time.',
-      },
+      start: { text: 'A [UUID] needs no coordination at all. Version 4 is random.' },
       first: {
-        text: 'The database keeps the keys of a table in order, in [pages|page] of 32 keys. Each cell below is a page. Coloured pages were just written.',
+        text: 'Version 7 begins with a timestamp of 48 bits. Each version is the primary key of a table, whose index is sorted into [pages|page].',
       },
       grows: {
-        text: 'Both [indexes|index] have one page, so there is no difference yet. It becomes clear after ten inserts of 20 keys.',
-        ask: 'Which version will then write more pages for 20 keys?',
-        answer:
-          'Version 4. Random keys belong to random places, so nearly each key needs another page.',
+        text: 'Both indexes are still tiny. Many more inserts will follow.',
+        ask: 'Which version will write more pages for an insert?',
+        answer: 'Random keys belong in random places, so nearly every key needs another page.',
         choices: { v4: 'Version 4', v7: 'Version 7' },
       },
       end: {
-        text: 'The last 20 keys of version 4 went into more than half of all pages. Those of version 7 went into the last page.',
+        text: 'The last insert of version 4 wrote about half of all pages. That of version 7 wrote only at the end.',
       },
       why: {
-        text: 'The database must read, change and save each of these pages. If a table is larger than the memory, this makes inserts slow.',
+        text: 'The database must read, change and save each of these pages. Once the index outgrows memory, that makes inserts slow.',
       },
     },
+    remember: [
+      'A UUID has 128 bits, and needs no coordination.',
+      'Random keys scatter writes and split pages.',
+      'Version 7 is ordered by time.',
+    ],
+    elsewhere: [
+      'Java: `UUID.randomUUID()` is version 4',
+      'MySQL: InnoDB clusters rows by their primary key',
+    ],
+    topics: [{ name: 'UUID', also: ['GUID', 'UUIDv4', 'UUIDv7', 'page split'], isOnMap: true }],
   },
 }

@@ -1,70 +1,105 @@
+import type { AreaWords } from '@lockstep/sim'
+
 /** Worker ids, and the leases that keep them apart. */
-export const workers = {
+export const workers: AreaWords['experiments'] = {
   'ids-worker-shared': {
-    title: 'Three nodes with one worker id',
-    summary: 'A worker id keeps ids apart only if no two nodes have the same one.',
+    title: 'Worker ID conflict: three generators share one',
+    summary: 'A worker ID keeps IDs apart only if it is unique.',
     steps: {
       start: {
-        text: 'Each node asks the {lender} for a [worker id]. This run breaks a rule on purpose: the {lender} does not check which ids are taken.',
+        text: 'Each generator asks a lease store for its [worker ID]. In this run the store does not check which ones are taken.',
       },
       lent: {
-        text: 'All three nodes have the same colour, because all of them are worker 0.',
-        ask: 'When will two nodes make the same id?',
-        answer: 'When they make ids in the same millisecond. Then all parts are equal.',
+        text: 'All three are worker 0.',
+        ask: 'When will two of them issue the same ID?',
+        answer: 'In the same millisecond, all fields are equal.',
         choices: { always: 'Every time', same: 'In the same millisecond' },
       },
       twice: {
-        text: '{c1} and {c2} asked in the same millisecond, and got the same id. {c3} asked 10 ms later, so its id has another time.',
+        text: '{n1} and {n2} were asked in the same millisecond, and issued the same ID. {n3} was asked later.',
       },
       verdict: {
-        text: 'With few clients this happens seldom, so tests do not find it. With many clients it happens every day.',
+        text: 'With little load this is rare, so tests miss it. In production it happens every day.',
       },
     },
+    knobs: { rule: { label: 'The store checks what is taken', choices: ['Off', 'On'] } },
+    remember: [
+      'Two generators must never share a worker ID.',
+      'A hash of the address can collide.',
+      'Let a store assign worker IDs.',
+    ],
+    elsewhere: ['Leaf-snowflake: a persistent sequential znode for each worker'],
+    topics: [
+      {
+        name: 'Worker ID',
+        also: ['workerId', 'machine ID', 'worker ID conflict'],
+        step: 'lent',
+        isOnMap: true,
+      },
+    ],
   },
   'ids-lease-lost-in-a-pause': {
-    title: 'A node sleeps, and loses its worker id',
-    summary: 'Another node gets the worker id. Then the first one wakes up.',
+    title: 'Worker ID lease: it expires during a pause',
+    summary: 'Another generator gets the worker ID. Then the first one resumes.',
     steps: {
       start: {
-        text: 'A dead node must not keep its [worker id] forever. So the {lender} gives a worker id for 300 ms only. This is a [lease].',
+        text: 'A dead generator must not keep its [worker ID] for ever. So it gets only a [lease].',
       },
       lease: {
-        text: '{n1} has worker id 0, and extends its lease again and again. There are two worker ids here, so {n3} gets none.',
+        text: '{n1} is worker 0, and keeps renewing its lease. No worker ID is left for {n3}.',
       },
-      pause: {
-        text: '{n1} stands still for 800 ms. A [garbage collection] can do that. {n1} cannot extend its lease now.',
-      },
+      pause: { text: '{n1} is paused for {knob.pause} ms, as by a long GC. It cannot renew now.' },
       next: {
-        text: 'The lease of {n1} ended, so the {lender} gave worker id 0 to {n3}. That is right: {n1} could be dead.',
+        text: 'The lease has expired, and {n3} becomes worker 0. That is right, because {n1} could be dead.',
       },
       wakes: {
-        text: '{n1} wakes up. It does not know that it slept, and {c1} still waits for an id.',
-        ask: 'What should {n1} do?',
-        answer: 'Refuse. Its lease is over, and worker id 0 may belong to another node.',
-        choices: { answer: 'Give an id', refuse: 'Refuse' },
+        text: '{n1} resumes, and a request is waiting.',
+        ask: 'What should it do?',
+        answer: 'Its lease has expired, so the worker ID may belong to another generator.',
+        choices: { answer: 'Issue an ID', refuse: 'Reject the request' },
       },
       refuses: {
-        text: '{n1} checked its lease before it made an id, and refused. For {c1}, an error is better than an order number that exists already.',
-        ask: 'Break the rule that makes {n1} look at its lease.',
-        answer: 'Now {n1} and {n3} both make ids as worker 0, and some ids are equal.',
+        text: '{n1} checks its lease before it makes an ID, and rejects the request. An error is better than a duplicate.',
+        ask: 'Switch off that check.',
+        answer: 'Now both issue IDs as the same worker, and some are equal.',
       },
     },
+    knobs: {
+      pause: { label: 'Pause of {n1}', unit: 'ms' },
+      rule: { label: 'Check the lease before each ID', choices: ['Off', 'On'] },
+    },
+    remember: [
+      'A lease frees the worker ID of a dead generator.',
+      'A pause can outlast a lease.',
+      'Check the lease before each ID.',
+    ],
+    elsewhere: ['etcd: a lease; ZooKeeper: an ephemeral znode'],
+    topics: [{ name: 'Worker ID lease' }],
   },
   'ids-lease-not-fenced': {
-    title: 'A lease that nobody checks',
-    summary: 'A node wakes up and goes on, as if nothing had happened.',
+    title: 'Unchecked lease: two generators are one worker',
+    summary: 'A generator resumes, and goes on as if nothing had happened.',
     steps: {
-      start: {
-        text: 'This run breaks a rule on purpose. The sound rule is: check the [lease] before every id. {n1} only extends it from time to time.',
-      },
-      pause: { text: '{n1} stands still for 800 ms, and its lease of worker id 0 ends.' },
-      next: { text: '{n3} gets worker id 0, and makes ids with it.' },
+      start: { text: 'In this run {n1} renews its [lease], but does not check it before an ID.' },
+      pause: { text: '{n1} is paused for {knob.pause} ms.' },
+      next: { text: 'Its lease has expired, and {n3} becomes worker 0.' },
       twice: {
-        text: '{n1} woke up and answered {c1} at once. {n3} made an id in the same millisecond: the two ids are equal.',
+        text: '{n1} resumes and responds at once. {n3} has made an ID in the same millisecond, and the two are equal.',
       },
       verdict: {
-        text: 'Three ids were given twice, so three customers got the order number of somebody else. A check before every id prevents this.',
+        text: 'Renewing is not enough. Each ID needs a lease that is valid at that moment.',
       },
     },
+    knobs: {
+      pause: { label: 'Pause of {n1}', unit: 'ms' },
+      rule: { label: 'Check the lease before each ID', choices: ['Off', 'On'] },
+    },
+    remember: [
+      'Renewal runs in the background, and pauses with the process.',
+      'Only a check on the path of each ID sees the expiry.',
+      'That check reads a clock, and needs no network.',
+    ],
+    elsewhere: ['Java: measure leases with `System.nanoTime()`'],
+    topics: [{ name: 'Unchecked lease' }],
   },
 }

@@ -1,128 +1,176 @@
-import type { clocks as english } from '../en/clocks.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const clocks: typeof english = {
+/** What a Snowflake id is, and what its generator does when the clock misbehaves. */
+export const clocks: AreaWords['experiments'] = {
   'ids-snowflake': {
-    title: 'id 里有什么？',
-    summary: '两个节点给商店的订单编号，彼此从不询问。',
+    title: '雪花算法：ID 的 64 位',
+    summary: '两个发号器互不通信，发出的 ID 也不会重复。',
     steps: {
-      start: {
-        text: '商店的每个订单都需要一个号码。{n1} 和 {n2} 负责生成号码，同一个号码不能出现两次。',
-      },
+      start: { text: '每个订单都需要唯一的 ID。{n1} 和 {n2} 各自生成，不需要询问任何人。' },
       parts: {
-        text: '{n1} 给了 {c1} 三个[雪花 id|snowflake]（Snowflake id）。下面每一行是一个 id：时间、[机器号|worker id]（worker id）和序号。',
-        ask: '三个 id 的时间相同。靠什么区分它们？',
-        answer: '靠最后的序号。每一毫秒它都从 0 开始。',
-        choices: { time: '时间', worker: '机器号', number: '最后的序号' },
+        text: '[雪花 ID|snowflake] 由一个不用的符号位、41 位时间戳、10 位[机器号|worker ID]和 12 位序列号组成。',
+        ask: '{n1} 的这几个 ID 时间戳相同，靠什么区分？',
+        answer: '序列号。它在每一毫秒都从零开始。',
+        choices: { time: '时间戳', worker: '机器号', number: '序列号' },
       },
-      workers: {
-        text: '这次两个节点在同一毫秒生成了 id。每个节点有自己的机器号，所以 id 不同。',
-      },
+      workers: { text: '两个发号器在同一毫秒都发了号，这些 ID 靠机器号区分。' },
       order: {
-        text: '时间在 id 的最前面，所以后生成的 id 更大。',
-        ask: '机器号 1 在 505 毫秒生成了一个 id，机器号 0 在 605 毫秒生成了一个。哪个更大？',
-        answer: '后生成的更大。只有时间相同时，机器号才起作用。',
-        choices: { earlier: '505 毫秒的 id', later: '605 毫秒的 id' },
+        text: '时间戳位于高位，所以 ID 按时间趋势递增。',
+        ask: '机器号 1 在 505 ms 生成一个 ID，机器号 0 在 605 ms 生成一个。哪个更大？',
+        answer: '后生成的更大。只有时间戳相同时才比较机器号。',
+        choices: { earlier: '505 ms 的', later: '605 ms 的' },
       },
-      why: {
-        text: '节点之间不用询问，所以生成 id 很快。但是时钟不能倒退，两个节点也不能共用一个机器号。',
-      },
+      why: { text: '生成 ID 不需要任何网络调用。前提是时钟不回拨，机器号不重复。' },
     },
+    remember: [
+      '1 + 41 + 10 + 12 位：符号位、时间戳、机器号、序列号。',
+      '可用 69 年，支持 1024 台机器，每台每毫秒 4096 个 ID。',
+      '唯一性依赖时钟和机器号。',
+    ],
+    elsewhere: ['Java：一个正的 `long`', 'MyBatis-Plus：`IdType.ASSIGN_ID`'],
+    topics: [
+      {
+        name: '雪花算法',
+        also: ['雪花', '雪花 ID', '64 位', '1 + 41 + 10 + 12'],
+        step: 'parts',
+        isOnMap: true,
+      },
+      { name: '全局唯一 ID', also: ['分布式 ID', '发号器', '唯一 ID'] },
+    ],
   },
   'ids-tick-used-up': {
-    title: '一毫秒里的 id 不够用',
-    summary: '这里一毫秒只有八个 id，客户端却要二十个。',
+    title: '序列号溢出：一毫秒不够用',
+    summary: '这里每毫秒只能生成八个 ID，而客户端要二十个。',
     steps: {
       start: {
-        text: '这里 id 的最后一部分只有三位。所以 {n1} 一毫秒能生成八个 id，而 {c1} 要二十个。',
-        ask: '这二十个 id 会来自几个毫秒？',
-        answer: '三个：八个、八个，再加四个。',
+        text: '这里的序列号只有三位，每毫秒最多八个 ID。{c1} 要二十个。',
+        ask: '这些 ID 会跨几毫秒？',
+        answer: '三毫秒：八个、八个、四个。',
       },
-      waits: { text: '{n1} 已经生成八个 id，这一毫秒用完了。它等待下一毫秒。' },
-      given: { text: '{c1} 拿到了二十个 id。每到新的一毫秒，最后的序号又从 0 开始。' },
+      given: { text: '图中是每一毫秒的最后一个 ID。序列号到 7 之后，{n1} 就等待下一毫秒。' },
       break: {
-        text: '真实的布局位数更多：Twitter 的布局一毫秒有 4,096 个 id。但上限始终存在，生成器必须遵守。',
-        ask: '破坏一条规则，让 {n1} 生成带有别的机器号的 id。',
-        answer: '{n1} 一直往上数，序号占用了机器号的位。别的节点可能给出同样的 id。',
+        text: '常用的布局空间大得多，但同样有上限。',
+        ask: '违反一条规则，让 {n1} 发出带有别人机器号的 ID。',
+        answer: '序列号溢出到了机器号的位上，别的发号器可能发出同样的 ID。',
       },
     },
+    remember: [
+      '序列号的位数限制了每毫秒的 ID 数量。',
+      '用完之后要等到下一毫秒。',
+      '溢出会破坏机器号。',
+    ],
+    elsewhere: ['Twitter Snowflake：`tilNextMillis`'],
+    topics: [{ name: '序列号溢出' }],
   },
   'ids-clock-set-back': {
-    title: '时钟回拨',
-    summary: '同样的时间出现两次，同样的 id 也会出现两次吗？',
+    title: '时钟回拨：等到追上上次的时间戳',
+    summary: '同一段时间出现两次，发号器选择等待。',
     steps: {
-      start: {
-        text: '{c1} 每 20 毫秒向 {n1} 要一个 id。每个 id 都以 {n1} 的时钟显示的时间开头。',
-      },
+      start: { text: '{c1} 不断请求 ID。图中的每个点是一个 ID 的时间戳。' },
       back: {
-        text: '{n1} 的时钟快了，现在被[回拨|clock set back]（set back）80 毫秒。所以刚过去的 80 毫秒又来一遍。',
-        ask: '下一个客户端来要 id 时，{n1} 应该怎么做？',
-        answer: '等待。用旧时间生成的 id 可能已经存在。',
-        choices: { reuse: '用旧时间生成 id', wait: '等待时钟' },
+        text: 'NTP 把 {n1} 的时钟[回拨|clock rollback]了 {knob.jump} ms。',
+        ask: '{n1} 应该怎样处理下一个请求？',
+        answer: '带旧时间戳的 ID 可能已经发出过。',
+        choices: { reuse: '使用旧的时间', wait: '等待时钟' },
       },
-      waits: {
-        text: '{n1} 记得上一个 id 的时间。在时钟再次走到那个时间之前，它没有生成 id。',
-      },
+      waits: { text: '{n1} 记着上次的时间戳。时钟追上之前，它没有发出任何 ID。' },
       break: {
-        text: '{c1} 等了一会儿，拿到的 id 是新的。没有这条规则，两个顾客可能得到同一个订单号。',
-        ask: '找出保护这些 id 的规则，然后破坏它。',
-        answer: '现在 id 重复了：{n1} 忘记或忽略了已经用过的时间。',
+        text: '{c1} 多等了一会儿，但得到的是新的 ID。',
+        ask: '关掉保护这些 ID 的规则。',
+        answer: '现在相同的时间戳产生了相同的 ID。',
       },
     },
+    knobs: {
+      jump: { label: '时钟跳变', unit: 'ms' },
+      rule: { label: '时钟落后时，发号器', choices: ['照常发号', '等待'] },
+    },
+    remember: [
+      '把当前时钟与上次的时间戳比较。',
+      '回拨较小就等待。',
+      '回拨较大时宁可报错，也不能重复。',
+    ],
+    elsewhere: ['Twitter Snowflake：`lastTimestamp`，发现回拨立即抛出异常'],
+    topics: [
+      {
+        name: '时钟回拨',
+        also: ['时间回拨', '时钟倒退', '上次时间戳', 'NTP'],
+        step: 'back',
+        isOnMap: true,
+      },
+    ],
   },
   'ids-clock-followed-back': {
-    title: '节点跟着时钟倒退',
-    summary: '一些公开发布的软件包就是这样，结果 id 重复。',
+    title: 'ID 重复：发号器跟随回拨的时钟',
+    summary: '不检查上次的时间戳，ID 就会重复。',
     steps: {
-      start: {
-        text: '这次运行故意破坏一条规则。正确的规则是：时钟倒退时要等待。这里 {n1} 不检查。',
-      },
+      start: { text: '在这次运行中，{n1} 不把时钟与上次的时间戳作比较。' },
       back: {
-        text: '{n1} 的时钟被[回拨|clock set back]（set back）80 毫秒。',
-        ask: '下一个 id 会是什么样？',
-        answer: '和旧的一样：时间相同，机器号相同，序号是 0。',
-        choices: { old: '和已有的 id 一样', new: '和所有 id 都不同' },
+        text: 'NTP 把 {n1} 的时钟[回拨|clock rollback]了 {knob.jump} ms。',
+        ask: '下一个 ID 会是什么样？',
+        answer: '时间戳是旧的，机器号相同，序列号又从头开始。',
+        choices: { old: '和某个旧 ID 相同', 'new': '全新的 ID' },
       },
-      twice: { text: '{n1} 生成了和 80 毫秒前一样的 id。比较下面的行：每一部分都相同。' },
-      verdict: { text: '四个 id 被给出了两次。在商店里，四个顾客会看到别人的订单。' },
+      twice: { text: '时间戳重复了，机器号和序列号也一样，每一位都相同。' },
+      verdict: {
+        text: '即使回拨没有落在用过的毫秒上，ID 也不再递增。而在高并发时，每一毫秒都被用过。',
+      },
     },
+    knobs: {
+      jump: { label: '时钟跳变', unit: 'ms' },
+      rule: { label: '时钟落后时，发号器', choices: ['照常发号', '等待'] },
+    },
+    remember: [
+      '墙上时钟可能回拨。',
+      '不加检查的回拨会产生重复 ID。',
+      '低负载的测试很难发现这个问题。',
+    ],
+    elsewhere: ['Java：`System.currentTimeMillis()` 不是单调的'],
+    topics: [{ name: 'ID 重复', also: ['重复 ID', 'ID 冲突'], step: 'twice' }],
   },
   'ids-borrowed-time': {
-    title: '借用未来的时间',
-    summary: '时钟倒退，却没有人等待，id 跑在时钟前面。',
+    title: '借用未来时间：ID 超前于时钟',
+    summary: '时钟回拨，但没有人需要等待。',
     steps: {
-      start: {
-        text: '有些程序不能等待 id。所以这里 {n1} 用另一条规则：可以使用还没有到来的时间。',
-      },
-      back: {
-        text: '{n1} 的时钟被[回拨|clock set back]（set back）80 毫秒。上一个 id 的时间现在属于未来。',
-      },
+      start: { text: '有些业务不能等待，所以 {n1} 可以使用时钟还没有走到的时间戳。' },
+      back: { text: 'NTP 把 {n1} 的时钟[回拨|clock rollback]了 {knob.jump} ms。' },
       ahead: {
-        text: '{c1} 马上拿到了 id。{n1} 没有用时钟的时间，而是再次使用上一个 id 的时间。',
-        ask: '那么新 id 和上一个 id 有什么不同？',
-        answer: '最后的序号不同：它继续往上数。',
-        choices: { time: '时间', number: '最后的序号' },
+        text: '{c1} 立即得到了 ID。{n1} 没有用当前时钟，而是沿用了上次的时间戳。',
+        ask: '新的 ID 靠什么区分？',
+        answer: '序列号继续递增。',
+        choices: { time: '时间戳', number: '序列号' },
       },
-      price: {
-        text: '没有人等待，id 仍然有序。代价是：有一段时间，id 中的时间最多比时钟早到 80 毫秒。',
-      },
+      price: { text: '不用等待，ID 也保持递增。代价是时间戳会暂时超前于时钟。' },
     },
+    knobs: { jump: { label: '时钟跳变', unit: 'ms' } },
+    remember: [
+      '沿用上次的时间戳，序列号继续递增。',
+      'ID 仍然唯一且递增。',
+      '要限制最多可以超前多久。',
+    ],
+    elsewhere: ['百度 UidGenerator：`CachedUidGenerator` 借用未来时间'],
+    topics: [{ name: '借用未来时间', also: ['UidGenerator'] }],
   },
   'ids-reserved-turns': {
-    title: '同样的时间再走一轮',
-    summary: '多用两位，记录时钟倒退了几次。',
+    title: '回拨位：同一段时间的第二轮',
+    summary: '用两位记录时钟回拨的轮次。',
     steps: {
-      start: {
-        text: '这里 {n1} 的 id 多了一部分：[轮次|turn]（turn）。它在时间后面，现在是 0。',
-      },
-      back: { text: '{n1} 的时钟被[回拨|clock set back]（set back）80 毫秒，同样的时间又来一遍。' },
-      turn: { text: '{n1} 马上回答，用的是旧时间和轮次 1。旧 id 的轮次是 0，所以两个 id 不同。' },
+      start: { text: '这里从机器号中让出两位作为[轮次|turn]，放在时间戳之后。' },
+      back: { text: 'NTP 把 {n1} 的时钟[回拨|clock rollback]了 {knob.jump} ms。' },
+      turn: { text: '{n1} 立即响应：时间戳是旧的，轮次为 1；旧 ID 的轮次是 0。' },
       price: {
-        text: '没有人等待，每个时间也都真实。但是这条规则也有代价。',
-        ask: '{n1} 放弃了哪个保证？',
-        answer: '顺序：时钟倒退后，下一个 id 比上一个小。',
-        choices: { unique: 'id 不重复', sorted: '后生成的 id 更大' },
+        text: '不用等待，时间戳也是真实的。但这同样有代价。',
+        ask: '失去了哪一项保证？',
+        answer: '回拨后的第一个 ID 比前一个小。',
+        choices: { unique: '唯一性', sorted: '递增' },
       },
     },
+    knobs: { jump: { label: '时钟跳变', unit: 'ms' } },
+    remember: [
+      '用额外的位区分轮次。',
+      'ID 仍然唯一，但不再递增。',
+      '这些位要从机器号或序列号中让出。',
+    ],
+    elsewhere: ['UUID v1：时钟序列（clock sequence）'],
+    topics: [{ name: '回拨位', also: ['时钟序列', '扩展位'] }],
   },
 }

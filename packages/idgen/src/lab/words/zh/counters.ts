@@ -1,84 +1,141 @@
-import type { counters as english } from '../en/counters.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const counters: typeof english = {
-  'ids-database-down': {
-    title: '数据库停机时的 id',
-    summary: '由数据库计数，但节点手里有存货。',
+/** Ids that a database or Redis counts. */
+export const counters: AreaWords['experiments'] = {
+  'ids-leaf-segments': {
+    title: 'Leaf：号段与双 Buffer',
+    summary: '按号段取用数据库序列，在内存中发号。',
     steps: {
-      start: { text: '数据库可以直接计数：1、2、3。但是这样每个订单都要等数据库。' },
+      start: {
+        text: '数据库序列是最简单的唯一 ID。但每个 ID 都要写一次数据库，而且数据库是单点。',
+      },
       segment: {
-        text: '所以 {n1} 一次取十个号码，即一个[号段|segment]（segment）。它从内存中发号，并提前取下一个号段。[Leaf] 也是这样做的。',
+        text: '[Leaf] 一次写入就取走整个[号段|segment]。{n1} 得到 1 到 10，直接在内存中发号。',
       },
-      crash: {
-        text: '数据库崩溃。{n1} 的内存里还有号码。',
-        ask: '接下来的客户端会怎样？',
-        answer: '它们从内存拿到 id，什么也没察觉。',
-        choices: { stop: '得到错误', 'go-on': '得到 id' },
+      buffer: { text: '当前号段用掉十分之一后，{n1} 就在后台加载下一个号段，这就是双 Buffer。' },
+      other: {
+        text: '{n2} 得到了自己的号段。',
+        ask: '所有发号器的 ID 都严格按时间递增吗？',
+        answer: '{n1} 之后发出的 ID 仍比 {n2} 的小。只有同一个发号器内是递增的。',
+        choices: { yes: '是', no: '否' },
       },
-      empty: { text: '300 毫秒后，内存里的号码用完了。{n1} 拒绝请求，{c1} 只能稍后再来。' },
-      again: {
-        text: '数据库回来了，id 也有了。号段越大，撑得越久，但 {n1} 崩溃时浪费的号码也越多。',
+      switch: {
+        text: '{n1} 无需等待就切换了 Buffer，并加载了新的号段。上一个号段消耗得快，所以这次取得更多。',
       },
     },
+    remember: [
+      '一次数据库写入供应整个号段。',
+      '双 Buffer 掩盖了数据库的延迟。',
+      '崩溃会浪费 ID，但不会重复。',
+    ],
+    elsewhere: [
+      'Leaf：`leaf_alloc` 表的 `max_id` 与 `step`；`SegmentBuffer`',
+      'Hibernate：pooled 优化器',
+    ],
+    topics: [
+      { name: '数据库序列', also: ['数据库自增', '自增 ID', '自增主键'], isOnMap: true },
+      {
+        name: 'Leaf 号段',
+        also: ['叶子算法', '号段', '号段模式', '美团 Leaf'],
+        step: 'segment',
+        isOnMap: true,
+      },
+      { name: '双 Buffer', also: ['双缓冲', '双buffer'], step: 'buffer', isOnMap: true },
+    ],
+  },
+  'ids-database-down': {
+    title: 'Leaf：数据库宕机时继续发号',
+    summary: '内存中的号段可以撑过短暂的故障。',
+    steps: {
+      segment: { text: '{n1} 和 {n2} 从各自的[号段|segment]中发号。' },
+      crash: {
+        text: '数据库崩溃，两个发号器的内存里都还有 ID。',
+        ask: '接下来的请求会怎样？',
+        answer: '直接从内存发号，客户端没有感知。',
+        choices: { stop: '失败', 'go-on': '得到 ID' },
+      },
+      empty: { text: '{n1} 的两个 Buffer 都用完了，只能拒绝请求。' },
+      again: { text: '数据库恢复，发号也随之恢复。号段越大撑得越久，但崩溃时浪费得也越多。' },
+    },
+    remember: [
+      '内存中的号段能在数据库宕机后再撑一段时间。',
+      '能撑多久取决于号段的大小。',
+      '用完之后宁可报错，也不能猜。',
+    ],
+    elsewhere: ['Leaf：动态调整 `step`，让一个号段用 15 到 30 分钟'],
+    topics: [{ name: 'Leaf 高可用' }],
   },
   'ids-segment-before-sync': {
-    title: '数据库回答得太早',
-    summary: '它发出号码，然后崩溃，却不记得发过。',
+    title: '号段重复：数据库未落盘就响应',
+    summary: '分配号段之后崩溃，又把它分配了一次。',
     steps: {
-      start: {
-        text: '这次运行故意破坏一条规则。正确的规则是：先保存，再回答。这个数据库在磁盘保存之前就回答了。',
-      },
+      start: { text: '在这次运行中，数据库不等写入落盘就响应。' },
       given: {
-        text: '{n1} 有两个[号段|segment]（segment），即号码 1 到 20。数据库的磁盘很慢，上面还没有任何记录。',
+        text: '{n1} 正在用[号段|segment] 1 到 10 发号，而数据库的慢速磁盘还没有记下这件事。',
       },
       crash: {
-        text: '数据库崩溃，没有写到磁盘的内容都丢了。',
-        ask: '它会从哪个号码继续？',
-        answer: '从 1。它不记得发过任何号码。',
+        text: '数据库崩溃，未落盘的写入全部丢失。',
+        ask: '下一个号段从几开始？',
+        answer: '它不记得分配过任何号段。',
       },
-      twice: { text: '{n2} 拿到的号段，正是 {n1} 手里的号段。现在两个节点给客户端发同样的号码。' },
-      verdict: {
-        text: '{c2} 的每个 id 都早已给了 {c1}。许多数据库可以设置成这样提前回答，因为这样更快。',
-      },
+      twice: { text: '{n2} 得到了同一个号段，发出了相同的 ID。' },
+      verdict: { text: '切换到异步复制的从库也会有同样的后果。' },
     },
+    knobs: { rule: { label: '先落盘再响应', choices: ['关', '开'] } },
+    remember: ['号段必须先持久化，再使用。', '放宽刷盘可能丢掉分配记录。', '异步复制也一样。'],
+    elsewhere: ['MySQL：`innodb_flush_log_at_trx_commit=1`', 'PostgreSQL：`synchronous_commit`'],
+    topics: [{ name: '号段重复' }],
   },
   'ids-redis-loses-increments': {
-    title: 'Redis 忘了一些号码',
-    summary: 'Redis 很快，因为它先回答再保存。它能用来给 id 计数吗？',
-    steps: {
-      start: { text: '这里由 Redis 计数。它先回答，后保存，所以崩溃可能让计数器倒退。' },
-      floor: {
-        text: '所以 {n1} 还在数据库里写下一个[底线|floor]（floor）：没有给出过大于 52 的 id。这需要时间，但许多 id 只需写一次。',
-      },
-      crash: { text: 'Redis 崩溃。id 已经给到 8，但并非都在磁盘上。' },
-      back: {
-        text: 'Redis 回来了，计数器停在 4。号码 5 到 8 正在使用，Redis 却不知道。',
-        ask: '下一个客户端应该得到哪个号码？',
-        answer: '53。大于底线的号码一定没有用过。',
-      },
-      jumps: {
-        text: '{n2} 发现 Redis 重启过，让计数器从底线之后继续。有些号码没有人得到，但没有号码重复。',
-      },
-      break: {
-        text: '跳过号码没有坏处。但如果两笔付款的号码相同，其中一笔可能永远不会支付。',
-        ask: '破坏使用底线的规则。',
-        answer: '现在计数器重新开始，给出了正在使用的号码。',
-      },
-    },
-  },
-  'ids-redis-floor-unchecked': {
-    title: '没有底线的计数器',
-    summary: 'Redis 重启，计数器从头开始。',
+    title: 'Redis INCR：会丢数据的计数器',
+    summary: 'Redis 先响应后保存，要靠上界来保证安全。',
     steps: {
       start: {
-        text: '这次运行故意破坏一条规则。正确的规则是：Redis 重启后，从[底线|floor]（floor）之后继续计数。这里忽略了底线。',
+        text: '`INCR` 是原子操作，速度也快，可以用来发号。但 Redis 是事后保存的，崩溃会让计数器倒退。',
       },
-      crash: { text: 'Redis 崩溃。客户端已经有 id 1 到 8。' },
-      twice: { text: '{n2} 要新号码，计数器又从 1 开始。这些 id {c1} 早已拿到。' },
-      verdict: {
-        text: '八个 id 被给出了两次。Redis 服务器崩溃、由副本接替时，也会发生这种情况。',
+      floor: {
+        text: '所以 {n1} 在数据库里保存一个[上界|upper bound]：大于 52 的 ID 从未发出。一次写入可以管很多 ID。',
+      },
+      crash: { text: 'Redis 崩溃，8 以内的 ID 都已发出。' },
+      back: {
+        text: 'Redis 重启，计数器回到了 4。',
+        ask: '下一个 ID 应该是几？',
+        answer: '只有大于上界的 ID 才肯定没有用过。',
+      },
+      jumps: {
+        text: '{n2} 发现 Redis 重启过，就把计数器调到上界之后。ID 出现了空洞，但没有重复。',
+      },
+      break: {
+        text: '空洞无害，重复才有害。',
+        ask: '关掉使用上界的规则。',
+        answer: '计数器从头开始，重复发出了正在使用的 ID。',
       },
     },
+    knobs: { rule: { label: '从上界之后继续', choices: ['关', '开'] } },
+    remember: [
+      '`INCR` 是原子的，但默认不保证持久。',
+      '重启或主从切换都可能让它倒退。',
+      '持久化一个上界，并从它之后继续。',
+    ],
+    elsewhere: ['Redisson：`RAtomicLong`', 'Spring Data Redis：`increment`'],
+    topics: [{ name: 'Redis INCR', also: ['INCR', 'Redis 自增', 'Redis 发号'], isOnMap: true }],
+  },
+  'ids-redis-floor-unchecked': {
+    title: '计数器回退：Redis 重启后 ID 重复',
+    summary: '不使用上界，计数器就会从头开始。',
+    steps: {
+      start: { text: '在这次运行中，Redis 重启后，发号器不理会[上界|upper bound]。' },
+      crash: { text: 'Redis 崩溃，8 以内的 ID 都已发出。' },
+      twice: { text: '计数器又从 1 开始，{n2} 重复发出了 {n1} 发过的 ID。' },
+      verdict: { text: '从节点还没收到最新的自增就接替主节点时，也会这样。' },
+    },
+    knobs: { rule: { label: '从上界之后继续', choices: ['关', '开'] } },
+    remember: [
+      '只靠 Redis 不能保证 ID 唯一。',
+      '它忘掉的 ID 都会再发一次。',
+      '要能发现重启，并向前跳过。',
+    ],
+    elsewhere: ['Redis：`INFO` 中的 `run_id` 每次启动都会变化'],
+    topics: [{ name: '计数器回退' }],
   },
 }

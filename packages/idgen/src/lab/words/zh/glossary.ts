@@ -1,57 +1,25 @@
-import type { glossary as english } from '../en/glossary.ts'
+import type { GlossaryEntry } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const glossary: typeof english = {
-  snowflake: {
-    word: '雪花 id',
-    text: '由时间、机器号和序号组成的号码，由 Twitter 发明。',
-  },
-  'worker id': {
-    word: '机器号',
-    text: '生成 id 的节点的编号。两个节点不能有相同的机器号。',
-  },
-  'clock set back': {
+/** Words of the field. */
+export const glossary: Readonly<Record<string, GlossaryEntry>> = {
+  snowflake: { word: '雪花 ID', text: '由时间戳、机器号和序列号组成的 64 位整数，源自 Twitter。' },
+  'worker ID': { word: '机器号', text: '生成 ID 的发号器的编号（worker ID），不能重复。' },
+  'clock rollback': {
     word: '时钟回拨',
-    text: '计算机的时钟快了，被校正回来。于是同样的时间会出现第二次。',
+    text: '时钟被调回过去（例如 NTP 校时），同一段时间会再出现一次。',
   },
-  turn: {
-    word: '轮次',
-    text: 'id 的一部分，时钟倒退时会改变。它把新 id 和旧 id 区分开。',
-  },
+  turn: { word: '轮次', text: '时钟回拨时改变的字段，用来区分新旧 ID。' },
   mark: {
-    word: '标记',
-    text: '磁盘上的一个时间，比节点的所有 id 都晚。重启后，新 id 从这里开始。',
+    word: '高水位',
+    text: '磁盘上保存的时间，晚于发号器发出的所有 ID。重启后从这里开始发号。',
   },
-  lease: {
-    word: '租约',
-    text: '会自动到期的权利。持有者必须按时续租，否则别的节点可能得到它。',
+  lease: { word: '租约', text: '会自动过期的权利，持有者必须按时续约。' },
+  segment: { word: '号段', text: '一个发号器一次取走的一段连续 ID。' },
+  Leaf: { word: 'Leaf', text: '美团的发号服务，号段模式因它而广为人知。' },
+  'upper bound': {
+    word: '上界',
+    text: '保存在数据库中的数，比它大的 ID 从未发出。计数器从这里继续，所以库中称之为 floor。',
   },
-  'garbage collection': {
-    word: '垃圾回收',
-    text: '运行环境释放不用的内存。有些运行环境会因此暂停整个程序。',
-  },
-  segment: {
-    word: '号段',
-    text: '一个节点一次取走的一段号码。别的节点不能给出这些号码。',
-  },
-  Leaf: {
-    word: 'Leaf',
-    text: '美团的 id 服务，号段的做法因它而广为人知。',
-  },
-  floor: {
-    word: '底线',
-    text: '数据库里的一个号码。大于它的 id 一定没有用过。',
-  },
-  UUID: {
-    word: 'UUID',
-    text: '128 位的 id，任何程序都能独自生成。出现两个相同的几乎不可能。',
-  },
-  index: {
-    word: '索引',
-    text: '表中排好序的键。有了它，数据库能很快找到一行。',
-  },
-  page: {
-    word: '页',
-    text: '数据库读写索引的最小单位。',
-  },
+  UUID: { word: 'UUID', text: '任何程序都能独立生成的 128 位 ID，冲突的概率极低。' },
+  page: { word: '页', text: '数据库读写索引的最小单位。' },
 }

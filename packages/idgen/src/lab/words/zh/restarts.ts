@@ -1,44 +1,60 @@
-import type { restarts as english } from '../en/restarts.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const restarts: typeof english = {
+/** Restarts with a clock that is behind. */
+export const restarts: AreaWords['experiments'] = {
   'ids-restart-behind': {
-    title: '重启后时钟落后',
-    summary: '节点崩溃后忘了上一个 id，但磁盘记得足够的信息。',
+    title: '高水位：重启时时钟落后',
+    summary: '崩溃抹掉了上次的时间戳，但磁盘上的记录足够了。',
     steps: {
       start: {
-        text: '{n1} 记得上一个 id 的时间，但只在内存里。它还在磁盘上保存一个[标记|mark]（mark）：比它所有 id 都晚的时间。',
+        text: '上次的时间戳只在 {n1} 的内存里，所以它还在磁盘上保存一个[高水位|mark]：比它所有 ID 都晚的时间。',
       },
-      crash: { text: '{n1} 崩溃，内存里的内容没有了。' },
+      crash: { text: '{n1} 崩溃，上次的时间戳丢失了。' },
       back: {
-        text: '{n1} 回来了，但它的时钟被[回拨|clock set back]（set back）160 毫秒。按这个时钟，它的旧 id 来自未来。',
-        ask: '{n1} 怎样知道哪些时间已经用过？',
-        answer: '它从磁盘读取标记。',
-        choices: { clock: '看时钟', disk: '看磁盘' },
+        text: '{n1} 重启，时钟被[回拨|clock rollback]了 {knob.jump} ms。',
+        ask: '它怎样知道哪些时间戳已经用过？',
+        answer: '读取磁盘上的高水位。',
+        choices: { clock: '看时钟', disk: '读磁盘' },
       },
-      waits: { text: '在时钟越过标记之前，{n1} 没有生成 id。所有旧 id 的时间都在标记之前。' },
+      waits: { text: '时钟越过高水位之前，{n1} 没有发出任何 ID。' },
       break: {
-        text: '{c2} 等了一会儿，拿到了新的 id。测试很少发现这个问题，因为测试中时钟很少倒退。',
-        ask: '破坏重启后保护 id 的规则。',
-        answer: '没有标记，{n1} 会再次生成崩溃前的 id。',
+        text: '{c2} 等了一会儿，得到了新的 ID。',
+        ask: '关掉在重启后保护 ID 的规则。',
+        answer: '{n1} 重复发出了崩溃前的 ID。',
       },
     },
+    knobs: {
+      jump: { label: '时钟跳变', unit: 'ms' },
+      rule: { label: '重启后读取高水位', choices: ['关', '开'] },
+    },
+    remember: [
+      '上次的时间戳必须在重启后依然可知。',
+      '提前保存高水位，就不必为每个 ID 刷盘。',
+      '重启后要等时钟越过高水位。',
+    ],
+    elsewhere: ['Leaf-snowflake：定期向 ZooKeeper 上报时间，启动时校验'],
+    topics: [{ name: '高水位', also: ['时间戳持久化'] }],
   },
   'ids-restart-forgetful': {
-    title: '重启后忘记一切',
-    summary: '节点崩溃后只相信时钟，旧 id 又回来了。',
+    title: '重启不读高水位：旧 ID 再次出现',
+    summary: '崩溃之后，发号器只相信自己的时钟。',
     steps: {
-      start: {
-        text: '这次运行故意破坏一条规则。正确的规则是：重启后要等时钟越过保存的[标记|mark]（mark）。',
-      },
-      crash: { text: '{n1} 崩溃。它给出的 id 仍在使用。' },
-      back: { text: '{n1} 回来了，时钟落后 160 毫秒。{n1} 忽略磁盘上的标记。' },
-      twice: {
-        text: '{c2} 拿到的 id，{c1} 早已拿到。两个都是 {n1} 给的，一个在崩溃前，一个在崩溃后。',
-      },
-      verdict: {
-        text: '五个 id 被给出了两次。如果它们是表的主键，第二个订单会被拒绝，或者覆盖第一个。',
-      },
+      start: { text: '在这次运行中，{n1} 会保存[高水位|mark]，但重启后不去读它。' },
+      crash: { text: '{n1} 崩溃，它发出的 ID 仍在使用。' },
+      back: { text: '{n1} 重启，时钟落后了 {knob.jump} ms。' },
+      twice: { text: '{c2} 得到的 ID，{c1} 在崩溃前已经得到过。' },
+      verdict: { text: '如果这些 ID 是主键，第二个订单要么被拒绝，要么覆盖第一个。' },
     },
+    knobs: {
+      jump: { label: '时钟跳变', unit: 'ms' },
+      rule: { label: '重启后读取高水位', choices: ['关', '开'] },
+    },
+    remember: [
+      '内存中的检查随进程一起消失。',
+      '时钟经常在开机时被校正。',
+      '所以要持久化高水位，并在启动时读取。',
+    ],
+    elsewhere: ['Twitter Snowflake：`lastTimestamp` 只保存在内存中'],
+    topics: [{ name: '重启后 ID 重复' }],
   },
 }

@@ -1,29 +1,30 @@
-import type { uuids as english } from '../en/uuids.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const uuids: typeof english = {
+/** UUIDs as keys of a table. */
+export const uuids: AreaWords['experiments'] = {
   'ids-random-keys-in-an-index': {
-    title: '索引中的随机键',
-    summary: '两种 UUID，各用一张表。其中一种让数据库很辛苦。',
+    title: 'UUID：随机主键与索引',
+    summary: 'v4 把插入分散到整个索引，v7 则不会。',
     steps: {
-      start: {
-        text: '[UUID] 不需要准确的时钟，也不需要机器号。{c1} 用第 4 版，它是随机的。{c2} 用第 7 版，它以时间开头。',
-      },
+      start: { text: '[UUID] 完全不需要协调。v4 是随机的。' },
       first: {
-        text: '数据库按顺序保存表的键，每[页|page]（page）32 个键。下面每一格是一页，有颜色的页刚刚被写过。',
+        text: 'v7 以 48 位时间戳开头。两种 UUID 各作一张表的主键，索引按顺序存放在[页|page]中。',
       },
       grows: {
-        text: '两个[索引|index]（index）都只有一页，所以还看不出区别。插入十次、每次 20 个键之后，区别就明显了。',
-        ask: '那时插入 20 个键，哪一版要写更多的页？',
-        answer: '第 4 版。随机的键属于随机的位置，所以几乎每个键都在不同的页。',
-        choices: { v4: '第 4 版', v7: '第 7 版' },
+        text: '两个索引现在都很小，接下来还有很多次插入。',
+        ask: '哪个版本每次插入要写更多的页？',
+        answer: '随机的键落在随机的位置，几乎每个键都要写不同的页。',
+        choices: { v4: 'v4', v7: 'v7' },
       },
-      end: {
-        text: '第 4 版的最后 20 个键写进了一半以上的页。第 7 版的都写进了最后一页。',
-      },
-      why: {
-        text: '这些页数据库都要读取、修改和保存。如果表比内存大，插入就会变慢。',
-      },
+      end: { text: 'v4 的最后一次插入写了大约一半的页，v7 只写了末尾。' },
+      why: { text: '这些页都要读取、修改再写回。索引一旦超出内存，插入就会变慢。' },
     },
+    remember: [
+      'UUID 有 128 位，不需要任何协调。',
+      '随机主键让写入分散，并引发页分裂。',
+      'v7 按时间有序。',
+    ],
+    elsewhere: ['Java：`UUID.randomUUID()` 是 v4', 'MySQL：InnoDB 按主键聚簇存放'],
+    topics: [{ name: 'UUID', also: ['UUIDv4', 'UUIDv7', '页分裂'], isOnMap: true }],
   },
 }

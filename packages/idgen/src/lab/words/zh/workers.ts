@@ -1,70 +1,88 @@
-import type { workers as english } from '../en/workers.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The same words in Chinese. */
-export const workers: typeof english = {
+/** Worker ids, and the leases that keep them apart. */
+export const workers: AreaWords['experiments'] = {
   'ids-worker-shared': {
-    title: '三个节点，一个机器号',
-    summary: '只有当机器号互不相同时，它才能把 id 区分开。',
+    title: '机器号冲突：三个发号器用同一个',
+    summary: '机器号本身唯一，ID 才唯一。',
     steps: {
       start: {
-        text: '每个节点都向 {lender} 要一个[机器号|worker id]（worker id）。这次运行故意破坏一条规则：{lender} 不检查哪些机器号已被占用。',
+        text: '每个发号器向租约存储申请[机器号|worker ID]。在这次运行中，存储不检查机器号是否已被占用。',
       },
       lent: {
-        text: '三个节点颜色相同，因为它们的机器号都是 0。',
-        ask: '两个节点什么时候会生成同样的 id？',
-        answer: '在同一毫秒生成 id 时。那时每一部分都相同。',
-        choices: { always: '每次都会', same: '在同一毫秒时' },
+        text: '三个发号器的机器号都是 0。',
+        ask: '它们什么时候会发出相同的 ID？',
+        answer: '在同一毫秒内，各个字段就全都相同。',
+        choices: { always: '每一次', same: '在同一毫秒发号时' },
       },
-      twice: {
-        text: '{c1} 和 {c2} 在同一毫秒要 id，拿到了同一个。{c3} 晚了 10 毫秒，所以 id 中的时间不同。',
-      },
-      verdict: { text: '客户端少时，这种情况很少见，测试发现不了。客户端多时，每天都会发生。' },
+      twice: { text: '{n1} 和 {n2} 在同一毫秒收到请求，发出了相同的 ID。{n3} 收到请求稍晚一些。' },
+      verdict: { text: '负载低时这很少见，测试发现不了；上线后却天天发生。' },
     },
+    knobs: { rule: { label: '存储检查机器号是否被占用', choices: ['关', '开'] } },
+    remember: [
+      '两个发号器绝不能使用同一个机器号。',
+      '用地址的哈希作机器号可能冲突。',
+      '应该由统一的存储来分配机器号。',
+    ],
+    elsewhere: ['Leaf-snowflake：每台机器一个持久顺序节点'],
+    topics: [
+      { name: '机器号', also: ['workerId', '机器 ID', '机器号冲突'], step: 'lent', isOnMap: true },
+    ],
   },
   'ids-lease-lost-in-a-pause': {
-    title: '节点睡着了，丢了机器号',
-    summary: '另一个节点拿到了机器号，然后原来的节点醒了。',
+    title: '机器号租约：在停顿期间过期',
+    summary: '机器号被分给了别的发号器，随后原来的发号器恢复运行。',
     steps: {
       start: {
-        text: '死掉的节点不能永远占着[机器号|worker id]（worker id）。所以 {lender} 每次只借出 300 毫秒，这就是[租约|lease]（lease）。',
+        text: '宕机的发号器不能永远占着[机器号|worker ID]，所以它得到的只是一份[租约|lease]。',
       },
-      lease: {
-        text: '{n1} 的机器号是 0，它不断续租。这里只有两个机器号，所以 {n3} 没有拿到。',
-      },
-      pause: {
-        text: '{n1} 停顿 800 毫秒，[垃圾回收|garbage collection]就可能造成这种停顿。现在 {n1} 无法续租。',
-      },
-      next: {
-        text: '{n1} 的租约到期，{lender} 把机器号 0 给了 {n3}。这没有错：{n1} 可能已经死了。',
-      },
+      lease: { text: '{n1} 得到机器号 0，并不断续约。{n3} 没有机器号可用。' },
+      pause: { text: '{n1} 停顿 {knob.pause} ms，比如一次长时间的 GC，因此无法续约。' },
+      next: { text: '租约过期，机器号 0 分给了 {n3}。这没有错，因为 {n1} 可能已经宕机。' },
       wakes: {
-        text: '{n1} 醒了。它不知道自己睡过，而 {c1} 还在等 id。',
-        ask: '{n1} 应该怎么做？',
-        answer: '拒绝。它的租约已经到期，机器号 0 可能属于别的节点。',
-        choices: { answer: '给出一个 id', refuse: '拒绝' },
+        text: '{n1} 恢复运行，有一个请求正在等它。',
+        ask: '它应该怎么做？',
+        answer: '租约已过期，机器号可能已经属于别人。',
+        choices: { answer: '发号', refuse: '拒绝请求' },
       },
       refuses: {
-        text: '{n1} 在生成 id 前检查了租约，然后拒绝。对 {c1} 来说，出错总比拿到已有的订单号好。',
-        ask: '破坏让 {n1} 检查租约的规则。',
-        answer: '现在 {n1} 和 {n3} 都用机器号 0 生成 id，有些 id 相同。',
+        text: '{n1} 发号前检查了租约，拒绝了请求。报错好过重复。',
+        ask: '关掉这项检查。',
+        answer: '现在两者用同一个机器号发号，出现了重复。',
       },
     },
+    knobs: {
+      pause: { label: '{n1} 的停顿', unit: 'ms' },
+      rule: { label: '每次发号前检查租约', choices: ['关', '开'] },
+    },
+    remember: [
+      '租约让宕机者的机器号可以回收。',
+      '停顿可能比租约更长。',
+      '每次发号前都要检查租约。',
+    ],
+    elsewhere: ['etcd：租约；ZooKeeper：临时节点'],
+    topics: [{ name: '机器号租约' }],
   },
   'ids-lease-not-fenced': {
-    title: '没有人检查的租约',
-    summary: '节点醒来后继续工作，好像什么也没发生。',
+    title: '不检查租约：两个发号器共用机器号',
+    summary: '发号器恢复后照常发号，仿佛什么都没发生。',
     steps: {
-      start: {
-        text: '这次运行故意破坏一条规则。正确的规则是：每次生成 id 前检查[租约|lease]（lease）。这里 {n1} 只是定期续租。',
-      },
-      pause: { text: '{n1} 停顿 800 毫秒，它对机器号 0 的租约到期。' },
-      next: { text: '{n3} 拿到机器号 0，并用它生成 id。' },
-      twice: {
-        text: '{n1} 醒来，马上回答了 {c1}。{n3} 在同一毫秒也生成了 id：两个 id 相同。',
-      },
-      verdict: {
-        text: '三个 id 被给出了两次，所以三个顾客拿到了别人的订单号。每次生成前检查就能避免。',
-      },
+      start: { text: '在这次运行中，{n1} 会续[租约|lease]，但发号前不检查。' },
+      pause: { text: '{n1} 停顿 {knob.pause} ms。' },
+      next: { text: '它的租约过期，机器号 0 分给了 {n3}。' },
+      twice: { text: '{n1} 恢复后立即响应。{n3} 在同一毫秒也生成了 ID，两者完全相同。' },
+      verdict: { text: '只续约是不够的，每个 ID 都必须在租约有效期内生成。' },
     },
+    knobs: {
+      pause: { label: '{n1} 的停顿', unit: 'ms' },
+      rule: { label: '每次发号前检查租约', choices: ['关', '开'] },
+    },
+    remember: [
+      '续约在后台进行，会随进程一起停顿。',
+      '只有在发号路径上检查，才能发现租约过期。',
+      '这项检查只需读时钟，不需要网络。',
+    ],
+    elsewhere: ['Java：用 `System.nanoTime()` 计算租约'],
+    topics: [{ name: '不检查租约' }],
   },
 }

@@ -1,0 +1,66 @@
+import type { NodeId } from '@lockstep/process'
+import type { Box, Label, Portrait } from '@lockstep/sim'
+import type { DatabaseView } from './database.ts'
+import type { LenderView } from './lender.ts'
+import { numberOfDay, rangeText } from './numbers.ts'
+import { nodePortrait } from './portraits/node.ts'
+import { databaseId, lenderId, redisId } from './remote.ts'
+import type { View } from './views.ts'
+
+/** What the pictures show of a generator or a service. */
+export function portrait(view: unknown): Portrait {
+  const one = view as View
+  if (one.is === 'node') return nodePortrait(one)
+  if (one.is === 'lender') return ofLender(one)
+  if (one.is === 'database') return { boxes: tablesOf(one) }
+  return {
+    boxes: [{ title: { say: 'counter' }, rows: [{ name: 'orders', value: `${one.last}` }] }],
+  }
+}
+
+/** What people call a participant. */
+export function name(id: NodeId): Label | undefined {
+  if (id === databaseId) return { say: 'database' }
+  if (id === lenderId) return { say: 'lease-store' }
+  if (id === redisId) return 'Redis'
+  return /^n\d+$/.test(id) ? { say: 'generator', number: id.slice(1) } : undefined
+}
+
+/** A lane has room for few leases. */
+const leasesMax = 4
+
+function ofLender({ loans }: LenderView): Portrait {
+  return {
+    spans: loans.slice(0, leasesMax).map(({ workerId, holder, leftMs }) => ({
+      key: `${workerId} ${holder}`,
+      label: { say: 'lease', worker: workerId, node: holder },
+      colour: workerId + 1,
+      forMs: leftMs,
+    })),
+  }
+}
+
+/** The segments that the database has granted, the bounds of counters, and what its last inserts wrote. */
+function tablesOf({ taken, floors, indexes }: DatabaseView): readonly Box[] {
+  const grants = taken.slice(-4).map(({ first, end, by }) => ({
+    name: { say: 'name', node: by },
+    value: rangeText(first, end),
+  }))
+  const bounds = floors.map(({ name: counter, bound }) => ({
+    name: counter,
+    value: `${numberOfDay(bound)}`,
+  }))
+  const writes = indexes.map(({ version, pages }) => {
+    const written = pages.filter(({ isWritten }) => isWritten).length
+    const value = { say: 'pages', written, pages: pages.length }
+    return { name: `UUIDv${version}`, value, share: written / pages.length, colour: 1 }
+  })
+  const tables = [
+    { title: { say: 'granted' }, rows: grants },
+    { title: { say: 'bounds' }, rows: bounds },
+    { title: { say: 'last-insert' }, rows: writes },
+  ]
+  return tables
+    .filter(({ rows }) => rows.length > 0)
+    .map((table) => ({ ...table, isDurable: true }))
+}

@@ -1,0 +1,98 @@
+import type { BitField, BitRow, ChartDot, Label } from '@lockstep/sim'
+import { SnowflakeLayout } from '../../snowflake/layout.ts'
+import { epochMs } from '../layout.ts'
+import type { Given } from '../messages.ts'
+
+/** A Snowflake id with the answer that gave it. */
+interface Issued {
+  readonly id: string
+  readonly tick: number
+  readonly given: Given
+}
+
+const shownMax = 3
+const colours = { time: 2, turn: 7, worker: 1, sequence: 3 } as const
+
+/**
+ * The newest Snowflake ids: the last one of each millisecond if the answer has several. An earlier id stands
+ * before them to be compared: one of the same millisecond if there is one.
+ */
+export function snowflakeRows(answers: readonly Given[]): readonly BitRow[] {
+  const all = answers.flatMap(issuedBy)
+  const newest = all.filter(({ given }) => given === all.at(-1)?.given)
+  const ends = newest.filter(({ tick }, i) => tick !== newest[i + 1]?.tick)
+  const earlier = all.slice(0, -newest.length)
+  const twin = earlier.findLast(({ tick }) => tick === newest[0]?.tick)
+  const before = twin ?? (newest.length === 1 ? earlier.at(-1) : undefined)
+  const shown = (ends.length > 1 ? ends : newest).slice(-shownMax)
+  return [...(before === undefined ? [] : [before]), ...shown].map(snowflakeRow)
+}
+
+/** The timestamp of each answer. */
+export function snowflakeDots(answers: readonly Given[]): readonly ChartDot[] {
+  return answers.flatMap((given) =>
+    issuedBy(given)
+      .slice(-1)
+      .map(({ id, tick }) => ({
+        key: `${given.life} ${given.serial}`,
+        value: tick,
+        unique: id,
+        colour: colours.worker,
+      })),
+  )
+}
+
+function issuedBy(given: Given): readonly Issued[] {
+  if (given.kind !== 'snowflake') return []
+  const layout = new SnowflakeLayout(given.layout)
+  return given.ids.map((id) => ({ id, given, tick: layout.fieldsOf(BigInt(id)).tick }))
+}
+
+function snowflakeRow({ id, given }: Issued): BitRow {
+  const layout = new SnowflakeLayout(given.layout)
+  const { tick, turn, workerId, sequence } = layout.fieldsOf(BigInt(id))
+  const { timeBits, turnBits, workerBits, sequenceBits } = layout
+  const fields = fieldsOf(BigInt(id), [
+    ['unused', 64 - timeBits - turnBits - workerBits - sequenceBits, '', 0],
+    ['timestamp', timeBits, `${tick} ms`, colours.time],
+    ['turn', turnBits, `${turn}`, colours.turn],
+    ['worker-id', workerBits, `${workerId}`, colours.worker],
+    ['sequence', sequenceBits, `${sequence}`, colours.sequence],
+  ])
+  return {
+    value: id,
+    unique: id,
+    note: { say: 'made-at', clock: Math.floor(given.toMs - epochMs) },
+    fields,
+  }
+}
+
+/** The newest UUIDs of each version. Only version 7 begins with the time. */
+export function uuidRows(uuids: Readonly<Record<string, readonly string[]>>): readonly BitRow[] {
+  return Object.entries(uuids).flatMap(([version, all]) =>
+    all.slice(-2).map((uuid) => ({
+      value: uuid,
+      fields: fieldsOf(BigInt(`0x${uuid.replaceAll('-', '')}`), [
+        version === '7' ? ['timestamp', 48, '', colours.time] : ['random', 48, '', 0],
+        ['version', 4, version, colours.worker],
+        [version === '7' ? 'counter-and-random' : 'random', 76, '', 0],
+      ]),
+    })),
+  )
+}
+
+type Part = readonly [say: string, bits: number, value: Label, colour: number]
+
+/** Cuts the bits of a number into parts, from the highest one down. */
+function fieldsOf(number: bigint, parts: readonly Part[]): readonly BitField[] {
+  const length = parts.reduce((sum, [, bits]) => sum + bits, 0)
+  const digits = Array.from(number.toString(2).padStart(length, '0'))
+  return parts
+    .filter(([, bits]) => bits > 0)
+    .map(([say, bits, value, colour]) => ({
+      name: { say },
+      bits: digits.splice(0, bits).join(''),
+      value,
+      colour,
+    }))
+}

@@ -1,0 +1,30 @@
+import type { Fact, TraceEvent } from '@lockstep/process'
+import { commonReport, Speaker } from '@lockstep/sim'
+import { refusals, waits } from './marks.ts'
+import { sentences } from './words/en/sentences.ts'
+
+/** Gives verdicts their English. */
+export const english: Speaker = new Speaker({ sentences })
+
+/** By mark. A millisecond that is used up is left out, because it would drown the rest. */
+const codes: ReadonlyMap<string | undefined, string> = new Map([
+  ['has a worker id', 'became-worker'],
+  ['lost its worker id', 'lost-worker'],
+  ['lent a worker id', 'leased-out'],
+  ['loaded a segment', 'loaded'],
+  ['wrote pages of an index', 'wrote-pages'],
+  [waits['clock-behind'], 'waited-for-clock'],
+  [waits.unavailable, 'waited-for-mark'],
+  [refusals['clock-behind'], 'refused-behind'],
+  [refusals.exhausted, 'refused-exhausted'],
+  [refusals.unavailable, 'refused-unavailable'],
+  [refusals['lease-lost'], 'refused-expired'],
+])
+
+/** What happened; `undefined` for what is not worth a sentence. The data of a mark are the fields. */
+export function report(event: TraceEvent): Fact | undefined {
+  const { kind, node = '', name, data } = event
+  if (kind !== 'mark') return commonReport(event)
+  const say = codes.get(name)
+  return say === undefined ? undefined : { ...(data as object | undefined), say, node }
+}
