@@ -6,7 +6,8 @@ import { container } from './lab/experiments/container.ts'
 import { dispatch } from './lab/experiments/dispatch.ts'
 import { patterns } from './lab/experiments/patterns.ts'
 import { en } from './lab/words/en.ts'
-import { phrases, zh } from './lab/words/zh.ts'
+import { zh } from './lab/words/zh.ts'
+import { phrases } from './lab/words/zh/phrases.ts'
 
 /** All experiments, in the order for a newcomer. `trace` of `@lockstep/patterns/lab` runs them. */
 export const experiments: readonly TracedExperiment[] = [

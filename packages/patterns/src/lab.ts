@@ -22,6 +22,7 @@ export {
 } from './lab/experiment.ts'
 export type { CodeLine, CodePlace, Explanation, SourceExcerpt } from './lab/explanation.ts'
 export { experiments } from './lab/experiments.ts'
+export type { LessonWords } from './lab/lesson-words.ts'
 export {
   type Activation,
   type Answer,

@@ -1,3 +1,4 @@
+import type { LessonWords } from './lesson-words.ts'
 import type { Translations } from './translations.ts'
 import { creational } from './words/en/creational.ts'
 import { principles } from './words/en/principles.ts'
@@ -15,26 +16,9 @@ import { states as statesZh } from './words/zh/states.ts'
 import { talking as talkingZh } from './words/zh/talking.ts'
 import { wrapping as wrappingZh } from './words/zh/wrapping.ts'
 
-/** The words of one step, and those of its question. */
-interface StepWords {
-  readonly text: string
-  readonly ask?: string
-  /** What the page says once the reader has chosen. */
-  readonly answer?: string
-  /** The choices that are not numbers. */
-  readonly choices?: Readonly<Record<string, string>>
-}
-
-/** The words of a traced experiment: a title, a short sentence for the catalogue, and its steps. */
-interface ExperimentWords {
-  readonly title: string
-  readonly summary: string
-  readonly steps: Readonly<Record<string, StepWords>>
-}
-
 /** The words of all experiments in one language, and the phrases that translate what the code says. */
 interface PatternWords {
-  readonly experiments: Readonly<Record<string, ExperimentWords>>
+  readonly experiments: LessonWords
   readonly phrases?: Translations
 }
 

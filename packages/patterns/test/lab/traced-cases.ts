@@ -48,6 +48,18 @@ export function tracedCases(
         }
       })
 
+      test('ends with three lines, and has the same topics in each language', () => {
+        const [english, ...others] = Object.values(words).map(({ experiments: told }) => {
+          const { remember, elsewhere = [], topics = [] } = told[id] ?? {}
+          expect(remember).toHaveLength(3)
+          expect(Math.min(elsewhere.length, topics.length)).toBeGreaterThan(0)
+          return topics.map(({ step, isOnMap }) => ({ step, isOnMap }))
+        })
+        for (const topics of others) expect(topics).toEqual(english)
+        const steps = [undefined, ...experiment.steps.map((step) => step.id)]
+        for (const { step } of english ?? []) expect(steps).toContain(step)
+      })
+
       test('has no idle participant, and no missing or unrelated type', async () => {
         const { diagram, pictures } = await trace(experiment)
         const busy = diagram.steps.flatMap((step) =>

@@ -1,5 +1,7 @@
+import type { LessonWords } from '../../lesson-words.ts'
+
 /** The words of the experiments in `experiments/creational.ts`. */
-export const creational = {
+export const creational: LessonWords = {
   'pattern-simple-factory': {
     title: 'Simple factory: the name of a format is enough',
     summary: 'A client gives a name and gets an object that fits.',
@@ -20,6 +22,16 @@ export const creational = {
         text: 'A new format needs a new entry in the registry, and the client stays as it is. For two or three fixed formats, a switch is shorter.',
       },
     },
+    remember: [
+      'The client passes a name, and the factory chooses the class.',
+      'A registry replaces the `switch`, so a new product needs no edit.',
+      'It is an idiom, and not one of the 23 GoF patterns.',
+    ],
+    elsewhere: [
+      'JDK: `Calendar.getInstance`, `MessageDigest.getInstance`',
+      'Spring: `BeanFactory.getBean`',
+    ],
+    topics: [{ name: 'Simple factory', also: ['static factory', 'factory pattern'] }],
   },
   'pattern-factory-method': {
     title: 'Factory method: a subclass makes the object',
@@ -41,6 +53,16 @@ export const creational = {
         text: 'So the author of a new loader cannot forget the check. If there are no common steps, pass a function instead of writing a subclass.',
       },
     },
+    remember: [
+      'The base class decides when to create, and the subclass decides what.',
+      'A new product needs a new subclass, and old code stays.',
+      'The price is one factory class for each product.',
+    ],
+    elsewhere: [
+      'JDK: `Collection.iterator`',
+      'Spring: `FactoryBean.getObject`, `DefaultResourceLoader.getResourceByPath`',
+    ],
+    topics: [{ name: 'Factory method', also: ['virtual constructor'] }],
   },
   'pattern-abstract-factory': {
     title: 'Abstract factory: one script, two databases',
@@ -62,9 +84,19 @@ export const creational = {
         text: 'A third database needs one more factory, and the script stays as it is. But a new kind of part must be added to every factory.',
       },
     },
+    remember: [
+      'One factory creates a whole product family.',
+      'A new family is one more factory.',
+      'A new kind of product changes every factory.',
+    ],
+    elsewhere: ['JDBC: `Connection` creates the `Statement` and `Blob` of its driver'],
+    topics: [
+      { name: 'Abstract factory', also: ['kit'], isOnMap: true },
+      { name: 'Product family', also: ['product hierarchy'], step: 'first' },
+    ],
   },
   'pattern-singleton-lazy': {
-    title: 'Singleton, lazy: made on first use',
+    title: 'Lazy singleton: created on first use',
     summary: 'The first caller makes the table, and all others share it.',
     steps: {
       problem: {
@@ -83,9 +115,19 @@ export const creational = {
         text: 'To make the egg, the program needs the egg. This would go on for ever, so the function stops it with an error.',
       },
     },
+    remember: [
+      'A lazy singleton is created by its first caller.',
+      'A failed creation keeps nothing, so the next call retries.',
+      'With several threads, the check needs a lock.',
+    ],
+    elsewhere: ['Java: a `synchronized` method `getInstance`', 'Spring: `@Lazy`'],
+    topics: [
+      { name: 'Singleton', also: ['singleton pattern', 'getInstance'], isOnMap: true },
+      { name: 'Lazy singleton', also: ['lazy initialization', 'lazy loading'], step: 'made' },
+    ],
   },
   'pattern-singleton-once': {
-    title: 'Singleton, asynchronous: two callers, one connection',
+    title: 'Asynchronous singleton: two callers, one connection',
     summary: 'Two callers ask at the same moment, and a simple check fails.',
     steps: {
       problem: {
@@ -103,9 +145,16 @@ export const creational = {
         text: 'Only one connection was opened, and both callers got it. A singleton that takes time to make needs this care.',
       },
     },
+    remember: [
+      'Check-then-act is a race, even on one thread with `await`.',
+      'Store the promise, and not its result.',
+      'Drop a failed promise, so that the next call retries.',
+    ],
+    elsewhere: ['JDK: a shared `FutureTask` or `CompletableFuture`'],
+    topics: [{ name: 'Asynchronous singleton', also: ['check-then-act', 'race condition'] }],
   },
   'pattern-singleton-attacks': {
-    title: 'Singleton, attacked: there is no second object',
+    title: 'Breaking a singleton: reflection, serialization and cloning',
     summary: 'An attacker tries everything to get a second ledger.',
     steps: {
       problem: {
@@ -124,9 +173,24 @@ export const creational = {
         text: 'This protects against mistakes, not against hostile code. If each test needs its own ledger, pass the ledger as a parameter instead.',
       },
     },
+    remember: [
+      'Against reflection, the constructor refuses a second call.',
+      'Against serialization, reading returns the existing instance.',
+      'A clone runs no constructor, so a singleton must not be cloneable.',
+    ],
+    elsewhere: ['Java: `Constructor.setAccessible`, `readResolve`, `Cloneable`'],
+    topics: [
+      {
+        name: 'Reflection attack',
+        also: ['reflection', 'breaking a singleton', 'setAccessible'],
+        step: 'constructed',
+      },
+      { name: 'Cloning attack', also: ['cloning'], step: 'copied' },
+      { name: 'Serialization attack', also: ['serialization', 'readResolve'], step: 'revived' },
+    ],
   },
   'pattern-prototype': {
-    title: 'Prototype: copy instead of making anew',
+    title: 'Prototype: copy an object instead of constructing it',
     summary: 'One server is set up, and all others are copies.',
     steps: {
       problem: {
@@ -147,6 +211,13 @@ export const creational = {
         text: 'Copies save work if making an object is expensive. But objects with private data must know how to copy themselves, as the clock does.',
       },
     },
+    remember: [
+      'New objects are copies of a configured one.',
+      'The expensive setup runs only once.',
+      'An object with private state must copy itself.',
+    ],
+    elsewhere: ['JDK: `Cloneable`, `Object.clone`, `ArrayList.clone`'],
+    topics: [{ name: 'Prototype', also: ['prototype pattern', 'prototype registry'] }],
   },
   'pattern-builder': {
     title: 'Builder: no field is forgotten',
@@ -168,5 +239,16 @@ export const creational = {
         text: 'A builder is good if steps depend on each other, or if many objects begin in the same way. For a few fields, a plain object is enough.',
       },
     },
+    remember: [
+      'Named steps replace a long list of parameters.',
+      '`build` validates, so no half-built object escapes.',
+      'A staged builder makes a missing field a compile error.',
+    ],
+    elsewhere: [
+      'JDK: `StringBuilder`, `HttpRequest.Builder`',
+      'Spring: `BeanDefinitionBuilder`',
+      'MyBatis: `SqlSessionFactoryBuilder`, `CacheBuilder`',
+    ],
+    topics: [{ name: 'Builder', also: ['builder pattern', 'fluent interface'] }],
   },
 }

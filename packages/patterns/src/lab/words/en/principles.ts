@@ -1,5 +1,7 @@
+import type { LessonWords } from '../../lesson-words.ts'
+
 /** The words of the experiments in `experiments/principles.ts`. */
-export const principles = {
+export const principles: LessonWords = {
   'pattern-single-responsibility': {
     title: 'Single responsibility: a basket that prints',
     summary: 'A new printer should not change how prices are added.',
@@ -17,6 +19,21 @@ export const principles = {
         text: 'Each class has one reason to change, and can be tested alone. Do not split things that always change together.',
       },
     },
+    remember: [
+      'A class has one reason to change.',
+      'Separate what changes for different reasons.',
+      'Keep together what always changes together.',
+    ],
+    elsewhere: [
+      'Spring: `BeanDefinitionReader` reads definitions, and `BeanFactory` creates beans',
+    ],
+    topics: [
+      {
+        name: 'Single responsibility',
+        also: ['single responsibility principle', 'SRP', 'SOLID'],
+        isOnMap: true,
+      },
+    ],
   },
   'pattern-open-closed': {
     title: 'Open–closed: a new format without an edit',
@@ -35,6 +52,15 @@ export const principles = {
         text: 'Old code that you do not edit keeps working. But a registry with a single format only makes code harder to read.',
       },
     },
+    remember: [
+      'Be open for extension, and closed for modification.',
+      'New behaviour is new code behind an abstraction.',
+      'Add an extension point only where you expect change.',
+    ],
+    elsewhere: ['JDK: `ServiceLoader`', 'Spring: `BeanPostProcessor`'],
+    topics: [
+      { name: 'Open–closed', also: ['open-closed principle', 'open closed', 'OCP'], isOnMap: true },
+    ],
   },
   'pattern-liskov-substitution': {
     title: 'Liskov substitution: a square is not a rectangle',
@@ -58,6 +84,19 @@ export const principles = {
         text: 'Let a class inherit only if it keeps every promise of its base class. Otherwise, write two separate classes.',
       },
     },
+    remember: [
+      'A subclass must work wherever its base class does.',
+      'It may not demand more, or guarantee less.',
+      'Run the tests of the base class on each subclass.',
+    ],
+    elsewhere: ['JDK, a counterexample: `Timestamp.equals` is not symmetric with `Date.equals`'],
+    topics: [
+      {
+        name: 'Liskov substitution',
+        also: ['Liskov substitution principle', 'LSP'],
+        isOnMap: true,
+      },
+    ],
   },
   'pattern-interface-segregation': {
     title: 'Interface segregation: a guest and a big machine',
@@ -76,6 +115,22 @@ export const principles = {
         text: 'A client that sees less can break less. If all clients use all methods, one interface is enough.',
       },
     },
+    remember: [
+      'A client should not depend on methods that it does not use.',
+      'Several small interfaces are better than one large one.',
+      'One class may implement all of them.',
+    ],
+    elsewhere: [
+      'JDK: `Readable`, `Appendable`, `Closeable`',
+      'Spring: `BeanNameAware`, `BeanFactoryAware`',
+    ],
+    topics: [
+      {
+        name: 'Interface segregation',
+        also: ['interface segregation principle', 'ISP'],
+        isOnMap: true,
+      },
+    ],
   },
   'pattern-dependency-inversion': {
     title: 'Dependency inversion: the report names its own needs',
@@ -97,6 +152,19 @@ export const principles = {
         text: 'The report no longer depends on the database: both depend on the port. A small program does not need this.',
       },
     },
+    remember: [
+      'High-level and low-level modules both depend on an abstraction.',
+      'The interface belongs to its user.',
+      'Dependency injection is one way to supply the implementation.',
+    ],
+    elsewhere: ['JDBC: `DataSource`', 'Spring: `PlatformTransactionManager`'],
+    topics: [
+      {
+        name: 'Dependency inversion',
+        also: ['dependency inversion principle', 'DIP'],
+        isOnMap: true,
+      },
+    ],
   },
   'pattern-law-of-demeter': {
     title: 'Law of Demeter: the city of an order',
@@ -115,6 +183,15 @@ export const principles = {
         text: 'Each object talks only to its neighbour, so a change does not spread. The price is one more method in each object.',
       },
     },
+    remember: [
+      'Talk only to your direct friends.',
+      'A chain of getters ties the caller to every class on the way.',
+      'The price is more forwarding methods.',
+    ],
+    elsewhere: ['PMD: the rule `LawOfDemeter`'],
+    topics: [
+      { name: 'Law of Demeter', also: ['principle of least knowledge', 'LoD'], isOnMap: true },
+    ],
   },
   'pattern-composite-reuse': {
     title: 'Composite reuse: why a counter counts twice',
@@ -136,5 +213,18 @@ export const principles = {
         text: 'If you only want to use an object, hold it. Inherit only if the new class keeps every promise of the old one.',
       },
     },
+    remember: [
+      'Prefer composition to inheritance.',
+      'A subclass depends on how its base class works inside.',
+      'A wrapper depends only on the interface.',
+    ],
+    elsewhere: ['JDK: `HashSet` holds a `HashMap`; `Stack extends Vector` is the counterexample'],
+    topics: [
+      {
+        name: 'Composite reuse',
+        also: ['composite reuse principle', 'composition over inheritance', 'CARP'],
+        isOnMap: true,
+      },
+    ],
   },
 }

@@ -1,5 +1,7 @@
+import type { LessonWords } from '../../lesson-words.ts'
+
 /** The words of the experiments in `experiments/procedures.ts`. */
-export const procedures = {
+export const procedures: LessonWords = {
   'pattern-template-method': {
     title: 'Template method: a fixed order with open steps',
     summary: 'A payment fails, and the account must still be released.',
@@ -23,6 +25,19 @@ export const procedures = {
         text: 'The pattern is good for many tasks with the same order. If the steps come from different places, pass functions instead.',
       },
     },
+    remember: [
+      'The base class fixes the order of the steps.',
+      'Subclasses fill in steps and hooks.',
+      'Cleanup stands in the base class, so nobody forgets it.',
+    ],
+    elsewhere: [
+      'JDK: `AbstractList`, `AbstractQueuedSynchronizer`',
+      'Spring: `AbstractApplicationContext.refresh`',
+      'MyBatis: `BaseExecutor`',
+    ],
+    topics: [
+      { name: 'Template method', also: ['template method pattern', 'hook method'], isOnMap: true },
+    ],
   },
   'pattern-strategy': {
     title: 'Strategy: the size decides how to pack',
@@ -41,9 +56,16 @@ export const procedures = {
         text: 'The client makes the same two calls each time. A third way is one more entry in the list of the selector.',
       },
     },
+    remember: [
+      'Each algorithm is an object with the same interface.',
+      'Choosing an object replaces a chain of `if` and `else`.',
+      'A new strategy does not change the client.',
+    ],
+    elsewhere: ['JDK: `Comparator`, `RejectedExecutionHandler`', 'Spring: `InstantiationStrategy`'],
+    topics: [{ name: 'Strategy', also: ['strategy pattern', 'policy'], isOnMap: true }],
   },
   'pattern-chain-of-responsibility': {
-    title: 'Chain of responsibility: in by one way, back by the same',
+    title: 'Chain of responsibility: a request passes a log and a guard',
     summary: 'A request must pass a log and a guard before it is answered.',
     steps: {
       problem: {
@@ -62,6 +84,13 @@ export const procedures = {
         text: 'A new check is a new link, and the other links stay as they are. If every step always runs, a list of functions is enough.',
       },
     },
+    remember: [
+      'Each handler answers a request, or passes it on.',
+      'The sender does not know who will answer.',
+      'The response returns through the chain in reverse order.',
+    ],
+    elsewhere: ['Servlet: `Filter`, `FilterChain`', 'Netty: `ChannelPipeline`'],
+    topics: [{ name: 'Chain of responsibility', also: ['filter chain', 'middleware'] }],
   },
   'pattern-iterator': {
     title: 'Iterator: elements only on demand',
@@ -85,9 +114,16 @@ export const procedures = {
         text: 'An iterator is good for long data that you may not need to the end. For a small array, its own methods are clearer and faster.',
       },
     },
+    remember: [
+      'An iterator gives elements one by one, and hides their storage.',
+      'A lazy one reads only what the client asks for.',
+      'A client that stops early must close the source.',
+    ],
+    elsewhere: ['JDK: `Iterator`, `Stream`', 'MyBatis: `Cursor`'],
+    topics: [{ name: 'Iterator', also: ['iterator pattern', 'cursor'] }],
   },
   'pattern-iterator-async': {
-    title: 'Iterator, asynchronous: two at a time, in order',
+    title: 'Asynchronous iterator: two at a time, in order',
     summary: 'The second page arrives first, and the reader still gets the first page first.',
     steps: {
       problem: {
@@ -106,6 +142,13 @@ export const procedures = {
         text: 'The limit protects the server and the memory. For a few elements, Promise.all is enough.',
       },
     },
+    remember: [
+      'A limit bounds the work in flight.',
+      'Results keep the order of the requests.',
+      'A slow reader slows the source: this is backpressure.',
+    ],
+    elsewhere: ['JDK: `Flow.Subscription.request`', 'Reactor: `Flux.flatMapSequential`'],
+    topics: [{ name: 'Asynchronous iterator', also: ['backpressure'] }],
   },
   'pattern-visitor': {
     title: 'Visitor: one walk, and a visitor that directs it',
@@ -127,5 +170,12 @@ export const procedures = {
         text: 'A new task is a new visitor, and the walk stays the same. But a new kind of node changes every visitor.',
       },
     },
+    remember: [
+      'The structure knows the traversal, and the visitor knows the operation.',
+      'A new operation is a new visitor.',
+      'A new kind of element changes every visitor.',
+    ],
+    elsewhere: ['JDK: `FileVisitor`, `Files.walkFileTree`', 'Spring: `BeanDefinitionVisitor`'],
+    topics: [{ name: 'Visitor', also: ['visitor pattern', 'FileVisitor', 'double dispatch'] }],
   },
 }

@@ -1,5 +1,7 @@
+import type { LessonWords } from '../../lesson-words.ts'
+
 /** The words of the experiments in `experiments/sharing.ts`. */
-export const sharing = {
+export const sharing: LessonWords = {
   'pattern-bridge': {
     title: 'Bridge: one cache, two storages',
     summary: 'The storage changes, and the cache does not notice.',
@@ -22,6 +24,13 @@ export const sharing = {
         text: 'So a is loaded again, and the code of the cache did not change. With only one kind of storage, one class for both is simpler.',
       },
     },
+    remember: [
+      'A bridge separates an abstraction from its implementation.',
+      'Both sides vary independently.',
+      'It needs m + n classes, where inheritance needs m × n.',
+    ],
+    elsewhere: ["JDBC: `DriverManager` and each database's `Driver`"],
+    topics: [{ name: 'Bridge', also: ['bridge pattern', 'DriverManager'] }],
   },
   'pattern-composite': {
     title: 'Composite: a menu within a menu',
@@ -45,6 +54,17 @@ export const sharing = {
         text: 'A menu within itself would never end, so add refuses it. Folders and the elements of a web page are such trees too.',
       },
     },
+    remember: [
+      'Leaves and groups have the same interface.',
+      'A group passes an operation on to its children.',
+      'The structure must stay a tree, without cycles.',
+    ],
+    elsewhere: [
+      'JDK: `java.awt.Container`',
+      'Spring: `CompositeCacheManager`',
+      'MyBatis: `MixedSqlNode`',
+    ],
+    topics: [{ name: 'Composite', also: ['composite pattern', 'part-whole'] }],
   },
   'pattern-flyweight': {
     title: 'Flyweight: three letters, two objects',
@@ -68,6 +88,20 @@ export const sharing = {
         text: 'The editor tries to turn a into z. This would change every a in the text, so shared objects are frozen.',
       },
     },
+    remember: [
+      'Intrinsic state, such as the shape, is shared.',
+      'Extrinsic state, such as the place, comes with each call.',
+      'A shared object must be immutable.',
+    ],
+    elsewhere: ['JDK: `Integer.valueOf` caches −128 to 127', 'JDK: `String.intern`'],
+    topics: [
+      { name: 'Flyweight', also: ['flyweight pattern', 'Integer.valueOf', 'IntegerCache'] },
+      {
+        name: 'Intrinsic and extrinsic state',
+        also: ['intrinsic state', 'extrinsic state'],
+        step: 'place',
+      },
+    ],
   },
   'pattern-object-pool': {
     title: 'Object pool: borrow, give back, use again',
@@ -89,5 +123,12 @@ export const sharing = {
         text: 'The pool takes back only what it has lent. Use a pool for threads or connections: small objects are cheaper to make anew.',
       },
     },
+    remember: [
+      'A pool lends each object to one user at a time.',
+      'It resets an object before the next user gets it.',
+      'Pool only what is expensive to create.',
+    ],
+    elsewhere: ['Commons Pool: `GenericObjectPool`', 'MyBatis: `PooledDataSource`'],
+    topics: [{ name: 'Object pool', also: ['connection pool', 'pooling'] }],
   },
 }

@@ -1,5 +1,7 @@
+import type { LessonWords } from '../../lesson-words.ts'
+
 /** The words of the experiments in `experiments/states.ts`. */
-export const states = {
+export const states: LessonWords = {
   'pattern-command': {
     title: 'Command: undo is a command too',
     summary: 'An editor takes back two changes with one undo.',
@@ -23,6 +25,13 @@ export const states = {
         text: 'Changes that are values can also be saved and sent to other machines. If nothing is ever undone or replayed, call the function.',
       },
     },
+    remember: [
+      'A command turns a request into an object.',
+      'It can be queued, logged, replayed and undone.',
+      'The invoker does not know the receiver.',
+    ],
+    elsewhere: ['JDK: `Runnable`, `Callable`, `Executor.execute`'],
+    topics: [{ name: 'Command', also: ['command pattern', 'Runnable', 'undo and redo'] }],
   },
   'pattern-state': {
     title: 'State: the life cycle of an order',
@@ -44,6 +53,13 @@ export const states = {
         text: 'One table shows everything that can happen to an order. For two states, a boolean is enough.',
       },
     },
+    remember: [
+      'The current state decides what an event does.',
+      'An event without a transition is refused.',
+      'A state changes by events, while a strategy is chosen from outside.',
+    ],
+    elsewhere: ['Spring Statemachine: `StateMachine`, `Guard`, `Action`'],
+    topics: [{ name: 'State', also: ['state pattern', 'order state machine'] }],
   },
   'pattern-memento': {
     title: 'Memento: a snapshot that only its owner can read',
@@ -65,5 +81,12 @@ export const states = {
         text: 'Another account refuses this snapshot, so the data stays private. But no snapshot brings back a closed file or connection.',
       },
     },
+    remember: [
+      'The originator creates a snapshot of its own state.',
+      'The caretaker keeps it, and cannot read it.',
+      'Only the originator can restore it.',
+    ],
+    elsewhere: ['JDBC: `Savepoint`', 'Spring Web Flow: `StateManageableMessageContext`'],
+    topics: [{ name: 'Memento', also: ['memento pattern', 'snapshot pattern'] }],
   },
 }

@@ -1,7 +1,9 @@
+import type { LessonWords } from '../../lesson-words.ts'
+
 /** The words of the experiments in `experiments/talking.ts`. */
-export const talking = {
+export const talking: LessonWords = {
   'pattern-mediator': {
-    title: 'Mediator: services that find each other',
+    title: 'Mediator: a service registry',
     summary: 'A machine goes silent, and the clients stop calling it.',
     steps: {
       problem: {
@@ -23,6 +25,16 @@ export const talking = {
         text: 'Clients and machines know only the registry, and not each other. Within one program, simply pass the object as a parameter.',
       },
     },
+    remember: [
+      'Colleagues know the mediator, and not each other.',
+      'A mesh of dependencies becomes a star.',
+      'The mediator can grow into a bottleneck.',
+    ],
+    elsewhere: ['JDK: `Timer`', 'Service registries: Eureka, Nacos, ZooKeeper'],
+    topics: [
+      { name: 'Mediator', also: ['mediator pattern'] },
+      { name: 'Service registry', also: ['service discovery'], step: 'register' },
+    ],
   },
   'pattern-interpreter': {
     title: 'Interpreter: a condition that comes as text',
@@ -44,6 +56,13 @@ export const talking = {
         text: 'The pattern is good for rules that people write while the program runs. In your own code, TypeScript is faster and finds more mistakes.',
       },
     },
+    remember: [
+      'A sentence of a small language becomes a syntax tree.',
+      'Each kind of node has its rule of evaluation.',
+      'Text from outside needs limits on what it may reach.',
+    ],
+    elsewhere: ['JDK: `Pattern`', 'Spring: `SpelExpressionParser`'],
+    topics: [{ name: 'Interpreter', also: ['interpreter pattern', 'SpEL', 'expression language'] }],
   },
   'pattern-observer': {
     title: 'Observer: one listener fails, the others still hear',
@@ -68,5 +87,18 @@ export const talking = {
         text: 'New listeners do not change the node. But its code no longer shows who hears the event, so call a single receiver directly.',
       },
     },
+    remember: [
+      'The subject publishes events, and does not know its observers.',
+      'One failing observer must not silence the others.',
+      'An observer that never unsubscribes is a memory leak.',
+    ],
+    elsewhere: ['Spring: `ApplicationListener`, `@EventListener`', 'Guava: `EventBus`'],
+    topics: [
+      {
+        name: 'Observer',
+        also: ['observer pattern', 'publish-subscribe', 'pub/sub', 'listener', 'event bus'],
+        isOnMap: true,
+      },
+    ],
   },
 }

@@ -1,5 +1,7 @@
+import type { LessonWords } from '../../lesson-words.ts'
+
 /** The words of the experiments in `experiments/wrapping.ts`. */
-export const wrapping = {
+export const wrapping: LessonWords = {
   'pattern-proxy': {
     title: 'Proxy: a guard in front of a remote object',
     summary: 'Two objects stand between a client and a report.',
@@ -20,9 +22,27 @@ export const wrapping = {
         text: 'So a check and a network were added, and the report did not change. But each proxy takes time, and a call that looks local may fail.',
       },
     },
+    remember: [
+      'A proxy has the interface of its target, and controls access to it.',
+      'A JDK proxy needs an interface.',
+      'JDK proxies can be nested: one is the target of the next.',
+    ],
+    elsewhere: ['JDK: `Proxy.newProxyInstance`, `InvocationHandler`', 'MyBatis: `MapperProxy`'],
+    topics: [
+      {
+        name: 'Proxy',
+        also: ['proxy pattern', 'static proxy', 'protection proxy', 'remote proxy'],
+        isOnMap: true,
+      },
+      {
+        name: 'JDK dynamic proxy',
+        also: ['JDK proxy', 'dynamic proxy', 'InvocationHandler', 'nested proxies'],
+        step: 'remote',
+      },
+    ],
   },
   'pattern-proxy-subclass': {
-    title: 'Proxy, two styles: when an object calls itself',
+    title: 'CGLIB proxy: a subclass sees self-invocations',
     summary: 'One proxy misses a call, and the other one sees it.',
     steps: {
       problem: {
@@ -40,6 +60,22 @@ export const wrapping = {
         text: 'This matters if a proxy starts transactions or checks rights. By default, Spring does neither when an object calls itself.',
       },
     },
+    remember: [
+      'A CGLIB proxy is a subclass, and needs no interface.',
+      'It cannot intercept `final` methods, or subclass its own proxy class again.',
+      "Spring's subclass proxies delegate to a target, so they miss self-invocations too.",
+    ],
+    elsewhere: [
+      'CGLIB: `Enhancer`, `MethodInterceptor`, `MethodProxy.invokeSuper`',
+      'Spring: `proxyTargetClass = true`',
+    ],
+    topics: [
+      {
+        name: 'CGLIB',
+        also: ['CGLIB proxy', 'subclass proxy', 'final methods', 'JDK vs CGLIB'],
+        step: 'subclass',
+      },
+    ],
   },
   'pattern-facade': {
     title: 'Facade: one call for a whole transaction',
@@ -61,6 +97,13 @@ export const wrapping = {
         text: 'The connection is released after a failure too. If a program needs more than the facade offers, it can still use the connection itself.',
       },
     },
+    remember: [
+      'A facade is one simple entry to a subsystem.',
+      'It knows the order of the calls, and the cleanup.',
+      'The subsystem stays available to those who need more.',
+    ],
+    elsewhere: ['Spring: `JdbcTemplate`, `JdbcUtils`', 'Tomcat: `RequestFacade`'],
+    topics: [{ name: 'Facade', also: ['facade pattern', 'façade'] }],
   },
   'pattern-decorator': {
     title: 'Decorator: a retry and a cache around a function',
@@ -84,6 +127,18 @@ export const wrapping = {
         text: 'Each wrapper fits around any function, but their order matters. A time limit inside of retrying is for each attempt, and outside it is for all together.',
       },
     },
+    remember: [
+      'A decorator adds behaviour, and keeps the interface.',
+      'Decorators stack at run time, without a subclass for each combination.',
+      'Their order matters.',
+    ],
+    elsewhere: [
+      'JDK: `BufferedInputStream` around an `InputStream`',
+      'MyBatis: `CachingExecutor`, `LruCache`',
+    ],
+    topics: [
+      { name: 'Decorator', also: ['decorator pattern', 'wrapper', 'InputStream'], isOnMap: true },
+    ],
   },
   'pattern-adapter': {
     title: 'Adapter: old code gets a new interface',
@@ -105,9 +160,19 @@ export const wrapping = {
         text: 'An adapter helps with code that you cannot change. In your own code, change the interface itself.',
       },
     },
+    remember: [
+      'An adapter converts one interface into another.',
+      'Neither the client nor the adaptee changes.',
+      'A decorator keeps the interface, and an adapter changes it.',
+    ],
+    elsewhere: [
+      'JDK: `InputStreamReader`, `Arrays.asList`',
+      'Spring: `HandlerAdapter`, `AdvisorAdapter`',
+    ],
+    topics: [{ name: 'Adapter', also: ['adapter pattern', 'HandlerAdapter'] }],
   },
   'pattern-delegate': {
-    title: 'Delegate: ask the parent first',
+    title: 'Delegate: a class loader asks its parent first',
     summary: 'A plugin cannot replace what the core has defined.',
     steps: {
       problem: {
@@ -129,5 +194,18 @@ export const wrapping = {
         text: 'Java loads classes in this way, so a library cannot replace the class String. If plugins may replace definitions, ask the plugin first.',
       },
     },
+    remember: [
+      'A delegating object hands the work to another one.',
+      'A class loader looks in its cache, then asks its parent, and loads last.',
+      'So no library can replace a core class.',
+    ],
+    elsewhere: [
+      'JDK: `ClassLoader.loadClass`',
+      'Spring: `DispatcherServlet`, `BeanDefinitionParserDelegate`',
+    ],
+    topics: [
+      { name: 'Delegate', also: ['delegation', 'delegate pattern'] },
+      { name: 'Parent delegation', also: ['class loaders', 'ClassLoader'], step: 'core' },
+    ],
   },
 }

@@ -1,7 +1,7 @@
-import type { creational as english } from '../en/creational.ts'
+import type { LessonWords } from '../../lesson-words.ts'
 
-/** The same words in Chinese. */
-export const creational: typeof english = {
+/** The Chinese words of the experiments in `experiments/creational.ts`. */
+export const creational: LessonWords = {
   'pattern-simple-factory': {
     title: '简单工厂：只需要格式的名称',
     summary: '客户端给出名称，就能得到合适的对象。',
@@ -22,6 +22,16 @@ export const creational: typeof english = {
         text: '增加新格式时，只需在注册表中添加一项，客户端不用修改。如果只有两三种固定的格式，用 switch 更简短。',
       },
     },
+    remember: [
+      '客户端只传名称，由工厂决定创建哪个类。',
+      '用注册表代替 `switch`，新增产品就不必修改工厂。',
+      '它是一种惯用法，不属于 GoF 的 23 种模式。',
+    ],
+    elsewhere: [
+      'JDK：`Calendar.getInstance`、`MessageDigest.getInstance`',
+      'Spring：`BeanFactory.getBean`',
+    ],
+    topics: [{ name: '简单工厂', also: ['简单工厂模式', '静态工厂', '工厂模式'] }],
   },
   'pattern-factory-method': {
     title: '工厂方法模式：由子类创建对象',
@@ -43,6 +53,16 @@ export const creational: typeof english = {
         text: '这样，新加载器的作者不会漏掉检查。如果没有共同的步骤，就不需要子类，传入一个函数即可。',
       },
     },
+    remember: [
+      '基类决定何时创建，子类决定创建什么。',
+      '新增产品只需新增子类，原有代码不变。',
+      '代价是每种产品都要有一个工厂类。',
+    ],
+    elsewhere: [
+      'JDK：`Collection.iterator`',
+      'Spring：`FactoryBean.getObject`、`DefaultResourceLoader.getResourceByPath`',
+    ],
+    topics: [{ name: '工厂方法', also: ['工厂方法模式'] }],
   },
   'pattern-abstract-factory': {
     title: '抽象工厂模式：一个脚本，两种数据库',
@@ -64,9 +84,19 @@ export const creational: typeof english = {
         text: '支持第三种数据库时，只需要再加一个工厂，脚本不用修改。但如果增加一种新部件，每个工厂都要修改。',
       },
     },
+    remember: [
+      '一个工厂创建一整个产品族。',
+      '新增产品族，只需新增一个工厂。',
+      '新增产品等级，每个工厂都要修改。',
+    ],
+    elsewhere: ['JDBC：`Connection` 创建同一驱动的 `Statement` 和 `Blob`'],
+    topics: [
+      { name: '抽象工厂', also: ['抽象工厂模式'], isOnMap: true },
+      { name: '产品族', also: ['产品等级结构'], step: 'first' },
+    ],
   },
   'pattern-singleton-lazy': {
-    title: '单例模式（懒汉式）：第一次使用时才创建',
+    title: '懒汉式单例：第一次使用时才创建',
     summary: '第一个调用者创建表，后来的调用者共用它。',
     steps: {
       problem: {
@@ -85,9 +115,19 @@ export const creational: typeof english = {
         text: '要创建 egg，就先需要 egg。这样会无限循环下去，所以 lazy 用一个错误来阻止。',
       },
     },
+    remember: [
+      '懒汉式单例由第一个调用者创建。',
+      '创建失败时不保存任何东西，下次调用会重试。',
+      '在多线程下，判空必须加锁。',
+    ],
+    elsewhere: ['Java：加了 `synchronized` 的 `getInstance` 方法', 'Spring：`@Lazy`'],
+    topics: [
+      { name: '单例', also: ['单例模式', 'getInstance'], isOnMap: true },
+      { name: '懒汉式', also: ['懒汉式单例', '懒加载', '延迟初始化'], step: 'made' },
+    ],
   },
   'pattern-singleton-once': {
-    title: '单例模式（异步）：两个调用者，一个连接',
+    title: '异步单例：两个调用者，一个连接',
     summary: '两个调用者同时请求，简单的检查是不够的。',
     steps: {
       problem: {
@@ -105,9 +145,16 @@ export const creational: typeof english = {
         text: '只打开了一个连接，两个调用者都得到了它。如果单例的创建需要时间，就要这样处理。',
       },
     },
+    remember: [
+      '“先检查后执行”存在竞态，单线程中有 `await` 时也一样。',
+      '应当保存 promise，而不是它的结果。',
+      '失败的 promise 要丢弃，下次调用才能重试。',
+    ],
+    elsewhere: ['JDK：共用一个 `FutureTask` 或 `CompletableFuture`'],
+    topics: [{ name: '异步单例', also: ['先检查后执行', '竞态条件'] }],
   },
   'pattern-singleton-attacks': {
-    title: '单例模式（防破坏）：没有第二个对象',
+    title: '破坏单例：反射、序列化和克隆',
     summary: '攻击者用尽办法，想得到第二个账本。',
     steps: {
       problem: {
@@ -126,6 +173,21 @@ export const creational: typeof english = {
         text: '这能防止失误，但防不住恶意代码。如果每个测试都需要自己的账本，就把账本作为参数传入。',
       },
     },
+    remember: [
+      '防反射：构造器拒绝第二次调用。',
+      '防序列化：反序列化时返回已有的实例。',
+      '克隆不经过构造器，所以单例不应支持克隆。',
+    ],
+    elsewhere: ['Java：`Constructor.setAccessible`、`readResolve`、`Cloneable`'],
+    topics: [
+      {
+        name: '反射破坏单例',
+        also: ['反射', '反射攻击', '破坏单例', 'setAccessible'],
+        step: 'constructed',
+      },
+      { name: '克隆破坏单例', also: ['克隆'], step: 'copied' },
+      { name: '序列化破坏单例', also: ['序列化', '反序列化', 'readResolve'], step: 'revived' },
+    ],
   },
   'pattern-prototype': {
     title: '原型模式：复制，而不是重新创建',
@@ -149,6 +211,13 @@ export const creational: typeof english = {
         text: '如果创建对象的代价很高，复制可以节省工作。但带有私有数据的对象必须知道怎样复制自己，就像这里的时钟。',
       },
     },
+    remember: [
+      '新对象是已配置好的对象的副本。',
+      '耗时的初始化只执行一次。',
+      '带私有状态的对象必须自己实现复制。',
+    ],
+    elsewhere: ['JDK：`Cloneable`、`Object.clone`、`ArrayList.clone`'],
+    topics: [{ name: '原型', also: ['原型模式', '原型管理器'] }],
   },
   'pattern-builder': {
     title: '建造者模式：不会漏掉字段',
@@ -170,5 +239,16 @@ export const creational: typeof english = {
         text: '如果步骤之间有依赖，或者很多对象的开头相同，就适合用建造者。如果只有几个字段，普通对象就够了。',
       },
     },
+    remember: [
+      '用有名字的步骤代替冗长的参数列表。',
+      '`build` 负责校验，不会产生不完整的对象。',
+      '分阶段的建造者让漏填字段成为编译错误。',
+    ],
+    elsewhere: [
+      'JDK：`StringBuilder`、`HttpRequest.Builder`',
+      'Spring：`BeanDefinitionBuilder`',
+      'MyBatis：`SqlSessionFactoryBuilder`、`CacheBuilder`',
+    ],
+    topics: [{ name: '建造者', also: ['建造者模式', '生成器', '构建者', '链式调用'] }],
   },
 }

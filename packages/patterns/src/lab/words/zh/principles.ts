@@ -1,7 +1,7 @@
-import type { principles as english } from '../en/principles.ts'
+import type { LessonWords } from '../../lesson-words.ts'
 
-/** The same words in Chinese. */
-export const principles: typeof english = {
+/** The Chinese words of the experiments in `experiments/principles.ts`. */
+export const principles: LessonWords = {
   'pattern-single-responsibility': {
     title: '单一职责原则：会打印的购物篮',
     summary: '换一台打印机，不应该影响价格的计算。',
@@ -19,6 +19,13 @@ export const principles: typeof english = {
         text: '单一职责原则（Single Responsibility）：一个类只有一个修改的原因，也可以单独测试。总是一起修改的东西，不要拆开。',
       },
     },
+    remember: [
+      '一个类只应有一个引起它变化的原因。',
+      '因不同原因而变化的部分要分开。',
+      '总是一起变化的部分不要拆开。',
+    ],
+    elsewhere: ['Spring：`BeanDefinitionReader` 读取定义，`BeanFactory` 创建 bean'],
+    topics: [{ name: '单一职责', also: ['单一职责原则', 'SRP', 'SOLID'], isOnMap: true }],
   },
   'pattern-open-closed': {
     title: '开闭原则：增加格式，不改代码',
@@ -37,6 +44,13 @@ export const principles: typeof english = {
         text: '开闭原则（Open–Closed）：对扩展开放，对修改关闭，旧代码就不会出错。但只有一种格式时，注册表只会让代码更难读。',
       },
     },
+    remember: [
+      '对扩展开放，对修改关闭。',
+      '新功能通过实现抽象来添加。',
+      '只在预计会变化的地方设置扩展点。',
+    ],
+    elsewhere: ['JDK：`ServiceLoader`', 'Spring：`BeanPostProcessor`'],
+    topics: [{ name: '开闭原则', also: ['开放封闭原则', 'OCP'], isOnMap: true }],
   },
   'pattern-liskov-substitution': {
     title: '里氏替换原则：正方形不是长方形',
@@ -60,6 +74,13 @@ export const principles: typeof english = {
         text: '只有当子类遵守基类的每一个承诺时，才使用继承。否则就写两个独立的类。',
       },
     },
+    remember: [
+      '凡是父类能用的地方，子类都必须能用。',
+      '子类不能加强前置条件，也不能削弱后置条件。',
+      '父类的测试应当对每个子类都通过。',
+    ],
+    elsewhere: ['JDK 中的反例：`Timestamp.equals` 与 `Date.equals` 不对称'],
+    topics: [{ name: '里氏替换', also: ['里氏替换原则', '里氏代换', 'LSP'], isOnMap: true }],
   },
   'pattern-interface-segregation': {
     title: '接口隔离原则：访客和大机器',
@@ -78,6 +99,16 @@ export const principles: typeof english = {
         text: '客户端看到的越少，能弄坏的也越少。如果所有客户端都用到所有方法，一个接口就够了。',
       },
     },
+    remember: [
+      '客户端不应依赖它用不到的方法。',
+      '多个专门的小接口好过一个臃肿的大接口。',
+      '一个类可以同时实现这些接口。',
+    ],
+    elsewhere: [
+      'JDK：`Readable`、`Appendable`、`Closeable`',
+      'Spring：`BeanNameAware`、`BeanFactoryAware`',
+    ],
+    topics: [{ name: '接口隔离', also: ['接口隔离原则', 'ISP'], isOnMap: true }],
   },
   'pattern-dependency-inversion': {
     title: '依赖倒置原则：报表说出自己的需要',
@@ -99,6 +130,19 @@ export const principles: typeof english = {
         text: '依赖倒置原则（Dependency Inversion）：报表不再依赖数据库，两者都依赖端口。小程序不需要这样做。',
       },
     },
+    remember: [
+      '高层模块和低层模块都依赖抽象。',
+      '接口由使用方定义。',
+      '依赖注入是提供具体实现的一种方式。',
+    ],
+    elsewhere: ['JDBC：`DataSource`', 'Spring：`PlatformTransactionManager`'],
+    topics: [
+      {
+        name: '依赖倒置',
+        also: ['依赖倒置原则', '依赖反转', '面向接口编程', 'DIP'],
+        isOnMap: true,
+      },
+    ],
   },
   'pattern-law-of-demeter': {
     title: '迪米特法则：订单寄往哪个城市',
@@ -117,9 +161,16 @@ export const principles: typeof english = {
         text: '迪米特法则（Law of Demeter）：每个对象只和邻居交谈，修改就不会扩散。代价是每个对象都多一个方法。',
       },
     },
+    remember: [
+      '只和直接的朋友通信。',
+      '一连串 getter 让调用者依赖沿途的每个类。',
+      '代价是多出一些转发方法。',
+    ],
+    elsewhere: ['PMD：`LawOfDemeter` 规则'],
+    topics: [{ name: '迪米特法则', also: ['最少知道原则', '最少知识原则', 'LoD'], isOnMap: true }],
   },
   'pattern-composite-reuse': {
-    title: '合成复用原则：计数器为什么多数了一遍',
+    title: '组合复用（合成复用）原则：计数器为什么多数了一遍',
     summary: '列表里放进两个元素，计数器却说有四个。',
     steps: {
       problem: {
@@ -138,5 +189,18 @@ export const principles: typeof english = {
         text: '合成复用原则（Composite Reuse）：只是想使用一个对象，就持有它。只有新类遵守旧类的每一个承诺时，才继承。',
       },
     },
+    remember: [
+      '优先使用组合，而不是继承。',
+      '继承是白箱复用：子类依赖父类的内部实现。',
+      '组合是黑箱复用：只依赖接口。',
+    ],
+    elsewhere: ['JDK：`HashSet` 持有 `HashMap`；`Stack extends Vector` 是反例'],
+    topics: [
+      {
+        name: '组合复用',
+        also: ['组合复用原则', '合成复用', '合成复用原则', '组合优于继承', 'CARP'],
+        isOnMap: true,
+      },
+    ],
   },
 }

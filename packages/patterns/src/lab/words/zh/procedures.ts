@@ -1,7 +1,7 @@
-import type { procedures as english } from '../en/procedures.ts'
+import type { LessonWords } from '../../lesson-words.ts'
 
-/** The same words in Chinese. */
-export const procedures: typeof english = {
+/** The Chinese words of the experiments in `experiments/procedures.ts`. */
+export const procedures: LessonWords = {
   'pattern-template-method': {
     title: '模板方法模式：顺序固定，步骤开放',
     summary: '付款失败了，账户仍然必须释放。',
@@ -25,6 +25,17 @@ export const procedures: typeof english = {
         text: '许多任务的顺序相同时，适合用这个模式。如果各个步骤来自不同的地方，就改为传入函数。',
       },
     },
+    remember: [
+      '基类固定算法的步骤顺序。',
+      '子类实现具体步骤和钩子方法。',
+      '清理工作写在基类中，子类不会遗漏。',
+    ],
+    elsewhere: [
+      'JDK：`AbstractList`、`AbstractQueuedSynchronizer`',
+      'Spring：`AbstractApplicationContext.refresh`',
+      'MyBatis：`BaseExecutor`',
+    ],
+    topics: [{ name: '模板方法', also: ['模板方法模式', '模板模式', '钩子方法'], isOnMap: true }],
   },
   'pattern-strategy': {
     title: '策略模式：大小决定打包方式',
@@ -43,9 +54,16 @@ export const procedures: typeof english = {
         text: '客户端每次都是同样的两个调用。要增加第三种方式，只需在选择器的列表里加一项。',
       },
     },
+    remember: [
+      '每种算法都是一个对象，接口相同。',
+      '用选择对象代替一长串 `if` 和 `else`。',
+      '新增策略不必修改客户端。',
+    ],
+    elsewhere: ['JDK：`Comparator`、`RejectedExecutionHandler`', 'Spring：`InstantiationStrategy`'],
+    topics: [{ name: '策略', also: ['策略模式'], isOnMap: true }],
   },
   'pattern-chain-of-responsibility': {
-    title: '责任链模式：原路进，原路回',
+    title: '责任链模式：请求依次经过日志和鉴权',
     summary: '请求要先经过日志和守卫，才会得到回答。',
     steps: {
       problem: {
@@ -64,6 +82,13 @@ export const procedures: typeof english = {
         text: '增加一项检查就是增加一环，其他环不变。如果每一步总要执行，用一个函数列表就够了。',
       },
     },
+    remember: [
+      '每个处理者要么处理请求，要么交给下一个。',
+      '发送者不必知道最终由谁处理。',
+      '响应按相反的顺序沿链返回。',
+    ],
+    elsewhere: ['Servlet：`Filter`、`FilterChain`', 'Netty：`ChannelPipeline`'],
+    topics: [{ name: '责任链', also: ['责任链模式', '职责链', '过滤器链'] }],
   },
   'pattern-iterator': {
     title: '迭代器模式：需要时才取元素',
@@ -87,6 +112,13 @@ export const procedures: typeof english = {
         text: '数据很长、又不一定要读完时，适合用迭代器。对小数组来说，数组自己的方法更清楚，也更快。',
       },
     },
+    remember: [
+      '迭代器逐个给出元素，并隐藏存储结构。',
+      '惰性迭代器只读取客户端需要的元素。',
+      '提前结束遍历时，必须关闭数据源。',
+    ],
+    elsewhere: ['JDK：`Iterator`、`Stream`', 'MyBatis：`Cursor`'],
+    topics: [{ name: '迭代器', also: ['迭代器模式', '游标'] }],
   },
   'pattern-iterator-async': {
     title: '异步迭代器：同时取两个，顺序不变',
@@ -108,6 +140,13 @@ export const procedures: typeof english = {
         text: '限制数量可以保护服务器和内存。如果只有几个元素，用 Promise.all 就够了。',
       },
     },
+    remember: [
+      '并发上限限制了在途任务的数量。',
+      '结果保持请求的顺序。',
+      '消费者慢，数据源也随之放慢，这就是背压。',
+    ],
+    elsewhere: ['JDK：`Flow.Subscription.request`', 'Reactor：`Flux.flatMapSequential`'],
+    topics: [{ name: '异步迭代器', also: ['背压'] }],
   },
   'pattern-visitor': {
     title: '访问者模式：一次遍历，由访问者指路',
@@ -129,5 +168,12 @@ export const procedures: typeof english = {
         text: '增加一项任务就是增加一个访问者，遍历的代码不变。但是增加一种节点，就要修改每个访问者。',
       },
     },
+    remember: [
+      '数据结构负责遍历，访问者负责操作。',
+      '新增操作，只需新增一个访问者。',
+      '新增元素类型，每个访问者都要修改。',
+    ],
+    elsewhere: ['JDK：`FileVisitor`、`Files.walkFileTree`', 'Spring：`BeanDefinitionVisitor`'],
+    topics: [{ name: '访问者', also: ['访问者模式', 'FileVisitor', '双分派'] }],
   },
 }

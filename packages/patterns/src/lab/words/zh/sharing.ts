@@ -1,7 +1,7 @@
-import type { sharing as english } from '../en/sharing.ts'
+import type { LessonWords } from '../../lesson-words.ts'
 
-/** The same words in Chinese. */
-export const sharing: typeof english = {
+/** The Chinese words of the experiments in `experiments/sharing.ts`. */
+export const sharing: LessonWords = {
   'pattern-bridge': {
     title: '桥接模式：一个缓存，两种存储',
     summary: '换了存储，缓存却没有察觉。',
@@ -24,6 +24,13 @@ export const sharing: typeof english = {
         text: '所以 a 又加载了一次，而缓存的代码没有修改。如果只有一种存储，用一个类更简单。',
       },
     },
+    remember: [
+      '桥接把抽象与实现分离。',
+      '两个维度可以各自独立变化。',
+      '继承需要 m × n 个类，桥接只需要 m + n 个。',
+    ],
+    elsewhere: ['JDBC：`DriverManager` 与各数据库的 `Driver`'],
+    topics: [{ name: '桥接', also: ['桥接模式', 'DriverManager'] }],
   },
   'pattern-composite': {
     title: '组合模式：菜单中的菜单',
@@ -47,6 +54,17 @@ export const sharing: typeof english = {
         text: '如果菜单包含自己，就永远没有尽头，所以 add 会拒绝。文件夹和网页元素也是这样的树。',
       },
     },
+    remember: [
+      '叶子节点和组合节点的接口相同。',
+      '组合节点把操作递归地交给子节点。',
+      '结构必须是一棵树，不能有环。',
+    ],
+    elsewhere: [
+      'JDK：`java.awt.Container`',
+      'Spring：`CompositeCacheManager`',
+      'MyBatis：`MixedSqlNode`',
+    ],
+    topics: [{ name: '组合', also: ['组合模式', '部分-整体', '树形结构'] }],
   },
   'pattern-flyweight': {
     title: '享元模式：三个字母，两个对象',
@@ -70,6 +88,16 @@ export const sharing: typeof english = {
         text: '编辑器想把 a 改成 z。这会改变文本中所有的 a，所以共享的对象是冻结的，不能修改。',
       },
     },
+    remember: [
+      '内部状态（如字形）由所有使用者共享。',
+      '外部状态（如位置）在每次调用时传入。',
+      '共享的对象必须不可变。',
+    ],
+    elsewhere: ['JDK：`Integer.valueOf` 缓存 −128 到 127', 'JDK：`String.intern`'],
+    topics: [
+      { name: '享元', also: ['享元模式', 'Integer.valueOf', 'IntegerCache'] },
+      { name: '内部状态与外部状态', also: ['内部状态', '外部状态'], step: 'place' },
+    ],
   },
   'pattern-object-pool': {
     title: '对象池模式：借用、归还、再利用',
@@ -91,5 +119,12 @@ export const sharing: typeof english = {
         text: '对象池只收回自己借出的对象。它适合线程和连接这样的资源；小对象重新创建更便宜。',
       },
     },
+    remember: [
+      '池中的对象同一时刻只借给一个使用者。',
+      '对象再次借出之前要先重置。',
+      '只有创建代价高的对象才值得池化。',
+    ],
+    elsewhere: ['Commons Pool：`GenericObjectPool`', 'MyBatis：`PooledDataSource`'],
+    topics: [{ name: '对象池', also: ['对象池模式', '连接池', '池化'] }],
   },
 }

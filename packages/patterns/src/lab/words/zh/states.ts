@@ -1,7 +1,7 @@
-import type { states as english } from '../en/states.ts'
+import type { LessonWords } from '../../lesson-words.ts'
 
-/** The same words in Chinese. */
-export const states: typeof english = {
+/** The Chinese words of the experiments in `experiments/states.ts`. */
+export const states: LessonWords = {
   'pattern-command': {
     title: '命令模式：撤销也是一个命令',
     summary: '编辑器一次撤销就收回了两个修改。',
@@ -25,6 +25,13 @@ export const states: typeof english = {
         text: '修改既然是值，就可以保存，也可以发给别的机器。如果从不撤销或重放，直接调用函数就行。',
       },
     },
+    remember: [
+      '命令把请求封装成对象。',
+      '命令可以排队、记录、重放和撤销。',
+      '调用者与接收者解耦。',
+    ],
+    elsewhere: ['JDK：`Runnable`、`Callable`、`Executor.execute`'],
+    topics: [{ name: '命令', also: ['命令模式', 'Runnable', '撤销与重做'] }],
   },
   'pattern-state': {
     title: '状态模式：订单的生命周期',
@@ -46,6 +53,13 @@ export const states: typeof english = {
         text: '一张表就能看清订单可能发生的一切。如果只有两个状态，用一个布尔值就够了。',
       },
     },
+    remember: [
+      '当前状态决定一个事件的效果。',
+      '没有对应转换的事件会被拒绝。',
+      '状态随事件自行切换，策略则由外部选择。',
+    ],
+    elsewhere: ['Spring Statemachine：`StateMachine`、`Guard`、`Action`'],
+    topics: [{ name: '状态', also: ['状态模式', '订单状态机', '订单状态'] }],
   },
   'pattern-memento': {
     title: '备忘录模式：只有主人能读的快照',
@@ -67,5 +81,12 @@ export const states: typeof english = {
         text: '别的账户拒绝这个快照，所以数据保持私有。但是快照不能恢复已经关闭的文件或连接。',
       },
     },
+    remember: [
+      '发起人为自己的状态创建快照。',
+      '管理者只保管快照，不能读取内容。',
+      '只有发起人能用快照恢复状态。',
+    ],
+    elsewhere: ['JDBC：`Savepoint`', 'Spring Web Flow：`StateManageableMessageContext`'],
+    topics: [{ name: '备忘录', also: ['备忘录模式', '快照模式', '快照'] }],
   },
 }

@@ -1,9 +1,9 @@
-import type { talking as english } from '../en/talking.ts'
+import type { LessonWords } from '../../lesson-words.ts'
 
-/** The same words in Chinese. */
-export const talking: typeof english = {
+/** The Chinese words of the experiments in `experiments/talking.ts`. */
+export const talking: LessonWords = {
   'pattern-mediator': {
-    title: '中介者模式：服务之间互相找到对方',
+    title: '中介者模式：服务注册中心',
     summary: '一台机器没有了消息，客户端就不再调用它。',
     steps: {
       problem: {
@@ -25,6 +25,16 @@ export const talking: typeof english = {
         text: '客户端和机器只认识注册中心，彼此并不认识。在同一个程序里，把对象作为参数传入就行。',
       },
     },
+    remember: [
+      '同事对象只认识中介者，彼此互不依赖。',
+      '网状依赖变成星形依赖。',
+      '中介者自身可能变得臃肿，成为瓶颈。',
+    ],
+    elsewhere: ['JDK：`Timer`', '注册中心：Eureka、Nacos、ZooKeeper'],
+    topics: [
+      { name: '中介者', also: ['中介者模式', '调停者'] },
+      { name: '注册中心', also: ['服务注册', '服务发现'], step: 'register' },
+    ],
   },
   'pattern-interpreter': {
     title: '解释器模式：写成文本的条件',
@@ -46,6 +56,13 @@ export const talking: typeof english = {
         text: '规则由人在程序运行时编写，才适合用这个模式。在自己的代码里，TypeScript 更快，也能发现更多错误。',
       },
     },
+    remember: [
+      '把小型语言的句子解析成语法树。',
+      '每种节点都有自己的求值规则。',
+      '对来自外部的表达式，必须限制它能访问的内容。',
+    ],
+    elsewhere: ['JDK：`Pattern`', 'Spring：`SpelExpressionParser`'],
+    topics: [{ name: '解释器', also: ['解释器模式', 'SpEL', '表达式'] }],
   },
   'pattern-observer': {
     title: '观察者模式：一个出错，其他照样收到',
@@ -70,5 +87,18 @@ export const talking: typeof english = {
         text: '增加监听器不用修改节点。但是从节点的代码里看不出谁会收到事件，所以只有一个接收者时，直接调用它。',
       },
     },
+    remember: [
+      '被观察者发布事件，不必认识观察者。',
+      '一个观察者出错，不应影响其他观察者。',
+      '观察者不取消订阅，会造成内存泄漏。',
+    ],
+    elsewhere: ['Spring：`ApplicationListener`、`@EventListener`', 'Guava：`EventBus`'],
+    topics: [
+      {
+        name: '观察者',
+        also: ['观察者模式', '发布订阅', '发布-订阅', '监听器', '事件总线'],
+        isOnMap: true,
+      },
+    ],
   },
 }

@@ -1,7 +1,7 @@
-import type { wrapping as english } from '../en/wrapping.ts'
+import type { LessonWords } from '../../lesson-words.ts'
 
-/** The same words in Chinese. */
-export const wrapping: typeof english = {
+/** The Chinese words of the experiments in `experiments/wrapping.ts`. */
+export const wrapping: LessonWords = {
   'pattern-proxy': {
     title: '代理模式：远程对象前面的守卫',
     summary: '客户端和报告之间，还有两个对象。',
@@ -22,9 +22,23 @@ export const wrapping: typeof english = {
         text: '这样就加上了权限检查和网络，而报告没有修改。但每个代理都要花时间，看起来是本地的调用也可能失败。',
       },
     },
+    remember: [
+      '代理与目标对象接口相同，并控制对它的访问。',
+      'JDK 动态代理要求目标实现接口。',
+      'JDK 代理可以嵌套：一个代理可以是另一个代理的目标。',
+    ],
+    elsewhere: ['JDK：`Proxy.newProxyInstance`、`InvocationHandler`', 'MyBatis：`MapperProxy`'],
+    topics: [
+      { name: '代理', also: ['代理模式', '静态代理', '保护代理', '远程代理'], isOnMap: true },
+      {
+        name: 'JDK 动态代理',
+        also: ['JDK 代理', '动态代理', 'InvocationHandler', '嵌套代理'],
+        step: 'remote',
+      },
+    ],
   },
   'pattern-proxy-subclass': {
-    title: '代理模式（两种形式）：对象调用自己',
+    title: 'CGLIB 代理：子类能拦截自调用',
     summary: '一种代理漏掉了一次调用，另一种看到了。',
     steps: {
       problem: {
@@ -42,9 +56,25 @@ export const wrapping: typeof english = {
         text: '如果由代理开启事务或检查权限，这一点就很重要。默认情况下，在 Spring 中对象调用自己时，两者都不会执行。',
       },
     },
+    remember: [
+      'CGLIB 代理是目标类的子类，不需要接口。',
+      '它不能拦截 `final` 方法，也不能对代理类再做一层代理。',
+      'Spring 的子类代理把调用转给目标对象，所以同样拦截不到自调用。',
+    ],
+    elsewhere: [
+      'CGLIB：`Enhancer`、`MethodInterceptor`、`MethodProxy.invokeSuper`',
+      'Spring：`proxyTargetClass = true`',
+    ],
+    topics: [
+      {
+        name: 'CGLIB',
+        also: ['CGLIB 代理', 'CGLIB 动态代理', '子类代理', 'final 方法', 'JDK 和 CGLIB 的区别'],
+        step: 'subclass',
+      },
+    ],
   },
   'pattern-facade': {
-    title: '外观模式：一次调用完成整个事务',
+    title: '门面模式（外观模式）：一次调用完成整个事务',
     summary: '客户端只做一次简单的调用，其余步骤由外观按顺序完成。',
     steps: {
       problem: {
@@ -63,6 +93,13 @@ export const wrapping: typeof english = {
         text: '失败之后，连接同样会释放。如果外观提供的功能不够，程序仍然可以直接使用连接。',
       },
     },
+    remember: [
+      '门面为子系统提供一个简单的入口。',
+      '调用顺序和清理工作都由它负责。',
+      '需要更多功能时，仍可直接使用子系统。',
+    ],
+    elsewhere: ['Spring：`JdbcTemplate`、`JdbcUtils`', 'Tomcat：`RequestFacade`'],
+    topics: [{ name: '门面', also: ['门面模式', '外观', '外观模式'] }],
   },
   'pattern-decorator': {
     title: '装饰器模式：给函数加上重试和缓存',
@@ -86,6 +123,22 @@ export const wrapping: typeof english = {
         text: '每一层都可以用在任何函数外面。但顺序很重要：限时放在重试里层，每次尝试各自限时；放在外层，所有尝试共用一个时限。',
       },
     },
+    remember: [
+      '装饰器增加功能，但不改变接口。',
+      '装饰器可以在运行时叠加，不必为每种组合写一个子类。',
+      '叠加的顺序会影响结果。',
+    ],
+    elsewhere: [
+      'JDK：`BufferedInputStream` 包装 `InputStream`',
+      'MyBatis：`CachingExecutor`、`LruCache`',
+    ],
+    topics: [
+      {
+        name: '装饰器',
+        also: ['装饰器模式', '装饰者模式', '包装器', 'InputStream'],
+        isOnMap: true,
+      },
+    ],
   },
   'pattern-adapter': {
     title: '适配器模式：旧代码，新接口',
@@ -107,9 +160,19 @@ export const wrapping: typeof english = {
         text: '适配器适合不能修改的代码。如果是自己的代码，直接修改接口就好。',
       },
     },
+    remember: [
+      '适配器把一种接口转换成另一种接口。',
+      '客户端和被适配者都不用修改。',
+      '装饰器保持接口不变，适配器则改变接口。',
+    ],
+    elsewhere: [
+      'JDK：`InputStreamReader`、`Arrays.asList`',
+      'Spring：`HandlerAdapter`、`AdvisorAdapter`',
+    ],
+    topics: [{ name: '适配器', also: ['适配器模式', 'HandlerAdapter'] }],
   },
   'pattern-delegate': {
-    title: '委派模式：先问上级',
+    title: '委派模式：类加载器的双亲委派',
     summary: '核心已经定义的内容，插件无法替换。',
     steps: {
       problem: {
@@ -131,5 +194,18 @@ export const wrapping: typeof english = {
         text: 'Java 的类加载也是这样，称为双亲委派，所以程序库无法替换 String 类。如果允许插件替换定义，就应该先问插件。',
       },
     },
+    remember: [
+      '委派者把任务交给别的对象去做。',
+      '类加载器先查缓存，再问父加载器，最后才自己加载。',
+      '因此任何类库都不能替换核心类。',
+    ],
+    elsewhere: [
+      'JDK：`ClassLoader.loadClass`',
+      'Spring：`DispatcherServlet`、`BeanDefinitionParserDelegate`',
+    ],
+    topics: [
+      { name: '委派', also: ['委派模式', '委托'] },
+      { name: '双亲委派', also: ['双亲委派模型', '类加载器', 'ClassLoader'], step: 'core' },
+    ],
   },
 }

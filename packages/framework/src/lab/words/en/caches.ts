@@ -1,0 +1,56 @@
+import type { LessonWords } from '@lockstep/patterns/lab'
+
+/** The words of the experiments in `experiments/caches.ts`. */
+export const caches: LessonWords = {
+  'framework-two-caches': {
+    title: 'MyBatis caches: first level and second level',
+    summary: 'Two SQL sessions read a price, and one of them changes it.',
+    steps: {
+      problem: {
+        text: 'Sessions a and b read the price of tea. Each session has a first-level cache of its own, drawn here in one column. Both share the second-level cache.',
+      },
+      order: {
+        text: 'A query asks the second level, then the first level, then the database. Both caches are empty, so the database answers.',
+      },
+      first: {
+        text: 'Session a asks again. Its first level answers, and the database hears nothing.',
+      },
+      other: {
+        text: 'Session a has not committed. Now session b runs the same query.',
+        ask: 'Where will the answer come from?',
+        answer:
+          'It comes from the database. The results of a session stay private until its commit.',
+        choices: { first: 'The first level', second: 'The second level', database: 'The database' },
+      },
+      publish: {
+        text: 'Session b commits. Only now does its result enter the second level.',
+      },
+      second: {
+        text: 'Session b has set the price to 6, but could still roll back. So the second level still gives 5 to session a.',
+      },
+      clear: {
+        text: 'Session b commits, and clears the second level. The database holds 6.',
+        ask: 'Which price will session a read next?',
+        answer: 'It reads 5. No other session can clear its first level, so keep sessions short.',
+      },
+      fresh: {
+        text: 'The commit of session a clears its first level, and it reads 6. MyBatis would publish the old 5 at this commit. Lockstep drops it.',
+      },
+    },
+    remember: [
+      'The first-level cache belongs to one session, and is on by default.',
+      'The second-level cache belongs to a namespace, needs `<cache/>`, and is written at commit.',
+      'A query tries the second level, the first level, and then the database.',
+    ],
+    elsewhere: ['MyBatis: `BaseExecutor.localCache`, `CachingExecutor`, `TransactionalCache`'],
+    topics: [
+      { name: 'MyBatis caches', also: ['MyBatis', 'two-level cache'], isOnMap: true },
+      { name: 'First-level cache', also: ['local cache', 'L1 cache', 'SqlSession'], step: 'first' },
+      {
+        name: 'Second-level cache',
+        also: ['L2 cache', 'namespace', '<cache/>', 'written at commit'],
+        step: 'publish',
+      },
+    ],
+  },
+}

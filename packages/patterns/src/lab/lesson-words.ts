@@ -1,0 +1,38 @@
+/** The words of lessons. They have the shapes of those in `@lockstep/sim`, which this package does not import. */
+
+/** The words of one step, and those of its question. */
+interface StepWords {
+  readonly text: string
+  readonly ask?: string
+  /** What the page says once the reader has chosen. */
+  readonly answer?: string
+  /** The choices that are not numbers. */
+  readonly choices?: Readonly<Record<string, string>>
+}
+
+/** A term by which people look for a lesson. */
+interface Topic {
+  readonly name: string
+  /** Other spellings and synonyms. Only the search reads them. */
+  readonly also?: readonly string[]
+  /** The step that explains it. The first one by default. */
+  readonly step?: string
+  /** Whether the first page lists it. */
+  readonly isOnMap?: boolean
+}
+
+/** The words of a traced experiment: a title, a short sentence for the catalogue, and its steps. */
+interface ExperimentWords {
+  readonly title: string
+  readonly summary: string
+  readonly steps: Readonly<Record<string, StepWords>>
+  /** Three short lines for the end of the lesson. */
+  readonly remember?: readonly string[]
+  /** What the subject is called in the JDK, Spring or MyBatis, one line for each. */
+  readonly elsewhere?: readonly string[]
+  /** The textbook terms that this lesson explains best. */
+  readonly topics?: readonly Topic[]
+}
+
+/** The words of traced experiments in one language, by their ids. */
+export type LessonWords = Readonly<Record<string, ExperimentWords>>
