@@ -48,9 +48,11 @@ describe.each(explained)('$experiment.id', ({ experiment, explanation }) => {
     }
   })
 
-  test('shows its own function first, and each line with its number in the file', () => {
+  test('shows its own function first, without tracing, and other lines as they are in the file', () => {
     expect(sources[0]?.parts.at(-1)?.[0]?.text).toMatch(/^(async )?run\(trace\) \{$/)
-    for (const { path, parts } of sources) {
+    const own = sources[0]?.parts.flat().map(({ text }) => text)
+    expect(own?.filter((text) => /\b(?:trace|probe)\./.test(text))).toEqual([])
+    for (const { path, parts } of sources.slice(1)) {
       const lines = readFileSync(join(root, path), 'utf8').split('\n')
       const others = parts.flat().filter(({ number, text }) => !lines[number - 1]?.includes(text))
       expect(others).toEqual([])
@@ -87,7 +89,7 @@ test('a call within a component has its line there and the line of the experimen
       ?.text.trim()
   expect(steps[5]?.map(({ path, line }) => textAt(path, line))).toEqual([
     'const statement = await connection.prepare(sql)',
-    "trace.between('client', 'template', sql).update('DELETE')",
+    "sql.update('DELETE')",
   ])
 })
 

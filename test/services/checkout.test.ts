@@ -22,6 +22,7 @@ const contentOf = (folder: string) =>
 test.each([
   ['api', 'docs/generator/main.ts'],
   ['patterns', 'docs/generator/explanations/main.ts'],
+  ['code', 'docs/generator/explanations/deciding-main.ts'],
 ])('%s is complete with the paths of Windows, in an odd folder', async (name, generator) => {
   const imitation = ['--import', './test/services/windows-paths.ts']
   const args = ['--conditions=@lockstep/source', ...imitation, generator, join(copy.path, 'out')]

@@ -22,20 +22,30 @@ export async function explanationOf(
   const { home, entryPoint } = originOf(experiment)
   const stacks = await stacksOf(root, experiment)
   const sources = excerptsOf(root, experiment, stacks)
-  const shown = new Set(
-    sources.flatMap(({ path, parts }) => parts.flat().map(({ number }) => `${path}:${number}`)),
-  )
   return {
     ...wordsOf(root, `${home}/${module}.ts`),
     apiPage: pageOf(entryPoint),
     sources,
     steps: stacks.map((stack) => {
-      const visible = stack.filter(({ path, line }) => shown.has(`${path}:${line}`))
+      const visible = stack.flatMap((place) => shownPlace(sources, place) ?? [])
       return visible.filter(
         ({ path }, i) => visible.findIndex((other) => other.path === path) === i,
       )
     }),
   }
+}
+
+/** Where a reader sees a line. Without its tracing, a line may be part of the one above. */
+function shownPlace(
+  sources: readonly SourceExcerpt[],
+  { path, line }: CodePlace,
+): CodePlace | undefined {
+  const parts = sources.find((source) => source.path === path)?.parts ?? []
+  const part = parts.find(
+    (lines) => (lines[0]?.number ?? 0) <= line && line <= (lines.at(-1)?.number ?? 0),
+  )
+  const shown = part?.findLast(({ number }) => number <= line)
+  return shown === undefined ? undefined : { path, line: shown.number }
 }
 
 /** The parts of a module's doc comment. */
@@ -72,7 +82,8 @@ function excerptsOf(
   const { home, showsInternals } = originOf(experiment)
   const busy = stacks.flat()
   const isComponent = (path: string): boolean =>
-    path.startsWith(home) && !path.startsWith(`${home}/lab/`)
+    path.startsWith(`${home}/lab/models/`) ||
+    (path.startsWith(home) && !path.startsWith(`${home}/lab/`))
   const callers = stacks.flatMap((stack) => stack.find(({ path }) => isComponent(path))?.path ?? [])
   const read = (path: string): ModuleText =>
     new ModuleText(path, readFileSync(join(root, path), 'utf8'))
@@ -84,6 +95,8 @@ function excerptsOf(
     const specifiers = new Map([...module.imported].filter(([name]) => used.has(name)))
     const paths = [...specifiers.values()].map((specifier) => posix.join(file, '..', specifier))
     const own = { path: file, parts: [...partsOf(module, used), module.linesOf(run)] }
+    // The module of a principle is its checker. The experiment itself has the two designs.
+    if (experiment.group === 'principles') return [own]
     const components = [
       ...new Set([`${home}/${pattern}.ts`, ...(showsInternals ? callers : paths)]),
     ]

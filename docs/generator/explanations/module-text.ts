@@ -1,10 +1,14 @@
 import { type ESTree, parseSync, Visitor } from 'vite'
 import type { CodeLine } from '../../../packages/patterns/src/lab.ts'
+import { membersNamed } from './members.ts'
+import { type Kind, kindsOf, type Span, tokensOf } from './tokens.ts'
+import { type Cut, tracingIn } from './tracing.ts'
 
-/** A range of characters of a source text. */
-interface Span {
-  readonly start: number
-  readonly end: number
+/** A character as a reader sees it, with its index in the source. */
+interface Letter {
+  readonly text: string
+  readonly at: number
+  readonly kind: Kind
 }
 
 /** A top-level declaration with its doc comment. */
@@ -21,6 +25,8 @@ export class ModuleText {
   readonly #source: string
   readonly #program: ESTree.Program
   readonly #comments: readonly Span[]
+  readonly #kinds: readonly Kind[]
+  readonly #cuts: ReadonlyMap<number, Cut>
 
   constructor(path: string, source: string) {
     const { program, comments, errors } = parseSync(path, source)
@@ -29,6 +35,10 @@ export class ModuleText {
     this.#source = source
     this.#program = program
     this.#comments = comments
+    this.#kinds = kindsOf(source, program, comments)
+    // Of two cuts that begin together, the outer one counts.
+    const cuts = path.includes('/lab/experiments/') ? tracingIn(source, program).toReversed() : []
+    this.#cuts = new Map(cuts.map((cut) => [cut.start, cut]))
     const declared = new Map<string, Declared[]>()
     const imported = new Map<string, string>()
     for (const node of program.body) {
@@ -41,6 +51,17 @@ export class ModuleText {
     }
     this.declared = declared
     this.imported = imported
+  }
+
+  /** The declarations of a name with their comments: the one at the top level, or else the inner ones. */
+  declarationsOf(name: string): readonly Span[] {
+    const overloads = this.declared.get(name) ?? []
+    const [first, last] = [overloads[0], overloads.at(-1)]
+    if (first !== undefined && last !== undefined) return [{ start: first.start, end: last.end }]
+    return membersNamed(this.#program, name).map(({ start, end }) => ({
+      start: this.#withComment(start),
+      end,
+    }))
   }
 
   /** The method `run` of the object whose `id` has this value. */
@@ -59,10 +80,11 @@ export class ModuleText {
     return found
   }
 
-  /** The names that a part of the module mentions, without those of properties and members. */
+  /** The names that a part of the module mentions, without those of properties, members and tracing. */
   namesIn({ start, end }: Span): ReadonlySet<string> {
     const names = new Set<string>()
     const keys = new Set<ESTree.Node>()
+    const shown = new Set(this.#rowsOf({ start, end }).flatMap((row) => row.map(({ at }) => at)))
     const skipKey = (node: { readonly key: ESTree.Node; readonly computed?: boolean }): void => {
       if (node.computed !== true) keys.add(node.key)
     }
@@ -78,7 +100,7 @@ export class ModuleText {
         if (!computed) keys.add(property)
       },
       Identifier: (node) => {
-        if (node.start >= start && node.end <= end && !keys.has(node)) names.add(node.name)
+        if (shown.has(node.start) && !keys.has(node)) names.add(node.name)
       },
     }).visit(this.#program)
     return names
@@ -89,27 +111,42 @@ export class ModuleText {
     return this.#source.slice(0, index).split('\n').length
   }
 
-  /** The lines of a span without its common indentation, examples and notes to the linter. */
+  /** The lines of a span without its common indentation, tracing, examples and notes to the linter. */
   linesOf({ start, end }: Span): readonly CodeLine[] {
-    const first = this.lineAt(start)
-    const begin = this.#source.lastIndexOf('\n', start) + 1
-    const texts = this.#source.slice(begin, end).split('\n')
-    const indent = Math.min(...texts.filter((text) => text !== '').map((text) => text.search(/\S/)))
-    let [at, inExample] = [begin, false]
+    const rows = this.#rowsOf({ start: this.#source.lastIndexOf('\n', start) + 1, end })
+    const indentOf = (row: readonly Letter[]): number => row.findIndex(({ text }) => text !== ' ')
+    const indent = Math.min(...rows.filter((row) => row[0]?.text !== '\n').map(indentOf))
+    let inExample = false
     const lines: CodeLine[] = []
-    for (const [i, text] of texts.entries()) {
-      const from = at + Math.max(0, text.search(/\S/))
-      const isComment = this.#comments.some((one) => one.start <= from && from < one.end)
-      at += text.length + 1
+    for (const row of rows) {
+      const letters = row.filter((one) => one.text !== '\n').slice(indent)
+      const text = letters.map((one) => one.text).join('')
+      const isComment = row[indentOf(row)]?.kind === 'comment'
       if (isComment && text.includes('@example')) {
         inExample = true
         if (lines.at(-1)?.text.trim() === '*') lines.pop()
       }
       if (isComment && text.trim() === '*/') inExample = false
       if (inExample || /^\s*\/\/ oxlint-/.test(text)) continue
-      lines.push({ number: first + i, text: text.slice(indent), isComment })
+      const tokens = tokensOf(letters.map(({ kind }) => kind))
+      lines.push({ number: this.lineAt(row[0]?.at ?? start), text, isComment, tokens })
     }
     return lines
+  }
+
+  /** The letters of each line, with its line feed. A line of which the cuts leave nothing is gone. */
+  #rowsOf({ start, end }: Span): readonly (readonly Letter[])[] {
+    const rows: Letter[][] = [[]]
+    for (let at = start; at < end; ) {
+      const cut = this.#cuts.get(at)
+      const text = cut?.text ?? this.#source.charAt(at)
+      const kind =
+        cut === undefined ? this.#kinds[at] : text.startsWith('//') ? 'comment' : undefined
+      for (const letter of text) rows.at(-1)?.push({ text: letter, at, kind })
+      if (text === '\n') rows.push([])
+      at = cut?.end ?? at + 1
+    }
+    return rows.filter((row) => row.length === 1 || row.some(({ text }) => text.trim() !== ''))
   }
 
   /** The start of the comments that stand right before a node. */

@@ -20,7 +20,13 @@ export {
   type TracedRun,
   type TracedStep,
 } from './lab/experiment.ts'
-export type { CodeLine, CodePlace, Explanation, SourceExcerpt } from './lab/explanation.ts'
+export type {
+  CodeLine,
+  CodePlace,
+  CodeToken,
+  Explanation,
+  SourceExcerpt,
+} from './lab/explanation.ts'
 export { experiments } from './lab/experiments.ts'
 export type { LessonWords } from './lab/lesson-words.ts'
 export {

@@ -1,3 +1,10 @@
+/** Characters of a line with one colour. `to` is not included. */
+export type CodeToken = readonly [
+  from: number,
+  to: number,
+  kind: 'keyword' | 'type' | 'string' | 'constant' | 'comment',
+]
+
 /** A line of a source file. */
 export interface CodeLine {
   /** Counted from 1, in the file. */
@@ -5,6 +12,7 @@ export interface CodeLine {
   readonly text: string
   /** Whether the line has a comment and no code. */
   readonly isComment: boolean
+  readonly tokens: readonly CodeToken[]
 }
 
 /** The declarations of one source file that belong to an experiment. */
@@ -35,7 +43,7 @@ export interface Explanation {
   readonly inLockstep: string
   /** The page of the module, as a path from the folder of the API pages. */
   readonly apiPage: string
-  /** The function `run` of the experiment comes first. */
+  /** The function `run` of the experiment comes first, without its tracing. */
   readonly sources: readonly SourceExcerpt[]
   /**
    * For each step of the diagram, the lines on the stack at the beginning of its call. There is at

@@ -15,8 +15,8 @@ export interface View {
   readonly area: Accessor<string | undefined>
   readonly setArea: (area: string | undefined) => void
   /** The tab of the pictures that the reader chose. `undefined` is the main picture. */
-  readonly picture: Accessor<PictureKind | undefined>
-  readonly setPicture: (kind: PictureKind | undefined) => void
+  readonly picture: Accessor<PictureKind | 'code' | undefined>
+  readonly setPicture: (kind: PictureKind | 'code' | undefined) => void
   readonly theme: Accessor<Theme>
   readonly toggleTheme: () => void
   readonly wide: Accessor<boolean>
@@ -64,7 +64,7 @@ export function createView(): View {
   const [shownTime, setShownTime] = createSignal<readonly [from: number, to: number]>()
   const [dialog, setDialog] = createSignal<Dialog>()
   const [query, setQuery] = createSignal('')
-  const [picture, setPicture] = createSignal<PictureKind>()
+  const [picture, setPicture] = createSignal<PictureKind | 'code'>()
   const [area, setArea] = createSignal(readAddress(location).area)
   return {
     area,

@@ -1,6 +1,7 @@
 import { type PictureKind, pictureKinds, type Staging } from '@lockstep/sim'
 import { createMemo, createSignal, For, type JSX, Match, onCleanup, Show, Switch } from 'solid-js'
 import { useApp } from '../app/context.ts'
+import { DecidingCode } from '../code/deciding-code.tsx'
 import type { Run } from '../run/run.ts'
 import { sayIn } from '../speech.ts'
 import { Stage } from '../stage/stage.tsx'
@@ -35,27 +36,35 @@ export function Pictures(props: { run: Run }): JSX.Element {
   const setting = createMemo(() =>
     settingOf(run(), staging(), guide.lastAt(), model.recording.judged()?.verdicts ?? []),
   )
+  const code = (): string | undefined => (view.picture() === 'code' ? staging().code : undefined)
   return (
     <div class="pictures">
       <div class="tabs" role="group" aria-label={texts.pictures.title}>
         <For each={tabs()}>
           {(kind) => (
-            <button
-              type="button"
-              data-testid={`tab-${kind}`}
-              aria-pressed={kind === chosen()}
-              onClick={() => view.setPicture(kind === main()[0] ? undefined : kind)}
-            >
-              {texts.pictures.kinds[kind]}
-            </button>
+            <Tab
+              kind={kind}
+              isMain={kind === main()[0]}
+              isChosen={kind === chosen() && code() === undefined}
+            />
           )}
         </For>
+        <Show when={staging().code}>
+          <Tab kind="code" isMain={false} isChosen={code() !== undefined} />
+        </Show>
       </div>
-      <div class="stack" data-main={shown()[0]} data-with={shown()[1]}>
-        <For each={shown()}>
-          {(kind) => <Picture kind={kind} setting={setting()} isMain={kind === shown()[0]} />}
-        </For>
-      </div>
+      <Show
+        when={code() === undefined}
+        fallback={
+          <DecidingCode experiment={model.experiment()?.id ?? ''} reference={code() ?? ''} />
+        }
+      >
+        <div class="stack" data-main={shown()[0]} data-with={shown()[1]}>
+          <For each={shown()}>
+            {(kind) => <Picture kind={kind} setting={setting()} isMain={kind === shown()[0]} />}
+          </For>
+        </div>
+      </Show>
       <Show when={view.face() !== 'workbench' && setting().findings.find(isPlayed)}>
         {(finding) => <p class="finding">{sayIn(run(), finding())}</p>}
       </Show>
@@ -65,6 +74,24 @@ export function Pictures(props: { run: Run }): JSX.Element {
   function isPlayed({ row }: { readonly row: number }): boolean {
     return row <= model.player.shown().row
   }
+}
+
+function Tab(props: {
+  kind: PictureKind | 'code'
+  isMain: boolean
+  isChosen: boolean
+}): JSX.Element {
+  const { view } = useApp()
+  return (
+    <button
+      type="button"
+      data-testid={`tab-${props.kind}`}
+      aria-pressed={props.isChosen}
+      onClick={() => view.setPicture(props.isMain ? undefined : props.kind)}
+    >
+      {props.kind === 'code' ? texts.sequence.codeTab : texts.pictures.kinds[props.kind]}
+    </button>
+  )
 }
 
 function Picture(props: { kind: PictureKind; setting: Setting; isMain: boolean }): JSX.Element {

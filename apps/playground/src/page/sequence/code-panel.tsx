@@ -1,6 +1,7 @@
-import type { CodeLine, Explanation } from '@lockstep/patterns/lab'
+import type { Explanation } from '@lockstep/patterns/lab'
 import { createEffect, createMemo, For, type JSX, on } from 'solid-js'
 import { useApp } from '../app/context.ts'
+import { CodeLines, type LineMark } from '../code/code-lines.tsx'
 import type { TracedRun } from '../run/traced-run.ts'
 import { texts } from '../texts.ts'
 
@@ -9,7 +10,7 @@ export function CodePanel(props: { run: TracedRun; explanation: Explanation }): 
   const { player } = useApp().model
   let box!: HTMLDivElement
   const places = createMemo(() => props.explanation.steps[player.shown().row] ?? [])
-  const markOf = (path: string, line: number): 'now' | 'open' | undefined => {
+  const markOf = (path: string, line: number): LineMark => {
     const at = places().findIndex((place) => place.path === path && place.line === line)
     return at === -1 ? undefined : at === 0 ? 'now' : 'open'
   }
@@ -41,33 +42,12 @@ export function CodePanel(props: { run: TracedRun; explanation: Explanation }): 
             <section aria-label={path}>
               <h3>{path.replace(/^packages\/\w+\/src\//, '')}</h3>
               <For each={parts}>
-                {(lines) => (
-                  <pre>
-                    <For each={lines}>
-                      {(line) => <Line line={line} mark={markOf(path, line.number)} />}
-                    </For>
-                  </pre>
-                )}
+                {(lines) => <CodeLines lines={lines} markOf={(line) => markOf(path, line)} />}
               </For>
             </section>
           )}
         </For>
       </div>
     </section>
-  )
-}
-
-/** One line. If it is too long, it goes on below, a little to the right of its beginning. */
-function Line(props: { line: CodeLine; mark: 'now' | 'open' | undefined }): JSX.Element {
-  return (
-    <code
-      classList={{ comment: props.line.isComment }}
-      data-number={props.line.number}
-      data-mark={props.mark}
-      aria-current={props.mark === 'now' ? 'step' : undefined}
-      style={{ '--indent': `${Math.max(0, props.line.text.search(/\S/)) + 2}ch` }}
-    >
-      {`${props.line.text}\n`}
-    </code>
   )
 }

@@ -1,18 +1,19 @@
+import type { Explanation } from '@lockstep/patterns/lab'
 import { createResource, type JSX, Show } from 'solid-js'
 import { createSetting } from '../app/settings.ts'
+import { loadBuilt } from '../code/load-built.ts'
 import { Splitter } from '../parts/splitter.tsx'
 import type { TracedRun } from '../run/traced-run.ts'
 import { language, texts } from '../texts.ts'
 import { CodePanel } from './code-panel.tsx'
-import { loadExplanation } from './explanation.ts'
 import { PatternPanel } from './pattern-panel.tsx'
 
 /** The panel beside a sequence diagram: the pattern in words and pictures, and its code. */
 export function SequenceSide(props: { run: TracedRun }): JSX.Element {
   const [code, setCode] = createSetting('size.code', 380)
   const [explanation, { refetch }] = createResource(
-    () => ({ experiment: props.run.id, language: language() }),
-    loadExplanation,
+    () => `patterns/${language()}/${props.run.id}.json`,
+    loadBuilt<Explanation>,
   )
   const loaded = () => (explanation.error === undefined ? explanation() : undefined)
   return (

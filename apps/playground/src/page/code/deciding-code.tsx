@@ -1,0 +1,34 @@
+import type { SourceExcerpt } from '@lockstep/patterns/lab'
+import { createResource, For, type JSX, Show } from 'solid-js'
+import { texts } from '../texts.ts'
+import { CodeLines } from './code-lines.tsx'
+import { loadBuilt } from './load-built.ts'
+
+/** The declaration that decides in the current step of a lesson. It loads when the tab opens. */
+export function DecidingCode(props: { experiment: string; reference: string }): JSX.Element {
+  const [excerpts, { refetch }] = createResource(
+    () => `code/${props.experiment}.json`,
+    loadBuilt<Readonly<Record<string, SourceExcerpt>>>,
+  )
+  const excerpt = () => (excerpts.error === undefined ? excerpts()?.[props.reference] : undefined)
+  return (
+    <div
+      class="deciding-code"
+      role="group"
+      aria-label={texts.sequence.deciding}
+      tabindex="0"
+      data-testid="code"
+    >
+      <p class="meta">{props.reference.replace('#', ' · ')}</p>
+      <For each={excerpt()?.parts}>{(lines) => <CodeLines lines={lines} />}</For>
+      <Show when={!excerpts.loading && excerpt() === undefined}>
+        <p class="problem">
+          {texts.sequence.codeMissing}{' '}
+          <button type="button" class="button" onClick={() => void refetch()}>
+            {texts.sequence.again}
+          </button>
+        </p>
+      </Show>
+    </div>
+  )
+}

@@ -1,0 +1,44 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { SourceExcerpt } from '../../../packages/patterns/src/lab.ts'
+import { ModuleText } from './module-text.ts'
+
+/** A simulated experiment, as far as it names code. */
+interface Lesson {
+  readonly code?: string
+  readonly steps: readonly { readonly code?: string }[]
+}
+
+/** Reads the declarations that lessons name. Each module is parsed once. */
+export class DecidingCode {
+  readonly #root: string
+  readonly #modules = new Map<string, ModuleText>()
+
+  constructor(root: string) {
+    this.#root = root
+  }
+
+  /** The code of a lesson and of its steps, by its references. */
+  of({ code, steps }: Lesson): Readonly<Record<string, SourceExcerpt>> {
+    const references = [code, ...steps.map((step) => step.code)].filter((one) => one !== undefined)
+    return Object.fromEntries(references.map((reference) => [reference, this.at(reference)]))
+  }
+
+  /**
+   * The declaration of `packages/lock/src/rules.ts#mayPass`, with its doc comment.
+   *
+   * Throws unless the file has exactly one declaration of that name.
+   */
+  at(reference: string): SourceExcerpt {
+    const [, path = '', name = ''] = /^([^#]+)#(.+)$/.exec(reference) ?? []
+    if (path === '') throw new RangeError(`${reference} must have the form FILE#NAME`)
+    const module =
+      this.#modules.get(path) ?? new ModuleText(path, readFileSync(join(this.#root, path), 'utf8'))
+    this.#modules.set(path, module)
+    const [span, other] = module.declarationsOf(name)
+    if (span === undefined) throw new RangeError(`${path} does not declare ${name}`)
+    if (other !== undefined)
+      throw new RangeError(`${path} declares ${name} twice; name its class, as in Class.${name}`)
+    return { path, parts: [module.linesOf(span)] }
+  }
+}
