@@ -32,7 +32,7 @@ export function tracingIn(source: string, program: ESTree.Program): readonly Cut
   const textOf = ({ start, end }: Span): string => source.slice(start, end)
   const statement = (node: Span): void => {
     const text = textOf(node)
-    const [, title] = /^trace\.scene\(['`](.*)['`]\)$/.exec(text) ?? []
+    const [, title] = /^trace\.scene\(['"`](.*)['"`]\)$/.exec(text) ?? []
     if (title === undefined && !recording.test(text)) return
     cuts.push({ start: node.start, end: node.end, text: title === undefined ? '' : `// ${title}` })
   }

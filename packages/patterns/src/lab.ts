@@ -3,6 +3,7 @@
  *
  * Each run gives a sequence diagram and a class picture as plain data.
  */
+export type { StateGraph, TracedBox } from './lab/boxes.ts'
 export {
   type ClassPicture,
   classPictureOf,

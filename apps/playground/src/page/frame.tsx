@@ -13,7 +13,7 @@ import { TopBar } from './panels/top-bar.tsx'
 import { Splitter } from './parts/splitter.tsx'
 import { SequenceSide } from './sequence/sequence-side.tsx'
 import { SequenceTimeline } from './sequence/sequence-timeline.tsx'
-import { Sequence } from './sequence/sequence.tsx'
+import { TracedPictures } from './sequence/traced-pictures.tsx'
 import { Timeline } from './timeline/timeline.tsx'
 import { texts } from './texts.ts'
 
@@ -93,7 +93,7 @@ function Centre(): JSX.Element {
     <main class="centre">
       <div class="centre-stage">
         <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
-        <Show when={model.traced()}>{(run) => <Sequence run={run()} />}</Show>
+        <Show when={model.traced()}>{(run) => <TracedPictures run={run()} />}</Show>
         <CentreState />
         <Starting />
         <Notices />

@@ -7,7 +7,7 @@ import type {
   TraceKind,
   Verdict,
 } from '@lockstep/process'
-import type { ClassPicture, SequenceDiagram } from '@lockstep/patterns/lab'
+import type { ClassPicture, SequenceDiagram, StateGraph, TracedBox } from '@lockstep/patterns/lab'
 import type {
   AreaWords,
   BoardRow,
@@ -145,6 +145,9 @@ export type FromSession =
       readonly pictures: readonly ClassPicture[]
       /** The steps of the diagram, as text. */
       readonly lines: readonly string[]
+      /** What the components hold after each step. */
+      readonly boxes: readonly (readonly TracedBox[])[]
+      readonly graphs: readonly StateGraph[]
     }
   | { readonly type: 'rows'; readonly rows: Rows }
   /**

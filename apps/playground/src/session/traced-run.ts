@@ -14,8 +14,8 @@ export interface TracedRunOptions {
 /** A traced experiment on the page. It is complete when it is shown, and nothing can change it. */
 export class TracedRun implements Run {
   constructor({ experiment, run, request, send }: TracedRunOptions) {
-    const { diagram, pictures, lines } = run
-    send({ type: 'traced', request, experiment, diagram, pictures, lines })
+    const { diagram, pictures, lines, boxes, graphs } = run
+    send({ type: 'traced', request, experiment, diagram, pictures, lines, boxes, graphs })
     const verdict = verdictOf(run)
     const steps = lines.length
     const judged = { verdict, verdicts: [verdict], traceHash: undefined, steps, end: 0, marks: {} }

@@ -99,6 +99,11 @@ export class Creation {
     return this.#earlyReference
   }
 
+  /** Whether the bean exists, so that it can give an early reference. */
+  get hasSingletonFactory(): boolean {
+    return this.#singletonFactory !== undefined
+  }
+
   /** The names of the beans that hold this one before it is finished. */
   get holders(): readonly string[] {
     const holders = Array.from(this.#tied.neededBy).filter(
@@ -245,7 +250,7 @@ export class Creation {
   }
 
   get #canGive(): boolean {
-    return this.#state !== 'making' || this.#singletonFactory !== undefined
+    return this.#state !== 'making' || this.hasSingletonFactory
   }
 
   /** The bean, or the early reference, or undefined if neither exists. */

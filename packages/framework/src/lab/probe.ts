@@ -92,6 +92,18 @@ export function onResult(object: object, method: string, see: (result: object) =
   })
 }
 
+/** Lets an experiment reach the parameters that a method gets. Nothing is recorded. */
+export function onCall(
+  object: object,
+  method: string,
+  see: (...parameters: unknown[]) => void,
+): void {
+  replaceMethod(object, method, (inner) => (...parameters) => {
+    see(...parameters)
+    return inner(...parameters)
+  })
+}
+
 /** The old method keeps the `this` of each call. So a diagram shows whether a call passes a proxy. */
 function replaceMethod(object: object, name: string, wrapper: (inner: Method) => Method): void {
   const method: unknown = Reflect.get(object, name)

@@ -1,7 +1,6 @@
 import { lstat, readdir, stat } from 'node:fs/promises'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { type FileTree, walk } from '@lockstep/patterns/behavioral/visitor'
-import { definitionOf } from '../decorators/component.ts'
+import { ComponentScanner, type ModuleTree } from '../decorators/component-scanner.ts'
 import type { BeanDefinition } from '../ioc/definition.ts'
 
 /** Options of a scan. */
@@ -23,32 +22,20 @@ export async function componentScan(
   folder: string | URL,
   { isComponent = isModule }: ScanOptions = {},
 ): Promise<readonly BeanDefinition[]> {
-  const found = new Set<BeanDefinition>()
-  await walk(files, folder instanceof URL ? fileURLToPath(folder) : folder, {
-    preVisitDirectory: (path) => (path.endsWith('/node_modules') ? 'skip-subtree' : 'continue'),
-    async visitFile(path, { type }) {
-      if (type !== 'file' || !isComponent(path)) return
-      const module = (await import(pathToFileURL(path).href)) as Readonly<Record<string, unknown>>
-      for (const exported of Object.values(module).flat()) {
-        const definition = typeof exported === 'function' ? definitionOf(exported) : exported
-        if (isDefinition(definition)) found.add(definition)
-      }
-    },
+  const scanner = new ComponentScanner({
+    ...files,
+    isComponent,
+    load: (path) => import(pathToFileURL(path).href) as Promise<Readonly<Record<string, unknown>>>,
   })
-  return [...found]
+  return scanner.doScan(folder instanceof URL ? fileURLToPath(folder) : folder)
 }
 
 function isModule(path: string): boolean {
   return /\.[cm]?[jt]s$/.test(path) && !/\.(?:d|test|spec)\.[cm]?[jt]s$/.test(path)
 }
 
-function isDefinition(value: unknown): value is BeanDefinition {
-  const isObject = typeof value === 'object' && value !== null
-  return isObject && 'create' in value && 'dependencies' in value && 'origin' in value
-}
-
 /** The files of this machine. */
-const files: FileTree = {
+const files: Pick<ModuleTree, 'stat' | 'list'> = {
   async stat(path, follow) {
     const found = await (follow ? stat(path) : lstat(path))
     const id = `${found.dev}:${found.ino}`

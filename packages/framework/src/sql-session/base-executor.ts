@@ -20,7 +20,7 @@ export type LocalCacheScope = 'session' | 'statement'
 
 /** Asks the first-level cache, and then the database. Each update and each end of a transaction clears the cache. */
 export class BaseExecutor implements Executor {
-  readonly #localCache = new Map<string, readonly Row[]>()
+  protected readonly localCache: Map<string, readonly Row[]> = new Map()
   readonly #transaction: Transaction
   readonly #scope: LocalCacheScope
 
@@ -31,8 +31,8 @@ export class BaseExecutor implements Executor {
 
   async query(query: Query, key: string): Promise<readonly Row[]> {
     if (query.statement.flushCache) this.clearLocalCache()
-    const rows = this.#localCache.get(key) ?? (await this.#queryFromDatabase(query))
-    if (this.#scope === 'session') this.#localCache.set(key, rows)
+    const rows = this.localCache.get(key) ?? (await this.#queryFromDatabase(query))
+    if (this.#scope === 'session') this.localCache.set(key, rows)
     return rows
   }
 
@@ -65,7 +65,7 @@ export class BaseExecutor implements Executor {
   }
 
   clearLocalCache(): void {
-    this.#localCache.clear()
+    this.localCache.clear()
   }
 
   async #queryFromDatabase(query: Query): Promise<readonly Row[]> {

@@ -67,10 +67,21 @@ interface Unit<T> {
 /** Runs work in transactions. The work finds its transaction by `current`, also after an `await`. */
 export class Transactions<T> {
   readonly #manager: TransactionManager<T>
-  readonly #units: AsyncVariable<Unit<T> | undefined> = lastingVariable()
+  readonly #units: AsyncVariable<Unit<T> | undefined>
 
-  constructor(manager: TransactionManager<T>) {
+  /**
+   * `variable` carries the transaction through `await`, and must serve nothing else. By default it is an
+   * `AsyncLocalStorage`, which browsers lack.
+   */
+  constructor(
+    manager: TransactionManager<T>,
+    variable: {
+      getStore(): unknown
+      run(value: unknown, work: () => unknown): unknown
+    } = lastingVariable(),
+  ) {
     this.#manager = manager
+    this.#units = variable as AsyncVariable<Unit<T> | undefined>
   }
 
   /**

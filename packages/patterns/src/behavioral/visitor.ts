@@ -13,7 +13,7 @@
  * When not to use it: for a plain list of files, use an iterator. If new kinds of nodes come more
  * often than new operations, a method on each kind is easier to extend.
  *
- * Lockstep uses it in `packages/framework/src/node/component-scan.ts`, which looks for beans in the
+ * Lockstep uses it in `packages/framework/src/decorators/component-scanner.ts`, which looks for beans in the
  * modules of a folder.
  */
 

@@ -1,3 +1,4 @@
+import type { StateGraph, TracedBox } from './boxes.ts'
 import { type ClassPicture, classPictureOf, type Design } from './class-picture.ts'
 import { lineOf, type SequenceDiagram, sequenceOf } from './sequence.ts'
 import { type Moment, Tracer } from './tracer.ts'
@@ -40,6 +41,8 @@ export interface TracedExperiment {
    * the first one, and `types` to the second one.
    */
   readonly before?: Design
+  /** Systems in which the reader chooses the moves, such as the steps of two threads. */
+  readonly graphs?: () => readonly StateGraph[]
   /** Runs the components through the stand-ins of the tracer. */
   readonly run: (trace: Tracer) => void | Promise<void>
   /**
@@ -58,6 +61,9 @@ export interface TracedRun {
   readonly picture?: ClassPicture | undefined
   /** The steps of the diagram as lines. */
   readonly lines: readonly string[]
+  /** What the components hold after each step. The lists are empty if the experiment shows nothing. */
+  readonly boxes: readonly (readonly TracedBox[])[]
+  readonly graphs: readonly StateGraph[]
   /** The first unexpected line. Absent if all lines are as expected. */
   readonly difference?: Difference
 }
@@ -93,7 +99,15 @@ export async function trace(experiment: TracedExperiment): Promise<TracedRun> {
   const lines = diagram.steps.map(lineOf)
   const difference = differenceOf(expectedLines(calls), lines)
   const picture = pictures.at(-1)
-  return { diagram, pictures, picture, lines, ...(difference === undefined ? {} : { difference }) }
+  const boxes = tracer.boxes.filter((_, at) => endsStep(tracer.moments, at))
+  const whole = { diagram, pictures, picture, lines, boxes, graphs: experiment.graphs?.() ?? [] }
+  return difference === undefined ? whole : { ...whole, difference }
+}
+
+/** A call that returns at once is one step with its result, and so ends one moment later. */
+function endsStep(moments: readonly Moment[], at: number): boolean {
+  const next = moments[at + 1]
+  return next === undefined || next.type === 'scene' || next.call !== at
 }
 
 function picturesOf(

@@ -7,6 +7,7 @@
  */
 import { decorate } from '../structural/decorator.ts'
 import { proxied, virtual } from '../structural/proxy.ts'
+import type { TracedBox } from './boxes.ts'
 import { textOf } from './text-of.ts'
 
 /** One event of a traced run. `call` is the index of the moment when the call began. */
@@ -59,6 +60,8 @@ export class Tracer {
   readonly #open = new Map<string, Begun[]>()
   readonly #names = new WeakMap<object, string>()
   readonly #onCall: () => void
+  readonly #boxes: (readonly TracedBox[])[] = []
+  #look: () => readonly TracedBox[] = () => []
 
   /** `onCall` runs at the beginning of each call, while the caller is still on the stack. */
   constructor(participants: Iterable<string>, onCall: () => void = () => undefined) {
@@ -70,9 +73,19 @@ export class Tracer {
     return this.#moments
   }
 
+  /** What the components held at each moment. */
+  get boxes(): readonly (readonly TracedBox[])[] {
+    return this.#boxes
+  }
+
+  /** From now on, `look` says at each moment what the components hold. It must make no traced call. */
+  showing(look: () => readonly TracedBox[]): void {
+    this.#look = look
+  }
+
   /** Begins a part of the run, such as 'before' and 'after'. */
   scene(title: string): void {
-    this.#moments.push({ type: 'scene', title })
+    this.#add({ type: 'scene', title })
   }
 
   /**
@@ -127,6 +140,11 @@ export class Tracer {
     return object
   }
 
+  #add(moment: Moment): void {
+    this.#moments.push(moment)
+    this.#boxes.push(this.#look())
+  }
+
   #around<F extends AnyFunction>(
     type: Begun['type'],
     caller: string,
@@ -179,7 +197,7 @@ export class Tracer {
     this.#onCall()
     const call = this.#moments.length
     const begun: Begun = { type, call, caller, callee, method, args, depth }
-    this.#moments.push(begun)
+    this.#add(begun)
     this.#open.set(callee, [...(this.#open.get(callee) ?? []), begun])
     return begun
   }
@@ -193,7 +211,7 @@ export class Tracer {
     if (type === 'return' && begun.type === 'create' && isObject(result))
       this.called(begun.callee, result)
     const value = result === undefined ? '' : this.#textOf(result)
-    this.#moments.push({ type, call: begun.call, value })
+    this.#add({ type, call: begun.call, value })
     return result
   }
 

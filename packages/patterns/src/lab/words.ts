@@ -1,6 +1,7 @@
 import type { LessonWords } from './lesson-words.ts'
 import type { Translations } from './translations.ts'
 import { creational } from './words/en/creational.ts'
+import { instances } from './words/en/instances.ts'
 import { principles } from './words/en/principles.ts'
 import { procedures } from './words/en/procedures.ts'
 import { sharing } from './words/en/sharing.ts'
@@ -8,6 +9,7 @@ import { states } from './words/en/states.ts'
 import { talking } from './words/en/talking.ts'
 import { wrapping } from './words/en/wrapping.ts'
 import { creational as creationalZh } from './words/zh/creational.ts'
+import { instances as instancesZh } from './words/zh/instances.ts'
 import { phrases } from './words/zh/phrases.ts'
 import { principles as principlesZh } from './words/zh/principles.ts'
 import { procedures as proceduresZh } from './words/zh/procedures.ts'
@@ -36,6 +38,7 @@ export const words: { readonly en: PatternWords; readonly zh?: PatternWords } = 
   en: {
     experiments: {
       ...creational,
+      ...instances,
       ...wrapping,
       ...sharing,
       ...procedures,
@@ -47,6 +50,7 @@ export const words: { readonly en: PatternWords; readonly zh?: PatternWords } = 
   zh: {
     experiments: {
       ...creationalZh,
+      ...instancesZh,
       ...wrappingZh,
       ...sharingZh,
       ...proceduresZh,

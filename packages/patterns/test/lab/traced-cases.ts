@@ -13,6 +13,7 @@ export function tracedCases(
       test('makes the expected calls, and the same ones in each run', async () => {
         const run = await trace(experiment)
         expect(run.difference).toBeUndefined()
+        expect(run.boxes).toHaveLength(run.lines.length)
         expect(await trace(experiment)).toEqual(run)
       })
 
@@ -86,11 +87,20 @@ export function tracedCases(
     },
   )
 
-  test('each title of a scene has its Chinese, and there is none without a scene', async () => {
+  test('each title and note has its Chinese, and no translation is unused', async () => {
     const runs = await Promise.all(experiments.map(trace))
-    const titles = runs.flatMap(({ diagram }) =>
-      diagram.steps.flatMap((step) => (step.type === 'scene' ? [step.title] : [])),
-    )
+    const titles = runs
+      .flatMap(({ diagram, boxes, graphs }) => [
+        ...diagram.steps.map((step) => (step.type === 'scene' ? step.title : undefined)),
+        ...graphs.flatMap(({ title, states }) => [
+          title,
+          ...states.map((one) => one.outcome?.text),
+        ]),
+        ...[...boxes.flat(), ...graphs.flatMap((graph) => graph.boxes)].flatMap(
+          ({ title, note, rows }) => [title, note, ...rows.map((row) => row.note)],
+        ),
+      ])
+      .filter((text) => text !== undefined)
     const translated = new Map(words.zh?.phrases)
     expect([...translated.keys()].toSorted()).toEqual([...new Set(titles)].toSorted())
     for (const text of translated.values()) expect(text).toMatch(/\p{Script=Han}/u)

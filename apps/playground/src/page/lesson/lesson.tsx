@@ -5,7 +5,7 @@ import { Telling } from '../pictures/telling.tsx'
 import { CentreState } from '../panels/centre-state.tsx'
 import { Notices } from '../panels/notices.tsx'
 import { SequenceSide } from '../sequence/sequence-side.tsx'
-import { Sequence } from '../sequence/sequence.tsx'
+import { TracedPictures } from '../sequence/traced-pictures.tsx'
 import { LessonBar } from './lesson-bar.tsx'
 import { PlayerBar } from './player-bar.tsx'
 import { Story } from './story.tsx'
@@ -23,7 +23,7 @@ export function Lesson(): JSX.Element {
       <main class="lesson-centre">
         <div class="lesson-stage">
           <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
-          <Show when={model.traced()}>{(run) => <Sequence run={run()} />}</Show>
+          <Show when={model.traced()}>{(run) => <TracedPictures run={run()} />}</Show>
           <CentreState />
           <Notices />
         </div>

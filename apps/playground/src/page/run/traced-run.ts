@@ -1,4 +1,4 @@
-import type { ClassPicture, SequenceDiagram } from '@lockstep/patterns/lab'
+import type { ClassPicture, SequenceDiagram, StateGraph, TracedBox } from '@lockstep/patterns/lab'
 import type { Track } from './track.ts'
 import type { Answer } from '../session/session.ts'
 
@@ -12,14 +12,18 @@ export class TracedRun implements Track {
   readonly diagram: SequenceDiagram
   readonly pictures: readonly ClassPicture[]
   readonly lines: readonly string[]
+  readonly boxes: readonly (readonly TracedBox[])[]
+  readonly graphs: readonly StateGraph[]
   /** Rows where a scene begins. */
   readonly scenes: readonly number[]
 
-  constructor({ experiment, diagram, pictures, lines }: Answer<'traced'>) {
+  constructor({ experiment, diagram, pictures, lines, boxes, graphs }: Answer<'traced'>) {
     this.id = experiment
     this.diagram = diagram
     this.pictures = pictures
     this.lines = lines
+    this.boxes = boxes
+    this.graphs = graphs
     this.scenes = diagram.steps.flatMap(({ type }, row) => (type === 'scene' ? [row] : []))
   }
 

@@ -9,7 +9,9 @@ export function CallList(props: { run: TracedRun; row: number }): JSX.Element {
     <ol class="for-ears" aria-label={texts.sequence.calls} data-testid="call-list">
       <For each={props.run.lines}>
         {(_, i) => (
-          <li aria-current={i() === props.row ? 'step' : undefined}>{stepText(props.run, i())}</li>
+          <li hidden={i() > props.row} aria-current={i() === props.row ? 'step' : undefined}>
+            {stepText(props.run, i())}
+          </li>
         )}
       </For>
     </ol>

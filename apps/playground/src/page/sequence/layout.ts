@@ -69,6 +69,14 @@ export function arrowOf(
   return { from, to, y, loops, label: labelOf(step, x, layout.width) }
 }
 
+/** From where to where an arrow and its label reach, with a margin. A scene's title stands at the left edge. */
+export function extentOf(arrow: Arrow | undefined): readonly [left: number, right: number] {
+  if (arrow === undefined) return [0, 0]
+  const { from, to, label } = arrow
+  const end = label.x + (label.text.length + label.answer.length) * letterPx
+  return [Math.min(from, to, label.x) - 3 * edgePx, Math.max(from, to, end) + edgePx]
+}
+
 function middle({ columns }: SequenceLayout, name: string): number {
   return columns.get(name) ?? 0
 }

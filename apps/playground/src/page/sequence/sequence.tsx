@@ -13,33 +13,31 @@ import {
 import { useApp } from '../app/context.ts'
 import { say, texts } from '../texts.ts'
 import { CallList } from './call-list.tsx'
-import { type Arrow, arrangeSequence, arrowOf, type SequenceLayout } from './layout.ts'
+import { type Arrow, arrangeSequence, arrowOf, extentOf, type SequenceLayout } from './layout.ts'
 import type { TracedRun } from '../run/traced-run.ts'
 import { stepText } from './step-text.ts'
 
 const busyPx = 8
 const bandPx = 30
 
-/** The sequence diagram of a traced run. The list of calls says the same as text. */
+/** The sequence diagram of a traced run, as far as it has been played. The list of calls says the same as text. */
 export function Sequence(props: { run: TracedRun }): JSX.Element {
   const { model } = useApp()
   let box!: HTMLDivElement
   const [room, setRoom] = createSignal(0)
+  const [height, setHeight] = createSignal(0)
   const layout = createMemo(() => arrangeSequence(props.run.diagram, room()))
   const row = (): number => model.player.shown().row
   onMount(() => {
-    const sizes = new ResizeObserver(() => setRoom(box.clientWidth))
+    const sizes = new ResizeObserver(() => {
+      setRoom(box.clientWidth)
+      setHeight(box.clientHeight)
+    })
     sizes.observe(box)
     onCleanup(() => sizes.disconnect())
   })
   createEffect(
-    on([row, layout], ([now, placed]) => {
-      const y = placed.rows[now] ?? 0
-      const view = box.clientHeight
-      const head = box.querySelector('.sequence-head')?.clientHeight ?? 0
-      if (y < box.scrollTop + bandPx || y > box.scrollTop + view - head - 2 * bandPx)
-        box.scrollTop = Math.max(0, y - (view - head) / 2)
-    }),
+    on([row, layout, height], ([now, placed]) => keepInSight(box, props.run, placed, now)),
   )
   return (
     <div
@@ -57,7 +55,7 @@ export function Sequence(props: { run: TracedRun }): JSX.Element {
         </For>
         <Bands run={props.run} layout={layout()} row={row()} />
         <Activations diagram={props.run.diagram} layout={layout()} row={row()} />
-        <For each={props.run.diagram.steps}>
+        <For each={props.run.diagram.steps.slice(0, row() + 1)}>
           {(step, i) => (
             <StepMark step={step} row={i()} run={props.run} layout={layout()} now={row()} />
           )}
@@ -65,6 +63,17 @@ export function Sequence(props: { run: TracedRun }): JSX.Element {
       </svg>
     </div>
   )
+}
+
+/** Scrolls to the current step. Of a step that is wider than the box, the beginning stays in sight. */
+function keepInSight(box: HTMLElement, run: TracedRun, layout: SequenceLayout, row: number): void {
+  const y = layout.rows[row] ?? 0
+  const view = box.clientHeight - (box.querySelector('.sequence-head')?.clientHeight ?? 0)
+  // Nothing is drawn below the current step, so it stands near the lower edge.
+  if (y < box.scrollTop + bandPx || y > box.scrollTop + view - bandPx)
+    box.scrollTop = Math.max(0, y - view + 1.5 * bandPx)
+  const [left, right] = extentOf(arrowOf(run.diagram, layout, row))
+  box.scrollLeft = Math.min(left, Math.max(box.scrollLeft, right - box.clientWidth))
 }
 
 function Heads(props: { run: TracedRun; layout: SequenceLayout; row: number }): JSX.Element {
@@ -108,7 +117,7 @@ function Bands(props: { run: TracedRun; layout: SequenceLayout; row: number }): 
             player.seekRow(i())
           }}
         >
-          <title>{stepText(props.run, i())}</title>
+          <title>{i() <= props.row ? stepText(props.run, i()) : ''}</title>
         </rect>
       )}
     </For>
@@ -121,16 +130,18 @@ function Activations(props: {
   row: number
 }): JSX.Element {
   return (
-    <For each={props.diagram.activations}>
+    <For each={props.diagram.activations.filter(({ from }) => from <= props.row)}>
       {({ participant, from, to, level }) => {
         const x = (): number =>
           (props.layout.columns.get(participant) ?? 0) + (level - 1) * (busyPx / 2)
         const top = (): number => (props.layout.rows[from] ?? 0) - 3
-        const bottom = (): number => (props.layout.rows[to] ?? 0) + (from === to ? 9 : 3)
+        const bottom = (): number =>
+          (props.layout.rows[Math.min(to, props.row)] ?? 0) +
+          (from === to || to > props.row ? 9 : 3)
         return (
           <rect
             class="busy"
-            classList={{ now: from <= props.row && props.row <= to, ahead: ahead(props.row, from) }}
+            classList={{ now: props.row <= to }}
             x={x()}
             y={top()}
             width={busyPx}
@@ -143,11 +154,6 @@ function Activations(props: {
   )
 }
 
-/** Before the first step the whole picture is visible. After that, later steps are dimmed. */
-function ahead(now: number, row: number): boolean {
-  return now >= 0 && row > now
-}
-
 function StepMark(props: {
   step: Step
   row: number
@@ -158,10 +164,7 @@ function StepMark(props: {
   const y = (): number => props.layout.rows[props.row] ?? 0
   const arrow = createMemo(() => arrowOf(props.run.diagram, props.layout, props.row))
   return (
-    <g
-      class={`step ${props.step.type}`}
-      classList={{ now: props.row === props.now, ahead: ahead(props.now, props.row) }}
-    >
+    <g class={`step ${props.step.type}`} classList={{ now: props.row === props.now }}>
       <Show
         when={arrow()}
         fallback={<SceneTitle title={'title' in props.step ? props.step.title : ''} y={y()} />}

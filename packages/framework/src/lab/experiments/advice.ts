@@ -26,7 +26,7 @@ const autoProxy: TracedExperiment = {
   steps: [
     { id: 'problem' },
     { id: 'usual', when: 'creator -> creator.invokeInitMethods' },
-    { id: 'advisors', when: 'autoProxy -> autoProxy.findEligibleAdvisors' },
+    { id: 'advisors', when: "autoProxy <- autoProxy: ['sell']" },
     { id: 'proxy', when: 'autoProxy -> autoProxy.createAopProxy' },
     {
       id: 'clock',
@@ -39,16 +39,21 @@ const autoProxy: TracedExperiment = {
     program: 'Program',
     creator: 'BeanCreator',
     autoProxy: 'AutoProxyCreator',
+    aspect: 'Aspect',
     processor: 'BeanPostProcessor',
   },
   types: {
     BeanCreator: { kind: 'class', has: ['BeanPostProcessor'] },
     AutoProxyCreator: { kind: 'class', implements: ['BeanPostProcessor'] },
     BeanPostProcessor: { kind: 'interface' },
+    Aspect: { kind: 'interface' },
   },
   run(trace) {
     const probe = new Probe(trace)
-    const factory = advising({ pointcut: execution('sell'), before() {} })
+    const factory = advising({
+      pointcut: probe.wrap('aspect', 'pointcut', execution('sell')),
+      before() {},
+    })
     factory.addBeanPostProcessor(
       probe.watch('processor', { postProcessBeforeInitialization() {} }, [
         'postProcessBeforeInitialization',
@@ -82,7 +87,10 @@ const autoProxy: TracedExperiment = {
       creator -> creator.invokeInitMethods('shop')
       creator -> autoProxy.postProcessAfterInitialization(shop)
         autoProxy -> autoProxy.wrapIfNecessary(shop)
-          autoProxy -> autoProxy.findEligibleAdvisors(shop): ['sell']
+          autoProxy -> autoProxy.findEligibleAdvisors(shop)
+            autoProxy -> aspect.pointcut('sell'): true
+            autoProxy -> aspect.pointcut('sweep'): false
+          autoProxy <- autoProxy: ['sell']
           autoProxy -> autoProxy.createAopProxy('interface'): proxy
         autoProxy <- autoProxy: proxy
       creator <- autoProxy: proxy
@@ -94,7 +102,9 @@ const autoProxy: TracedExperiment = {
       creator -> creator.invokeInitMethods('clock')
       creator -> autoProxy.postProcessAfterInitialization(clock)
         autoProxy -> autoProxy.wrapIfNecessary(clock)
-          autoProxy -> autoProxy.findEligibleAdvisors(clock): []
+          autoProxy -> autoProxy.findEligibleAdvisors(clock)
+            autoProxy -> aspect.pointcut('tick'): false
+          autoProxy <- autoProxy: []
         autoProxy <- autoProxy: clock
       creator <- autoProxy: clock
     program <- creator: clock
@@ -108,7 +118,7 @@ const proxiedCall: TracedExperiment = {
   module: 'aop/chain',
   steps: [
     { id: 'problem' },
-    { id: 'chain', when: 'proxy -> chain.proceed(0)' },
+    { id: 'chain', when: 'chain -> chain.proceed(0)' },
     { id: 'proceed', when: 'aspect -> chain.proceed(1)' },
     { id: 'target', when: 'chain -> shop.sell', ask: { choices: ['yes', 'no'], right: 'no' } },
     { id: 'back', when: 'program <- proxy' },
@@ -149,7 +159,8 @@ const proxiedCall: TracedExperiment = {
       const factory = advising(aspect, { kind })
       factory.register(beanMethod(Shop, [], () => new Shop(), { name: 'shop' }))
       onResult(factory.getBean(BeanPostProcessor), 'findEligibleAdvisors', (chains) => {
-        for (const chain of (chains as Chains).values()) probe.watch('chain', chain, ['proceed'])
+        for (const chain of (chains as Chains).values())
+          probe.watch('chain', chain, ['invoke', 'proceed'])
       })
       const proxy = factory.getBean(Shop)
       probe.wrap('proxy', 'sell', (count: number) => proxy.sell(count))(3)
@@ -158,32 +169,36 @@ const proxiedCall: TracedExperiment = {
   calls: `
     == a proxy of the kind interface ==
     program -> proxy.sell(3)
-      proxy -> chain.proceed(0)
-        chain -> aspect.around()
-          aspect -> chain.proceed(1)
-            chain -> aspect.before()
-            chain -> chain.proceed(2)
-              chain -> shop.sell(3)
-                shop -> shop.price(): 5
-              chain <- shop: 15
-            chain <- chain: 15
-          aspect <- chain: 15
-        chain <- aspect: 15
+      proxy -> chain.invoke(3)
+        chain -> chain.proceed(0)
+          chain -> aspect.around('sell')
+            aspect -> chain.proceed(1)
+              chain -> aspect.before('sell')
+              chain -> chain.proceed(2)
+                chain -> shop.sell(3)
+                  shop -> shop.price(): 5
+                chain <- shop: 15
+              chain <- chain: 15
+            aspect <- chain: 15
+          chain <- aspect: 15
+        chain <- chain: 15
       proxy <- chain: 15
     program <- proxy: 15
     == a proxy of the kind subclass ==
     program -> proxy.sell(3)
-      proxy -> chain.proceed(0)
-        chain -> aspect.around()
-          aspect -> chain.proceed(1)
-            chain -> aspect.before()
-            chain -> chain.proceed(2)
-              chain -> shop.sell(3)
-                shop -> shop.price(): 5
-              chain <- shop: 15
-            chain <- chain: 15
-          aspect <- chain: 15
-        chain <- aspect: 15
+      proxy -> chain.invoke(3)
+        chain -> chain.proceed(0)
+          chain -> aspect.around('sell')
+            aspect -> chain.proceed(1)
+              chain -> aspect.before('sell')
+              chain -> chain.proceed(2)
+                chain -> shop.sell(3)
+                  shop -> shop.price(): 5
+                chain <- shop: 15
+              chain <- chain: 15
+            aspect <- chain: 15
+          chain <- aspect: 15
+        chain <- chain: 15
       proxy <- chain: 15
     program <- proxy: 15
   `,

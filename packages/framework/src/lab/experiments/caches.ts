@@ -1,45 +1,53 @@
-import type { TracedExperiment } from '@lockstep/patterns/lab'
+import type { TracedBox, TracedExperiment } from '@lockstep/patterns/lab'
+import { parse } from 'devalue'
+import type { BaseExecutor } from '../../sql-session/base-executor.ts'
 import type { CachingExecutor } from '../../sql-session/caching-executor.ts'
 import {
-  type DataSource,
-  memoryCache,
+  type Cache,
   Namespace,
+  redisCache,
+  type Row,
   type SqlSession,
   SqlSessionFactory,
 } from '../../sql-session/index.ts'
+import { priceRow, priceTable } from '../price-table.ts'
 import { Probe } from '../probe.ts'
 
-/** A database with one price. Other connections see a new price after its commit. */
-function priceTable(probe: Probe): DataSource {
-  let committed: unknown = 5
+type Results = ReadonlyMap<string, readonly Row[]>
+
+/** A cache key begins with the id of its statement. */
+function cacheBox(title: string, note: string, results: Results): TracedBox {
+  const idOf = (key: string): string => String((JSON.parse(key) as unknown[])[0])
   return {
-    placeholder: () => '?',
-    async connect() {
-      let written: unknown
-      const select = probe.wrap('database', 'select', () => [{ price: written ?? committed }])
-      const update = probe.wrap('database', 'update', (price: unknown) => void (written = price))
-      return {
-        async execute(sql, [price]) {
-          if (sql.startsWith('update')) update(price)
-          if (sql === 'commit') committed = written ?? committed
-          return { rows: sql.startsWith('select') ? select() : [], rowCount: 1 }
-        },
-        release() {},
-      }
-    },
+    title,
+    note,
+    rows: Array.from(results, ([key, [row]]) => priceRow(idOf(key), row?.['price'])),
   }
 }
 
-/** Two sessions side by side. */
-export const caches: TracedExperiment = {
+function firstLevelOf(session: SqlSession): BaseExecutor {
+  return (session['executor'] as CachingExecutor)['delegate'] as BaseExecutor
+}
+
+/** A second-level cache in a map that the lesson can look into. */
+function cacheIn(results: Map<string, readonly Row[]>): Cache<readonly Row[]> {
+  return {
+    get: async (key) => results.get(key),
+    put: async (key, rows) => void results.set(key, rows),
+    remove: async (key) => void results.delete(key),
+    clear: async () => results.clear(),
+  }
+}
+
+const twoCaches: TracedExperiment = {
   id: 'framework-two-caches',
   minutes: 6,
   group: 'framework',
   module: 'sql-session/caching-executor',
   steps: [
     { id: 'problem' },
-    { id: 'order', when: 'firstLevel -> database.select' },
-    { id: 'first', when: 'a -> firstLevel.query(): { price: 5 }' },
+    { id: 'order', when: 'a <- firstLevelA' },
+    { id: 'first', when: 'a -> firstLevelA.query(): { price: 5 }' },
     {
       id: 'other',
       when: '== b reads, and then commits',
@@ -48,14 +56,16 @@ export const caches: TracedExperiment = {
     { id: 'publish', when: 'b -> secondLevel.put' },
     { id: 'second', when: 'a -> secondLevel.get' },
     { id: 'clear', when: 'b -> secondLevel.clear', ask: { choices: ['5', '6'], right: '5' } },
+    { id: 'stale', when: 'program <- a: { price: 5 }' },
     { id: 'fresh', when: 'program <- a: { price: 6 }' },
   ],
   participants: {
     program: 'Program',
     a: 'SqlSession',
+    firstLevelA: 'BaseExecutor',
     b: 'SqlSession',
+    firstLevelB: 'BaseExecutor',
     secondLevel: 'SharedCache',
-    firstLevel: 'BaseExecutor',
     database: 'DataSource',
   },
   types: {
@@ -66,17 +76,23 @@ export const caches: TracedExperiment = {
   },
   async run(trace) {
     const probe = new Probe(trace)
-    const cache = probe.watch('secondLevel', memoryCache(), ['get', 'put', 'clear'])
+    const results = new Map<string, readonly Row[]>()
+    const cache = probe.watch('secondLevel', cacheIn(results), ['get', 'put', 'clear'])
     const tea = new Namespace('tea', { cache })
     const price = tea.select('price', 'select price from tea')
     const reprice = tea.update<{ price: number }>('reprice', 'update tea set price = #{price}')
-    const factory = new SqlSessionFactory({ environment: 'shop', dataSource: priceTable(probe) })
-    const open = (name: string): SqlSession => {
-      const session = factory.openSession()
-      probe.watch('firstLevel', (session['executor'] as CachingExecutor)['delegate'], ['query'])
-      return probe.watch(name, session, ['selectOne', 'update', 'commit'])
-    }
-    const [a, b] = [open('a'), open('b')]
+    const dataSource = priceTable(probe)
+    const factory = new SqlSessionFactory({ environment: 'shop', dataSource })
+    const a = probe.watch('a', factory.openSession(), ['selectOne', 'commit'])
+    const b = probe.watch('b', factory.openSession(), ['selectOne', 'update', 'commit'])
+    probe.watch('firstLevelA', firstLevelOf(a), ['query'])
+    probe.watch('firstLevelB', firstLevelOf(b), ['query'])
+    trace.showing(() => [
+      cacheBox('First-level cache', 'session a only', firstLevelOf(a)['localCache']),
+      cacheBox('First-level cache', 'session b only', firstLevelOf(b)['localCache']),
+      cacheBox('Second-level cache', 'namespace tea', results),
+      dataSource.box(),
+    ])
     trace.scene('a reads twice')
     await a.selectOne(price, undefined)
     await a.selectOne(price, undefined)
@@ -96,20 +112,20 @@ export const caches: TracedExperiment = {
     == a reads twice ==
     program -> a.selectOne()
       a -> secondLevel.get()
-      a -> firstLevel.query()
-        firstLevel -> database.select(): { price: 5 }
-      a <- firstLevel: { price: 5 }
+      a -> firstLevelA.query()
+        firstLevelA -> database.select(): { price: 5 }
+      a <- firstLevelA: { price: 5 }
     program <- a: { price: 5 }
     program -> a.selectOne()
       a -> secondLevel.get()
-      a -> firstLevel.query(): { price: 5 }
+      a -> firstLevelA.query(): { price: 5 }
     program <- a: { price: 5 }
     == b reads, and then commits ==
     program -> b.selectOne()
       b -> secondLevel.get()
-      b -> firstLevel.query()
-        firstLevel -> database.select(): { price: 5 }
-      b <- firstLevel: { price: 5 }
+      b -> firstLevelB.query()
+        firstLevelB -> database.select(): { price: 5 }
+      b <- firstLevelB: { price: 5 }
     program <- b: { price: 5 }
     program -> b.commit()
       b -> secondLevel.put({ price: 5 })
@@ -127,14 +143,116 @@ export const caches: TracedExperiment = {
     == a reads before and after its own commit ==
     program -> a.selectOne()
       a -> secondLevel.get()
-      a -> firstLevel.query(): { price: 5 }
+      a -> firstLevelA.query(): { price: 5 }
     program <- a: { price: 5 }
     program -> a.commit()
     program -> a.selectOne()
       a -> secondLevel.get()
-      a -> firstLevel.query()
-        firstLevel -> database.select(): { price: 6 }
-      a <- firstLevel: { price: 6 }
+      a -> firstLevelA.query()
+        firstLevelA -> database.select(): { price: 6 }
+      a <- firstLevelA: { price: 6 }
     program <- a: { price: 6 }
   `,
 }
+
+/** Stands in for a Redis with one hash. Its only script is the cache's `HSET` with a time to live. */
+function redisWith(hash: Map<string, string>, probe: Probe): Parameters<typeof redisCache>[0] {
+  return async ([command = '', ...rest]) => {
+    const [field = '', text = ''] = rest.slice(command === 'EVAL' ? 3 : 1)
+    const execute = (): readonly Row[] | undefined => {
+      if (command === 'EVAL') hash.set(field, text)
+      if (command === 'DEL') hash.clear()
+      return command === 'HGET' ? resultsIn(hash).get(field) : undefined
+    }
+    probe.wrap('redis', command, execute)()
+    return command === 'HGET' ? hash.get(field) : undefined
+  }
+}
+
+function resultsIn(hash: ReadonlyMap<string, string>): Results {
+  return new Map(Array.from(hash, ([key, text]) => [key, parse(text) as readonly Row[]]))
+}
+
+const thirdParty: TracedExperiment = {
+  id: 'framework-redis-cache',
+  minutes: 3,
+  group: 'framework',
+  module: 'sql-session/caching-executor',
+  steps: [
+    { id: 'problem' },
+    {
+      id: 'filled',
+      when: 'app1 -> redis.EVAL',
+      ask: { choices: ['redis', 'database'], right: 'redis' },
+    },
+    { id: 'shared', when: 'app2 -> redis.HGET' },
+    { id: 'cleared', when: 'app2 -> redis.DEL' },
+    { id: 'fresh', when: 'program <- app1: { price: 6 }' },
+  ],
+  participants: {
+    program: 'Program',
+    app1: 'SqlSession',
+    app2: 'SqlSession',
+    redis: 'Redis',
+    database: 'DataSource',
+  },
+  types: {
+    SqlSession: { kind: 'class' },
+    Redis: { kind: 'object' },
+    DataSource: { kind: 'interface' },
+  },
+  async run(trace) {
+    const probe = new Probe(trace)
+    const hash = new Map<string, string>()
+    const dataSource = priceTable(probe)
+    const start = (name: string) => {
+      const cache = redisCache(redisWith(hash, probe), { key: 'cache:tea' })
+      const tea = new Namespace('tea', { cache })
+      const price = tea.select('price', 'select price from tea')
+      const reprice = tea.update<{ price: number }>('reprice', 'update tea set price = #{price}')
+      const factory = new SqlSessionFactory({ environment: 'shop', dataSource })
+      const session = probe.watch(name, factory.openSession(), ['selectOne', 'update', 'commit'])
+      return { price, reprice, session }
+    }
+    const [one, two] = [start('app1'), start('app2')]
+    trace.showing(() => [
+      cacheBox('Second-level cache', 'a hash in Redis', resultsIn(hash)),
+      dataSource.box(),
+    ])
+    trace.scene('app1 reads, and then app2')
+    await one.session.selectOne(one.price, undefined)
+    await one.session.commit()
+    await two.session.selectOne(two.price, undefined)
+    trace.scene('app2 changes the price')
+    await two.session.update(two.reprice, { price: 6 })
+    await two.session.commit()
+    await one.session.selectOne(one.price, undefined)
+  },
+  calls: `
+    == app1 reads, and then app2 ==
+    program -> app1.selectOne()
+      app1 -> redis.HGET()
+      app1 -> database.select(): { price: 5 }
+    program <- app1: { price: 5 }
+    program -> app1.commit()
+      app1 -> redis.EVAL()
+    program <- app1
+    program -> app2.selectOne()
+      app2 -> redis.HGET(): { price: 5 }
+    program <- app2: { price: 5 }
+    == app2 changes the price ==
+    program -> app2.update({ price: 6 })
+      app2 -> database.update(6)
+    program <- app2
+    program -> app2.commit()
+      app2 -> redis.DEL()
+    program <- app2
+    program -> app1.selectOne()
+      app1 -> redis.HGET()
+      app1 -> database.select(): { price: 6 }
+    program <- app1: { price: 6 }
+  `,
+}
+
+/** The caches of MyBatis. */
+export const caches: readonly TracedExperiment[] = [twoCaches, thirdParty]

@@ -11,6 +11,7 @@ import {
   Lifecycle,
   Token,
 } from '../../ioc/index.ts'
+import { threeCaches } from '../bean-boxes.ts'
 import { Probe } from '../probe.ts'
 
 const SHOP = new Token<{ stock?: object }>('Shop')
@@ -128,8 +129,9 @@ const getBean: TracedExperiment = {
   steps: [
     { id: 'problem' },
     { id: 'missing', when: "factory -> factory.getSingleton('shop')" },
-    { id: 'instance', when: "creator -> creator.createBeanInstance('shop')" },
+    { id: 'instance', when: 'creator -> bean.constructor' },
     { id: 'populate', when: "creator -> factory.doGetBean('stock')" },
+    { id: 'inject', when: 'creator -> bean.setStock' },
     {
       id: 'again',
       when: '== the program asks for the stock',
@@ -137,13 +139,26 @@ const getBean: TracedExperiment = {
     },
     { id: 'found', when: "factory -> factory.getSingleton('stock'): stock" },
   ],
-  ...makers,
+  participants: { ...makers.participants, bean: 'Bean' },
+  types: { ...makers.types, Bean: { kind: 'object' } },
   run(trace) {
     const probe = new Probe(trace)
     const factory = new DefaultBeanFactory()
+    const setStock = probe.wrap('bean', 'setStock', (_stock: object) => undefined)
+    const shop = probe.called('shop', Object.defineProperty({}, 'stock', { set: setStock }))
+    const stock = probe.called('stock', {})
     factory.register(
-      beanMethod(SHOP, [], () => probe.called('shop', {}), { properties: { stock: STOCK } }),
-      beanMethod(STOCK, [], () => probe.called('stock', {})),
+      beanMethod(
+        SHOP,
+        [],
+        probe.wrap('bean', 'constructor', () => shop),
+        { properties: { stock: STOCK } },
+      ),
+      beanMethod(
+        STOCK,
+        [],
+        probe.wrap('bean', 'constructor', () => stock),
+      ),
     )
     probe.watch('factory', factory, ['getBean', 'doGetBean', 'getSingleton'])
     probe.watch('creator', factory['creator'], [
@@ -152,6 +167,7 @@ const getBean: TracedExperiment = {
       'populateBean',
       'initializeBean',
     ])
+    trace.showing(threeCaches(factory))
     factory.getBean('shop')
     trace.scene('the program asks for the stock')
     factory.getBean('stock')
@@ -161,15 +177,20 @@ const getBean: TracedExperiment = {
       factory -> factory.doGetBean('shop')
         factory -> factory.getSingleton('shop')
         factory -> creator.createBean('shop')
-          creator -> creator.createBeanInstance('shop'): shop
+          creator -> creator.createBeanInstance('shop')
+            creator -> bean.constructor(): shop
+          creator <- creator: shop
           creator -> creator.populateBean('shop')
             creator -> factory.doGetBean('stock')
               factory -> factory.getSingleton('stock')
               factory -> creator.createBean('stock')
-                creator -> creator.createBeanInstance('stock'): stock
+                creator -> creator.createBeanInstance('stock')
+                  creator -> bean.constructor(): stock
+                creator <- creator: stock
                 creator -> creator.initializeBean('stock'): stock
               factory <- creator: stock
             creator <- factory: stock
+            creator -> bean.setStock(stock)
           creator <- creator
           creator -> creator.initializeBean('shop'): shop
         factory <- creator: shop
@@ -191,12 +212,12 @@ const circle: TracedExperiment = {
   module: 'ioc/creation',
   steps: [
     { id: 'problem' },
-    { id: 'third', when: "factory -> creator.createBeanInstance('shop'): shop" },
-    { id: 'second', when: 'factory -> creator.getEarlyBeanReference' },
+    { id: 'third', when: "factory -> creator.populateBean('shop')" },
+    { id: 'second', when: 'creator <- factory: shop' },
     { id: 'first', when: 'program <- factory: shop' },
     {
       id: 'constructors',
-      when: '== a circle of constructors',
+      when: '== a cycle of constructors',
       ask: { choices: ['yes', 'no'], right: 'no' },
     },
     { id: 'refused', when: 'program <- factory !' },
@@ -205,17 +226,17 @@ const circle: TracedExperiment = {
   async run(trace) {
     const probe = new Probe(trace)
     const [shop, stock] = [() => probe.called('shop', {}), () => probe.called('stock', {})]
-    const circles = {
-      'a circle of properties': [
+    const cycles = {
+      'a cycle of properties': [
         beanMethod(SHOP, [], shop, { properties: { stock: STOCK } }),
         beanMethod(STOCK, [], stock, { properties: { shop: SHOP } }),
       ],
-      'a circle of constructors': [
+      'a cycle of constructors': [
         beanMethod(SHOP, [STOCK], shop),
         beanMethod(STOCK, [SHOP], stock),
       ],
     }
-    for (const [title, definitions] of Object.entries(circles)) {
+    for (const [title, definitions] of Object.entries(cycles)) {
       const factory = probe.watch('factory', new DefaultBeanFactory(), ['doGetBean'])
       probe.watch('creator', factory['creator'], [
         'createBeanInstance',
@@ -223,12 +244,13 @@ const circle: TracedExperiment = {
         'getEarlyBeanReference',
       ])
       factory.register(...definitions)
+      trace.showing(threeCaches(factory))
       trace.scene(title)
       await Promise.allSettled([factory.getBeanAsync('shop')])
     }
   },
   calls: `
-    == a circle of properties ==
+    == a cycle of properties ==
     program -> factory.doGetBean('shop')
       factory -> creator.createBeanInstance('shop'): shop
       factory -> creator.populateBean('shop')
@@ -242,7 +264,7 @@ const circle: TracedExperiment = {
         creator <- factory: stock
       factory <- creator
     program <- factory: shop
-    == a circle of constructors ==
+    == a cycle of constructors ==
     program -> factory.doGetBean('shop')
       factory -> creator.createBeanInstance('shop')
         creator -> factory.doGetBean('stock')

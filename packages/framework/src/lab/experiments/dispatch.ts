@@ -1,5 +1,5 @@
-import type { TracedExperiment } from '@lockstep/patterns/lab'
-import { ApplicationContext, existing, Token } from '../../ioc/index.ts'
+import type { TracedBox, TracedExperiment } from '@lockstep/patterns/lab'
+import { ApplicationContext, DefaultBeanFactory, existing, Token } from '../../ioc/index.ts'
 import {
   controller,
   DispatcherServlet,
@@ -12,6 +12,7 @@ import {
   ViewResolver,
   webMvc,
 } from '../../mvc/index.ts'
+import { singletonsOf } from '../bean-boxes.ts'
 import { getRequest } from '../get-request.ts'
 import { onResult, Probe } from '../probe.ts'
 
@@ -22,8 +23,7 @@ function show(name: string): ModelAndView {
   return new ModelAndView('item', { name })
 }
 
-/** The way of two web requests. */
-export const dispatch: TracedExperiment = {
+const twoRequests: TracedExperiment = {
   id: 'framework-dispatch',
   minutes: 5,
   group: 'framework',
@@ -78,6 +78,7 @@ export const dispatch: TracedExperiment = {
     })
     await context.refresh()
     const dispatcher = probe.watch('dispatcher', context.getBean(DispatcherServlet), [
+      'service',
       'doDispatch',
       'getHandlerExecutionChain',
       'getHandlerAdapter',
@@ -96,39 +97,99 @@ export const dispatch: TracedExperiment = {
     await dispatcher.service(getRequest('/cake'))
   },
   calls: `
-    program -> dispatcher.doDispatch('/tea')
-      dispatcher -> mapping.getHandler('/tea'): handler
-      dispatcher -> dispatcher.getHandlerExecutionChain(handler)
-      dispatcher -> dispatcher.getHandlerAdapter(handler): adapter
-      dispatcher -> interceptor.preHandle('/tea'): true
-      dispatcher -> adapter.handle('/tea')
-        adapter -> adapter.invokeHandlerMethod(handler)
-          adapter -> shop.show('tea'): 'item'
-        adapter <- adapter: 'item'
-        adapter -> adapter.handleReturnValue('item'): 'item'
-      dispatcher <- adapter: 'item'
-      dispatcher -> interceptor.postHandle('/tea')
-      dispatcher -> dispatcher.processDispatchResult('/tea')
-        dispatcher -> dispatcher.render('item'): 200
+    program -> dispatcher.service('/tea')
+      dispatcher -> dispatcher.doDispatch('/tea')
+        dispatcher -> mapping.getHandler('/tea'): handler
+        dispatcher -> dispatcher.getHandlerExecutionChain(handler)
+        dispatcher -> dispatcher.getHandlerAdapter(handler): adapter
+        dispatcher -> interceptor.preHandle('/tea'): true
+        dispatcher -> adapter.handle('/tea')
+          adapter -> adapter.invokeHandlerMethod(handler)
+            adapter -> shop.show('tea'): 'item'
+          adapter <- adapter: 'item'
+          adapter -> adapter.handleReturnValue('item'): 'item'
+        dispatcher <- adapter: 'item'
+        dispatcher -> interceptor.postHandle('/tea')
+        dispatcher -> dispatcher.processDispatchResult('/tea')
+          dispatcher -> dispatcher.render('item'): 200
+        dispatcher <- dispatcher: 200
+        dispatcher -> interceptor.afterCompletion('/tea')
       dispatcher <- dispatcher: 200
-      dispatcher -> interceptor.afterCompletion('/tea')
     program <- dispatcher: 200
     == the handler throws ==
-    program -> dispatcher.doDispatch('/cake')
-      dispatcher -> mapping.getHandler('/cake'): handler
-      dispatcher -> dispatcher.getHandlerExecutionChain(handler)
-      dispatcher -> dispatcher.getHandlerAdapter(handler): adapter
-      dispatcher -> interceptor.preHandle('/cake'): true
-      dispatcher -> adapter.handle('/cake')
-        adapter -> adapter.invokeHandlerMethod(handler)
-          adapter -> shop.show('cake') ! RangeError: no cake
-        adapter <- adapter ! RangeError: no cake
-      dispatcher <- adapter ! RangeError: no cake
-      dispatcher -> dispatcher.processDispatchResult('/cake')
-        dispatcher -> dispatcher.processHandlerException(RangeError: no cake): 'sorry'
-        dispatcher -> dispatcher.render('sorry'): 404
+    program -> dispatcher.service('/cake')
+      dispatcher -> dispatcher.doDispatch('/cake')
+        dispatcher -> mapping.getHandler('/cake'): handler
+        dispatcher -> dispatcher.getHandlerExecutionChain(handler)
+        dispatcher -> dispatcher.getHandlerAdapter(handler): adapter
+        dispatcher -> interceptor.preHandle('/cake'): true
+        dispatcher -> adapter.handle('/cake')
+          adapter -> adapter.invokeHandlerMethod(handler)
+            adapter -> shop.show('cake') ! RangeError: no cake
+          adapter <- adapter ! RangeError: no cake
+        dispatcher <- adapter ! RangeError: no cake
+        dispatcher -> dispatcher.processDispatchResult('/cake')
+          dispatcher -> dispatcher.processHandlerException(RangeError: no cake): 'sorry'
+          dispatcher -> dispatcher.render('sorry'): 404
+        dispatcher <- dispatcher: 404
+        dispatcher -> interceptor.afterCompletion('/cake')
       dispatcher <- dispatcher: 404
-      dispatcher -> interceptor.afterCompletion('/cake')
     program <- dispatcher: 404
   `,
 }
+
+const initStrategies: TracedExperiment = {
+  id: 'framework-init-strategies',
+  minutes: 3,
+  group: 'framework',
+  module: 'mvc/dispatcher-servlet',
+  steps: [
+    { id: 'problem' },
+    { id: 'lookup', when: "factory -> factory.getBeanNamesForType('ViewResolver')" },
+    { id: 'defaults', when: 'program <- factory' },
+    { id: 'nine' },
+  ],
+  participants: { program: 'Program', factory: 'DefaultBeanFactory' },
+  types: {
+    DefaultBeanFactory: { kind: 'class', has: ['DispatcherServlet'] },
+    DispatcherServlet: { kind: 'class' },
+  },
+  run(trace) {
+    const probe = new Probe(trace)
+    const factory = new DefaultBeanFactory()
+    factory.register(
+      ...(webMvc.beans ?? []),
+      existing(ViewResolver, templateViews({ renderAsync: async (view) => view })),
+      existing(HandlerInterceptor, { preHandle: () => true }),
+    )
+    const singletons = singletonsOf(factory)
+    probe.watch('factory', factory, ['getBean', 'getBeanNamesForType'])
+    trace.showing(() => [strategiesBox(singletons()?.get('dispatcherServlet'))])
+    factory.getBean('dispatcherServlet')
+  },
+  calls: `
+    program -> factory.getBean('dispatcherServlet')
+      factory -> factory.getBeanNamesForType('Controller')
+      factory -> factory.getBeanNamesForType('HandlerMapping')
+      factory -> factory.getBeanNamesForType('HandlerAdapter')
+      factory -> factory.getBeanNamesForType('HandlerInterceptor'): 'handlerInterceptor'
+      factory -> factory.getBeanNamesForType('HandlerExceptionResolver')
+      factory -> factory.getBeanNamesForType('ViewResolver'): 'viewResolver'
+      factory -> factory.getBeanNamesForType('HttpMessageConverter')
+      factory -> factory.getBeanNamesForType('ReturnValueHandler')
+    program <- factory
+  `,
+}
+
+function strategiesBox(dispatcher: unknown): TracedBox {
+  const strategies: Readonly<Record<string, readonly unknown[]>> =
+    dispatcher instanceof DispatcherServlet ? { ...dispatcher['strategies'] } : {}
+  const rows = Object.entries(strategies).map(([name, { length }]) => ({
+    name,
+    value: `${length}`,
+  }))
+  return { title: 'Strategies of the dispatcher', note: 'how many of each kind', rows }
+}
+
+/** How a dispatcher starts, and the way of two web requests. */
+export const dispatch: readonly TracedExperiment[] = [initStrategies, twoRequests]

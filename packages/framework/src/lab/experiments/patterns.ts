@@ -202,7 +202,7 @@ const inRequest: TracedExperiment = {
     program -> interceptors.preHandle('/tea'): true
     program -> interceptors.preHandle('/tea'): true
     program -> adapter.handle('/tea')
-      adapter -> interceptors.around()
+      adapter -> interceptors.around('get')
         interceptors -> lru.get('tea')
           lru -> map.get('tea'): 5
         interceptors <- lru: 5

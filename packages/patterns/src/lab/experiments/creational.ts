@@ -8,6 +8,7 @@ import { lazy, once } from '../../creational/singleton.ts'
 import { reviveSingleton, Singleton, singleton } from '../../creational/singleton-class.ts'
 import type { Sql } from '../../creational/sql-text.ts'
 import type { TracedExperiment } from '../experiment.ts'
+import { clones, doubleChecked, lockFree } from './instances.ts'
 import { refused } from './refused.ts'
 
 const simpleFactory: TracedExperiment = {
@@ -461,8 +462,11 @@ export const creational: readonly TracedExperiment[] = [
   factoryMethod,
   abstractFactory,
   lazySingleton,
+  doubleChecked,
+  lockFree,
   onceSingleton,
   guardedSingleton,
   prototype,
+  clones,
   builder,
 ]

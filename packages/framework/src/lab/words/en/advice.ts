@@ -13,10 +13,10 @@ export const advice: LessonWords = {
         text: 'The shop is initialized like every bean: aware methods, post-processors, init methods. No proxy exists yet.',
       },
       advisors: {
-        text: 'The auto-proxy creator is a post-processor. It asks the pointcut of each aspect about each method. Only sell gets advice.',
+        text: "The auto-proxy creator is a post-processor. It tests the pointcut on each method, as Spring's `canApply` does. Only `sell` gets advice.",
       },
       proxy: {
-        text: 'The creator chooses the kind of proxy by its settings. From now on, the container gives this proxy to all users of the shop.',
+        text: '`createAopProxy` chooses the kind of proxy. Spring reaches it through `createProxy` and `getProxy`. From now on, all users of the shop get this proxy.',
       },
       clock: {
         text: 'The clock has no method called sell.',
@@ -81,7 +81,7 @@ export const advice: LessonWords = {
         text: 'An aspect has two pieces of advice for all methods of a shop. The program holds a proxy of the shop, and sells three items.',
       },
       chain: {
-        text: 'The proxy finds the interceptor chain of the method. Each piece of advice is one interceptor, and proceed(0) runs the first.',
+        text: "The call enters by `invoke`, which CGLIB calls `intercept`. Spring fetches the method's advice here. Each piece is one interceptor, and `proceed(0)` runs the first.",
       },
       proceed: {
         text: 'The around advice calls proceed, and so the next interceptor runs. Without this call, the shop would never hear of the sale.',

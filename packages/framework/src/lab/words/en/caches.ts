@@ -7,10 +7,10 @@ export const caches: LessonWords = {
     summary: 'Two SQL sessions read a price, and one of them changes it.',
     steps: {
       problem: {
-        text: 'Sessions a and b read the price of tea. Each session has a first-level cache of its own, drawn here in one column. Both share the second-level cache.',
+        text: 'Sessions a and b read the price of tea. Each session has its own first-level cache. Both share the second-level cache of the namespace, which `<cache/>` turns on.',
       },
       order: {
-        text: 'A query asks the second level, then the first level, then the database. Both caches are empty, so the database answers.',
+        text: 'A query asks the second level, then the first level, then the database. Both caches were empty. Now the first level of session a holds 5.',
       },
       first: {
         text: 'Session a asks again. Its first level answers, and the database hears nothing.',
@@ -36,6 +36,9 @@ export const caches: LessonWords = {
       fresh: {
         text: 'The commit of session a clears its first level, and it reads 6. MyBatis would publish the old 5 at this commit. Lockstep drops it.',
       },
+      stale: {
+        text: 'Session a reads the stale 5 from its own first level, while the database holds 6.',
+      },
     },
     remember: [
       'The first-level cache belongs to one session, and is on by default.',
@@ -50,6 +53,45 @@ export const caches: LessonWords = {
         name: 'Second-level cache',
         also: ['L2 cache', 'namespace', '<cache/>', 'written at commit'],
         step: 'publish',
+      },
+    ],
+  },
+  'framework-redis-cache': {
+    title: "Third-party cache: MyBatis's second level in Redis",
+    summary: 'Two application servers share one second-level cache.',
+    steps: {
+      problem: {
+        text: 'An application runs on two servers. With a cache in each memory, an update on one would leave the other stale. So both use a cache in Redis, which is simulated here.',
+      },
+      filled: {
+        text: 'Server app1 has read the price from the database. At its commit, a script writes the serialized result to a hash in Redis.',
+        ask: 'Now app2 runs the same query for the first time. Who answers?',
+        answer: 'Redis answers. Both servers compute the same cache key.',
+        choices: { redis: 'Redis', database: 'The database' },
+      },
+      shared: {
+        text: '`HGET` finds 5, so app2 does not query the database.',
+      },
+      cleared: {
+        text: 'Server app2 sets the price to 6. Its commit deletes the whole hash of the namespace.',
+      },
+      fresh: {
+        text: 'So app1 misses the cache, and reads 6 from the database.',
+      },
+    },
+    remember: [
+      'Any implementation of `Cache` can be the second level.',
+      'Several servers need a shared cache, or they read stale rows.',
+      'Cached results must be serializable.',
+    ],
+    elsewhere: [
+      'MyBatis: `<cache type="org.mybatis.caches.redis.RedisCache"/>`',
+      'MyBatis: `org.apache.ibatis.cache.Cache`, `EhcacheCache`',
+    ],
+    topics: [
+      {
+        name: 'Third-party cache',
+        also: ['custom cache', 'RedisCache', 'Ehcache', 'distributed second-level cache'],
       },
     ],
   },

@@ -13,7 +13,7 @@ export const container: LessonWords = {
         text: 'The shop is a singleton: all callers share one object. So doGetBean first asks getSingleton, which finds nothing yet.',
       },
       instance: {
-        text: 'createBean has three steps. The first step, createBeanInstance, makes the object. Its properties are still empty.',
+        text: '`createBean` has three steps, which Spring keeps in `doCreateBean`. First, `createBeanInstance` instantiates the shop by its constructor. Its properties are still empty.',
       },
       populate: {
         text: 'The second step, populateBean, fills the properties. It asks the factory for the stock, so the same steps begin for the stock.',
@@ -25,6 +25,9 @@ export const container: LessonWords = {
       },
       found: {
         text: 'getSingleton finds the stock. The program and the shop use the same object, and neither knows how to make it.',
+      },
+      inject: {
+        text: 'The stock is finished, and the setter of the shop gets it. This is the injection. Spring does it in `applyPropertyValues` and `setPropertyValue`.',
       },
     },
     remember: [
@@ -48,7 +51,12 @@ export const container: LessonWords = {
         also: ['doCreateBean', 'createBeanInstance', 'instantiate', 'instantiation'],
         step: 'instance',
       },
-      { name: 'populateBean', also: ['applyPropertyValues', 'setPropertyValue'], step: 'populate' },
+      { name: 'populateBean', step: 'populate' },
+      {
+        name: 'applyPropertyValues',
+        also: ['setPropertyValue', 'setter injection'],
+        step: 'inject',
+      },
     ],
   },
   'framework-bean-life': {
@@ -97,28 +105,28 @@ export const container: LessonWords = {
   },
   'framework-circle': {
     title: "Circular dependencies: Spring's three-level cache",
-    summary: 'A circle of properties resolves. What about constructors?',
+    summary: 'A cycle of properties resolves. What about constructors?',
     steps: {
       problem: {
         text: 'The shop needs the stock, and the stock needs the shop. If each waited for the finished other bean, both would wait for ever.',
       },
       third: {
-        text: 'The shop exists now, without its property. The container keeps a function that can hand it out early. This is the third cache.',
+        text: "The shop exists now, without its property. The level 3 cache, Spring's `singletonFactories`, keeps a function that can hand it out early.",
       },
       second: {
-        text: 'The stock asks for the shop. The function runs once, and may make a proxy. The second cache keeps this early reference.',
+        text: 'The stock has asked for the shop. The function ran once, and could have created a proxy. Its result moves to level 2, `earlySingletonObjects`.',
       },
       first: {
-        text: 'Both beans are finished and hold each other. They move to the first cache, where all callers find them.',
+        text: 'Both beans are finished, and are in level 1, `singletonObjects`. Spring moves the stock there first. Lockstep waits until the whole cycle has succeeded.',
       },
       constructors: {
         text: 'Now each bean wants the other one as a parameter of its constructor.',
-        ask: 'Can the three caches resolve this circle too?',
+        ask: 'Can the three caches resolve this cycle too?',
         answer: 'They cannot. An early reference needs an object, and no constructor can run.',
         choices: { yes: 'Yes', no: 'No' },
       },
       refused: {
-        text: 'The container refuses, and its error shows the circle. One bean must take the other one as a property, or lazily.',
+        text: 'The caches stayed empty, and the error shows the cycle. One bean must take the other one as a property, or lazily.',
       },
     },
     remember: [
@@ -200,7 +208,7 @@ export const container: LessonWords = {
         ],
         isOnMap: true,
       },
-      { name: 'obtainFreshBeanFactory', also: ['register', 'BeanDefinition'], step: 'definitions' },
+      { name: 'obtainFreshBeanFactory', also: ['BeanDefinition'], step: 'definitions' },
       {
         name: 'postProcessBeanFactory',
         also: ['BeanFactoryPostProcessor', 'invokeBeanFactoryPostProcessors'],

@@ -7,16 +7,16 @@ export const dispatch: LessonWords = {
     summary: 'One dispatcher takes a good request and a bad one.',
     steps: {
       problem: {
-        text: 'A browser asks for /tea. The method of the shop knows nothing of paths and HTML. A dispatcher stands between them.',
+        text: "A browser asks for /tea. Every request enters the `DispatcherServlet` by `service`, Spring's `doService`, and goes on to `doDispatch`.",
       },
       mapping: {
         text: 'The handler mapping finds the handler of the path. The handler and all interceptors form the execution chain.',
       },
       adapter: {
-        text: 'The interceptor has let the request pass. The handler adapter takes the name from the path, and calls the method.',
+        text: 'The interceptor has let the request pass. The handler adapter resolves the arguments and calls the method. Spring does this in `invokeAndHandle`.',
       },
       render: {
-        text: 'The return value names a view. After postHandle, the dispatcher renders this view. afterCompletion comes last.',
+        text: '`handleReturnValue` has given a model and a view name, which Spring collects in `getModelAndView`. After `postHandle`, the dispatcher renders the view.',
       },
       error: {
         text: 'The second request asks for cake, and the method throws an error.',
@@ -58,6 +58,36 @@ export const dispatch: LessonWords = {
         step: 'render',
       },
       { name: 'processHandlerException', also: ['HandlerExceptionResolver'], step: 'resolved' },
+    ],
+  },
+  'framework-init-strategies': {
+    title: 'initStrategies: the nine components of Spring MVC',
+    summary: 'Before its first request, the dispatcher collects its parts.',
+    steps: {
+      problem: {
+        text: "In Spring, the servlet's `init` calls `initServletBean`, which leads to `onRefresh` and `initStrategies`. Lockstep has no servlet container, and does the same work when it creates the dispatcher bean.",
+      },
+      lookup: {
+        text: 'Each kind of component is looked up in the container by its type. This application defines an interceptor and a view resolver.',
+      },
+      defaults: {
+        text: 'The application defines no mapping and no adapter, so the dispatcher has the default ones. Spring reads its defaults from `DispatcherServlet.properties`.',
+      },
+      nine: {
+        text: "Four of Spring's nine are here: `HandlerMapping`, `HandlerAdapter`, `HandlerExceptionResolver` and `ViewResolver`. The others are `MultipartResolver`, `LocaleResolver`, `ThemeResolver`, `RequestToViewNameTranslator` and `FlashMapManager`.",
+      },
+    },
+    remember: [
+      'The dispatcher collects its components once, at the start.',
+      'It looks in the container first, and has defaults.',
+      'Each component is a strategy that you can replace.',
+    ],
+    elsewhere: [
+      'Spring: `HttpServletBean.init`, `FrameworkServlet.initServletBean`, `DispatcherServlet.initStrategies`',
+    ],
+    topics: [
+      { name: 'initStrategies', also: ['init', 'initServletBean', 'onRefresh'] },
+      { name: 'Nine components', also: ['9 components'], step: 'nine' },
     ],
   },
 }

@@ -13,10 +13,10 @@ export const advice: LessonWords = {
         text: 'shop 和其他 bean 一样初始化：Aware 方法、初始化前处理、初始化方法。此时还没有代理。',
       },
       advisors: {
-        text: '自动代理创建器是一个后置处理器。它用每个切面的切点（pointcut）检查每个方法。只有 sell 得到通知。',
+        text: '自动代理创建器是一个后置处理器。它用切点（pointcut）逐个匹配方法，对应 Spring 的 `canApply`。只有 `sell` 得到通知。',
       },
       proxy: {
-        text: '创建器根据配置选择代理的种类。从此以后，容器交给 shop 使用者的都是这个代理。',
+        text: '`createAopProxy` 选择代理的种类，Spring 经由 `createProxy` 和 `getProxy` 走到这一步。从此，shop 的使用者得到的都是这个代理。',
       },
       clock: {
         text: 'clock 没有名为 sell 的方法。',
@@ -75,7 +75,7 @@ export const advice: LessonWords = {
         text: '一个切面为商店的所有方法提供两个通知（advice）。程序持有商店的代理，并卖出三件商品。',
       },
       chain: {
-        text: '代理找到这个方法的拦截器链（interceptor chain）。每个通知是一个拦截器，proceed(0) 执行第一个。',
+        text: '调用从 `invoke` 进入，在 CGLIB 中则是 `intercept`。Spring 在这里获取该方法的通知，组成拦截器链。`proceed(0)` 执行第一个拦截器。',
       },
       proceed: {
         text: '环绕通知调用 proceed，下一个拦截器才会执行。如果不调用，商店就收不到这次调用。',

@@ -7,10 +7,10 @@ export const caches: LessonWords = {
     summary: '两个 SQL 会话读取价格，其中一个修改了它。',
     steps: {
       problem: {
-        text: '会话（session）a 和 b 读取茶的价格。每个会话有自己的一级缓存（first-level cache），图中画在同一列。两者共用二级缓存（second-level cache）。',
+        text: '会话 a 和 b 读取茶的价格。每个会话有自己的一级缓存（first-level cache）。两者共用命名空间的二级缓存（second-level cache），它由 `<cache/>` 开启。',
       },
       order: {
-        text: '查询依次访问二级缓存、一级缓存和数据库。两级缓存都是空的，所以由数据库回答。',
+        text: '查询依次访问二级缓存、一级缓存和数据库。两级缓存原本都是空的，现在会话 a 的一级缓存保存了 5。',
       },
       first: {
         text: '会话 a 再次查询。它的一级缓存给出结果，没有访问数据库。',
@@ -35,6 +35,9 @@ export const caches: LessonWords = {
       fresh: {
         text: '会话 a 提交时清空了一级缓存，于是读到 6。MyBatis 会在这次提交时把旧的 5 写入二级缓存，Lockstep 则丢弃它。',
       },
+      stale: {
+        text: '会话 a 从自己的一级缓存读到了过期的 5，而数据库中已经是 6。',
+      },
     },
     remember: [
       '一级缓存属于单个会话，默认开启。',
@@ -50,6 +53,42 @@ export const caches: LessonWords = {
         also: ['命名空间', 'namespace', '<cache/>', '提交时写入'],
         step: 'publish',
       },
+    ],
+  },
+  'framework-redis-cache': {
+    title: '第三方缓存：把 MyBatis 二级缓存放进 Redis',
+    summary: '两台应用服务器共用一个二级缓存。',
+    steps: {
+      problem: {
+        text: '应用部署在两台服务器上。如果各用各的内存缓存，一台更新后，另一台就会读到过期数据。所以两台都使用 Redis 缓存（这里的 Redis 是模拟的）。',
+      },
+      filled: {
+        text: 'app1 从数据库读到了价格。提交时，一段脚本把序列化后的结果写入 Redis 的哈希。',
+        ask: '现在 app2 第一次执行同样的查询。结果来自哪里？',
+        answer: '来自 Redis。两台服务器算出的缓存键相同。',
+        choices: { redis: 'Redis', database: '数据库' },
+      },
+      shared: {
+        text: '`HGET` 命中，得到 5，app2 不必查询数据库。',
+      },
+      cleared: {
+        text: 'app2 把价格改成 6。提交时，整个命名空间的哈希都被删除。',
+      },
+      fresh: {
+        text: '于是 app1 未命中缓存，从数据库读到 6。',
+      },
+    },
+    remember: [
+      '任何 `Cache` 接口的实现都可以充当二级缓存。',
+      '多台服务器必须共用缓存，否则会读到过期数据。',
+      '缓存的结果必须可以序列化。',
+    ],
+    elsewhere: [
+      'MyBatis：`<cache type="org.mybatis.caches.redis.RedisCache"/>`',
+      'MyBatis：`org.apache.ibatis.cache.Cache`、`EhcacheCache`',
+    ],
+    topics: [
+      { name: '第三方缓存', also: ['自定义缓存', 'RedisCache', 'Ehcache', '分布式二级缓存'] },
     ],
   },
 }

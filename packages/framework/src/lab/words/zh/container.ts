@@ -13,7 +13,7 @@ export const container: LessonWords = {
         text: 'shop 是单例（singleton）：所有调用者共用一个对象。所以 doGetBean 先调用 getSingleton，此时还找不到。',
       },
       instance: {
-        text: 'createBean 分三步。第一步 createBeanInstance 创建对象，此时对象的属性还是空的。',
+        text: '`createBean` 分三步，Spring 把它们写在 `doCreateBean` 中。第一步 `createBeanInstance` 调用构造器完成实例化（`instantiate`），此时属性还是空的。',
       },
       populate: {
         text: '第二步 populateBean 填充属性，这就是依赖注入（dependency injection）。它向工厂要 stock，于是对 stock 执行同样的步骤。',
@@ -25,6 +25,9 @@ export const container: LessonWords = {
       },
       found: {
         text: 'getSingleton 找到了 stock。程序和 shop 使用同一个对象，而且都不必知道怎样创建它。',
+      },
+      inject: {
+        text: 'stock 创建完毕，通过 setter 注入 shop。Spring 在 `applyPropertyValues` 和 `setPropertyValue` 中完成这一步。',
       },
     },
     remember: [
@@ -48,11 +51,8 @@ export const container: LessonWords = {
         also: ['doCreateBean', 'createBeanInstance', 'instantiate', '实例化'],
         step: 'instance',
       },
-      {
-        name: 'populateBean',
-        also: ['applyPropertyValues', 'setPropertyValue', '属性填充', '属性注入'],
-        step: 'populate',
-      },
+      { name: 'populateBean', also: ['属性填充'], step: 'populate' },
+      { name: 'applyPropertyValues', also: ['setPropertyValue', '属性注入'], step: 'inject' },
     ],
   },
   'framework-bean-life': {
@@ -106,13 +106,13 @@ export const container: LessonWords = {
         text: 'shop 需要 stock，stock 也需要 shop，这是循环依赖（circular dependency）。如果都等对方完成，就会永远等下去。',
       },
       third: {
-        text: 'shop 已经实例化，但还没有属性。容器保存一个能提前暴露它的函数。这就是第三级缓存。',
+        text: 'shop 已经实例化，但还没有填充属性。三级缓存 `singletonFactories` 保存一个能提前暴露它的对象工厂。',
       },
       second: {
-        text: 'stock 要 shop。这个函数只执行一次，需要时会创建代理。第二级缓存保存这个早期引用（early reference）。',
+        text: 'stock 需要 shop，于是对象工厂执行一次，必要时会创建代理。得到的早期引用移入二级缓存 `earlySingletonObjects`。',
       },
       first: {
-        text: '两个 bean 都已完成，并且互相持有。它们进入第一级缓存，所有调用者都从那里获取。',
+        text: '两个 bean 都已完成，进入一级缓存 `singletonObjects`。Spring 会先放入 stock，Lockstep 则等整个循环都成功后才放入。',
       },
       constructors: {
         text: '现在每个 bean 都要把对方作为构造器的参数。',
@@ -121,7 +121,7 @@ export const container: LessonWords = {
         choices: { yes: '能', no: '不能' },
       },
       refused: {
-        text: '容器拒绝创建，并在错误中列出循环的路径。其中一个 bean 必须改用属性注入或延迟注入。',
+        text: '三级缓存始终是空的，错误信息列出了循环的路径。其中一个 bean 必须改用属性注入或延迟注入。',
       },
     },
     remember: [
@@ -194,7 +194,7 @@ export const container: LessonWords = {
       },
       {
         name: 'obtainFreshBeanFactory',
-        also: ['register', 'BeanDefinition', 'bean 定义'],
+        also: ['BeanDefinition', 'bean 定义'],
         step: 'definitions',
       },
       {

@@ -7,16 +7,16 @@ export const dispatch: LessonWords = {
     summary: '同一个分发器处理一个正常请求和一个出错的请求。',
     steps: {
       problem: {
-        text: '浏览器请求 /tea。商店的方法不了解路径和 HTML。分发器（DispatcherServlet）位于两者之间。',
+        text: '浏览器请求 /tea。所有请求都从 `service`（即 Spring 的 `doService`）进入 `DispatcherServlet`，再交给 `doDispatch`。',
       },
       mapping: {
         text: '处理器映射（handler mapping）找到这个路径的处理器。处理器和所有拦截器组成执行链（execution chain）。',
       },
       adapter: {
-        text: '拦截器放行了请求。处理器适配器（handler adapter）从路径中取出名字，再调用方法。',
+        text: '拦截器放行了请求。处理器适配器（handler adapter）解析参数并调用方法，对应 Spring 的 `invokeAndHandle`。',
       },
       render: {
-        text: '返回值指定了一个视图（view）。postHandle 之后，分发器渲染这个视图。最后执行 afterCompletion。',
+        text: '`handleReturnValue` 得到模型和视图名，Spring 用 `getModelAndView` 把它们取出。`postHandle` 之后，分发器渲染视图。',
       },
       error: {
         text: '第二个请求要的是 cake，方法抛出了异常。',
@@ -72,6 +72,36 @@ export const dispatch: LessonWords = {
         also: ['HandlerExceptionResolver', '异常解析器'],
         step: 'resolved',
       },
+    ],
+  },
+  'framework-init-strategies': {
+    title: 'initStrategies：Spring MVC 的九大组件',
+    summary: '处理第一个请求之前，分发器先收集自己的组件。',
+    steps: {
+      problem: {
+        text: '在 Spring 中，Servlet 的 `init` 调用 `initServletBean`，再经 `onRefresh` 到达 `initStrategies`。Lockstep 没有 Servlet 容器，它在创建分发器 bean 时完成同样的工作。',
+      },
+      lookup: {
+        text: '每类组件都按类型到容器中查找。这个应用定义了一个拦截器和一个视图解析器。',
+      },
+      defaults: {
+        text: '应用没有定义映射器和适配器，所以分发器使用默认实现。Spring 的默认实现写在 `DispatcherServlet.properties` 中。',
+      },
+      nine: {
+        text: '九大组件中，这里有四个：`HandlerMapping`、`HandlerAdapter`、`HandlerExceptionResolver` 和 `ViewResolver`。另外五个是 `MultipartResolver`、`LocaleResolver`、`ThemeResolver`、`RequestToViewNameTranslator` 和 `FlashMapManager`。',
+      },
+    },
+    remember: [
+      '分发器只在启动时收集一次组件。',
+      '先到容器中查找，并且备有默认实现。',
+      '每个组件都是可以替换的策略。',
+    ],
+    elsewhere: [
+      'Spring：`HttpServletBean.init`、`FrameworkServlet.initServletBean`、`DispatcherServlet.initStrategies`',
+    ],
+    topics: [
+      { name: 'initStrategies', also: ['init', 'initServletBean', 'onRefresh'] },
+      { name: '九大组件', also: ['9大组件', '9 大组件'], step: 'nine' },
     ],
   },
 }

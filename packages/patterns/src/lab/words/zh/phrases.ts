@@ -1,9 +1,26 @@
 import type { Translations } from '../../translations.ts'
 
-/** The titles of the scenes in the diagrams. */
+/** The titles of scenes, boxes and graphs, and the outcomes of graphs. */
 export const phrases: Translations = [
   ['before: a simple check', '之前：简单的检查'],
   ['after: once', '之后：只创建一次'],
+  ['without volatile', '不加 volatile'],
+  ['with volatile', '加上 volatile'],
+  ['Try it without volatile', '自己试：不加 volatile'],
+  ['Try it with volatile', '自己试：加上 volatile'],
+  ['Thread A', '线程 A'],
+  ['Thread B', '线程 B'],
+  ['Shared memory', '共享内存'],
+  ['A thread has used a half-constructed object', '有线程用到了尚未初始化完的对象'],
+  ['Both threads have used the finished object', '两个线程用到的都是初始化完毕的对象'],
+  ['eager', '饿汉式'],
+  ['static holder', '静态内部类'],
+  ['enum, or registered by name', '枚举（注册式）'],
+  ['shallow clone', '浅克隆'],
+  ['deep clone', '深克隆'],
+  ['Original', '原对象'],
+  ['Shallow clone', '浅克隆的副本'],
+  ['Deep clone', '深克隆的副本'],
   ['a second instance', '第二个实例'],
   ['a forgery and a copy', '伪造和复制'],
   ['through JSON and back', '转成 JSON 再转回来'],

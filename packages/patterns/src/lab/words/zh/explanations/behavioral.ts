@@ -143,7 +143,7 @@ export const behavioral: Translations = [
     '如果只是普通的文件列表，用迭代器。如果新的节点种类比新的操作更常出现，在每个种类上写方法更容易扩展。',
   ],
   [
-    'Lockstep uses it in `packages/framework/src/node/component-scan.ts`, which looks for beans in the modules of a folder.',
-    'Lockstep 在 `packages/framework/src/node/component-scan.ts` 中使用它：在一个文件夹的模块中寻找 bean。',
+    'Lockstep uses it in `packages/framework/src/decorators/component-scanner.ts`, which looks for beans in the modules of a folder.',
+    'Lockstep 在 `packages/framework/src/decorators/component-scanner.ts` 中使用它：在一个文件夹的模块中寻找 bean。',
   ],
 ]

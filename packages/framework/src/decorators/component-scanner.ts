@@ -1,0 +1,52 @@
+import { type FileTree, walk } from '@lockstep/patterns/behavioral/visitor'
+import type { BeanDefinition } from '../ioc/definition.ts'
+import { definitionOf } from './component.ts'
+
+/** The modules that a scan can find. */
+export interface ModuleTree extends FileTree {
+  /** Whether a file is a module to import. */
+  readonly isComponent: (path: string) => boolean
+  /** Imports a module, and returns its exports. */
+  readonly load: (path: string) => Promise<Readonly<Record<string, unknown>>>
+}
+
+/** Collects the definitions that the modules of a folder export. Its steps have the names that they have in Spring. */
+export class ComponentScanner {
+  readonly #modules: ModuleTree
+
+  constructor(modules: ModuleTree) {
+    this.#modules = modules
+  }
+
+  /** A definition that several modules export counts once. */
+  async doScan(folder: string): Promise<readonly BeanDefinition[]> {
+    return [...new Set(await this.findCandidateComponents(folder))]
+  }
+
+  protected async findCandidateComponents(folder: string): Promise<readonly BeanDefinition[]> {
+    const found: BeanDefinition[] = []
+    for (const path of await this.getResources(folder)) {
+      for (const exported of Object.values(await this.#modules.load(path)).flat()) {
+        const definition = typeof exported === 'function' ? definitionOf(exported) : exported
+        if (isDefinition(definition)) found.push(definition)
+      }
+    }
+    return found
+  }
+
+  protected async getResources(folder: string): Promise<readonly string[]> {
+    const paths: string[] = []
+    await walk(this.#modules, folder, {
+      preVisitDirectory: (path) => (path.endsWith('/node_modules') ? 'skip-subtree' : 'continue'),
+      visitFile: (path, { type }) => {
+        if (type === 'file' && this.#modules.isComponent(path)) paths.push(path)
+      },
+    })
+    return paths
+  }
+}
+
+function isDefinition(value: unknown): value is BeanDefinition {
+  const isObject = typeof value === 'object' && value !== null
+  return isObject && 'create' in value && 'dependencies' in value && 'origin' in value
+}

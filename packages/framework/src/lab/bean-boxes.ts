@@ -1,0 +1,42 @@
+import type { TracedBox } from '@lockstep/patterns/lab'
+import { BeanStore } from '../ioc/bean-store.ts'
+import { Creation } from '../ioc/creation.ts'
+import type { DefaultBeanFactory } from '../ioc/index.ts'
+import { onCall } from './probe.ts'
+
+/** Spring's three caches, read from the real creations of a factory. Call it after `Probe.watch`. */
+export function threeCaches(factory: DefaultBeanFactory): () => readonly TracedBox[] {
+  const creations: Creation[] = []
+  onCall(factory['creator'], 'createBean', (creation) => {
+    if (creation instanceof Creation && creation.home !== undefined) creations.push(creation)
+  })
+  const box = (level: 1 | 2 | 3, note: string): TracedBox => ({
+    title: `Level ${level} cache`,
+    note,
+    rows: creations.flatMap((creation, i) => {
+      if (levelOf(creation) !== level) return []
+      const { name } = creation.definition
+      return { name, value: level === 3 ? `() => ${name}` : name, colour: i + 1 }
+    }),
+  })
+  return () => [box(1, 'finished beans'), box(2, 'early references'), box(3, 'their factories')]
+}
+
+/** Gives the store of a factory's singletons, from the creation of the first one on. */
+export function singletonsOf(factory: DefaultBeanFactory): () => BeanStore | undefined {
+  let singletons: BeanStore | undefined
+  onCall(factory['creator'], 'createBean', (creation) => {
+    if (!(creation instanceof Creation) || creation.definition.scope !== 'singleton') return
+    if (creation.home instanceof BeanStore) singletons = creation.home
+  })
+  return () => singletons
+}
+
+/** A bean that holds an unfinished one counts as early, because only its cycle gets it. */
+function levelOf(creation: Creation): 1 | 2 | 3 | undefined {
+  const { home, definition, earlyReference, bean, isMaking, hasSingletonFactory } = creation
+  if (home instanceof BeanStore && home.creationOf(definition.name) !== creation)
+    return home.get(definition.name) === undefined ? undefined : 1
+  if ((earlyReference ?? bean) !== undefined) return 2
+  return isMaking && hasSingletonFactory ? 3 : undefined
+}

@@ -1,0 +1,260 @@
+import type { TracedBox, TracedExperiment } from '@lockstep/patterns/lab'
+import { ComponentScanner } from '../../decorators/component-scanner.ts'
+import { Component } from '../../decorators/index.ts'
+import { load } from '../../ioc/context/configuration.ts'
+import {
+  ApplicationContext,
+  BeanPostProcessor,
+  beanMethod,
+  type Configuration,
+  ContextRefreshedEvent,
+  DefaultBeanFactory,
+  Environment,
+  existing,
+  factoryBean,
+  onMissingBean,
+  Token,
+} from '../../ioc/index.ts'
+import { Probe } from '../probe.ts'
+
+function definitionsBox({ definitions }: DefaultBeanFactory): TracedBox {
+  return {
+    title: 'Bean definitions',
+    rows: definitions.map(({ name, scope }) => ({ name, value: scope })),
+  }
+}
+
+/** Scans one folder of modules that are in memory. */
+function scannerOf(modules: Readonly<Record<string, Record<string, unknown>>>): ComponentScanner {
+  return new ComponentScanner({
+    stat: async (path) => ({ type: path.endsWith('.ts') ? 'file' : 'directory', id: path }),
+    list: async () => Object.keys(modules),
+    isComponent: () => true,
+    load: async (path) => modules[path.slice(path.indexOf('/') + 1)] ?? {},
+  })
+}
+
+const register: TracedExperiment = {
+  id: 'framework-register',
+  minutes: 4,
+  group: 'framework',
+  module: 'ioc/default-bean-factory',
+  steps: [
+    { id: 'problem' },
+    { id: 'bean', when: "program -> factory.register('shop')" },
+    { id: 'resources', when: 'scanner -> scanner.getResources' },
+    { id: 'scan', when: "program -> factory.register('stock')" },
+    { id: 'import', when: "program -> factory.register('mailer')" },
+    {
+      id: 'factory',
+      when: "program -> factory.register('&connection')",
+      ask: { choices: ['factory', 'product'], right: 'product' },
+    },
+    { id: 'product', when: "program -> factory.getBean('&connection')" },
+  ],
+  participants: {
+    program: 'Program',
+    scanner: 'ComponentScanner',
+    factory: 'DefaultBeanFactory',
+    connections: 'FactoryBean',
+  },
+  types: {
+    ComponentScanner: { kind: 'class' },
+    DefaultBeanFactory: { kind: 'class' },
+    FactoryBean: { kind: 'interface' },
+  },
+  async run(trace) {
+    const probe = new Probe(trace)
+    const factory = probe.watch('factory', new DefaultBeanFactory(), ['register', 'getBean'])
+    trace.showing(() => [definitionsBox(factory)])
+    trace.scene('a @Bean method')
+    factory.register(beanMethod(new Token('Shop'), [], () => ({})))
+    trace.scene('a @ComponentScan')
+    class Stock {
+      count = 0
+    }
+    Component([], { name: 'stock' })(Stock)
+    const scanner = scannerOf({ 'stock.ts': { Stock }, 'tax.ts': { rate: 0.1 } })
+    probe.watch('scanner', scanner, ['doScan', 'findCandidateComponents', 'getResources'])
+    factory.register(...(await scanner.doScan('app')))
+    trace.scene('an @Import')
+    const mail: Configuration = { beans: [beanMethod(new Token('Mailer'), [], () => ({}))] }
+    load({ imports: [mail] }, { environment: new Environment(), beans: factory }, (found) => {
+      for (const definition of found) factory.register(definition)
+    })
+    trace.scene('a FactoryBean')
+    class Connections {
+      constructor() {
+        probe.watch('connections', this, ['getObject'])
+      }
+      getObject(): object {
+        return probe.called('connection', {})
+      }
+    }
+    factory.register(...factoryBean(new Token<object>('Connection'), Connections))
+    factory.getBean('connection')
+    factory.getBean('&connection')
+  },
+  calls: `
+    == a @Bean method ==
+    program -> factory.register('shop')
+    == a @ComponentScan ==
+    program -> scanner.doScan('app')
+      scanner -> scanner.findCandidateComponents('app')
+        scanner -> scanner.getResources('app'): ['app/stock.ts', 'app/tax.ts']
+      scanner <- scanner: 'stock'
+    program <- scanner: 'stock'
+    program -> factory.register('stock')
+    == an @Import ==
+    program -> factory.register('mailer')
+    == a FactoryBean ==
+    program -> factory.register('&connection')
+    program -> factory.getBean('connection')
+      factory -> connections.getObject(): connection
+    program <- factory: connection
+    program -> factory.getBean('&connection'): connections
+  `,
+}
+
+const factoryAndContext: TracedExperiment = {
+  id: 'framework-factory-and-context',
+  minutes: 3,
+  group: 'framework',
+  module: 'ioc/context/application-context',
+  steps: [
+    { id: 'problem' },
+    { id: 'lazy', when: 'factory -> shop.create' },
+    {
+      id: 'context',
+      when: '== an ApplicationContext',
+      ask: { choices: ['refresh', 'getBean'], right: 'refresh' },
+    },
+    { id: 'eager', when: 'context -> processor.postProcessAfterInitialization' },
+    { id: 'services', when: 'program -> context.getMessage' },
+  ],
+  participants: {
+    program: 'Program',
+    factory: 'DefaultBeanFactory',
+    context: 'ApplicationContext',
+    shop: 'Shop',
+    processor: 'BeanPostProcessor',
+  },
+  types: {
+    Program: { kind: 'actor', uses: ['BeanFactory'] },
+    BeanFactory: { kind: 'interface' },
+    DefaultBeanFactory: { kind: 'class', implements: ['BeanFactory'] },
+    ApplicationContext: { kind: 'class', implements: ['BeanFactory'], has: ['DefaultBeanFactory'] },
+    Shop: { kind: 'object' },
+    BeanPostProcessor: { kind: 'interface' },
+  },
+  async run(trace) {
+    const probe = new Probe(trace)
+    const processor: BeanPostProcessor = { postProcessAfterInitialization() {} }
+    const createShop = probe.wrap('shop', 'create', () => probe.called('shop', {}))
+    const beans = [
+      beanMethod(new Token('Shop'), [], createShop),
+      existing(BeanPostProcessor, probe.watch('processor', processor, Object.keys(processor))),
+    ]
+    trace.scene('a BeanFactory')
+    const factory = probe.watch('factory', new DefaultBeanFactory(), ['register', 'getBean'])
+    factory.register(...beans)
+    factory.getBean('shop')
+    trace.scene('an ApplicationContext')
+    const context = new ApplicationContext({ beans, messages: { en: { open: 'We are open' } } })
+    probe.watch('context', context, ['refresh', 'getBean', 'getMessage'])
+    context.addApplicationListener(
+      ContextRefreshedEvent,
+      probe.wrap('shop', 'onRefreshed', () => undefined),
+    )
+    await context.refresh()
+    context.getBean('shop')
+    context.getMessage('open', 'en')
+  },
+  calls: `
+    == a BeanFactory ==
+    program -> factory.register('shop')
+    program -> factory.getBean('shop')
+      factory -> shop.create(): shop
+    program <- factory: shop
+    == an ApplicationContext ==
+    program -> context.refresh()
+      context -> shop.create(): shop
+      context -> processor.postProcessAfterInitialization(shop)
+      context -> shop.onRefreshed()
+    program <- context
+    program -> context.getBean('shop'): shop
+    program -> context.getMessage('open'): 'We are open'
+  `,
+}
+
+const SOURCE = new Token<string>('DataSource')
+
+const springBoot: TracedExperiment = {
+  id: 'framework-spring-boot',
+  minutes: 3,
+  group: 'framework',
+  module: 'ioc/context/application-context',
+  steps: [
+    { id: 'problem' },
+    { id: 'default', when: 'program -> context.getBean(' },
+    {
+      id: 'own',
+      when: '== the application defines its own',
+      ask: { choices: ['own', 'starter', 'error'], right: 'own' },
+    },
+    { id: 'backsOff', when: 'program -> context.getBean(' },
+    { id: 'cloud' },
+  ],
+  participants: {
+    program: 'Program',
+    context: 'ApplicationContext',
+    starter: 'Configuration',
+    application: 'Configuration',
+  },
+  types: { ApplicationContext: { kind: 'class' }, Configuration: { kind: 'interface' } },
+  async run(trace) {
+    const probe = new Probe(trace)
+    const starter: Configuration = {
+      condition: probe.wrap('starter', 'onMissingBean', onMissingBean(SOURCE)),
+      beans: [
+        beanMethod(
+          SOURCE,
+          [],
+          probe.wrap('starter', 'dataSource', () => 'embedded H2'),
+        ),
+      ],
+    }
+    const own = beanMethod(
+      SOURCE,
+      [],
+      probe.wrap('application', 'dataSource', () => 'MySQL'),
+    )
+    const start = async (application: Configuration): Promise<void> => {
+      const context = new ApplicationContext({ ...application, imports: [starter] })
+      probe.watch('context', context, ['refresh', 'getBean'])
+      await context.refresh()
+      context.getBean(SOURCE)
+    }
+    trace.scene('the application defines no DataSource')
+    await start({})
+    trace.scene('the application defines its own')
+    await start({ beans: [own] })
+  },
+  calls: `
+    == the application defines no DataSource ==
+    program -> context.refresh()
+      context -> starter.onMissingBean(): true
+      context -> starter.dataSource(): 'embedded H2'
+    program <- context
+    program -> context.getBean('DataSource'): 'embedded H2'
+    == the application defines its own ==
+    program -> context.refresh()
+      context -> starter.onMissingBean(): false
+      context -> application.dataSource(): 'MySQL'
+    program <- context
+    program -> context.getBean('DataSource'): 'MySQL'
+  `,
+}
+
+/** Where the definitions of beans come from. */
+export const configuration: readonly TracedExperiment[] = [register, factoryAndContext, springBoot]

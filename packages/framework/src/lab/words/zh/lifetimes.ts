@@ -1,0 +1,121 @@
+import type { LessonWords } from '@lockstep/patterns/lab'
+
+/** The Chinese words of the experiments in `experiments/lifetimes.ts`. */
+export const lifetimes: LessonWords = {
+  'framework-post-construct': {
+    title: '@PostConstruct 与 @PreDestroy：回调的顺序',
+    summary: '一个 bean 同时使用三种初始化和销毁回调。',
+    steps: {
+      problem: {
+        text: '连接池要先拿到数据源才能打开。它使用了三种回调：注解、Spring 的接口，以及 bean 定义中指定的方法。',
+      },
+      constructed: {
+        text: '在构造器里初始化还太早：`@Autowired` 字段此时仍是 `null`。',
+      },
+      marked: {
+        text: '字段已经注入。一个 `BeanPostProcessor` 调用 `@PostConstruct` 方法，它先于其他所有初始化回调。',
+        ask: '接下来执行哪个回调？',
+        answer: '接口回调排第二，指定的方法排最后。',
+        choices: { interface: 'afterPropertiesSet', method: '指定的初始化方法' },
+      },
+      init: {
+        text: '先执行 `InitializingBean` 的 `afterPropertiesSet`，再执行指定的初始化方法。连接池准备就绪。',
+      },
+      destroy: {
+        text: '销毁的顺序相同：`@PreDestroy`、接口回调、指定的销毁方法。`dispose` 相当于 Java 中的 `DisposableBean.destroy`。',
+      },
+    },
+    remember: [
+      '构造器在属性注入之前执行，`@PostConstruct` 在之后。',
+      '初始化和销毁的顺序都是：注解、接口、指定的方法。',
+      '推荐使用注解，它不会让 bean 依赖 Spring。',
+    ],
+    elsewhere: [
+      'Spring：`CommonAnnotationBeanPostProcessor`',
+      'Jakarta：`jakarta.annotation.PostConstruct`',
+    ],
+    topics: [
+      { name: '@PostConstruct', also: ['PostConstruct', 'JSR-250'], step: 'marked' },
+      { name: '@PreDestroy', also: ['PreDestroy', 'DisposableBean'], step: 'destroy' },
+    ],
+  },
+  'framework-scopes': {
+    title: 'Bean 的作用域：singleton、prototype、request、session',
+    summary: '两个用户发出三次请求。哪些 bean 是共用的？',
+    steps: {
+      problem: {
+        text: '作用域（scope）决定 bean 保存在哪里，也就决定了谁共用它。shop 是 singleton，receipt 是 prototype，form 是 request，cart 是 session。',
+      },
+      singleton: {
+        text: '默认的作用域是 **singleton**。容器保存 shop1，第二次调用得到同一个对象。',
+      },
+      prototype: {
+        text: '**prototype** 每次获取都会新建，容器不保存这些 receipt。',
+      },
+      request: {
+        text: 'Ann 的第一次请求得到 form1 和 cart1。前者属于这次 **request**，后者属于她的 **session**。',
+      },
+      ended: {
+        text: '请求结束，它的 form 随即销毁。',
+        ask: 'Ann 的第二次请求会创建哪些 bean？',
+        answer: '只创建 form。她的会话里还保存着 cart。',
+        choices: { form: 'form', cart: 'cart', both: '两个都创建' },
+      },
+      session: {
+        text: '第二次请求得到新的 form2，并在会话中找到 cart1。',
+      },
+      other: {
+        text: 'Bob 的会话是另一个，所以他得到自己的 cart2。',
+      },
+    },
+    remember: [
+      'singleton 每个容器一个，prototype 每次获取一个。',
+      'request 和 session 的 bean 与请求或会话同生共灭。',
+      '单例要通过代理或 provider 使用生命周期更短的 bean。',
+    ],
+    elsewhere: ['Spring：`@Scope`、`@RequestScope`、`@SessionScope`、`ObjectProvider`'],
+    topics: [
+      {
+        name: '作用域',
+        also: ['Bean 作用域', 'Bean 的作用域', '@Scope', 'singleton 作用域', 'prototype 作用域'],
+      },
+      { name: 'request 作用域', also: ['request', '请求作用域'], step: 'request' },
+      { name: 'session 作用域', also: ['session', '会话作用域'], step: 'session' },
+    ],
+  },
+  'framework-lazy-beans': {
+    title: '单例、懒加载和原型 bean：何时创建，何时销毁',
+    summary: '面试题：三种 bean 各在什么时候创建和销毁？',
+    steps: {
+      problem: {
+        text: '上下文中有三个定义：shop 是单例，report 是懒加载的单例，receipt 是原型。它们都有销毁方法。',
+      },
+      eager: {
+        text: '`refresh` 只创建了 shop。',
+      },
+      lazy: {
+        text: '第一次 `getBean` 才创建懒加载的 report。此后它与普通单例没有区别。',
+      },
+      prototype: {
+        text: '容器创建 receipt，交给调用者，自己并不保存。',
+        ask: '现在关闭上下文。会执行几个销毁方法？',
+        answer: '两个。容器已经不再持有原型 bean。',
+      },
+      closed: {
+        text: '两个单例被销毁，后创建的先销毁。原型 bean 要由调用者自己清理。',
+      },
+    },
+    remember: [
+      '单例在容器启动时创建，关闭时销毁。',
+      '懒加载的单例在第一次使用时创建。',
+      '容器不负责销毁原型 bean。',
+    ],
+    elsewhere: ['Spring：`@Lazy`、`DefaultListableBeanFactory.preInstantiateSingletons`'],
+    topics: [
+      {
+        name: '单例、懒加载和原型 bean 的生命周期',
+        also: ['懒加载 bean', '@Lazy', 'lazy-init', '面试题'],
+      },
+    ],
+  },
+}
