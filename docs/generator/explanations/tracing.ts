@@ -46,11 +46,18 @@ export function tracingIn(source: string, program: ESTree.Program): readonly Cut
     CallExpression: ({ callee, arguments: given, start, end }) => {
       const kept = given[wrappers.get(textOf(callee)) ?? -1]
       if (kept === undefined) return
-      const isGrouped = kept.type === 'ArrowFunctionExpression' && source[end] === '('
-      cuts.push(
-        { start, end: kept.start, text: isGrouped ? '(' : '' },
-        { start: kept.end, end, text: isGrouped ? ')' : '' },
-      )
+      const isCalled = kept.type === 'ArrowFunctionExpression' && source[end] === '('
+      const around = (inner: Span, last: number, [open, close] = ['', '']): void => {
+        cuts.push(
+          { start, end: inner.start, text: open },
+          { start: inner.end, end: last, text: close },
+        )
+      }
+      if (!isCalled) around(kept, end)
+      // `(() => work())()` is `work()`.
+      else if (kept.expression && kept.body.end === kept.end && source[end + 1] === ')')
+        around(kept.body, end + 2)
+      else around(kept, end, ['(', ')'])
     },
   }).visit(program)
   return cuts

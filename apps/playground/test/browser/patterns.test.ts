@@ -103,6 +103,52 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
     await page.close()
   })
 
+  test('hides the calls that have not been played, and shows what the caches hold', async () => {
+    const { page, errors } = await playground.open('?experiment=framework-two-caches&step=7', 390)
+    const call = page.locator('.step.now text', { hasText: 'clear()' })
+    await call.waitFor()
+    expect(await page.locator('.step.now ~ .step').count()).toBe(0)
+    const rows = await page.getByTestId('boxes').locator('li:not(.empty)').allTextContents()
+    expect(rows).toEqual(['tea.price5', 'price6'])
+    const { x = -1, width = 0 } = (await call.boundingBox()) ?? {}
+    expect([x >= 0, x + width <= 390]).toEqual([true, true])
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test('lets the reader interleave two threads until one uses a half-constructed object', async () => {
+    const { page, errors } = await playground.open('?experiment=pattern-singleton-double-checked')
+    await page.locator('.step.now').waitFor()
+    await page.getByRole('button', { name: 'Try it without volatile' }).click()
+    const moves = [
+      'A: if',
+      'A: synchronized',
+      'A: if',
+      'A: obj =',
+      'A: instance',
+      'B: if',
+      'B: use',
+    ]
+    for (const name of moves) await page.getByRole('button', { name }).click()
+    await page.locator('.explorer .finding').waitFor()
+    await page.getByRole('button', { name: texts.sequence.undoMove }).click()
+    await page.getByText(texts.sequence.chooseMove).waitFor()
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test('a simulated lesson loads its code when the tab opens, and again after a failure', async () => {
+    const { page } = await playground.open('?experiment=lock-pause')
+    await page.getByTestId('tab-code').waitFor()
+    await page.route('**/code/*.json', (route) => route.abort())
+    await page.getByTestId('tab-code').click()
+    await page.getByText(texts.sequence.codeMissing).waitFor()
+    await page.unroute('**/code/*.json')
+    await page.getByRole('button', { name: texts.sequence.again }).click()
+    await page.locator('[data-testid=code] [data-token=keyword]').first().waitFor()
+    await page.close()
+  })
+
   test('shows the design before and after a change in two pictures', async () => {
     const { page } = await playground.open('?experiment=pattern-dependency-inversion')
     const relation = page.getByText('Report uses Database')

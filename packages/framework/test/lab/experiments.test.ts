@@ -30,7 +30,8 @@ const sequences = {
 }
 
 async function rowsAt(id: string, line: string): Promise<readonly (readonly string[])[]> {
-  const experiment = experiments.find((one) => one.id === id) ?? expect.fail(`there is no ${id}`)
+  const experiment = experiments.find((one) => one.id === id)
+  if (experiment === undefined) throw new RangeError(`there is no experiment ${id}`)
   const { lines, boxes } = await trace(experiment)
   const shown = boxes[lines.findIndex((text) => text.trim().startsWith(line))] ?? []
   return shown.map(({ rows }) => rows.map(({ name, value }) => `${name}: ${value}`))

@@ -7,7 +7,7 @@ type Move = readonly [Thread, Instruction]
 const threads = ['A', 'B'] as const
 
 /**
- * The two threads, with the shared memory between them.
+ * The two threads, and their shared memory.
  *
  * @example
  * ```ts
@@ -33,7 +33,7 @@ export function threadBoxes(machine: DoubleChecked): readonly TracedBox[] {
     { name: 'lock', value: lockOwner ?? '–' },
     ...(object === undefined ? [] : [{ name: 'obj.port', value: String(object.port) }]),
   ]
-  return [boxOf('A', 1), { title: 'Shared memory', rows }, boxOf('B', 2)]
+  return [boxOf('A', 1), boxOf('B', 2), { title: 'Shared memory', rows }]
 }
 
 /**

@@ -21,7 +21,7 @@ export interface Arrow {
 }
 
 const marginPx = 64
-const gapMinPx = 112
+const gapMinPx = 92
 const gapMaxPx = 220
 const topPx = 30
 const rowPx = 34

@@ -31,7 +31,9 @@ export const creational: LessonWords = {
       'JDK: `Calendar.getInstance`, `MessageDigest.getInstance`',
       'Spring: `BeanFactory.getBean`',
     ],
-    topics: [{ name: 'Simple factory', also: ['static factory', 'factory pattern'] }],
+    topics: [
+      { name: 'Simple factory', also: ['static factory', 'factory pattern'], isOnMap: true },
+    ],
   },
   'pattern-factory-method': {
     title: 'Factory method: a subclass makes the object',
@@ -62,7 +64,7 @@ export const creational: LessonWords = {
       'JDK: `Collection.iterator`',
       'Spring: `FactoryBean.getObject`, `DefaultResourceLoader.getResourceByPath`',
     ],
-    topics: [{ name: 'Factory method', also: ['virtual constructor'] }],
+    topics: [{ name: 'Factory method', also: ['virtual constructor'], isOnMap: true }],
   },
   'pattern-abstract-factory': {
     title: 'Abstract factory: one script, two databases',
@@ -217,7 +219,9 @@ export const creational: LessonWords = {
       'An object with private state must copy itself.',
     ],
     elsewhere: ['JDK: `Cloneable`, `Object.clone`, `ArrayList.clone`'],
-    topics: [{ name: 'Prototype', also: ['prototype pattern', 'prototype registry'] }],
+    topics: [
+      { name: 'Prototype', also: ['prototype pattern', 'prototype registry'], isOnMap: true },
+    ],
   },
   'pattern-builder': {
     title: 'Builder: no field is forgotten',
@@ -249,6 +253,6 @@ export const creational: LessonWords = {
       'Spring: `BeanDefinitionBuilder`',
       'MyBatis: `SqlSessionFactoryBuilder`, `CacheBuilder`',
     ],
-    topics: [{ name: 'Builder', also: ['builder pattern', 'fluent interface'] }],
+    topics: [{ name: 'Builder', also: ['builder pattern', 'fluent interface'], isOnMap: true }],
   },
 }

@@ -90,7 +90,9 @@ export const procedures: LessonWords = {
       'The response returns through the chain in reverse order.',
     ],
     elsewhere: ['Servlet: `Filter`, `FilterChain`', 'Netty: `ChannelPipeline`'],
-    topics: [{ name: 'Chain of responsibility', also: ['filter chain', 'middleware'] }],
+    topics: [
+      { name: 'Chain of responsibility', also: ['filter chain', 'middleware'], isOnMap: true },
+    ],
   },
   'pattern-iterator': {
     title: 'Iterator: elements only on demand',
@@ -120,7 +122,7 @@ export const procedures: LessonWords = {
       'A client that stops early must close the source.',
     ],
     elsewhere: ['JDK: `Iterator`, `Stream`', 'MyBatis: `Cursor`'],
-    topics: [{ name: 'Iterator', also: ['iterator pattern', 'cursor'] }],
+    topics: [{ name: 'Iterator', also: ['iterator pattern', 'cursor'], isOnMap: true }],
   },
   'pattern-iterator-async': {
     title: 'Asynchronous iterator: two at a time, in order',
@@ -176,6 +178,12 @@ export const procedures: LessonWords = {
       'A new kind of element changes every visitor.',
     ],
     elsewhere: ['JDK: `FileVisitor`, `Files.walkFileTree`', 'Spring: `BeanDefinitionVisitor`'],
-    topics: [{ name: 'Visitor', also: ['visitor pattern', 'FileVisitor', 'double dispatch'] }],
+    topics: [
+      {
+        name: 'Visitor',
+        also: ['visitor pattern', 'FileVisitor', 'double dispatch'],
+        isOnMap: true,
+      },
+    ],
   },
 }

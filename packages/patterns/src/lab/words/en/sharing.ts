@@ -30,7 +30,7 @@ export const sharing: LessonWords = {
       'It needs m + n classes, where inheritance needs m × n.',
     ],
     elsewhere: ["JDBC: `DriverManager` and each database's `Driver`"],
-    topics: [{ name: 'Bridge', also: ['bridge pattern', 'DriverManager'] }],
+    topics: [{ name: 'Bridge', also: ['bridge pattern', 'DriverManager'], isOnMap: true }],
   },
   'pattern-composite': {
     title: 'Composite: a menu within a menu',
@@ -64,7 +64,7 @@ export const sharing: LessonWords = {
       'Spring: `CompositeCacheManager`',
       'MyBatis: `MixedSqlNode`',
     ],
-    topics: [{ name: 'Composite', also: ['composite pattern', 'part-whole'] }],
+    topics: [{ name: 'Composite', also: ['composite pattern', 'part-whole'], isOnMap: true }],
   },
   'pattern-flyweight': {
     title: 'Flyweight: three letters, two objects',
@@ -95,7 +95,11 @@ export const sharing: LessonWords = {
     ],
     elsewhere: ['JDK: `Integer.valueOf` caches −128 to 127', 'JDK: `String.intern`'],
     topics: [
-      { name: 'Flyweight', also: ['flyweight pattern', 'Integer.valueOf', 'IntegerCache'] },
+      {
+        name: 'Flyweight',
+        also: ['flyweight pattern', 'Integer.valueOf', 'IntegerCache'],
+        isOnMap: true,
+      },
       {
         name: 'Intrinsic and extrinsic state',
         also: ['intrinsic state', 'extrinsic state'],

@@ -31,7 +31,9 @@ export const states: LessonWords = {
       'The invoker does not know the receiver.',
     ],
     elsewhere: ['JDK: `Runnable`, `Callable`, `Executor.execute`'],
-    topics: [{ name: 'Command', also: ['command pattern', 'Runnable', 'undo and redo'] }],
+    topics: [
+      { name: 'Command', also: ['command pattern', 'Runnable', 'undo and redo'], isOnMap: true },
+    ],
   },
   'pattern-state': {
     title: 'State: the life cycle of an order',
@@ -59,7 +61,7 @@ export const states: LessonWords = {
       'A state changes by events, while a strategy is chosen from outside.',
     ],
     elsewhere: ['Spring Statemachine: `StateMachine`, `Guard`, `Action`'],
-    topics: [{ name: 'State', also: ['state pattern', 'order state machine'] }],
+    topics: [{ name: 'State', also: ['state pattern', 'order state machine'], isOnMap: true }],
   },
   'pattern-memento': {
     title: 'Memento: a snapshot that only its owner can read',

@@ -103,7 +103,7 @@ export const wrapping: LessonWords = {
       'The subsystem stays available to those who need more.',
     ],
     elsewhere: ['Spring: `JdbcTemplate`, `JdbcUtils`', 'Tomcat: `RequestFacade`'],
-    topics: [{ name: 'Facade', also: ['facade pattern', 'façade'] }],
+    topics: [{ name: 'Facade', also: ['facade pattern', 'façade'], isOnMap: true }],
   },
   'pattern-decorator': {
     title: 'Decorator: a retry and a cache around a function',
@@ -169,7 +169,7 @@ export const wrapping: LessonWords = {
       'JDK: `InputStreamReader`, `Arrays.asList`',
       'Spring: `HandlerAdapter`, `AdvisorAdapter`',
     ],
-    topics: [{ name: 'Adapter', also: ['adapter pattern', 'HandlerAdapter'] }],
+    topics: [{ name: 'Adapter', also: ['adapter pattern', 'HandlerAdapter'], isOnMap: true }],
   },
   'pattern-delegate': {
     title: 'Delegate: a class loader asks its parent first',
@@ -204,7 +204,7 @@ export const wrapping: LessonWords = {
       'Spring: `DispatcherServlet`, `BeanDefinitionParserDelegate`',
     ],
     topics: [
-      { name: 'Delegate', also: ['delegation', 'delegate pattern'] },
+      { name: 'Delegate', also: ['delegation', 'delegate pattern'], isOnMap: true },
       { name: 'Parent delegation', also: ['class loaders', 'ClassLoader'], step: 'core' },
     ],
   },

@@ -31,7 +31,7 @@ export const creational: LessonWords = {
       'JDK：`Calendar.getInstance`、`MessageDigest.getInstance`',
       'Spring：`BeanFactory.getBean`',
     ],
-    topics: [{ name: '简单工厂', also: ['简单工厂模式', '静态工厂', '工厂模式'] }],
+    topics: [{ name: '简单工厂', also: ['简单工厂模式', '静态工厂', '工厂模式'], isOnMap: true }],
   },
   'pattern-factory-method': {
     title: '工厂方法模式：由子类创建对象',
@@ -62,7 +62,7 @@ export const creational: LessonWords = {
       'JDK：`Collection.iterator`',
       'Spring：`FactoryBean.getObject`、`DefaultResourceLoader.getResourceByPath`',
     ],
-    topics: [{ name: '工厂方法', also: ['工厂方法模式'] }],
+    topics: [{ name: '工厂方法', also: ['工厂方法模式'], isOnMap: true }],
   },
   'pattern-abstract-factory': {
     title: '抽象工厂模式：一个脚本，两种数据库',
@@ -217,7 +217,7 @@ export const creational: LessonWords = {
       '带私有状态的对象必须自己实现复制。',
     ],
     elsewhere: ['JDK：`Cloneable`、`Object.clone`、`ArrayList.clone`'],
-    topics: [{ name: '原型', also: ['原型模式', '原型管理器'] }],
+    topics: [{ name: '原型', also: ['原型模式', '原型管理器'], isOnMap: true }],
   },
   'pattern-builder': {
     title: '建造者模式：不会漏掉字段',
@@ -249,6 +249,8 @@ export const creational: LessonWords = {
       'Spring：`BeanDefinitionBuilder`',
       'MyBatis：`SqlSessionFactoryBuilder`、`CacheBuilder`',
     ],
-    topics: [{ name: '建造者', also: ['建造者模式', '生成器', '构建者', '链式调用'] }],
+    topics: [
+      { name: '建造者', also: ['建造者模式', '生成器', '构建者', '链式调用'], isOnMap: true },
+    ],
   },
 }

@@ -88,7 +88,7 @@ export const procedures: LessonWords = {
       '响应按相反的顺序沿链返回。',
     ],
     elsewhere: ['Servlet：`Filter`、`FilterChain`', 'Netty：`ChannelPipeline`'],
-    topics: [{ name: '责任链', also: ['责任链模式', '职责链', '过滤器链'] }],
+    topics: [{ name: '责任链', also: ['责任链模式', '职责链', '过滤器链'], isOnMap: true }],
   },
   'pattern-iterator': {
     title: '迭代器模式：需要时才取元素',
@@ -118,7 +118,7 @@ export const procedures: LessonWords = {
       '提前结束遍历时，必须关闭数据源。',
     ],
     elsewhere: ['JDK：`Iterator`、`Stream`', 'MyBatis：`Cursor`'],
-    topics: [{ name: '迭代器', also: ['迭代器模式', '游标'] }],
+    topics: [{ name: '迭代器', also: ['迭代器模式', '游标'], isOnMap: true }],
   },
   'pattern-iterator-async': {
     title: '异步迭代器：同时取两个，顺序不变',
@@ -174,6 +174,6 @@ export const procedures: LessonWords = {
       '新增元素类型，每个访问者都要修改。',
     ],
     elsewhere: ['JDK：`FileVisitor`、`Files.walkFileTree`', 'Spring：`BeanDefinitionVisitor`'],
-    topics: [{ name: '访问者', also: ['访问者模式', 'FileVisitor', '双分派'] }],
+    topics: [{ name: '访问者', also: ['访问者模式', 'FileVisitor', '双分派'], isOnMap: true }],
   },
 }

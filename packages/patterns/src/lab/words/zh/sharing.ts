@@ -30,7 +30,7 @@ export const sharing: LessonWords = {
       '继承需要 m × n 个类，桥接只需要 m + n 个。',
     ],
     elsewhere: ['JDBC：`DriverManager` 与各数据库的 `Driver`'],
-    topics: [{ name: '桥接', also: ['桥接模式', 'DriverManager'] }],
+    topics: [{ name: '桥接', also: ['桥接模式', 'DriverManager'], isOnMap: true }],
   },
   'pattern-composite': {
     title: '组合模式：菜单中的菜单',
@@ -64,7 +64,7 @@ export const sharing: LessonWords = {
       'Spring：`CompositeCacheManager`',
       'MyBatis：`MixedSqlNode`',
     ],
-    topics: [{ name: '组合', also: ['组合模式', '部分-整体', '树形结构'] }],
+    topics: [{ name: '组合', also: ['组合模式', '部分-整体', '树形结构'], isOnMap: true }],
   },
   'pattern-flyweight': {
     title: '享元模式：三个字母，两个对象',
@@ -95,7 +95,7 @@ export const sharing: LessonWords = {
     ],
     elsewhere: ['JDK：`Integer.valueOf` 缓存 −128 到 127', 'JDK：`String.intern`'],
     topics: [
-      { name: '享元', also: ['享元模式', 'Integer.valueOf', 'IntegerCache'] },
+      { name: '享元', also: ['享元模式', 'Integer.valueOf', 'IntegerCache'], isOnMap: true },
       { name: '内部状态与外部状态', also: ['内部状态', '外部状态'], step: 'place' },
     ],
   },

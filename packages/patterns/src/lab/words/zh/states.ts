@@ -31,7 +31,7 @@ export const states: LessonWords = {
       '调用者与接收者解耦。',
     ],
     elsewhere: ['JDK：`Runnable`、`Callable`、`Executor.execute`'],
-    topics: [{ name: '命令', also: ['命令模式', 'Runnable', '撤销与重做'] }],
+    topics: [{ name: '命令', also: ['命令模式', 'Runnable', '撤销与重做'], isOnMap: true }],
   },
   'pattern-state': {
     title: '状态模式：订单的生命周期',
@@ -59,7 +59,7 @@ export const states: LessonWords = {
       '状态随事件自行切换，策略则由外部选择。',
     ],
     elsewhere: ['Spring Statemachine：`StateMachine`、`Guard`、`Action`'],
-    topics: [{ name: '状态', also: ['状态模式', '订单状态机', '订单状态'] }],
+    topics: [{ name: '状态', also: ['状态模式', '订单状态机', '订单状态'], isOnMap: true }],
   },
   'pattern-memento': {
     title: '备忘录模式：只有主人能读的快照',

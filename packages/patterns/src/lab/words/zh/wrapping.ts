@@ -99,7 +99,7 @@ export const wrapping: LessonWords = {
       '需要更多功能时，仍可直接使用子系统。',
     ],
     elsewhere: ['Spring：`JdbcTemplate`、`JdbcUtils`', 'Tomcat：`RequestFacade`'],
-    topics: [{ name: '门面', also: ['门面模式', '外观', '外观模式'] }],
+    topics: [{ name: '门面', also: ['门面模式', '外观', '外观模式'], isOnMap: true }],
   },
   'pattern-decorator': {
     title: '装饰器模式：给函数加上重试和缓存',
@@ -169,7 +169,7 @@ export const wrapping: LessonWords = {
       'JDK：`InputStreamReader`、`Arrays.asList`',
       'Spring：`HandlerAdapter`、`AdvisorAdapter`',
     ],
-    topics: [{ name: '适配器', also: ['适配器模式', 'HandlerAdapter'] }],
+    topics: [{ name: '适配器', also: ['适配器模式', 'HandlerAdapter'], isOnMap: true }],
   },
   'pattern-delegate': {
     title: '委派模式：类加载器的双亲委派',
@@ -204,7 +204,7 @@ export const wrapping: LessonWords = {
       'Spring：`DispatcherServlet`、`BeanDefinitionParserDelegate`',
     ],
     topics: [
-      { name: '委派', also: ['委派模式', '委托'] },
+      { name: '委派', also: ['委派模式', '委托'], isOnMap: true },
       { name: '双亲委派', also: ['双亲委派模型', '类加载器', 'ClassLoader'], step: 'core' },
     ],
   },
