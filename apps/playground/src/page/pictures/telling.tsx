@@ -1,7 +1,7 @@
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { createTelling } from '../app/telling.ts'
-import { stepText } from '../sequence/step-text.ts'
+import { stepText } from '../run/step-text.ts'
 import { texts } from '../texts.ts'
 
 /** What just happened, in one sentence under the picture. */

@@ -1,7 +1,7 @@
 import { For, type JSX } from 'solid-js'
 import type { TracedRun } from '../run/traced-run.ts'
 import { texts } from '../texts.ts'
-import { stepText } from './step-text.ts'
+import { stepText } from '../run/step-text.ts'
 
 /** The steps of a diagram as text, for screen readers. */
 export function CallList(props: { run: TracedRun; row: number }): JSX.Element {

@@ -15,7 +15,7 @@ import { say, texts } from '../texts.ts'
 import { CallList } from './call-list.tsx'
 import { type Arrow, arrangeSequence, arrowOf, extentOf, type SequenceLayout } from './layout.ts'
 import type { TracedRun } from '../run/traced-run.ts'
-import { stepText } from './step-text.ts'
+import { stepText } from '../run/step-text.ts'
 
 const busyPx = 8
 const bandPx = 30

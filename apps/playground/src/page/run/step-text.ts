@@ -1,4 +1,4 @@
-import type { TracedRun } from '../run/traced-run.ts'
+import type { TracedRun } from './traced-run.ts'
 import { say } from '../texts.ts'
 
 /** A step of a diagram in one line: a call as code, or the title of a scene in the page's language. */
