@@ -3,9 +3,7 @@
 FROM node:24-bookworm-slim AS build
 WORKDIR /source
 COPY . .
-RUN npm ci && npm run build
-RUN mkdir /tarballs && npm pack --workspaces --pack-destination /tarballs
-RUN rm /tarballs/lockstep-bench-* /tarballs/lockstep-servers-*
+RUN mkdir /tarballs && npm ci && npm pack --pack-destination /tarballs
 WORKDIR /app
 RUN npm init --yes && npm install /tarballs/*.tgz
 

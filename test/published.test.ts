@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { examplesOf, promisedBy, published } from './published.ts'
+import { examplesOf, type PublishedPackage, promisedBy, published } from './published.ts'
+
+const oneLine = 'npm install git+file:///path/to/lockstep'
 
 /** Without our command in the project, `npx lockstep` would fetch a package that is not ours. */
 function leadsAstray(readme: string): boolean {
   const [before = '', after] = readme.split('npx lockstep')
-  return after !== undefined && !before.includes('npm install DIR/lockstep-')
+  return after !== undefined && !before.includes(oneLine)
 }
 
 describe.each(published)('$name', (one) => {
@@ -18,7 +20,8 @@ describe.each(published)('$name', (one) => {
     expect(read('CHANGELOG.md')).toContain(`\n## ${one.version}\n`)
   })
 
-  test('has a README with its limits, and an example if it can be imported', () => {
+  test('has a README with the install line, its limits, and an example if it can be imported', () => {
+    expect(read('README.md')).toContain(oneLine)
     expect(read('README.md')).toContain('\n## Limits\n')
     expect(examplesOf(one).flatMap(promisedBy).length > 0).toBe(one.exports !== undefined)
   })
@@ -50,7 +53,37 @@ test('the playground brings what all labs need', () => {
   expect(peers.filter((name) => !(name in dependencies))).toEqual(['mysql2', 'pg'])
 })
 
+describe('the all-in-one package', () => {
+  const root = JSON.parse(
+    readFileSync(join(import.meta.dirname, '../package.json'), 'utf8'),
+  ) as PublishedPackage
+
+  test('has the version of the packages', () => {
+    expect(new Set(published.map(({ version }) => version))).toEqual(new Set([root.version]))
+  })
+
+  // npm reads the committed manifest of a git dependency, so the build cannot fill these in.
+  test('depends on each package, and on exactly what they depend on', () => {
+    const linesOf = (ranges: object = {}): readonly string[] =>
+      Object.entries(ranges).map(([name, range]) => `${name} ${String(range)}`)
+    const foreign = (kind: 'dependencies' | 'optionalDependencies'): readonly string[] =>
+      published
+        .flatMap((one) => linesOf(one[kind]))
+        .filter((line) => !line.startsWith('@lockstep/'))
+    const own = published.map(
+      ({ name, folder }) =>
+        `${name} file:../../node_modules/lockstep/dist/packages/${basename(folder)}`,
+    )
+    expect(new Set(linesOf(root.dependencies))).toEqual(
+      new Set([...own, ...foreign('dependencies')]),
+    )
+    expect(new Set(linesOf(root.optionalDependencies))).toEqual(
+      new Set(foreign('optionalDependencies')),
+    )
+  })
+})
+
 test('a command before its installation is found', () => {
-  expect(leadsAstray('npx lockstep play, after npm install DIR/lockstep-*.tgz')).toBe(true)
-  expect(leadsAstray('npm install DIR/lockstep-*.tgz, then npx lockstep play')).toBe(false)
+  expect(leadsAstray(`npx lockstep play, after ${oneLine}`)).toBe(true)
+  expect(leadsAstray(`${oneLine}, then npx lockstep play`)).toBe(false)
 })

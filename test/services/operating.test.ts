@@ -30,8 +30,8 @@ describe('the page for operators', () => {
   })
 
   test('explains every metric of a node', async () => {
-    const args = ['lockstep', 'cluster', 'raft', '--nodes', '1', '--dir', 'metrics']
-    const cluster = spawn('npx', args, {
+    const args = ['cluster', 'raft', '--nodes', '1', '--dir', 'metrics']
+    const cluster = spawn('lockstep', args, {
       cwd: copy.path,
       env: environmentIn(copy.path),
       stdio: ['pipe', 'pipe', 'inherit'],

@@ -6,6 +6,17 @@ import { type PublishedPackage, published } from '../published.ts'
 
 const root = join(import.meta.dirname, '../..')
 
+/** The Node that runs npm. It may be older than the Node of our tools. */
+export const machineNode: string = process.env['npm_node_execpath'] ?? process.execPath
+
+/** Packs the all-in-one package into a folder, and returns its path. All packages must have been built. */
+export async function packAllInOne(folder: string): Promise<string> {
+  // `prepack` would also build, and so replace files that other tests are reading.
+  await outputOf(root, process.execPath, ['pack/stage.ts'])
+  const flags = ['--ignore-scripts', '--silent', `--pack-destination=${folder}`]
+  return join(folder, await outputOf(root, 'npm', ['pack', ...flags]))
+}
+
 /** Packs all published packages into a folder. They must have been built. */
 export async function pack(folder: string): Promise<void> {
   const workspaces = published.map(({ name }) => `--workspace=${name}`)
@@ -25,25 +36,28 @@ export class OutsideProject {
     this.path = path
   }
 
-  /** Installs our packages, and `others` by name. */
-  async install(
-    ours: readonly PublishedPackage[],
-    others: readonly string[] = [],
-    flags: readonly string[] = [],
-  ): Promise<void> {
+  /** Installs the all-in-one package from a tarball or a git URL, and `others` by name. */
+  async installAllInOne(source: string, others: readonly string[] = []): Promise<void> {
+    const dependencies = Object.fromEntries(others.map((name) => [name, '*']))
+    await this.#install({ dependencies }, [source])
+  }
+
+  /** Installs some of our packages, each from its own tarball. */
+  async install(ours: readonly PublishedPackage[], flags: readonly string[] = []): Promise<void> {
     const tarballOf = (one: PublishedPackage): readonly [string, string] => [
       one.name,
       `file:${tarballIn(dirname(this.path), one)}`,
     ]
-    const dependencies = Object.fromEntries([
-      ...ours.map(tarballOf),
-      ...others.map((name) => [name, '*'] as const),
-    ])
+    const dependencies = Object.fromEntries(ours.map(tarballOf))
     // npm also looks at the optional peers that it does not install. It must not ask a registry for ours.
     const overrides = Object.fromEntries(published.map(tarballOf))
-    await this.write('package.json', JSON.stringify({ type: 'module', dependencies, overrides }))
+    await this.#install({ dependencies, overrides }, flags)
+  }
+
+  async #install(manifest: object, args: readonly string[]): Promise<void> {
+    await this.write('package.json', JSON.stringify({ type: 'module', ...manifest }))
     await this.write('package-lock.json', JSON.stringify(await lockOfOthers()))
-    await this.run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', ...flags)
+    await this.run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', ...args)
   }
 
   /** Writes a file of the project, and returns its absolute path. */

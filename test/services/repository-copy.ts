@@ -22,7 +22,9 @@ export async function copyOfRepository(
     verbatimSymlinks: true,
     // What is built stays up to date, so tools build only what a test changes.
     preserveTimestamps: true,
-    filter: (path) => !left.includes(relative(root, path).split('/').at(-1) ?? ''),
+    // Another test may be packing in the root's `dist` just now.
+    filter: (path) =>
+      path !== join(root, 'dist') && !left.includes(relative(root, path).split('/').at(-1) ?? ''),
   })
   for (const installed of globSync('{,apps/*/,packages/*/}node_modules', { cwd: root })) {
     const [from, to] = [join(root, installed), join(copy.path, installed)]

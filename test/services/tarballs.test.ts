@@ -13,18 +13,25 @@ import { campaignLineOf, textOf } from '../deployment.ts'
 import { entryPointsOf, examplesOf, promisedBy, published } from '../published.ts'
 import { isAsPrinted, stepsOf } from '../tutorial.ts'
 import { CounterService } from './counter-service.ts'
-import { OutsideProject, outputOf, pack, tarballIn } from './outside-project.ts'
+import { oneLineCases } from './one-line.ts'
+import {
+  machineNode,
+  OutsideProject,
+  outputOf,
+  pack,
+  packAllInOne,
+  tarballIn,
+} from './outside-project.ts'
 
 const directory = await temporaryDirectory('lockstep-tarballs-')
 const project = new OutsideProject(join(directory.path, 'all'))
 const libraries = published.filter(({ folder }) => basename(dirname(folder)) === 'packages')
 const entryPoints = libraries.flatMap(entryPointsOf)
-/** The Node that runs npm. It may be older than the Node of our tools. */
-const machineNode = process.env['npm_node_execpath'] ?? process.execPath
 
 beforeAll(async () => {
   await pack(directory.path)
-  await project.install(published, ['typescript', '@types/node', '@electric-sql/pglite'])
+  const tarball = await packAllInOne(directory.path)
+  await project.installAllInOne(tarball, ['typescript', '@types/node', '@electric-sql/pglite'])
 }, 600_000)
 
 afterAll(() => directory.remove())
@@ -40,6 +47,17 @@ test.each(published)('publint finds no fault in the tarball of $name', async (on
   const { buffer: tarball } = new Uint8Array(await readFile(tarballIn(directory.path, one)))
   const { messages } = await publint({ pack: { tarball }, strict: true, level: 'error' })
   expect(messages).toEqual([])
+})
+
+describe('the all-in-one tarball', () => {
+  oneLineCases(project)
+
+  test.each(published)('has the same files as the tarball of $name', async (one) => {
+    const own = await project.run('tar', '--list', '--file', tarballIn(directory.path, one))
+    const folder = join('node_modules', one.name)
+    const copied = await project.run('find', '-H', folder, '-type', 'f', '-printf', 'package/%P\n')
+    expect(copied.split('\n').toSorted()).toEqual(own.split('\n').toSorted())
+  })
 })
 
 describe('every entry point', () => {
@@ -124,7 +142,7 @@ describe('the counter service in the README of Raft', () => {
   }, async () => {
     const bare = new OutsideProject(join(directory.path, 'bare'))
     const needed = published.filter(({ name }) => /\/(raft|host|process)$/.test(name))
-    await bare.install(needed, [], ['--omit=optional'])
+    await bare.install(needed, ['--omit=optional'])
     await expect(bare.run(process.execPath, '-e', "require('@node-rs/crc32')")).rejects.toThrow(
       'Cannot find',
     )

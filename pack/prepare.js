@@ -1,0 +1,8 @@
+// npm runs `prepare` after every install in a checkout, where a build would only cost time. It is also the
+// only script that npm runs for an install from a git URL, and then it sets this variable in its temporary clone.
+import { spawnSync } from 'node:child_process'
+
+if (process.env._PACOTE_NO_PREPARE_ !== undefined) {
+  const args = [process.env.npm_execpath, 'run', 'prepack']
+  process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1
+}
