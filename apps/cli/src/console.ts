@@ -27,26 +27,30 @@ interface Command {
 
 /** What can be typed at the prompt of every cluster. `A` and `B` stand for names of nodes. */
 const commands: Readonly<Record<string, Command>> = {
-  status: { usage: 'status', text: 'shows how the nodes stand', arity: [0, 0] },
+  status: { usage: 'status', text: 'shows the status of the nodes', arity: [0, 0] },
   kill: { usage: 'kill A', text: 'ends the process at once (SIGKILL)', arity: [1, 1] },
   stop: { usage: 'stop A', text: 'shuts the node down gracefully', arity: [1, 1] },
   restart: { usage: 'restart A [wipe]', text: 'starts it again from its disk', arity: [1, 2] },
-  pause: { usage: 'pause A', text: 'stops the process where it stands (SIGSTOP)', arity: [1, 1] },
-  resume: { usage: 'resume A', text: 'lets it go on (SIGCONT)', arity: [1, 1] },
+  pause: { usage: 'pause A', text: 'pauses the process (SIGSTOP)', arity: [1, 1] },
+  resume: { usage: 'resume A', text: 'resumes it (SIGCONT)', arity: [1, 1] },
   cut: { usage: 'cut A B', text: 'cuts the link between two nodes', arity: [2, 2] },
   mend: { usage: 'mend A B', text: 'heals the link', arity: [2, 2] },
   isolate: { usage: 'isolate A', text: 'cuts a node from all others', arity: [1, 1] },
   log: { usage: 'log A', text: 'shows the last lines of its log', arity: [1, 1] },
-  heal: { usage: 'heal', text: 'undoes all of this', arity: [0, 0] },
+  heal: { usage: 'heal', text: 'heals all faults', arity: [0, 0] },
   help: { usage: 'help', text: 'shows this list', arity: [0, 0] },
-  quit: { usage: 'quit', text: 'ends the nodes; their disks stay', arity: [0, 0] },
+  quit: { usage: 'quit', text: 'stops the nodes and keeps their disks', arity: [0, 0] },
   exit: { usage: 'exit', text: 'does the same as quit', arity: [0, 0] },
 }
 
 /** What can also be typed if nodes can join and leave. */
 const memberCommands: Readonly<Record<string, Command>> = {
-  add: { usage: 'add A', text: 'starts a node and takes it in', arity: [1, 1] },
-  remove: { usage: 'remove A', text: 'takes a node out and ends it', arity: [1, 1] },
+  add: { usage: 'add A', text: 'starts a node and adds it to the cluster', arity: [1, 1] },
+  remove: {
+    usage: 'remove A',
+    text: 'removes a node from the cluster and stops it',
+    arity: [1, 1],
+  },
 }
 
 const logLinesShown = 20
@@ -193,6 +197,6 @@ function faultOf(name: string, [first = '', second = '']: readonly string[]): Fa
 /** A hint for people who do this for the first time. */
 function hintOf(fault: Fault): string {
   if (fault.do === 'crash' || fault.do === 'stop') return ` 'restart ${fault.node}' brings it back.`
-  if (fault.do === 'pause') return ` 'resume ${fault.node}' lets it go on.`
+  if (fault.do === 'pause') return ` 'resume ${fault.node}' resumes it.`
   return fault.do === 'isolate' ? " 'heal' brings it back." : ''
 }

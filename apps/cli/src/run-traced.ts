@@ -28,7 +28,7 @@ export async function runTraced(
   const [option] = Object.keys(others)
   if (option !== undefined) {
     throw new UsageError(
-      `${experiment.id} is a traced run without a world: it takes --json, and no --${option}.`,
+      `${experiment.id} is a traced run, not a simulation: it takes --json, and no --${option}.`,
     )
   }
   const run = await trace(experiment)

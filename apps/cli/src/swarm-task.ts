@@ -62,7 +62,7 @@ export interface Crew {
 /** A judge may put anything into its sentences. Causes beyond this number count as one. */
 export const causesMax = 32
 export const textLengthMax = 1000
-const others = { by: 'any judge', cause: 'other causes' }
+const others = { by: 'any checker', cause: 'other causes' }
 
 /** The sentence of a violation without the parts that differ from run to run. */
 export function causeOfViolation(verdict: Verdict): string {

@@ -157,7 +157,7 @@ function lines(
       ['Verdict', `${verdict.is}${by}, ${judged}`],
       ['', verdict.text],
       ['Runs', `${report.runs}, ${report.steps} steps, ${report.operations} operations`],
-      ['Speed', `${Math.round(report.steps / seconds)} steps a second`],
+      ['Speed', `${Math.round(report.steps / seconds)} steps per second`],
       ...reached.map(([mark, count], index) => [
         index === 0 ? 'Marks' : '',
         `${mark}: ${count === 0 ? 'never' : count}`,

@@ -198,7 +198,7 @@ function founder(lab: Lab, scenario: ResolvedScenario, id: NodeId): Build {
   const ids = founders.map((one) => one.id).join(', ')
   throw new OptionError(
     'id',
-    `The founders of this cluster are ${ids}, and ${id} is not among them. Choose one of them, or let ${id} join.`,
+    `The initial nodes of this cluster are ${ids}, and ${id} is not among them. Choose one of them, or let ${id} join.`,
   )
 }
 

@@ -279,7 +279,7 @@ export class Coordinator<All extends Resources> {
       }
       // The transaction stays active, so that no recovery of this life rolls it back: the log may
       // hold the decision. The next life reads the log and knows.
-      const unknown = `nobody knows whether ${decision.transaction} committed, because ${text}`
+      const unknown = `it is unknown whether ${decision.transaction} committed, because ${text}`
       throw new TxError('outcome-unknown', unknown, { cause })
     }
     this.#decided.add(decision)
@@ -378,7 +378,7 @@ export class Coordinator<All extends Resources> {
   #search(name: string): Promise<Recovered> {
     const { lease = 'held' } = this.#options.log
     if (lease !== 'held') {
-      const text = `recovery rests, because the lease of this process is ${lease}`
+      const text = `recovery is paused, because the lease of this process is ${lease}`
       return Promise.reject(new TxError(lease === 'lost' ? 'taken-over' : 'log-failed', text))
     }
     const recovery = {

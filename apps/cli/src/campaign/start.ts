@@ -65,7 +65,7 @@ function resumed(saved: Campaign, plan: Plan): Campaign {
       `The campaign '${name}' ${reason}. Choose another --name, or drop its results with --replace.`,
     )
   }
-  note(`The campaign '${name}' goes on after ${report.runs} runs.`)
+  note(`The campaign '${name}' resumes after ${report.runs} runs.`)
   return saved
 }
 

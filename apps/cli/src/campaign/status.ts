@@ -83,7 +83,7 @@ export function printStatus(campaign: Campaign, { json }: { readonly json?: bool
     ...(unknown === undefined
       ? []
       : [['Unknown', `${counted(unknown.runs, 'run')}: ${unknown.text}`]]),
-    ['Speed', `${card.runsPerSecond} runs a second`],
+    ['Speed', `${card.runsPerSecond} runs per second`],
     ...card.marks.map(({ mark, count }, index) => [
       index === 0 ? 'Marks' : '',
       `${mark}: ${count || 'never'}`,

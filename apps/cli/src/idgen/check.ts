@@ -53,6 +53,6 @@ async function check(options: CheckCommandOptions): Promise<void> {
 function lines({ ids, unique, ordered, true: truth }: CheckReport, seconds: number): string[] {
   return [
     ...[unique, ordered, truth].map(({ is, text }) => `${is}: ${text}`),
-    `${seconds.toFixed(1)} s, ${Math.round(ids / seconds).toLocaleString('en')} ids a second made and judged`,
+    `${seconds.toFixed(1)} s, ${Math.round(ids / seconds).toLocaleString('en')} ids per second generated and checked`,
   ]
 }

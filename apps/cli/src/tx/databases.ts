@@ -67,7 +67,9 @@ export async function openDatabases(texts: readonly string[]): Promise<Databases
     const { kinds, end } = await connect(url)
     const resource = kinds[kind]
     if (resource === undefined)
-      throw new UsageError(`SQLite cannot promise. Write ${name}=at:${url} or ${name}=last:${url}.`)
+      throw new UsageError(
+        `SQLite cannot prepare a transaction. Write ${name}=at:${url} or ${name}=last:${url}.`,
+      )
     resources.set(name, resource)
     ends.push(end)
   }

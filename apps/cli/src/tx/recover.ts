@@ -89,5 +89,5 @@ function tell({ ended, unfinished, unknown, failed }: Result): void {
     say(`${database} still holds ${transaction}, because the log does not know its decision.`)
   for (const [database, reason] of Object.entries(failed)) note(`${database}: ${reason}`)
   const problems = unfinished.length + unknown.length + Object.keys(failed).length
-  if (rows.length + problems === 0) say('Nothing was left behind.')
+  if (rows.length + problems === 0) say('No transaction is in doubt.')
 }

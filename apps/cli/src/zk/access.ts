@@ -80,7 +80,7 @@ function aclEntryText({ scheme, id, permissions }: AclEntry): string {
 }
 
 function quotaLines(quota: Quota | null): readonly string[] {
-  if (quota === null) return ['the node has no quota']
+  if (quota === null) return ['the znode has no quota']
   const { nodes, nodesMax, bytes, bytesMax } = quota
   return [
     `nodes: ${nodes} of ${nodesMax ?? 'any number'}`,

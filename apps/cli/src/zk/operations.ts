@@ -79,7 +79,7 @@ function addReads(zk: Command): void {
       operate(
         options,
         (tree) => tree.exists(path),
-        (stat) => (stat === null ? ['there is no such node'] : statLines(stat)),
+        (stat) => (stat === null ? ['there is no such znode'] : statLines(stat)),
       ),
   )
   zkCommand(

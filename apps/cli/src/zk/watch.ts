@@ -33,7 +33,7 @@ async function watch(path: string, options: WatchOptions): Promise<void> {
       const over = new Promise<void>((resolve) => tree.ended.addEventListener('abort', resolve))
       await Promise.race([ending, over])
       if (!tree.ended.aborted) return
-      note('The session is over, so no more events come.')
+      note('The session has ended, so there are no more events.')
       process.exitCode = exit.unexpected
     } else {
       note(`${outcome.text}.`)

@@ -202,7 +202,7 @@ describe('cluster', { timeout }, () => {
       child.kill('SIGINT')
       const { code, stderr } = await finished
       expect(code).toBe(130)
-      expect(stderr).toMatch(/n1 was asked to stop\n[^]*n1 ended in good order\n$/)
+      expect(stderr).toMatch(/n1 was asked to stop\n[^]*n1 shut down gracefully\n$/)
       expect(await readFile(join(directory, 'node.log'), 'utf8')).toBe(stderr)
     })
   })

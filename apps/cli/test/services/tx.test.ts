@@ -55,7 +55,11 @@ test.skipIf(!hasServer('postgres'))(
         const forgotten = await lockstep(['tx', 'forget', nameOf(2), ...coordinator])
         expect(forgotten).toMatchObject({ code: 0, stdout: `Forgot ${nameOf(2)}.\n` })
         const again = await lockstep(['tx', 'recover', ...coordinator, ...database])
-        expect(again).toMatchObject({ code: 0, stdout: 'Nothing was left behind.\n', stderr: '' })
+        expect(again).toMatchObject({
+          code: 0,
+          stdout: 'No transaction is in doubt.\n',
+          stderr: '',
+        })
         const status = await lockstep(['tx', 'status', ...database])
         expect(status.stdout).toBe('Nothing waits for a decision.\n')
         const unknown = await lockstep(['tx', 'forget', 'x', ...coordinator])

@@ -45,7 +45,7 @@ test('the tree of a cluster is used from another terminal, and outlives most dis
       /czxid +0x[\da-f]{9}\n.*version +1\n.*ephemeralOwner +null/s,
     )
     expect(await zk('sync')).toBe('0 synchronized\n')
-    expect(await zk('rm', '/a')).toMatch(/^1 nothing was done: the node has children/)
+    expect(await zk('rm', '/a')).toMatch(/^1 nothing was done: the znode has children/)
     await watching.line('data-changed /a')
     watching.child.kill('SIGINT')
     const { stdout } = await watching.finished

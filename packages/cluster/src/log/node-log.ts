@@ -81,7 +81,7 @@ export class NodeLog {
   /** The node has ended. */
   end(failure: Error | undefined): void {
     clearInterval(this.#looking)
-    if (failure === undefined) this.#say('info', 'ended in good order')
+    if (failure === undefined) this.#say('info', 'shut down gracefully')
     else this.#say('error', 'failed', { error: failure.message })
   }
 

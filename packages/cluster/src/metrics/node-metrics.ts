@@ -26,7 +26,7 @@ export class NodeMetrics {
     collectDefaultMetrics({ register: this.#own })
     const syncs = new Histogram({
       name: 'lockstep_wal_sync_duration_seconds',
-      help: 'How long a write to the log took to be durable.',
+      help: 'Latency of a log write until it is durable.',
       buckets: syncSeconds,
       registers,
     })

@@ -37,7 +37,7 @@ test('what happens to a node is lines: start, how it stands, end, and a start fr
     expect(text).toMatch(/n1 started incarnation=2 entries=1 /)
     expect(text).toContain('n1 came back with its count\n')
     expect(text).toMatch(/n1 listens url=ws:\S+ process=\d+\n/)
-    expect(text).toMatch(/n1 was asked to stop\n[^]*n1 ended in good order$/)
+    expect(text).toMatch(/n1 was asked to stop\n[^]*n1 shut down gracefully$/)
   })
 })
 

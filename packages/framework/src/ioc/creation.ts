@@ -307,7 +307,7 @@ export function circleOf(way: readonly Creation[]): BeanError {
   const cycle = [...names, ...first]
   return new BeanError(first, {
     code: 'in-creation',
-    problem: `it needs itself before it exists: ${cycle.join(' → ')}`,
+    problem: `it has a circular dependency: ${cycle.join(' → ')}`,
     remedy: 'inject one of these beans as a property, or ask for it by lazy(…)',
     cycle,
   })

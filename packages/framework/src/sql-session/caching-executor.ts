@@ -92,7 +92,7 @@ export class CachingExecutor implements Executor {
   async #publish(): Promise<void> {
     const errors = (await this.#takeCaches()?.commit()) ?? []
     if (errors.length === 0) return
-    const message = `the transaction has committed, but a second-level cache has failed and may hold old rows: ${String(errors[0])}`
+    const message = `the transaction has committed, but a second-level cache has failed and may hold stale rows: ${String(errors[0])}`
     throw new SqlSessionError('cache-failed', message, { cause: errors[0] })
   }
 

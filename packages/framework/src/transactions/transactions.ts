@@ -179,7 +179,7 @@ export class Transactions<T> {
       return result
     }
     await end.undo()
-    const message = 'the changes were undone, because a part of the work has failed'
+    const message = 'the changes were rolled back, because a part of the work has failed'
     throw new TransactionError('rolled-back', message, { cause: unit.failures[0] })
   }
 }
@@ -197,7 +197,7 @@ function endOf({ failures }: Unit<unknown>): 'kept' | 'undone' {
  */
 function tooLate({ failures }: Unit<unknown>): TransactionError {
   const message =
-    'the transaction of this work was undone; for changes that must stay, use requires-new'
+    'the transaction of this work was rolled back; for changes that must stay, use requires-new'
   return new TransactionError('rolled-back', message, { cause: failures[0] })
 }
 

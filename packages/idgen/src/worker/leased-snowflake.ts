@@ -29,7 +29,7 @@ interface Tenure {
 const leaseAgainMs: Milliseconds = 500
 /** How often a waiting caller looks for a worker id. */
 const lookAgainMs: Milliseconds = 20
-const givingBack = { within: 5_000, late: 'the worker id was not given back' }
+const givingBack = { within: 5_000, late: 'the worker id was not released' }
 
 /**
  * A Snowflake that leases its worker id, and leases another one after a loss. The observer hears

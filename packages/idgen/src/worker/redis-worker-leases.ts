@@ -126,7 +126,7 @@ export class RedisWorkerLeases implements WorkerLeases {
     if (said === 'lent') return this.#lent(Number(value), holder)
     if (said === 'none') return undefined
     const text =
-      'this Redis server is new and may have lost leases: it lends again once they have expired'
+      'this Redis server is new and may have lost leases: it grants leases again once they have expired'
     throw new IdError('unavailable', text, { retryAfterMs: Number(value) })
   }
 

@@ -80,11 +80,11 @@ class TreeQueues implements QueueSession {
     const token = await this.#tree.createdBy(id)
     // The upper half counts leaders. Two million of them fit.
     if (token === undefined || Number.isSafeInteger(token)) return token
-    throw new Error(`the numbers of the transactions are too high for tokens: ${token}`)
+    throw new Error(`the zxids are too high for tokens: ${token}`)
   }
 
   async mark({ id }: QueueEntry, text: string): Promise<void> {
-    if (!(await this.#tree.write(id, text))) throw new Error(`the node ${id} is gone`)
+    if (!(await this.#tree.write(id, text))) throw new Error(`the znode ${id} is gone`)
   }
 
   watch({ id }: QueueEntry, changed: () => void, signal: AbortSignal): Promise<string | undefined> {

@@ -118,7 +118,7 @@ describe('a fence in an HTTP server', () => {
     }
     const stuck = ask(1, 'stuck')
     await expect.poll(() => log).toContain('stuck begins')
-    expect(await ask(2)).toMatchObject({ status: 503, body: /still goes on/ })
+    expect(await ask(2)).toMatchObject({ status: 503, body: /still in flight/ })
     end()
     await stuck
     await expect.poll(() => ask(2)).toMatchObject({ status: 200 })

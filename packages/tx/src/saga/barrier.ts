@@ -26,7 +26,8 @@ export class Barrier<Session> {
    */
   run<Result>(key: string, work: (session: Session) => Promise<Result>): Promise<Result> {
     return this.#fences.change(key, timeoutMs, async (session, { state, calls }) => {
-      if (state === 'cancelled') throw new TxError('suspended', `${key} was undone before it came`)
+      if (state === 'cancelled')
+        throw new TxError('suspended', `${key} was compensated before it arrived (suspension)`)
       const [done] = calls
       if (done !== undefined) return { value: done.result as Result }
       const result = asStored(await work(session))

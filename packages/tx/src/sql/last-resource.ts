@@ -77,7 +77,7 @@ function branchOf<Session>(
   return {
     session,
     changes: () => Promise.resolve(''),
-    prepare: () => Promise.reject(new TxError('invalid-option', 'a last resource cannot promise')),
+    prepare: () => Promise.reject(new TxError('invalid-option', 'a last resource cannot prepare')),
     commit: () => end(true),
     rollback: () => end(false).catch(() => undefined),
   }

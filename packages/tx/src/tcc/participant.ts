@@ -57,7 +57,7 @@ export class TccParticipant<Session> {
     return await this.#fences.change(branch, timeoutMs, async (session, fence) => {
       const handling = this.#rules.onTry(fence, request.number)
       if (handling === 'refuse') {
-        const text = `a try of '${request.action}' came too late: ${branch} is ${fence.state}`
+        const text = `a try of '${request.action}' arrived too late (suspension): ${branch} is ${fence.state}`
         throw new TxError('suspended', text)
       }
       if (handling === 'repeat') return { value: fence.calls[request.number - 1]?.result }

@@ -225,7 +225,7 @@ export class Storage {
   }
 
   get #foundingKnown(): number {
-    assert(this.#founding !== null, 'a server with a history has promised an epoch')
+    assert(this.#founding !== null, 'a server with a history has a cluster ID')
     return this.#founding
   }
 

@@ -34,7 +34,7 @@ export class IdMetrics {
   })
   readonly #loads = new Histogram({
     name: 'lockstep_ids_load_duration_seconds',
-    help: 'How long the source of the ids took to answer.',
+    help: 'Latency of the id source.',
     labelNames: ['kind'],
     buckets: loadSeconds,
     registers: [this.#registry],

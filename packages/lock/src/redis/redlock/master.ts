@@ -97,7 +97,7 @@ export class Master {
   }
 
   async #counted<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
-    if (this.#open >= openMax) throw new Error(`the master leaves ${openMax} questions open`)
+    if (this.#open >= openMax) throw new Error(`the master leaves ${openMax} requests unanswered`)
     this.#open++
     try {
       const answer = await ask()

@@ -94,7 +94,7 @@ export class KeptLease {
   /** Rejects when the lease is lost or revoked. */
   async #keep(): Promise<never> {
     const signal = this.#revoked
-    let why = 'this process stood still for too long'
+    let why = 'this process was paused for too long'
     for (;;) {
       const pauseMs = Math.max(this.#leftMs - (2 * this.ttlMs) / 3, this.ttlMs / 20)
       await this.#clock.sleep(Math.max(0, Math.min(pauseMs, this.#leftMs)), {

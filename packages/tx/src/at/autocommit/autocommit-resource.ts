@@ -84,7 +84,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
       prepare: () => Promise.resolve(),
       commit: async () => {
         if (!statements.mayHaveChanges || (await this.#keep(id)) === 'committed') return
-        throw new TxError('rolled-back', 'somebody else has undone the changes')
+        throw new TxError('rolled-back', 'somebody else has rolled back the changes')
       },
       rollback: async () => {
         statements.guard.close()
