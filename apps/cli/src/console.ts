@@ -115,7 +115,7 @@ export class ClusterConsole {
     const { cluster, lab } = this.#options
     const nodes = await standings(cluster, lab)
     return [
-      ['node', 'process', 'address', 'stands', 'role', lab.views.legend.epoch, 'log'],
+      ['node', 'process', 'address', 'status', 'role', lab.views.legend.epoch, 'log'],
       ...nodes.map(({ id, pid, url, standing, summary }) => [
         id,
         pid === undefined ? '-' : String(pid),
