@@ -49,7 +49,16 @@ function missingFiles(text: string): readonly string[] {
 /** Scripts that `package.json` does not have. */
 function missingScripts(text: string): readonly string[] {
   const { scripts } = JSON.parse(read('package.json')) as { readonly scripts: object }
-  const known = ['ci', 'install', 'pack', 'pkg', ...Object.keys(scripts)]
+  const known = [
+    'ci',
+    'install',
+    'pack',
+    'pkg',
+    'ls',
+    'update',
+    'uninstall',
+    ...Object.keys(scripts),
+  ]
   return found(text, /npm (?:run )?(?:--silent )?([a-z][\w:]*)/g).filter(
     (name) => !known.includes(name),
   )
