@@ -2,7 +2,7 @@
 // only script that npm runs for an install from a git URL, and then it sets this variable in its temporary clone.
 import { spawnSync } from 'node:child_process'
 
-if (process.env._PACOTE_NO_PREPARE_ !== undefined) {
+if ('_PACOTE_NO_PREPARE_' in process.env) {
   const args = [process.env.npm_execpath, 'run', 'prepack']
   process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1
 }

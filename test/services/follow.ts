@@ -20,9 +20,9 @@ async function outputOf(
   givenUp: AbortSignal,
 ): Promise<string> {
   // The port of the page may be taken here.
-  const line = step.command === 'npm start' ? 'npm start -- --port 0' : step.command
+  const written = step.command === 'npm start' ? 'npm start -- --port 0' : step.command
   // The root declares this command, so npx would first read all of `node_modules` and link the copy into its cache.
-  const command = line.replaceAll('npx lockstep', 'lockstep')
+  const command = written.replaceAll('npx lockstep', 'lockstep')
   const shell = spawn('sh', ['-c', `(${command}) 2>&1`], {
     cwd,
     env: environmentIn(cwd),
