@@ -29,8 +29,7 @@ const libraries = published.filter(({ folder }) => basename(dirname(folder)) ===
 const entryPoints = libraries.flatMap(entryPointsOf)
 
 beforeAll(async () => {
-  await pack(directory.path)
-  const tarball = await packAllInOne(directory.path)
+  const [tarball] = await Promise.all([packAllInOne(directory.path), pack(directory.path)])
   await project.installAllInOne(tarball, ['typescript', '@types/node', '@electric-sql/pglite'])
 }, 600_000)
 
