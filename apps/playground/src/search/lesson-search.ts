@@ -111,8 +111,8 @@ function entriesOf(
 function likeness({ spelling, isName }: Entry, wanted: Spelling): number {
   if (spelling.joined === '') return 0
   if (spelling.joined === wanted.joined) return 1
-  const lengths = [spelling.joined.length, wanted.joined.length]
-  const share = Math.min(...lengths) / Math.max(...lengths)
+  const ratio = spelling.joined.length / wanted.joined.length
+  const share = Math.min(ratio, 1 / ratio)
   if (contains(spelling, wanted)) return 0.6 + 0.25 * share
   if (contains(spelling, wanted, true)) return 0.45 + 0.25 * share
   if (isName && isMistyped(spelling, wanted)) return 0.6

@@ -4,6 +4,8 @@ export interface Spelling {
   readonly words: readonly string[]
   /** The words without anything between them, so that 'Read Index' equals 'ReadIndex'. */
   readonly joined: string
+  /** The words with a space before and after each. */
+  readonly spaced: string
 }
 
 const word = /\p{Script=Han}|[^\P{L}\p{Script=Han}]+|\p{N}+/gu
@@ -19,13 +21,13 @@ export function spellingOf(text: string): Spelling {
       .replace(/(?<=...)our/, 'or')
       .replace(/(?<=..[^s])s$/, ''),
   )
-  return { words, joined: words.join('') }
+  return { words, joined: words.join(''), spaced: ` ${words.join(' ')} ` }
 }
 
 /** Whether a text has the words of another one in a row. With `isTyped`, the last of them may be unfinished. */
-export function contains({ words }: Spelling, part: Spelling, isTyped = false): boolean {
+export function contains({ spaced }: Spelling, part: Spelling, isTyped = false): boolean {
   const isUnfinished = isTyped && (part.words.at(-1)?.length ?? 0) >= 3
-  return ` ${words.join(' ')} `.includes(` ${part.words.join(' ')}${isUnfinished ? '' : ' '}`)
+  return spaced.includes(isUnfinished ? part.spaced.trimEnd() : part.spaced)
 }
 
 /** Whether two long texts differ by one letter too many, too few, wrong, or swapped with its neighbour. */

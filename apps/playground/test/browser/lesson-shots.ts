@@ -1,6 +1,7 @@
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { drawn, Playground } from './browser.ts'
+import { Playground } from './browser.ts'
+import { showStep } from './show-step.ts'
 
 /**
  * Takes pictures of steps of lessons: `npm run screenshots:lessons -- FOLDER lock-pause:3,6 raft-election:2`.
@@ -30,17 +31,7 @@ try {
   for (const lesson of lessons) {
     const [experiment = '', steps = '1'] = lesson.split(':')
     for (const step of steps.split(',')) {
-      await page.goto(
-        new URL(`?${new URLSearchParams({ lang, view, experiment, step })}`, page.url()).href,
-      )
-      if (view !== 'workbench')
-        await page.locator('.moments button').first().waitFor({ state: 'attached' })
-      await page.locator('[data-testid=telling] span:not(:empty)').first().waitFor()
-      await page
-        .locator('.story-step.waiting, .strip span:not([data-verdict])')
-        .first()
-        .waitFor({ state: 'detached' })
-      await drawn(page)
+      await showStep(page, { lang, view, experiment, step })
       const path = join(resolve(folder), `${experiment}-${step}-${width}-${lang}.png`)
       await page.screenshot({ path })
       console.log(path)

@@ -1,21 +1,22 @@
 import { join } from 'node:path'
 import { Playground } from './browser.ts'
+import { showStep } from './show-step.ts'
 
 const docs = join(import.meta.dirname, '../../../../docs')
-const pictures = [
-  ['en', 'playground.png'],
-  ['zh', 'playground.zh.png'],
+const endings = [
+  ['en', '.png'],
+  ['zh', '.zh.png'],
 ] as const
 
-/** Draws a step of a guide for the README of each language: `npm run picture`. */
+/** Draws the map and a step of a lesson for the README of each language: `npm run picture`. */
 const playground = await Playground.start()
 try {
-  for (const [language, name] of pictures) {
-    const { page } = await playground.open(`?experiment=raft-election&step=2&lang=${language}`)
-    await page.locator('[data-role="candidate"]').waitFor()
-    await page.getByTestId('telling').getByText('n3').waitFor()
-    await page.mouse.move(0, 0)
-    await page.screenshot({ path: join(docs, name) })
+  for (const [lang, ending] of endings) {
+    const { page } = await playground.open(`?lang=${lang}`)
+    await page.locator('a[href*="lock-pause"]').first().waitFor()
+    await page.screenshot({ path: join(docs, `map${ending}`) })
+    await showStep(page, { lang, experiment: 'lock-pause', step: '6' })
+    await page.screenshot({ path: join(docs, `playground${ending}`) })
   }
 } finally {
   await playground.end()

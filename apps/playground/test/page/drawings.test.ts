@@ -1,7 +1,7 @@
 import { fc, test as property } from '@fast-check/vitest'
 import { expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
-import { widthOf } from '../../src/page/pictures/captions.ts'
+import { widthOf } from '../../src/page/parts/captions.ts'
 import { cardsOf } from '../../src/page/pictures/boxes/cards.ts'
 import { drawLanes } from '../../src/page/pictures/lanes/drawing.ts'
 import { columnsOf } from '../../src/page/pictures/logs/columns.ts'

@@ -17,7 +17,7 @@ describe('the texts of the page', () => {
     expect(say('n1 became leader')).toBe('n1 became leader')
     await speak('zh')
     expect(say('n1 became leader')).toBe('n1 成为领导者')
-    expect(say('n1 crashed')).toBe('n1 崩溃了')
+    expect(say('n1 crashes')).toBe('n1 崩溃')
     expect(say('n1 dreams')).toBe('n1 dreams')
     setPhrases([])
     expect(say('n1 became leader')).toBe('n1 became leader')

@@ -2,7 +2,7 @@ import type { TreeClient, TreeOutcome, Zxid } from '@lockstep/zab'
 import type { TreeSession } from '../zookeeper/tree-session.ts'
 
 /** A zxid as one number, as ZooKeeper packs it. */
-export function zxidToken({ epoch, counter }: Zxid): number {
+function zxidToken({ epoch, counter }: Zxid): number {
   return epoch * 2 ** 32 + counter
 }
 

@@ -3,7 +3,7 @@ import { createMemo, createSignal, createUniqueId, For, Index, type JSX, Show } 
 import { useApp } from '../app/context.ts'
 import { createStrips, type Strip } from '../app/strips.ts'
 import { texts } from '../texts.ts'
-import { Said } from './said.tsx'
+import { Said } from '../telling/said.tsx'
 
 /** The settings of the experiment that the reader can change, each with the verdicts of all its values. */
 export function Knobs(): JSX.Element {

@@ -4,11 +4,11 @@ import { useApp } from '../app/context.ts'
 import { openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
 import { following } from '../app/catalogue.ts'
 import { texts } from '../texts.ts'
-import { Ask } from './ask.tsx'
+import { Ask } from '../telling/ask.tsx'
 import { Deeds } from './deeds.tsx'
 import { Knobs } from './knobs.tsx'
 import { Outcome } from './outcome.tsx'
-import { Said } from './said.tsx'
+import { Said } from '../telling/said.tsx'
 import { Takeaways } from './takeaways.tsx'
 
 /** The guide: one step at a time, with its question, and the way on. */

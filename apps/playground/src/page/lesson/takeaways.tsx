@@ -1,5 +1,5 @@
 import { For, type JSX, Show } from 'solid-js'
-import { Said } from './said.tsx'
+import { Said } from '../telling/said.tsx'
 
 /** Some lines of the guide under a heading: what to remember, or what other systems call it. */
 export function Takeaways(props: {

@@ -1,7 +1,7 @@
 import { Index, type JSX } from 'solid-js'
 import { epochVariable } from '../stage/ink.ts'
 import { texts } from '../texts.ts'
-import type { Caption } from './captions.ts'
+import type { Caption } from '../parts/captions.ts'
 import type { TimeWindow } from './shot.ts'
 import { ticksBetween } from './ticks.ts'
 

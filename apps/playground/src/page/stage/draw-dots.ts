@@ -1,5 +1,5 @@
 import type { Speaker } from '@lockstep/sim'
-import { Captions, widthOf } from '../pictures/captions.ts'
+import { Captions, widthOf } from '../parts/captions.ts'
 import { traceGlyph } from './glyphs.ts'
 import { epochColour, type Ink } from './ink.ts'
 import type { Dot } from './scene.ts'

@@ -1,5 +1,5 @@
 import { texts } from '../../texts.ts'
-import { type Caption, Captions, widthOf } from '../captions.ts'
+import { type Caption, Captions, widthOf } from '../../parts/captions.ts'
 import { repeated } from '../history.ts'
 import { type Shot, type TimeWindow, windowAt } from '../shot.ts'
 import { ticksBetween } from '../ticks.ts'
@@ -15,13 +15,13 @@ export interface ChartDrawing {
   readonly captions: readonly Caption[]
 }
 
-export interface ChartLine {
+interface ChartLine {
   readonly path: string
   readonly look: 'reading' | 'true-time' | 'wrong'
   readonly colour?: number | undefined
 }
 
-export interface ChartMark {
+interface ChartMark {
   readonly x: number
   readonly y: number
   readonly colour: number | undefined

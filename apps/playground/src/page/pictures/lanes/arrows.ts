@@ -1,6 +1,6 @@
 import type { Flight } from '../../run/flights.ts'
 import { speakerOf } from '../../speech.ts'
-import { type Captions, widthOf } from '../captions.ts'
+import { type Captions, widthOf } from '../../parts/captions.ts'
 import { isDrawn } from '../shot.ts'
 import type { Frame } from './frame.ts'
 
@@ -97,7 +97,7 @@ function placesAlong(
     .map(({ bottom }) => bottom + gap / 2)
     .filter((y) => !Number.isNaN(xAt(way, y)))
   const offsets = [0, -15, 15, -30, 30, -45, 45].filter((by) => Math.abs(by) <= gap / 2 - 8)
-  const heights = (way.from[1] < way.to[1] ? middles : middles.reverse()).flatMap((y) =>
+  const heights = (way.from[1] < way.to[1] ? middles : middles.toReversed()).flatMap((y) =>
     offsets.map((by) => y + by),
   )
   const places = heights.flatMap((y) => {

@@ -1,6 +1,6 @@
 import type { Life } from '../../run/states.ts'
 import { texts } from '../../texts.ts'
-import { type Captions, shortened, widthOf } from '../captions.ts'
+import { type Captions, shortened, widthOf } from '../../parts/captions.ts'
 import { changesSince, type Timed } from '../history.ts'
 import { barPx, type Frame, type Lane, trackPx } from './frame.ts'
 import { overlapsOf, type Stretch } from './stretches.ts'

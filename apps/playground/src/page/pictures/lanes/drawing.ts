@@ -1,7 +1,7 @@
 import type { Run } from '../../run/run.ts'
 import { speakerOf } from '../../speech.ts'
 import { texts } from '../../texts.ts'
-import { type Caption, Captions } from '../captions.ts'
+import { type Caption, Captions } from '../../parts/captions.ts'
 import { changesSince } from '../history.ts'
 import type { Shot } from '../shot.ts'
 import { type Arrow, arrowsOf } from './arrows.ts'

@@ -93,7 +93,7 @@ export const clocks: AreaWords['experiments'] = {
     topics: [
       {
         name: '时钟回拨',
-        also: ['时间回拨', '时钟倒退', '上次时间戳', 'NTP'],
+        also: ['时间回拨', '时钟倒退', '时钟回退', '上次时间戳', 'NTP'],
         step: 'back',
         isOnMap: true,
       },
