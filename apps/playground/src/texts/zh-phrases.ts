@@ -2,6 +2,10 @@ import { commonPhrasesZh, type Phrases } from '@lockstep/sim'
 
 /** Why a request was refused, or how it ended. */
 const answers: Phrases = [
+  [
+    'A part of this page could not be downloaded. Check your connection and reload the page.',
+    '页面的部分内容下载失败，请检查网络后刷新页面。',
+  ],
   ['Open an experiment first.', '请先打开一个实验。'],
   ['There is no traced experiment {id}.', '没有名为 {id} 的调用实验。'],
   ['There is no lab {name}.', '没有名为 {name} 的实验室。'],

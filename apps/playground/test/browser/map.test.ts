@@ -25,6 +25,34 @@ describe.skipIf(!findChromium())('a reader with a question', () => {
     await page.close()
   })
 
+  test.for([{ isComposing: true }, { keyCode: 229 }])(
+    'stays in the field when Enter chooses a Chinese character: %o',
+    async (mark) => {
+      const { page } = await playground.open('?experiment=lock-pause&view=workbench')
+      await page.getByTestId('telling').waitFor()
+      await page.keyboard.press('Control+k')
+      const field = page.getByRole('dialog').getByRole('combobox')
+      await field.dispatchEvent('keydown', { key: 'Enter', ...mark })
+      expect(await field.isVisible()).toBe(true)
+      await page.close()
+    },
+  )
+
+  test.for(['a search', 'a lesson'])('is told when %s cannot be downloaded', async (what) => {
+    const { page } = await playground.open('?session=worker')
+    const topic = page.locator('a[href*="lock-pause"]').first()
+    await topic.waitFor()
+    await page.context().route('**/assets/*.js', (route) => route.fulfill({ status: 404 }))
+    if (what === 'a lesson') await topic.click()
+    else await page.getByRole('combobox').fill('zxid')
+    await page
+      .getByText(/could not be downloaded/)
+      .first()
+      .waitFor()
+    await page.context().unrouteAll()
+    await page.close()
+  })
+
   test('turns the knobs of a lesson on a phone, and the verdict follows', async () => {
     const { page, errors } = await playground.open('?experiment=lock-pause&step=8', 390)
     const verdict = (is: string) => page.locator(`.outcome[data-verdict="${is}"]`).waitFor()

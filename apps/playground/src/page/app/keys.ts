@@ -43,12 +43,21 @@ export function listenForKeys(commands: () => readonly Command[]): () => void {
   )
   document.addEventListener(
     'keydown',
-    ({ key }) => {
-      if (key === 'Tab') byPointer = false
+    (event) => {
+      if (isForInputMethod(event)) event.stopPropagation()
+      else if (event.key === 'Tab') byPointer = false
     },
     { signal, capture: true },
   )
   return () => ending.abort()
+}
+
+/**
+ * While somebody types Chinese, Enter and the arrows choose among characters, and no field may act on them. Safari ends
+ * the composition before it reports that Enter, and marks it only with the code 229.
+ */
+function isForInputMethod({ isComposing, keyCode }: KeyboardEvent): boolean {
+  return isComposing || keyCode === 229
 }
 
 function isControlKey(target: Element, key: string): boolean {

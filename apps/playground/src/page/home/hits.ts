@@ -14,8 +14,12 @@ export function createHits(query: Accessor<string>): {
   let newest: Promise<readonly Hit[] | undefined> = Promise.resolve(undefined)
   const find = async (text: string): Promise<readonly Hit[] | undefined> => {
     if (text.trim() === '' || model.status() !== 'ready') return undefined
-    // The page says elsewhere that the connection is lost. With the next one, this asks again.
-    const answer = await model.ask({ type: 'find', query: text }).catch(() => undefined)
+    const answer = await model.ask({ type: 'find', query: text }).catch((error: unknown) => {
+      // The page says elsewhere that the connection is lost. With the next one, this asks again.
+      if (model.status() === 'ready' && error instanceof Error)
+        model.notices.tell(error.message, 'error')
+      return undefined
+    })
     return answer?.type === 'hits' ? answer.hits : undefined
   }
   createEffect(() => {

@@ -23,8 +23,6 @@ export function Search(): JSX.Element {
     open({ ...homeAddress, face: 'lesson', experiment: hit.experiment, step: hit.step })
   }
   const onKeyDown = (event: KeyboardEvent): void => {
-    // These keys choose among Chinese characters while one is being typed.
-    if (event.isComposing) return
     const count = Math.max(1, hits()?.length ?? 0)
     if (event.key === 'ArrowDown') setActive((active() + 1) % count)
     else if (event.key === 'ArrowUp') setActive((active() + count - 1) % count)
@@ -32,6 +30,7 @@ export function Search(): JSX.Element {
     else if (event.key === 'Escape') setQuery('')
     else return
     event.preventDefault()
+    document.getElementById(`lesson-hit-${active()}`)?.scrollIntoView({ block: 'nearest' })
   }
   return (
     <div class="finder" role="search">

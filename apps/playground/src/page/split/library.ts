@@ -2,24 +2,35 @@ import catalogue from 'virtual:catalogue'
 import loaders from 'virtual:loaders'
 import { LessonSearch } from '../../search/lesson-search.ts'
 import type { Library } from '../../session/library.ts'
+import { Refusal } from '@lockstep/sim'
 
 let search: LessonSearch | undefined
 
 /** The library of the page's worker. It downloads an area, a language and the search index when they are needed. */
 export const splitLibrary: Library = {
   catalogue,
-  overview: async (language) =>
-    (await (language === 'zh' ? import('virtual:overview-zh') : import('virtual:overview-en')))
-      .default,
+  overview: async (language) => {
+    const words = language === 'zh' ? import('virtual:overview-zh') : import('virtual:overview-en')
+    return (await words.catch(refuse)).default
+  },
   load: async (name) => {
     const own = loaders.get(name)
     const areas = await Promise.all(
-      (own === undefined ? [...loaders.values()] : [own]).map((load) => load()),
+      (own === undefined ? [...loaders.values()] : [own]).map((load) => load().catch(refuse)),
     )
     return {
       labs: areas.flatMap(({ labs }) => labs),
       tracedAreas: areas.flatMap(({ tracedAreas }) => tracedAreas),
     }
   },
-  search: async () => (search ??= new LessonSearch((await import('virtual:searched')).default)),
+  search: async () =>
+    (search ??= new LessonSearch((await import('virtual:searched').catch(refuse)).default)),
+}
+
+/** A page that stays open while its site is deployed anew asks for files that are gone. */
+function refuse(): never {
+  throw new Refusal(
+    'not-downloaded',
+    'A part of this page could not be downloaded. Check your connection and reload the page.',
+  )
 }
