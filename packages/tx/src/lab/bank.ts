@@ -7,6 +7,7 @@ import {
   type RecoveredState,
   unreachable,
 } from '@lockstep/process'
+import type { RowChange } from '../at/row-change.ts'
 import type { BranchEnd } from '../resource.ts'
 import type { BankReply, BankRequest, Booking, BranchRequest, Change } from './messages.ts'
 import { Xids } from './xids.ts'
@@ -28,6 +29,13 @@ export type BankEntry =
       readonly xid?: number
     }
   | { readonly type: 'rolled back'; readonly branch: string }
+
+/** The images of one row before and after a local commit. */
+export interface UndoRecord extends RowChange {
+  readonly branch: string
+  /** Whether a rollback has found a dirty write. */
+  readonly isDirty: boolean
+}
 
 /** The decisions of a participant on which atomicity rests. */
 export interface BankRules {
@@ -90,10 +98,11 @@ export class BankServer implements Process<Message, BankEntry> {
   view(): BankView {
     return {
       is: 'bank',
-      accounts: this.#balances.map((balance, index) => ({
-        balance,
-        lockedBy: this.#holderOf(index + 1) ?? null,
-      })),
+      accounts: this.#balances.map((balance, index) => {
+        const lockedBy = this.#holderOf(index + 1) ?? null
+        const { changes = [] } = this.#open.get(lockedBy ?? '') ?? {}
+        return { balance, pending: pendingIn(changes, index + 1), lockedBy }
+      }),
       promised: [...this.#open].flatMap(([branch, { isPromised }]) => (isPromised ? [branch] : [])),
       bookings: this.#bookings.size,
     }
@@ -177,7 +186,7 @@ export class BankServer implements Process<Message, BankEntry> {
     if (holder !== undefined && holder !== branch) return `account ${account} is locked`
     const balance = this.#balances[account - 1]
     if (balance === undefined) return `there is no account ${account}`
-    const pending = open.changes.reduce((sum, [own, one]) => sum + (own === account ? one : 0), 0)
+    const pending = pendingIn(open.changes, account)
     if (balance + pending + amount < 0) return `account ${account} has too little money`
     if (statement === 1) this.#xids.assign(branch)
     this.#open.set(branch, { changes: [...open.changes, [account, amount]], isPromised: false })
@@ -228,10 +237,21 @@ export class BankServer implements Process<Message, BankEntry> {
   }
 }
 
-/** How a bank stands, for people. */
+function pendingIn(changes: readonly Entry[], account: number): number {
+  return changes.reduce((sum, [own, amount]) => sum + (own === account ? amount : 0), 0)
+}
+
+/** The state of a bank, for the pictures. */
 export interface BankView {
   readonly is: 'bank'
-  readonly accounts: readonly { readonly balance: number; readonly lockedBy: string | null }[]
+  readonly accounts: readonly {
+    readonly balance: number
+    /** The uncommitted change of the balance. */
+    readonly pending: number
+    readonly lockedBy: string | null
+  }[]
+  /** Only a bank in AT mode has one. */
+  readonly undoLog?: readonly UndoRecord[]
   /** The branches that wait for a decision. */
   readonly promised: readonly string[]
   readonly bookings: number

@@ -8,8 +8,8 @@ import { xaExperiments } from './experiments/xa.ts'
 /** Runs that are worth watching. */
 export const experiments: readonly TxExperiment[] = [
   ...xaExperiments,
-  ...tccExperiments,
   ...atExperiments,
+  ...tccExperiments,
   ...sagaExperiments,
   ...coordinatorExperiments,
 ]

@@ -15,6 +15,9 @@ const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
   cancelled: 'rolled-back',
 }
 
+/** The view has only the newest fences. */
+const fencesShown = 3
+
 /**
  * A bank that locks no account: it reserves money, and later moves it or gives it back. The
  * participant is the one of this package.
@@ -22,12 +25,14 @@ const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
 export class FencedBank implements Process<Message, BookEntry> {
   readonly leavesPromises = true
   readonly #context: Context<Message, BookEntry>
+  readonly #mode: FencedBankView['mode']
   readonly #rules: TccRules
   #book: FencedBook
   #participant: TccParticipant<Parameters<typeof move.try>[0]>
 
-  constructor(context: Context<Message, BookEntry>, rules: TccRules) {
+  constructor(context: Context<Message, BookEntry>, mode: FencedBankView['mode'], rules: TccRules) {
     this.#context = context
+    this.#mode = mode
     this.#rules = rules
     this.#book = new FencedBook(context, [])
     this.#participant = new TccParticipant(this.#book, { move }, { [labRules]: rules })
@@ -46,9 +51,11 @@ export class FencedBank implements Process<Message, BookEntry> {
 
   view(): FencedBankView {
     const { accounts } = this.#book
-    const trying = [...this.#book.fences].filter(([, { state }]) => state === 'trying')
+    const fences = [...this.#book.fences]
+    const trying = fences.filter(([, { state }]) => state === 'trying')
     return {
       is: 'fenced bank',
+      mode: this.#mode,
       accounts: accounts.map(({ balance, reserved }, index) => ({
         balance,
         reserved,
@@ -58,6 +65,11 @@ export class FencedBank implements Process<Message, BookEntry> {
           )?.[0] ?? null,
       })),
       tried: trying.map(([branch]) => branch),
+      fences: fences.slice(-fencesShown).map(([branch, { state, calls }]) => ({
+        branch,
+        state,
+        amount: calls.length === 0 ? null : amountOf(calls),
+      })),
     }
   }
 
@@ -119,8 +131,7 @@ export class FencedBank implements Process<Message, BookEntry> {
     const { accounts, tried } = this.view()
     const bookings = [...this.#book.fences].flatMap(([branch, { state, calls }]): Booking[] => {
       if (state !== 'confirmed') return []
-      const amount = calls.reduce((sum, call) => sum + moveOf(call).amount, 0)
-      return [{ transaction: branch.slice(0, branch.lastIndexOf('/')), amount }]
+      return [{ transaction: branch.slice(0, branch.lastIndexOf('/')), amount: amountOf(calls) }]
     })
     return {
       type: 'Counted',
@@ -138,6 +149,10 @@ function moveOf({ input, result }: TriedCall): Move {
   return (input ?? result) as Move
 }
 
+function amountOf(calls: readonly TriedCall[]): number {
+  return calls.reduce((sum, call) => sum + moveOf(call).amount, 0)
+}
+
 function takesFrom({ account, amount }: Move, number: number): boolean {
   return account === number && amount < 0
 }
@@ -145,6 +160,7 @@ function takesFrom({ account, amount }: Move, number: number): boolean {
 /** How a bank that reserves stands, for people. */
 export interface FencedBankView {
   readonly is: 'fenced bank'
+  readonly mode: 'tcc' | 'saga'
   readonly accounts: readonly {
     readonly balance: number
     readonly reserved: number
@@ -153,4 +169,10 @@ export interface FencedBankView {
   }[]
   /** The branches that wait for a confirm or a cancel. */
   readonly tried: readonly string[]
+  /** The newest fences. One without an amount is that of an empty rollback. */
+  readonly fences: readonly {
+    readonly branch: string
+    readonly state: Fence['state']
+    readonly amount: number | null
+  }[]
 }

@@ -53,7 +53,7 @@ function withinEast(client: number, atMs: number, account: number): ScriptedOper
 export const flaws: readonly LabFlaw[] = [
   {
     name: 'commit-before-log',
-    text: 'A coordinator tells the banks to commit before its disk holds the decision.',
+    text: 'The coordinator sends COMMIT before its decision is on disk.',
     program: { whenToCommit: 'now' },
     // The node must crash while its disk writes, and after some of the banks have heard.
     where: {
@@ -64,13 +64,13 @@ export const flaws: readonly LabFlaw[] = [
   },
   {
     name: 'no-vote-ignored',
-    text: 'A coordinator commits although a bank did not promise.',
+    text: 'The coordinator commits although a participant did not vote yes.',
     where: only('xa'),
     coordinator: { decide: () => 'commit' },
   },
   {
     name: 'running-rolled-back',
-    text: 'Recovery rolls back promises of transactions that still run.',
+    text: 'Recovery rolls back prepared branches of transactions that are still running.',
     where: only('xa'),
     coordinator: {
       mayRollBack: (transaction, id, known) =>
@@ -83,7 +83,7 @@ export const flaws: readonly LabFlaw[] = [
   },
   {
     name: 'abort-after-decision',
-    text: 'Recovery rolls back a promise although the log holds the decision to commit.',
+    text: 'Recovery rolls back a prepared branch although the log holds the decision to commit.',
     where: { ...only('xa'), net: { loss: 0.1 } },
     coordinator: {
       mayRollBack: (transaction, id, known) =>
@@ -92,13 +92,13 @@ export const flaws: readonly LabFlaw[] = [
   },
   {
     name: 'recovery-under-another-name',
-    text: 'A coordinator has another name after each restart, and does not find its promises.',
+    text: 'The coordinator has another name after each restart, and does not find its prepared branches.',
     where: only('xa'),
     program: { nameOf: (node, incarnation) => `${node}.${incarnation}` },
   },
   {
     name: 'log-without-fence',
-    text: 'The shared log takes a decision from a coordinator that was replaced.',
+    text: 'The shared log accepts a decision from a coordinator that was replaced.',
     where: {
       config: { mode: 'xa', log: 'raft', timeoutMs: 2_000, leaseMs: 60 },
       work: { clients: 8, operations: 240, thinkMs: 60, timeoutMs: 1_200 },
@@ -108,13 +108,13 @@ export const flaws: readonly LabFlaw[] = [
   },
   {
     name: 'promise-before-sync',
-    text: 'A bank promises before its disk holds the promise.',
+    text: 'A participant votes yes before its prepare record is on disk.',
     where: only('xa'),
     bank: { whenToPromise: () => 'now' },
   },
   {
     name: 'promise-given-up',
-    text: 'A bank that waits too long for the decision rolls back in spite of its promise.',
+    text: 'A prepared participant times out and rolls back on its own (a heuristic rollback).',
     where: only('xa'),
     bank: { mayGiveUp: () => true },
   },
@@ -133,7 +133,7 @@ export const flaws: readonly LabFlaw[] = [
   },
   {
     name: 'late-try-accepted',
-    text: 'A bank reserves money for a try that comes after its cancel.',
+    text: 'A participant accepts a Try that arrives after its Cancel (suspension).',
     where: { ...only('tcc'), net: { tailShare: 0.03, tailMs: 600 } },
     tcc: {
       onTry: (fence, number) =>
@@ -142,7 +142,7 @@ export const flaws: readonly LabFlaw[] = [
   },
   {
     name: 'try-repeated',
-    text: 'A bank reserves again when the same try comes again.',
+    text: 'Try is not idempotent: a duplicate reserves the money again.',
     where: { ...only('tcc'), net: { duplicate: 0.1 } },
     tcc: {
       onTry: (fence, number) =>
@@ -151,7 +151,7 @@ export const flaws: readonly LabFlaw[] = [
   },
   {
     name: 'confirm-repeated',
-    text: 'A bank moves the money again when the same confirm comes again.',
+    text: 'Confirm is not idempotent: a retry moves the money again.',
     where: only('tcc'),
     tcc: {
       onConfirm: (fence) => (fence.state === 'confirmed' ? 'run' : soundTccRules.onConfirm(fence)),
@@ -159,25 +159,25 @@ export const flaws: readonly LabFlaw[] = [
   },
   {
     name: 'dirty-write-destroyed',
-    text: 'A bank undoes a change although somebody else has changed the account since.',
+    text: 'A rollback restores the before image without checking for a dirty write.',
     where: only('at'),
     at: resolvingRules('restore'),
   },
   {
     name: 'global-lock-ignored',
-    text: 'A bank lets a transaction change what another one may still undo.',
+    text: 'A transaction ignores the global lock of another one.',
     where: only('at'),
     at: { mayOverwrite: () => true },
   },
   {
     name: 'lost-answer-forgotten',
-    text: 'A saga does not undo a step whose answer was lost.',
+    text: 'A saga does not compensate a step whose reply was lost.',
     where: only('saga'),
     saga: { toUndo: (_, done) => done },
   },
   {
     name: 'undo-before-log',
-    text: 'A saga undoes its steps before its disk holds the decision.',
+    text: 'A saga starts to compensate before that decision is on disk.',
     where: {
       ...only('saga'),
       disk: { syncMinMs: 40, syncSpreadMs: 40, loseAll: 1 },

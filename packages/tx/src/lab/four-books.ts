@@ -13,7 +13,7 @@ import type { FencedBankView } from './fenced-bank.ts'
 import type { Counted } from './messages.ts'
 
 /** How a book can keep something from other transactions. */
-type Hold = 'row lock' | 'global lock' | 'reservation'
+export type Hold = 'row lock' | 'global lock' | 'reservation'
 
 /** What one of the books wrote to the disk of the bank. */
 export type ModeEntry = readonly [mode: LabMode, entry: unknown]

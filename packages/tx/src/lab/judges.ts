@@ -1,7 +1,8 @@
-import type { History, Verdict } from '@lockstep/process'
-import { finalReaderId, type Judge } from '@lockstep/sim'
+import type { Fact, History, Verdict } from '@lockstep/process'
+import { finalReaderId, type Judge, Speaker } from '@lockstep/sim'
 import { accounts, openingBalance } from './bank.ts'
 import type { Audit, Booking, Transferred } from './messages.ts'
+import { sentences } from './words/en/sentences.ts'
 import { banks, type TxOp, type TxValue } from './work.ts'
 
 type TxHistory = History<TxOp, TxValue>
@@ -43,8 +44,14 @@ function sumsOf(bookings: readonly Booking[]): ReadonlyMap<string, number> {
   return sums
 }
 
-function counted(transfers: number): string {
-  return transfers === 1 ? '1 transfer' : `${transfers} transfers`
+const english = new Speaker({ sentences })
+
+function holds(fact: Fact): Verdict {
+  return { is: 'holds', ...english.stated(fact) }
+}
+
+function violated(by: string, fact: Fact, operations: readonly number[]): Verdict {
+  return { is: 'violated', by, ...english.stated(fact), operations }
 }
 
 /** A transfer takes as much from one bank as it gives to the other, or it does nothing. */
@@ -53,17 +60,12 @@ function judgeAtomicity(history: TxHistory): Verdict | undefined {
   if (last === undefined) return undefined
   const sums = sumsOf(last.audit.bookings)
   const half = [...sums].find(([, sum]) => sum !== 0)
-  if (half === undefined) {
-    return { is: 'holds', text: `Atomic: ${counted(sums.size)} in both banks` }
-  }
+  if (half === undefined) return holds({ say: 'atomic', count: sums.size })
   const [transaction, sum] = half
   const told = toldIn(history).find((one) => one.transaction === transaction)
-  const text =
-    sum < 0
-      ? `Not atomic: one bank gave ${-sum}, and the other bank did not get it`
-      : `Not atomic: one bank got ${sum}, and the other bank did not give it`
+  const fact = { say: sum < 0 ? 'only-debited' : 'only-credited', amount: Math.abs(sum) }
   const operations = [...(told === undefined ? [] : [told.operation]), last.operation]
-  return { is: 'violated', by: 'atomicity', text, operations }
+  return violated('atomicity', fact, operations)
 }
 
 /** A client that heard 'committed' finds its transfer in the banks. After 'rolled back' no bank has it. */
@@ -75,16 +77,9 @@ function judgeTruth(history: TxHistory): Verdict | undefined {
   const lie = told.find(({ transaction, isCommitted, at }) =>
     isCommitted ? at < last.from && !booked.has(transaction) : booked.has(transaction),
   )
-  if (lie === undefined) {
-    return {
-      is: 'holds',
-      text: `True: clients heard the right end of ${counted(told.length)}`,
-    }
-  }
-  const text = lie.isCommitted
-    ? 'Not true: a client heard that its transfer was committed, but no bank has it'
-    : 'Not true: a client heard that its transfer was rolled back, but a bank has it'
-  return { is: 'violated', by: 'truth', text, operations: [lie.operation, last.operation] }
+  if (lie === undefined) return holds({ say: 'truthful', count: told.length })
+  const say = lie.isCommitted ? 'false-commit' : 'false-rollback'
+  return violated('truth', { say }, [lie.operation, last.operation])
 }
 
 /** No money appears or disappears. */
@@ -93,9 +88,8 @@ function judgeMoney(history: TxHistory): Verdict | undefined {
   if (last === undefined) return undefined
   const { money, deposited } = last.audit
   const founded = banks.length * accounts * openingBalance + deposited
-  if (money === founded) return { is: 'holds', text: `Complete: the banks still have ${money}` }
-  const text = `Not complete: the banks had ${founded}, and now they have ${money}`
-  return { is: 'violated', by: 'money', text, operations: [last.operation] }
+  if (money === founded) return holds({ say: 'money-kept', money })
+  return violated('money', { say: 'money-changed', expected: founded, money }, [last.operation])
 }
 
 /** Nothing stays reserved for a transaction that has ended. */
@@ -103,9 +97,8 @@ function judgeReservations(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   const reserved = last?.audit.reserved
   if (last === undefined || reserved === undefined) return undefined
-  if (reserved === 0) return { is: 'holds', text: 'Free: no money is reserved' }
-  const text = `Not free: ${reserved} stay reserved, and nobody will use them`
-  return { is: 'violated', by: 'reservations', text, operations: [last.operation] }
+  if (reserved === 0) return holds({ say: 'nothing-reserved' })
+  return violated('reservations', { say: 'left-reserved', reserved }, [last.operation])
 }
 
 /** No transaction changes what another one may still undo. */
@@ -113,9 +106,8 @@ function judgeIsolation(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   if (last === undefined) return undefined
   const { overwritten } = last.audit
-  if (overwritten === 0) return { is: 'holds', text: 'Isolated: no transaction overwrote another' }
-  const text = `Not isolated: transactions that cannot be undone any more: ${overwritten}`
-  return { is: 'violated', by: 'isolation', text, operations: [last.operation] }
+  if (overwritten === 0) return holds({ say: 'isolated-writes' })
+  return violated('isolation', { say: 'overwritten', count: overwritten }, [last.operation])
 }
 
 /** After recovery no bank waits for a decision. */
@@ -123,9 +115,8 @@ function judgeDecisions(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   if (last === undefined) return undefined
   const { length } = last.audit.prepared
-  if (length === 0) return { is: 'holds', text: 'Decided: no bank waits for a decision' }
-  const text = `Not decided: promises that wait for a decision: ${length}`
-  return { is: 'violated', by: 'decisions', text, operations: [last.operation] }
+  if (length === 0) return holds({ say: 'none-in-doubt' })
+  return violated('decisions', { say: 'left-in-doubt', count: length }, [last.operation])
 }
 
 /** The judges of the lab. The most important one comes first. */

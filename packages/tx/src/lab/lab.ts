@@ -3,9 +3,11 @@ import { configSchema, modes, type TxLabConfig, txLabConfig } from './config.ts'
 import { experiments } from './experiments.ts'
 import { flaws } from './flaws.ts'
 import { judges } from './judges.ts'
+import { glyph } from './pictures/glyph.ts'
+import { portrait } from './pictures/portrait.ts'
+import { legend, nameOf, summary } from './pictures/summary.ts'
+import { marks, report } from './report.ts'
 import { servers } from './servers.ts'
-import { tell } from './telling.ts'
-import { board, glyph, legend, marks, sentence, summary } from './views.ts'
 import { words } from './words.ts'
 import {
   client,
@@ -23,7 +25,7 @@ export type { TxLabConfig } from './config.ts'
 
 const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   name: 'tx',
-  title: 'Transactions over several databases',
+  title: 'Distributed transactions',
   config: txLabConfig,
   configSchema,
   op: operationSchema,
@@ -46,7 +48,7 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   words,
   operation: operationText,
   console: { examples: consoleExamples, parse: parseOperation },
-  views: { legend, glyph, summary, board, sentence, tell },
+  views: { legend, glyph, summary, portrait, name: nameOf, report },
   // Real disks stall now and then, and a process needs a moment to come back.
   live: { config: { timeoutMs: 3_000, recoverEveryMs: 500, leaseMs: 3_000, idleMs: 5_000 } },
 })

@@ -65,8 +65,12 @@ export class NotingBank implements Process<Message, NotedEntry> {
       is: 'bank',
       accounts: Array.from(this.#book.balances, ([account, balance]) => ({
         balance: Number(balance),
+        pending: amountOf([...this.#open.values()].flat().filter(({ key }) => key === account)),
         lockedBy: this.#changing(account)[0] ?? this.#noting(account)[0] ?? null,
       })),
+      undoLog: [...this.#book.notes].flatMap(([branch, changes]) =>
+        changes.map((change) => ({ ...change, branch, isDirty: this.#disputed.has(branch) })),
+      ),
       promised: [...this.#book.notes.keys()],
       bookings: this.#book.bookings.length,
     }

@@ -106,12 +106,13 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
 
   view(): SagaNodeView {
     const sagas = this.#sagas?.unfinished ?? []
-    const namesOf = (isUndoing: boolean): readonly string[] =>
-      sagas.flatMap(({ id, undoing }) => ((undoing !== undefined) === isUndoing ? [id] : []))
     return {
       is: 'saga node',
-      running: namesOf(false),
-      undoing: namesOf(true),
+      sagas: sagas.map(({ id, results, undoing }) => ({
+        id,
+        done: Object.keys(results),
+        toUndo: undoing?.left ?? null,
+      })),
       done: this.#done,
       undone: this.#undone,
     }
@@ -140,10 +141,14 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
 /** How a node stands, for people. */
 export interface SagaNodeView {
   readonly is: 'saga node'
-  /** The sagas that have not failed. */
-  readonly running: readonly string[]
-  /** The sagas that are being undone. */
-  readonly undoing: readonly string[]
+  /** What the log holds of the sagas that have not ended. */
+  readonly sagas: readonly {
+    readonly id: string
+    /** The steps that have succeeded. */
+    readonly done: readonly string[]
+    /** The steps that still need their compensation, once the saga has failed. */
+    readonly toUndo: readonly string[] | null
+  }[]
   /** The sagas of this life, by their end. */
   readonly done: number
   readonly undone: number

@@ -50,10 +50,13 @@ export function servers({
     new SagaNode(context, { config, rules: sagaRules(flaws) })
   const locking: Build<Message, BankEntry> = (context) =>
     new BankServer(context, idleMs, bankRules(flaws))
-  const fenced: Build<Message, BookEntry> = (context) => new FencedBank(context, tccRules(flaws))
+  const fenced =
+    (own: 'tcc' | 'saga'): Build<Message, BookEntry> =>
+    (context) =>
+      new FencedBank(context, own, tccRules(flaws))
   const noting: Build<Message, NotedEntry> = (context) =>
     new NotingBank(context, idleMs, notingRules(flaws))
-  const books = { xa: locking, tcc: fenced, at: noting, saga: fenced }
+  const books = { xa: locking, tcc: fenced('tcc'), at: noting, saga: fenced('saga') }
   const all: Build<Message, ModeEntry> = (context) => new FourBooks(context, books)
   const bank = { ...books, all }[mode]
   const log = replicatedStore({ nodes: logNodes })

@@ -4,7 +4,6 @@ import {
   type NodeId,
   type Port,
   type Process,
-  ProcessPort,
   type RecoveredState,
 } from '@lockstep/process'
 import { Coordinator } from '../coordinator.ts'
@@ -16,10 +15,11 @@ import { RecordedDecisions } from '../recorded-decisions.ts'
 import type { Resource } from '../resource.ts'
 import type { TxRules } from '../rules.ts'
 import { textOf, TxError } from '../tx-error.ts'
-import type { TxLabConfig } from './config.ts'
+import { type LabMode, modeOf, type TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
 import type { ProgramRules } from './flaws.ts'
 import type { Doubtful, Transfer, Transferred } from './messages.ts'
+import { type Phase, PhasePort } from './phase-port.ts'
 import type { BankSession } from './remote-bank.ts'
 import { sharedLog, sharedName } from './shared-log.ts'
 
@@ -42,7 +42,9 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   readonly leavesPromises = true
   readonly #context: NodeContext
   readonly #options: TxNodeOptions
-  readonly #port: ProcessPort
+  readonly #port: PhasePort
+  /** The decisions on disk, until the coordinator has opened its log. */
+  #saved: readonly string[] = []
   #opening: Promise<void> | undefined
   #coordinator: Coordinator<Readonly<Record<NodeId, Resource<BankSession>>>> | undefined
   #committed = 0
@@ -51,13 +53,14 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   constructor(context: NodeContext, options: TxNodeOptions) {
     this.#context = context
     this.#options = options
-    this.#port = new ProcessPort(context)
+    this.#port = new PhasePort(context)
   }
 
   start(saved: RecoveredState<LogRecord, LogSnapshot>): void {
     const { isShared, program } = this.#options
     if (isShared) return void this.#standBy()
     const { id, incarnation } = this.#context
+    this.#saved = decisionsIn(saved)
     const store = contextStore(this.#context, this.#port, saved, program.whenToCommit)
     this.#opening = this.#open(program.nameOf(id, incarnation), new RecordedDecisions(store))
   }
@@ -76,12 +79,15 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   }
 
   view(): TxNodeView {
-    const { active = [], unfinished = [] } = this.#coordinator?.status ?? {}
+    const { isShared, config } = this.#options
+    const { active = [], unfinished } = this.#coordinator?.status ?? {}
     return {
       is: 'node',
-      isStandby: this.#options.isShared && this.#coordinator === undefined,
-      active,
-      unfinished: unfinished.map(({ transaction }) => transaction),
+      mode: modeOf(this.#context.id, config.mode),
+      isShared,
+      isStandby: isShared && this.#coordinator === undefined,
+      active: active.map((id) => ({ id, phase: this.#port.phaseOf(id) })),
+      unfinished: unfinished?.map(({ transaction }) => transaction) ?? this.#saved,
       committed: this.#committed,
       rolledBack: this.#rolledBack,
     }
@@ -162,6 +168,18 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   }
 }
 
+function decisionsIn({
+  snapshot,
+  entries,
+}: RecoveredState<LogRecord, LogSnapshot>): readonly string[] {
+  const decided = new Set(snapshot?.decisions.map(({ transaction }) => transaction))
+  for (const entry of entries) {
+    if (entry.type === 'decision') decided.add(entry.decision.transaction)
+    if (entry.type === 'removed') decided.delete(entry.transaction)
+  }
+  return [...decided]
+}
+
 const recoveries = {
   committed: 'committed a part after a failure',
   'rolled-back': 'rolled back a part after a failure',
@@ -170,9 +188,12 @@ const recoveries = {
 /** How a node stands, for people. */
 export interface TxNodeView {
   readonly is: 'node'
+  readonly mode: LabMode
+  /** Whether its decision log is in the Raft cluster. */
+  readonly isShared: boolean
   readonly isStandby: boolean
   /** The transactions that it works on. */
-  readonly active: readonly string[]
+  readonly active: readonly { readonly id: string; readonly phase: Phase }[]
   /** Committed transactions in which a bank must still commit. */
   readonly unfinished: readonly string[]
   /** The transactions of this life, by their end. */

@@ -1,49 +1,45 @@
 import type { Words } from '@lockstep/sim'
-import * as atEn from './words/at-en.ts'
-import * as atZh from './words/at-zh.ts'
-import * as coordinatorsEn from './words/coordinators-en.ts'
-import * as coordinatorsZh from './words/coordinators-zh.ts'
-import * as en from './words/en.ts'
-import { phrases } from './words/phrases-zh.ts'
-import * as sagaEn from './words/saga-en.ts'
-import * as sagaZh from './words/saga-zh.ts'
-import * as tccEn from './words/tcc-en.ts'
-import * as tccZh from './words/tcc-zh.ts'
-import * as zh from './words/zh.ts'
+import * as atEn from './words/en/at.ts'
+import * as coordinatorsEn from './words/en/coordinators.ts'
+import * as termsEn from './words/en/glossary.ts'
+import * as sagaEn from './words/en/saga.ts'
+import { sentences as sentencesEn } from './words/en/sentences.ts'
+import * as tccEn from './words/en/tcc.ts'
+import * as xaEn from './words/en/xa.ts'
+import * as atZh from './words/zh/at.ts'
+import * as coordinatorsZh from './words/zh/coordinators.ts'
+import * as termsZh from './words/zh/glossary.ts'
+import { phrases } from './words/zh/phrases.ts'
+import * as sagaZh from './words/zh/saga.ts'
+import { sentences as sentencesZh } from './words/zh/sentences.ts'
+import * as tccZh from './words/zh/tcc.ts'
+import * as xaZh from './words/zh/xa.ts'
 
 /** What the lab says to people. */
 export const words: Words = {
   en: {
     experiments: {
-      ...en.experiments,
-      ...tccEn.experiments,
-      ...atEn.experiments,
-      ...sagaEn.experiments,
-      ...coordinatorsEn.experiments,
+      ...xaEn.lessons,
+      ...atEn.lessons,
+      ...tccEn.lessons,
+      ...sagaEn.lessons,
+      ...coordinatorsEn.lessons,
     },
-    glossary: {
-      ...en.glossary,
-      ...tccEn.glossary,
-      ...atEn.glossary,
-      ...sagaEn.glossary,
-      ...coordinatorsEn.glossary,
-    },
+    chapters: termsEn.chapters,
+    glossary: termsEn.glossary,
+    sentences: sentencesEn,
   },
   zh: {
     experiments: {
-      ...zh.experiments,
-      ...tccZh.experiments,
-      ...atZh.experiments,
-      ...sagaZh.experiments,
-      ...coordinatorsZh.experiments,
+      ...xaZh.lessons,
+      ...atZh.lessons,
+      ...tccZh.lessons,
+      ...sagaZh.lessons,
+      ...coordinatorsZh.lessons,
     },
-    glossary: {
-      ...zh.glossary,
-      ...tccZh.glossary,
-      ...atZh.glossary,
-      ...sagaZh.glossary,
-      ...coordinatorsZh.glossary,
-    },
+    chapters: termsZh.chapters,
+    glossary: termsZh.glossary,
+    sentences: sentencesZh,
     phrases,
   },
 }

@@ -1,10 +1,4 @@
-import {
-  type Message,
-  type Milliseconds,
-  type NodeId,
-  type Port,
-  unreachable,
-} from '@lockstep/process'
+import { type Message, type Milliseconds, type NodeId, type Port } from '@lockstep/process'
 import {
   type Draw,
   finalReaderId,
@@ -227,7 +221,7 @@ export function parseOperation(line: string, nodes: readonly NodeId[]): TxOp {
   return op
 }
 
-/** An operation and its end: 'move 10 from east to west → rolled back'. */
+/** An operation and its end: 'transfer 10 from east to west → rolled back'. */
 export function operationText(op: TxOp, value?: TxValue): string {
   const asked = questionText(op)
   if (value === undefined) return asked
@@ -237,14 +231,8 @@ export function operationText(op: TxOp, value?: TxValue): string {
 }
 
 function questionText(op: TxOp): string {
-  switch (op.type) {
-    case 'audit':
-      return 'audit'
-    case 'deposit':
-      return `bring ${op.amount} to ${op.to}, account ${op.account}`
-    case 'transfer':
-      return `move ${op.amount} from ${op.from} to ${op.to}, account ${op.account}, by ${op.node}`
-    default:
-      return unreachable(op)
-  }
+  if (op.type === 'audit') return 'audit'
+  const which = op.account === 1 ? '' : `, account ${op.account}`
+  if (op.type === 'deposit') return `deposit ${op.amount} at ${op.to}${which}`
+  return `transfer ${op.amount} from ${op.from} to ${op.to}${which}`
 }

@@ -1,5 +1,13 @@
-import { commonPhrasesZh, Phrasebook, run, type Scenario } from '@lockstep/sim'
-import { toldSteps } from '@lockstep/sim/testing'
+import type { Message } from '@lockstep/process'
+import {
+  commonPhrasesZh,
+  commonSentencesZh,
+  type Label,
+  Phrasebook,
+  run,
+  type Scenario,
+  Speaker,
+} from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import type { TxLabConfig } from '../../src/lab/config.ts'
 import { txLab } from '../../src/lab/lab.ts'
@@ -10,7 +18,7 @@ const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])
 
 /** Names, and what people type in every language. */
 const kept =
-  /\b(?:lockstep\/[\w/]+|Saga|Raft|XA|AT|TCC|shop|east|west|north|transfer|deposit|audit|AMOUNT|ACCOUNT|FROM|TO|NODE|final|you|[cnr]\d+)\b/g
+  /\b(?:lockstep\/[\w/]+|T[\d.]+|Try|Confirm|Cancel|COMMIT|PREPARED?|SQL|undo log|Leader|Saga|Raft|XA|AT|TCC|shop|east|west|north|transfer|deposit|audit|AMOUNT|ACCOUNT|FROM|TO|NODE|final|you|[cnr]\d+)\b/g
 
 /** The texts in which English is left after the translation. */
 function english(texts: readonly string[]): readonly string[] {
@@ -18,30 +26,44 @@ function english(texts: readonly string[]): readonly string[] {
   return [...new Set(texts)].filter((text) => /[a-z]/i.test(left(text)))
 }
 
-/** Everything that the page shows of a run. */
+const speaker = new Speaker({
+  language: 'zh',
+  sentences: { ...commonSentencesZh, ...words.zh?.sentences },
+})
+
+/** Everything that the page shows of a run. Facts are in Chinese already, and texts are not. */
 async function saidIn(scenario: Scenario<TxLabConfig, TxOp>): Promise<readonly string[]> {
   const texts: string[] = []
+  const labels: (Label | undefined)[] = []
   const { trace, history, verdicts } = await run(txLab, scenario, {
     keeping: { rows: 'all' },
-    onStep: (_, process) => {
+    onStep: (id, process) => {
       const view = process.view()
       const { role, note = '' } = views.summary(view)
-      const rows = views.board?.(view) ?? []
-      texts.push(role, note, ...rows.flatMap(({ title, cells }) => [title, ...cells.map(labelOf)]))
+      const { spans = [], boxes = [] } = views.portrait?.(view, id) ?? {}
+      const cells = boxes.flatMap(({ rows }) =>
+        rows.flatMap((row) => [row.name, row.value, row.note]),
+      )
+      texts.push(role, note)
+      labels.push(...spans.map(({ label }) => label), ...boxes.map(({ title }) => title), ...cells)
     },
   })
-  for (const event of trace.events()) texts.push(views.sentence(event) ?? '')
+  for (const event of trace.events()) {
+    labels.push(
+      event.kind === 'send' ? views.glyph(event.data as Message).label : views.report?.(event),
+    )
+  }
+  const asked = new Map(
+    history.flatMap((event) => (event.type === 'invoke' ? [[event.id, event.op]] : [])),
+  )
   for (const event of history) {
     if (event.type === 'invoke') texts.push(views.operation(event.op))
-    else if (event.type === 'ok') texts.push(views.operation({ type: 'audit' }, event.value))
+    else if (event.type === 'ok')
+      texts.push(views.operation(asked.get(event.id) ?? { type: 'audit' }, event.value))
     else texts.push(event.why)
   }
-  const steps = await toldSteps(txLab, scenario)
-  return [...texts, ...verdicts.map(({ text }) => text), ...steps.map(({ text }) => text)]
-}
-
-function labelOf({ label }: { readonly label: string }): string {
-  return label
+  labels.push(...verdicts.map(({ fact }) => fact))
+  return [...texts, ...labels.map((label) => (typeof label === 'object' ? speaker.say(label) : ''))]
 }
 
 test('the legend, the judges and the broken rules are Chinese', () => {
@@ -49,6 +71,10 @@ test('the legend, the judges and the broken rules are Chinese', () => {
   const names = txLab.judges.map(({ name }) => name)
   const pictures = [txLab.title, epoch, ...Object.values(shapes), ...Object.values(glyphs)]
   expect(english([...pictures, ...names, ...flaws.map(({ text }) => text)])).toEqual([])
+})
+
+test('the outcome of a transfer stands at the end of its translation', () => {
+  expect(book.translate('transfer 10 from east to west → committed')).toMatch(/10 → 已提交$/)
 })
 
 test.each(experiments)('what $id says is Chinese', async ({ scenario }) => {

@@ -1,13 +1,21 @@
-import type { Scenario, ScriptedOperation } from '@lockstep/sim'
+import { evenly, type Scenario, type ScriptedOperation } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
-import { steady, transfer, type TxExperiment } from './steady.ts'
+import {
+  ruleSwitch,
+  staged,
+  start,
+  steady,
+  transfer,
+  verdict,
+  type TxExperiment,
+} from './steady.ts'
 
 const noting: typeof steady = { ...steady, config: { ...steady.config, mode: 'at' } }
 
 const deposit: ScriptedOperation<TxOp> = [
   1,
-  500,
+  200,
   { type: 'deposit', amount: 5, account: 1, to: 'east' },
 ]
 
@@ -15,16 +23,51 @@ const deposit: ScriptedOperation<TxOp> = [
 const disturbed: Scenario<TxLabConfig, TxOp> = {
   ...noting,
   work: { script: [transfer(0, 0, 'n1'), deposit], timeoutMs: 800 },
-  faults: [{ do: 'crash', node: 'n1', at: 130, for: 1_000 }],
+  faults: [{ do: 'crash', node: 'n1', at: 130, for: 220 }],
+}
+
+const automatic: TxExperiment = {
+  ...staged,
+  id: 'tx-at',
+  chapter: 'at',
+  code: 'packages/tx/src/lab/noting-bank.ts##commit',
+  windowMs: [0, 265],
+  minutes: 3,
+  after: ['tx-two-phase-commit'],
+  steps: [
+    start,
+    { id: 'work', when: { kind: 'deliver', name: 'Change', node: 'west' }, look: ['east', 'west'] },
+    {
+      id: 'local',
+      when: { mark: 'committed for now', node: 'west' },
+      look: ['east', 'west'],
+      ask: { choices: ['old', 'new'], right: 'new' },
+    },
+    {
+      id: 'decision',
+      when: { mark: 'decided' },
+      look: ['n1'],
+      code: 'packages/tx/src/coordinator.ts##commit',
+    },
+    { id: 'clean', when: { mark: 'committed', node: 'west' }, look: ['east', 'west'] },
+  ],
+  scenario: { ...noting, work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 }, faults: [] },
+  expect: { is: 'holds' },
+  marks: ['committed for now', 'committed'],
 }
 
 const dirtyWrite: TxExperiment = {
+  ...staged,
   id: 'tx-dirty-write',
+  chapter: 'at',
+  code: 'packages/tx/src/at/rules.ts#soundAtRules',
+  cast: ['n1', 'east', 'west', 'c2'],
+  knobs: [ruleSwitch('dirty-write-destroyed')],
   minutes: 3,
   after: ['tx-global-lock'],
   compare: ['tx-dirty-write-destroyed'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'noted', when: { mark: 'committed for now', node: 'east' }, look: ['east', 'logs'] },
     { id: 'crash', when: { kind: 'crash', node: 'n1' }, look: ['n1'] },
     { id: 'deposit', when: { mark: 'deposited', node: 'east' }, look: ['c2', 'east', 'logs'] },
@@ -35,7 +78,7 @@ const dirtyWrite: TxExperiment = {
       ask: { choices: ['100', '105', 'nobody'], right: 'nobody' },
     },
     { id: 'dirty', when: { mark: 'found a dirty write', node: 'east' }, look: ['east', 'logs'] },
-    { id: 'verdict', when: { kind: 'phase', name: 'final' }, look: ['east', 'verdict'] },
+    verdict,
   ],
   scenario: disturbed,
   expect: { is: 'holds' },
@@ -43,26 +86,39 @@ const dirtyWrite: TxExperiment = {
 }
 
 const destroyed: TxExperiment = {
+  ...staged,
   id: 'tx-dirty-write-destroyed',
+  chapter: 'at',
+  code: 'packages/tx/src/at/undo.ts#undoChanges',
+  cast: ['n1', 'east', 'west', 'c2'],
+  knobs: [
+    { id: 'deposit', path: 'work.script.1.1', values: evenly(0, 560, 40) },
+    ruleSwitch('dirty-write-destroyed'),
+  ],
   minutes: 2,
   after: ['tx-dirty-write'],
   compare: ['tx-dirty-write'],
   steps: [
-    { id: 'start', look: ['n1', 'east'] },
+    start,
     { id: 'deposit', when: { mark: 'deposited', node: 'east' }, look: ['c2', 'east', 'logs'] },
     { id: 'undone', when: { mark: 'undone', node: 'east' }, look: ['east', 'logs'] },
-    { id: 'verdict', when: { kind: 'phase', name: 'final' }, look: ['verdict'] },
+    verdict,
   ],
   scenario: { ...disturbed, flaws: ['dirty-write-destroyed'] },
   expect: { is: 'violated', by: 'money' },
 }
 
 const globalLock: TxExperiment = {
+  ...staged,
   id: 'tx-global-lock',
+  chapter: 'at',
+  code: 'packages/tx/src/at/lock-wait.ts#whenUnlocked',
+  cast: ['n1', 'east', 'n2'],
+  windowMs: [0, 480],
   minutes: 3,
-  after: ['tx-blocked'],
+  after: ['tx-at'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'noted', when: { mark: 'committed for now', node: 'east' }, look: ['east', 'logs'] },
     { id: 'second', when: { kind: 'deliver', name: 'Refused', node: 'n2' }, look: ['n2', 'east'] },
     {
@@ -72,11 +128,11 @@ const globalLock: TxExperiment = {
       ask: { choices: ['now', 'after'], right: 'after' },
     },
     { id: 'free', when: { mark: 'committed', node: 'east' }, look: ['east', 'logs'] },
-    { id: 'next', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'n2'] },
-    { id: 'verdict', when: { kind: 'phase', name: 'final' }, look: ['verdict'] },
+    { id: 'next', when: { mark: 'committed for now', node: 'east' }, look: ['n2', 'east'] },
   ],
   scenario: {
     ...noting,
+    nodes: 2,
     work: { script: [transfer(0, 0, 'n1'), transfer(1, 90, 'n2')], timeoutMs: 800 },
     // The decision needs some time to the east.
     faults: [{ do: 'slow', from: 'n1', to: 'east', by: 100, at: 120, for: 100 }],
@@ -85,5 +141,5 @@ const globalLock: TxExperiment = {
   marks: ['committed for now', 'committed'],
 }
 
-/** Banks that commit at once, and can undo it. */
-export const atExperiments: readonly TxExperiment[] = [globalLock, dirtyWrite, destroyed]
+/** AT: banks commit locally at once, and keep an undo log. */
+export const atExperiments: readonly TxExperiment[] = [automatic, globalLock, dirtyWrite, destroyed]

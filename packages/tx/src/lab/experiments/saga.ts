@@ -1,16 +1,54 @@
 import type { Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
-import { steady, transfer, type TxExperiment } from './steady.ts'
+import {
+  ruleSwitch,
+  staged,
+  start,
+  steady,
+  transfer,
+  verdict,
+  type TxExperiment,
+} from './steady.ts'
 
 const bySaga: typeof steady = { ...steady, config: { ...steady.config, mode: 'saga' } }
 
+const steps: TxExperiment = {
+  ...staged,
+  id: 'tx-saga',
+  chapter: 'saga',
+  code: 'packages/tx/src/lab/saga-node.ts#transferBy',
+  windowMs: [0, 140],
+  minutes: 3,
+  after: ['tx-two-phase-commit'],
+  steps: [
+    start,
+    { id: 'begun', when: { kind: 'send', name: 'Move', node: 'n1' }, look: ['n1'] },
+    {
+      id: 'moved',
+      when: { mark: 'moved', node: 'west' },
+      look: ['east', 'west'],
+      ask: { choices: ['commit', 'nothing'], right: 'nothing' },
+    },
+    { id: 'done', when: { kind: 'ok', node: 'c1' }, look: ['c1'] },
+  ],
+  scenario: { ...bySaga, work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 }, faults: [] },
+  expect: { is: 'holds' },
+  marks: ['moved'],
+}
+
 /** The program crashes when both banks have moved the money, and their answers are on the way. */
 const forward: TxExperiment = {
+  ...staged,
   id: 'tx-saga-forward',
+  chapter: 'saga',
+  code: 'packages/tx/src/saga/barrier.ts#run',
+  cast: ['n1', 'east', 'west'],
+  windowMs: [0, 280],
   minutes: 3,
+  after: ['tx-saga'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'moved', when: { mark: 'moved', node: 'west' }, look: ['east', 'west', 'logs'] },
     { id: 'crash', when: { kind: 'crash', node: 'n1' }, look: ['n1'] },
     {
@@ -29,7 +67,7 @@ const forward: TxExperiment = {
   scenario: {
     ...bySaga,
     work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 },
-    faults: [{ do: 'crash', node: 'n1', at: 65, for: 900 }],
+    faults: [{ do: 'crash', node: 'n1', at: 65, for: 120 }],
   },
   expect: { is: 'holds' },
   marks: ['done after a crash'],
@@ -37,12 +75,17 @@ const forward: TxExperiment = {
 
 /** The east has too little money. The program crashes once its log holds the decision to undo. */
 const backward: TxExperiment = {
+  ...staged,
   id: 'tx-saga-backward',
+  chapter: 'saga',
+  code: 'packages/tx/src/saga/saga-run.ts#backward',
+  cast: ['n1', 'east', 'west'],
+  windowMs: [0, 410],
   minutes: 3,
   after: ['tx-saga-forward'],
   compare: ['tx-saga-lost-answer'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'half', when: { mark: 'moved', node: 'west' }, look: ['west', 'logs'] },
     { id: 'refused', when: { kind: 'deliver', name: 'Refused', node: 'n1' }, look: ['n1', 'east'] },
     { id: 'decision', when: { mark: 'decided to undo' }, look: ['n1'] },
@@ -54,7 +97,7 @@ const backward: TxExperiment = {
       ask: { choices: ['again', 'undo'], right: 'undo' },
     },
     { id: 'undone', when: { mark: 'moved back', node: 'west' }, look: ['west', 'logs'] },
-    { id: 'verdict', when: { kind: 'phase', name: 'final' }, look: ['verdict'] },
+    { id: 'ended', when: { mark: 'undone after a crash' }, look: ['n1', 'verdict'] },
   ],
   scenario: {
     ...bySaga,
@@ -64,7 +107,7 @@ const backward: TxExperiment = {
       ],
       timeoutMs: 800,
     },
-    faults: [{ do: 'crash', node: 'n1', at: 95, effects: 1, for: 900 }],
+    faults: [{ do: 'crash', node: 'n1', at: 95, effects: 1, for: 150 }],
   },
   expect: { is: 'holds' },
   marks: ['decided to undo', 'undone after a crash'],
@@ -78,20 +121,25 @@ const unheard: Scenario<TxLabConfig, TxOp> = {
 }
 
 const lostAnswer: TxExperiment = {
+  ...staged,
   id: 'tx-saga-lost-answer',
+  chapter: 'saga',
+  code: 'packages/tx/src/saga/rules.ts#soundSagaRules',
+  windowMs: [0, 460],
+  knobs: [ruleSwitch('lost-answer-forgotten')],
   minutes: 2,
   after: ['tx-saga-backward'],
   compare: ['tx-saga-backward'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'moved', when: { mark: 'moved', node: 'west' }, look: ['west', 'west>n1'] },
     { id: 'decision', when: { mark: 'decided to undo' }, look: ['n1'] },
     { id: 'half', when: { mark: 'moved back', node: 'east' }, look: ['east', 'west', 'logs'] },
-    { id: 'verdict', when: { kind: 'phase', name: 'final' }, look: ['verdict', 'logs'] },
+    verdict,
   ],
-  scenario: { ...unheard, flaws: ['lost-answer-forgotten'] },
+  scenario: { ...unheard, healMs: 380, flaws: ['lost-answer-forgotten'] },
   expect: { is: 'violated', by: 'atomicity' },
 }
 
 /** Programs that move money at once, and move it back if something fails. */
-export const sagaExperiments: readonly TxExperiment[] = [forward, backward, lostAnswer]
+export const sagaExperiments: readonly TxExperiment[] = [steps, forward, backward, lostAnswer]

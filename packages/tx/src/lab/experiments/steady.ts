@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/process'
-import type { Experiment, Scenario, ScriptedOperation } from '@lockstep/sim'
+import type { Experiment, Knob, Scenario, ScriptedOperation, Step } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 
@@ -10,13 +10,35 @@ export const steady: Omit<Scenario<TxLabConfig, TxOp>, 'work' | 'faults'> = {
   v: 1,
   lab: 'tx',
   seed: 1,
-  nodes: 2,
-  config: { recoverEveryMs: 1_000 },
+  nodes: 1,
+  config: { recoverEveryMs: 400 },
   net: { delayMinMs: 20, delaySpreadMs: 0, tailShare: 0, fifo: true },
   disk: { syncMinMs: 10, syncSpreadMs: 0, loseAll: 1 },
   clocks: { skewMs: 0, drift: 0 },
-  healMs: 3_200,
-  quietMs: 500,
+  healMs: 640,
+  quietMs: 20,
+}
+
+/** The usual picture: lanes for the client, the coordinator and two banks, beside what they hold. */
+export const staged: Pick<TxExperiment, 'pictures' | 'cast' | 'windowMs'> = {
+  pictures: ['lanes', 'boxes'],
+  cast: ['c1', 'n1', 'east', 'west'],
+  windowMs: [0, 750],
+}
+
+/** The first step of most lessons: the client has asked. */
+export const start: Step = { id: 'start', when: { kind: 'invoke', node: 'c1' } }
+
+/** The last step of many lessons. */
+export const verdict: Step = {
+  id: 'verdict',
+  when: { kind: 'phase', name: 'final' },
+  look: ['verdict'],
+}
+
+/** A switch between a flaw and the sound rule. */
+export function ruleSwitch(flaw: string): Knob {
+  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
 }
 
 /** A client wants to move 10 from the first account in the east to the one in the west. */

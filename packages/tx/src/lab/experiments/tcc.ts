@@ -1,24 +1,63 @@
-import type { Scenario } from '@lockstep/sim'
+import { evenly, type Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
-import { steady, transfer, type TxExperiment } from './steady.ts'
+import {
+  ruleSwitch,
+  staged,
+  start,
+  steady,
+  transfer,
+  verdict,
+  type TxExperiment,
+} from './steady.ts'
 
 const reserving: typeof steady = { ...steady, config: { ...steady.config, mode: 'tcc' } }
 
-/** The first try takes half a second. The program gives up before, and its cancel is quicker. */
+/** The first Try is delayed. The coordinator times out, and its Cancel overtakes the Try. */
 const overtaken: Scenario<TxLabConfig, TxOp> = {
   ...reserving,
   net: { ...steady.net, fifo: false },
   work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 },
-  faults: [{ do: 'slow', from: 'n1', to: 'east', by: 500, at: 0, for: 100 }],
+  faults: [{ do: 'slow', from: 'n1', to: 'east', by: 360, at: 0, for: 100 }],
+}
+
+const tryConfirm: TxExperiment = {
+  ...staged,
+  id: 'tx-tcc',
+  chapter: 'tcc',
+  code: 'packages/tx/src/lab/fenced-book.ts#move',
+  windowMs: [0, 220],
+  minutes: 3,
+  after: ['tx-two-phase-commit'],
+  steps: [
+    start,
+    {
+      id: 'try',
+      when: { mark: 'tried', node: 'east' },
+      look: ['east'],
+      ask: { choices: ['nothing', 'rest', 'all'], right: 'rest' },
+    },
+    { id: 'decision', when: { mark: 'decided' }, look: ['n1'] },
+    { id: 'confirm', when: { mark: 'confirmed', node: 'west' }, look: ['east', 'west'] },
+    { id: 'done', when: { kind: 'ok', node: 'c1' }, look: ['c1'] },
+  ],
+  scenario: { ...reserving, work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 }, faults: [] },
+  expect: { is: 'holds' },
+  marks: ['tried', 'confirmed'],
 }
 
 const lateTry: TxExperiment = {
+  ...staged,
   id: 'tx-late-try',
+  chapter: 'tcc',
+  code: 'packages/tx/src/tcc/rules.ts#soundTccRules',
+  cast: ['c1', 'n1', 'east'],
+  knobs: [ruleSwitch('late-try-accepted')],
   minutes: 3,
+  after: ['tx-tcc'],
   compare: ['tx-late-try-accepted'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'try', when: { kind: 'send', name: 'Try', node: 'n1' }, look: ['n1', 'east'] },
     {
       id: 'cancel',
@@ -32,7 +71,7 @@ const lateTry: TxExperiment = {
       ask: { choices: ['accept', 'refuse'], right: 'refuse' },
     },
     { id: 'late', when: { mark: 'refused a late try', node: 'east' }, look: ['east', 'logs'] },
-    { id: 'verdict', when: { kind: 'phase', name: 'final' }, look: ['verdict'] },
+    verdict,
   ],
   scenario: overtaken,
   expect: { is: 'holds' },
@@ -40,26 +79,38 @@ const lateTry: TxExperiment = {
 }
 
 const lateTryAccepted: TxExperiment = {
+  ...staged,
   id: 'tx-late-try-accepted',
+  chapter: 'tcc',
+  code: 'packages/tx/src/tcc/rules.ts#soundTccRules',
+  cast: ['c1', 'n1', 'east'],
+  knobs: [
+    { id: 'delay', path: 'faults.0.by', values: evenly(40, 400, 40) },
+    ruleSwitch('late-try-accepted'),
+  ],
   minutes: 2,
   after: ['tx-late-try'],
   compare: ['tx-late-try'],
   steps: [
-    { id: 'start', look: ['n1', 'east'] },
+    start,
     { id: 'cancel', when: { mark: 'cancelled nothing', node: 'east' }, look: ['east'] },
     { id: 'late', when: { mark: 'tried', node: 'east' }, look: ['east', 'logs'] },
-    { id: 'verdict', when: { kind: 'phase', name: 'final' }, look: ['verdict', 'logs'] },
+    verdict,
   ],
   scenario: { ...overtaken, flaws: ['late-try-accepted'] },
   expect: { is: 'violated', by: 'reservations' },
 }
 
 const confirmTwice: TxExperiment = {
+  ...staged,
   id: 'tx-confirm-twice',
+  chapter: 'tcc',
+  code: 'packages/tx/src/tcc/rules.ts#soundTccRules',
+  knobs: [ruleSwitch('confirm-repeated')],
   minutes: 3,
   after: ['tx-late-try'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'tried', when: { mark: 'tried', node: 'east' }, look: ['east', 'logs'] },
     { id: 'decision', when: { mark: 'decided' }, look: ['n1'] },
     { id: 'first', when: { mark: 'confirmed', node: 'east' }, look: ['east', 'logs'] },
@@ -92,4 +143,9 @@ const confirmTwice: TxExperiment = {
 }
 
 /** Banks that reserve money, and then confirm or cancel. */
-export const tccExperiments: readonly TxExperiment[] = [lateTry, lateTryAccepted, confirmTwice]
+export const tccExperiments: readonly TxExperiment[] = [
+  tryConfirm,
+  lateTry,
+  lateTryAccepted,
+  confirmTwice,
+]

@@ -1,19 +1,54 @@
-import type { Scenario } from '@lockstep/sim'
+import { evenly, type Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
-import { steady, transfer, type TxExperiment } from './steady.ts'
+import {
+  ruleSwitch,
+  staged,
+  start,
+  steady,
+  transfer,
+  verdict,
+  type TxExperiment,
+} from './steady.ts'
+
+const twoPhases: TxExperiment = {
+  ...staged,
+  id: 'tx-two-phase-commit',
+  chapter: 'xa',
+  code: 'packages/tx/src/coordinator.ts##commit',
+  windowMs: [0, 265],
+  minutes: 3,
+  steps: [
+    start,
+    { id: 'work', when: { kind: 'deliver', name: 'Change', node: 'west' }, look: ['east', 'west'] },
+    {
+      id: 'prepare',
+      when: { mark: 'promised', node: 'west' },
+      look: ['east', 'west'],
+      code: 'packages/tx/src/lab/bank.ts##answerOf',
+      ask: { choices: ['votes', 'log', 'acks'], right: 'log' },
+    },
+    { id: 'decision', when: { mark: 'decided' }, look: ['n1'] },
+    { id: 'commit', when: { mark: 'committed', node: 'west' }, look: ['east', 'west'] },
+    { id: 'done', when: { kind: 'ok', node: 'c1' }, look: ['c1'] },
+  ],
+  scenario: { ...steady, work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 }, faults: [] },
+  expect: { is: 'holds' },
+  marks: ['promised', 'decided', 'committed'],
+}
 
 const blocked: TxExperiment = {
+  ...staged,
   id: 'tx-blocked',
+  chapter: 'xa',
+  code: 'packages/tx/src/rules.ts#soundRules',
+  cast: ['n1', 'east', 'west', 'n2'],
+  windowMs: [0, 560],
   minutes: 4,
+  after: ['tx-two-phase-commit'],
   compare: ['tx-half-told'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
-    {
-      id: 'change',
-      when: { kind: 'deliver', name: 'Changed', node: 'n1' },
-      look: ['east', 'logs'],
-    },
+    start,
     { id: 'promise', when: { mark: 'promised', node: 'west' }, look: ['east', 'west', 'logs'] },
     {
       id: 'crash',
@@ -21,40 +56,54 @@ const blocked: TxExperiment = {
       look: ['n1'],
       ask: { choices: ['east', 'west', 'n1'], right: 'n1' },
     },
-    { id: 'locked', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'east', 'logs'] },
+    { id: 'locked', when: { kind: 'deliver', name: 'Refused', node: 'n2' }, look: ['n2', 'east'] },
     { id: 'back', when: { kind: 'start', node: 'n1' }, look: ['n1'] },
     { id: 'free', when: { mark: 'rolled back', node: 'west' }, look: ['east', 'west', 'logs'] },
-    { id: 'again', when: { kind: 'ok', node: 'c3' }, look: ['c3', 'verdict'] },
   ],
   scenario: {
     ...steady,
-    work: {
-      script: [transfer(0, 0, 'n1'), transfer(1, 700, 'n2'), transfer(2, 1_900, 'n2')],
-      timeoutMs: 800,
-    },
-    // Both banks have promised, and their promises are on the way.
-    faults: [{ do: 'crash', node: 'n1', at: 140, for: 1_360 }],
+    nodes: 2,
+    work: { script: [transfer(0, 0, 'n1'), transfer(1, 220, 'n2')], timeoutMs: 800 },
+    // Both banks have prepared, and their votes are in flight.
+    faults: [{ do: 'crash', node: 'n1', at: 140, for: 280 }],
   },
   expect: { is: 'holds' },
   marks: ['promised', 'rolled back a part after a failure'],
 }
 
-/** The node decides, and crashes when only the east has heard of it. */
+/** The COMMIT for the west is lost, and the coordinator crashes before it can retry. */
 const halfTold: Scenario<TxLabConfig, TxOp> = {
   ...steady,
+  config: { ...steady.config, idleMs: 240 },
   work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 },
-  faults: [{ do: 'crash', node: 'n1', at: 155, effects: 3, for: 1_200 }],
+  faults: [
+    { do: 'crash', node: 'n1', at: 165, for: 280 },
+    { do: 'cut', from: 'n1', to: 'west', at: 155, for: 30 },
+  ],
 }
 
+/** The time until the coordinator crashes. */
+const firstRound = [0, 265] as const
+
 const completed: TxExperiment = {
+  ...staged,
   id: 'tx-half-told',
+  chapter: 'xa',
+  code: 'packages/tx/src/recovery.ts#recoverOnce',
+  cast: ['n1', 'east', 'west'],
+  knobs: [ruleSwitch('promise-given-up')],
   minutes: 3,
   after: ['tx-blocked'],
   compare: ['tx-promise-given-up'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
-    { id: 'decision', when: { mark: 'decided' }, look: ['n1'] },
-    { id: 'half', when: { mark: 'committed', node: 'east' }, look: ['east', 'west', 'logs'] },
+    start,
+    { id: 'decision', windowMs: firstRound, when: { mark: 'decided' }, look: ['n1'] },
+    {
+      id: 'half',
+      windowMs: firstRound,
+      when: { mark: 'committed', node: 'east' },
+      look: ['east', 'west', 'logs'],
+    },
     {
       id: 'back',
       when: { kind: 'start', node: 'n1' },
@@ -75,27 +124,45 @@ const completed: TxExperiment = {
 }
 
 const givenUp: TxExperiment = {
+  ...staged,
   id: 'tx-promise-given-up',
+  chapter: 'xa',
+  code: 'packages/tx/src/lab/bank.ts#soundBank',
+  cast: ['n1', 'east', 'west'],
+  knobs: [
+    { id: 'downtime', path: 'faults.0.for', values: evenly(40, 400, 40) },
+    ruleSwitch('promise-given-up'),
+  ],
   minutes: 2,
   after: ['tx-half-told'],
   compare: ['tx-half-told'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
-    { id: 'half', when: { mark: 'committed', node: 'east' }, look: ['east', 'west', 'logs'] },
+    start,
+    {
+      id: 'half',
+      windowMs: firstRound,
+      when: { mark: 'committed', node: 'east' },
+      look: ['east', 'west', 'logs'],
+    },
     { id: 'gives-up', when: { mark: 'gave up', node: 'west' }, look: ['west', 'logs'] },
     { id: 'damage', when: { mark: 'found damage' }, look: ['n1', 'west'] },
-    { id: 'verdict', when: { kind: 'phase', name: 'final' }, look: ['verdict'] },
+    verdict,
   ],
   scenario: { ...halfTold, flaws: ['promise-given-up'] },
   expect: { is: 'violated', by: 'atomicity' },
 }
 
 const doubt: TxExperiment = {
+  ...staged,
   id: 'tx-bank-in-doubt',
+  chapter: 'xa',
+  code: 'packages/tx/src/lab/bank.ts#soundBank',
+  cast: ['n1', 'east', 'west'],
+  windowMs: [0, 620],
   minutes: 3,
   after: ['tx-half-told'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'promise', when: { mark: 'promised', node: 'west' }, look: ['west', 'logs'] },
     { id: 'decision', when: { mark: 'decided' }, look: ['n1'] },
     { id: 'crash', when: { kind: 'crash', node: 'west' }, look: ['west', 'n1>west'] },
@@ -111,18 +178,22 @@ const doubt: TxExperiment = {
     ...steady,
     work: { script: [transfer(0, 0, 'n1')], timeoutMs: 1_200 },
     // The decision is on its way to the west.
-    faults: [{ do: 'crash', node: 'west', at: 165, for: 500 }],
+    faults: [{ do: 'crash', node: 'west', at: 165, for: 150 }],
   },
   expect: { is: 'holds' },
   marks: ['promised', 'committed a part after a failure'],
 }
 
 const lostAnswer: TxExperiment = {
+  ...staged,
   id: 'tx-lost-answer',
+  chapter: 'xa',
+  code: 'packages/tx/src/coordinator.ts##complete',
+  windowMs: [0, 620],
   minutes: 2,
   after: ['tx-half-told'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'committed', when: { mark: 'committed', node: 'east' }, look: ['east', 'east>n1'] },
     {
       id: 'told',
@@ -142,19 +213,24 @@ const lostAnswer: TxExperiment = {
   marks: ['committed a part after a failure'],
 }
 
-/** The decision needs 600 ms to the west. Two readers count the money of all banks. */
+/** The decision needs 300 ms more to the west. Two readers count the money of all banks. */
 const reader: TxExperiment = {
+  ...staged,
   id: 'tx-reader-between',
+  chapter: 'xa',
+  code: 'packages/tx/src/coordinator.ts##complete',
+  cast: ['n1', 'east', 'west', 'c2', 'c3'],
+  windowMs: [0, 880],
   minutes: 3,
   after: ['tx-half-told'],
   steps: [
-    { id: 'start', look: ['n1', 'east', 'west'] },
+    start,
     { id: 'half', when: { mark: 'committed', node: 'east' }, look: ['east', 'n1>west', 'logs'] },
     {
       id: 'count',
       when: { kind: 'invoke', node: 'c2' },
       look: ['c2', 'logs'],
-      ask: { choices: ['1190', '1200', '1210'], right: '1190' },
+      ask: { choices: ['less', 'same', 'more'], right: 'less' },
     },
     { id: 'missing', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'logs'] },
     { id: 'whole', when: { mark: 'committed', node: 'west' }, look: ['west', 'logs'] },
@@ -163,16 +239,17 @@ const reader: TxExperiment = {
   scenario: {
     ...steady,
     work: {
-      script: [transfer(0, 0, 'n1'), [1, 250, { type: 'audit' }], [2, 1_000, { type: 'audit' }]],
+      script: [transfer(0, 0, 'n1'), [1, 230, { type: 'audit' }], [2, 520, { type: 'audit' }]],
       timeoutMs: 1_200,
     },
-    faults: [{ do: 'slow', from: 'n1', to: 'west', by: 600, at: 145, for: 100 }],
+    faults: [{ do: 'slow', from: 'n1', to: 'west', by: 300, at: 145, for: 100 }],
   },
   expect: { is: 'holds' },
 }
 
-/** Banks that lock accounts and promise to commit. */
+/** Two-phase commit: banks lock rows and prepare. */
 export const xaExperiments: readonly TxExperiment[] = [
+  twoPhases,
   blocked,
   completed,
   givenUp,

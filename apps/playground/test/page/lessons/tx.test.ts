@@ -1,0 +1,4 @@
+import { labNamed } from '../../../src/areas.ts'
+import { describeLessons } from './lesson-cases.ts'
+
+describeLessons(labNamed('tx'))

@@ -1,0 +1,80 @@
+import type { Message } from '@lockstep/process'
+import type { Glyph, GlyphShape, Label } from '@lockstep/sim'
+import type { BranchEnd } from '../../resource.ts'
+import type { LabMessage } from '../messages.ts'
+import { signed } from '../transaction-text.ts'
+import { colours } from './view.ts'
+
+const { first, second } = colours
+
+function drawn(shape: GlyphShape, label: Label, epoch?: number): Glyph {
+  return { shape, label, epoch }
+}
+
+const ends: Readonly<Record<BranchEnd, Label>> = {
+  committed: 'ACK',
+  'rolled-back': { say: 'is-rolled-back' },
+  open: { say: 'is-open' },
+  unknown: { say: 'is-unknown' },
+}
+
+/** How a message is drawn. */
+export function glyph(any: Message): Glyph {
+  const message = any as LabMessage
+  switch (message.type) {
+    case 'Transfer':
+      return drawn('chevron', { say: 'ask-transfer' })
+    case 'Transferred':
+      return drawn('chevron', { say: message.isCommitted ? 'is-committed' : 'is-rolled-back' })
+    case 'Doubtful':
+      return drawn('chevron', { say: 'is-unknown' })
+    case 'Deposit':
+      return drawn('square', { say: 'ask-deposit' })
+    case 'Change':
+      return drawn('square', 'UPDATE')
+    case 'Changed':
+      return drawn('square', 'OK')
+    case 'Prepare':
+      return drawn('triangle', 'PREPARE', first)
+    case 'Promised':
+      return drawn('triangle', 'YES', first)
+    case 'Try':
+      return drawn('square', 'TRY', first)
+    case 'Move':
+      return drawn('square', { say: 'step', amount: signed(message.amount) }, first)
+    case 'Tried':
+    case 'Moved':
+      return drawn('square', 'OK', first)
+    case 'Commit':
+    case 'Rollback':
+    case 'Confirm':
+    case 'Cancel':
+      return drawn('diamond', message.type.toUpperCase(), second)
+    case 'CommitAlone':
+      return drawn('diamond', 'COMMIT ONE PHASE', second)
+    case 'MoveBack':
+      return drawn('diamond', { say: 'compensate' }, second)
+    case 'Committed':
+    case 'MovedBack':
+      return drawn('diamond', 'ACK', second)
+    case 'Ended':
+      return drawn('diamond', ends[message.end], second)
+    case 'Refused':
+      return drawn('disc', { say: message.text.endsWith('locked') ? 'lock-conflict' : 'refusal' })
+    case 'EndOf':
+      return drawn('dot', { say: 'ask-status' })
+    case 'FindPrepared':
+      return { ...drawn('dot', { say: 'recovery-scan' }), isQuiet: true }
+    case 'Found':
+      return {
+        ...drawn('dot', { say: 'open-branches', count: message.branches.length }),
+        isQuiet: true,
+      }
+    case 'Count':
+      return drawn('dot', 'SELECT')
+    case 'Counted':
+      return drawn('dot', { say: 'total', money: message.money })
+    default:
+      return { ...drawn('dot', { say: 'log-message' }), isQuiet: true }
+  }
+}

@@ -1,0 +1,15 @@
+import type { Portrait } from '@lockstep/sim'
+import { fencedBankPortrait, lockingBankPortrait } from './banks.ts'
+import { coordinatorPortrait, logNodePortrait, orchestratorPortrait } from './coordinators.ts'
+import { fourModesPortrait } from './four-modes.ts'
+import type { View } from './view.ts'
+
+/** The spans and the boxes of a participant. */
+export function portrait(any: unknown): Portrait {
+  const view = any as View
+  if (view.is === 'node') return coordinatorPortrait(view)
+  if (view.is === 'saga node') return orchestratorPortrait(view)
+  if (view.is === 'bank') return lockingBankPortrait(view)
+  if (view.is === 'fenced bank') return fencedBankPortrait(view)
+  return view.is === 'four books' ? fourModesPortrait(view) : logNodePortrait(view)
+}

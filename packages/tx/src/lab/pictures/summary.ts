@@ -1,0 +1,70 @@
+import type { NodeId } from '@lockstep/process'
+import type { Label, Legend, ResolvedScenario, Summary } from '@lockstep/sim'
+import { modeOf, type TxLabConfig } from '../config.ts'
+import { logNodes } from '../shared-log.ts'
+import { banks } from '../work.ts'
+import { modeNames } from './four-modes.ts'
+import { portrait } from './portrait.ts'
+import type { View } from './view.ts'
+
+/** What the pictures of this lab mean. */
+export const legend: Legend = {
+  epoch: 'phase',
+  shapes: {
+    circle: 'coordinator or saga orchestrator, with its log',
+    square: 'Raft node, with a replica of the shared decision log',
+    drum: 'participant: a bank with accounts',
+  },
+  glyphs: {
+    chevron: 'request of a client, or its result',
+    square: 'update, Try or saga step, or its reply',
+    triangle: 'PREPARE, or a vote',
+    diamond: 'decision or compensation, or its acknowledgement',
+    dot: 'recovery scan, audit, or Raft message',
+    disc: 'refusal',
+  },
+}
+
+/** The telling name of a server. Coordinators have numbers only if there are several. */
+export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label | undefined {
+  if (banks.some((bank) => bank === id)) return { say: `bank-${id}` }
+  const number = Number(id.slice(1))
+  if (logNodes.includes(id)) return { say: 'log-node', number }
+  if (!/^n\d+$/.test(id)) return undefined
+  const { mode } = config as TxLabConfig
+  if (mode === 'all' && nodes <= 4) return modeNames[modeOf(id, mode)]
+  const say = modeOf(id, mode) === 'saga' ? 'orchestrator' : 'coordinator'
+  return nodes === 1 ? { say } : { say: `${say}-n`, number }
+}
+
+/** What the ring shows of a participant. It has the colour of its oldest transaction's phase. */
+export function summary(view: unknown): Summary {
+  return { ...standingOf(view as View), epoch: portrait(view).spans?.[0]?.colour ?? 0 }
+}
+
+function standingOf(view: View): Omit<Summary, 'epoch'> {
+  const bank = { shape: 'drum', role: 'participant' } as const
+  if (view.is === 'node') {
+    const note = view.isStandby ? 'standby' : `${view.committed} committed`
+    return { shape: 'circle', role: 'coordinator', note }
+  }
+  if (view.is === 'saga node')
+    return { shape: 'circle', role: 'orchestrator', note: `${view.done} completed` }
+  if (view.is === 'bank') {
+    const locked = view.accounts.filter(({ lockedBy }) => lockedBy !== null)
+    return { ...bank, note: `${locked.length} locked` }
+  }
+  if (view.is === 'four books') {
+    const locked = view.books.filter(({ hold }) => hold === 'row lock' || hold === 'global lock')
+    return { ...bank, note: `${locked.length} locked` }
+  }
+  if (view.is === 'fenced bank') {
+    const reserved = view.accounts.reduce((sum, account) => sum + account.reserved, 0)
+    return { ...bank, note: view.mode === 'saga' ? 'no locks' : `${reserved} reserved` }
+  }
+  return {
+    shape: 'square',
+    role: 'decision log',
+    note: view.role === 'leader' ? 'leader' : 'replica',
+  }
+}

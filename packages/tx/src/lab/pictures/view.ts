@@ -1,0 +1,24 @@
+import type { RaftView, StoreOp } from '@lockstep/raft'
+import type { BankView } from '../bank.ts'
+import type { FencedBankView } from '../fenced-bank.ts'
+import type { FourBooksView } from '../four-books.ts'
+import type { SagaNodeView } from '../saga-node.ts'
+import type { TxNodeView } from '../tx-node.ts'
+
+/** A Raft node of the shared decision log. */
+export type LogNodeView = RaftView<StoreOp> & { readonly is?: undefined }
+
+/** What the processes of this lab show of themselves. */
+export type View =
+  | TxNodeView
+  | SagaNodeView
+  | BankView
+  | FencedBankView
+  | FourBooksView
+  | LogNodeView
+
+/** The phase gives the colour. Work before the first phase is grey. */
+export const colours = { work: 0, first: 1, second: 2 } as const
+
+/** A lane or a box shows no more transactions than this. */
+export const shownMax = 4

@@ -1,0 +1,58 @@
+import type { Fact, TraceEvent } from '@lockstep/process'
+import { commonReport } from '@lockstep/sim'
+import { shortName } from './transaction-text.ts'
+
+/** The sentence of each mark. */
+const codes: ReadonlyMap<string, string> = new Map([
+  ['promised', 'prepares'],
+  ['committed', 'commits'],
+  ['rolled back', 'rolls-back'],
+  ['gave up', 'gives-up'],
+  ['tried', 'tries'],
+  ['confirmed', 'confirms'],
+  ['cancelled', 'cancels'],
+  ['cancelled nothing', 'cancels-nothing'],
+  ['refused a late try', 'refuses-late'],
+  ['moved', 'runs-step'],
+  ['moved back', 'compensates'],
+  ['decided to undo', 'decides-compensation'],
+  ['done after a crash', 'recovered-forward'],
+  ['undone after a crash', 'recovered-backward'],
+  ['committed for now', 'commits-locally'],
+  ['undone', 'restores'],
+  ['found a dirty write', 'finds-dirty-write'],
+  ['deposited', 'takes-deposit'],
+  ['took the lease', 'takes-lease'],
+  ['became leader', 'leads-log'],
+  ['decided', 'decides'],
+  ['committed a part after a failure', 'recovery-commits'],
+  ['rolled back a part after a failure', 'recovery-rolls-back'],
+  ['found damage', 'finds-damage'],
+])
+
+/** Every mark of the lab's processes. */
+export const marks: readonly string[] = [...codes.keys()]
+
+/** No run finds damage while all rules hold. Experiments have the others. */
+export const rareMarks: readonly string[] = [
+  'found damage',
+  'refused a late try',
+  'found a dirty write',
+]
+
+/** What a mark says of a transaction or of one of its branches. */
+interface Marked {
+  readonly branch?: string
+  readonly transaction?: string
+  readonly bank?: string
+}
+
+/** What an event means; `undefined` if it is not worth a sentence. */
+export function report(event: TraceEvent): Fact | undefined {
+  const { kind, node = '', name, data } = event
+  if (kind !== 'mark') return commonReport(event)
+  const say = codes.get(name)
+  if (say === undefined) return undefined
+  const { branch = '', transaction = branch, bank = '' } = (data ?? {}) as Marked
+  return { say, node, bank, transaction: shortName(transaction) }
+}

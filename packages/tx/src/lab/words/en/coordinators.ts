@@ -1,0 +1,73 @@
+import type { AreaWords } from '@lockstep/sim'
+
+/** The lessons about several coordinators, in English. */
+export const lessons: AreaWords['experiments'] = {
+  'tx-four-modes': {
+    title: 'XA, AT, TCC and Saga compared: who locks what, and for how long',
+    summary: 'The same transfer runs in all four of Seata’s modes.',
+    steps: {
+      start: {
+        text: 'Four coordinators start the same transfer, one in each mode. The picture shows {east}, where each mode has an account of its own.',
+      },
+      first: {
+        text: 'XA and AT take a [row lock]. TCC makes a [reservation]. The saga has committed its debit, and holds nothing.',
+      },
+      waiting: {
+        text: 'All coordinators are paused for a while. XA keeps its row lock. AT has committed locally, and keeps only a [global lock].',
+        ask: 'In which modes could a second global transaction debit the account now?',
+        answer:
+          'TCC holds only the reserved amount, and a saga holds nothing. Both kinds of lock block other global transactions.',
+        choices: { all: 'In all four', three: 'AT, TCC and Saga', two: 'TCC and Saga' },
+      },
+      times: {
+        text: 'XA locked the row for 245 ms. AT locked it for 80 ms, and kept the global lock for another 165 ms. The TCC reservation lasted 245 ms.',
+      },
+      price: {
+        text: 'All four end at 90. Shorter locks have a price: AT and Saga expose changes that may be rolled back, and TCC and Saga need extra business code.',
+      },
+    },
+    remember: [
+      'XA and AT need no extra business code, but serialize writes to a row.',
+      'TCC holds only what it reserves, and needs three operations.',
+      'A saga holds nothing, and isolates nothing.',
+    ],
+    elsewhere: ['Seata has all four modes, and AT is its default.'],
+    topics: [{ name: 'Seata', also: ['four modes', 'Seata modes compared'], isOnMap: true }],
+  },
+  'tx-raft-failover': {
+    title: 'Coordinator failover: the decision log is replicated by Raft',
+    summary: 'The coordinator crashes at the commit point, and a standby finishes its work.',
+    steps: {
+      start: {
+        text: '{n1} holds the [lease], and {n2} is its standby. They share a [decision log] on three Raft nodes, of which the picture shows one.',
+      },
+      promise: {
+        text: 'Both banks [prepare] and vote YES. {n1} will write its decision to the shared log.',
+      },
+      crash: {
+        text: 'The log holds COMMIT, but no bank has heard of it. Now {n1} crashes, and so does another log node.',
+        ask: 'What happens to the transfer?',
+        answer:
+          'The two other log nodes are a majority, and have the decision. The next coordinator reads it there.',
+        choices: { commit: 'It commits', rollback: 'It rolls back', wait: 'It waits for {n1}' },
+      },
+      takeover: {
+        text: 'The lease has expired, and {n2} acquires it. From now on, the log rejects every decision of {n1}.',
+      },
+      whole: { text: '{n2} finds the decision, and both banks commit while {n1} is still down.' },
+    },
+    remember: [
+      'A replicated log removes the single point of failure.',
+      'The rows stay locked only until the failover is complete.',
+      'The log must fence off the old coordinator.',
+    ],
+    elsewhere: ['Seata: a TC cluster with `store.mode` set to `db`, `redis` or `raft`'],
+    topics: [
+      {
+        name: 'coordinator failover',
+        also: ['highly available coordinator', 'TC cluster'],
+        step: 'takeover',
+      },
+    ],
+  },
+}

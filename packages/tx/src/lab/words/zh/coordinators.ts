@@ -1,0 +1,63 @@
+import type { AreaWords } from '@lockstep/sim'
+
+/** The lessons about several coordinators, in Chinese. */
+export const lessons: AreaWords['experiments'] = {
+  'tx-four-modes': {
+    title: 'XA、AT、TCC、Saga 对比：锁什么，锁多久',
+    summary: '同一笔转账，用 Seata 的四种模式各执行一次。',
+    steps: {
+      start: {
+        text: '四个协调者各用一种模式发起同一笔转账。图中是 {east}，每种模式在这里都有自己的账户。',
+      },
+      first: {
+        text: 'XA 和 AT 加了[行锁|row lock]，TCC [冻结|reservation]了金额。Saga 已经提交扣款，什么也不占用。',
+      },
+      waiting: {
+        text: '所有协调者都停顿了一段时间。XA 继续持有行锁；AT 已在本地提交，只保留[全局锁|global lock]。',
+        ask: '此时在哪些模式下，另一个全局事务可以从这个账户扣款？',
+        answer: 'TCC 只占用冻结的金额，Saga 什么也不占用。而两种锁都会挡住其他全局事务。',
+        choices: { all: '四种都可以', three: 'AT、TCC 和 Saga', two: 'TCC 和 Saga' },
+      },
+      times: {
+        text: 'XA 锁住这一行 245 毫秒。AT 只锁了 80 毫秒，之后又持有全局锁 165 毫秒。TCC 的冻结持续了 245 毫秒。',
+      },
+      price: {
+        text: '四种模式的余额最终都是 90。缩短锁的时间是有代价的：AT 和 Saga 会暴露可能被回滚的修改，TCC 和 Saga 需要额外的业务代码。',
+      },
+    },
+    remember: [
+      'XA 和 AT 对业务无侵入，但同一行的写入只能串行。',
+      'TCC 只占用预留的资源，但要实现三个操作。',
+      'Saga 什么也不占用，也没有隔离性。',
+    ],
+    elsewhere: ['Seata 支持全部四种模式，默认是 AT。'],
+    topics: [
+      { name: 'Seata', also: ['四种模式', '分布式事务对比', '分布式事务选型'], isOnMap: true },
+    ],
+  },
+  'tx-raft-failover': {
+    title: '协调者故障转移：用 Raft 复制决议日志',
+    summary: '协调者在提交点崩溃，备用协调者接手完成。',
+    steps: {
+      start: {
+        text: '{n1} 持有[租约|lease]，{n2} 是备用协调者。它们共用一份保存在三个 Raft 节点上的[决议日志|decision log]，图中只画出其中一个节点。',
+      },
+      promise: { text: '两家银行完成[准备|prepare]并投了赞成票。{n1} 将把决议写入共享日志。' },
+      crash: {
+        text: '日志里已有 COMMIT，但还没有银行收到。这时 {n1} 崩溃了，另一个日志节点也崩溃了。',
+        ask: '这笔转账会怎样？',
+        answer: '剩下的两个日志节点仍然过半，并且保存着决议，下一任协调者可以读到它。',
+        choices: { commit: '提交', rollback: '回滚', wait: '等待 {n1} 恢复' },
+      },
+      takeover: { text: '租约过期，{n2} 取得了它。从此日志会拒绝 {n1} 的任何决议。' },
+      whole: { text: '{n2} 读到决议，两家银行随即提交，而 {n1} 仍未恢复。' },
+    },
+    remember: [
+      '复制决议日志，就消除了单点故障。',
+      '行锁只需保持到故障转移完成。',
+      '日志必须拒绝旧协调者的写入。',
+    ],
+    elsewhere: ['Seata：TC 集群，`store.mode` 设为 `db`、`redis` 或 `raft`'],
+    topics: [{ name: '协调者高可用', also: ['协调者故障转移', 'TC 集群'], step: 'takeover' }],
+  },
+}
