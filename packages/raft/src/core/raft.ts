@@ -430,9 +430,9 @@ export class Raft implements NodeState {
   #advanceCommit(): void {
     const index = this.#replication.quorumMatch
     if (index <= this.commit || !this.#rules.mayCommit(this.log.termOf(index), this.term)) return
-    if (this.log.termOf(asIndex(this.commit + 1)) !== this.term) {
-      this.#context.mark('committed an older term through its own', { index, term: this.term })
-    }
+    const term = this.log.termOf(index)
+    const isMixed = term === this.term && this.log.termOf(asIndex(this.commit + 1)) !== term
+    if (isMixed) this.#context.mark('committed an older term through its own', { index, term })
     this.#commitment.commitUpTo(index)
     this.#replication.replicateAll()
     this.#settleMembership()
