@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/process'
 import type { Draw, GeneratedWork, ScriptedOperation } from '@lockstep/sim'
 import type { Configuration, MembershipChange, MembershipStep } from '../core/configuration.ts'
 import type { knobs } from './knobs.ts'
-import { membersText } from './mark-text.ts'
 
 /** An administrator changes the members. */
 export interface ChangeOp {
@@ -14,6 +13,14 @@ export interface ChangeOp {
 export interface MembersValue {
   readonly type: 'members'
   readonly configuration: Configuration
+}
+
+/** 'n1, n2, n3; before n1, n2; learners n4'. */
+export function membersText({ voters, outgoing, learners }: Configuration): string {
+  const parts = [voters.join(', ')]
+  if (outgoing.length > 0) parts.push(`before ${outgoing.join(', ')}`)
+  if (learners.length > 0) parts.push(`learners ${learners.join(', ')}`)
+  return parts.join('; ')
 }
 
 /** 'add-learner n4, remove n2'. */

@@ -1,3 +1,9 @@
+import {
+  commitAndApply,
+  copyOnWrite,
+  electionRestriction,
+  logReplication,
+} from './experiments/basics.ts'
 import { transfer, voteWithoutSync } from './experiments/disks.ts'
 import { election, leaderCrash, splitVote } from './experiments/elections.ts'
 import { figure7 } from './experiments/figure-7.ts'
@@ -20,20 +26,24 @@ export const experiments: readonly RaftExperiment[] = [
   election,
   leaderCrash,
   splitVote,
+  voteWithoutSync,
+  logReplication,
+  commitAndApply,
+  electionRestriction,
   partitionedLeader,
+  figure7,
   figure8Flawed,
   figure8Safe,
-  figure7,
-  voteWithoutSync,
+  fullWindow,
+  copyOnWrite,
+  slowFollower,
+  ...readExperiments,
   disruptiveReturner,
   preVote,
   checkQuorum,
   hangUp,
   rollingRestart,
   transfer,
-  fullWindow,
-  slowFollower,
-  ...readExperiments,
   ...membershipExperiments,
   ...storeExperiments,
 ]

@@ -21,7 +21,7 @@
  *   matching also covers the last dropped entry, and a dropped entry counts as present.
  * - A term never goes back, in memory or on disk.
  */
-import type { NodeId, Process, RecoveredState } from '@lockstep/process'
+import type { Fact, NodeId, Process, RecoveredState } from '@lockstep/process'
 import type { GivenDisk, InvariantViolation, Invariants } from '@lockstep/sim'
 import type { Entry } from '../core/command.ts'
 import { changesOf, noHistory } from '../store/history.ts'
@@ -32,6 +32,7 @@ import type { Raft } from '../core/raft.ts'
 import type { SessionTable } from '../core/sessions.ts'
 import { pairsOf } from '../core/tree.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from '../core/term.ts'
+import { stated } from './stated.ts'
 
 /** The state of a node at the last check. */
 interface Glance {
@@ -113,19 +114,20 @@ export class RaftInvariants implements Invariants {
     if (this.#swapped.has(id)) return undefined
     const before = this.#diskTerms.get(id) ?? noTerm
     let term = noTerm
-    let text: string | undefined
+    let fact: Fact | undefined
     for (const record of saved.entries as readonly WalEntry[]) {
       if (record.type !== 'vote') continue
-      if (record.term < term) text = `${id} wrote term ${record.term} after term ${term}`
+      if (record.term < term)
+        fact = { say: 'wrote-earlier-term', node: id, term: record.term, before: term }
       term = record.term
     }
     // An empty disk was wiped or never synced, so it has no earlier term.
     const isEmpty = saved.entries.length === 0 && saved.snapshot === undefined
     if (!isEmpty && term < before) {
-      text = `${id} came back in term ${term} after term ${before} was on its disk`
+      fact = { say: 'restarted-in-earlier-term', node: id, term, before }
     }
     this.#diskTerms.set(id, term)
-    return text === undefined ? undefined : this.#once(broken('terms never go back on disk', text))
+    return fact && this.#once(broken('terms never go back on disk', fact))
   }
 
   given(id: NodeId, disk: GivenDisk): void {
@@ -159,7 +161,12 @@ export class RaftInvariants implements Invariants {
 
   #terms(glance: Glance, raft: Raft, id: NodeId): InvariantViolation | undefined {
     if (raft.term >= glance.term) return undefined
-    return broken('a term never goes back', `${id} went from term ${glance.term} to ${raft.term}`)
+    return broken('a term never goes back', {
+      say: 'term-went-back',
+      node: id,
+      before: glance.term,
+      term: raft.term,
+    })
   }
 
   #leadership(glance: Glance, raft: Raft, id: NodeId): InvariantViolation | undefined {
@@ -168,11 +175,8 @@ export class RaftInvariants implements Invariants {
     if (glance.role === 'leader' && glance.term === term) return undefined
     const other = this.#leaders.get(term)
     if (other !== undefined && (other.id !== id || other.raft !== raft)) {
-      const text =
-        other.id === id
-          ? `${id} led term ${term}, forgot it in a crash, and led it again`
-          : `${other.id} and ${id} both led term ${term}`
-      return broken('election safety', text)
+      const say = other.id === id ? 'led-twice' : 'two-leaders'
+      return broken('election safety', { say, node: id, other: other.id, term })
     }
     this.#leaders.set(term, { id, raft })
     if (term > this.#newestTerm) this.#newestTerm = term
@@ -198,7 +202,7 @@ export class RaftInvariants implements Invariants {
       glance.role === 'leader' &&
       glance.term === raft.term
     ) {
-      return broken('leader append-only', `${id} led term ${raft.term} and cut its log`)
+      return broken('leader append-only', { say: 'leader-truncated', node: id, term: raft.term })
     }
     if (needless !== undefined) return needless
     while (base + seen.length < log.last) {
@@ -207,8 +211,12 @@ export class RaftInvariants implements Invariants {
       seen.push(entry)
       const differs = this.#differs(entry, previous)
       if (differs !== undefined) {
-        const { index, term } = entry
-        return broken('log matching', `${id} has another entry ${index} of term ${term} ${differs}`)
+        return broken('log matching', {
+          ...differs,
+          node: id,
+          index: entry.index,
+          term: entry.term,
+        })
       }
     }
     return undefined
@@ -220,8 +228,8 @@ export class RaftInvariants implements Invariants {
     if (leader === undefined) return undefined
     const { role, term: led, log } = leader.raft
     if (role !== 'leader' || led !== term || log.termAt(cut.index) !== cut.term) return undefined
-    const text = `${id} cut entry ${cut.index} of term ${cut.term}, which ${leader.id} has, its leader`
-    return broken('cut at a conflict', text)
+    const fact = { say: 'needless-truncation', node: id, index: cut.index, term: cut.term }
+    return broken('cut at a conflict', { ...fact, leader: leader.id })
   }
 
   /** Drops the entries that the log has dropped. */
@@ -232,18 +240,16 @@ export class RaftInvariants implements Invariants {
     glance.base = base
     const applied = this.#applied[base - 1]
     if (applied === undefined || applied.term === baseTerm) return undefined
-    const terms = `of term ${baseTerm}, others applied one of term ${applied.term}`
-    return broken('log matching', `${id} let its log go up to entry ${base} ${terms}`)
+    const fact = { say: 'compacted-another', node: id, index: base, term: baseTerm }
+    return broken('log matching', { ...fact, other: applied.term })
   }
 
   /** Says how an entry differs from the first one with the same index and term. */
-  #differs(entry: Entry, before: Term): string | undefined {
+  #differs(entry: Entry, before: Term): Fact | undefined {
     const first = this.#firstLike(entry, before)
-    if (first.entry !== entry && !isSame(first.entry, entry)) return 'than the one seen first'
-    if (first.before !== before) {
-      return `after an entry of term ${before}, but the first one follows an entry of term ${first.before}`
-    }
-    return undefined
+    if (first.entry !== entry && !isSame(first.entry, entry)) return { say: 'entry-differs' }
+    if (first.before === before) return undefined
+    return { say: 'predecessor-differs', before, other: first.before }
   }
 
   #firstLike(entry: Entry, before: Term): Known {
@@ -260,7 +266,12 @@ export class RaftInvariants implements Invariants {
     const { commit, term, log } = raft
     if (commit === glance.commit) return undefined
     if (commit < glance.commit) {
-      return broken('a commit index never goes back', `${id} went to ${commit} in term ${term}`)
+      return broken('a commit index never goes back', {
+        say: 'commit-went-back',
+        node: id,
+        commit,
+        term,
+      })
     }
     if (raft.role !== 'leader') return undefined
     const committed = { index: commit, entryTerm: log.termAt(commit) ?? noTerm }
@@ -282,8 +293,8 @@ export class RaftInvariants implements Invariants {
       if (entry === undefined || entry === first) continue
       if (first === undefined) this.#applied[glance.applied - 1] = entry
       else if (!isSame(first, entry)) {
-        const terms = `of term ${entry.term}, others one of term ${first.term}`
-        return broken('state-machine safety', `${id} applied entry ${glance.applied} ${terms}`)
+        const fact = { say: 'applied-another', node: id, index: glance.applied, term: entry.term }
+        return broken('state-machine safety', { ...fact, other: first.term })
       }
     }
     return undefined
@@ -296,7 +307,7 @@ export class RaftInvariants implements Invariants {
     const state = textOf(store.state, node.replica.sessions.table)
     const first = (this.#states[applied] ??= state)
     if (first === state) return undefined
-    return broken('equal states', `${id} has another state after entry ${applied} than others had`)
+    return broken('equal states', { say: 'state-differs', node: id, index: applied })
   }
 
   #once(found: InvariantViolation | undefined): InvariantViolation | undefined {
@@ -323,8 +334,7 @@ function lacks(raft: Raft, { index, entryTerm }: Committed): boolean {
 
 function incomplete(id: NodeId, term: Term, since: Term, committed: Committed): InvariantViolation {
   const { index } = committed
-  const text = `${id} led term ${term} without entry ${index}, which was committed in term ${since}`
-  return broken('leader completeness', text)
+  return broken('leader completeness', { say: 'leader-incomplete', node: id, term, index, since })
 }
 
 /** Whether two entries of one index are equal. Entries that were read from disk are other objects. */
@@ -336,6 +346,6 @@ function isSame(a: Entry, b: Entry): boolean {
   )
 }
 
-function broken(invariant: string, text: string): InvariantViolation {
-  return { invariant, text }
+function broken(invariant: string, fact: Fact): InvariantViolation {
+  return { invariant, ...stated(fact) }
 }

@@ -6,13 +6,14 @@ import {
   type SeveralKeysOp,
   type SeveralKeysValue,
 } from '@lockstep/check'
-import type { History, HistoryEvent, Verdict } from '@lockstep/process'
+import type { Fact, History, HistoryEvent, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
 import type { ChangeOp, MembersValue } from './changes.ts'
 import type { Revision } from '../store/key-value.ts'
 import type { KvOp, KvValue, StoreOp, StoreValue, TxnOp } from '../store/operation.ts'
 import { isIn, type KeyRange } from '../store/range.ts'
 import { revisionOf, type WatchEvent } from '../store/watch-event.ts'
+import { stated } from './stated.ts'
 
 /** A client asks its watcher for the next events. */
 interface WatchOp extends KeyRange {
@@ -128,7 +129,7 @@ function judgedValue(value: LabValue, op: SeveralKeysOp): SeveralKeysValue {
 }
 
 /** An event that a watcher saw, or should have seen. */
-interface Fact {
+interface Sighting {
   readonly id: number
   readonly text: string
 }
@@ -140,8 +141,8 @@ interface Fact {
  */
 function judgeWatches(history: History<LabOp, LabValue>): Verdict | undefined {
   const ops = opsOf(history)
-  const seen = new Map<Revision, Fact>()
-  const written = new Map<Revision, Fact[]>()
+  const seen = new Map<Revision, Sighting>()
+  const written = new Map<Revision, Sighting[]>()
   const spans: {
     readonly id: number
     readonly watched: Watched
@@ -153,35 +154,33 @@ function judgeWatches(history: History<LabOp, LabValue>): Verdict | undefined {
     if (value.type === 'txn') noteWrites(ops.get(id), value, id, written)
     if (value.type !== 'watched') continue
     const by = byRevision(value)
-    if (by === undefined) return violated('a watcher saw revisions out of order', [id])
+    if (by === undefined) return violated({ say: 'watch-disordered' }, [id])
     spans.push({ id, watched: value, by })
     for (const [revision, text] of by) {
       const before = seen.get(revision)
       if (before === undefined) seen.set(revision, { id, text })
       else if (before.text !== text) {
-        return violated(`two watchers saw revision ${revision} differently`, [before.id, id])
+        return violated({ say: 'watchers-differ', revision }, [before.id, id])
       }
     }
   }
   for (const { id, watched, by } of spans) {
     for (const [revision, fact] of seen) {
       if (revision < watched.from || revision >= watched.next || by.has(revision)) continue
-      return violated(`a watcher skipped revision ${revision}: ${fact.text}`, [fact.id, id])
+      return violated({ say: 'watch-skipped', revision, change: listOf(fact) }, [fact.id, id])
     }
     for (const [revision, facts] of written) {
       if (revision < watched.from || revision >= watched.next) continue
       const missed = facts.find(({ text }) => by.get(revision)?.includes(text) !== true)
       if (missed === undefined) continue
-      return violated(`a watcher did not see ${missed.text} at revision ${revision}`, [
-        missed.id,
-        id,
-      ])
+      return violated({ say: 'watch-missed', revision, change: listOf(missed) }, [missed.id, id])
     }
   }
   if (spans.length === 0) return undefined
-  const answers = spans.length === 1 ? '1 answer' : `${spans.length} answers`
-  const revisions = seen.size === 1 ? '1 revision' : `${seen.size} revisions`
-  return { is: 'holds', text: `Watches are complete: ${answers} with ${revisions}` }
+  return {
+    is: 'holds',
+    ...stated({ say: 'watches-complete', answers: spans.length, revisions: seen.size }),
+  }
 }
 
 /**
@@ -203,7 +202,7 @@ function noteWrites(
   op: LabOp | undefined,
   value: LabValue & { readonly type: 'txn' },
   id: number,
-  written: Map<Revision, Fact[]>,
+  written: Map<Revision, Sighting[]>,
 ): void {
   if (op?.type !== 'txn') return
   const steps = value.succeeded ? op.success : op.failure
@@ -219,7 +218,10 @@ function eventText(event: WatchEvent): string {
   return event.type === 'put' ? `${event.kv.key} = ${event.kv.value}` : `${event.key} removed`
 }
 
-function violated(text: string, operations: readonly number[]): Verdict {
-  const sentence = `Watches: ${text}`.replaceAll(';', '')
-  return { is: 'violated', by: 'watches', text: sentence, operations: [...new Set(operations)] }
+function listOf({ text }: Sighting): readonly string[] {
+  return text.split(';').slice(0, -1)
+}
+
+function violated(fact: Fact, operations: readonly number[]): Verdict {
+  return { is: 'violated', by: 'watches', ...stated(fact), operations: [...new Set(operations)] }
 }

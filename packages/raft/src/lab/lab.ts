@@ -11,19 +11,22 @@ import { administer } from './administration.ts'
 import { consoleExamples, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
 import { flaws } from './flaws.ts'
+import { glyph } from './glyph.ts'
 import { RaftInvariants } from './invariants.ts'
 import { journal } from './journal.ts'
 import { judges, type LabOp, type LabValue } from './judges.ts'
 import { knobs } from './knobs.ts'
 import { measuresOf } from './measures.ts'
 import { places } from './places.ts'
+import { portrait } from './portrait.ts'
+import { report } from './report.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { newcomer, servers } from './servers.ts'
 import { settings } from './settings.ts'
 import { areSpare } from './spare-disks.ts'
-import { followerLogs, glyph, legend, logRows, sentence, summary } from './stage.ts'
+import { followerLogs, legend, logRows, summary } from './stage.ts'
 import { strangers } from './strangers.ts'
-import { tell } from './telling.ts'
+import { reportStep } from './telling.ts'
 import { words } from './words.ts'
 import {
   finalReads,
@@ -137,8 +140,9 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     followers: followerLogs,
     measures: measuresOf,
     journal,
-    sentence,
-    tell,
+    portrait,
+    report,
+    reportStep,
   },
   live: {
     // Real disks stall sometimes, so an election timeout is ten times as long as the worst stall.

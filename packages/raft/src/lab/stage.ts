@@ -1,19 +1,10 @@
-import type { Message, TraceEvent } from '@lockstep/process'
-import {
-  commonSentence,
-  type FollowerLog,
-  type Glyph,
-  type Legend,
-  type LogRow,
-  type Summary,
-} from '@lockstep/sim'
+import type { FollowerLog, Legend, LogRow, Summary } from '@lockstep/sim'
 import type { Command } from '../core/command.ts'
 import type { StoreOp, StoreValue } from '../store/operation.ts'
-import type { Watch } from '../store/messages.ts'
 import { answerText, askedText } from '../store/text.ts'
-import type { RaftMessage } from '../core/messages.ts'
 import type { StoreView } from '../store/view.ts'
-import { markText, membersText } from './mark-text.ts'
+import { membersText } from './changes.ts'
+import { commandLabel } from './labels.ts'
 
 /** The meaning of the shapes and colours in this lab. */
 export const legend: Legend = {
@@ -25,66 +16,26 @@ export const legend: Legend = {
     'small-circle': 'learner, or a node that is not a member',
   },
   glyphs: {
-    triangle: 'vote',
-    square: 'entries of the log',
+    triangle: 'RequestVote, or a vote',
+    square: 'AppendEntries, or its reply',
     dot: 'heartbeat, or a check that the leader still leads',
-    diamond: 'snapshot',
+    diamond: 'InstallSnapshot, or its reply',
     chevron: 'request or answer of a client',
   },
   around:
     'The arc around a follower is its election timer; around a leader it is the time to the next heartbeat. The bar below a node shows its log: end, durable, committed, applied.',
 }
 
-/** Draws a message. An append without entries is a heartbeat. */
-export function glyph(message: Message): Glyph {
-  const m = message as RaftMessage | Watch
-  switch (m.type) {
-    case 'TimeoutNow':
-    case 'RequestPreVote':
-    case 'PreVote':
-    case 'RequestVote':
-    case 'Vote':
-      return { shape: 'triangle', epoch: m.term }
-    case 'AppendEntries':
-      return { shape: m.entries.length === 0 ? 'dot' : 'square', epoch: m.term }
-    case 'AppendResult':
-      return { shape: 'square', epoch: m.term }
-    case 'InstallSnapshot':
-    case 'SnapshotResult':
-      return { shape: 'diamond', epoch: m.term }
-    case 'ConfirmLeader':
-    case 'LeaderConfirmed':
-    case 'ReadIndex':
-    case 'ReadIndexResult':
-      return { shape: 'dot', epoch: m.term }
-    case 'RequestVersion':
-    case 'Version':
-      return { shape: 'dot', epoch: undefined }
-    case 'OpenSession':
-    case 'TransferLeadership':
-    case 'ChangeMembership':
-    case 'Members':
-    case 'ForgetLeader':
-    case 'ClientRequest':
-    case 'ClientRead':
-    case 'Watch':
-    case 'ClientReply':
-      return { shape: 'chevron', epoch: undefined }
-    default:
-      return { shape: 'disc', epoch: undefined }
-  }
-}
-
 /** The summary of a node on the stage. */
 export function summary(view: unknown): Summary {
-  const { role, membership, term, last, durable, commit, applied, votes } = view as StoreView
+  const { role, membership, term, last, durable, commit, applied, base, votes } = view as StoreView
   const isObserver = role === 'follower' && membership !== 'voter'
   const isStanding = role === 'candidate' || role === 'pre-candidate'
   return {
     shape: shapeOf(role, isObserver),
     role: isObserver ? membership : role,
     epoch: term,
-    log: { end: last, synced: durable, commit, applied },
+    log: { end: last, synced: durable, commit, applied, compacted: base },
     ...(isStanding && votes !== null ? { votes } : {}),
     ...(isObserver ? { isJoining: true } : { timer: role === 'leader' ? 'heartbeat' : 'election' }),
   }
@@ -99,7 +50,12 @@ function shapeOf(role: StoreView['role'], isObserver: boolean): Summary['shape']
 /** The rows of a node's log. */
 export function logRows(view: unknown): readonly LogRow[] {
   const { log } = view as StoreView
-  return log.map(({ index, term, command }) => ({ index, epoch: term, text: commandText(command) }))
+  return log.map(({ index, term, command }) => ({
+    index,
+    epoch: term,
+    text: commandText(command),
+    short: commandLabel(command),
+  }))
 }
 
 /** What a leader knows of the logs of its followers (figure 2: nextIndex, matchIndex). */
@@ -114,16 +70,8 @@ export function operationText(op: StoreOp, value?: StoreValue): string {
   return value === undefined || value.type === 'done' ? asked : `${asked} → ${answerText(value)}`
 }
 
-/** An event as a sentence. `undefined` for an event that is not interesting. */
-export function sentence(event: TraceEvent): string | undefined {
-  if (event.kind !== 'mark') return commonSentence(event)
-  const { node, name, data } = event
-  // A leader repeats an append at every heartbeat while a node is down. That would hide all other events.
-  return name === 'sent an append again' ? undefined : `${node} ${markText(name, data)}`
-}
-
 /** The command of an entry in a few words. */
-export function commandText(command: Command<StoreOp>): string {
+function commandText(command: Command<StoreOp>): string {
   if (command.type === 'noop') return 'no-op'
   if (command.type === 'tick') return 'let time pass'
   if (command.type === 'limits') return 'new limits'

@@ -272,10 +272,11 @@ export function labOperationText(op: LabOp, value?: LabValue): string {
   if (value?.type === 'watch-compacted') return `watch → compacted at ${value.compacted}`
   if (value?.type !== 'watched') return 'watch'
   const { events, from, next } = value
+  if (events.length === 0) return 'watch → nothing'
   const texts = events.map((event) =>
     event.type === 'put' ? `${event.kv.key} = ${event.kv.value}` : `${event.key} removed`,
   )
-  return `watch → ${texts.join(', ') || 'nothing'} (revisions ${from} to ${next - 1})`
+  return `watch → ${texts.join(', ')} (revisions ${from} to ${next - 1})`
 }
 
 function isOfStore(value: LabValue | undefined): value is StoreValue | undefined {

@@ -81,7 +81,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
   }
 
   view(): StoreView {
-    return storeViewOf(this.node.view(), this.store)
+    return storeViewOf(this.node.view(), this.store, this.raft.snapshot)
   }
 }
 

@@ -1,4 +1,8 @@
+import type { Snapshot } from '../core/snapshot.ts'
 import type { RaftView } from '../core/view.ts'
+import type { StoreState } from './format.ts'
+import type { KeyValue } from './key-value.ts'
+import { kvsOf } from './keys.ts'
 import type { StoreOp } from './operation.ts'
 import type { Store, StoreBytes } from './store.ts'
 
@@ -9,16 +13,51 @@ export interface StoreView extends RaftView<StoreOp> {
   readonly bytes: StoreBytes & { readonly log: number }
   /** The first keys in their order with their values. */
   readonly store: Readonly<Record<string, string>>
+  /** The last term of the newest snapshot, and its first keys. Missing before the first snapshot. */
+  readonly saved?: {
+    readonly term: number
+    /** `isShared`: the store still has the very same record, and not a copy. */
+    readonly kvs: readonly {
+      readonly key: string
+      readonly value: string
+      readonly isShared: boolean
+    }[]
+  }
 }
 
 const keysMax = 100
+const savedKeysMax = 8
 
 /** Looks at a node of the store. */
-export function storeViewOf(view: RaftView, store: Store): StoreView {
+export function storeViewOf(
+  view: RaftView,
+  store: Store,
+  snapshot: Snapshot | undefined,
+): StoreView {
   return {
     ...(view as RaftView<StoreOp>),
     keys: store.size,
     bytes: { ...store.bytes, log: view.logBytes },
     store: store.first(keysMax),
+    ...(snapshot && { saved: savedOf(snapshot as Snapshot<StoreState>, store) }),
   }
+}
+
+function savedOf(
+  { term, state }: Snapshot<StoreState>,
+  store: Store,
+): NonNullable<StoreView['saved']> {
+  const live = firstOf(store.state)
+  const kvs = firstOf(state.machine).map((kv) => ({
+    key: kv.key,
+    value: kv.value,
+    isShared: live.includes(kv),
+  }))
+  return { term, kvs }
+}
+
+function firstOf({ keys }: StoreState): readonly KeyValue[] {
+  const kvs: KeyValue[] = []
+  for (const kv of kvsOf(keys)) if (kvs.push(kv) === savedKeysMax) break
+  return kvs
 }

@@ -1,5 +1,13 @@
-import type { TraceEvent } from '@lockstep/process'
-import { commonPhrasesZh, Phrasebook, run, type Scenario, swarmScenario } from '@lockstep/sim'
+import type { Fact } from '@lockstep/process'
+import {
+  commonPhrasesZh,
+  commonSentencesZh,
+  Phrasebook,
+  run,
+  type Scenario,
+  Speaker,
+  swarmScenario,
+} from '@lockstep/sim'
 import { toldSteps } from '@lockstep/sim/testing'
 import { expect, test } from 'vitest'
 import { parseOperation } from '../../src/lab/console.ts'
@@ -10,10 +18,15 @@ import { isLong } from '../depth.ts'
 
 const { views, experiments, flaws, words } = raftLab
 const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])
+const speaker = new Speaker({
+  language: 'zh',
+  sentences: { ...commonSentencesZh, ...words.zh?.sentences },
+})
+const inChinese = (fact: Fact | undefined): string => (fact === undefined ? '' : speaker.say(fact))
 
 /** Ids, and what people type or read in the same way in every language. */
 const kept =
-  /\b(?:put|get|delete|cas|range|txn|if|write|with lease|add-learner|add-voter|promote|demote|remove|you|final|grant|compact|entryBytesMax|KEY|VALUE|FROM|TO|END|LEASE|MS|REVISION|mine|lock|etcd|API|Ongaro|Raft|\d*[a-z]\d*)\b/g
+  /\b(?:put|get|delete|cas|range|txn|if|write|with lease|add-learner|add-voter|promote|demote|remove|you|final|grant|compact|entryBytesMax|KEY|VALUE|FROM|TO|END|LEASE|MS|REVISION|mine|lock|etcd|API|Ongaro|Raft|RequestVote|AppendEntries|InstallSnapshot|\d*[a-z]\d*)\b/g
 
 /** The texts in which English is left after the translation. */
 function english(texts: Iterable<string>): readonly string[] {
@@ -35,10 +48,9 @@ async function saidIn(scenario: Scenario<RaftLabConfig, LabOp>): Promise<readonl
       texts.push(role, `${views.legend.epoch} ${epoch}`)
     },
   })
-  const isTold = (event: TraceEvent): string[] => [views.sentence(event) ?? '']
-  texts.push(...[...trace.events()].flatMap(isTold))
+  for (const event of trace.events()) texts.push(inChinese(views.report?.(event)))
   for (const verdict of verdicts) {
-    texts.push(verdict.text)
+    texts.push(inChinese(verdict.fact) || verdict.text)
     if (verdict.is !== 'holds') texts.push(verdict.by)
   }
   for (const event of history) {
@@ -54,11 +66,14 @@ test('the legend and the broken rules are Chinese', () => {
   expect(english([raftLab.title, ...pictures, ...flaws.map(({ text }) => text)])).toEqual([])
 })
 
-test.each(experiments)('what $id says is Chinese', async ({ scenario }) => {
-  const steps = await toldSteps(raftLab, scenario)
-  expect(english(steps.map(({ text }) => text))).toEqual([])
-  expect(english(await saidIn(scenario))).toEqual([])
-})
+test.each(experiments)(
+  'what $id says is Chinese, and each step has a whole sentence',
+  async ({ scenario }) => {
+    const steps = await toldSteps(raftLab, scenario)
+    expect(steps.filter(({ text }) => /^$|[{}]|undefined/.test(text))).toEqual([])
+    expect(english(await saidIn(scenario))).toEqual([])
+  },
+)
 
 test.each(flaws)('what runs with $name say is Chinese', async ({ name }) => {
   const scenario = swarmScenario(raftLab, [name])

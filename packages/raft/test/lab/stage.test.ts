@@ -2,7 +2,11 @@ import type { Message, TraceEvent } from '@lockstep/process'
 import { describe, expect, it } from 'vitest'
 import { parseOperation } from '../../src/lab/console.ts'
 import type { KvOp, KvValue, StoreOp } from '../../src/index.ts'
-import { glyph, logRows, operationText, sentence, summary } from '../../src/lab/stage.ts'
+import { glyph } from '../../src/lab/glyph.ts'
+import { raftLab } from '../../src/lab/lab.ts'
+import { portrait } from '../../src/lab/portrait.ts'
+import { report } from '../../src/lab/report.ts'
+import { logRows, operationText, summary } from '../../src/lab/stage.ts'
 import { entryOf } from '../../src/core/testing/index.ts'
 import { StoreCluster as Cluster } from '../store-hosts.ts'
 
@@ -13,10 +17,14 @@ function mark(name: string, data?: unknown): TraceEvent {
 
 describe('the stage', () => {
   it('draws an append without entries as a heartbeat', () => {
-    const append = { type: 'AppendEntries', term: 3, entries: [] as unknown[] }
-    expect(glyph(append as Message)).toEqual({ shape: 'dot', epoch: 3 })
+    const append = { type: 'AppendEntries', term: 3, prevIndex: 0, entries: [] as unknown[] }
+    expect(glyph(append as Message)).toMatchObject({ shape: 'dot', epoch: 3, isQuiet: true })
     append.entries.push(entryOf(1, 3))
-    expect(glyph(append as Message)).toEqual({ shape: 'square', epoch: 3 })
+    expect(glyph(append as Message)).toEqual({
+      shape: 'square',
+      epoch: 3,
+      label: 'AppendEntries 1',
+    })
     expect(glyph({ type: 'InstallSnapshot', term: 3 } as Message).shape).toBe('diamond')
     expect(glyph({ type: 'SnapshotResult', term: 3 } as Message).shape).toBe('diamond')
     expect(glyph({ type: 'Gossip' }).shape).toBe('disc')
@@ -25,8 +33,8 @@ describe('the stage', () => {
   it('sums a node up', () => {
     const cluster = new Cluster([[], [], []])
     cluster.campaign('n1')
-    const view = cluster.at('n1').node.view()
-    const log = { end: 1, synced: 1, commit: 1, applied: 1 }
+    const view = cluster.at('n1').inspect()
+    const log = { end: 1, synced: 1, commit: 1, applied: 1, compacted: 0 }
     expect(summary(view)).toEqual({
       shape: 'double-ring',
       role: 'leader',
@@ -34,7 +42,17 @@ describe('the stage', () => {
       log,
       timer: 'heartbeat',
     })
-    expect(logRows(view)).toEqual([{ index: 1, epoch: 1, text: 'members: n1, n2, n3' }])
+    expect(logRows(view)).toEqual([
+      {
+        index: 1,
+        epoch: 1,
+        text: 'members: n1, n2, n3',
+        short: { say: 'entry-members' },
+      },
+    ])
+    expect(portrait(view).spans).toMatchObject([
+      { label: { say: 'as-leader', term: 1 }, exclusive: 'term 1' },
+    ])
     expect(JSON.parse(JSON.stringify(view))).toEqual(view)
   })
 
@@ -73,63 +91,28 @@ describe('the stage', () => {
     [{ type: 'ConfirmLeader', term: 2 }, 'dot'],
     [{ type: 'LeaderConfirmed', term: 2 }, 'dot'],
   ])('draws %j as a %s, in the colour of its term', (message, shape) => {
-    expect(glyph(message)).toEqual({ shape, epoch: 2 })
+    expect(glyph(message)).toMatchObject({ shape, epoch: 2 })
   })
 
   it.each([
     [
-      'asked for pre-votes',
-      { term: 3 },
-      'n2 asks the others whether they would vote for it in term 3',
+      'became leader',
+      { term: 4, votes: ['n1', 'n2'] },
+      { say: 'became-leader', votes: ['n1', 'n2'] },
     ],
-    ['lost a pre-vote', { term: 3 }, 'n2 stays in term 3, because no majority would vote for it'],
-    [
-      'ignored a candidate',
-      { candidate: 'n1' },
-      'n2 ignored the candidate n1, because it hears its leader',
-    ],
-    ['heard no majority', { term: 3 }, 'n2 heard no majority for an election timeout'],
-    [
-      'began a leadership transfer',
-      { to: 'n3' },
-      'n2 transfers leadership to n3 and takes no proposals',
-    ],
-    [
-      'gave up a leadership transfer',
-      { to: 'n3' },
-      'n2 still leads, and gave up the transfer to n3',
-    ],
-    [
-      'stepped down for its stalled disk',
-      { unsynced: 3 },
-      'n2 steps down, because its disk still writes nothing; entries that wait for the disk: 3',
-    ],
-    [
-      'let a read wait',
-      { term: 3, waiting: 1 },
-      'n2 lets a read wait, because no entry of term 3 is committed yet',
-    ],
-    ['answered reads together', { term: 3, waiting: 0 }, 'n2 answered reads together'],
-  ])('says %s as a sentence', (name, data, expected) => {
-    expect(sentence(mark(name, data))).toBe(expected)
+    ['truncated its log', { from: 4, to: 6 }, { say: 'truncated-its-log', from: 4, to: 6 }],
+    ['truncated its log', { from: 4, to: 4 }, { say: 'truncated-one-entry', from: 4 }],
+    ['needs all votes', { missing: [] }, { say: 'majority-is-blank' }],
+    ['changed its configuration', { voters: ['n1'], learners: ['n2'] }, { say: 'has-learners' }],
+    ['refused a message', { reason: 'not a member' }, { reason: { say: 'why-not-a-member' } }],
+  ])('reports %s with %j', (name, data, fact) => {
+    expect(report(mark(name, data))).toMatchObject({ node: 'n2', ...fact })
   })
 
-  it('describes events in sentences', () => {
-    const votes = { term: 4, votes: ['n1', 'n2', 'n5'] }
-    expect(sentence(mark('became leader', votes))).toBe(
-      'n2 became leader of term 4 (votes n1, n2, n5)',
-    )
-    expect(sentence(mark('installed a snapshot', { index: 9, from: 'n1' }))).toBe(
-      'n2 installed a snapshot up to entry 9, which n1 sent',
-    )
-    expect(sentence(mark('left requests open', { open: 1 }))).toBe(
-      'n2 gave up 1 request without an answer',
-    )
-    expect(sentence(mark('became leader'))).toBe('n2 became leader')
-    expect(sentence({ ...mark(''), kind: 'crash', value: 2 })).toBe(
-      'n2 crashed and lost 2 unsynced writes',
-    )
-    expect(sentence({ ...mark(''), kind: 'send' })).toBeUndefined()
+  it('has a sentence for every mark but the retry of an append', () => {
+    const codes = raftLab.marks.flatMap((name) => report(mark(name))?.say ?? [])
+    expect(codes).toHaveLength(raftLab.marks.length - 1)
+    expect(Object.keys(raftLab.words.en.sentences ?? {})).toEqual(expect.arrayContaining(codes))
   })
 
   it.each<[KvOp, KvValue | undefined, string]>([

@@ -1,8 +1,19 @@
-import { figure2, get, put, type RaftExperiment, steady, writerAndReader } from './steady.ts'
+import {
+  figure2,
+  get,
+  put,
+  type RaftExperiment,
+  ruleSwitch,
+  steady,
+  writerAndReader,
+} from './steady.ts'
 
 /** A leader whose disk hangs transfers its leadership (thesis §3.10). */
 export const transfer: RaftExperiment = {
   id: 'raft-transfer',
+  chapter: 'leadership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/raft.ts##beat',
   minutes: 4,
   after: ['raft-rolling-restart'],
   steps: [
@@ -36,10 +47,21 @@ export const transfer: RaftExperiment = {
 /** A node forgets its vote in a crash, and votes twice. */
 export const voteWithoutSync: RaftExperiment = {
   id: 'raft-vote-without-sync',
+  chapter: 'election',
+  pictures: ['lanes'],
+  code: 'packages/raft/src/core/raft.ts##onRequestVote',
+  cast: ['n1', 'n2', 'n3'],
+  windowMs: [600, 705],
+  knobs: [ruleSwitch('vote-without-sync')],
   minutes: 4,
   after: ['raft-election'],
   steps: [
-    { id: 'founded', when: { mark: 'became leader', as: 'founder' }, look: ['founder'] },
+    {
+      id: 'founded',
+      windowMs: [140, 200],
+      when: { mark: 'became leader', as: 'founder' },
+      look: ['founder'],
+    },
     { id: 'leads', when: { mark: 'became leader', as: 'first' }, look: ['first'] },
     {
       id: 'crash',

@@ -3,6 +3,9 @@ import { type RaftExperiment, steady, writerAndReader } from './steady.ts'
 /** The first election of a cluster. */
 export const election: RaftExperiment = {
   id: 'raft-election',
+  chapter: 'election',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/raft.ts##onElectionTimeout',
   minutes: 4,
   steps: [
     {
@@ -47,6 +50,9 @@ const all = '{nodes.n1, nodes.n2, nodes.n3, nodes.n4, nodes.n5}'
 /** The leader crashes while clients use the store. */
 export const leaderCrash: RaftExperiment = {
   id: 'raft-leader-crash',
+  chapter: 'election',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/elections.ts#votesFor',
   minutes: 5,
   after: ['raft-election'],
   compare: ['raft-hang-up'],
@@ -87,21 +93,33 @@ export const leaderCrash: RaftExperiment = {
 /** Two candidates of four nodes get half of the votes each. */
 export const splitVote: RaftExperiment = {
   id: 'raft-split-vote',
+  chapter: 'election',
+  pictures: ['lanes'],
+  code: 'packages/raft/src/core/elections.ts#drawTimeout',
+  cast: ['n1', 'n2', 'n3', 'n4'],
+  windowMs: [140, 360],
   minutes: 3,
   after: ['raft-election'],
   steps: [
     {
       id: 'start',
       when: "nodes.n4.state == 'up'",
+      pictures: ['ring'],
       ask: { choices: ['2', '3', '4'], right: '3' },
     },
     {
       id: 'both',
+      pictures: ['ring'],
       when: { mark: 'started an election', node: 'n4' },
       look: ['n1', 'n4'],
       ask: { choices: ['n1', 'n4', 'nobody'], right: 'nobody' },
     },
-    { id: 'lost', when: { mark: 'lost an election', node: 'n4' }, look: ['n1', 'n4'] },
+    {
+      id: 'lost',
+      windowMs: [148, 178],
+      when: { mark: 'lost an election', node: 'n4' },
+      look: ['n1', 'n4'],
+    },
     { id: 'again', when: { mark: 'started an election', as: 'next' }, look: ['next'] },
     {
       id: 'leads',

@@ -43,6 +43,9 @@ function alone(node: NodeId, at: number, span: number): TimedFault {
 /** Figure 7 of the paper: n1 is its leader of term 8, and n2 to n7 are its followers a to f. */
 export const figure7: RaftExperiment = {
   id: 'raft-figure-7',
+  chapter: 'replication',
+  pictures: ['logs'],
+  code: 'packages/raft/src/core/following.ts##onAppendEntries',
   minutes: 5,
   after: ['raft-partitioned-leader'],
   steps: [

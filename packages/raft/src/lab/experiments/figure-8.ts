@@ -1,4 +1,12 @@
-import { figure2, get, put, type RaftExperiment, type RaftScenario, steady } from './steady.ts'
+import {
+  figure2,
+  get,
+  put,
+  type RaftExperiment,
+  type RaftScenario,
+  ruleSwitch,
+  steady,
+} from './steady.ts'
 
 /** Figure 8 of the paper. n1 is S1 and n5 is S5, and each term is one higher than in the paper. */
 const figure8: RaftScenario = {
@@ -50,12 +58,26 @@ const figure8: RaftScenario = {
 /** Figure 8 with the broken rule. */
 export const figure8Flawed: RaftExperiment = {
   id: 'raft-figure-8',
+  chapter: 'replication',
+  pictures: ['logs'],
+  code: 'packages/raft/src/core/raft.ts##advanceCommit',
+  knobs: [ruleSwitch('commit-older-term')],
   minutes: 7,
   after: ['raft-partitioned-leader'],
   compare: ['raft-figure-8-safe'],
   steps: [
-    { id: 'write', when: 'nodes.n2.log.end > 3', look: ['n1', 'n2', 'logs'] },
-    { id: 'rival', when: { mark: 'became leader', node: 'n5' }, look: ['n5', 'logs'] },
+    {
+      id: 'write',
+      pictures: ['ring', 'logs'],
+      when: 'nodes.n2.log.end > 3',
+      look: ['n1', 'n2', 'logs'],
+    },
+    {
+      id: 'rival',
+      pictures: ['ring', 'logs'],
+      when: { mark: 'became leader', node: 'n5' },
+      look: ['n5', 'logs'],
+    },
     {
       id: 'copies',
       when: 'nodes.n3.log.synced > 3 && nodes.n4.log.synced > 3',
@@ -63,7 +85,12 @@ export const figure8Flawed: RaftExperiment = {
       ask: { choices: ['yes', 'no'], right: 'no' },
     },
     { id: 'commits', when: 'nodes.n1.log.commit > 3', look: ['n1', 'logs'] },
-    { id: 'votes', when: { mark: 'became leader', node: 'n5' }, look: ['n5', 'logs'] },
+    {
+      id: 'votes',
+      pictures: ['ring', 'logs'],
+      when: { mark: 'became leader', node: 'n5' },
+      look: ['n5', 'logs'],
+    },
     { id: 'lost', when: { mark: 'truncated its log', node: 'n4' }, look: ['logs'] },
     { id: 'reads', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'verdict'] },
   ],
@@ -75,6 +102,10 @@ export const figure8Flawed: RaftExperiment = {
 /** Figure 8 by the rule (§5.4.2). */
 export const figure8Safe: RaftExperiment = {
   id: 'raft-figure-8-safe',
+  chapter: 'replication',
+  pictures: ['logs'],
+  code: 'packages/raft/src/core/raft.ts##advanceCommit',
+  knobs: [ruleSwitch('commit-older-term')],
   minutes: 4,
   after: ['raft-figure-8'],
   compare: ['raft-figure-8'],

@@ -28,6 +28,9 @@ const returner: RaftScenario = {
 /** A node that was cut off comes back with a later term. */
 export const disruptiveReturner: RaftExperiment = {
   id: 'raft-disruptive-returner',
+  chapter: 'leadership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/raft.ts##follow',
   minutes: 4,
   after: ['raft-leader-crash'],
   compare: ['raft-pre-vote'],
@@ -51,6 +54,9 @@ export const disruptiveReturner: RaftExperiment = {
 /** The same node with the pre-vote (thesis §9.6). */
 export const preVote: RaftExperiment = {
   id: 'raft-pre-vote',
+  chapter: 'leadership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/elections.ts#onRequestPreVote',
   minutes: 3,
   after: ['raft-disruptive-returner'],
   compare: ['raft-disruptive-returner'],
@@ -85,6 +91,9 @@ const oneWay: RaftScenario = {
 /** A leader that nobody can answer steps down (thesis §6.2). */
 export const checkQuorum: RaftExperiment = {
   id: 'raft-check-quorum',
+  chapter: 'leadership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/raft.ts##beat',
   minutes: 4,
   after: ['raft-partitioned-leader'],
   steps: [
@@ -112,6 +121,11 @@ export const checkQuorum: RaftExperiment = {
 /** A killed leader whose machine closes its connections. */
 export const hangUp: RaftExperiment = {
   id: 'raft-hang-up',
+  chapter: 'leadership',
+  pictures: ['lanes'],
+  code: 'packages/raft/src/core/raft.ts#closed',
+  cast: ['n1', 'n2', 'n3', 'n4', 'n5'],
+  windowMs: [995, 1060],
   minutes: 3,
   after: ['raft-leader-crash', 'raft-pre-vote'],
   compare: ['raft-leader-crash'],
@@ -158,6 +172,9 @@ export const hangUp: RaftExperiment = {
 /** All nodes restart in turn, and the leader first transfers its leadership (thesis §3.10). */
 export const rollingRestart: RaftExperiment = {
   id: 'raft-rolling-restart',
+  chapter: 'leadership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/raft.ts#transfer',
   minutes: 3,
   after: ['raft-leader-crash'],
   compare: ['raft-leader-crash'],

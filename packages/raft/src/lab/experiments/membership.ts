@@ -7,6 +7,7 @@ import {
   put,
   type RaftExperiment,
   type RaftScenario,
+  ruleSwitch,
   steady,
   writerAndReader,
 } from './steady.ts'
@@ -26,6 +27,9 @@ const used = (
 
 const learner: RaftExperiment = {
   id: 'raft-learner',
+  chapter: 'membership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/membership.ts##plan',
   minutes: 3,
   after: ['raft-election'],
   steps: [
@@ -66,6 +70,9 @@ const learner: RaftExperiment = {
 
 const removedLeader: RaftExperiment = {
   id: 'raft-removed-leader',
+  chapter: 'membership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/raft.ts##settleMembership',
   minutes: 3,
   after: ['raft-learner'],
   steps: [
@@ -144,11 +151,19 @@ function exchange(cutAt: number): RaftScenario {
 
 const joint: RaftExperiment = {
   id: 'raft-joint-consensus',
+  chapter: 'membership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/membership.ts#settle',
   minutes: 5,
   after: ['raft-learner'],
   steps: [
     { id: 'change', when: { mark: 'entered a joint configuration', as: 'leader' }, look: ['logs'] },
-    { id: 'joint', look: ['leader'], ask: { choices: ['new', 'both'], right: 'both' } },
+    {
+      id: 'joint',
+      pictures: ['boxes'],
+      look: ['leader'],
+      ask: { choices: ['new', 'both'], right: 'both' },
+    },
     { id: 'cut', when: { kind: 'cut' }, look: ['n2', 'n3'] },
     { id: 'waits', when: { mark: 'heard no majority' }, look: ['leader'] },
     { id: 'next', when: { mark: 'became leader', as: 'next' }, look: ['next'] },
@@ -167,6 +182,10 @@ const joint: RaftExperiment = {
 
 const oneMajority: RaftExperiment = {
   id: 'raft-one-majority-of-two',
+  chapter: 'membership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/configuration.ts#groupsOf',
+  knobs: [ruleSwitch('one-majority-of-two')],
   minutes: 4,
   after: ['raft-joint-consensus'],
   steps: [
@@ -246,6 +265,10 @@ const rivalChanges: RaftScenario = {
 
 const rivalChangesFlawed: RaftExperiment = {
   id: 'raft-rival-changes',
+  chapter: 'membership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/membership.ts#plan',
+  knobs: [ruleSwitch('change-before-own-commit')],
   minutes: 6,
   after: ['raft-learner'],
   steps: [
@@ -273,6 +296,10 @@ const rivalChangesFlawed: RaftExperiment = {
 
 const rivalChangesSafe: RaftExperiment = {
   id: 'raft-rival-changes-safe',
+  chapter: 'membership',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/membership.ts#plan',
+  knobs: [ruleSwitch('change-before-own-commit')],
   minutes: 4,
   after: ['raft-rival-changes'],
   steps: [

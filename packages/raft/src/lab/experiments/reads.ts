@@ -1,9 +1,23 @@
 import type { ScriptedOperation, Step } from '@lockstep/sim'
 import type { KvOp } from '../../store/operation.ts'
-import { figure2, get, put, type RaftExperiment, type RaftScenario, steady } from './steady.ts'
+import {
+  figure2,
+  get,
+  put,
+  type RaftExperiment,
+  type RaftScenario,
+  ruleSwitch,
+  steady,
+} from './steady.ts'
 
 const staleRead: RaftExperiment = {
   id: 'raft-stale-read',
+  chapter: 'reads',
+  pictures: ['lanes', 'logs'],
+  code: 'packages/raft/src/core/reads.ts##settle',
+  cast: ['c2', 'n1', 'n2', 'c1'],
+  windowMs: [450, 1500],
+  knobs: [ruleSwitch('stale-read')],
   minutes: 4,
   after: ['raft-election'],
   steps: [
@@ -82,6 +96,12 @@ const slowLeader: RaftScenario = {
 
 const lostLease: RaftExperiment = {
   id: 'raft-lost-lease',
+  chapter: 'reads',
+  pictures: ['lanes', 'logs'],
+  code: 'packages/raft/src/core/reads.ts##renewLease',
+  cast: ['c2', 'n1', 'n2', 'c3'],
+  windowMs: [470, 730],
+  knobs: [ruleSwitch('lease-with-drift')],
   minutes: 4,
   after: ['raft-read-lease'],
   steps: [
@@ -106,6 +126,12 @@ const lostLease: RaftExperiment = {
 
 const lostLeaseSafe: RaftExperiment = {
   id: 'raft-lost-lease-safe',
+  chapter: 'reads',
+  pictures: ['lanes', 'logs'],
+  code: 'packages/raft/src/core/reads.ts##renewLease',
+  cast: ['c2', 'n1', 'n2', 'c3'],
+  windowMs: [470, 830],
+  knobs: [ruleSwitch('lease-with-drift')],
   minutes: 3,
   after: ['raft-lost-lease'],
   steps: [
@@ -170,14 +196,15 @@ const threeReads: RaftScenario = {
 /** The messages that the second read costs, and what the leader answers once it is cut off. */
 function readSteps(messages: string, answer: 'old' | 'nothing'): readonly Step[] {
   return [
-    { id: 'clock', when: { kind: 'clock', as: 'leader' }, look: ['leader'] },
+    { id: 'clock', when: { kind: 'clock', as: 'leader' }, look: ['leader'], windowMs: [240, 400] },
     {
       id: 'again',
+      windowMs: [370, 440],
       when: { kind: 'ok', node: 'c2' },
       look: ['c2'],
       ask: { choices: ['0', '2', '4'], right: messages },
     },
-    { id: 'cost', when: { kind: 'ok', node: 'c2' }, look: ['leader', 'logs'] },
+    { id: 'cost', when: { kind: 'ok', node: 'c2' }, look: ['leader'], windowMs: [435, 475] },
     { id: 'next', when: { mark: 'became leader', as: 'next' }, look: ['next'] },
     {
       id: 'asks',
@@ -192,6 +219,11 @@ function readSteps(messages: string, answer: 'old' | 'nothing'): readonly Step[]
 
 const readByLog: RaftExperiment = {
   id: 'raft-read-log',
+  chapter: 'reads',
+  pictures: ['lanes', 'logs'],
+  code: 'packages/raft/src/core/raft.ts#propose',
+  cast: ['c2', 'n1', 'n2', 'n3'],
+  windowMs: [430, 980],
   minutes: 4,
   after: ['raft-stale-read'],
   steps: readSteps('4', 'nothing'),
@@ -202,9 +234,14 @@ const readByLog: RaftExperiment = {
 
 const readByIndex: RaftExperiment = {
   id: 'raft-read-index',
+  chapter: 'reads',
+  pictures: ['lanes', 'logs'],
+  code: 'packages/raft/src/core/reads.ts#ask',
+  cast: ['c2', 'n1', 'n2', 'n3'],
+  windowMs: [430, 980],
   minutes: 4,
   after: ['raft-read-log'],
-  steps: readSteps('2', 'nothing'),
+  steps: [...readSteps('2', 'nothing'), { id: 'etcd' }],
   compare: ['raft-read-log', 'raft-read-lease'],
   scenario: { ...threeReads, config: { ...threeReads.config, reads: 'index' } },
   expect: { is: 'holds' },
@@ -212,6 +249,12 @@ const readByIndex: RaftExperiment = {
 
 const readByLease: RaftExperiment = {
   id: 'raft-read-lease',
+  chapter: 'reads',
+  pictures: ['lanes', 'logs'],
+  code: 'packages/raft/src/core/reads.ts##holdsLease',
+  cast: ['c2', 'n1', 'n2', 'n3'],
+  windowMs: [430, 830],
+  knobs: [{ id: 'rate', path: 'faults.0.rate', values: [0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1] }],
   minutes: 4,
   after: ['raft-read-index'],
   steps: readSteps('0', 'old'),

@@ -5,6 +5,9 @@ import { figure2, get, put, type RaftExperiment, steady, writerAndReader } from 
 /** A partition leaves the leader with one follower. */
 export const partitionedLeader: RaftExperiment = {
   id: 'raft-partitioned-leader',
+  chapter: 'replication',
+  pictures: ['ring', 'logs'],
+  code: 'packages/raft/src/core/raft.ts##advanceCommit',
   minutes: 5,
   after: ['raft-leader-crash'],
   steps: [
@@ -65,8 +68,11 @@ function severalKeys(everyMs: number, count: number): ScriptedOperation<KvOp>[] 
 /** A follower needs entries that all logs have removed (§7). */
 export const slowFollower: RaftExperiment = {
   id: 'raft-slow-follower',
+  chapter: 'snapshots',
+  pictures: ['logs', 'ring'],
+  code: 'packages/raft/src/core/compaction.ts#install',
   minutes: 5,
-  after: ['raft-leader-crash'],
+  after: ['raft-snapshot'],
   steps: [
     { id: 'saves', when: { mark: 'took a snapshot', as: 'leader' }, look: ['leader', 'logs'] },
     {
@@ -101,6 +107,11 @@ const keys = 'abcde'
 /** A slow disk fills the window of a follower. */
 export const fullWindow: RaftExperiment = {
   id: 'raft-full-window',
+  chapter: 'replication',
+  pictures: ['lanes', 'logs'],
+  code: 'packages/raft/src/core/replication.ts##replicate',
+  cast: ['n1', 'n3'],
+  windowMs: [390, 510],
   minutes: 4,
   after: ['raft-leader-crash'],
   steps: [

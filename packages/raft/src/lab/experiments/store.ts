@@ -1,7 +1,7 @@
 import type { ScriptedOperation } from '@lockstep/sim'
 import { everyKey } from '../../store/range.ts'
 import type { LabOp } from '../judges.ts'
-import { type RaftExperiment, steady } from './steady.ts'
+import { type RaftExperiment, ruleSwitch, steady } from './steady.ts'
 
 /** Three nodes with all additions of the thesis. */
 const three: typeof steady = { ...steady, nodes: 3, config: {} }
@@ -25,6 +25,9 @@ function watcher(client: number, fromMs: number, everyMs: number, count: number)
 /** A lease that no client renews, and a leader that crashes before the lease ends. */
 const leaseOutlivesLeader: RaftExperiment = {
   id: 'raft-lease-outlives-leader',
+  chapter: 'store',
+  pictures: ['boxes', 'logs'],
+  code: 'packages/raft/src/store/leases.ts#renewAll',
   minutes: 4,
   after: ['raft-leader-crash'],
   steps: [
@@ -62,6 +65,9 @@ const leaseOutlivesLeader: RaftExperiment = {
 /** Two watchers, while the leader crashes and comes back. */
 const watchAcrossCrash: RaftExperiment = {
   id: 'raft-watch-across-crash',
+  chapter: 'store',
+  pictures: ['boxes', 'logs'],
+  code: 'packages/raft/src/store/watches.ts##answer',
   minutes: 4,
   after: ['raft-leader-crash'],
   steps: [
@@ -103,6 +109,10 @@ const watchAcrossCrash: RaftExperiment = {
 /** Two watchers, one of which is told to continue too late. */
 const watchSkips: RaftExperiment = {
   id: 'raft-watch-skips',
+  chapter: 'store',
+  pictures: ['boxes', 'logs'],
+  code: 'packages/raft/src/store/watches.ts##answer',
+  knobs: [ruleSwitch('watch-skips-a-revision')],
   minutes: 3,
   after: ['raft-watch-across-crash'],
   steps: [

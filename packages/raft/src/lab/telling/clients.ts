@@ -1,56 +1,58 @@
-import { causeOf } from '@lockstep/sim'
-import { answerText } from '../../store/text.ts'
-import type { LabOp, LabValue } from '../judges.ts'
-import { labOperationText } from '../work.ts'
-import { requestText } from './received.ts'
-import type { LabMessage, Step } from './step.ts'
+import type { Fact, NodeId } from '@lockstep/process'
+import { commonStep } from '@lockstep/sim'
+import type { LabValue } from '../judges.ts'
+import { isRequest, requestLabel } from '../labels.ts'
+import { redirection } from './sent.ts'
+import type { LabMessage, Said, Step } from './step.ts'
 
-/** What a client does: it asks, gets an answer, or gives up. One or two sentences. */
-export function clientText(step: Step): readonly (string | undefined)[] {
-  const { first } = step
-  const asks = askingText(step)
+/** What a client does: it asks, gets an answer, or gives up. */
+export function clientFacts(step: Step): Said {
+  const { first, events, node } = step
+  const asks = askingFact(step)
   if (first.kind === 'invoke' || first.kind === 'send') return [asks]
-  const ended = step.events.find(({ kind }) => kind === 'ok' || kind === 'fail' || kind === 'info')
-  if (ended === undefined) return [replyText(step), asks]
-  const said = ended.kind === 'ok' ? valueText(step.node, ended.data as LabValue) : causeOf(ended)
-  return [said, asks]
+  const ended = events.find(({ kind }) => kind === 'ok' || kind === 'fail' || kind === 'info')
+  if (ended === undefined) return [replyFact(step), asks]
+  return [
+    ended.kind === 'ok' ? valueFact(node, ended.data as LabValue) : commonStep([ended])[0],
+    asks,
+  ]
 }
 
 /** What the client asks next, and whom. */
-function askingText({ events, node }: Step): string | undefined {
-  const sent = events.find(({ kind }) => kind === 'send')
-  if (sent === undefined) return undefined
-  const begun = events.find(({ kind }) => kind === 'invoke')
-  const asked =
-    begun === undefined
-      ? requestText(sent.data as Parameters<typeof requestText>[0])
-      : labOperationText(begun.data as LabOp)
-  return `${node} asks ${sent.peer}: ${asked}`
+function askingFact({ events, node }: Step): Fact | undefined {
+  const { data, peer = '' } = events.find(({ kind }) => kind === 'send') ?? {}
+  const message = data as LabMessage | undefined
+  if (message === undefined || !isRequest(message)) return undefined
+  return { say: 'client-asks', node, peer, request: requestLabel(message) }
 }
 
 /** An answer that does not end the operation. */
-function replyText({ first, node }: Step): string {
-  const { peer } = first
-  const message = first.data as LabMessage | undefined
+function replyFact({ first: { peer = '', data }, node }: Step): Fact | undefined {
+  const message = data as LabMessage | undefined
   const result = message?.type === 'ClientReply' ? message.result : undefined
-  if (result?.type === 'opened') return `${peer} has opened a session for ${node}`
-  if (result?.type !== 'not-leader') return `${node} gets an answer from ${peer}`
-  return result.leader === null
-    ? `${peer} does not lead, and knows no leader`
-    : `${peer} does not lead, and names ${result.leader}`
+  if (result?.type === 'opened') return { say: 'session-opened', node, peer }
+  return result?.type === 'not-leader' ? redirection(peer, [node], result.leader) : undefined
 }
 
-function valueText(client: string, value: LabValue): string {
+const outcomes: Readonly<Partial<Record<LabValue['type'], string>>> = {
+  'watch-compacted': 'watch-compacted',
+  members: 'members-changed',
+  done: 'write-done',
+}
+
+function valueFact(node: NodeId, value: LabValue): Fact {
   if (value.type === 'watched') {
-    return value.events.length === 0
-      ? `${client} hears that nothing has changed`
-      : `${client} hears of changes up to revision ${value.next - 1}`
+    return {
+      say: value.events.length === 0 ? 'watch-idle' : 'watch-events',
+      node,
+      revision: value.next - 1,
+    }
   }
-  if (value.type === 'watch-compacted') return `${client} hears that the old changes are gone`
-  if (value.type === 'members') return `${client} hears that the members have changed`
-  if (value.type === 'done') return `${client} hears that its write is done`
-  if (value.type !== 'txn') return `${client} has its answer: ${answerText(value)}`
-  return value.succeeded
-    ? `${client} hears that its transaction is done`
-    : `${client} hears that its condition did not hold`
+  if (value.type === 'value') {
+    return value.value === null
+      ? { say: 'reads-nothing', node }
+      : { say: 'reads-value', node, value: value.value }
+  }
+  if (value.type === 'txn') return { say: value.succeeded ? 'txn-done' : 'txn-failed', node }
+  return { say: outcomes[value.type] ?? 'succeeded', node }
 }

@@ -1,77 +1,87 @@
+import type { Fact, NodeId } from '@lockstep/process'
 import type { Entry } from '../../core/command.ts'
+import type { AppendEntries } from '../../core/messages.ts'
+import type { StoreOp } from '../../store/operation.ts'
+import { commandLabel } from '../labels.ts'
 import type { Step } from './step.ts'
 
-/** 'entry 4', 'entries 4 to 6'. */
-export function entriesText(entries: readonly Entry[]): string {
-  const [first, last] = [entries[0]?.index, entries.at(-1)?.index]
-  return first === last ? `entry ${first}` : `entries ${first} to ${last}`
+/** 'entry 4 (x=2)', 'entries 4 to 6'. */
+export function entriesFact({ entries, prevIndex }: AppendEntries): Fact {
+  const [first, second] = entries as readonly Entry<StoreOp>[]
+  return first !== undefined && second === undefined
+    ? { say: 'one-entry', index: first.index, command: commandLabel(first.command) }
+    : { say: 'some-entries', from: prevIndex + 1, to: prevIndex + entries.length }
 }
 
-/** What a node sends in a step, in one sentence. If it sends several things, the weightiest counts. */
-export function sentText(step: Step): string | undefined {
-  return votesText(step) ?? answerText(step) ?? leadingText(step) ?? readingText(step)
+/** A node that does not lead names the leader, if it knows one. */
+export function redirection(node: NodeId, peers: readonly NodeId[], leader: NodeId | null): Fact {
+  return leader === null
+    ? { say: 'knows-no-leader', node, peers }
+    : { say: 'redirects', node, peers, leader }
 }
 
-function votesText(step: Step): string | undefined {
+/** What a node sends in a step. If it sends several things, the most important one counts. */
+export function sentFact(step: Step): Fact | undefined {
+  return votesFact(step) ?? answerFact(step) ?? leadingFact(step) ?? readingFact(step)
+}
+
+function votesFact(step: Step): Fact | undefined {
   const { node } = step
   const ordered = step.sent('TimeoutNow')
-  if (ordered !== undefined) return `${node} tells ${ordered.to} to start an election at once`
+  if (ordered !== undefined) return { say: 'sends-timeout-now', node, peers: ordered.peers }
   const asked = step.sent('RequestVote')
   if (asked !== undefined)
-    return `${node} asks ${asked.to} for their votes in term ${asked.message.term}`
+    return { say: 'requests-votes', node, peers: asked.peers, term: asked.message.term }
   const asking = step.sent('RequestPreVote')
-  if (asking !== undefined) return `${node} asks ${asking.to} whether they would vote for it`
+  if (asking !== undefined) return { say: 'requests-pre-votes', node, peers: asking.peers }
   const vote = step.sent('Vote')
   if (vote === undefined) return undefined
   const { granted, term } = vote.message
-  return granted
-    ? `${node} votes for ${vote.to} in term ${term}`
-    : `${node} does not vote for ${vote.to} in term ${term}`
+  return { say: granted ? 'votes-for' : 'denies-vote', node, peers: vote.peers, term }
 }
 
 /** The answer to a client. */
-function answerText(step: Step): string | undefined {
+function answerFact(step: Step): Fact | undefined {
   const { node } = step
   const reply = step.sent('ClientReply')
   if (reply === undefined) return undefined
-  const { to } = reply
-  const { result } = reply.message
-  if (result.type !== 'not-leader') return `${node} answers ${to}`
-  if (result.leader === null) return `${node} tells ${to} that it knows no leader`
-  return `${node} tells ${to} that ${result.leader} leads`
+  const { peers, message } = reply
+  if (message.result.type !== 'not-leader') return { say: 'answers', node, peers }
+  return redirection(node, peers, message.result.leader)
 }
 
 /** What a leader sends to its followers, and what they answer. */
-function leadingText(step: Step): string | undefined {
+function leadingFact(step: Step): Fact | undefined {
   const { node } = step
-  const part = step.sent('InstallSnapshot')
-  if (part !== undefined) {
-    const isQuestion = part.message.pieces.length + part.message.sessions.length === 0
-    return isQuestion
-      ? `${node} asks ${part.to} which parts of the snapshot are missing`
-      : `${node} sends a part of its snapshot to ${part.to}`
+  const chunk = step.sent('InstallSnapshot')
+  if (chunk !== undefined) {
+    const isProbe = chunk.message.pieces.length + chunk.message.sessions.length === 0
+    return { say: isProbe ? 'probes-snapshot' : 'sends-chunk', node, peers: chunk.peers }
   }
   const append = step.sent('AppendEntries', ({ entries }) => entries.length > 0)
-  if (append !== undefined)
-    return `${node} sends ${entriesText(append.message.entries)} to ${append.to}`
+  if (append !== undefined) {
+    return { say: 'sends-entries', node, peers: append.peers, entries: entriesFact(append.message) }
+  }
   const heartbeat = step.sent('AppendEntries')
-  if (heartbeat !== undefined) return `${node} sends a heartbeat to ${heartbeat.to}`
+  if (heartbeat !== undefined) return { say: 'sends-heartbeat', node, peers: heartbeat.peers }
   const result = step.sent('AppendResult')
   if (result === undefined) return undefined
-  const { message, to } = result
-  if (message.success && message.match === 0) return `${node} tells ${to} that its log is empty`
-  return message.success
-    ? `${node} has entry ${message.match} on its disk, and tells ${to}`
-    : `${node} tells ${to} that its log differs at entry ${message.rejected}`
+  const { message, peers } = result
+  if (!message.success) return { say: 'log-differs', node, index: message.rejected }
+  return {
+    say: message.match === 0 ? 'log-is-empty' : 'acknowledges',
+    node,
+    peers,
+    index: message.match,
+  }
 }
 
-function readingText(step: Step): string | undefined {
+function readingFact(step: Step): Fact | undefined {
   const { node } = step
   const question = step.sent('ConfirmLeader')
-  if (question !== undefined) return `${node} asks ${question.to} whether it still leads`
+  if (question !== undefined) return { say: 'asks-confirmation', node, peers: question.peers }
   const asked = step.sent('ReadIndex')
-  if (asked !== undefined) return `${node} asks ${asked.to} how much is committed`
+  if (asked !== undefined) return { say: 'asks-read-index', node, peers: asked.peers }
   const told = step.sent('ReadIndexResult')
-  if (told === undefined) return undefined
-  return `${node} tells ${told.to} that entry ${told.message.index} is committed`
+  return told && { say: 'announces-commit', node, peers: told.peers, index: told.message.index }
 }

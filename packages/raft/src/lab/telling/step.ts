@@ -1,12 +1,14 @@
-import type { NodeId, TraceEvent } from '@lockstep/process'
-import { listed } from '@lockstep/sim'
+import type { Fact, NodeId, TraceEvent } from '@lockstep/process'
 import type { Mark } from '../../core/marks.ts'
 import type { ClientReply, RaftMessage } from '../../core/messages.ts'
 import type { Watch } from '../../store/messages.ts'
-import { sentence } from '../stage.ts'
+import { report } from '../report.ts'
 
 /** A message of this lab. */
 export type LabMessage = RaftMessage | Watch
+
+/** What is said of a step. Parts that do not apply are `undefined`. */
+export type Said = readonly (Fact | undefined)[]
 
 /** The events of one step, by what a sentence asks for. */
 export class Step {
@@ -21,21 +23,21 @@ export class Step {
     this.node = String(this.first.node)
   }
 
-  /** The sentence of the event list about a mark of this step. */
-  marked(...names: readonly Mark[]): string | undefined {
+  /** What the event list says about a mark of this step. */
+  marked(...names: readonly Mark[]): Fact | undefined {
     const mark = this.events.find(
       ({ kind, name }) => kind === 'mark' && names.includes(name as Mark),
     )
-    return mark && sentence(mark)
+    return mark && report(mark)
   }
 
   /** The last mark that the event list tells. */
-  get lastMark(): string | undefined {
+  get lastMark(): Fact | undefined {
     const marks = this.events.filter(({ kind }) => kind === 'mark')
-    return marks.map(sentence).findLast((text) => text !== undefined)
+    return marks.map(report).findLast((fact) => fact !== undefined)
   }
 
-  /** What the node sent, and to whom: 'n1 and n2'. Of several messages, the last that `isMeant`. */
+  /** What the node sent, and to whom. Of several messages, the last that `isMeant`. */
   sent<Type extends LabMessage['type']>(
     type: Type,
     isMeant: (message: Sent<Type>['message']) => boolean = () => true,
@@ -47,25 +49,26 @@ export class Step {
         : []
     })
     const last = sent.at(-1)
-    return last && { message: last.message, to: listed([...new Set(sent.map(({ to }) => to))]) }
+    return last && { message: last.message, peers: [...new Set(sent.map(({ to }) => to))] }
   }
 
-  /** The clients whose operation was applied in this step: 'c1 and c2'. */
-  get answered(): string | undefined {
+  /** The commit of this step, if it has applied an operation of a client. */
+  get commit(): Fact | undefined {
     const answered = this.events.filter(
       ({ kind, name, data }) =>
         kind === 'send' &&
         name === 'ClientReply' &&
         ['applied', 'opened', 'changed'].includes((data as ClientReply).result.type),
     )
-    return answered.length === 0
+    const clients = [...new Set(answered.map(({ peer }) => String(peer)))]
+    return clients.length === 0
       ? undefined
-      : listed([...new Set(answered.map(({ peer }) => String(peer)))])
+      : { say: 'commits-and-answers', node: this.node, clients }
   }
 }
 
 /** Messages of one type that left in one step. */
 interface Sent<Type> {
   readonly message: Extract<LabMessage, { readonly type: Type }>
-  readonly to: string
+  readonly peers: readonly NodeId[]
 }

@@ -1,58 +1,30 @@
-import type { Step } from './step.ts'
-import { sentText } from './sent.ts'
+import { sentFact } from './sent.ts'
+import type { Said, Step } from './step.ts'
 
-/** What a node does because one of its timers ended, or because its disk has written something. */
-export function wokenText(step: Step): readonly (string | undefined)[] {
-  const { node, first } = step
-  if (first.kind === 'sync') return syncText(step)
+/** What a node does because one of its timers has fired, or because its disk has synced a write. */
+export function wokenFacts(step: Step): Said {
+  const { node, first, commit } = step
+  if (first.kind === 'sync')
+    return commit === undefined ? [sentFact(step)] : [{ say: 'synced', node }, commit]
   switch (first.name) {
     case 'election':
     case 'early election':
-      return electionText(step)
+      return electionFacts(step)
     case 'heartbeat':
-      return heartbeatText(step)
+      if (step.marked('heard no majority') !== undefined) return [{ say: 'loses-quorum', node }]
+      return [step.marked('found its disk stalled'), sentFact(step)]
     case 'commit': {
       const news = step.sent('AppendEntries')
-      if (news === undefined) return [`${node} has nothing new to tell its followers`]
-      return [`${node} tells ${news.to} that entry ${news.message.commit} is committed`]
-    }
-    case 'confirm': {
-      const asked = sentText(step)
-      if (asked === undefined) return [`${node} has heard already that it still leads`]
-      return [`${node} got no answer in time`, asked]
-    }
-    case 'watch': {
-      const answer = sentText(step)
-      if (answer === undefined) return [`${node} has no news for its watchers`]
-      return [answer]
+      return [
+        news && { say: 'announces-commit', node, peers: news.peers, index: news.message.commit },
+      ]
     }
     default:
-      return [step.lastMark ?? sentText(step) ?? `The timer '${first.name}' of ${node} ends`]
+      return [step.lastMark ?? sentFact(step)]
   }
 }
 
-function electionText(step: Step): readonly (string | undefined)[] {
-  const { node } = step
-  const done = step.lastMark
-  if (done !== undefined) return [`The election timer of ${node} ends`, done]
-  return step.first.name === 'election'
-    ? [`${node} has no vote, so it starts no election`]
-    : [`${node} hears a leader again, so it starts no election`]
-}
-
-function heartbeatText(step: Step): readonly (string | undefined)[] {
-  const { node } = step
-  if (step.marked('heard no majority') !== undefined)
-    return [`${node} has heard no majority for an election timeout, so it stops leading`]
-  const stalled = step.marked('found its disk stalled')
-  return stalled === undefined ? [sentText(step)] : [stalled, sentText(step)]
-}
-
-function syncText(step: Step): readonly (string | undefined)[] {
-  const { node, answered } = step
-  if (answered === undefined) return [sentText(step) ?? `The disk of ${node} has finished a write`]
-  return [
-    `The disk of ${node} has finished a write`,
-    `That makes a majority, so ${node} commits it and answers ${answered}`,
-  ]
+function electionFacts({ node, first, lastMark }: Step): Said {
+  if (lastMark !== undefined) return [{ say: 'election-timeout', node }, lastMark]
+  return [{ say: first.name === 'election' ? 'is-no-voter' : 'hears-leader-again', node }]
 }

@@ -74,6 +74,39 @@ describe('figure 7', () => {
   })
 })
 
+describe('figure 8', () => {
+  it('does not claim that the flawed commit came with an entry of the leader’s own term', async () => {
+    const { trace } = await run(raftLab, scenarioOf('raft-figure-8'))
+    const marks = [...trace.events()].filter(
+      ({ name }) => name === 'committed an older term through its own',
+    )
+    expect(marks.map(({ node }) => node)).not.toContain('n1')
+  })
+})
+
+describe('a snapshot', () => {
+  const viewOf = (moment: Moment) => nodeOf(moment, 'n1')?.view()
+
+  it('shares its records with the store until they are overwritten', async () => {
+    const [before, after] = [
+      await at('raft-snapshot', 400, viewOf),
+      await at('raft-snapshot', 450, viewOf),
+    ]
+    expect(before?.saved?.kvs.map(({ isShared }) => isShared)).toEqual([true, true, true])
+    expect(after?.store).toEqual({ x: '3', y: '1', z: '1' })
+    expect(after?.saved?.kvs).toEqual([
+      { key: 'x', value: '2', isShared: false },
+      { key: 'y', value: '1', isShared: true },
+      { key: 'z', value: '1', isShared: true },
+    ])
+  })
+
+  it('takes the place of the compacted entries in the picture', async () => {
+    const { log } = raftLab.views.summary(await at('raft-snapshot', 450, viewOf))
+    expect(log).toMatchObject({ compacted: 6, end: 7 })
+  })
+})
+
 describe('a full window', () => {
   const progress = (moment: Moment) => {
     const leader = nodeOf(moment, 'n1')?.raft

@@ -1,16 +1,18 @@
-/** The words of the experiments with elections and leaders. */
-export const elections = {
+import type { AreaWords } from '@lockstep/sim'
+
+/** The lessons about elections, in English. */
+export const elections: AreaWords['experiments'] = {
   'raft-election': {
-    title: 'The first election',
+    title: 'Leader election: the first term',
     summary: 'Nobody leads. One node asks first, and a majority agrees.',
     steps: {
       start: {
-        text: 'Five nodes keep copies of the same data, but none of them leads yet. Each node waits a random time: the dark arc shows how much is left.',
+        text: 'Five nodes keep replicas of the same data, but none of them leads yet. Each waits for a random [election timeout]: the dark arc shows how much is left.',
         ask: 'Which node will be the first to ask for votes?',
         answer: 'The arc of {candidate} is the shortest.',
       },
       asks: {
-        text: 'The timer of {candidate} ended first, so it starts a new round of voting: [term] {candidate.term}. It votes for itself, and asks the other nodes for their votes.',
+        text: 'The timer of {candidate} expired first, so it becomes a [candidate] in [term] {candidate.term}. It votes for itself, and sends RequestVote to the other nodes.',
         ask: 'How many votes does {candidate} need?',
         answer: 'Three is more than half of five. That is a [majority].',
       },
@@ -25,28 +27,42 @@ export const elections = {
         text: 'A client writes x = 1. {leader} adds the write to the end of its [log] and sends it to the other nodes.',
       },
       commits: {
-        text: 'Three of five nodes have the write on disk, so it is [committed|commit]. Even if two nodes break for ever, the write is not lost.',
+        text: 'Three of five nodes have the write on disk, so it is [committed|commit]. Even if two nodes break forever, the write is not lost.',
       },
       crash: {
         text: '{leader} sends a short message again and again, its [heartbeat]. While heartbeats arrive, no other node starts an election.',
         ask: 'Crash {leader}, and see who leads next.',
         answer:
-          'The heartbeats stopped, so the timer of another node ended. A majority voted for a new leader.',
+          'The heartbeats stopped, so the election timer of another node expired. A majority voted for a new leader.',
       },
     },
+    remember: [
+      'A follower that hears no leader becomes a candidate in a new term.',
+      'Each node has one vote in a term, and a majority elects the leader.',
+      'The leader’s heartbeats prevent further elections.',
+    ],
+    elsewhere: [
+      'etcd: `--election-timeout` and `--heartbeat-interval`',
+      'ZooKeeper calls a term an epoch.',
+    ],
+    topics: [
+      { name: 'leader election', also: ['Raft', 'etcd', 'Raft election'], isOnMap: true },
+      { name: 'RequestVote', also: ['candidate', 'follower'], step: 'asks' },
+      { name: 'heartbeat', step: 'crash' },
+    ],
   },
   'raft-leader-crash': {
-    title: 'The leader crashes',
+    title: 'Failover: the leader crashes',
     summary: 'The others notice, elect a new leader, and no write is lost.',
     steps: {
       crash: {
         text: 'Two clients write and read, and {old} leads. Now {old} crashes.',
-        ask: 'c1 sends the next write now. What happens to it?',
+        ask: '{c1} sends the next write now. What happens to it?',
         choices: { lost: 'It is lost', waits: 'It waits for a new leader' },
-        answer: 'c1 asks one node after another until a leader answers.',
+        answer: '{c1} asks one node after another until a leader answers.',
       },
       asks: {
-        text: '{candidate} got no [heartbeat], so its timer ended. It starts [term] {candidate.term} and asks for votes.',
+        text: '{candidate} got no [heartbeat], so its election timer expired. It starts [term] {candidate.term} and asks for votes.',
         ask: 'Four nodes are left. How many votes does {candidate} need?',
         answer:
           'A [majority] is more than half of all five nodes, and the crashed node counts too.',
@@ -55,7 +71,7 @@ export const elections = {
         text: '{leader} leads now, and it has every [committed|commit] write. Nodes do not vote for a node whose [log] is older than their own.',
       },
       answers: {
-        text: 'c1 asked one node after another until {leader} answered. The write has a number, so it counts only once, even if it arrives twice.',
+        text: '{c1} asked one node after another until {leader} answered. The write has a number, so it counts only once, even if it arrives twice.',
       },
       returns: {
         text: '{old} is back, and its log is still on its disk. But the log lacks every write since the crash.',
@@ -67,9 +83,16 @@ export const elections = {
           'Two of five nodes are not a [majority], so clients must wait until a third node is back.',
       },
     },
+    remember: [
+      'Missing heartbeats start a new election.',
+      'The new leader has every committed entry.',
+      'Five nodes tolerate two failures.',
+    ],
+    elsewhere: ['etcd: the metric `etcd_server_leader_changes_seen_total` counts failovers.'],
+    topics: [{ name: 'leader crash', also: ['Raft failover', 're-election'] }],
   },
   'raft-split-vote': {
-    title: 'A split vote',
+    title: 'Split vote: why election timeouts are random',
     summary: 'Two nodes ask at the same moment. Nobody wins. What now?',
     steps: {
       start: {
@@ -78,7 +101,7 @@ export const elections = {
         answer: 'Two votes are only half, and then two nodes could win at once.',
       },
       both: {
-        text: 'The timers of {n1} and {n4} end at the same moment. Both start [term] {n4.term}, vote for themselves, and ask for votes.',
+        text: 'The election timers of {n1} and {n4} expire at the same moment. Both start [term] {n4.term}, vote for themselves, and ask for votes.',
         ask: 'Each of them reaches one of the other two nodes first. Who wins?',
         choices: { nobody: 'Nobody' },
         answer: 'Each of them gets two votes, its own and one more, and needs three.',
@@ -96,128 +119,52 @@ export const elections = {
           sooner: 'There would be a leader sooner',
           never: 'There might never be a leader',
         },
-        answer: 'They would ask at the same moment again and again. Clients would wait for ever.',
+        answer: 'They would ask at the same moment again and again. Clients would wait forever.',
       },
     },
+    remember: [
+      'A term can end without a leader.',
+      'Random timeouts make another split vote unlikely.',
+      'Four nodes need three votes, so they tolerate no more failures than three nodes.',
+    ],
+    elsewhere: ['etcd draws each timeout between one and two times `--election-timeout`.'],
+    topics: [
+      {
+        name: 'random timeouts',
+        also: ['randomized election timeout', 'election timeout'],
+        step: 'again',
+      },
+      { name: 'split vote' },
+    ],
   },
-  'raft-disruptive-returner': {
-    title: 'A returning node stops a good leader',
-    summary: 'A node was away for a second. When it is back, nobody leads.',
+  'raft-vote-without-sync': {
+    title: 'Persistent state: a vote that was not on disk',
+    summary: 'One node votes twice, and one term has two leaders.',
     steps: {
+      founded: { text: 'All three nodes elect {founder}. It crashes soon, and is back at once.' },
       leads: {
-        text: '{leader} leads [term] {leader.term}, and all is well. Soon the network will cut off {n3} for a second.',
+        text: '{first} leads [term] {first.term}. This run breaks a rule: nodes do not wait until their vote is on disk.',
       },
-      alone: {
-        text: '{n3} is cut off and gets no [heartbeat]. So it starts term {n3.term} and asks for votes, but its messages reach nobody.',
-        ask: 'What does {n3} do when no vote comes?',
-        choices: { stops: 'It gives up', repeats: 'It tries again in the next term' },
-        answer: '{n3} tries again and again, and each time its term grows by one.',
-      },
-      returns: {
-        text: 'The network works again. {n3} is in term {n3.term} now, and {leader} still leads term {leader.term}.',
-      },
-      down: {
-        text: '{leader} hears of the later term and stops leading. This is a rule: a later term may already have another [leader].',
-      },
-      next: {
-        text: '{next} leads now, after one more election. Until then no client could write, only because one node had been away.',
-      },
-    },
-  },
-  'raft-pre-vote': {
-    title: 'Pre-vote: ask before an election',
-    summary: 'The same node is away for a second, and this time the leader stays.',
-    steps: {
-      leads: {
-        text: '{leader} leads [term] {leader.term}. The network will cut off {n3} for a second, and {n3} will get no [heartbeat].',
-      },
-      alone: {
-        text: '{n3} does not start an election at once. First it asks the others whether they would vote for it: a [pre-vote].',
-        ask: 'Nobody hears {n3}. What will its term be after a second?',
-        answer: '{n3} may start a new term only after a [majority] says yes.',
-      },
-      returns: {
-        text: 'The network works again, and {n3} is still in term {n3.term}. So {leader} has no reason to stop leading.',
-      },
-      follows: {
-        text: 'A heartbeat of {leader} arrives, and {n3} follows again. There was no election, so no client had to wait.',
-      },
-    },
-  },
-  'raft-check-quorum': {
-    title: 'A leader that hears nobody',
-    summary: 'The leader speaks, and no answer reaches it. Should it go on?',
-    steps: {
-      leads: { text: '{old} leads three nodes, and two clients write and read.' },
-      cut: {
-        text: 'Half of the network breaks: messages from {old} arrive, but no answer comes back to {old}.',
-        ask: 'Will another node start an election?',
-        choices: { yes: 'Yes', no: 'No' },
-        answer:
-          'The [heartbeats|heartbeat] of {old} still arrive, so the timers of the others start again each time.',
-      },
-      stuck: {
-        text: 'All three nodes get the next write. But {old} never hears that, so it cannot [commit] the write or answer the client.',
-      },
-      down: {
-        text: '{old} counts who answers. For a while it heard no [majority], so it stops leading, and its heartbeats end.',
-      },
-      next: {
-        text: 'Now the timers of the others can end. {leader} leads [term] {leader.term}, and it hears the answers of its follower.',
-      },
-      answers: {
-        text: '{leader} commits the write, and c1 has its answer. Without this check, clients would wait until somebody repairs the network.',
-      },
-    },
-  },
-  'raft-hang-up': {
-    title: 'A killed leader closes its connections',
-    summary: 'The others do not have to wait for a timer. How do they know?',
-    steps: {
-      killed: {
-        text: 'The process of {old}, the [leader], is killed. Its machine still runs, and closes all connections of the process.',
-      },
-      noticed: {
-        text: 'The other nodes notice at once that their connection to {old} is closed.',
-        ask: 'Can they be sure that {old} is dead?',
-        choices: { yes: 'Yes', no: 'No' },
-        answer: 'A connection can also break while the leader is well.',
+      crash: {
+        text: '{first} voted for itself, and crashes before the vote is on its disk. The vote is lost.',
       },
       asks: {
-        text: 'So {candidate} first asks whether the others lost the leader too. This question is a [pre-vote].',
+        text: '{first} is back, and {second} asks it for its vote, also in term {second.term}.',
+        ask: 'What does {first} do?',
+        choices: { votes: 'It votes again', refuses: 'It refuses' },
+        answer: '{first} does not know that it has voted already.',
       },
-      leads: {
-        text: 'The others lost the leader too, so they vote for {leader}. All this took only a few messages.',
-        ask: 'A whole machine loses its power. How do the others notice?',
-        choices: { connection: 'By the closed connections', timer: 'By their timers' },
-        answer:
-          'Nobody is left to close the connections, so the others wait for a [heartbeat] that never comes.',
-      },
-    },
-  },
-  'raft-rolling-restart': {
-    title: 'A rolling restart',
-    summary: 'Every node gets a new version, and clients hardly notice.',
-    steps: {
-      follower: {
-        text: 'Five nodes need a new version, so they restart one after another. {first} is a follower, so clients do not have to wait.',
-      },
-      leader: {
-        text: '{old} is the [leader], so it does not stop at once. First it asks {next}, which has the whole [log], to start an election.',
-      },
-      leads: {
-        text: '{next} leads [term] {next.term}, and {old} follows.',
-        ask: 'Did any node wait until its timer ended?',
-        choices: { yes: 'Yes', no: 'No' },
-        answer:
-          'After a crash, the others must wait for their timers. Here a few messages were enough.',
-      },
-      ends: {
-        text: 'Now {old} can stop. The cluster has a new leader already.',
-      },
-      done: {
-        text: 'All five nodes have the new version, and no client saw an error. Without a transfer, every update could stop all clients for a while.',
+      two: {
+        text: 'Term {second.term} had two leaders, {first} and {second}, and each could tell clients something else. By the rule, a vote is on disk before anybody hears of it.',
       },
     },
+    knobs: { rule: { label: 'A vote is sent', choices: ['at once', 'once it is on disk'] } },
+    remember: [
+      'The term, the vote and the log must survive a crash.',
+      'A node syncs them before it replies.',
+      'A forgotten vote can give one term two leaders.',
+    ],
+    elsewhere: ['etcd: the `HardState` in the write-ahead log'],
+    topics: [{ name: 'persistent state', also: ['votedFor', 'fsync', 'election safety'] }],
   },
 }

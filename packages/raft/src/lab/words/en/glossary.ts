@@ -46,15 +46,27 @@ export const glossary = {
   },
   entry: {
     word: 'entry',
-    text: 'One place in the log: a number, the term of the leader that wrote it, and a command.',
+    text: 'One place in the log: an index, the term of the leader that wrote it, and a command.',
   },
   commit: {
     word: 'committed',
     text: 'A majority has the entry on disk. It can never be lost, so clients may have their answer.',
   },
+  apply: {
+    word: 'apply',
+    text: 'A node executes the command of a committed entry in its state machine.',
+  },
+  'state machine': {
+    word: 'state machine',
+    text: 'The data that results from applying the log in order. Here it is a key-value store.',
+  },
+  'copy-on-write': {
+    word: 'copy-on-write',
+    text: 'Two versions share their data. A write first copies the part that it changes.',
+  },
   snapshot: {
     word: 'snapshot',
-    text: 'A copy of all data at one entry. It replaces the log up to there, so that the log does not grow for ever.',
+    text: 'A copy of all data at one entry. It replaces the log up to there, so that the log does not grow forever.',
   },
   linearizable: {
     word: 'linearizable',
@@ -66,7 +78,7 @@ export const glossary = {
   },
   ReadIndex: {
     word: 'ReadIndex',
-    text: 'A way to read without the log: the leader first asks a majority whether it still leads.',
+    text: 'A read without a log entry: the leader notes its commit index, confirms its leadership with a majority, and answers once it has applied that index.',
   },
   lease: {
     word: 'lease',
@@ -90,7 +102,7 @@ export const glossary = {
   },
   'joint configuration': {
     word: 'joint configuration',
-    text: 'The time between two lists of members. Each decision needs a majority of both lists.',
+    text: 'The stage between the old and the new configuration. Each decision needs a majority of both.',
   },
   watch: {
     word: 'watch',

@@ -1,7 +1,26 @@
-/** The words of the experiments with reads. */
-export const reads = {
+import type { AreaWords } from '@lockstep/sim'
+
+/** What the three ways to read have in common. */
+const clock = {
+  text: '{leader} leads, and x is 1. From now on its clock runs at half the speed, and nobody notices.',
+}
+const next = {
+  text: 'The network has cut {leader} off, so the other two nodes elected {next}. Soon another client writes x = 2 there.',
+}
+const again = {
+  text: '{c2} has read x, and reads it once more. We look at the price of this second read.',
+  ask: 'How many messages do the nodes send each other for it?',
+}
+const asks = {
+  text: 'Now x is 2. But {c2} knows nothing of {next}, and asks the old leader {leader} again.',
+  ask: 'What does {leader} answer?',
+  choices: { old: 'x = 1', 'new': 'x = 2', nothing: 'nothing' },
+}
+
+/** The lessons about reads, in English. */
+export const reads: AreaWords['experiments'] = {
   'raft-stale-read': {
-    title: 'A leader that no longer leads',
+    title: 'Stale read: a deposed leader still answers',
     summary: 'A client asks the wrong leader, and gets an old answer.',
     steps: {
       leads: {
@@ -11,8 +30,8 @@ export const reads = {
         text: 'The network between {leader} and the other two nodes breaks. {leader} still believes that it leads.',
       },
       next: {
-        text: 'The other two nodes heard nothing from {leader}, so they chose {next}. Now two nodes believe that they lead.',
-        ask: 'Which of the two can still store a write safely?',
+        text: 'The other two nodes heard nothing from {leader}, so they elected {next}. Now two nodes believe that they lead.',
+        ask: 'Which of the two can still commit a write?',
         answer: '{next}: it has a [majority], two nodes of three. {leader} is alone.',
       },
       wrote: {
@@ -25,9 +44,125 @@ export const reads = {
         text: 'Here a rule of Raft is broken: before a leader answers a read, it must ask a majority whether it still leads. Without this rule a shop sells a seat that is already sold.',
       },
     },
+    knobs: {
+      rule: {
+        label: 'A leader answers a read',
+        choices: ['from its own state', 'after asking a majority'],
+      },
+    },
+    remember: [
+      'A leader cannot tell by itself that it was deposed.',
+      'So even a local read at the leader can be stale.',
+      'A linearizable read needs a majority, or a lease.',
+    ],
+    elsewhere: ['etcd: serializable reads (`--consistency=s`) accept this risk.'],
+    topics: [{ name: 'deposed leader', also: ['serializable read'], step: 'stale' }],
+  },
+  'raft-read-log': {
+    title: 'Linearizable reads through the log (etcd 3.0)',
+    summary: 'The safest way to read costs as much as a write.',
+    steps: {
+      clock,
+      next,
+      asks: {
+        ...asks,
+        answer: 'Nothing: its entry needs a second copy, and no other node gets it.',
+      },
+      again: {
+        ...again,
+        answer: 'Four: {leader} sends the read to two followers, and both answer.',
+      },
+      cost: {
+        text: '{leader} put the read into its [log], like a write. That took four messages, and three disks had to store an [entry] that changes nothing.',
+      },
+      answer: {
+        text: '{c2} got no answer from {leader}, so it asked the next node. There it reads x = 2, which is right.',
+      },
+      trust: {
+        text: 'This read is [linearizable], and trusts no clock. etcd 3.0 read this way. But most stores read far more than they write, so etcd looked for a cheaper way.',
+      },
+    },
+    remember: [
+      'A read in the log is ordered with all writes.',
+      'A deposed leader cannot commit it, so it cannot answer.',
+      'Every read costs a round of replication and disk writes.',
+    ],
+    elsewhere: ['etcd 3.0: every linearizable read is a Raft proposal.'],
+    topics: [
+      {
+        name: 'linearizable reads',
+        also: ['linearizability', 'read through the log', 'log read', 'etcd 3.0'],
+        isOnMap: true,
+      },
+    ],
+  },
+  'raft-read-index': {
+    title: 'ReadIndex: linearizable reads without the log (etcd 3.1)',
+    summary: 'The leader asks “Do I still lead?”, and writes nothing.',
+    steps: {
+      clock,
+      next,
+      asks: { ...asks, answer: 'Nothing: nobody confirms that it still leads.' },
+      again: { ...again, answer: 'Two: one question to a follower, and its answer.' },
+      cost: {
+        text: 'This is [ReadIndex]. {leader} notes its commit index, has one follower confirm that it still leads, and answers once it has applied that index. The logs have not grown.',
+      },
+      answer: {
+        text: '{c2} got no answer from {leader}, so it asked the next node. There it reads x = 2, which is right.',
+      },
+      trust: {
+        text: 'ReadIndex trusts a majority and no clock, and it spares the disks. But each read still waits for another node, even when nothing is wrong.',
+      },
+      etcd: {
+        text: 'etcd 3.1 introduced ReadIndex, but reads and writes still shared one lock in its storage. etcd 3.2 made that a finer read–write lock, and added a buffer from which reads see writes that are not yet flushed.',
+      },
+    },
+    remember: [
+      'Note the commit index, and confirm the leadership with a majority.',
+      'Answer once the applied index has reached it.',
+      'It costs one round trip, and no disk write.',
+    ],
+    elsewhere: [
+      'etcd: `MsgReadIndex` and `ReadOnlySafe`, the default since 3.1',
+      'SOFAJRaft: `Node.readIndex`',
+    ],
+    topics: [
+      { name: 'ReadIndex', also: ['read index', 'etcd 3.1'], step: 'cost', isOnMap: true },
+      { name: 'etcd 3.2', also: ['finer locks and a buffer', 'read buffer'], step: 'etcd' },
+    ],
+  },
+  'raft-read-lease': {
+    title: 'Lease read: no messages, but it trusts the clock',
+    summary: 'The cheapest way to read trusts a clock. This clock is wrong.',
+    steps: {
+      clock,
+      next,
+      asks: {
+        ...asks,
+        answer: 'x = 1, which is old: {leader} believes that its lease still runs.',
+      },
+      again: { ...again, answer: 'None: {leader} answers at once.' },
+      cost: {
+        text: 'When it confirmed the first read, a follower promised not to vote for anybody else for an [election timeout]. For that long {leader} has a [lease], and answers without asking.',
+      },
+      answer: {
+        text: '{c2} reads x = 1, although x is 2. On the slow clock of {leader}, the lease has not expired yet.',
+      },
+      trust: {
+        text: 'A lease costs no message, but it trusts clocks. If a clock is worse than the settings allow, clients read old values, and no node can notice.',
+      },
+    },
+    knobs: { rate: { label: 'Speed of the leader’s clock', unit: '×' } },
+    remember: [
+      'During its lease, a leader answers reads alone.',
+      'The lease must expire before anybody else can be elected.',
+      'That holds only while clock drift is bounded.',
+    ],
+    elsewhere: ['etcd’s Raft library and SOFAJRaft: `ReadOnlyLeaseBased`'],
+    topics: [{ name: 'lease read', also: ['leader lease', 'LeaseRead'], step: 'cost' }],
   },
   'raft-lost-lease': {
-    title: 'A lease that lasts too long',
+    title: 'Leader lease: clock drift makes it last too long',
     summary: 'The clocks are bad, and the leader allows for it in the wrong direction.',
     steps: {
       clocks: {
@@ -39,21 +174,29 @@ export const reads = {
         answer: 'Early: the others may think that the time is over long before {leader} does.',
         choices: { early: 'It ends its lease early', late: 'It ends its lease late' },
       },
-      cut: {
-        text: 'The network cuts {leader} off from the other nodes. Clients still reach it.',
-      },
-      next: { text: 'The fast clocks of the other nodes ran out, and they chose {next}.' },
+      cut: { text: 'The network cuts {leader} off from the other nodes. Clients still reach it.' },
+      next: { text: 'The fast clocks of the other nodes ran out, and they elected {next}.' },
       wrote: { text: 'A client writes x = 2, and {next} stores it with its follower.' },
       stale: {
-        text: '{leader} still trusts its lease. It answers a read of c2 with x = 1, which is old.',
+        text: '{leader} still trusts its lease. It answers a read of {c2} with x = 1, which is old.',
       },
       rule: {
-        text: 'The broken rule: a lease must end before there can be another leader. Here bad clocks make the lease longer, not shorter, so c2 relies on a value that is gone.',
+        text: 'The broken rule: a lease must end before there can be another leader. Here bad clocks make the lease longer, not shorter, so {c2} relies on a value that is gone.',
       },
     },
+    knobs: {
+      rule: { label: 'Clock drift makes the lease', choices: ['longer', 'shorter'] },
+    },
+    remember: [
+      'Each node measures the lease with its own clock.',
+      'The worst case is a slow leader with fast followers.',
+      'A lease that outlasts an election causes stale reads.',
+    ],
+    elsewhere: ['etcd reads by ReadIndex, so it does not depend on this bound.'],
+    topics: [{ name: 'lease too long', also: ['lease safety'], step: 'stale' }],
   },
   'raft-lost-lease-safe': {
-    title: 'A lease that ends in time',
+    title: 'Drift bound: a leader lease that expires in time',
     summary: 'The clocks are just as bad, but no client reads an old value.',
     steps: {
       clocks: {
@@ -62,16 +205,24 @@ export const reads = {
       cut: {
         text: 'The network cuts {leader} off from the other nodes. For a short time {leader} still answers reads, and no other leader exists yet.',
       },
-      next: { text: 'The other nodes chose {next}. The lease of {leader} ended before that.' },
+      next: { text: 'The other nodes elected {next}. The lease of {leader} ended before that.' },
       wrote: {
-        text: 'A client has written x = 2 at {next}. Meanwhile c2 still asks {leader}.',
-        ask: 'What does c2 hear from {leader}?',
+        text: 'A client has written x = 2 at {next}. Meanwhile {c2} still asks {leader}.',
+        ask: 'What does {c2} hear from {leader}?',
         answer: 'Nothing: without a lease {leader} must ask a majority, and it reaches nobody.',
         choices: { old: 'x = 1', nothing: 'nothing' },
       },
       answer: {
-        text: 'c2 turned to {next}, and reads x = 2. It had to wait, but it never saw an old value.',
+        text: '{c2} turned to {next}, and reads x = 2. It had to wait, but it never saw an old value.',
       },
     },
+    knobs: { rule: { label: 'Clock drift makes the lease', choices: ['longer', 'shorter'] } },
+    remember: [
+      'Shorten the lease by the worst drift of both clocks.',
+      'Without a lease, the leader falls back to ReadIndex.',
+      'A read may then wait, but is never stale.',
+    ],
+    elsewhere: ['TiKV: `raft-store-max-leader-lease` is shorter than the election timeout.'],
+    topics: [{ name: 'drift bound', also: ['bounded drift'] }],
   },
 }

@@ -1,7 +1,145 @@
-/** The words of the experiments with logs. */
-export const replication = {
+import type { AreaWords } from '@lockstep/sim'
+
+/** The lessons about log replication, in English. */
+export const replication: AreaWords['experiments'] = {
+  'raft-log-replication': {
+    title: 'Log replication: RequestVote, AppendEntries and InstallSnapshot',
+    summary: 'One write, one retry and one snapshot show Raft’s three RPCs.',
+    steps: {
+      vote: {
+        text: 'Raft needs three RPCs. The first is **RequestVote**: with it, {n1} has become the [leader] of [term] 1.',
+      },
+      entry: {
+        text: '{c1} writes x = 1. The leader appends an [entry] with three parts: index 3, term 1 and the command. The earlier entries hold the configuration and the client’s [session].',
+      },
+      append: {
+        text: 'The second RPC, **AppendEntries**, carries the entry to all followers in parallel. It also names the index and term of the entry before, and a follower accepts it only if those match.',
+        ask: 'How many followers must acknowledge the entry?',
+        answer: 'The leader and one follower are a [majority] of three.',
+        choices: { one: 'One', both: 'Both' },
+      },
+      commit: {
+        text: 'A majority has entry 3 on disk, so it is [committed|commit]. The leader applies it and answers {c1}.',
+      },
+      lost: {
+        text: 'The AppendEntries with x = 2 for {n3} was lost. The write commits anyway, because {n2} has it.',
+      },
+      retry: {
+        text: 'The leader retries until every follower has the entry, even after it has answered the client. Now {n3} has entry 4 too.',
+      },
+      snapshot: {
+        text: 'Later {n3} was down, and the others compacted their logs up to entry 6. The entries that it needs are gone, so it gets the third RPC, **InstallSnapshot**.',
+      },
+    },
+    remember: [
+      'An entry is an index, a term and a command.',
+      'It commits once a majority has it, and the leader retries for the rest.',
+      'RequestVote elects, AppendEntries replicates, and InstallSnapshot catches up.',
+    ],
+    elsewhere: [
+      'etcd: `MsgVote`, `MsgApp` and `MsgSnap`',
+      'SOFAJRaft: `Node.apply` submits a command.',
+    ],
+    topics: [
+      { name: 'log replication', also: ['three RPCs', 'Raft RPC'], step: 'entry', isOnMap: true },
+      { name: 'AppendEntries', step: 'append' },
+      { name: 'log entry', also: ['entry', 'term', 'index', 'command'], step: 'entry' },
+      { name: 'replication retries', also: ['retries'], step: 'retry' },
+    ],
+  },
+  'raft-commit-apply': {
+    title: 'Commit and apply: from the log to the state machine',
+    summary: 'An entry is appended, committed and applied, and these are three different events.',
+    steps: {
+      appended: {
+        text: 'All three logs have entry 4, x = 2, but the leader has no acknowledgement yet. Every [state machine] still has x = 1.',
+        ask: 'Which value may a read return now?',
+        answer:
+          'An entry that is not known to be committed must not be applied, because a new leader could replace it.',
+        choices: { old: 'x = 1', 'new': 'x = 2' },
+      },
+      committed: {
+        text: 'An acknowledgement arrives. The leader [commits|commit] the entry: `commitIndex` becomes 4. Then it [applies|apply] the entry: `lastApplied` becomes 4, and x becomes 2.',
+      },
+      answered: {
+        text: 'The client has its answer. The followers hold the entry, but do not know yet that it is committed. A local read there would return the stale x = 1.',
+      },
+      applied: {
+        text: 'The next AppendEntries carries the leader’s `commitIndex`. Now the followers apply entry 4 too.',
+      },
+      restart: {
+        text: '{n3} has crashed and restarted. Its log is still on disk, but `commitIndex` and `lastApplied` are 0, and its state machine is empty.',
+      },
+      replayed: {
+        text: '{n3} learns the commit index again and replays its log. The same commands in the same order give the same state: x = 2.',
+      },
+    },
+    remember: [
+      'Committed means that the entry can no longer be lost.',
+      'Applied means that one node’s state machine has executed it.',
+      'Always `lastApplied` ≤ `commitIndex`, and followers lag behind the leader.',
+    ],
+    elsewhere: [
+      'etcd applies asynchronously, so its applied index can lag behind its commit index. Here a node applies as soon as it learns of a commit.',
+      'SOFAJRaft: `StateMachine.onApply`',
+    ],
+    topics: [
+      {
+        name: 'commit and apply',
+        also: [
+          'commit against apply',
+          'commit vs apply',
+          'commitIndex',
+          'lastApplied',
+          'applied index',
+        ],
+        step: 'committed',
+        isOnMap: true,
+      },
+      { name: 'state machine', also: ['replicated state machine'], step: 'replayed' },
+    ],
+  },
+  'raft-election-restriction': {
+    title: 'Election restriction: votes only for up-to-date logs',
+    summary: 'A node that has missed a committed entry times out first, and still cannot win.',
+    steps: {
+      behind: {
+        text: 'x = 2 is [committed|commit] at index 4 on {n1} and {n2}, but {n3} has missed it. Now the leader {n1} crashes.',
+      },
+      asks: {
+        text: '{n3} times out first, and starts [term] {n3.term}. Its RequestVote names the term and index of its last [entry].',
+        ask: 'Will {n2} vote for it?',
+        answer: 'As the leader, {n3} would overwrite a committed entry.',
+        choices: { yes: 'Yes', no: 'No' },
+      },
+      refuses: {
+        text: '{n2} refuses. Both logs end in term 1, so the longer one is more up to date: index 4 beats index 3.',
+      },
+      leads: { text: '{n2} times out too, and wins term {n2.term} with the vote of {n3}.' },
+      equal: {
+        text: '{n3} gets x = 2 from the new leader. Entries only ever flow from the leader to its followers.',
+      },
+    },
+    knobs: { rule: { label: 'A voter', choices: ['ignores the logs', 'compares the logs'] } },
+    remember: [
+      'Compare the last terms first, and then the last indexes.',
+      'Every majority of voters includes a node with each committed entry.',
+      'So a leader has all committed entries from the start.',
+    ],
+    elsewhere: [
+      'etcd: `raftLog.isUpToDate`',
+      'ZooKeeper prefers the candidate with the largest zxid.',
+    ],
+    topics: [
+      {
+        name: 'election restriction',
+        also: ['votes only for up-to-date logs', 'up-to-date log', 'leader completeness'],
+        step: 'refuses',
+      },
+    ],
+  },
   'raft-partitioned-leader': {
-    title: 'A leader without a majority',
+    title: 'Network partition: a leader without a majority',
     summary: 'The network is cut. One side may go on, the other must wait.',
     steps: {
       leads: { text: '{old} leads five nodes. Clients write and read.' },
@@ -25,18 +163,25 @@ export const replication = {
         answer: 'Only {leader} can reach three nodes. Two sides can never both have a majority.',
       },
       answers: {
-        text: 'c1 got no answer from {old}, so it asked the other nodes. {leader} has committed the write.',
+        text: '{c1} got no answer from {old}, so it asked the other nodes. {leader} has committed the write.',
       },
-      down: {
-        text: 'The network works again. {old} hears of term {leader.term} and stops leading.',
-      },
+      down: { text: 'The network works again. {old} hears of term {leader.term} and steps down.' },
       equal: {
-        text: '{old} removes the writes that it could not commit, and copies the [log] of {leader}. If both sides had committed writes, clients would now see different data: a split brain.',
+        text: '{old} truncates the writes that it could not commit, and copies the [log] of {leader}. If both sides had committed writes, clients would now see different data: a split brain.',
       },
     },
+    remember: [
+      'Only the side with a majority can commit.',
+      'An old leader steps down when it sees a higher term.',
+      'Its uncommitted entries are truncated.',
+    ],
+    elsewhere: [
+      'etcd: writes on the minority side time out, or fail with `etcdserver: no leader`.',
+    ],
+    topics: [{ name: 'network partition', also: ['split brain', 'minority'], step: 'second' }],
   },
   'raft-figure-7': {
-    title: 'Figure 7: seven logs become one',
+    title: 'Log conflicts: seven logs become one (Figure 7)',
     summary: 'Seven nodes have seven different logs. Which one is right?',
     steps: {
       alone: {
@@ -50,18 +195,35 @@ export const replication = {
           'The [leader] has every [committed|commit] entry, or it would not have won the election.',
       },
       refuses: {
-        text: '{n1} sends new entries, and names the entry before them. {follower} does not have that entry, so it refuses.',
+        text: 'Each AppendEntries names the index and term of the [entry] before the new ones. {follower} does not have that entry, so this consistency check fails.',
       },
       cuts: {
-        text: '{n7} refused too, and said up to where the two logs may be equal. Now it removes the rest, and copies the log of {n1}.',
+        text: '{n7} rejected it too, so {n1} went back to where both logs match. {n7} truncates everything after that, and takes the leader’s entries.',
       },
       equal: {
-        text: '{n5} removes the last entries that differ, so all logs become equal. No client had an answer for the removed entries, so no promise is broken.',
+        text: '{n5} truncates its conflicting entries too. None of the truncated entries was committed, so no client loses an acknowledged write.',
       },
     },
+    remember: [
+      'Equal index and term mean equal logs up to there.',
+      'After a rejection, the leader lowers `nextIndex` and retries.',
+      'The leader’s log wins, and a leader never truncates its own.',
+    ],
+    elsewhere: [
+      'etcd: the `RejectHint` of a `MsgAppResp` lets the leader skip many entries at once.',
+      'ZooKeeper: TRUNC and DIFF',
+    ],
+    topics: [
+      {
+        name: 'log conflicts',
+        also: ['log matching', 'consistency check', 'nextIndex', 'Figure 7'],
+        step: 'leads',
+        isOnMap: true,
+      },
+    ],
   },
   'raft-figure-8': {
-    title: 'Figure 8: a commit that did not hold',
+    title: 'Figure 8: committing an entry of an earlier term',
     summary: 'The rule that almost everybody gets wrong, and the write that it loses.',
     steps: {
       write: {
@@ -77,21 +239,41 @@ export const replication = {
         answer: '{n5} has a later entry at this place, and {n5} can still become leader.',
       },
       commits: {
-        text: 'This run breaks a rule: {n1} counts the copies and [commits|commit] the write. By the rule, a leader counts copies only for entries of its own term.',
+        text: 'This run breaks a rule: {n1} counts the replicas and [commits|commit] the write. By the rule, a leader counts replicas only for entries of its own term.',
       },
       votes: {
-        text: '{n1} is cut off, and {n5} asks for votes. Its last entry is of a later term than theirs, so {n3} and {n4} vote for it.',
+        text: '{n1} is cut off, and {n5} asks for votes. Its last entry is of a higher term than theirs, so {n3} and {n4} vote for it.',
       },
       lost: {
-        text: 'All nodes must copy the log of their leader. So {n3} and {n4} remove x = 2, although the client was told that it is saved.',
+        text: 'All nodes must copy the log of their leader. So {n3} and {n4} truncate x = 2, although the client was told that it is committed.',
       },
       reads: {
-        text: 'c2 reads x and gets the old value 1. If x were the balance of an account, a payment would be gone.',
+        text: '{c2} reads x and gets the old value 1. If x were the balance of an account, a payment would be gone.',
       },
     },
+    knobs: {
+      rule: {
+        label: 'A leader counts replicas for',
+        choices: ['every entry', 'entries of its own term'],
+      },
+    },
+    remember: [
+      'An entry on a majority is not always safe.',
+      'A candidate whose last term is higher can still win and overwrite it.',
+      'Count replicas only for entries of the current term.',
+    ],
+    elsewhere: ['etcd: `raftLog.maybeCommit` compares the terms.'],
+    topics: [
+      {
+        name: 'Figure 8',
+        also: ['commit rule', 'entries from previous terms'],
+        step: 'commits',
+        isOnMap: true,
+      },
+    ],
   },
   'raft-figure-8-safe': {
-    title: 'Figure 8, by the rule',
+    title: 'Commit rule: Figure 8 without the loss',
     summary: 'The same cuts and elections, but this time no client is told a lie.',
     steps: {
       copies: {
@@ -101,21 +283,34 @@ export const replication = {
         answer: 'Once a [majority] has an entry of term {n1.term}, {n5} cannot win an election.',
       },
       lost: {
-        text: '{n5} leads term {n5.term}, and {n3} and {n4} remove x = 2, as before. But this time no client was told that x = 2 is saved.',
+        text: '{n5} leads term {n5.term}, and {n3} and {n4} truncate x = 2, as before. But this time no client was told that x = 2 is committed.',
       },
-      reads: { text: 'c2 reads x and gets 1. That is true: x = 2 is not done yet.' },
+      reads: { text: '{c2} reads x and gets 1. That is true: x = 2 is not done yet.' },
       repeats: {
-        text: 'c1 never got an answer, so it repeated x = 2. {n5} commits the write, and now it is safe.',
+        text: '{c1} never got an answer, so it repeated x = 2. {n5} commits the write, and now it is safe.',
       },
       break: {
         text: 'In the code, this rule is only one comparison of two terms. What happens without it?',
-        ask: 'Break the rule commit-older-term, and see what the judge says.',
-        answer: 'A client is told that x = 2 is saved, and then it is lost.',
+        ask: 'Break the rule commit-older-term, and see what the checker says.',
+        answer: 'A client is told that x = 2 is committed, and then it is lost.',
       },
     },
+    knobs: {
+      rule: {
+        label: 'A leader counts replicas for',
+        choices: ['every entry', 'entries of its own term'],
+      },
+    },
+    remember: [
+      'Entries of earlier terms commit only with an entry of the current term.',
+      'That is why a new leader appends a no-op.',
+      'Losing an uncommitted entry is safe, because its client retries.',
+    ],
+    elsewhere: ['etcd: a new leader appends an empty entry.'],
+    topics: [{ name: 'no-op entry', also: ['noop'] }],
   },
   'raft-full-window': {
-    title: 'A follower with a slow disk',
+    title: 'Flow control: a follower with a slow disk',
     summary: 'One of three nodes is slow. Must everybody wait for it?',
     steps: {
       slow: {
@@ -125,7 +320,7 @@ export const replication = {
         answer: '{n1} and {n2} are a [majority] of three.',
       },
       full: {
-        text: '{n1} sends {slow} at most four messages without an answer. Without this limit, called the window, waiting messages would fill the memory.',
+        text: '{n1} keeps at most four AppendEntries in flight to {slow}. Without this window, unacknowledged messages would fill its memory.',
       },
       answers: { text: '{slow} answers at last, so {n1} may send one more message.' },
       catches: {
@@ -135,32 +330,12 @@ export const replication = {
         text: 'The disk is fast again, and {slow} will soon have the whole [log]. No client had to wait for {slow}.',
       },
     },
-  },
-  'raft-slow-follower': {
-    title: 'A node that was away for too long',
-    summary: 'It needs old writes, and no log has them any more.',
-    steps: {
-      saves: {
-        text: 'A [log] cannot grow for ever. So {leader} saves all its data as a [snapshot], and removes old entries from its log.',
-      },
-      returns: {
-        text: '{n3} was cut off for a second, and is back. But the logs no longer have the entries that {n3} needs next.',
-        ask: 'What can {leader} send to {n3}?',
-        choices: { log: 'The old entries', snapshot: 'Its snapshot' },
-        answer: 'The snapshot has the result of all the removed entries.',
-      },
-      sends: {
-        text: '{leader} sends the snapshot in small pieces. So it can still answer clients in the meantime.',
-      },
-      resumes: {
-        text: 'The network broke again, and a piece was lost. {leader} continues after the last piece that arrived, and not from the start.',
-      },
-      installs: {
-        text: '{n3} has all pieces, and puts the snapshot in the place of its old data.',
-      },
-      equal: {
-        text: 'The newest entries came from the log, as always. Now {n3} counts again: if another node crashes, clients can still write.',
-      },
-    },
+    remember: [
+      'A slow minority does not delay commits.',
+      'Pipelining sends entries without waiting for each reply.',
+      'A window bounds the messages in flight, and batching fills them.',
+    ],
+    elsewhere: ['etcd: `MaxInflightMsgs`'],
+    topics: [{ name: 'flow control', also: ['pipelining', 'batching', 'inflight'], step: 'full' }],
   },
 }

@@ -25,10 +25,16 @@ export const glossary: typeof english = {
     text: '选举之前先问一句：“你会投票给我吗？”它不改变任期，所以不会干扰领导者。',
   },
   log: { word: '日志', text: '所有写入按同一顺序排成的列表。每个节点的磁盘上都有一份。' },
-  entry: { word: '日志条目', text: '日志中的一项：编号、写下它的领导者的任期，以及一条命令。' },
+  entry: { word: '日志条目', text: '日志中的一项：索引、写下它的领导者的任期号，以及一条命令。' },
   commit: {
     word: '已提交',
     text: '多数节点的磁盘上已有这个条目。它不会再丢失，所以可以回答客户端。',
+  },
+  apply: { word: '应用', text: '节点在自己的状态机上执行已提交条目中的命令。' },
+  'state machine': { word: '状态机', text: '按顺序应用日志得到的数据。这里是一个键值存储。' },
+  'copy-on-write': {
+    word: '写时复制',
+    text: '两个版本共享同一份数据，写入时才复制要修改的那一部分。',
   },
   snapshot: {
     word: '快照',
@@ -41,7 +47,7 @@ export const glossary: typeof english = {
   'stale read': { word: '过期读', text: '更新的写入已经完成，读取却返回旧值。' },
   ReadIndex: {
     word: 'ReadIndex',
-    text: '不经过日志的读取方式：领导者先向多数节点确认自己仍是领导者。',
+    text: '不写日志的读取方式：领导者记下提交索引，向多数节点确认自己的身份，应用到该索引后再应答。',
   },
   lease: { word: '租约', text: '一段时间后自动失效的权利，除非续约。它的可靠程度取决于时钟。' },
   'clock drift': { word: '时钟漂移', text: '时钟走得稍快或稍慢，于是两个时钟越差越远。' },
@@ -53,7 +59,7 @@ export const glossary: typeof english = {
   learner: { word: '学习者', text: '接收日志但没有投票权的成员。新节点都这样开始。' },
   'joint configuration': {
     word: '联合配置',
-    text: '新旧两份成员名单之间的过渡时期。每个决定都需要两份名单各自的多数同意。',
+    text: '新旧配置之间的过渡阶段。每个决定都需要新旧配置各自过半同意。',
   },
   watch: { word: '监听', text: '客户端询问某些键从某个版本号开始的所有变化。' },
   revision: { word: '版本号', text: '存储中每次变化的编号。每次变化的编号都比前一次大一。' },

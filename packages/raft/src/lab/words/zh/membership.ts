@@ -1,9 +1,9 @@
-import type { membership as english } from '../en/membership.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The words of the experiments with changes of the members. */
-export const membership: typeof english = {
+/** The lessons about membership changes, in Chinese. */
+export const membership: AreaWords['experiments'] = {
   'raft-learner': {
-    title: '新节点先学习，再投票',
+    title: 'Learner：新节点先追上日志，再参与投票',
     summary: '第四个节点加入集群，但必须先赶上进度。',
     steps: {
       empty: {
@@ -15,7 +15,7 @@ export const membership: typeof english = {
         answer: '两份，和以前一样：三个投票节点中的[多数|majority]（majority）。学习者不算在内。',
       },
       votes: {
-        text: 'n4 已经赶上，所以 {leader} 给了它投票权。从现在起，多数是四个节点中的三个。',
+        text: 'n4 已经赶上，所以 {leader} 把它提升为投票成员。从现在起，多数是四个节点中的三个。',
       },
       why: {
         text: '为什么不让 n4 一开始就投票？它的日志是空的，什么都无法确认，这时只要另一个节点崩溃，所有写入都会停下。',
@@ -26,84 +26,114 @@ export const membership: typeof english = {
         answer: '新的领导者需要三票，而剩下的三个节点都能投票。',
       },
     },
+    remember: [
+      '学习者接收日志，但不计入多数。',
+      '追上日志之后，它才被提升为投票成员。',
+      '这样加入节点就不会降低可用性。',
+    ],
+    elsewhere: ['etcd：`etcdctl member add --learner` 和 `member promote`'],
+    topics: [
+      { name: '学习者', also: ['Learner', '扩容'], step: 'learns' },
+      { name: '成员变更', also: ['配置变更'], isOnMap: true },
+    ],
   },
   'raft-removed-leader': {
-    title: '领导者移除自己',
+    title: '成员变更：领导者移除自己',
     summary: '领导者离开自己领导的集群。',
     steps: {
       leads: {
         text: '{leader} 是三个节点的[领导者|leader]（leader）。它的机器旧了，管理员要把它移出集群。',
       },
       removes: {
-        text: '{leader} 收到移除自己的命令。它把新的成员名单写进[日志|log]（log）：只有另外两个节点。',
+        text: '{leader} 收到移除自己的命令。它把新的配置写进[日志|log]（log）：只有另外两个节点。',
         ask: '这个条目需要几份副本？',
-        answer: '两份：新名单上的每个节点各一份。{leader} 不再把自己算在内。',
+        answer: '两份：新配置中的每个节点各一份。{leader} 不再把自己算在内。',
       },
       leaves: {
-        text: '两个成员都有了这个条目，于是 {leader} 不再领导。在此之前，它让 {next} 立刻发起选举。',
+        text: '两个成员都有了这个条目，于是 {leader} 退位。在此之前，它让 {next} 立刻发起选举。',
       },
       next: {
         text: '几条消息之后，{next} 就成了领导者。没有这个提示，所有客户端都要等到[选举超时|election timeout]（election timeout）。',
       },
     },
+    remember: [
+      '配置本身就是一个日志条目。',
+      '被移除的领导者继续复制这个条目，但不把自己计入多数。',
+      '条目提交之后它才退位。',
+    ],
+    elsewhere: ['etcd：`etcdctl member remove`'],
+    topics: [{ name: '移除成员', also: ['缩容'], step: 'removes' }],
   },
   'raft-joint-consensus': {
-    title: '两个多数必须一致',
+    title: '联合共识：新旧配置都要过半',
     summary: '三个节点中换掉两个，客户端照常写入。',
     steps: {
       change: {
         text: 'n4 和 n5 要替换 n2 和 n3。各个节点在不同的时刻得知这件事，所以无法同时切换。',
       },
       joint: {
-        text: '在一段时间内，两组节点必须都同意：旧的一组（n1、n2、n3）和新的一组（n1、n4、n5）。这就是[联合配置|joint configuration]（joint configuration）。',
-        ask: '现在哪些节点就足以可靠地保存一次写入？',
-        answer: 'n1、n2 和 n4：旧组中有两个，新组中也有两个。',
-        choices: { new: 'n1、n4 和 n5', both: 'n1、n2 和 n4' },
+        text: '在一段时间内，新旧两个配置必须都同意：旧的一组（n1、n2、n3）和新的一组（n1、n4、n5）。这就是[联合配置|joint configuration]（joint configuration）。',
+        ask: '现在哪些节点就足以提交一次写入？',
+        answer: 'n1、n2 和 n4：旧配置中有两个，新配置中也有两个。',
+        choices: { 'new': 'n1、n4 和 n5', both: 'n1、n2 和 n4' },
       },
       cut: { text: '网络把 n2 和 n3 与其他节点隔开。' },
       waits: {
-        text: '{leader} 能连到整个新组，但旧组中只有它自己。它什么都无法可靠地保存，于是不再领导。',
+        text: '{leader} 能连到整个新配置，但旧配置中只有它自己。它什么都无法提交，于是退位。',
       },
-      next: { text: '网络恢复了。{next} 得到两组各自的多数票，成为领导者。' },
+      next: { text: '网络恢复了。{next} 得到两个配置各自的多数票，成为领导者。' },
       left: {
-        text: '两组节点都有了这次变更，从现在起由新组单独决定。客户端等了一会儿，但从来没有两个领导者做出不同的决定。',
+        text: '新旧两个配置都有了这次变更，从现在起由新配置单独决定。客户端等了一会儿，但从来没有两个领导者做出不同的决定。',
       },
     },
+    remember: [
+      '各节点不可能在同一时刻切换配置。',
+      '过渡期间，选举和提交都需要新旧两个多数。',
+      '再用一个条目结束联合配置。',
+    ],
+    elsewhere: ['etcd 的 Raft 库：`ConfChangeV2`；SOFAJRaft：`changePeers`'],
+    topics: [
+      { name: '联合共识', also: ['联合配置', '联合一致', 'Joint Consensus'], step: 'joint' },
+    ],
   },
   'raft-one-majority-of-two': {
-    title: '只由一个多数决定',
+    title: '不相交的多数：没有联合共识的成员变更',
     summary: '两个节点始终不知道自己已被替换。',
     steps: {
       cut: {
         text: '管理员想用 n4 和 n5 替换 n2 和 n3。就在这时，网络把 n2 和 n3 与其他节点隔开。',
       },
       rule: {
-        text: '按照规则，旧组的多数也必须同意这次变更。这里故意破坏了这条规则：{leader} 只询问新组。',
+        text: '按照规则，旧配置的多数也必须同意这次变更。这里故意破坏了这条规则：{leader} 只询问新配置。',
       },
-      wrote: {
-        text: '{leader} 把一次写入保存到 n4 和 n5。客户端 c1 得知写入已经可靠。',
-      },
+      wrote: { text: '{leader} 把一次写入保存到 n4 和 n5。{c1} 得知写入已经提交。' },
       rival: {
         text: 'n2 和 n3 从未听说这次变更。在它们所知的三个成员中，它们占了两个，于是选出了 {rival}。',
-        ask: '{rival} 有 c1 的那次写入吗？',
+        ask: '{rival} 有 {c1} 的那次写入吗？',
         answer: '没有：只有 n1、n4 和 n5 有。',
         choices: { yes: '有', no: '没有' },
       },
       both: {
-        text: '另一个客户端向 {rival} 写入，也得知写入已经可靠。现在有两个集群，彼此都不知道对方。',
+        text: '另一个客户端向 {rival} 写入，也得知写入已经提交。现在有两个集群，彼此都不知道对方。',
       },
       lost: {
         text: '在[日志|log]（log）的同一个位置，两个集群承诺保存不同的写入。其中一个承诺必然落空，于是有客户端丢失数据。',
       },
     },
+    knobs: { rule: { label: '变更期间的决定需要', choices: ['新配置过半', '新旧配置都过半'] } },
+    remember: [
+      '新旧配置的多数派可能没有交集。',
+      '于是它们可以各自选出领导者、各自提交。',
+      '联合共识强制它们相交。',
+    ],
+    elsewhere: ['etcd 服务端一次只变更一个成员，所以多数派总是相交。'],
+    topics: [{ name: '不相交的多数派', also: ['双主'], step: 'both' }],
   },
   'raft-rival-changes': {
-    title: '两个领导者都在变更成员',
+    title: '单节点变更：2015 年发现的缺陷',
     summary: '每次变更都很小，看起来很安全，合在一起却丢了一次写入。',
     steps: {
-      adds: {
-        text: '{first} 领导四个节点，管理员要加入 n5。网络断了，所以只有 n5 得知这次变更。',
-      },
+      adds: { text: '{first} 领导四个节点，管理员要加入 n5。网络断了，所以只有 n5 得知这次变更。' },
       rival: {
         text: 'n2、n3 和 n4 收不到 {first} 的消息，于是选出了 {second}。它们不知道 n5 是成员。',
       },
@@ -111,7 +141,7 @@ export const membership: typeof english = {
         text: '{second} 立刻把 {first} 从成员中移除。这里故意破坏了一条规则：新的领导者必须先[提交|commit]（commit）一个自己的条目。',
       },
       wrote: {
-        text: '{second} 现在认为有三个成员，所以两份副本就够了。它把 x = 2 保存到 n2 和 n3，客户端得知写入已经可靠。',
+        text: '{second} 现在认为有三个成员，所以两份副本就够了。它把 x = 2 保存到 n2 和 n3，客户端得知写入已经提交。',
         ask: '{first} 认为有五个成员。它需要几票才能再次成为领导者？',
         answer: '五票中的三票。{first}、n4 和 n5 就够了，而它们都没有 x = 2。',
       },
@@ -119,17 +149,23 @@ export const membership: typeof english = {
         text: '网络变了：{first} 能连到 n4 和 n5，它们投票给它。它成为领导者，却没有 x = 2。',
       },
       lost: {
-        text: '客户端得知 x = 2 已经可靠，而它丢失了。Raft 的作者在 2015 年发现了这个错误，那时这个方法已经发表一年。',
+        text: '客户端已得知 x = 2 提交成功，它却丢失了。Raft 的作者在这个方法发表一年之后公布了这个缺陷。',
       },
     },
+    knobs: { rule: { label: '新领导者变更成员', choices: ['立即进行', '在首次提交之后'] } },
+    remember: [
+      '只差一个节点的两个配置，多数派必然相交。',
+      '来自不同任期的两次变更却可能相差两个节点。',
+      '这时已提交的条目就可能丢失。',
+    ],
+    elsewhere: ['etcd 只允许一个未完成的配置变更：`pendingConfIndex`。'],
+    topics: [{ name: '单节点变更', also: ['单步变更'], step: 'removes' }],
   },
   'raft-rival-changes-safe': {
-    title: '两个领导者都在变更成员，但遵守规则',
+    title: '单节点变更：先在新任期提交一个条目',
     summary: '多一条规则，同样的事件就不会丢失任何东西。',
     steps: {
-      adds: {
-        text: '{first} 领导四个节点，管理员要加入 n5。网络断了，所以只有 n5 得知这次变更。',
-      },
+      adds: { text: '{first} 领导四个节点，管理员要加入 n5。网络断了，所以只有 n5 得知这次变更。' },
       rival: {
         text: 'n2、n3 和 n4 收不到 {first} 的消息，于是选出了 {second}。它们不知道 n5 是成员。',
       },
@@ -138,15 +174,19 @@ export const membership: typeof english = {
         ask: '这个条目需要几份副本？',
         answer: '{second} 所知的四个成员中的三个。但它只能连到 n3。',
       },
-      waits: {
-        text: '{second} 什么都无法提交，所以不向任何客户端承诺什么。过了一会儿，它不再领导。',
-      },
-      back: {
-        text: '{first} 现在能连到 n4 和 n5，再次成为领导者。向客户端承诺过的写入全都还在。',
-      },
+      waits: { text: '{second} 什么都无法提交，所以不向任何客户端承诺什么。过了一会儿，它退位。' },
+      back: { text: '{first} 现在能连到 n4 和 n5，再次成为领导者。向客户端承诺过的写入全都还在。' },
       wrote: {
         text: '写入 x = 2 的客户端又问了一次，{first} 保存了它的写入。客户端等了一会儿，但什么都没有丢。',
       },
     },
+    knobs: { rule: { label: '新领导者变更成员', choices: ['立即进行', '在首次提交之后'] } },
+    remember: [
+      '新领导者先提交一个本任期的条目。',
+      '这样，它没见过的未提交变更就不可能再生效。',
+      '之后它才能变更成员。',
+    ],
+    elsewhere: ['etcd：新领导者应用完已有的日志之前，不接受配置变更。'],
+    topics: [{ name: '安全的成员变更', step: 'refuses' }],
   },
 }

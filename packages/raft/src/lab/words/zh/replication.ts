@@ -1,24 +1,145 @@
-import type { replication as english } from '../en/replication.ts'
+import type { AreaWords } from '@lockstep/sim'
 
-/** The words of the experiments with logs, in Simplified Chinese. */
-export const replication: typeof english = {
+/** The lessons about log replication, in Chinese. */
+export const replication: AreaWords['experiments'] = {
+  'raft-log-replication': {
+    title: '日志复制：RequestVote、AppendEntries 和 InstallSnapshot',
+    summary: '一次写入、一次重试、一次快照，看懂 Raft 的三种 RPC。',
+    steps: {
+      vote: {
+        text: 'Raft 只需要三种 RPC。第一种是 **RequestVote**：{n1} 靠它当选为[任期|term]（term）1 的[领导者|leader]（leader）。',
+      },
+      entry: {
+        text: '{c1} 写入 x = 1。领导者追加一个[日志条目|entry]（entry），它有三部分：索引 3、任期号 1 和命令。前面的条目是集群配置和客户端的[会话|session]（session）。',
+      },
+      append: {
+        text: '第二种 RPC 是 **AppendEntries**，它把条目并行发给所有跟随者，同时带上前一个条目的索引和任期号。两者都匹配，跟随者才会接受。',
+        ask: '需要几个跟随者确认这个条目？',
+        answer: '领导者加上一个跟随者，就是三个节点中的[多数|majority]（majority）。',
+        choices: { one: '一个', both: '两个' },
+      },
+      commit: {
+        text: '条目 3 已在多数节点上落盘，所以它[已提交|commit]（committed）。领导者应用它，并应答 {c1}。',
+      },
+      lost: {
+        text: '发给 {n3} 的、带着 x = 2 的 AppendEntries 丢失了。但 {n2} 收到了，所以写入照样提交。',
+      },
+      retry: {
+        text: '即使已经应答了客户端，领导者也会不断重试，直到每个跟随者都有这个条目。现在 {n3} 也有了条目 4。',
+      },
+      snapshot: {
+        text: '后来 {n3} 宕机了一阵，其他节点把日志压缩到了条目 6。它需要的条目已经不在了，于是领导者改用第三种 RPC：**InstallSnapshot**。',
+      },
+    },
+    remember: [
+      '日志条目由索引、任期号和命令组成。',
+      '多数节点保存后条目即提交，其余节点由领导者重试补齐。',
+      'RequestVote 用于选举，AppendEntries 用于复制，InstallSnapshot 用于追赶。',
+    ],
+    elsewhere: ['etcd：`MsgVote`、`MsgApp` 和 `MsgSnap`', 'SOFAJRaft：用 `Node.apply` 提交命令。'],
+    topics: [
+      { name: '日志复制', also: ['三种 RPC', '日志同步'], step: 'entry', isOnMap: true },
+      { name: 'AppendEntries', also: ['追加日志'], step: 'append' },
+      {
+        name: '日志条目',
+        also: ['任期号', '任期', '索引', '命令', 'term', 'index', 'command'],
+        step: 'entry',
+      },
+      { name: '复制重试', also: ['日志重试'], step: 'retry' },
+    ],
+  },
+  'raft-commit-apply': {
+    title: '提交与应用：从日志到状态机',
+    summary: '条目的追加、提交和应用，是三件不同的事。',
+    steps: {
+      appended: {
+        text: '三份日志里都有条目 4（x = 2），但领导者还没收到确认。每个[状态机|state machine]（state machine）里仍是 x = 1。',
+        ask: '此时读请求可以返回哪个值？',
+        answer: '还不能确定已提交的条目不能应用，因为新的领导者可能覆盖它。',
+        choices: { old: 'x = 1', 'new': 'x = 2' },
+      },
+      committed: {
+        text: '确认到达。领导者[提交|commit]（commit）这个条目：`commitIndex` 变为 4。然后[应用|apply]（apply）它：`lastApplied` 变为 4，x 变为 2。',
+      },
+      answered: {
+        text: '客户端已经得到应答。跟随者虽然有这个条目，却还不知道它已提交。此时直接读跟随者，会读到过期的 x = 1。',
+      },
+      applied: {
+        text: '下一条 AppendEntries 带来了领导者的 `commitIndex`，跟随者这才应用条目 4。',
+      },
+      restart: {
+        text: '{n3} 崩溃后重启。日志还在磁盘上，但 `commitIndex` 和 `lastApplied` 都是 0，状态机是空的。',
+      },
+      replayed: {
+        text: '{n3} 重新得知提交索引，重放日志。相同的命令按相同的顺序执行，得到相同的状态：x = 2。',
+      },
+    },
+    remember: [
+      '提交意味着条目不会再丢失。',
+      '应用意味着某个节点的状态机已经执行了它。',
+      '始终有 `lastApplied` ≤ `commitIndex`，而且跟随者落后于领导者。',
+    ],
+    elsewhere: [
+      'etcd 异步地应用条目，所以 applied index 可能落后于 commit index；这里的节点得知提交后立即应用。',
+      'SOFAJRaft：`StateMachine.onApply`',
+    ],
+    topics: [
+      {
+        name: '提交与应用',
+        also: ['commit 与 apply', '提交和应用', 'commit', 'apply', 'commitIndex', 'lastApplied'],
+        step: 'committed',
+        isOnMap: true,
+      },
+      { name: '状态机', also: ['复制状态机'], step: 'replayed' },
+    ],
+  },
+  'raft-election-restriction': {
+    title: '选举限制：只投票给日志足够新的候选者',
+    summary: '缺少已提交条目的节点最先超时，却无法当选。',
+    steps: {
+      behind: {
+        text: 'x = 2 已在 {n1} 和 {n2} 的索引 4 处[提交|commit]（commit），{n3} 却没有收到。这时领导者 {n1} 崩溃了。',
+      },
+      asks: {
+        text: '{n3} 最先超时，发起[任期|term]（term）{n3.term} 的选举。它的 RequestVote 带着自己最后一个[条目|entry]（entry）的任期号和索引。',
+        ask: '{n2} 会投票给它吗？',
+        answer: '{n3} 一旦当选，就会覆盖已提交的条目。',
+        choices: { yes: '会', no: '不会' },
+      },
+      refuses: {
+        text: '{n2} 拒绝投票。两份日志最后的任期号都是 1，那么更长的就更新：索引 4 大于索引 3。',
+      },
+      leads: { text: '{n2} 也超时了，它得到 {n3} 的一票，赢得任期 {n2.term}。' },
+      equal: { text: '{n3} 从新领导者那里得到 x = 2。条目永远只从领导者流向跟随者。' },
+    },
+    knobs: { rule: { label: '投票时', choices: ['不看日志', '比较日志'] } },
+    remember: [
+      '先比较最后的任期号，再比较最后的索引。',
+      '任何多数派里，都至少有一个节点保存着某个已提交的条目。',
+      '所以领导者一当选就拥有全部已提交的条目。',
+    ],
+    elsewhere: ['etcd：`raftLog.isUpToDate`', 'ZooKeeper 优先选择 zxid 最大的候选者。'],
+    topics: [
+      {
+        name: '选举限制',
+        also: ['日志最新才能当选', '投票限制', '日志足够新', '领导者完整性'],
+        step: 'refuses',
+      },
+    ],
+  },
   'raft-partitioned-leader': {
-    title: '没有多数的领导者',
+    title: '网络分区：失去多数的领导者',
     summary: '网络断成两边。一边可以继续，另一边必须等待。',
     steps: {
       leads: { text: '五个节点由 {old} 领导，客户端正在读写。' },
       cut: {
         text: '网络断成两边，这叫网络分区（partition）。一边是 {n1} 和 {n2}，另一边是 {n3}、{n4} 和 {n5}。',
         ask: '哪一边还能[提交|commit]（commit）写入？',
-        choices: {
-          two: '有领导者的两个节点',
-          three: '没有领导者的三个节点',
-          both: '两边都能',
-        },
+        choices: { two: '有领导者的两个节点', three: '没有领导者的三个节点', both: '两边都能' },
         answer: '三个节点是五个节点的[多数|majority]（majority），能选出自己的领导者。',
       },
       stuck: {
-        text: '{old} 仍然接受写入，但只有两个节点收到。五个节点中的两个不是多数，所以客户端得不到回答。',
+        text: '{old} 仍然接受写入，但只有两个节点收到。五个节点中的两个不是多数，所以客户端得不到应答。',
       },
       second: {
         text: '另一边选出了 {leader}，开始[任期|term]（term）{leader.term}。{old} 不知道这件事，所以有两个节点都认为自己是领导者。',
@@ -27,18 +148,23 @@ export const replication: typeof english = {
         answer: '只有 {leader} 能联系到三个节点。两边不可能同时拥有多数。',
       },
       answers: {
-        text: 'c1 没有得到 {old} 的回答，就去问其他节点。{leader} 已经提交了这次写入。',
+        text: '{c1} 没有得到 {old} 的应答，就去问其他节点。{leader} 已经提交了这次写入。',
       },
-      down: {
-        text: '网络恢复了。{old} 得知任期 {leader.term}，就不再领导。',
-      },
+      down: { text: '网络恢复了。{old} 得知任期 {leader.term}，就退位。' },
       equal: {
         text: '{old} 删除没能提交的写入，并复制 {leader} 的[日志|log]（log）。如果两边都提交了写入，客户端就会看到不同的数据，这叫脑裂（split brain）。',
       },
     },
+    remember: [
+      '只有拥有多数的一侧能够提交。',
+      '旧领导者看到更大的任期就退位。',
+      '它未提交的条目会被截断。',
+    ],
+    elsewhere: ['etcd：少数派一侧的写入会超时，或者报错 `etcdserver: no leader`。'],
+    topics: [{ name: '网络分区', also: ['脑裂', '少数派'], step: 'second' }],
   },
   'raft-figure-7': {
-    title: '图 7：七份日志变成一份',
+    title: '日志冲突：七份日志归于一致（图 7）',
     summary: '七个节点有七份不同的日志。哪一份才对？',
     steps: {
       alone: {
@@ -51,18 +177,35 @@ export const replication: typeof english = {
         answer: '[领导者|leader]（leader）有全部[已提交|commit]（committed）的条目，否则不会当选。',
       },
       refuses: {
-        text: '{n1} 发送新的[条目|entry]（entry），并说明它们的前一个条目是什么。{follower} 没有那个条目，所以拒绝。',
+        text: '每条 AppendEntries 都带着前一个[条目|entry]（entry）的索引和任期号。{follower} 没有那个条目，一致性检查失败，于是拒绝。',
       },
       cuts: {
-        text: '{n7} 也拒绝了，并说明两份日志最多到哪里可能相同。现在它删除后面的部分，复制 {n1} 的日志。',
+        text: '{n7} 也拒绝了，于是 {n1} 回退到两份日志一致的位置。{n7} 截断此后的全部条目，换成领导者的条目。',
       },
       equal: {
-        text: '{n5} 删除最后几个不同的条目，所有日志就一致了。被删除的条目都没有回答过客户端，所以没有违背任何承诺。',
+        text: '{n5} 也截断了冲突的条目。被截断的条目都没有提交过，所以客户端已得到确认的写入一个也没丢。',
       },
     },
+    remember: [
+      '索引和任期号都相同，此前的日志就完全相同。',
+      '被拒绝后，领导者减小 `nextIndex` 再重试。',
+      '一切以领导者的日志为准，领导者从不截断自己的日志。',
+    ],
+    elsewhere: [
+      'etcd：`MsgAppResp` 中的 `RejectHint` 让领导者一次回退多个条目。',
+      'ZooKeeper：TRUNC 和 DIFF',
+    ],
+    topics: [
+      {
+        name: '日志冲突',
+        also: ['日志不一致', '日志匹配', '一致性检查', 'nextIndex', '图 7'],
+        step: 'leads',
+        isOnMap: true,
+      },
+    ],
   },
   'raft-figure-8': {
-    title: '图 8：没有保住的提交',
+    title: '图 8：提交以前任期的条目',
     summary: '一条几乎人人都会弄错的规则，和一次因此丢失的写入。',
     steps: {
       write: {
@@ -78,7 +221,7 @@ export const replication: typeof english = {
         answer: '{n5} 在这个位置有更新的条目，而且 {n5} 还可能成为领导者。',
       },
       commits: {
-        text: '这次运行故意破坏了一条规则：{n1} 数了副本，就[提交|commit]（commit）了这次写入。按照规则，领导者只能为自己任期的条目数副本。',
+        text: '这次运行故意破坏了一条规则：{n1} 统计了副本数，就[提交|commit]（commit）了这次写入。按照规则，只有本任期的条目才能靠统计副本数来提交。',
       },
       votes: {
         text: '{n1} 断网了，{n5} 请求投票。它最后一个条目的任期比 {n3} 和 {n4} 的新，所以它们投票给它。',
@@ -86,13 +229,26 @@ export const replication: typeof english = {
       lost: {
         text: '所有节点都必须复制领导者的日志。所以 {n3} 和 {n4} 删除了 x = 2，而客户端早已被告知写入成功。',
       },
-      reads: {
-        text: 'c2 读取 x，得到旧值 1。如果 x 是账户余额，就有一笔付款不见了。',
-      },
+      reads: { text: '{c2} 读取 x，得到旧值 1。如果 x 是账户余额，就有一笔付款不见了。' },
     },
+    knobs: { rule: { label: '领导者统计副本数来提交', choices: ['任何条目', '仅本任期的条目'] } },
+    remember: [
+      '条目存在于多数节点上，并不一定安全。',
+      '最后任期号更大的候选者仍可能当选并覆盖它。',
+      '只有当前任期的条目才能靠统计副本数提交。',
+    ],
+    elsewhere: ['etcd：`raftLog.maybeCommit` 会比较任期号。'],
+    topics: [
+      {
+        name: '图 8',
+        also: ['Figure 8', '提交规则', '提交之前任期的日志'],
+        step: 'commits',
+        isOnMap: true,
+      },
+    ],
   },
   'raft-figure-8-safe': {
-    title: '图 8：遵守规则',
+    title: '提交规则：不丢数据的图 8',
     summary: '同样的断网，同样的选举，但这次没有欺骗客户端。',
     steps: {
       copies: {
@@ -104,31 +260,37 @@ export const replication: typeof english = {
       lost: {
         text: '{n5} 领导任期 {n5.term}，{n3} 和 {n4} 还是删除了 x = 2。但这次没有客户端被告知 x = 2 写入成功。',
       },
-      reads: { text: 'c2 读取 x，得到 1。这没有错：x = 2 还没有完成。' },
-      repeats: {
-        text: 'c1 一直没有得到回答，所以重新发送 x = 2。{n5} 提交了它，现在它安全了。',
-      },
+      reads: { text: '{c2} 读取 x，得到 1。这没有错：x = 2 还没有完成。' },
+      repeats: { text: '{c1} 一直没有得到应答，所以重新发送 x = 2。{n5} 提交了它，现在它安全了。' },
       break: {
         text: '在代码里，这条规则只是比较两个任期。没有它会怎样？',
-        ask: '破坏规则 commit-older-term，看看裁判怎么说。',
+        ask: '破坏规则 commit-older-term，看看检查器怎么说。',
         answer: '客户端先被告知 x = 2 写入成功，然后它丢失了。',
       },
     },
+    knobs: { rule: { label: '领导者统计副本数来提交', choices: ['任何条目', '仅本任期的条目'] } },
+    remember: [
+      '以前任期的条目只能随当前任期的条目一起提交。',
+      '所以新领导者会先追加一个空操作条目。',
+      '丢失未提交的条目是安全的，客户端会重试。',
+    ],
+    elsewhere: ['etcd：新领导者会追加一个空条目。'],
+    topics: [{ name: '空操作条目', also: ['no-op', '空日志'] }],
   },
   'raft-full-window': {
-    title: '磁盘很慢的跟随者',
+    title: '流量控制：磁盘很慢的跟随者',
     summary: '三个节点中有一个很慢。大家都要等它吗？',
     steps: {
       slow: {
-        text: '五个客户端不停地写入。现在 {slow} 的磁盘变慢了，它给[领导者|leader]（leader）{n1} 的回答也变慢了。',
+        text: '五个客户端不停地写入。现在 {slow} 的磁盘变慢了，它给[领导者|leader]（leader）{n1} 的应答也变慢了。',
         ask: '客户端必须等 {slow} 吗？',
         choices: { yes: '必须', no: '不必' },
         answer: '{n1} 和 {n2} 就是三个节点的[多数|majority]（majority）。',
       },
       full: {
-        text: '{n1} 最多发给 {slow} 四条未得到回答的消息。这个上限叫窗口（window）；没有它，等待中的消息会占满内存。',
+        text: '{n1} 发给 {slow} 的在途 AppendEntries 最多四条。这个上限叫窗口（window）；没有它，未确认的消息会占满内存。',
       },
-      answers: { text: '{slow} 终于回答了，所以 {n1} 可以再发一条消息。' },
+      answers: { text: '{slow} 终于应答了，所以 {n1} 可以再发一条消息。' },
       catches: {
         text: '这一条消息包含了这段时间的全部写入。跟随者（follower）越慢，收到的消息就越少，也越大。',
       },
@@ -136,32 +298,12 @@ export const replication: typeof english = {
         text: '磁盘恢复正常，{slow} 很快就会有完整的[日志|log]（log）。没有客户端等过 {slow}。',
       },
     },
-  },
-  'raft-slow-follower': {
-    title: '离开太久的节点',
-    summary: '它需要以前的写入，但所有日志里都没有了。',
-    steps: {
-      saves: {
-        text: '[日志|log]（log）不能无限增长。所以 {leader} 把全部数据保存为[快照|snapshot]（snapshot），并从日志中删除旧条目。',
-      },
-      returns: {
-        text: '{n3} 断网一秒后回来了。但它接下来需要的条目，日志里已经没有了。',
-        ask: '{leader} 能发给 {n3} 什么？',
-        choices: { log: '旧的条目', snapshot: '自己的快照' },
-        answer: '快照包含所有已删除条目的结果。',
-      },
-      sends: {
-        text: '{leader} 把快照分成小块发送，这样同时还能回答客户端。',
-      },
-      resumes: {
-        text: '网络又断了一次，丢了一块。{leader} 从最后到达的一块继续发送，而不是从头开始。',
-      },
-      installs: {
-        text: '{n3} 收齐了所有小块，用快照替换自己的旧数据。',
-      },
-      equal: {
-        text: '最新的条目照常来自日志。现在 {n3} 又能出力了：即使另一个节点崩溃，客户端仍然可以写入。',
-      },
-    },
+    remember: [
+      '少数慢节点不会拖慢提交。',
+      '流水线发送条目，不必逐条等待应答。',
+      '窗口限制在途消息的数量，批量发送则让每条消息装得更多。',
+    ],
+    elsewhere: ['etcd：`MaxInflightMsgs`'],
+    topics: [{ name: '流量控制', also: ['流水线', '批量复制', '在途窗口'], step: 'full' }],
   },
 }

@@ -1,0 +1,205 @@
+import type { ScriptedOperation } from '@lockstep/sim'
+import type { KvOp } from '../../store/operation.ts'
+import {
+  figure2,
+  put,
+  type RaftExperiment,
+  type RaftScenario,
+  ruleSwitch,
+  steady,
+} from './steady.ts'
+
+/** Three nodes without a fault. n1 leads first, and the client knows that. */
+const calm: Omit<RaftScenario, 'work'> = {
+  ...steady,
+  nodes: 3,
+  faults: [],
+  forced: {
+    'n1/election#0': 0,
+    'n2/election#0': 0.9,
+    'n3/election#0': 0.9,
+    'n3/election#1': 0.9,
+    'c1/first node#0': 0,
+  },
+  healMs: 1000,
+}
+
+/** One client, which writes at these times. */
+function writes(
+  ...all: readonly (readonly [atMs: number, key: string, value: number])[]
+): RaftScenario['work'] {
+  const script = all.map(
+    ([at, key, value]): ScriptedOperation<KvOp> => [0, at, put(key, String(value))],
+  )
+  return { script, timeoutMs: 1000 }
+}
+
+/** One write, one retry and one snapshot: the three RPCs of the paper. */
+export const logReplication: RaftExperiment = {
+  id: 'raft-log-replication',
+  chapter: 'replication',
+  pictures: ['lanes', 'logs'],
+  code: 'packages/raft/src/core/following.ts##onAppendEntries',
+  minutes: 5,
+  after: ['raft-election'],
+  windowMs: [215, 265],
+  steps: [
+    {
+      id: 'vote',
+      when: { mark: 'became leader' },
+      look: ['n1'],
+      windowMs: [145, 185],
+      code: 'packages/raft/src/core/raft.ts##onRequestVote',
+    },
+    { id: 'entry', when: 'nodes.n1.log.end > 2', look: ['n1'] },
+    {
+      id: 'append',
+      when: 'nodes.n3.log.end > 2',
+      look: ['n2', 'n3'],
+      ask: { choices: ['one', 'both'], right: 'one' },
+    },
+    {
+      id: 'commit',
+      when: { kind: 'ok', node: 'c1' },
+      look: ['c1', 'n1'],
+      code: 'packages/raft/src/core/raft.ts##advanceCommit',
+    },
+    { id: 'lost', when: { kind: 'ok', node: 'c1' }, look: ['n3'], windowMs: [275, 385] },
+    {
+      id: 'retry',
+      when: 'nodes.n3.log.end > 3',
+      look: ['n3'],
+      windowMs: [275, 385],
+      code: 'packages/raft/src/core/replication.ts#beat',
+    },
+    {
+      id: 'snapshot',
+      when: { mark: 'installed a snapshot' },
+      look: ['n3'],
+      windowMs: [485, 540],
+      code: 'packages/raft/src/core/following.ts##onInstallSnapshot',
+    },
+  ],
+  scenario: {
+    ...calm,
+    config: { ...figure2, snapshotEntries: 6, keepEntries: 0 },
+    work: writes([200, 'x', 1], [280, 'x', 2], [400, 'x', 3], [430, 'x', 4]),
+    faults: [
+      { do: 'cut', from: 'n1', to: 'n3', at: 282, for: 20 },
+      { do: 'crash', node: 'n3', at: 390, for: 100 },
+    ],
+  },
+  expect: { is: 'holds' },
+  marks: ['became leader', 'sent an append again', 'installed a snapshot'],
+}
+
+/** An entry is appended, committed and applied, and each node does so at its own time. */
+export const commitAndApply: RaftExperiment = {
+  id: 'raft-commit-apply',
+  chapter: 'replication',
+  pictures: ['logs', 'boxes'],
+  code: 'packages/raft/src/core/commitment.ts#commitUpTo',
+  minutes: 4,
+  after: ['raft-log-replication'],
+  steps: [
+    {
+      id: 'appended',
+      when: 'nodes.n3.log.synced > 3',
+      ask: { choices: ['old', 'new'], right: 'old' },
+    },
+    {
+      id: 'committed',
+      when: 'nodes.n1.log.commit > 3',
+      look: ['n1'],
+      code: 'packages/raft/src/core/raft.ts##advanceCommit',
+    },
+    { id: 'answered', when: { kind: 'ok', node: 'c1' }, look: ['n2', 'n3'] },
+    { id: 'applied', when: 'nodes.n3.log.commit > 3', look: ['n2', 'n3'] },
+    { id: 'restart', when: { kind: 'start', node: 'n3' }, look: ['n3'] },
+    { id: 'replayed', when: 'nodes.n3.log.commit > 3', look: ['n3'] },
+  ],
+  scenario: {
+    ...calm,
+    work: writes([200, 'x', 1], [280, 'x', 2]),
+    faults: [{ do: 'crash', node: 'n3', at: 380, for: 20 }],
+  },
+  expect: { is: 'holds' },
+}
+
+/** A node that has missed a committed entry cannot be elected (§5.4.1). */
+export const electionRestriction: RaftExperiment = {
+  id: 'raft-election-restriction',
+  chapter: 'replication',
+  pictures: ['lanes', 'logs'],
+  cast: ['n1', 'n2', 'n3'],
+  code: 'packages/raft/src/core/elections.ts#votesFor',
+  knobs: [ruleSwitch('vote-for-stale-log')],
+  minutes: 3,
+  after: ['raft-log-replication'],
+  windowMs: [270, 590],
+  steps: [
+    { id: 'behind', when: { kind: 'crash', node: 'n1' }, look: ['n3'] },
+    {
+      id: 'asks',
+      when: { mark: 'started an election', node: 'n3' },
+      look: ['n3'],
+      ask: { choices: ['yes', 'no'], right: 'no' },
+    },
+    { id: 'refuses', when: { mark: 'refused a stale log' }, look: ['n2'] },
+    { id: 'leads', when: { mark: 'became leader', node: 'n2' }, look: ['n2'] },
+    { id: 'equal', when: 'nodes.n3.log.end > 4', look: ['n3'] },
+  ],
+  scenario: {
+    ...calm,
+    work: writes([200, 'x', 1], [280, 'x', 2]),
+    faults: [
+      { do: 'cut', from: 'n1', to: 'n3', at: 275, for: 60 },
+      { do: 'crash', node: 'n1', at: 320, for: 600 },
+    ],
+    forced: {
+      ...calm.forced,
+      'n3/election#1': 0,
+      'n3/election#2': 0.9,
+      'n2/election#1': 0.3,
+      'n2/election#2': 0,
+    },
+  },
+  expect: { is: 'holds' },
+  marks: ['refused a stale log'],
+}
+
+/** A snapshot replaces the log, and shares its data with the store until that is overwritten (§7). */
+export const copyOnWrite: RaftExperiment = {
+  id: 'raft-snapshot',
+  chapter: 'snapshots',
+  pictures: ['logs', 'boxes'],
+  cast: ['n1'],
+  code: 'packages/raft/src/core/compaction.ts#take',
+  minutes: 4,
+  after: ['raft-commit-apply'],
+  steps: [
+    { id: 'grows', when: 'nodes.n1.log.commit > 4', look: ['n1'] },
+    { id: 'takes', when: { mark: 'took a snapshot', node: 'n1' }, look: ['n1'] },
+    {
+      id: 'shares',
+      when: 'nodes.n1.log.end > 6',
+      look: ['n1'],
+      code: 'packages/raft/src/store/vector.ts#save',
+      ask: { choices: ['old', 'new'], right: 'old' },
+    },
+    {
+      id: 'copies',
+      when: 'nodes.n1.log.commit > 6',
+      look: ['n1'],
+      code: 'packages/raft/src/store/vector.ts##ownPage',
+    },
+    { id: 'when', when: 'nodes.n3.log.commit > 6' },
+  ],
+  scenario: {
+    ...calm,
+    config: { ...figure2, snapshotEntries: 6, keepEntries: 0 },
+    work: writes([200, 'x', 1], [260, 'y', 1], [300, 'x', 2], [340, 'z', 1], [400, 'x', 3]),
+  },
+  expect: { is: 'holds' },
+  marks: ['took a snapshot'],
+}

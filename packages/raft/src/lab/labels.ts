@@ -1,0 +1,45 @@
+import type { Label } from '@lockstep/sim'
+import type { Command } from '../core/command.ts'
+import type { ClientMessage } from '../core/messages.ts'
+import type { Watch } from '../store/messages.ts'
+import type { StoreOp } from '../store/operation.ts'
+
+/** An operation as the console spells it. Those with many arguments go by their names. */
+function operationLabel(op: StoreOp): string {
+  if (op.type === 'put') return `put ${op.key} = ${op.value}`
+  return op.type === 'get' || op.type === 'delete' ? `${op.type} ${op.key}` : op.type
+}
+
+/** The command of an entry, short enough for a cell of the log: `x=2`. */
+export function commandLabel(command: Command<StoreOp>): Label {
+  if (command.type === 'configure') {
+    return { say: command.configuration.outgoing.length > 0 ? 'entry-joint' : 'entry-members' }
+  }
+  if (command.type !== 'operate') return { say: `entry-${command.type}` }
+  const { op } = command
+  return op.type === 'put' ? `${op.key}=${op.value}` : operationLabel(op)
+}
+
+const requests = {
+  OpenSession: 'open-session',
+  Watch: 'watch',
+  ChangeMembership: 'change-members',
+  TransferLeadership: 'transfer-leadership',
+  Members: 'list-members',
+  ForgetLeader: 'forget-leader',
+} as const
+
+/** Whether a message is a request of a client. */
+export function isRequest(message: { readonly type: string }): message is ClientMessage | Watch {
+  const { type } = message
+  return type === 'ClientRequest' || type === 'ClientRead' || Object.hasOwn(requests, type)
+}
+
+/** What a client wants, in a few words. */
+export function requestLabel(request: ClientMessage | Watch): Label {
+  if (request.type !== 'ClientRequest' && request.type !== 'ClientRead')
+    return { say: requests[request.type] }
+  // A malformed request may have no operation.
+  const op = request.op as StoreOp | undefined
+  return typeof op?.type === 'string' ? operationLabel(op) : { say: 'why-malformed' }
+}

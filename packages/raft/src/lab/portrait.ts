@@ -1,0 +1,79 @@
+import type { Box, BoxRow, Label, Portrait, Span } from '@lockstep/sim'
+import type { StoreView } from '../store/view.ts'
+
+/** How many keys stand beside the log, and in the box of the state machine. */
+const keysShown = { beside: 3, inBox: 8 } as const
+const textMax = 16
+
+/** A node's role and term, its state machine, its indexes, its snapshot and its configuration. */
+export function portrait(any: unknown): Portrait {
+  const view = any as StoreView
+  const { base, snapshot } = view
+  return {
+    spans: roleSpans(view),
+    machine: machineLabel(view),
+    boxes: [machineBox(view), ...snapshotBoxes(view), indexBox(view), configurationBox(view)],
+    ...(snapshot > base && {
+      window: { from: base + 1, to: snapshot, label: { say: 'in-snapshot', index: snapshot } },
+    }),
+  }
+}
+
+function roleSpans({ role, membership, term }: StoreView): readonly Span[] {
+  if (role === 'follower' && membership === 'outsider') return []
+  const shown = role === 'follower' && membership === 'learner' ? membership : role
+  const span = { key: `${shown} ${term}`, label: { say: `as-${shown}`, term } }
+  if (role === 'leader') return [{ ...span, colour: term, exclusive: `term ${term}` }]
+  return [role === 'candidate' ? { ...span, colour: term } : span]
+}
+
+/** Keys and values can be long, and a portrait must stay small. */
+function clipped(text: string): string {
+  return text.length > textMax ? `${text.slice(0, textMax)}…` : text
+}
+
+function machineLabel({ store, keys }: StoreView): Label {
+  if (keys === 0) return { say: 'no-keys' }
+  const pairs = Object.entries(store).slice(0, keysShown.beside)
+  const texts = pairs.map(([key, value]) => `${clipped(key)}=${clipped(value)}`)
+  return [...texts, ...(keys > pairs.length ? ['…'] : [])].join(' ')
+}
+
+function machineBox({ store, keys }: StoreView): Box {
+  const rows = Object.entries(store)
+    .slice(0, keysShown.inBox)
+    .map(([key, value]) => ({ name: clipped(key), value: clipped(value) }))
+  const more = keys > rows.length ? [{ name: { say: 'more-keys', count: keys - rows.length } }] : []
+  return { title: { say: 'state-machine' }, rows: [...rows, ...more] }
+}
+
+function snapshotBoxes({ snapshot: index, saved }: StoreView): readonly Box[] {
+  if (saved === undefined) return []
+  const rows = saved.kvs.map(
+    ({ key, value, isShared }): BoxRow => ({
+      name: clipped(key),
+      value: clipped(value),
+      note: { say: isShared ? 'shared' : 'own-version' },
+      colour: isShared ? 0 : saved.term,
+    }),
+  )
+  return [
+    { title: { say: 'snapshot' }, note: { say: 'snapshot-end', index, term: saved.term }, rows },
+  ]
+}
+
+function indexBox({ last, commit, applied }: StoreView): Box {
+  const rows = [
+    { name: { say: 'last-index' }, value: `${last}` },
+    { name: 'commitIndex', value: `${commit}` },
+    { name: 'lastApplied', value: `${applied}` },
+  ]
+  return { title: { say: 'indexes' }, rows }
+}
+
+function configurationBox({ voters, outgoing, learners }: StoreView): Box {
+  const rows = Object.entries({ voters, 'old-voters': outgoing, learners }).flatMap(([say, ids]) =>
+    ids.length === 0 ? [] : [{ name: { say }, value: ids.join(' ') }],
+  )
+  return { title: { say: 'configuration' }, rows, isDurable: true }
+}

@@ -1,0 +1,80 @@
+import type { AreaWords } from '@lockstep/sim'
+
+/** The lessons about snapshots, in Chinese. */
+export const snapshots: AreaWords['experiments'] = {
+  'raft-snapshot': {
+    title: '日志压缩：写时复制的快照',
+    summary: '快照取代日志，而写入不必停下来等它。',
+    steps: {
+      grows: {
+        text: '[日志|log]（log）保存着每一次写入，连已被覆盖的 x = 1 也在。这样下去磁盘会被占满，重启也会越来越慢。',
+      },
+      takes: {
+        text: '应用了 6 个条目之后，{n1} 生成[快照|snapshot]（snapshot）并删除这些条目。快照记下最后的索引 6 和任期号 1，供下一条 AppendEntries 做一致性检查。',
+      },
+      shares: {
+        text: '生成快照时没有复制任何数据：快照和状态机共享同一份数据。现在来了一次写入 x = 3。',
+        ask: '这次写入被应用之后，快照里的 x 是多少？',
+        answer: '快照必须始终等于它最后一个索引处的状态。',
+        choices: { old: 'x = 2', 'new': 'x = 3' },
+      },
+      copies: {
+        text: '这就是[写时复制|copy-on-write]（copy-on-write）。存储先复制指向 x 的那一页指针，再修改副本。快照仍是 x = 2，而 y 和 z 的记录依然共享。',
+      },
+      when: {
+        text: '每个节点在日志增长到一定数量时各自生成快照。太频繁会浪费磁盘带宽，太稀疏则日志过长、重启过慢。',
+      },
+    },
+    remember: [
+      '快照包含状态，以及它覆盖的最后索引和任期号。',
+      '日志达到一定大小时生成快照。',
+      '写时复制让快照在保存或发送期间不阻塞写入。',
+    ],
+    elsewhere: [
+      'etcd：`--snapshot-count`。它的数据存放在写时复制的 B+ 树 bbolt 中，发送快照时只需开启一个读事务。',
+      'Redis 的 `BGSAVE` 用 `fork` 达到同样的效果。',
+    ],
+    topics: [
+      {
+        name: '日志压缩',
+        also: ['快照', 'snapshot', '最后索引和任期'],
+        step: 'takes',
+        isOnMap: true,
+      },
+      { name: '写时复制', also: ['copy-on-write', 'COW', '写入时复制'], step: 'copies' },
+      { name: '快照时机', also: ['何时生成快照', 'snapshot-count'], step: 'when' },
+    ],
+  },
+  'raft-slow-follower': {
+    title: 'InstallSnapshot：落后太多的跟随者',
+    summary: '它需要的条目在所有日志里都已被压缩。',
+    steps: {
+      saves: {
+        text: '[日志|log]（log）不能无限增长。所以 {leader} 把全部数据保存为[快照|snapshot]（snapshot），并从日志中删除旧条目。',
+      },
+      returns: {
+        text: '{n3} 断网一秒后回来了。但它接下来需要的条目，日志里已经没有了。',
+        ask: '{leader} 能发给 {n3} 什么？',
+        choices: { log: '旧的条目', snapshot: '自己的快照' },
+        answer: '快照包含所有已删除条目的结果。',
+      },
+      sends: { text: '{leader} 把快照分成分块发送，这样同时还能应答客户端。' },
+      resumes: {
+        text: '网络又断了一次，丢了一块。{leader} 从最后到达的一块继续发送，而不是从头开始。',
+      },
+      installs: { text: '{n3} 收齐了所有分块，用快照替换自己的旧数据。' },
+      equal: {
+        text: '最新的条目照常来自日志。现在 {n3} 又能出力了：即使另一个节点崩溃，客户端仍然可以写入。',
+      },
+    },
+    remember: [
+      '已被压缩的条目无法再发送。',
+      '领导者改为分块发送快照。',
+      '之后 AppendEntries 从快照的最后索引继续。',
+    ],
+    elsewhere: ['etcd：`MsgSnap`；ZooKeeper：SNAP'],
+    topics: [
+      { name: 'InstallSnapshot', also: ['安装快照', '快照传输'], step: 'sends', isOnMap: true },
+    ],
+  },
+}
