@@ -175,15 +175,7 @@ export const zab: Rules = {
   mayAnswer: (position, syncedTo) => position <= syncedTo,
   acknowledged: (durable) => durable,
   committedWithOneMore: (others) => majorityIndex([...others, Number.POSITIVE_INFINITY]),
-  synchronize(history, { last: theirs, needsSnapshot }) {
-    if (needsSnapshot) return { way: 'snap' }
-    const { last } = history
-    if (compareZxids(theirs, last.zxid) > 0) return { way: 'trunc', after: last }
-    const shared = history.placeUpTo(theirs)
-    if (shared === undefined) return { way: 'snap' }
-    if (isSameZxid(shared.zxid, theirs)) return { way: 'diff', after: shared }
-    return shared.zxid.epoch === theirs.epoch ? { way: 'trunc', after: shared } : { way: 'snap' }
-  },
+  synchronize: chooseSynchronization,
   useOfSnapshot(history, committed, at) {
     if (at.index < history.base.index || history.placeOf(at.zxid)?.index === at.index) return 'skip'
     return at.index > committed ? 'install' : 'refuse'
@@ -191,4 +183,18 @@ export const zab: Rules = {
   mayRead: (applied, seen) => compareZxids(applied, seen) >= 0,
   nextZxid: ({ epoch, counter }, counterMax) =>
     counter < counterMax ? { epoch, counter: counter + 1 } : undefined,
+}
+
+/** DIFF, TRUNC or SNAP, by the follower's last zxid. `Rules.synchronize` has the cases. */
+function chooseSynchronization(
+  history: History,
+  { last: theirs, needsSnapshot }: Pick<AckEpoch, 'last' | 'needsSnapshot'>,
+): Synchronization {
+  if (needsSnapshot) return { way: 'snap' }
+  const { last } = history
+  if (compareZxids(theirs, last.zxid) > 0) return { way: 'trunc', after: last }
+  const shared = history.placeUpTo(theirs)
+  if (shared === undefined) return { way: 'snap' }
+  if (isSameZxid(shared.zxid, theirs)) return { way: 'diff', after: shared }
+  return shared.zxid.epoch === theirs.epoch ? { way: 'trunc', after: shared } : { way: 'snap' }
 }

@@ -1,26 +1,13 @@
-import { broadcast, epochFirst, surplus } from './experiments/basics.ts'
+import { availabilityExperiments } from './experiments/availability.ts'
+import { broadcastExperiments } from './experiments/broadcast.ts'
+import { recoveryExperiments } from './experiments/recovery.ts'
 import type { ZabExperiment } from './experiments/steady.ts'
-import { away, surplusAndGap } from './experiments/synchronization.ts'
-import {
-  crashInBroadcast,
-  observer,
-  pausedLeader,
-  recovery,
-  rollover,
-  slowFollower,
-} from './experiments/running.ts'
+import { synchronizationExperiments } from './experiments/synchronization.ts'
 
 /** The experiments as a course. */
 export const experiments: readonly ZabExperiment[] = [
-  broadcast,
-  recovery,
-  crashInBroadcast,
-  surplus,
-  surplusAndGap,
-  away,
-  pausedLeader,
-  slowFollower,
-  observer,
-  rollover,
-  epochFirst,
+  ...broadcastExperiments,
+  ...recoveryExperiments,
+  ...synchronizationExperiments,
+  ...availabilityExperiments,
 ]

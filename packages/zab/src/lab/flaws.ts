@@ -5,6 +5,7 @@ import { ZabNode } from '../core/node.ts'
 import type { NodeContext } from '../core/node-context.ts'
 import { type Rules, zab } from '../core/rules.ts'
 import { compareZxids, isSameZxid, noZxid } from '../core/zxid.ts'
+import { showing } from './lab-view.ts'
 
 /**
  * A deliberate mistake, which shows that the judges find such a mistake. Nearly all of them were in
@@ -204,7 +205,7 @@ export const flaws: readonly ZabFlaw[] = [
  */
 export function serversWith(
   names: readonly string[],
-  machine: () => StateMachine,
+  machine: () => StateMachine & { view?(): unknown },
   options: ZabOptions,
 ): (context: NodeContext) => ZabNode {
   const broken = names.map(flawNamed)
@@ -213,9 +214,10 @@ export function serversWith(
   for (const flaw of broken) rules = { ...rules, ...flaw.rules }
   return (context) => {
     const world = broken.length === 0 ? context : brokenContext(context, {})
-    const node = new ZabNode(world, config, rules, machine())
+    const own = machine()
+    const node = new ZabNode(world, config, rules, own)
     for (const flaw of broken) flaw.spoils?.(node, world)
-    return node
+    return showing(node, () => own.view?.())
   }
 }
 

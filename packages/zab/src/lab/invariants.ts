@@ -19,6 +19,7 @@ import type { InvariantViolation, Invariants } from '@lockstep/sim'
 import { ZabNode } from '../core/node.ts'
 import type { Txn } from '../core/txn.ts'
 import { follows, isSameZxid, noZxid, zxidText } from '../core/zxid.ts'
+import { english } from './reports.ts'
 
 /** A server at the last check. */
 interface Glance {
@@ -74,12 +75,12 @@ export class ZabInvariants implements Invariants {
       const last = this.#delivered[count - 1]
       const isCovered = count <= storage.history.base.index
       if (last !== undefined && !isCovered && storage.history.placeOf(last.zxid) === undefined) {
-        const text = `${id} leads epoch ${epoch} without transaction ${zxidText(last.zxid)}, which was delivered before`
-        return { invariant: 'primary integrity', text }
+        const fact = { say: 'leads-without', node: id, epoch, zxid: zxidText(last.zxid) }
+        return { invariant: 'primary integrity', ...english.stated(fact) }
       }
     } else if (other !== own) {
-      const text = `${other.split(' ')[0]} and ${id} both led epoch ${epoch}`
-      return { invariant: 'one leader for each epoch', text }
+      const fact = { say: 'two-leaders', nodes: [other.split(' ')[0] ?? '', id], epoch }
+      return { invariant: 'one leader for each epoch', ...english.stated(fact) }
     }
     return undefined
   }
@@ -88,8 +89,8 @@ export class ZabInvariants implements Invariants {
     const { history } = zab.storage
     const { index: applied, zxid } = replica.applied
     if (applied < glance.looked) {
-      const text = `${id} had delivered ${glance.looked} transactions, and went back to ${applied}`
-      return { invariant: 'integrity', text }
+      const fact = { say: 'went-back', node: id, before: glance.looked, applied }
+      return { invariant: 'integrity', ...english.stated(fact) }
     }
     if (!zab.isServing || applied === glance.applied) return undefined
     const from = Math.max(glance.applied, history.base.index)
@@ -115,12 +116,15 @@ export class ZabInvariants implements Invariants {
     const previous = before === 0 ? noZxid : this.#delivered[before - 1]?.zxid
     if (previous !== undefined && !follows(txn.zxid, previous)) {
       const isGlobal = txn.zxid.epoch !== previous.epoch
-      const text = `${id} delivered transaction ${name} after ${zxidText(previous)}`
-      return { invariant: isGlobal ? 'global primary order' : 'local primary order', text }
+      const fact = { say: 'out-of-order', node: id, zxid: name, previous: zxidText(previous) }
+      return {
+        invariant: isGlobal ? 'global primary order' : 'local primary order',
+        ...english.stated(fact),
+      }
     }
     if (this.#leaders.has(txn.zxid.epoch)) return undefined
-    const text = `${id} delivered ${name}, but epoch ${txn.zxid.epoch} had no leader`
-    return { invariant: 'integrity', text }
+    const fact = { say: 'no-leader', node: id, zxid: name, epoch: txn.zxid.epoch }
+    return { invariant: 'integrity', ...english.stated(fact) }
   }
 
   #state({ id, replica }: ZabNode, glance: Glance): InvariantViolation | undefined {
@@ -130,12 +134,12 @@ export class ZabInvariants implements Invariants {
     const state = JSON.stringify(replica.state.parts)
     const first = (this.#states[index] ??= state)
     if (first === state) return undefined
-    const text = `${id} has another state after ${index} transactions than others had`
-    return { invariant: 'equal states', text }
+    const fact = { say: 'other-state', node: id, index }
+    return { invariant: 'equal states', ...english.stated(fact) }
   }
 }
 
 function differs(id: NodeId, index: number, own: string, first: string): InvariantViolation {
-  const text = `${id} delivered ${own} as number ${index}, and others delivered ${first}`
-  return { invariant: 'total order', text }
+  const fact = { say: 'other-txn', node: id, zxid: own, index, first }
+  return { invariant: 'total order', ...english.stated(fact) }
 }

@@ -2,6 +2,8 @@ import { judgeLinearizable, keyValue, type KvOp, type KvValue } from '@lockstep/
 import type { History, HistoryEvent, NodeId, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
 import { compareZxids, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
+import { english } from './reports.ts'
+import { type Access, withStaleReads } from './stale-reads.ts'
 import type { LabOp, LabValue } from './work.ts'
 
 /** The judges of what the clients saw. */
@@ -22,7 +24,17 @@ function judgeWrites(history: History<LabOp, LabValue>): Verdict | undefined {
       broadcast.push(event.type === 'ok' ? { ...event, value: event.value.answer } : event)
     }
   }
-  return broadcast.length === 0 ? undefined : judgeLinearizable(keyValue, broadcast)
+  if (broadcast.length === 0) return undefined
+  return withStaleReads(judgeLinearizable(keyValue, broadcast), history, accessOf)
+}
+
+function accessOf(op: LabOp, { answer, zxid }: LabValue): Access | undefined {
+  if (op.type === 'peek') return { is: 'read', key: op.key, zxid }
+  const hasChanged =
+    answer.type === 'done' ||
+    (answer.type === 'deleted' && answer.existed) ||
+    (answer.type === 'swapped' && answer.swapped)
+  return hasChanged ? { is: 'write', key: op.key, zxid } : undefined
 }
 
 /** A client never sees a state that is older than what it has seen before. */
@@ -34,13 +46,23 @@ function judgeClientOrder(history: History<LabOp, LabValue>): Verdict | undefine
     const { client, id, value } = event
     const before = seen.get(client) ?? { id, zxid: noZxid }
     if (compareZxids(value.zxid, before.zxid) < 0) {
-      const text = `${client} saw transaction ${zxidText(before.zxid)}, and then only ${zxidText(value.zxid)}`
-      return { is: 'violated', by: 'client order', text, operations: [before.id, id] }
+      const fact = {
+        say: 'saw-older',
+        client,
+        before: zxidText(before.zxid),
+        zxid: zxidText(value.zxid),
+      }
+      return {
+        is: 'violated',
+        by: 'client order',
+        ...english.stated(fact),
+        operations: [before.id, id],
+      }
     }
     seen.set(client, { id, zxid: value.zxid })
     answers++
   }
   return answers === 0
     ? undefined
-    : { is: 'holds', text: `In order for each client: ${answers} answers` }
+    : { is: 'holds', ...english.stated({ say: 'in-order', answers }) }
 }

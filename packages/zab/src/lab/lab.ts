@@ -11,9 +11,11 @@ import { judges } from './judges.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { settings } from './settings.ts'
 import { areSpare } from './spare-disks.ts'
-import { journal, measuresOf } from './monitoring.ts'
 import { strangers } from './strangers.ts'
-import { followerLogs, glyph, legend, logRows, sentence, summary, tell } from './stage.ts'
+import { glyph } from './labels.ts'
+import { portrait } from './portraits.ts'
+import { serverViews } from './server-views.ts'
+import { logRows } from './stage.ts'
 import { LabStore } from './store.ts'
 import {
   client,
@@ -24,8 +26,7 @@ import {
   type LabValue,
   type ZabLabConfig,
 } from './work.ts'
-import { en } from './words/en.ts'
-import { zh } from './words/zh.ts'
+import { words } from './words.ts'
 
 /** Builds the servers. The last ones are observers, and at least one votes. */
 function servers({ nodes, config, flaws: broken }: ResolvedScenario<ZabLabConfig, LabOp>) {
@@ -49,7 +50,7 @@ function leaderOf(views: ReadonlyMap<NodeId, unknown>): NodeId | undefined {
 /** ZAB with a small key-value store as a lab, which every world can run, break, judge and show. */
 export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   name: 'zab',
-  title: 'ZAB: the broadcast of ZooKeeper',
+  title: 'ZAB: atomic broadcast',
   // Simulated disks and links take a few milliseconds, so a dead server is noticed early.
   config: {
     ...zabDefaults,
@@ -86,20 +87,10 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   strangers,
   judges,
   experiments,
-  words: { en, zh },
+  words,
   operation: operationText,
   console: { examples: consoleExamples, parse: parseOperation },
   // Real disks stall sometimes, and a busy machine answers late.
   live: { config: { ...zabDefaults, attemptTimeoutMs: 2000 } },
-  views: {
-    legend,
-    glyph,
-    summary,
-    log: logRows,
-    followers: followerLogs,
-    measures: measuresOf,
-    journal,
-    sentence,
-    tell,
-  },
+  views: { ...serverViews, glyph, log: logRows, portrait },
 })

@@ -2,6 +2,7 @@ import type { KvOp, KvValue } from '@lockstep/check'
 import { unreachable } from '@lockstep/process'
 import { oneOfTypes, passes, text, textOrNull } from '@lockstep/process/validation'
 import type { StateMachine } from '../core/state-machine.ts'
+import { firstOf } from './lab-view.ts'
 
 /** Reads a key from the state of one server. */
 export interface Peek {
@@ -20,7 +21,11 @@ const operation = oneOfTypes({
 })
 const peek = oneOfTypes({ peek: { key: text } })
 
-type Pair = readonly [key: string, value: string]
+/** How many keys the pictures show. */
+const shownMax = 4
+
+/** A key with its value. */
+export type Pair = readonly [key: string, value: string]
 
 /** A key-value store, as a machine to try ZAB with. */
 export class LabStore implements StateMachine<KvOp, KvValue, Peek> {
@@ -55,6 +60,11 @@ export class LabStore implements StateMachine<KvOp, KvValue, Peek> {
 
   query({ key }: Peek): KvValue {
     return { type: 'value', value: this.#values.get(key) ?? null }
+  }
+
+  /** The first keys, for the pictures. */
+  view(): readonly Pair[] {
+    return firstOf(this.#values, shownMax).toSorted(([a], [b]) => (a < b ? -1 : 1))
   }
 
   snapshot(): readonly (readonly Pair[])[] {

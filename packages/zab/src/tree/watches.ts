@@ -28,6 +28,11 @@ export class Watches<Owner> {
     return [...(this.#byPath.get(path)?.values() ?? [])].some((kinds) => kinds.has(kind))
   }
 
+  /** The nodes on which an owner has watches. */
+  pathsOf(owner: Owner): Iterable<string> {
+    return this.#byOwner.get(owner) ?? []
+  }
+
   /** On how many nodes an owner has watches. */
   count(owner: Owner): number {
     return this.#byOwner.get(owner)?.size ?? 0

@@ -1,9 +1,16 @@
-import type { TraceEvent } from '@lockstep/process'
-import { commonPhrasesZh, type Lab, Phrasebook, run, type Scenario } from '@lockstep/sim'
+import {
+  commonPhrasesZh,
+  type Lab,
+  type Label,
+  Phrasebook,
+  run,
+  type Scenario,
+  Speaker,
+} from '@lockstep/sim'
 
 /** Names, messages and commands, which are the same in every language. */
 const kept =
-  /\b(?:ZAB|ZooKeeper|ZOOKEEPER|Notification|FollowerInfo|LeaderInfo|AckEpoch|Diff|Trunc|Snap|Proposal|NewLeader|AckNewLeader|UpToDate|Ack|Commit|CommitOnceSynced|Request|Declined|Unchanged|Ping|Closed|Connect|Write|Read|ClientReply|Inform|TreeConnect|TreeAsk|TreeListen|TreeReply|put|get|peek|delete|cas|create|alive|set|watch|latest|sync|synced|to|tick|vote|decide|clients|you|final|KEY|VALUE|FROM|TO|PATH|DATA|price|worker|colour|red|blue|l\.[13]\.2|f\.2\.1|\d*[a-z]\d*)\b/g
+  /\b(?:ZAB|ZooKeeper|ZOOKEEPER|Leader|Follower|Observer|LOOKING|epoch|znode|put|get|peek|delete|cas|create|alive|set|watch|latest|sync|synced|to|you|final|KEY|VALUE|FROM|TO|PATH|DATA|app|config|up|price|worker|colour|red|blue|l\.[13]\.2|f\.2\.1|\d*[a-z]\d*)\b/g
 
 /** Finds what a lab does not say in Chinese. */
 export class Chinese<Config, Op, Value> {
@@ -29,19 +36,24 @@ export class Chinese<Config, Op, Value> {
   async missingIn(scenario: Scenario<Config, Op>): Promise<readonly string[]> {
     const { views } = this.#lab
     const texts: string[] = []
+    const facts: (Label | undefined)[] = []
     const { trace, verdicts, history } = await run(this.#lab, scenario, {
       keeping: { rows: 'all' },
       onStep: (_, process) => texts.push(views.summary(process.view()).role),
     })
-    texts.push(...Array.from(trace.events(), (event: TraceEvent) => views.sentence(event) ?? ''))
+    for (const event of trace.events()) facts.push(views.report?.(event))
     for (const verdict of verdicts) {
-      texts.push(verdict.text)
+      if (verdict.fact === undefined) texts.push(verdict.text)
+      facts.push(verdict.fact)
       if (verdict.is !== 'holds') texts.push(verdict.by)
     }
     for (const event of history) {
       if (event.type === 'invoke') texts.push(views.operation(event.op))
       if (event.type === 'fail' || event.type === 'info') texts.push(event.why)
     }
-    return this.missing(texts)
+    const speaker = new Speaker({ sentences: this.#lab.words.zh?.sentences ?? {} })
+    // An unknown code or a missing field stays visible in braces.
+    const said = facts.map((fact) => speaker.say(fact ?? ''))
+    return [...this.missing(texts), ...said.filter((text) => text.includes('{'))]
   }
 }

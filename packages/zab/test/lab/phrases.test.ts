@@ -1,5 +1,4 @@
 import { swarmScenario } from '@lockstep/sim'
-import { toldSteps } from '@lockstep/sim/testing'
 import { expect, test } from 'vitest'
 import { consoleExamples, parseOperation } from '../../src/lab/console.ts'
 import { zabLab } from '../../src/lab/lab.ts'
@@ -15,8 +14,6 @@ test('the legend and the broken rules are Chinese', () => {
 })
 
 test.each(experiments)('what $id says is Chinese', async ({ scenario }) => {
-  const steps = await toldSteps(zabLab, scenario)
-  expect(chinese.missing(steps.map(({ text }) => text))).toEqual([])
   expect(await chinese.missingIn(scenario)).toEqual([])
 })
 

@@ -1,5 +1,5 @@
 import type { KvOp } from '@lockstep/check'
-import type { Experiment } from '@lockstep/sim'
+import type { Experiment, Knob } from '@lockstep/sim'
 import type { LabOp, ZabLabConfig } from '../work.ts'
 
 export type ZabExperiment = Experiment<ZabLabConfig, LabOp>
@@ -29,4 +29,14 @@ export function writes(
     { length: last - first + 1 },
     (_, i) => [0, atMs + i * everyMs, put('x', `${first + i}`)] as const,
   )
+}
+
+/** Breaks a rule, or keeps it. */
+export function ruleKnob(flaw: string): Knob {
+  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
+}
+
+/** Names a declaration of this package for the tab with the code. */
+export function source(declaration: string): string {
+  return `packages/zab/src/${declaration}`
 }

@@ -1,10 +1,16 @@
-import { put, steady, writes, type ZabExperiment } from './steady.ts'
+import { put, ruleKnob, source, steady, writes, type ZabExperiment } from './steady.ts'
+
+const decision = source('core/rules.ts#chooseSynchronization')
 
 /** A follower misses two writes, and later so many that its leader has forgotten the first of them. */
-export const away: ZabExperiment = {
+const away: ZabExperiment = {
   id: 'zab-away',
+  cast: ['n2', 'n3'],
+  chapter: 'synchronization',
+  pictures: ['logs'],
+  code: decision,
   minutes: 3,
-  after: ['zab-surplus'],
+  after: ['zab-election'],
   expect: { is: 'holds' },
   marks: ['installed a snapshot'],
   scenario: {
@@ -21,23 +27,91 @@ export const away: ZabExperiment = {
     healMs: 2400,
   },
   steps: [
-    { id: 'leads', when: { mark: 'became leader', as: 'leader' }, look: ['leader'] },
-    { id: 'short', when: { kind: 'cut', node: 'n2' }, look: ['n2', 'logs'] },
-    { id: 'diff', when: { mark: 'became up to date', node: 'n2' }, look: ['n2', 'logs'] },
-    { id: 'long', when: { kind: 'cut', node: 'n2' }, look: ['n2'] },
+    { id: 'short', when: 'nodes.n1.log.commit > 2', look: ['n2', 'logs'] },
+    {
+      id: 'diff',
+      when: { mark: 'became up to date', node: 'n2' },
+      look: ['n2', 'logs'],
+      pictures: ['logs', 'lanes'],
+      windowMs: [750, 802],
+    },
     {
       id: 'forgets',
-      when: { mark: 'took a snapshot', node: 'leader' },
-      look: ['leader', 'logs'],
+      when: 'nodes.n1.log.commit > 8',
+      look: ['n3', 'logs'],
       ask: { choices: ['writes', 'state'], right: 'state' },
+      code: source('core/compaction.ts#applied'),
     },
-    { id: 'snap', when: { mark: 'installed a snapshot', node: 'n2' }, look: ['n2', 'logs'] },
+    {
+      id: 'snap',
+      when: { mark: 'became up to date', node: 'n2' },
+      look: ['n2', 'logs'],
+      pictures: ['logs', 'lanes'],
+      windowMs: [1810, 1862],
+    },
+  ],
+}
+
+/** The old leader is back. */
+const rejoining = { pictures: ['logs', 'lanes'], windowMs: [1446, 1498] } as const
+
+/** A leader alone with its proposal, and the new leader that never heard of it. */
+const surplus: ZabExperiment = {
+  id: 'zab-surplus',
+  cast: ['n2', 'n3'],
+  chapter: 'synchronization',
+  pictures: ['logs'],
+  code: decision,
+  minutes: 3,
+  after: ['zab-away'],
+  expect: { is: 'holds' },
+  marks: ['truncated its history'],
+  scenario: {
+    ...steady,
+    work: {
+      script: [
+        [0, 200, put('x', '1')],
+        [0, 402, put('x', '2')],
+      ],
+      timeoutMs: 2000,
+    },
+    // The second write has just left the leader.
+    faults: [{ do: 'partition', groups: [['n3'], ['n1', 'n2']], at: 414, for: 900 }],
+    healMs: 2000,
+  },
+  steps: [
+    {
+      id: 'cut',
+      when: { kind: 'cut' },
+      look: ['n3', 'logs'],
+      ask: { choices: ['yes', 'no'], right: 'no' },
+      code: source('core/leading.ts##count'),
+    },
+    {
+      id: 'stops',
+      when: { mark: 'stopped leading', node: 'n3' },
+      look: ['n3'],
+      code: source('core/leading.ts#tick'),
+    },
+    { id: 'new', when: { mark: 'became leader', as: 'leader' }, look: ['leader'] },
+    { id: 'compares', when: { kind: 'send', name: 'Trunc' }, look: ['n3', 'logs'], ...rejoining },
+    {
+      id: 'removes',
+      when: { mark: 'truncated its history', node: 'n3' },
+      look: ['n3', 'logs'],
+      ...rejoining,
+      code: source('core/following.ts##truncate'),
+    },
   ],
 }
 
 /** An old leader has one write too many, and lacks another one. */
-export const surplusAndGap: ZabExperiment = {
+const surplusAndGap: ZabExperiment = {
   id: 'zab-surplus-and-gap',
+  cast: ['n2', 'n3'],
+  chapter: 'synchronization',
+  pictures: ['logs'],
+  code: decision,
   minutes: 2,
   after: ['zab-surplus'],
   expect: { is: 'holds' },
@@ -65,7 +139,92 @@ export const surplusAndGap: ZabExperiment = {
       look: ['c2', 'logs'],
       ask: { choices: ['remove', 'add'], right: 'remove' },
     },
-    { id: 'removes', when: { mark: 'truncated its history', node: 'n3' }, look: ['n3', 'logs'] },
-    { id: 'adds', when: { mark: 'became up to date', node: 'n3' }, look: ['n3', 'logs'] },
+    {
+      id: 'removes',
+      when: { mark: 'truncated its history', node: 'n3' },
+      look: ['n3', 'logs'],
+      ...rejoining,
+    },
+    {
+      id: 'adds',
+      when: { mark: 'became up to date', node: 'n3' },
+      look: ['n3', 'logs'],
+      ...rejoining,
+    },
   ],
 }
+
+/** ZOOKEEPER-4643: n1 has the newest epoch, but not its history, and so wins the next election. */
+const epochFirst: ZabExperiment = {
+  id: 'zab-epoch-before-history',
+  chapter: 'synchronization',
+  pictures: ['logs'],
+  code: source('core/following.ts##onNewLeader'),
+  knobs: [ruleKnob('epoch-before-history')],
+  minutes: 4,
+  after: ['zab-surplus'],
+  expect: { is: 'violated', by: 'primary integrity' },
+  scenario: {
+    ...steady,
+    flaws: ['epoch-before-history'],
+    config: { attemptTimeoutMs: 50, initLimitMs: 400 },
+    work: {
+      script: [
+        [0, 200, put('x', '1')],
+        [1, 320, put('x', '2')],
+        [2, 1500, { type: 'get', key: 'x' }],
+      ],
+      timeoutMs: 2000,
+    },
+    faults: [
+      { do: 'isolate', node: 'n1', at: 300, for: 400 },
+      { do: 'crash', node: 'n3', at: 700, for: 450 },
+      // n1 has just accepted epoch 2.
+      { do: 'crash', node: 'n2', at: 1093, for: 1400 },
+    ],
+    healMs: 2500,
+  },
+  steps: [
+    { id: 'writes', when: { kind: 'ok', node: 'c2' }, look: ['n1', 'logs'] },
+    { id: 'crash', when: { kind: 'crash', node: 'n3' }, look: ['n3'] },
+    {
+      id: 'accepts',
+      when: { mark: 'accepted an epoch', node: 'n1' },
+      look: ['n1'],
+      pictures: ['boxes', 'logs'],
+    },
+    {
+      id: 'left',
+      when: { kind: 'crash', node: 'n2' },
+      look: ['n1', 'n3', 'logs'],
+      ask: { choices: ['n1', 'n3'], right: 'n3' },
+    },
+    {
+      id: 'wins',
+      when: { mark: 'chose a leader', node: 'n1' },
+      look: ['n1'],
+      pictures: ['boxes', 'logs'],
+      code: source('core/election.ts##onVote'),
+    },
+    {
+      id: 'lost',
+      when: { mark: 'truncated its history', node: 'n3' },
+      look: ['n3', 'logs'],
+      code: decision,
+    },
+    {
+      id: 'reads',
+      when: { kind: 'ok', node: 'c3' },
+      look: ['c3', 'verdict'],
+      pictures: ['boxes', 'logs'],
+    },
+  ],
+}
+
+/** A follower gets the log of its leader. */
+export const synchronizationExperiments: readonly ZabExperiment[] = [
+  away,
+  surplus,
+  surplusAndGap,
+  epochFirst,
+]

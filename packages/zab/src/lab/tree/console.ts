@@ -4,7 +4,7 @@ import type { TreeLabOp, TreeLabValue } from './work.ts'
 /** How each line is typed, and how many words follow the verb. */
 const usages = {
   create: ['create PATH DATA', 2],
-  alive: ['alive PATH DATA, for a node that disappears with your session', 2],
+  alive: ['alive PATH DATA, for an ephemeral znode', 2],
   set: ['set PATH DATA', 2],
   delete: ['delete PATH', 1],
   get: ['get PATH', 1],
@@ -54,11 +54,18 @@ function isVerb(word: string): word is keyof typeof usages {
   return Object.hasOwn(usages, word)
 }
 
+/** How ZooKeeper's own shell spells them. */
+const commands: Readonly<Partial<Record<TreeLabOp['type'], string>>> = {
+  watch: 'get -w',
+  synced: 'sync + get',
+}
+
 /** An operation as text, with its answer once that is known: 'set /a = 2', 'get /a → 2'. */
 export function operationText(op: TreeLabOp, value?: TreeLabValue): string {
   if (op.type === 'sync') return op.type
-  const verb = op.type === 'create' && op.ephemeral ? 'alive' : op.type
-  const asked = 'data' in op ? `${verb} ${op.path} = ${op.data}` : `${verb} ${op.path}`
+  const verb = op.type === 'create' && op.ephemeral ? 'create -e' : (commands[op.type] ?? op.type)
+  const asked =
+    'data' in op && op.data !== '' ? `${verb} ${op.path} = ${op.data}` : `${verb} ${op.path}`
   if (value === undefined) return asked
   const heard = value.events.length > 0 ? ', after an event' : ''
   if (value.refused !== null) return `${asked} → ${refusals[value.refused]}${heard}`

@@ -1,9 +1,13 @@
 import type { Experiment } from '@lockstep/sim'
+import { ruleKnob, source } from '../experiments/steady.ts'
 import type { TreeLabConfig, TreeLabOp } from './work.ts'
 
 type TreeExperiment = Experiment<TreeLabConfig, TreeLabOp>
 
-/** Messages take 5 ms and a sync takes 2 ms. That is slow enough to watch. */
+/**
+ * Messages take 5 ms and a sync takes 2 ms. That is slow enough to watch. A client closes its session after its last
+ * operation, so the scripts end with reads that keep the sessions open through the guide.
+ */
 const steady: Omit<TreeExperiment['scenario'], 'work' | 'faults' | 'healMs'> = {
   v: 1,
   lab: 'zk',
@@ -22,9 +26,79 @@ const create = (path: string, data: string, ephemeral = false): TreeLabOp => ({
   ephemeral,
 })
 
+/** The tree, a session and a watch, without a fault. */
+const znodes: TreeExperiment = {
+  id: 'zk-znodes',
+  chapter: 'model',
+  pictures: ['boxes'],
+  code: source('tree/tree.ts#redo'),
+  minutes: 3,
+  expect: { is: 'holds' },
+  scenario: {
+    ...steady,
+    work: {
+      script: [
+        [0, 200, create('/app', '')],
+        [0, 280, create('/app/config', 'v1')],
+        [1, 350, create('/app/worker', 'up', true)],
+        [1, 450, { type: 'watch', path: '/app/config' }],
+        [0, 500, { type: 'set', path: '/app/config', data: 'v2' }],
+        [1, 600, { type: 'get', path: '/app/config' }],
+        [1, 650, { type: 'get', path: '/app/worker' }],
+        [0, 750, { type: 'get', path: '/app/worker' }],
+        [0, 850, { type: 'get', path: '/app/config' }],
+      ],
+      timeoutMs: 2000,
+    },
+    faults: [],
+    healMs: 900,
+  },
+  steps: [
+    {
+      id: 'session',
+      when: { kind: 'send', name: 'TreeAsk', node: 'c1' },
+      look: ['c1', 'n1'],
+      code: source('tree/primary.ts##open'),
+    },
+    { id: 'tree', when: 'nodes.n2.log.commit > 2', look: ['n1', 'n2', 'n3'] },
+    { id: 'ephemeral', when: { kind: 'ok', node: 'c2' }, look: ['c2'] },
+    {
+      id: 'watch',
+      when: { kind: 'ok', node: 'c2' },
+      look: ['c2', 'n2'],
+      code: source('tree/serving/front.ts##serve'),
+    },
+    {
+      id: 'event',
+      when: { kind: 'ok', node: 'c1' },
+      look: ['c2', 'n2'],
+      pictures: ['lanes'],
+      windowMs: [496, 540],
+      code: source('tree/watches.ts#fire'),
+    },
+    {
+      id: 'again',
+      when: { kind: 'ok', node: 'c2' },
+      look: ['c2', 'n2'],
+      code: source('tree/watches.ts#fire'),
+    },
+    {
+      id: 'closed',
+      when: { kind: 'ok', node: 'c1' },
+      look: ['c1'],
+      code: source('tree/primary.ts##end'),
+    },
+  ],
+}
+
 /** A server that is late answers with old data, until it is asked to catch up. */
 const staleRead: TreeExperiment = {
   id: 'zk-stale-read',
+  chapter: 'reads',
+  pictures: ['boxes', 'logs'],
+  code: source('tree/serving/front.ts##serve'),
+  knobs: [{ id: 'sync', path: 'work.script.3.2.type', values: ['get', 'synced'] }],
+  after: ['zk-znodes'],
   minutes: 3,
   expect: { is: 'holds' },
   scenario: {
@@ -36,7 +110,9 @@ const staleRead: TreeExperiment = {
         [0, 520, { type: 'set', path: '/price', data: '20' }],
         [1, 600, { type: 'get', path: '/price' }],
         [1, 620, { type: 'sync' }],
-        [1, 621, { type: 'get', path: '/price' }],
+        [1, 850, { type: 'get', path: '/price' }],
+        [0, 1000, { type: 'get', path: '/price' }],
+        [1, 1000, { type: 'get', path: '/price' }],
       ],
       timeoutMs: 2000,
     },
@@ -45,7 +121,6 @@ const staleRead: TreeExperiment = {
   },
   steps: [
     { id: 'reads', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'n2'] },
-    { id: 'slow', when: { kind: 'slow' }, look: ['n2'] },
     { id: 'writes', when: { kind: 'ok', node: 'c1' }, look: ['c1', 'logs'] },
     {
       id: 'stale',
@@ -54,7 +129,12 @@ const staleRead: TreeExperiment = {
       ask: { choices: ['10', '20'], right: '10' },
     },
     { id: 'old', when: { kind: 'ok', node: 'c2' }, look: ['c2'] },
-    { id: 'synced', when: { kind: 'ok', node: 'c2' }, look: ['n2', 'logs'] },
+    {
+      id: 'synced',
+      when: { kind: 'ok', node: 'c2' },
+      look: ['n2', 'logs'],
+      code: source('core/ordering.ts##propose'),
+    },
     { id: 'fresh', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'verdict'] },
   ],
 }
@@ -62,6 +142,10 @@ const staleRead: TreeExperiment = {
 /** ZOOKEEPER-1675: a deposed leader answers a sync without asking anybody. No rule is broken here. */
 const syncHole: TreeExperiment = {
   id: 'zk-sync-hole',
+  chapter: 'reads',
+  pictures: ['boxes', 'logs'],
+  code: source('core/ordering.ts##propose'),
+  knobs: [{ id: 'read', path: 'work.script.3.2.type', values: ['synced', 'latest'] }],
   minutes: 4,
   after: ['zk-stale-read'],
   expect: { is: 'violated', by: 'linearizability' },
@@ -86,7 +170,7 @@ const syncHole: TreeExperiment = {
   },
   steps: [
     { id: 'reads', when: { kind: 'ok', node: 'c3' }, look: ['c3', 'n3'] },
-    { id: 'cut', when: { kind: 'cut' }, look: ['n3'] },
+    { id: 'cut', when: { kind: 'cut' }, look: ['n3'], pictures: ['ring'] },
     { id: 'new', when: { mark: 'became leader', as: 'leader' }, look: ['leader', 'n3'] },
     { id: 'writes', when: { kind: 'ok', node: 'c1' }, look: ['c1', 'logs'] },
     {
@@ -103,17 +187,21 @@ const syncHole: TreeExperiment = {
 /** A session goes on at another server, and ends only when its client is silent. */
 const sessionMoves: TreeExperiment = {
   id: 'zk-session-moves',
+  chapter: 'model',
+  pictures: ['boxes'],
+  code: source('tree/primary.ts##attach'),
   minutes: 4,
-  after: ['zk-stale-read'],
+  after: ['zk-znodes'],
   expect: { is: 'holds' },
   scenario: {
     ...steady,
     work: {
       script: [
-        [0, 200, create('/worker', 'c1', true)],
+        [0, 200, create('/worker', 'up', true)],
         [1, 1800, { type: 'get', path: '/worker' }],
         [1, 4600, { type: 'get', path: '/worker' }],
         [0, 5200, { type: 'get', path: '/worker' }],
+        [1, 5600, { type: 'get', path: '/worker' }],
       ],
       timeoutMs: 2000,
     },
@@ -133,12 +221,24 @@ const sessionMoves: TreeExperiment = {
     },
     {
       id: 'moves',
-      when: { kind: 'send', name: 'TreeConnect', node: 'c1', peer: '!n1' },
+      when: { kind: 'deliver', name: 'TreeReply', node: 'c1', peer: 'n2' },
       look: ['c1', 'n2'],
     },
     { id: 'alive', when: { kind: 'ok', node: 'c2' }, look: ['c2'] },
-    { id: 'away', when: { kind: 'cut', node: 'c1' }, look: ['c1'] },
-    { id: 'gone', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'logs'] },
+    {
+      id: 'away',
+      when: { kind: 'cut', node: 'c1' },
+      look: ['c1'],
+      pictures: ['ring'],
+      code: source('tree/session-clocks.ts#silent'),
+    },
+    {
+      id: 'gone',
+      when: { kind: 'ok', node: 'c2' },
+      look: ['c2', 'logs'],
+      pictures: ['boxes', 'logs'],
+      code: source('tree/primary.ts##end'),
+    },
     { id: 'hears', when: { kind: 'fail', node: 'c1' }, look: ['c1', 'verdict'] },
   ],
 }
@@ -146,8 +246,12 @@ const sessionMoves: TreeExperiment = {
 /** A client sees a new state before it hears of the change, and trusts what it remembers. */
 const watchOrder: TreeExperiment = {
   id: 'zk-watch-order',
+  chapter: 'model',
+  pictures: ['boxes'],
+  code: source('tree/serving/front.ts##show'),
+  knobs: [ruleKnob('event-after-state')],
   minutes: 3,
-  after: ['zk-stale-read'],
+  after: ['zk-znodes'],
   expect: { is: 'violated', by: 'watch order' },
   scenario: {
     ...steady,
@@ -159,6 +263,7 @@ const watchOrder: TreeExperiment = {
         [0, 500, { type: 'set', path: '/colour', data: 'blue' }],
         [1, 600, { type: 'get', path: '/colour' }],
         [0, 900, { type: 'get', path: '/colour' }],
+        [1, 900, { type: 'get', path: '/colour' }],
       ],
       timeoutMs: 2000,
     },
@@ -180,8 +285,9 @@ const watchOrder: TreeExperiment = {
 
 /** The experiments as a course. */
 export const experiments: readonly TreeExperiment[] = [
-  staleRead,
-  syncHole,
+  znodes,
   sessionMoves,
   watchOrder,
+  staleRead,
+  syncHole,
 ]

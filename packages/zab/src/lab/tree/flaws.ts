@@ -8,6 +8,8 @@ import type { GuardedEvent } from '../../tree/event.ts'
 import { type Applied, TreeMachine } from '../../tree/machine.ts'
 import type { Ask, TreeAsk } from '../../tree/messages.ts'
 import { TreeFront } from '../../tree/serving/front.ts'
+import { showing } from '../lab-view.ts'
+import { shownTree } from './shown-tree.ts'
 
 /** A promise of the tree that is broken from outside. So no code of the tree knows of flaws. */
 export interface TreeFlaw extends Flaw {
@@ -99,14 +101,12 @@ export function treeServersWith(
   const settings = completeTreeConfig(tree)
   return (context) => {
     const machine = new TreeMachine(settings)
-    const node = new ZabNode(
-      context,
-      config,
-      zab,
-      machine,
-      (stage) => new TreeFront(stage, settings),
-    )
+    let front: TreeFront | undefined
+    const node = new ZabNode(context, config, zab, machine, (stage) => {
+      front = new TreeFront(stage, settings)
+      return front
+    })
     for (const flaw of broken) flaw.spoils?.(node, machine)
-    return node
+    return showing(node, () => shownTree(machine.tree, (session) => front?.connectionOf(session)))
   }
 }

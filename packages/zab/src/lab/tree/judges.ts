@@ -1,9 +1,11 @@
 import { judgeLinearizable } from '@lockstep/check'
 import type { History, HistoryEvent, NodeId, Verdict } from '@lockstep/process'
-import type { Judge } from '@lockstep/sim'
-import { compareZxids, type Zxid, zxidText } from '../../core/zxid.ts'
+import { type Judge, Speaker } from '@lockstep/sim'
+import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
 import type { TreeEvent } from '../../tree/event.ts'
+import { type Access, withStaleReads } from '../stale-reads.ts'
 import { nodeModel, type OrderedOp } from './model.ts'
+import { sentences } from './words/en/sentences.ts'
 import type { SeenNode, TreeLabOp, TreeLabValue } from './work.ts'
 
 /** The judges of what the clients saw: the guarantees of ZooKeeper, one by one. */
@@ -13,6 +15,8 @@ export const judges: readonly Judge<TreeLabOp, TreeLabValue>[] = [
   { name: 'one history', judge: judgeReads },
   { name: 'watch order', judge: judgeWatches },
 ]
+
+const english = new Speaker({ sentences })
 
 type LabHistory = History<TreeLabOp, TreeLabValue>
 
@@ -54,7 +58,28 @@ function judgeOrdered(history: LabHistory): Verdict | undefined {
     ordered.add(event.id)
     events.push({ ...event, op: op.type === 'synced' ? { ...op, type: 'latest' } : op })
   }
-  return events.length === 0 ? undefined : judgeLinearizable(nodeModel, events)
+  if (events.length === 0) return undefined
+  const deleted = history.flatMap((one) =>
+    one.type === 'invoke' && one.op.type === 'delete' ? [one.op.path] : [],
+  )
+  const removable = new Set([...mortal, ...deleted])
+  return withStaleReads(judgeLinearizable(nodeModel, events), history, (op, value) =>
+    accessOf(op, value, removable),
+  )
+}
+
+/** A refusal has no zxid. It is known to be older than the creation only if nothing can remove the znode. */
+function accessOf(
+  op: TreeLabOp,
+  { zxid }: TreeLabValue,
+  removable: ReadonlySet<string>,
+): Access | undefined {
+  if (op.type === 'sync' || op.type === 'latest' || op.type === 'synced') return undefined
+  const key = op.path
+  if (op.type !== 'get' && op.type !== 'watch') {
+    return zxid === null ? undefined : { is: 'write', key, zxid }
+  }
+  return zxid === null && removable.has(key) ? undefined : { is: 'read', key, zxid: zxid ?? noZxid }
 }
 
 /** A client never sees an older state than before, and its writes take effect in their order. */
@@ -67,8 +92,8 @@ function judgeClientOrder(history: LabHistory): Verdict | undefined {
     if (zxid === null) continue
     const before = last.get(client)
     if (before !== undefined && compareZxids(zxid, before.zxid) < 0) {
-      const text = `${client} saw transaction ${zxidText(before.zxid)}, and then only ${zxidText(zxid)}`
-      return { is: 'violated', by, text, operations: [before.id, id] }
+      const fact = { say: 'saw-older', client, before: zxidText(before.zxid), zxid: zxidText(zxid) }
+      return { is: 'violated', by, ...english.stated(fact), operations: [before.id, id] }
     }
     last.set(client, { id, zxid })
   }
@@ -88,13 +113,13 @@ function judgeClientOrder(history: LabHistory): Verdict | undefined {
     if (zxid === undefined) continue
     const before = written.get(client)
     if (before !== undefined && compareZxids(zxid, before.zxid) < 0) {
-      const text = `${client} wrote ${op.data} last, and an earlier write took effect after that`
-      return { is: 'violated', by, text, operations: [before.id, id] }
+      const fact = { say: 'overtaken', client, data: op.data }
+      return { is: 'violated', by, ...english.stated(fact), operations: [before.id, id] }
     }
     written.set(client, { id, zxid })
   }
   if (answered.length === 0) return undefined
-  return { is: 'holds', text: `In order for each client: ${answered.length} answers` }
+  return { is: 'holds', ...english.stated({ say: 'in-order', answers: answered.length }) }
 }
 
 interface KnownWrite extends SeenNode {
@@ -123,10 +148,15 @@ function judgeReads(history: LabHistory): Verdict | undefined {
       return order > 0 || (order === 0 && write.data !== node.data)
     })
     if (missing === undefined) continue
-    const text = `An answer of transaction ${zxidText(zxid)} lacks ${missing.data}, which transaction ${zxidText(missing.mzxid)} wrote`
-    return { is: 'violated', by, text, operations: [missing.id, id] }
+    const fact = {
+      say: 'lacks-write',
+      zxid: zxidText(zxid),
+      data: missing.data,
+      written: zxidText(missing.mzxid),
+    }
+    return { is: 'violated', by, ...english.stated(fact), operations: [missing.id, id] }
   }
-  return reads === 0 ? undefined : { is: 'holds', text: `One history: ${reads} reads` }
+  return reads === 0 ? undefined : { is: 'holds', ...english.stated({ say: 'one-history', reads }) }
 }
 
 /** A client hears of a change before it sees the new state. */
@@ -144,8 +174,13 @@ function judgeWatches(history: LabHistory): Verdict | undefined {
     const name = `${client} ${op.path}`
     const watch = watching.get(name)
     if (watch !== undefined && compareZxids(value.node.mzxid, watch.node.mzxid) > 0) {
-      const text = `${client} saw ${value.node.data} at ${op.path}, and did not hear of the change before`
-      return { is: 'violated', by: 'watch order', text, operations: [watch.id, id] }
+      const fact = { say: 'no-event', client, data: value.node.data, path: op.path }
+      return {
+        is: 'violated',
+        by: 'watch order',
+        ...english.stated(fact),
+        operations: [watch.id, id],
+      }
     }
     if (op.type === 'watch') {
       watches++
@@ -155,5 +190,5 @@ function judgeWatches(history: LabHistory): Verdict | undefined {
   }
   return watches === 0
     ? undefined
-    : { is: 'holds', text: `Events before states: ${watches} watches` }
+    : { is: 'holds', ...english.stated({ say: 'events-first', watches }) }
 }

@@ -2,6 +2,7 @@ import { defineLab, type Lab, nodeIds, type ResolvedScenario } from '@lockstep/s
 import { treeShapes } from '../../tree/shapes.ts'
 import { ZabInvariants } from '../invariants.ts'
 import { zabLab } from '../lab.ts'
+import { serverViews } from '../server-views.ts'
 import { settings } from '../settings.ts'
 import { areSpare } from '../spare-disks.ts'
 import { consoleExamples, operationText, parseOperation } from './console.ts'
@@ -9,7 +10,9 @@ import { experiments } from './experiments.ts'
 import { flaws, treeServersWith } from './flaws.ts'
 import { judges } from './judges.ts'
 import { configSchema, operationSchema } from './schemas.ts'
-import { glyph, logRows } from './stage.ts'
+import { glyph } from './labels.ts'
+import { portrait } from './portraits.ts'
+import { logRows } from './stage.ts'
 import {
   client,
   finalReads,
@@ -19,8 +22,7 @@ import {
   type TreeLabOp,
   type TreeLabValue,
 } from './work.ts'
-import { en } from './words/en.ts'
-import { zh } from './words/zh.ts'
+import { words } from './words.ts'
 
 /** Builds the servers. The last ones are observers, and at least one votes. */
 function servers({ nodes, config, flaws: broken }: ResolvedScenario<TreeLabConfig, TreeLabOp>) {
@@ -33,12 +35,12 @@ function servers({ nodes, config, flaws: broken }: ResolvedScenario<TreeLabConfi
   return ids.map((id) => ({ id, build }))
 }
 
-const { config, views, live, marks, roles } = zabLab
+const { config, live, marks, roles } = zabLab
 
 /** The tree of ZooKeeper as a lab: sessions, watches, and reads from each server's own state. */
 export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   name: 'zk',
-  title: 'ZooKeeper: a tree that clients watch',
+  title: 'ZooKeeper',
   config: { ...config, sessionTimeoutMs: 1500 },
   configSchema,
   op: operationSchema,
@@ -58,13 +60,14 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   invariants: () => new ZabInvariants(),
   judges,
   experiments,
-  words: { en, zh },
+  words,
   operation: operationText,
   console: { examples: consoleExamples, parse: parseOperation },
   live: { config: { ...live?.config, sessionTimeoutMs: 10_000 } },
   views: {
-    ...views,
+    ...serverViews,
     glyph,
     log: logRows,
+    portrait,
   },
 })

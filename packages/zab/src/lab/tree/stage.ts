@@ -1,18 +1,10 @@
-import { type Message, unreachable } from '@lockstep/process'
-import type { Glyph, LogRow } from '@lockstep/sim'
+import { unreachable } from '@lockstep/process'
+import type { Label, LogRow } from '@lockstep/sim'
 import type { ZabView } from '../../core/view.ts'
 import { zxidText } from '../../core/zxid.ts'
 import { isAsked, type NodeChange, type TreeChange } from '../../tree/change.ts'
-import { glyph as glyphOfZab } from '../stage.ts'
-
-const ofClients: readonly string[] = ['TreeConnect', 'TreeAsk', 'TreeListen', 'TreeReply']
-
-/** Draws a message. */
-export function glyph(message: Message): Glyph {
-  return ofClients.includes(message.type)
-    ? { shape: 'chevron', epoch: undefined }
-    : glyphOfZab(message)
-}
+import { nameOf } from '../../tree/path.ts'
+import { clipped } from '../lab-view.ts'
 
 /** The rows of a server's history. */
 export function logRows(view: unknown): readonly LogRow[] {
@@ -21,7 +13,23 @@ export function logRows(view: unknown): readonly LogRow[] {
     epoch: zxid.epoch,
     label: zxidText(zxid),
     text: op === null ? 'a disk was lost' : changeText(op as TreeChange),
+    short: op === null ? '–' : shortChange(op as TreeChange),
   }))
+}
+
+function shortChange(change: TreeChange): Label {
+  if (change.type === 'read') return { say: 'log-read' }
+  if (change.type === 'refused') return { say: 'refused' }
+  if (change.type === 'session') {
+    if (change.session === null) return { say: 'log-close' }
+    return { say: change.session.connection === change.id ? 'log-open' : 'log-move' }
+  }
+  const first = change.nodes.find(isAsked)
+  if (first === undefined) return '–'
+  const name = nameOf(first.path)
+  if (!('data' in first)) return first.type
+  // A cell is narrow, and the value says more than the rest of the name.
+  return first.data === '' ? name : `${name.charAt(0)}=${clipped(first.data)}`
 }
 
 function changeText(change: TreeChange): string {

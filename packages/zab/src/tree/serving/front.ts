@@ -83,6 +83,14 @@ export class TreeFront implements Front {
     return this.#waiting.size
   }
 
+  /** The client of a session and the nodes that it watches, if it is connected to this server. */
+  connectionOf(
+    session: SessionId,
+  ): { readonly client: NodeId; readonly watched: Iterable<string> } | undefined {
+    const connection = this.#bySession.get(session)
+    return connection && { client: connection.client, watched: this.#watchers.pathsOf(connection) }
+  }
+
   receive(from: NodeId, message: Message): boolean {
     if (!isTreeRequest(message)) return false
     if (message.type === 'TreeConnect') {

@@ -36,6 +36,11 @@ export class Watchers {
     this.#watches.remove(connection, watch)
   }
 
+  /** The nodes that a connection watches. */
+  pathsOf(connection: Connection): Iterable<string> {
+    return this.#watches.pathsOf(connection)
+  }
+
   /** The connection is over. */
   forget(connection: Connection): void {
     this.#watches.removeAll(connection)

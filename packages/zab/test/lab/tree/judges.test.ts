@@ -78,3 +78,30 @@ test('a new state without its event is found', () => {
   ]
   expect(foundIn(lines)).toEqual(['watch order'])
 })
+
+const create: TreeLabOp = { type: 'create', path: '/a', data: '1', ephemeral: false }
+const factOf = (history: History<TreeLabOp, TreeLabValue>) => judges[0]?.judge(history)?.fact
+
+test('the verdict counts the reads that lack an acknowledged write', () => {
+  const history = historyOf([
+    ['c1', create, 2],
+    ['c2', get, 2, node('1', 2)],
+    ['c1', set('2'), 3],
+    ['c2', get, 2, node('1', 2)],
+    ['c3', watch, 2, node('1', 2)],
+    ['c2', get, 3, node('2', 3)],
+  ])
+  expect(factOf(history)).toEqual({ say: 'stale-reads', stale: 2 })
+})
+
+test('a read that overlaps a write is not stale', () => {
+  const history = historyOf([
+    ['c1', create, 2],
+    ['c1', set('2'), 3],
+    ['c2', get, 2, node('1', 2)],
+  ])
+  const overlapping = [0, 1, 2, 4, 3, 5].flatMap((i, time) =>
+    history.slice(i, i + 1).map((event) => ({ ...event, at: time })),
+  )
+  expect(factOf(overlapping)).toEqual({ say: 'no-stale-read' })
+})

@@ -1,5 +1,4 @@
 import { run, swarmScenario } from '@lockstep/sim'
-import { toldSteps } from '@lockstep/sim/testing'
 import { expect, test } from 'vitest'
 import { parseOperation } from '../../../src/lab/tree/console.ts'
 import { treeLab } from '../../../src/lab/tree/lab.ts'
@@ -17,8 +16,6 @@ test('the legend and the broken rules are Chinese', () => {
 })
 
 test.each(experiments)('what $id says is Chinese', async ({ scenario }) => {
-  const steps = await toldSteps(treeLab, scenario)
-  expect(chinese.missing(steps.map(({ text }) => text))).toEqual([])
   expect(await chinese.missingIn(scenario)).toEqual([])
 })
 

@@ -1,0 +1,107 @@
+import { evenly } from '@lockstep/sim'
+import { put, source, steady, type ZabExperiment } from './steady.ts'
+
+const peek = { type: 'peek', key: 'x' } as const
+
+/** A follower and its client are in the minority: first a stale read, then no service. */
+const partition: ZabExperiment = {
+  id: 'zab-cap',
+  chapter: 'availability',
+  pictures: ['boxes'],
+  cast: ['c1', 'c2', 'n1', 'n2', 'n3'],
+  code: source('core/requests.ts#receive'),
+  minutes: 3,
+  after: ['zab-recovery'],
+  expect: { is: 'holds' },
+  scenario: {
+    ...steady,
+    config: { attemptTimeoutMs: 60 },
+    work: {
+      script: [
+        [0, 200, put('x', '1')],
+        [1, 310, put('x', '2')],
+        [0, 500, peek],
+        [0, 700, put('x', '3')],
+        [0, 1450, peek],
+      ],
+      timeoutMs: 250,
+    },
+    faults: [
+      {
+        do: 'partition',
+        groups: [
+          ['n1', 'c1'],
+          ['n2', 'n3', 'c2'],
+        ],
+        at: 300,
+        for: 750,
+      },
+    ],
+    healMs: 1600,
+  },
+  steps: [
+    { id: 'cut', when: { kind: 'cut' }, look: ['n1', 'c1'], pictures: ['ring'] },
+    {
+      id: 'majority',
+      when: { kind: 'ok', node: 'c2' },
+      look: ['c2', 'n3'],
+      code: source('core/leading.ts##count'),
+    },
+    {
+      id: 'stale',
+      when: { kind: 'ok', node: 'c1' },
+      look: ['c1', 'n1'],
+      code: source('core/requests.ts##read'),
+    },
+    {
+      id: 'looks',
+      when: { kind: 'invoke', node: 'c1' },
+      look: ['n1'],
+      ask: { choices: ['yes', 'no'], right: 'no' },
+    },
+    { id: 'refused', when: { kind: 'fail', node: 'c1' }, look: ['c1', 'n1'] },
+    { id: 'heals', when: { kind: 'ok', node: 'c1' }, look: ['c1', 'verdict'] },
+  ],
+}
+
+/** A leader stands still, as in a long garbage collection, and wakes up in another epoch. */
+const pausedLeader: ZabExperiment = {
+  id: 'zab-paused-leader',
+  chapter: 'availability',
+  pictures: ['lanes', 'logs'],
+  cast: ['n2', 'n3'],
+  windowMs: [200, 1800],
+  code: source('core/leading.ts#tick'),
+  knobs: [{ id: 'pause', path: 'faults.0.for', values: evenly(100, 1200, 100) }],
+  minutes: 3,
+  after: ['zab-surplus'],
+  expect: { is: 'holds' },
+  scenario: {
+    ...steady,
+    work: {
+      script: [
+        [0, 200, put('x', '1')],
+        [1, 900, put('x', '2')],
+      ],
+      timeoutMs: 2000,
+    },
+    faults: [{ do: 'pause', node: 'n3', at: 400, for: 1000 }],
+    healMs: 2400,
+  },
+  steps: [
+    { id: 'pause', when: { kind: 'pause', as: 'old' }, look: ['old'] },
+    { id: 'new', when: { mark: 'became leader', as: 'leader' }, look: ['leader'] },
+    { id: 'writes', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'logs'] },
+    {
+      id: 'wakes',
+      when: { kind: 'resume' },
+      look: ['old'],
+      ask: { choices: ['yes', 'no'], right: 'no' },
+    },
+    { id: 'stops', when: { mark: 'stopped leading', node: 'old' }, look: ['old'] },
+    { id: 'follows', when: { mark: 'became up to date', node: 'old' }, look: ['old', 'logs'] },
+  ],
+}
+
+/** What clients lose when the ensemble keeps its order. */
+export const availabilityExperiments: readonly ZabExperiment[] = [partition, pausedLeader]

@@ -1,0 +1,54 @@
+import type { Vote } from '../core/messages.ts'
+import type { ZabNode } from '../core/node.ts'
+import type { ZabView } from '../core/view.ts'
+import { zxidText } from '../core/zxid.ts'
+
+/** The view of a server in a lab, with what only the pictures need. */
+export interface LabView<Machine = unknown> extends ZabView {
+  readonly ballot: Vote | null
+  /** The log has dropped the transactions up to this index. */
+  readonly compacted: number
+  readonly appliedZxid: string
+  /** The committed transactions that the log still has. ZooKeeper calls them `committedLog`. */
+  readonly window: { readonly min: string; readonly max: string } | null
+  /** A bounded part of the state. */
+  readonly machine: Machine
+}
+
+const charactersMax = 24
+
+/** Makes a server's view a `LabView`. */
+export function showing(node: ZabNode, machine: () => unknown): ZabNode {
+  const own = node.view.bind(node)
+  const view = (): LabView => {
+    const { election, storage, committed } = node.zab
+    const { base, last } = storage.history
+    const zxidAt = (index: number): string => zxidText(storage.history.place(index).zxid)
+    // A flaw can remove committed transactions from the log.
+    const end = Math.min(committed, last.index)
+    return {
+      ...own(),
+      ballot: election.vote,
+      compacted: base.index,
+      appliedZxid: zxidText(node.replica.applied.zxid),
+      window: end > base.index ? { min: zxidAt(base.index + 1), max: zxidAt(end) } : null,
+      machine: machine(),
+    }
+  }
+  return Object.assign(node, { view })
+}
+
+/** The first items, without a look at the rest. */
+export function firstOf<Item>(items: Iterable<Item>, count: number): readonly Item[] {
+  const first: Item[] = []
+  for (const item of items) {
+    if (first.length >= count) break
+    first.push(item)
+  }
+  return first
+}
+
+/** A value, short enough for a label. */
+export function clipped(text: string): string {
+  return text.length > charactersMax ? `${text.slice(0, charactersMax)}…` : text
+}

@@ -1,0 +1,102 @@
+import type { KvValue } from '@lockstep/check'
+import type { Message } from '@lockstep/process'
+import type { Glyph, Label } from '@lockstep/sim'
+import type { ClientResult, ZabMessage } from '../core/messages.ts'
+import type { Txn } from '../core/txn.ts'
+import { type Zxid, zxidText } from '../core/zxid.ts'
+import { clipped } from './lab-view.ts'
+
+type Glyphs = {
+  readonly [Type in ZabMessage['type']]: (m: Extract<ZabMessage, { type: Type }>) => Glyph
+}
+
+/** A message without the colour of an epoch. */
+export function drawn(shape: Glyph['shape'], label: Label): Glyph {
+  return { shape, label, epoch: undefined }
+}
+
+/** A routine message, which only the ring draws. */
+export function quiet(shape: Glyph['shape'], label: Label): Glyph {
+  return { ...drawn(shape, label), isQuiet: true }
+}
+
+function stamped(shape: Glyph['shape'], name: string, zxid: Zxid): Glyph {
+  return { shape, label: `${name} ${zxidText(zxid)}`, epoch: zxid.epoch }
+}
+
+function batch(name: string, txns: readonly Txn[]): Glyph {
+  const ends = txns.filter((_, i) => i === 0 || i === txns.length - 1)
+  const label = `${name} ${ends.map(({ zxid }) => zxidText(zxid)).join('–')}`
+  return { shape: 'square', label, epoch: txns[0]?.zxid.epoch }
+}
+
+/** The labels are ZooKeeper's packet types. */
+const glyphs: Glyphs = {
+  Notification: ({ vote, standing }) =>
+    vote === null
+      ? quiet('triangle', { say: 'who-leads' })
+      : {
+          shape: 'triangle',
+          label: { say: 'vote', leader: vote.leader, zxid: zxidText(vote.zxid) },
+          epoch: vote.epoch,
+          // A server that has a leader only repeats the ballot that won.
+          isQuiet: standing !== 'looking',
+        },
+  FollowerInfo: () => drawn('disc', 'FOLLOWERINFO'),
+  LeaderInfo: ({ epoch }) => ({ shape: 'disc', label: 'LEADERINFO', epoch }),
+  AckEpoch: ({ last }) => stamped('disc', 'ACKEPOCH', last),
+  Diff: () => drawn('disc', 'DIFF'),
+  Trunc: ({ after }) => stamped('disc', 'TRUNC', after),
+  Snap: ({ at }) => stamped('diamond', 'SNAP', at.zxid),
+  NewLeader: ({ epoch }) => ({ shape: 'disc', label: 'NEWLEADER', epoch }),
+  AckNewLeader: () => drawn('disc', 'ACK'),
+  UpToDate: () => drawn('disc', 'UPTODATE'),
+  Proposal: ({ txns }) => batch('PROPOSAL', txns),
+  Inform: ({ txns }) => batch('INFORM', txns),
+  Ack: ({ zxid }) => stamped('square', 'ACK', zxid),
+  Commit: ({ zxid }) => stamped('square', 'COMMIT', zxid),
+  CommitOnceSynced: ({ zxid }) => ({
+    shape: 'square',
+    label: { say: 'early-commit', zxid: zxidText(zxid) },
+    epoch: zxid.epoch,
+  }),
+  Request: () => drawn('square', 'REQUEST'),
+  Declined: () => drawn('square', { say: 'refused' }),
+  Unchanged: () => quiet('square', 'OK'),
+  Ping: () => quiet('dot', 'PING'),
+  Closed: () => quiet('dot', { say: 'closed' }),
+  Connect: () => drawn('chevron', { say: 'connect' }),
+  Write: ({ op }) => drawn('chevron', shortOperation(op)),
+  Read: ({ query }) => drawn('chevron', shortOperation(query)),
+  ClientReply: ({ result }) => replyGlyph(result),
+}
+
+/** How a message is drawn. */
+export function glyph(message: Message): Glyph {
+  if (!Object.hasOwn(glyphs, message.type)) return { shape: 'disc', epoch: undefined }
+  // The function stands under the type of this message.
+  return (glyphs[message.type as ZabMessage['type']] as (m: Message) => Glyph)(message)
+}
+
+/** Why a server gave no result. */
+export function failureGlyph(code: string): Glyph {
+  return drawn('chevron', {
+    say: code === 'not-serving' || code === 'in-doubt' ? code : 'refused',
+  })
+}
+
+function replyGlyph(result: ClientResult): Glyph {
+  if (result.type === 'connected') return drawn('chevron', 'OK')
+  if (result.type !== 'ok')
+    return failureGlyph(result.type === 'refused' ? result.code : 'in-doubt')
+  const answer = result.value as KvValue | null
+  if (answer?.type !== 'value') return drawn('chevron', 'OK')
+  return drawn('chevron', answer.value === null ? { say: 'missing' } : clipped(answer.value))
+}
+
+/** An operation in a few characters: `x=2`. A transaction of the leader itself has none. */
+export function shortOperation(op: unknown): string {
+  const { type, key, value } = (op ?? {}) as Readonly<Record<string, unknown>>
+  if (typeof type !== 'string' || typeof key !== 'string') return '–'
+  return clipped(typeof value === 'string' ? `${key}=${value}` : `${type} ${key}`)
+}

@@ -1,0 +1,82 @@
+import type { BitRow, Box, Portrait, Span } from '@lockstep/sim'
+import { type Zxid, zxidHex, zxidText } from '../core/zxid.ts'
+import { clipped, type LabView } from './lab-view.ts'
+import type { Pair } from './store.ts'
+
+/** How many zxids a server shows bit by bit, and in a follower's queue. */
+const zxidsMax = 4
+
+/** A server with its ballot or its queues, and its key-value store. */
+export function portrait(view: unknown): Portrait {
+  const seen = view as LabView<readonly Pair[]>
+  const pairs = seen.machine.map(([key, value]) => ({ name: clipped(key), value: clipped(value) }))
+  const log: Box = {
+    title: { say: 'log' },
+    rows: [
+      { name: 'currentEpoch', value: `${seen.currentEpoch}` },
+      { name: { say: 'last-zxid' }, value: seen.lastZxid },
+    ],
+    isDurable: true,
+  }
+  return {
+    ...protocolPortrait(seen),
+    machine: pairs.map(({ name, value }) => `${name} = ${value}`).join(', ') || '–',
+    boxes: [log, { title: { say: 'machine' }, rows: pairs }, ...ballotOf(seen), ...queuesOf(seen)],
+  }
+}
+
+/** What does not depend on the state machine: the server's state, its zxids, and a leader's window. */
+export function protocolPortrait(seen: LabView): Portrait {
+  const { standing, window, compacted, committed, txns } = seen
+  return {
+    spans: [spanOf(seen)],
+    bits: txns.slice(-zxidsMax).map(({ zxid }) => bitsOf(zxid)),
+    ...(standing === 'leading' &&
+      window !== null && {
+        window: { from: compacted + 1, to: committed, label: { say: 'window', ...window } },
+      }),
+  }
+}
+
+function spanOf({ standing, isServing, currentEpoch: epoch }: LabView): Span {
+  const state = standing.toUpperCase()
+  if (standing === 'looking') return { key: state, label: state }
+  if (!isServing) return { key: `${state} early`, label: { say: 'synchronizing', state } }
+  return { key: `${state} ${epoch}`, label: { say: 'serving', state, epoch }, colour: epoch }
+}
+
+function bitsOf(zxid: Zxid): BitRow {
+  const half = (value: number) => ({ bits: value.toString(2).padStart(32, '0'), value: `${value}` })
+  return {
+    value: zxidHex(zxid),
+    note: zxidText(zxid),
+    fields: [
+      { name: 'epoch', ...half(zxid.epoch), colour: zxid.epoch },
+      { name: { say: 'counter' }, ...half(zxid.counter) },
+    ],
+  }
+}
+
+function ballotOf({ standing, ballot, supporters, voters }: LabView): readonly Box[] {
+  if (standing !== 'looking' || ballot === null) return []
+  const rows = [
+    { name: { say: 'votes-for' }, value: ballot.leader, colour: voters.indexOf(ballot.leader) + 1 },
+    { name: 'epoch', value: `${ballot.epoch}` },
+    { name: 'zxid', value: zxidText(ballot.zxid) },
+    { name: { say: 'same-ballot' }, value: supporters.toSorted().join(', ') },
+  ]
+  return [{ title: { say: 'ballot' }, rows }]
+}
+
+/** The proposals that each follower has not acknowledged, oldest first. */
+function queuesOf({ phase, followers, txns, voters, currentEpoch }: LabView): readonly Box[] {
+  if (phase !== 'broadcast') return []
+  const rows = followers
+    .filter(({ id, isInEpoch }) => isInEpoch && voters.includes(id))
+    .map(({ id, acked }) => {
+      const open = txns.filter(({ index }) => index > acked).map(({ zxid }) => zxidText(zxid))
+      const shown = open.length > zxidsMax ? [...open.slice(0, zxidsMax), '…'] : open
+      return { name: id, value: shown.join(' ') || '–', colour: open.length > 0 ? currentEpoch : 0 }
+    })
+  return [{ title: { say: 'queues' }, note: { say: 'unacknowledged' }, rows }]
+}

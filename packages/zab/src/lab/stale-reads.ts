@@ -1,0 +1,45 @@
+import type { History, Verdict } from '@lockstep/process'
+import { compareZxids, noZxid, type Zxid } from '../core/zxid.ts'
+import { english } from './reports.ts'
+
+/** A write that changed a key, or a read that one server answered alone, with the zxid of its answer. */
+export interface Access {
+  readonly is: 'read' | 'write'
+  readonly key: string
+  readonly zxid: Zxid
+}
+
+/**
+ * The linearizability check leaves local reads out, so its verdict must not seem to cover them. A read is stale if
+ * its state lacks a write to its key that was acknowledged before the read began. That is never a violation.
+ */
+export function withStaleReads<Op, Value>(
+  verdict: Verdict,
+  history: History<Op, Value>,
+  accessOf: (op: Op, value: Value) => Access | undefined,
+): Verdict {
+  if (verdict.is !== 'holds') return verdict
+  const begun = new Map<number, { readonly op: Op; readonly position: number }>()
+  const writes = new Map<string, { readonly zxid: Zxid; readonly position: number }[]>()
+  let reads = 0
+  let stale = 0
+  for (const [position, event] of history.entries()) {
+    if (event.type === 'invoke') begun.set(event.id, { op: event.op, position })
+    const call = begun.get(event.id)
+    const access = event.type === 'ok' && call ? accessOf(call.op, event.value) : undefined
+    if (call === undefined || access === undefined) continue
+    // Each entry has the largest zxid that was acknowledged up to its position.
+    const known = writes.get(access.key) ?? []
+    writes.set(access.key, known)
+    if (access.is === 'read') {
+      const due = known.findLast((write) => write.position < call.position)?.zxid ?? noZxid
+      reads++
+      if (compareZxids(access.zxid, due) < 0) stale++
+    } else if (compareZxids(access.zxid, known.at(-1)?.zxid ?? noZxid) > 0) {
+      known.push({ zxid: access.zxid, position })
+    }
+  }
+  if (reads === 0) return verdict
+  const fact = stale === 0 ? { say: 'no-stale-read' } : { say: 'stale-reads', stale }
+  return { is: 'holds', ...english.stated(fact) }
+}

@@ -1,0 +1,65 @@
+import type { Message } from '@lockstep/process'
+import type { Glyph, Label } from '@lockstep/sim'
+import type { Request } from '../../core/messages.ts'
+import type { TreeEvent } from '../../tree/event.ts'
+import type { Ask, TreeReply, TreeRequest, TreeResult } from '../../tree/messages.ts'
+import { clipped } from '../lab-view.ts'
+import { drawn, failureGlyph, glyph as glyphOfZab, quiet } from '../labels.ts'
+
+/** How a message is drawn. Calls and events have the names of ZooKeeper's Java client. */
+export function glyph(message: Message): Glyph {
+  const m = message as TreeRequest | TreeReply | Request
+  if (m.type === 'TreeConnect') return drawn('chevron', { say: 'connect' })
+  if (m.type === 'TreeListen') return quiet('chevron', 'PING')
+  if (m.type === 'TreeAsk') return drawn('chevron', askLabel(m.asks[0]))
+  if (m.type === 'TreeReply') return replyGlyph(m)
+  if (m.type !== 'Request') return glyphOfZab(message)
+  const types = m.requests.map(({ op }) => (op as Partial<Message> | null)?.type)
+  if (types.every((type) => type === 'touch')) return quiet('square', 'PING')
+  return drawn('square', types.includes('sync') ? 'SYNC' : 'REQUEST')
+}
+
+function askLabel(ask: Ask | undefined): Label {
+  if (ask?.type === 'sync') return 'sync()'
+  if (ask?.type === 'close') return 'close()'
+  if (ask?.type === 'read' || ask?.type === 'read-latest') {
+    const { type, path } = ask.query
+    const call = `${type === 'get' ? 'getData' : type} ${clipped(path)}`
+    return ask.type === 'read' && ask.watch ? { say: 'with-watch', call } : call
+  }
+  if (ask?.type !== 'write') return { say: 'watches' }
+  const { type = '', path = '' } = ask.writes[0] ?? {}
+  return `${type === 'set' ? 'setData' : type} ${clipped(path)}`
+}
+
+const events: Readonly<Record<TreeEvent['type'], Label>> = {
+  created: 'NodeCreated',
+  deleted: 'NodeDeleted',
+  'data-changed': 'NodeDataChanged',
+  'children-changed': 'NodeChildrenChanged',
+  missed: { say: 'missed' },
+}
+
+function replyGlyph({ result, news: [first] }: TreeReply): Glyph {
+  if (first?.type === 'event') return drawn('chevron', events[first.event.type])
+  const said = first?.result ?? result
+  return said === null ? quiet('chevron', 'PING') : resultGlyph(said)
+}
+
+const refusals: ReadonlyMap<string, string> = new Map([
+  ['no-node', 'NoNode'],
+  ['node-exists', 'NodeExists'],
+  ['not-empty', 'NotEmpty'],
+  ['session-expired', 'SessionExpired'],
+])
+
+function resultGlyph(result: TreeResult): Glyph {
+  if (result.type !== 'ok')
+    return failureGlyph(result.type === 'refused' ? result.code : 'in-doubt')
+  const { answer } = result
+  if (answer.type === 'node') return drawn('chevron', clipped(answer.data))
+  if (answer.type === 'session')
+    return drawn('chevron', { say: 'session', session: answer.session })
+  if (answer.type !== 'refused') return drawn('chevron', 'OK')
+  return drawn('chevron', refusals.get(answer.code) ?? { say: 'refused' })
+}

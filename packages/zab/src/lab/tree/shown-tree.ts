@@ -1,0 +1,54 @@
+import type { NodeId } from '@lockstep/process'
+import { root } from '../../tree/path.ts'
+import type { TreeFront } from '../../tree/serving/front.ts'
+import type { Tree } from '../../tree/tree.ts'
+import type { SessionId } from '../../tree/znode.ts'
+import { clipped, firstOf } from '../lab-view.ts'
+
+/** The part of a server's tree that the pictures show. Its size does not depend on the tree. */
+export interface ShownTree {
+  /** Each parent stands before its children. */
+  readonly znodes: readonly ShownZnode[]
+  /** How many znodes are left out. */
+  readonly hidden: number
+  readonly sessions: readonly ShownSession[]
+}
+
+interface ShownZnode {
+  readonly name: string
+  readonly depth: number
+  /** Empty if an ACL protects the znode. */
+  readonly data: string
+  /** The session of an ephemeral znode. */
+  readonly owner: SessionId | null
+}
+
+interface ShownSession {
+  readonly id: SessionId
+  /** `null` unless the client is connected to this server. */
+  readonly client: NodeId | null
+  readonly watched: readonly string[]
+}
+
+const shownMax = { znodes: 16, sessions: 8, watches: 4 } as const
+
+/** Reads the first znodes and sessions of a server. */
+export function shownTree(tree: Tree, connectionOf: TreeFront['connectionOf']): ShownTree {
+  const znodes = firstOf(below(tree, root, root, 0), shownMax.znodes)
+  const sessions = firstOf(tree.sessions.keys(), shownMax.sessions).map((id) => {
+    const { client = null, watched = [] } = connectionOf(id) ?? {}
+    return { id, client, watched: firstOf(watched, shownMax.watches).map(clipped) }
+  })
+  return { znodes, hidden: tree.nodes.size - znodes.length, sessions }
+}
+
+function* below(tree: Tree, path: string, name: string, depth: number): Iterable<ShownZnode> {
+  const node = tree.node(path)
+  if (node === undefined) return
+  const { data, acl, lifetime } = node
+  const owner = lifetime.type === 'ephemeral' ? lifetime.session : null
+  yield { name: clipped(name), depth, data: acl === null ? clipped(data) : '', owner }
+  for (const child of firstOf(tree.childrenOf(path), shownMax.znodes).toSorted()) {
+    yield* below(tree, `${path === root ? '' : path}/${child}`, child, depth + 1)
+  }
+}

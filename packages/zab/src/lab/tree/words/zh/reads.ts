@@ -1,0 +1,78 @@
+import type { AreaWords } from '@lockstep/sim'
+
+/** What a read can promise. */
+export const reads: AreaWords['experiments'] = {
+  'zk-stale-read': {
+    title: '过期数据与 sync()：Follower 落后于 Leader',
+    summary: '每个节点都用自己的数据树响应读请求；sync() 让它先追上 Leader。',
+    steps: {
+      reads: { text: '[znode] `/price` 的值是 10。{c2} 从 {n2} 读取，{n2} 直接用本地数据响应。' },
+      writes: {
+        text: '{c1} 把价格改为 20，过半节点确认后提交。Leader 到 {n2} 的链路很慢，提议还在途中。',
+      },
+      stale: {
+        text: '{c2} 再次向 {n2} 读取价格。',
+        ask: '普通的读请求会返回哪个价格？',
+        answer: '{n2} 不会询问 Leader。',
+      },
+      old: { text: '{c1} 早已得知 20 提交成功，{c2} 却读到 10。这就是过期数据。' },
+      synced: {
+        text: '{c2} 调用了 `sync()`。{n2} 应用完 Leader 收到该请求时的全部事务之后，调用才返回。',
+      },
+      fresh: {
+        text: '现在 {c2} 读到 20。如果从别的客户端得知数据已更新，而且必须读到它，就先调用 `sync()`。',
+      },
+    },
+    knobs: { sync: { label: '{c2} 第二次读取前调用 sync()', choices: ['不调用', '调用'] } },
+    remember: [
+      '读请求在本地处理，速度快，但可能读到过期数据。',
+      '同一个客户端不会看到比之前更旧的状态。',
+      '读之前调用 `sync()`，节点会先追上 Leader。',
+    ],
+    elsewhere: [
+      'ZooKeeper：先 `sync`，再 `getData`',
+      'etcd：serializable 读同样在本地处理，但默认是线性一致性读',
+    ],
+    topics: [
+      {
+        name: '过期数据',
+        also: ['过期读', '旧数据', '顺序一致性', '最终一致性'],
+        step: 'old',
+        isOnMap: true,
+      },
+      { name: 'sync()', also: ['sync', 'sync 方法'], step: 'synced', isOnMap: true },
+    ],
+  },
+  'zk-sync-hole': {
+    title: 'sync() 不保证线性一致：旧 Leader 仍会响应',
+    summary: 'sync() 只询问 Leader，而它可能已被取代却不自知。',
+    steps: {
+      reads: { text: '[znode] `/price` 的值是 10。{c3} 从 Leader {n3} 读取它。' },
+      cut: { text: '网络分区把 {n3} 与其他节点隔开。它的时钟偏慢，所以很晚才会发现。' },
+      'new': { text: '另外两个节点选出 {leader}，而 {n3} 仍以为自己是 Leader。' },
+      writes: { text: '{c1} 把价格改为 20，新的过半节点提交了它。{n3} 上仍是 10。' },
+      syncs: {
+        text: '{c3} 需要最新的价格，于是先在 {n3} 上调用 `sync()`，再读取。',
+        ask: '{c3} 会读到哪个价格？',
+        answer: 'Leader 独自响应 `sync()`，不会确认自己是否仍有过半支持。',
+      },
+      old: { text: '20 早已提交，{c3} 却读到 10。ZooKeeper 同样存在这个问题。' },
+      latest: {
+        text: '{c3} 改用 `latest`，这种读和写一样要经过日志、得到过半确认。它等到网络恢复才返回，结果是 20。',
+      },
+    },
+    knobs: { read: { label: '{c3} 的读取方式', choices: ['先 sync() 再读', '过半确认的读'] } },
+    remember: [
+      '`sync()` 不需要过半确认。',
+      '被取代的 Leader 在自己超时之前，仍会响应它。',
+      '线性一致性读要么经过半确认，要么依赖时钟。',
+    ],
+    elsewhere: [
+      'ZooKeeper：ZOOKEEPER-1675；读之前先做一次写可以避免',
+      'etcd：ReadIndex 会向过半节点确认 Leader 身份',
+    ],
+    topics: [
+      { name: '旧 Leader', also: ['sync 的局限', 'ZOOKEEPER-1675'], step: 'old', isOnMap: true },
+    ],
+  },
+}

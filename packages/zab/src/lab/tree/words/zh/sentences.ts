@@ -1,0 +1,30 @@
+import type { Sentences } from '@lockstep/sim'
+import { sentences as ofZab } from '../../../words/zh/sentences.ts'
+
+/** The facts of the lab in Simplified Chinese. */
+export const sentences: Sentences = {
+  ...ofZab,
+
+  // The pictures.
+  znodes: 'znode 树',
+  'more-znodes': '另有 {hidden} 个',
+  ephemeral: '临时，会话 {session}',
+  sessions: '会话',
+  session: '会话 {session}',
+  connected: '{@client} 连在这里',
+  watches: '监听',
+  watcher: '{@client}',
+  'with-watch': '{call}，监听',
+  missed: '错过了事件',
+  'log-open': '建会话',
+  'log-move': '迁会话',
+  'log-close': '关会话',
+  'log-read': '读取',
+
+  // Verdicts.
+  overtaken: '{@client} 最后写入的是 {data}，更早的写入却在它之后生效',
+  'lacks-write': 'zxid 为 {zxid} 的响应缺少事务 {written} 写入的 {data}',
+  'one-history': '读到的都是同一历史：{reads} 次读取',
+  'no-event': '{@client} 还没有收到监听事件，就在 {path} 读到了 {data}',
+  'events-first': '事件先于新数据到达：{watches} 次监听',
+}

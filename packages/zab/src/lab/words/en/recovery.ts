@@ -1,0 +1,122 @@
+import type { AreaWords } from '@lockstep/sim'
+
+/** The ensemble needs a new leader. */
+export const recovery: AreaWords['experiments'] = {
+  'zab-election': {
+    title: 'Leader election: ballots, discovery, synchronization',
+    summary: 'Three servers exchange ballots, and the winner establishes its epoch.',
+    steps: {
+      looks: {
+        text: 'All three servers are LOOKING, and each votes for itself. A ballot names a candidate, with its [epoch] and its last [zxid].',
+        ask: 'Who wins?',
+        answer:
+          'Ballots are compared by epoch, then by zxid, then by server ID. All logs are empty, so the largest ID wins.',
+      },
+      votes: {
+        text: 'A server that receives a better ballot adopts it, and sends it to the others. Now all vote for {n3}.',
+      },
+      epoch: {
+        text: 'A [majority] agrees, so discovery begins. {n3} proposes a new epoch with LEADERINFO. Each follower answers ACKEPOCH, with its last zxid.',
+      },
+      syncs: {
+        text: "Synchronization gives each follower the leader's log; here the DIFF is empty. A follower acknowledges NEWLEADER once that log is on its disk.",
+      },
+      leads: {
+        text: 'A majority has acknowledged, and {n3} sends UPTODATE. Only now do the servers accept clients, and the broadcast begins.',
+      },
+    },
+    remember: [
+      'Ballots are compared by epoch, then zxid, then server ID.',
+      'The winner needs the ballots of a majority.',
+      'It serves clients only after discovery and synchronization.',
+    ],
+    elsewhere: [
+      'ZooKeeper: `FastLeaderElection.totalOrderPredicate`; the server ID is in the file `myid`',
+      'Raft: RequestVote, with only one vote in each term',
+    ],
+    topics: [
+      {
+        name: 'Leader election',
+        also: ['FastLeaderElection', 'ballot', 'myid', 'LOOKING', 'FOLLOWING', 'LEADING'],
+        step: 'votes',
+        isOnMap: true,
+      },
+      { name: 'Discovery', also: ['NEWLEADER', 'UPTODATE', 'ACKEPOCH'], step: 'epoch' },
+    ],
+  },
+  'zab-crash-in-broadcast': {
+    title: 'Crash recovery: a committed proposal survives',
+    summary: 'Only one follower has the last write. Its larger zxid wins the election.',
+    steps: {
+      cut: {
+        text: '{n3} leads, and all servers have 1:1. From now on its messages to {n2} are lost.',
+      },
+      saved: {
+        text: '{n3} and {n1} are a [majority], so 1:2 is committed, and {c1} has its answer. {n2} never got the [proposal].',
+      },
+      crash: {
+        text: '{n3} has crashed. Both followers are LOOKING, and each votes for itself with its last [zxid].',
+        ask: 'Who must become the leader?',
+        answer: 'Only {n1} has 1:2. The zxid counts before the server ID.',
+      },
+      votes: { text: '1:2 is larger than 1:1, so {n2} changes its vote to {n1}.' },
+      'new': { text: 'Before it serves any client, {n1} sends the missing 1:2 to {n2}.' },
+      reads: { text: '{c2} reads 2. The committed write has outlived its leader.' },
+    },
+    knobs: {
+      rule: {
+        label: 'Ballots are compared by',
+        choices: ['zxid, then server ID', 'Server ID alone'],
+      },
+    },
+    remember: [
+      'A committed proposal is on a majority, and any two majorities overlap.',
+      'So the most recent log of a majority has every committed proposal.',
+      'The new leader copies its log to the followers before it serves.',
+    ],
+    elsewhere: ['Raft: the election restriction, or votes only for up-to-date logs'],
+    topics: [
+      {
+        name: 'Crash recovery',
+        also: ['a committed proposal survives', 'leader crash', 'failover'],
+        isOnMap: true,
+      },
+      {
+        name: 'Election by the largest zxid',
+        also: ['leader election by the largest zxid'],
+        step: 'votes',
+      },
+    ],
+  },
+  'zab-recovery': {
+    title: 'Unavailability: no service during recovery',
+    summary: 'Until a new leader is established, every request is refused.',
+    steps: {
+      crash: { text: 'The leader {n3} crashes. Its followers do not know this yet.' },
+      notices: { text: 'The followers have had no heartbeat for too long. They enter LOOKING.' },
+      asks: {
+        text: '{c1} wants to write right now.',
+        ask: 'Can the two servers take this write at once?',
+        choices: { yes: 'Yes', no: 'No' },
+        answer: 'A server without a leader refuses writes, and also reads.',
+      },
+      'new': {
+        text: 'Both servers have refused {c1}. After election, discovery and synchronization, {n2} leads the next [epoch].',
+      },
+      answers: {
+        text: '{c1} has also tried the crashed server, and waited for a timeout. Its next attempt succeeds.',
+      },
+    },
+    remember: [
+      "No new write commits between a leader's crash and the end of synchronization.",
+      'A LOOKING server refuses reads too.',
+      'Noticing a silent leader can take longer than the election.',
+    ],
+    elsewhere: [
+      'ZooKeeper: followers wait for `syncLimit` × `tickTime`; clients get `ConnectionLossException`',
+    ],
+    topics: [
+      { name: 'No service during recovery', also: ['unavailable', 'downtime'], step: 'asks' },
+    ],
+  },
+}

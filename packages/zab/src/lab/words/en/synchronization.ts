@@ -1,0 +1,150 @@
+import type { AreaWords } from '@lockstep/sim'
+
+/** A follower gets the log of its leader. */
+export const synchronization: AreaWords['experiments'] = {
+  'zab-away': {
+    title: 'DIFF and SNAP: synchronization by min and max zxid',
+    summary:
+      "A follower within the leader's window gets the difference. One below it gets a snapshot.",
+    steps: {
+      short: {
+        text: '{n2} is cut off, and its last [zxid] is 1:1. The leader keeps a [window] of committed proposals, from min zxid 1:1 to max zxid 1:3.',
+      },
+      diff: {
+        text: '{n2} is back, and reports 1:1. That is within the window, so {n3} sends DIFF, and then only 1:2 and 1:3.',
+      },
+      forgets: {
+        text: '{n2} is cut off again, at 1:3. The leader has taken a snapshot and dropped old proposals, so its window has moved on.',
+        ask: 'What will {n2} get when it is back?',
+        choices: { writes: 'DIFF: the missing proposals', state: 'SNAP: the whole state' },
+        answer:
+          'Its last zxid is below the min zxid. The leader no longer has the next proposal that it needs.',
+      },
+      snap: {
+        text: '{n3} sends SNAP, its whole state at 1:9. {n2} replaces its own state and log with that snapshot.',
+      },
+    },
+    remember: [
+      "The leader compares the follower's last zxid with its min and max zxid.",
+      'Within the window: DIFF sends the missing proposals.',
+      'Below the window: SNAP sends the whole state.',
+    ],
+    elsewhere: [
+      'ZooKeeper: `LearnerHandler.syncFollower` compares `peerLastZxid` with `minCommittedLog` and `maxCommittedLog`; it can also make a DIFF from its log on disk',
+      'Raft: AppendEntries, or InstallSnapshot',
+    ],
+    topics: [
+      {
+        name: 'Synchronization',
+        also: [
+          'min and max zxid',
+          'minZxid',
+          'maxZxid',
+          'minCommittedLog',
+          'maxCommittedLog',
+          'peerLastZxid',
+        ],
+        step: 'short',
+      },
+      { name: 'DIFF', also: ['differential synchronization'], step: 'diff', isOnMap: true },
+      { name: 'SNAP', also: ['full synchronization'], step: 'snap', isOnMap: true },
+    ],
+  },
+  'zab-surplus': {
+    title: 'TRUNC: an uncommitted proposal is dropped',
+    summary: 'An old leader returns with a proposal that nobody else has.',
+    steps: {
+      cut: {
+        text: '{n3} has logged the [proposal] 1:2. A partition cuts it off before any follower receives it.',
+        ask: 'Can {n3} commit 1:2?',
+        choices: { yes: 'Yes', no: 'No' },
+        answer: 'No ACK arrives, and one server of three is not a [majority].',
+      },
+      stops: {
+        text: '{n3} has lost its majority, and steps down. The uncommitted 1:2 stays in its log.',
+      },
+      'new': { text: 'The other two elect {leader}. Its max [zxid] is 1:1.' },
+      compares: {
+        text: 'The partition heals, and {n3} reports 1:2. That is above the max zxid, so {leader} answers TRUNC 1:1.',
+      },
+      removes: {
+        text: '{n3} truncates its log after 1:1. That is safe, because no client was told that the dropped write had succeeded.',
+      },
+    },
+    remember: [
+      "A follower above the leader's max zxid gets TRUNC.",
+      'A proposal that the new leader lacks was never committed, and is dropped.',
+      'An uncommitted proposal that the new leader has is committed, so a timeout does not mean failure.',
+    ],
+    elsewhere: [
+      'ZooKeeper: `Leader.TRUNC` and `ZKDatabase.truncateLog`',
+      'Raft: a follower deletes its conflicting entries',
+    ],
+    topics: [
+      {
+        name: 'TRUNC',
+        also: ['truncation', 'an uncommitted proposal is dropped'],
+        step: 'compares',
+        isOnMap: true,
+      },
+    ],
+  },
+  'zab-surplus-and-gap': {
+    title: 'TRUNC+DIFF: roll back, then catch up',
+    summary: 'An old leader has one proposal too many, and lacks another.',
+    steps: {
+      cut: {
+        text: '{n3} has logged the [proposal] 1:2. A partition cuts it off before any follower receives it.',
+      },
+      'new': { text: 'The other two elect {leader}, which begins [epoch] 2 without 1:2.' },
+      writes: {
+        text: '{leader} commits 2:1. Now 1:2 lies between its min and max [zxid], but is not in its log.',
+        ask: 'What must {n3} do first when it is back?',
+        choices: { remove: 'Drop 1:2', add: 'Append 2:1' },
+        answer: 'All logs must have the same order, so the surplus proposal goes first.',
+      },
+      removes: {
+        text: '{leader} sends TRUNC 1:1, the last zxid that both logs share. {n3} drops 1:2.',
+      },
+      adds: { text: 'The difference follows as a proposal: 2:1. All three logs are equal again.' },
+    },
+    remember: [
+      "The follower's last zxid is within the window, but the leader does not have it.",
+      'TRUNC goes back to the last shared zxid.',
+      'The missing proposals follow, as after a DIFF.',
+    ],
+    elsewhere: ['ZooKeeper: `LearnerHandler.queueCommittedProposals`'],
+    topics: [{ name: 'TRUNC+DIFF', also: ['TRUNC + DIFF'], step: 'removes' }],
+  },
+  'zab-epoch-before-history': {
+    title: 'currentEpoch: saved before the log, it loses a write',
+    summary: 'Two records reach the disk in the wrong order. ZooKeeper had this bug.',
+    steps: {
+      writes: {
+        text: '{n1} is cut off. {n2} and {n3} commit 1:2, and {c2} is told that its write has succeeded.',
+      },
+      crash: { text: 'The leader {n3} crashes, and {n1} can reach {n2} again.' },
+      accepts: {
+        text: '{n2} is elected. This run breaks a rule: {n1} saves 2 as its current [epoch] before it has the log of {n2}.',
+      },
+      left: {
+        text: '{n2} crashes before it can send 1:2. Soon {n3} will restart.',
+        ask: 'Who should become the leader?',
+        answer: 'Of these two, only {n3} has the committed 1:2.',
+      },
+      wins: {
+        text: 'But {n1} wins. Ballots are compared by epoch before [zxid], and {n1} claims the later epoch.',
+      },
+      lost: { text: '{n1} sends TRUNC, and {n3} drops the committed write.' },
+      reads: { text: '{c3} reads 1, although the write of 2 had succeeded.' },
+    },
+    knobs: { rule: { label: 'A follower first saves', choices: ['The epoch', 'The log'] } },
+    remember: [
+      '`currentEpoch` claims that a server has the log with which that epoch began.',
+      'Elections trust this claim more than the zxid.',
+      'So the log must reach the disk first.',
+    ],
+    elsewhere: ['ZooKeeper: the files `acceptedEpoch` and `currentEpoch` (ZOOKEEPER-4643)'],
+    topics: [{ name: 'currentEpoch', also: ['acceptedEpoch', 'ZOOKEEPER-4643'], step: 'accepts' }],
+  },
+}

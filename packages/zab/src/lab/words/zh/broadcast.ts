@@ -1,0 +1,169 @@
+import type { AreaWords } from '@lockstep/sim'
+
+/** An established leader orders the writes. */
+export const broadcast: AreaWords['experiments'] = {
+  'zab-broadcast': {
+    title: '消息广播：PROPOSAL、ACK、COMMIT',
+    summary: 'Leader 为每个写请求编号，过半节点确认后提交。',
+    steps: {
+      writes: { text: '{n3} 是 Leader，{n1} 和 {n2} 是 Follower。{c1} 把写请求 `x=1` 发给 {n1}。' },
+      forwards: { text: '只有 Leader 能给写请求排序，所以 {n1} 把请求转发给 {n3}。' },
+      proposes: {
+        text: '{n3} 为它分配 [zxid] 1:1，追加到自己的日志，再向每个 Follower 发送[提议|proposal]。',
+        ask: '三个节点中，至少几个落盘之后才能提交？',
+        answer: '两个就已[过半|majority]，Leader 自己也算一个。第三个节点可以很慢，甚至宕机。',
+      },
+      acks: { text: 'Follower 先把提议落盘，再回复 ACK。此时它尚未提交，所以没有节点应用它。' },
+      commits: { text: '收到第一个 ACK 就已过半。{n3} 提交并应用 1:1，然后广播 COMMIT。' },
+      answers: { text: 'Follower 把这次写入应用到状态机，{n1} 随后响应 {c1}。' },
+      order: {
+        text: '下一个写请求的 zxid 是 1:2。所有节点都按 zxid 顺序应用相同的写入，最终都得到 `x = 2`。',
+      },
+    },
+    remember: [
+      'Follower 把写请求转发给 Leader。',
+      '提议在过半节点落盘后，Leader 才提交。',
+      '与两阶段提交不同，没有反对票，少数节点也不会造成阻塞。',
+    ],
+    elsewhere: [
+      'ZooKeeper：`Leader.propose` 和 `Leader.processAck`',
+      'Raft：用 AppendEntries 复制日志',
+    ],
+    topics: [
+      {
+        name: '消息广播',
+        also: ['原子广播', 'ZAB', 'ZAB 协议', 'PROPOSAL', 'ACK', 'COMMIT'],
+        isOnMap: true,
+      },
+      { name: '过半', also: ['过半机制', '过半写', '多数派', 'quorum'], step: 'proposes' },
+      { name: '写请求转发给 Leader', also: ['写请求转发', '事务请求'], step: 'forwards' },
+    ],
+  },
+  'zab-zxid': {
+    title: 'zxid：高 32 位 epoch，低 32 位计数器',
+    summary: '一个 64 位整数，给历任 Leader 的所有事务排定顺序。',
+    steps: {
+      first: {
+        text: '第一个事务的 [zxid] 是 `0x100000001`：高 32 位是 Leader 的 [epoch]，低 32 位是计数器。这里简写为 1:1。',
+      },
+      counts: {
+        text: 'Leader 每发起一个[提议|proposal]，计数器就加 1。三次写入之后，最新的 zxid 是 1:3。',
+      },
+      'new': {
+        text: '{n3} 崩溃了，{leader} 成为新的 Leader，进入 epoch 2。',
+        ask: '第四次写入的 zxid 是多少？',
+        choices: { '1:4': '1:4', '2:1': '2:1', '2:4': '2:4' },
+        answer: '每个 epoch 的计数器都重新开始。',
+      },
+      larger: {
+        text: 'epoch 在高位，所以 2:1 大于 1:3。即使某个 zxid 只有旧 Leader 知道，新 Leader 也不会重复使用它。',
+      },
+    },
+    remember: [
+      '高 32 位是 epoch，低 32 位是计数器。',
+      '新 Leader 增大 epoch，并把计数器清零。',
+      '直接比较 zxid 的大小，就能知道事务的先后。',
+    ],
+    elsewhere: [
+      'ZooKeeper：`ZxidUtils.makeZxid`，以及 `Stat` 中的 `czxid`、`mzxid`',
+      'Raft：日志项的任期号和索引，但索引不会清零',
+    ],
+    topics: [
+      {
+        name: 'zxid',
+        also: ['事务 ID', '事务编号', '高 32 位', '低 32 位', '计数器'],
+        isOnMap: true,
+      },
+      { name: 'epoch', also: ['纪元', 'Leader 周期'], step: 'new' },
+    ],
+  },
+  'zab-slow-follower': {
+    title: 'FIFO 队列：每个 Follower 一个',
+    summary: '慢的 Follower 只拖慢自己，除非过半确认离不开它。',
+    steps: {
+      quick: {
+        text: '{n1} 每次落盘要多花 {knob.disk} 毫秒。{n3} 和 {n2} 已经[过半|majority]，所以 1:1 不等 {n1} 的 ACK 就提交了。',
+      },
+      queue: {
+        text: 'Leader 为每个 Follower 维护一个 FIFO 队列。{n2} 已全部确认；发给 {n1} 的提议按 zxid 顺序等待 ACK。',
+      },
+      crash: {
+        text: '{n1} 已经追上。这时 {n2} 崩溃了。',
+        ask: '下一次写入会怎样？',
+        choices: { quick: '和之前一样快', slow: '变慢', never: '无法提交' },
+        answer: '现在只有 {n3} 加上 {n1} 才能过半。',
+      },
+      waits: { text: 'PROPOSAL 与 ACK 之间的空白，就是 {n1} 落盘的时间。这一次 {c1} 必须等它。' },
+    },
+    knobs: { disk: { label: '{n1} 每次落盘多花的时间', unit: '毫秒' } },
+    remember: [
+      '每个 Follower 通过自己的队列，按 zxid 顺序收到提议。',
+      'Leader 异步发送，各个 Follower 互不阻塞。',
+      '写入延迟取决于最快的过半节点。',
+    ],
+    elsewhere: [
+      'ZooKeeper：`LearnerHandler.queuedPackets`，经一条 TCP 连接发送',
+      'Raft：每个 Follower 的 `nextIndex` 和 `matchIndex`',
+    ],
+    topics: [
+      {
+        name: 'FIFO 队列',
+        also: ['先进先出队列', '异步解耦', '慢节点'],
+        step: 'queue',
+      },
+    ],
+  },
+  'zab-observer': {
+    title: 'Observer：不参与投票的节点',
+    summary: 'Observer 对外提供服务，但写入不必等它确认。',
+    steps: {
+      proposes: {
+        text: '{n4} 是 [Observer|observer]。Leader 只把[提议|proposal]发给 Follower {n1} 和 {n2}。',
+      },
+      informs: {
+        text: '提交之后，{n4} 才通过一条 INFORM 消息得到这个事务。增加 Observer 能扩展读能力，而[过半|majority]所需的节点数不变。',
+      },
+      crash: {
+        text: '{n1} 和 {n2} 崩溃了，{n3} 和 {n4} 还在运行。',
+        ask: '{n3} 能靠 {n4} 继续工作吗？',
+        choices: { yes: '能', no: '不能' },
+        answer: '只有投票节点才算数，而三个投票节点只剩 {n3}。',
+      },
+      stops: { text: '{n3} 不再担任 Leader。没有 Leader，{n4} 也停止服务。' },
+      again: { text: '{n1} 恢复后，投票节点再次过半。{n3} 进入新的 [epoch]，{n4} 重新加入。' },
+    },
+    remember: [
+      'Observer 不参与选举，也不计入过半确认。',
+      '它处理读请求，转发写请求。',
+      '它提高读能力，但不提高容错能力。',
+    ],
+    elsewhere: ['ZooKeeper：`peerType=observer`', 'etcd：learner 同样是没有投票权的成员'],
+    topics: [{ name: 'Observer', also: ['观察者节点', 'INFORM'], step: 'informs' }],
+  },
+  'zab-rollover': {
+    title: 'zxid 溢出：计数器用完之后',
+    summary: '计数器用完时，不能直接向 epoch 进位。',
+    steps: {
+      first: {
+        text: '[zxid] 的计数器有 32 位，约可容纳四十多亿个事务。这次运行限制每个 [epoch] 只有三个。',
+      },
+      full: {
+        text: '{n3} 用掉了本 epoch 的最后一个 zxid：1:3。',
+        ask: '下一次写入的 zxid 是多少？',
+        choices: { '1:4': '1:4', '2:1': '2:1', '2:4': '2:4' },
+        answer: '{n3} 提议一个新的 epoch。它不能擅自进位，因为别的 Leader 可能选用同一个 epoch。',
+      },
+      'new': {
+        text: '[过半|majority]节点接受了 epoch 2。ZooKeeper 此时会强制重新选举，这里的 Leader 则保留原有的 Follower。',
+      },
+      'goes-on': { text: '第四次写入的 zxid 是 2:1，没有任何请求失败。' },
+    },
+    remember: [
+      '一个 epoch 最多容纳约四十三亿个事务。',
+      '每秒写一千次，大约五十天就会用完。',
+      '每个新的 epoch 都必须得到过半节点的接受。',
+    ],
+    elsewhere: ['ZooKeeper：`XidRolloverException`（ZOOKEEPER-1277）'],
+    topics: [{ name: '计数器溢出', also: ['zxid 溢出'], step: 'full' }],
+  },
+}

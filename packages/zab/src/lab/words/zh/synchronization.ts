@@ -1,0 +1,145 @@
+import type { AreaWords } from '@lockstep/sim'
+
+/** A follower gets the log of its leader. */
+export const synchronization: AreaWords['experiments'] = {
+  'zab-away': {
+    title: 'DIFF 与 SNAP：按 minZxid 和 maxZxid 同步数据',
+    summary: '落在 Leader 窗口之内就差异化同步，落后于窗口就全量同步。',
+    steps: {
+      short: {
+        text: '{n2} 断网了，它最新的 [zxid] 是 1:1。Leader 保留着一个已提交提议的[窗口|window]：minZxid 是 1:1，maxZxid 是 1:3。',
+      },
+      diff: {
+        text: '{n2} 恢复连接，报告 1:1。它落在窗口之内，所以 {n3} 进行差异化同步（DIFF），只补发 1:2 和 1:3。',
+      },
+      forgets: {
+        text: '{n2} 再次断网，停在 1:3。Leader 生成快照并清理了旧的提议，窗口已经后移。',
+        ask: '{n2} 恢复后会得到什么？',
+        choices: { writes: 'DIFF：缺少的提议', state: 'SNAP：全部数据' },
+        answer: '它最新的 zxid 小于 minZxid，接下来需要的提议已被 Leader 清理。',
+      },
+      snap: {
+        text: '{n3} 进行全量同步（SNAP），发送 1:9 时的全部数据。{n2} 用这份快照替换自己的状态和日志。',
+      },
+    },
+    remember: [
+      'Leader 把 Follower 最新的 zxid 与 minZxid、maxZxid 比较。',
+      '在窗口之内：DIFF，补发缺少的提议。',
+      '小于 minZxid：SNAP，发送全部数据。',
+    ],
+    elsewhere: [
+      'ZooKeeper：`LearnerHandler.syncFollower` 比较 `peerLastZxid` 与 `minCommittedLog`、`maxCommittedLog`；它还能用磁盘上的事务日志做 DIFF',
+      'Raft：AppendEntries 或 InstallSnapshot',
+    ],
+    topics: [
+      {
+        name: '数据同步',
+        also: ['minZxid', 'maxZxid', 'minCommittedLog', 'maxCommittedLog', 'peerLastZxid'],
+        step: 'short',
+      },
+      {
+        name: 'DIFF 差异化同步',
+        also: ['DIFF', '差异化同步', '直接差异化同步', '增量同步'],
+        step: 'diff',
+        isOnMap: true,
+      },
+      {
+        name: 'SNAP 全量同步',
+        also: ['SNAP', '全量同步', '快照同步'],
+        step: 'snap',
+        isOnMap: true,
+      },
+    ],
+  },
+  'zab-surplus': {
+    title: 'TRUNC 回滚同步：丢弃未提交的提议',
+    summary: '旧 Leader 带着一条别人都没有的提议回到集群。',
+    steps: {
+      cut: {
+        text: '{n3} 刚把[提议|proposal] 1:2 写入日志，就发生了网络分区，没有 Follower 收到它。',
+        ask: '{n3} 能提交 1:2 吗？',
+        choices: { yes: '能', no: '不能' },
+        answer: '它收不到 ACK，三个节点中的一个不够[过半|majority]。',
+      },
+      stops: { text: '{n3} 失去过半支持，不再担任 Leader。未提交的 1:2 仍留在它的日志里。' },
+      'new': { text: '另外两个节点选出 {leader}，它的 maxZxid 是 1:1。' },
+      compares: {
+        text: '网络恢复，{n3} 报告自己的 [zxid] 是 1:2。它大于 maxZxid，所以 {leader} 回复 TRUNC 1:1。',
+      },
+      removes: {
+        text: '{n3} 把日志回滚到 1:1。没有客户端被告知那次写入成功，所以丢弃它是安全的。',
+      },
+    },
+    remember: [
+      'Follower 的 zxid 大于 maxZxid 时，进行回滚同步。',
+      '新 Leader 没有的提议一定没有提交过，会被丢弃。',
+      '新 Leader 拥有的未提交提议则会被提交，所以超时不等于失败。',
+    ],
+    elsewhere: [
+      'ZooKeeper：`Leader.TRUNC` 和 `ZKDatabase.truncateLog`',
+      'Raft：Follower 删除冲突的日志项',
+    ],
+    topics: [
+      {
+        name: 'TRUNC 回滚同步',
+        also: ['TRUNC', '回滚同步', '仅回滚同步', '丢弃未提交的提议', '被丢弃的消息不能再次出现'],
+        step: 'compares',
+        isOnMap: true,
+      },
+    ],
+  },
+  'zab-surplus-and-gap': {
+    title: 'TRUNC+DIFF：先回滚，再差异化同步',
+    summary: '旧 Leader 多了一条提议，又少了另一条。',
+    steps: {
+      cut: {
+        text: '{n3} 刚把[提议|proposal] 1:2 写入日志，就发生了网络分区，没有 Follower 收到它。',
+      },
+      'new': { text: '另外两个节点选出 {leader}。它进入 [epoch] 2，日志里没有 1:2。' },
+      writes: {
+        text: '{leader} 提交了 2:1。现在 [zxid] 1:2 介于 minZxid 和 maxZxid 之间，却不在它的日志里。',
+        ask: '{n3} 恢复后必须先做什么？',
+        choices: { remove: '丢弃 1:2', add: '追加 2:1' },
+        answer: '所有日志的顺序必须一致，所以要先丢弃多余的提议。',
+      },
+      removes: {
+        text: '{leader} 发送 TRUNC 1:1，这是两份日志最后一个相同的 zxid。{n3} 丢弃 1:2。',
+      },
+      adds: { text: '随后 {leader} 补发差异部分 2:1，三份日志重新一致。' },
+    },
+    remember: [
+      'Follower 的 zxid 落在窗口之内，但 Leader 没有这条提议。',
+      '先回滚到最后一个相同的 zxid。',
+      '再像 DIFF 一样补发缺少的提议。',
+    ],
+    elsewhere: ['ZooKeeper：`LearnerHandler.queueCommittedProposals`'],
+    topics: [{ name: 'TRUNC+DIFF', also: ['TRUNC + DIFF', '先回滚再差异化同步'], step: 'removes' }],
+  },
+  'zab-epoch-before-history': {
+    title: 'currentEpoch：先于日志落盘，导致写入丢失',
+    summary: '两条记录的落盘顺序颠倒了。ZooKeeper 有过这个缺陷。',
+    steps: {
+      writes: { text: '{n1} 断网了。{n2} 和 {n3} 提交了 1:2，{c2} 得知写入成功。' },
+      crash: { text: 'Leader {n3} 崩溃了，{n1} 与 {n2} 恢复连通。' },
+      accepts: {
+        text: '{n2} 当选。这次运行违反了一条规则：{n1} 还没有同步 {n2} 的日志，就把当前 [epoch] 记为 2。',
+      },
+      left: {
+        text: '{n2} 还没发出 1:2 就崩溃了。{n3} 即将重启。',
+        ask: '应该由谁当选？',
+        answer: '两者之中，只有 {n3} 有已提交的 1:2。',
+      },
+      wins: { text: '胜出的却是 {n1}：选票先比 epoch，再比 [zxid]，而 {n1} 的 epoch 更大。' },
+      lost: { text: '{n1} 发送 TRUNC，{n3} 丢弃了已提交的写入。' },
+      reads: { text: '写入 2 明明已经成功，{c3} 却读到 1。' },
+    },
+    knobs: { rule: { label: 'Follower 先落盘的是', choices: ['epoch', '日志'] } },
+    remember: [
+      '`currentEpoch` 表示节点已拥有该 epoch 开始时的日志。',
+      '选举时，它比 zxid 更优先。',
+      '所以必须先让日志落盘，再更新它。',
+    ],
+    elsewhere: ['ZooKeeper：`acceptedEpoch` 和 `currentEpoch` 文件（ZOOKEEPER-4643）'],
+    topics: [{ name: 'currentEpoch', also: ['acceptedEpoch', 'ZOOKEEPER-4643'], step: 'accepts' }],
+  },
+}
