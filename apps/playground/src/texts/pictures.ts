@@ -34,6 +34,7 @@ export const pictures = {
   unknown: 'unknown',
   faults: {
     clock: (us: number) => (us === 0 ? 'clock is right again' : `clock ${signedMs(us)}`),
+    rate: 'clock begins to drift',
     disk: (us: number) => `slow disk ${signedMs(us)}`,
     cut: (peers: readonly string[]) => `cut off from ${peers.join(', ')}`,
     delay: (peers: readonly string[], us: number) => `${signedMs(us)} to ${peers.join(', ')}`,

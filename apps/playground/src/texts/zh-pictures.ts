@@ -36,6 +36,7 @@ export const picturesZh: typeof pictures = {
   failed: '失败',
   unknown: '结果未知',
   faults: {
+    rate: '时钟开始漂移',
     clock: (us) => (us === 0 ? '时钟恢复正常' : `时钟 ${signedMs(us)}`),
     disk: (us) => `磁盘变慢 ${signedMs(us)}`,
     cut: (peers) => `链路断开：${peers.join('、')}`,

@@ -152,7 +152,7 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
     await page.locator('[data-node="n3"][data-role="leader"]').click()
     const logs = page.getByTestId('logs')
     await logs.getByTitle(texts.pictures.match).first().waitFor()
-    await logs.getByTitle(texts.board.next).first().waitFor()
+    await logs.getByTitle(texts.pictures.next).first().waitFor()
     expect(errors).toEqual([])
     await page.close()
   })

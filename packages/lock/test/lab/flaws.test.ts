@@ -19,7 +19,7 @@ const damages = [
   ['herd', 'no herd'],
   ['lock-without-end', 'liveness'],
   ['vanished-waiter-kept', 'liveness'],
-  ['tokens-restart', 'order of tokens'],
+  ['tokens-restart', 'exclusion'],
 ] as const
 
 test('every flaw is listed here', () => {
@@ -31,6 +31,14 @@ test('every flaw is listed here', () => {
 test.each(damages)('the flaw %s violates %s', async (flaw, by) => {
   const flawed = swarmScenario(lockLab, [flaw])
   const { violation } = await swarm(lockLab, flawed, { firstSeed: 0, runs: 300 })
+  expect(violation?.verdict).toMatchObject({ is: 'violated', by })
+})
+
+test('the flaw tokens-restart violates the order of tokens too', async () => {
+  const by = 'order of tokens'
+  const lab = { ...lockLab, judges: lockLab.judges.filter(({ name }) => name === by) }
+  const flawed = swarmScenario(lab, ['tokens-restart'])
+  const { violation } = await swarm(lab, flawed, { firstSeed: 0, runs: 300 })
   expect(violation?.verdict).toMatchObject({ is: 'violated', by })
 })
 

@@ -2,7 +2,7 @@ import catalogue from 'virtual:catalogue'
 import loaders from 'virtual:loaders'
 import { LessonSearch } from '../../search/lesson-search.ts'
 import type { Library } from '../../session/library.ts'
-import { Refusal } from '@lockstep/sim'
+import { Refusal } from '@lockstep/process'
 
 let search: LessonSearch | undefined
 

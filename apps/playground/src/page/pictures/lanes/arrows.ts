@@ -15,6 +15,8 @@ export interface Arrow {
 /** More arrows than these would be a wall. The newest ones are drawn. */
 const arrowsMax = 150
 const labelsMax = 48
+/** Of more messages on one line than these, a label names the first and the last. */
+const togetherMax = 3
 /** The share of its way at which a lost message ends. */
 const lostAt = 0.55
 /** The least share of its way that a message has come, so that one sees where it goes. */
@@ -32,7 +34,7 @@ export function arrowsOf(frame: Frame, captions: Captions): readonly Arrow[] {
   return ways.toReversed().map((way) => {
     const { flight } = way
     const colour = colourOf(frame, flight)
-    const text = speakerOf(run).say(flight.glyph?.label ?? flight.name)
+    const text = labelOf(frame, flight, ways)
     // The messages of a broadcast share one label.
     const broadcast = `${flight.from} ${flight.sentAt} ${text}`
     if (!labelled.has(broadcast) && labelled.size < labelsMax) {
@@ -49,6 +51,20 @@ export function arrowsOf(frame: Frame, captions: Captions): readonly Arrow[] {
     const share = hasEnded ? reach : Math.max(leftAt, Math.min(reach, passed))
     return { from: way.from, to: pointAt(way, share), isLost, colour }
   })
+}
+
+/** Messages that leave together for one receiver lie on one line. Their label names them in their order. */
+function labelOf(
+  { shot: { run } }: Frame,
+  { from, to, sentAt }: Flight,
+  ways: readonly Way[],
+): string {
+  const labels = ways
+    .filter(({ flight }) => flight.sentAt === sentAt && flight.from === from && flight.to === to)
+    .map(({ flight }) => speakerOf(run).say(flight.glyph?.label ?? flight.name))
+  const different = [...new Set(labels)]
+  if (different.length > togetherMax) different.splice(1, different.length - 2, '…')
+  return different.join(', ')
 }
 
 function colourOf({ shot: { run } }: Frame, { glyph, from, to, row }: Flight): number | undefined {

@@ -46,7 +46,7 @@ export function spanBars(frame: Frame, lane: Lane, captions: Captions): readonly
   })
 }
 
-/** The text stands inside of its bar, or behind it if there is more room. */
+/** The text stands inside of its bar, or behind it if there is more room. It then points back at the bar. */
 function captionSpan(
   { text, isWrong }: Stretch,
   bar: Omit<Bar, 'look'>,
@@ -57,7 +57,7 @@ function captionSpan(
   const behind = nextX - bar.x - bar.width - paddingPx
   const isInside = widthOf(text) <= inside || inside >= behind
   const x = bar.x + paddingPx + (isInside ? 0 : bar.width)
-  const caption = { text: shortened(text, isInside ? inside : behind) }
+  const caption = { text: isInside ? shortened(text, inside) : shortened(`◂ ${text}`, behind) }
   captions.place({ ...caption, look: isWrong === true ? 'wrong' : 'span' }, [
     [x, bar.y + barPx / 2],
   ])

@@ -45,14 +45,11 @@ function noteFaults(frame: Frame, lane: Lane, captions: Captions): void {
   const [from] = frame.window
   const note = (at: number, text: string): void =>
     captions.place({ text: `▾ ${text}`, look: 'note' }, around(frame.x(at) - 3, lane))
-  const { clock, disk, cut, delay } = texts.pictures.faults
-  for (const { at, value } of changesSince(
-    run,
-    states.offsets.all.get(lane.id),
-    from,
-    moment.row,
-  )) {
-    note(at, clock(value))
+  const { clock, rate, disk, cut, delay } = texts.pictures.faults
+  const offsets = changesSince(run, states.offsets.all.get(lane.id), from, moment.row)
+  for (const { at, row, value } of offsets) {
+    // The trace has no rates. A fault that leaves the offset as it was has changed the rate.
+    note(at, value === (states.offsets.after(lane.id, row - 1) ?? 0) ? rate : clock(value))
   }
   for (const { at, value } of changesSince(run, states.stalls.all.get(lane.id), from, moment.row)) {
     if (value > 0) note(at, disk(value))

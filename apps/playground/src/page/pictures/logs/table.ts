@@ -41,6 +41,8 @@ export interface LogTable {
 /** The widths that the style sheet gives the names, the state machines and at least each cell. */
 const widthsPx = { name: 120, narrowName: 64, machine: 130, cell: 74 } as const
 const narrowPx = 560
+/** Short logs get no more columns than these, so that their cells have room for values. */
+const shortLogColumns = 6
 
 export function logTable(shot: Shot, width: number): LogTable {
   const { run, moment } = shot
@@ -59,10 +61,12 @@ export function logTable(shot: Shot, width: number): LogTable {
   const conflicts = [...new Set(wrong.map(({ index }) => index))]
   const beside =
     width < narrowPx ? widthsPx.narrowName : widthsPx.name + (hasMachines ? widthsPx.machine : 0)
+  const last = Math.max(0, ...logs.map(({ end }) => end))
+  const fitting = Math.max(3, Math.floor((width - beside) / widthsPx.cell))
   const columns = columnsOf(
-    Math.max(0, ...logs.map(({ end }) => end)),
+    last,
     [...conflicts, ...logs.flatMap(({ end, compacted, commit }) => [end, compacted, commit])],
-    Math.max(3, Math.floor((width - beside) / widthsPx.cell)),
+    Math.min(fitting, Math.max(shortLogColumns, last)),
   )
   const lines = logs.map((log) => lineOf(shot, log, columns, conflicts))
   return { columns, lines, hasMachines, conflicts }
@@ -83,7 +87,10 @@ function lineOf(
 ): LogLine {
   const { run, moment } = shot
   const speaker = speakerOf(run)
-  const { machine, window } = run.portraits.after(log.id, moment.row) ?? {}
+  const standing = standingOf(shot, log.id)
+  // A log survives a crash, but what was in memory does not.
+  const inMemory = standing.life === 'down' ? undefined : run.portraits.after(log.id, moment.row)
+  const { machine, window } = inMemory ?? {}
   const entries = new Map(entriesOf(shot, log.id).map((entry) => [entry.index, entry]))
   // A gap stands for the indexes after the column before it.
   const indexAt = (i: number): number => {
@@ -110,7 +117,7 @@ function lineOf(
   })
   const covered = columns.length - cells.length
   return {
-    ...standingOf(shot, log.id),
+    ...standing,
     snapshot:
       covered === 0
         ? undefined
