@@ -40,9 +40,9 @@ function current(module: ModuleDocs): ModuleDocs {
 }
 
 /** Replaces the content of a folder with the guides, the API pages and their search. Returns the number of pages. */
-export function writeApi(root: string, folder: string): number {
+export function writeApi(root: string, folder: string, isInPlayground = false): number {
   const [packages, guides] = [documentedPackages(root), guidesOf(root)]
-  const pages = pagesOf(packages, guides)
+  const pages = pagesOf(packages, guides, isInPlayground)
   const pictures = globSync('docs/*.png', { cwd: root })
   const files: readonly (readonly [path: string, content: string | Buffer])[] = [
     ...pages,

@@ -1,7 +1,8 @@
-/** Writes the guides and the API pages into a folder: `main.ts [folder]`. The default is `docs/api`. */
+/** Writes the guides and the API pages: `main.ts [folder]`. The default is `docs/api`; any other is in the playground. */
 import { join, resolve } from 'node:path'
 import { writeApi } from './api.ts'
 
 const root = join(import.meta.dirname, '..', '..')
-const folder = resolve(process.argv[2] ?? join(root, 'docs', 'api'))
-console.log(`${writeApi(root, folder)} pages in ${folder}`)
+const given = process.argv[2]
+const folder = resolve(given ?? join(root, 'docs', 'api'))
+console.log(`${writeApi(root, folder, given !== undefined)} pages in ${folder}`)

@@ -17,14 +17,25 @@ export function pageOf(specifier: string): string {
   return path.includes('/') ? `${path}.html` : `${path}/index.html`
 }
 
-/** All pages by path: an index, one page for each guide, and one for each entry point. */
+/** What a page has inside the layout that all share. */
+interface Content {
+  readonly title: string
+  readonly body: string
+  readonly language?: string
+}
+
+/**
+ * All pages by path: an index, one page for each guide, and one for each entry point. In a folder of the playground,
+ * each page links back to it.
+ */
 export function pagesOf(
   packages: readonly DocumentedPackage[],
   guides: readonly Guide[],
+  isInPlayground = false,
 ): ReadonlyMap<string, string> {
   const pages = new Map([['index.html', indexPage(packages, guides)]])
   for (const { page, title, html: body, language } of guides) {
-    pages.set(page, layout(title, upFrom(page), body, language))
+    pages.set(page, { title, body, language })
   }
   const names = new Names(packages)
   for (const { modules } of packages) {
@@ -32,7 +43,9 @@ export function pagesOf(
       pages.set(pageOf(specifier), entryPointPage(specifier, docs, names))
     }
   }
-  return pages
+  return new Map(
+    Array.from(pages, ([path, content]) => [path, layout(content, upFrom(path), isInPlayground)]),
+  )
 }
 
 /** The page of each exported name. */
@@ -74,7 +87,12 @@ function upFrom(page: string): string {
   return '../'.repeat(page.split('/').length - 1)
 }
 
-function layout(title: string, up: string, body: string, language = 'en'): string {
+function layout(
+  { title, body, language = 'en' }: Content,
+  up: string,
+  isInPlayground: boolean,
+): string {
+  const back = isInPlayground ? `<a href="${up}../">Playground</a> › ` : ''
   return `<!doctype html>
 <html lang="${language}">
 <head>
@@ -87,7 +105,7 @@ function layout(title: string, up: string, body: string, language = 'en'): strin
 </head>
 <body>
 <main>
-<nav lang="en"><a href="${up}index.html">Guides and API</a></nav>
+<nav lang="en">${back}<a href="${up}index.html">Guides and API</a></nav>
 <search lang="en"><label>Search <input type="search"></label> <output></output><ol></ol></search>
 ${body}
 </main>
@@ -98,7 +116,7 @@ ${body}
 
 const nowhere: Resolve = () => undefined
 
-function indexPage(packages: readonly DocumentedPackage[], guides: readonly Guide[]): string {
+function indexPage(packages: readonly DocumentedPackage[], guides: readonly Guide[]): Content {
   const links = guides.map(({ page, title }) => `<li><a href="${page}">${escaped(title)}</a></li>`)
   const sections = packages.map(({ name, description, modules }) => {
     const rows = Array.from(modules, ([specifier, { comment }]) => {
@@ -116,15 +134,14 @@ function indexPage(packages: readonly DocumentedPackage[], guides: readonly Guid
 <ul class="guides">${links.join('\n')}</ul>
 <h1>API</h1>
 ${sections.join('\n')}`
-  return layout('Guides and API', '', body)
+  return { title: 'Guides and API', body }
 }
 
 function entryPointPage(
   specifier: string,
   { comment, declarations }: ModuleDocs,
   names: Names,
-): string {
-  const up = upFrom(pageOf(specifier))
+): Content {
   const resolve = names.from(specifier)
   const rows = declarations.map(({ name, kind, comment: own }) => {
     const said = firstSentence(own?.text ?? '') ?? ''
@@ -135,7 +152,7 @@ function entryPointPage(
 ${comment === undefined ? '' : commentHtml(comment, resolve)}
 <table>${rows.join('\n')}</table>
 ${declarations.map((one) => declarationHtml(one, names.from(specifier, one.name))).join('\n')}`
-  return layout(specifier, up, body)
+  return { title: specifier, body }
 }
 
 function declarationHtml(declaration: Declaration, resolve: Resolve): string {

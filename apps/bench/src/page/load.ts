@@ -13,6 +13,12 @@ export interface LessonLoad {
 }
 
 const loads = 5
+const ready = '.moments button'
+/** Runs in the page, whose content security policy forbids the `eval` of `waitForFunction`. */
+const whenReady = `new Promise((resolve) => {
+  const look = () => document.querySelector('${ready}') ? resolve(performance.now()) : requestAnimationFrame(look)
+  look()
+})`
 
 /** Opens a lesson with an empty cache, and adds up the files that the page and its worker load. */
 export async function measureLoad(playground: Playground, experiment: string): Promise<LessonLoad> {
@@ -20,10 +26,11 @@ export async function measureLoad(playground: Playground, experiment: string): P
   const times: number[] = []
   for (let load = 0; load < loads; load++) {
     const { page } = await playground.open(`?session=worker&experiment=${experiment}`)
-    const ready = await page.waitForFunction(
-      'document.querySelector(".moments button") && performance.now()',
-    )
-    times.push(Number(await ready.jsonValue()))
+    const [readyAt] = await Promise.all([
+      page.evaluate<number>(whenReady),
+      page.locator(ready).first().waitFor({ state: 'attached' }),
+    ])
+    times.push(readyAt)
     await page.waitForLoadState('networkidle')
     const loaded = 'performance.getEntriesByType("resource").map(({ name }) => name)'
     const lists = [

@@ -17,7 +17,7 @@ export function experimentCards(
         compare = [],
         scenario,
         expect,
-        marks: _,
+        marks: _marks,
         ...staging
       }): SimulatedCard => ({
         kind: 'simulated',

@@ -11,7 +11,7 @@ export interface Areas {
 }
 
 /** What a page knows of all areas from the start. */
-export interface Catalogue {
+interface Catalogue {
   readonly labs: readonly LabCard[]
   readonly experiments: readonly ExperimentCard[]
   readonly ways: Ways
@@ -75,7 +75,7 @@ function cardOf({ name, title, flaws, roles, views, live }: Lab): LabCard {
 
 function overviewOf({ experiments, chapters = {}, phrases = [] }: AreaWords): AreaWords {
   const brief = Object.entries(experiments).map(([id, { title, summary, topics = [] }]) => {
-    const onMap = topics.filter(({ isOnMap }) => isOnMap).map(({ also: _, ...topic }) => topic)
+    const onMap = topics.filter(({ isOnMap }) => isOnMap).map(({ also: _also, ...topic }) => topic)
     return [id, { title, summary, steps: {}, topics: onMap }] as const
   })
   return { experiments: Object.fromEntries(brief), chapters, phrases }

@@ -15,7 +15,7 @@ try {
     const { page } = await playground.open(`?lang=${lang}`)
     await page.locator('a[href*="lock-pause"]').first().waitFor()
     await page.screenshot({ path: join(docs, `map${ending}`) })
-    await showStep(page, { lang, experiment: 'lock-pause', step: '6' })
+    await showStep(page, { lang, experiment: 'lock-pause', step: '7' })
     await page.screenshot({ path: join(docs, `playground${ending}`) })
   }
 } finally {

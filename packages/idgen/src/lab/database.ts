@@ -148,7 +148,7 @@ export class Database implements Process<Message, DatabaseEntry> {
 }
 
 /** What one insert of UUIDs did to their index. */
-export interface IndexWrite extends IndexCost {
+interface IndexWrite extends IndexCost {
   readonly version: 4 | 7
   /** The number of inserted UUIDs. */
   readonly keys: number

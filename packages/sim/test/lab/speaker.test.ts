@@ -43,7 +43,7 @@ test('an unknown code and a missing field stay visible', () => {
 })
 
 test.each([
-  ['nothing', commonSentencesZh, undefined],
+  ['nothing', commonSentencesZh, /^undefined$/],
   ['a missing sentence', {}, 'zh has no sentence'],
   ['an unknown field', { ...commonSentencesZh, paused: '{@who}' }, 'other fields: who'],
 ])("the check of the kit's translation finds %s", (_, sentences, problem) => {
@@ -51,6 +51,6 @@ test.each([
     en: { experiments: {}, sentences: commonSentencesEn },
     zh: { experiments: {}, sentences },
   }
-  const found = Promise.try(() => mustBeTranslated({ experiments: [], words })).catch(String)
-  return expect(found).resolves.toEqual(problem && expect.stringContaining(problem))
+  const found = Promise.try(() => mustBeTranslated({ experiments: [], words })).then(String, String)
+  return expect(found).resolves.toMatch(problem)
 })

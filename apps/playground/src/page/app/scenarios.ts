@@ -100,7 +100,7 @@ function writtenGuide(model: Model): OwnGuide | undefined {
   return {
     title,
     summary,
-    steps: card.steps.map(({ id, code: _, ...step }) => ({
+    steps: card.steps.map(({ id, code: _code, ...step }) => ({
       ...step,
       words: steps[id] ?? { text: '' },
     })),

@@ -1,6 +1,7 @@
 import { For, type JSX, Show } from 'solid-js'
 import { homeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
+import type { Model } from '../app/model.ts'
 import { openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
 import { following } from '../app/catalogue.ts'
 import { texts } from '../texts.ts'
@@ -24,7 +25,7 @@ export function Story(): JSX.Element {
     <aside class="story-panel panel" aria-label={texts.lesson.story}>
       <div class="story-head">
         <h1>{runTitle(model) ?? texts.product}</h1>
-        <p class="meta">{about()}</p>
+        <p class="meta">{aboutOf(model)}</p>
       </div>
       <Show when={step()}>
         <Dots />
@@ -77,17 +78,18 @@ export function Story(): JSX.Element {
       <Deeds />
     </aside>
   )
+}
 
-  function about(): string {
-    const card = model.experiment()
-    if (card === undefined) return ''
-    const known = model.welcome()?.experiments ?? []
-    const before = known.filter(({ id }) => card.after.includes(id))
-    return texts.lesson.about(
-      card.minutes,
-      before.map((one) => titleOf(model, one)),
-    )
-  }
+/** How long the lesson takes, and which ones come before it. */
+function aboutOf(model: Model): string {
+  const card = model.experiment()
+  if (card === undefined) return ''
+  const known = model.welcome()?.experiments ?? []
+  const before = known.filter(({ id }) => card.after.includes(id))
+  return texts.lesson.about(
+    card.minutes,
+    before.map((one) => titleOf(model, one)),
+  )
 }
 
 /** The steps as dots. Each one leads to its step. */

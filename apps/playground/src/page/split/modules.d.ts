@@ -1,7 +1,7 @@
 /** The modules that `describe.ts` makes. */
 
 declare module 'virtual:catalogue' {
-  const catalogue: import('../../session/library.ts').Catalogue
+  const catalogue: import('../../session/library.ts').Library['catalogue']
   export default catalogue
 }
 
