@@ -26,23 +26,30 @@ describe.skipIf(!findChromium())("'Go live' in a lesson", () => {
   afterAll(() => playground.end())
 
   test.each(living)('of $name starts a cluster that outlives a node', async (lab) => {
-    const lesson =
-      lab.experiments.find(({ scenario }) => scenario.nodes === 3) ?? lab.experiments[0]
+    const [lesson] = [3, 2].flatMap((nodes) =>
+      lab.experiments.filter(({ scenario }) => scenario.nodes === nodes),
+    )
     // The examples of the console name n1, if they name a node.
     const last = `n${lesson?.scenario.nodes}`
     const { page, errors } = await playground.open(`?experiment=${lesson?.id}`)
     onTestFinished(() => page.close())
     // On busy cores, processes take long to start.
     page.setDefaultTimeout(90_000)
-    await page.locator('[data-node]').first().waitFor()
+    await page.locator('.moments button').first().waitFor()
     await page.getByTestId('go-live').click()
     await page.getByText(en.console.runNow).waitFor()
     await page.getByText(en.stage.startingProcesses).waitFor({ state: 'detached' })
 
-    const victim = page.locator(`[data-node="${last}"]`)
-    await victim.and(page.locator('[data-state="up"]')).click({ button: 'right' })
+    // On the ring, or in whatever picture the lesson has chosen.
+    const victim = (life: string) =>
+      page
+        .locator(
+          `[data-node="${last}"][data-state="${life}"], [data-participant="${last}"][data-life="${life}"]`,
+        )
+        .first()
+    await victim('up').click({ button: 'right' })
     await page.getByRole('menuitem', { name: en.do.crash(last) }).click()
-    await victim.and(page.locator('[data-state="down"]')).waitFor()
+    await victim('down').waitFor()
 
     const [line = ''] = lab.views.console.examples
     await expect.poll(() => succeeds(page, line), { timeout: 90_000 }).toBe(true)

@@ -34,7 +34,7 @@ describe.skipIf(!findChromium())('an area shows its own participants', () => {
 
     await page.keyboard.press('?')
     const help = page.getByRole('dialog')
-    await help.getByText('service that lends worker ids').waitFor()
+    await help.getByText('lease store for worker IDs').waitFor()
     expect(await help.getByText('leader', { exact: true }).count()).toBe(0)
     expect(errors).toEqual([])
     await page.close()

@@ -25,6 +25,7 @@ export function Participant(props: { standing: Standing; style?: JSX.CSSProperti
         classList={{
           pointed: view.face() === 'lesson' && guide.targets().includes(props.standing.id),
         }}
+        data-participant={props.standing.id}
         data-life={props.standing.life}
         aria-haspopup="menu"
         style={props.style}
