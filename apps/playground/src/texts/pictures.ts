@@ -27,6 +27,7 @@ export const pictures = {
     paused: (us: number) => `paused for ${lasting(us)}`,
     down: (us: number) => `down for ${lasting(us)}`,
   },
+  cutOff: 'cut off',
   expired: 'expired',
   overlap: 'both at once',
   overlapped: (us: number) => `both at once for ${lasting(us)}`,

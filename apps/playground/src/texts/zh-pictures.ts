@@ -30,6 +30,7 @@ export const picturesZh: typeof pictures = {
     paused: (us) => `停顿 ${lasting(us)}`,
     down: (us) => `宕机 ${lasting(us)}`,
   },
+  cutOff: '被隔离',
   expired: '过期',
   overlap: '同时持有',
   overlapped: (us) => `同时持有 ${lasting(us)}`,

@@ -1,16 +1,17 @@
 import { fc, test as property } from '@fast-check/vitest'
 import { expect, test } from 'vitest'
-import { labNamed } from '../../src/areas.ts'
+import { labs } from '../../src/areas.ts'
 import { widthOf } from '../../src/page/parts/captions.ts'
 import { cardsOf } from '../../src/page/pictures/boxes/cards.ts'
 import { drawLanes } from '../../src/page/pictures/lanes/drawing.ts'
 import { columnsOf } from '../../src/page/pictures/logs/columns.ts'
+import { logTable } from '../../src/page/pictures/logs/table.ts'
 import { settingOf, type Shot } from '../../src/page/pictures/shot.ts'
 import { played } from './played.ts'
 
-/** A lesson of the locks, at any time in milliseconds. */
+/** A lesson, at any time in milliseconds. */
 async function lesson(id: string): Promise<(atMs: number) => Shot> {
-  const experiment = labNamed('lock').experiments.find((one) => one.id === id)
+  const experiment = labs.flatMap(({ experiments }) => experiments).find((one) => one.id === id)
   if (experiment === undefined) throw new Error(`there is no lesson ${id}`)
   const { page, run, verdicts } = await played(experiment.scenario)
   await page.end()
@@ -56,6 +57,26 @@ test('two holders are red only where that does harm', async () => {
   expect(overlaps(pause(700))).toEqual([])
   expect(overlaps(pause(1_100))).toMatchObject([{ isWrong: true }])
   expect(overlaps((await lesson('lock-pause-fenced'))(1_100))).toMatchObject([{ isWrong: false }])
+})
+
+test('a clock that changes its rate is not called right', async () => {
+  const { captions } = drawLanes((await lesson('raft-read-lease'))(452), 1_000, 600)
+  expect(captions.map(({ text }) => text).filter((text) => text.includes('clock'))).toEqual([
+    '▾ clock begins to drift',
+  ])
+})
+
+test('only the minority side of a partition is cut off', async () => {
+  const cards = cardsOf((await lesson('zab-cap'))(512))
+  expect(cards.filter(({ notes }) => notes.includes('cut off')).map(({ id }) => id)).toEqual(['n1'])
+})
+
+test('a node that is down keeps its log, and has no state machine', async () => {
+  const crash = await lesson('raft-leader-crash')
+  const lines = Array.from({ length: 20 }, (_, i) => logTable(crash(i * 100), 1_000).lines).flat()
+  const down = lines.find(({ life }) => life === 'down')
+  expect(down?.cells.map(({ is }) => is)).toContain('committed')
+  expect(down?.machine).toBeUndefined()
 })
 
 test('a server that is down has lost what it had in memory', async () => {

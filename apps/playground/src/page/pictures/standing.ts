@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import type { OperationCard } from '../../session/protocol.ts'
+import type { Run } from '../run/run.ts'
 import type { Life } from '../run/states.ts'
 import { speakerOf } from '../speech.ts'
 import { say, texts } from '../texts.ts'
@@ -10,9 +11,15 @@ export interface Standing {
   readonly id: NodeId
   readonly name: string
   readonly life: Life
-  /** Its role and its epoch, or that it is down. */
+  /** Its role, its epoch and whether it is cut off, or that it is down. */
   readonly notes: readonly string[]
   readonly colour: number | undefined
+}
+
+/** Whether a server has no link to most of the others, as on the minority side of a partition. */
+function isCutOff(run: Run, id: NodeId, row: number): boolean {
+  const peers = run.isClient(id) ? [] : run.nodesAt(row).filter((peer) => peer !== id)
+  return peers.filter((peer) => run.states.link(id, peer, row).cut).length > peers.length / 2
 }
 
 export function standingOf({ run, moment: { row } }: Shot, id: NodeId): Standing {
@@ -21,7 +28,8 @@ export function standingOf({ run, moment: { row } }: Shot, id: NodeId): Standing
   // Before its first start a server is not down yet.
   const life = summary === undefined && !run.isClient(id) ? 'up' : run.lifeAt(id, row)
   const role = life === 'up' ? say(summary?.role ?? '') : texts.pictures[life]
-  const notes = [role, life === 'down' ? '' : say(summary?.note ?? '')]
+  const reach = isCutOff(run, id, row) ? texts.pictures.cutOff : ''
+  const notes = life === 'down' ? [role] : [role, say(summary?.note ?? ''), reach]
   const isTelling = (note: string): boolean =>
     note !== '' && !name.toLowerCase().includes(note.toLowerCase())
   return {

@@ -37,7 +37,7 @@ const labels: Sentences = {
   'last-index': 'last index',
   snapshot: 'Snapshot',
   'snapshot-end': 'last index {index}, term {term}',
-  'in-snapshot': 'the snapshot covers entries up to {index}',
+  'in-snapshot': 'in the snapshot too, up to {index}, but still in the log',
   shared: 'shared',
   'own-version': 'old version',
   configuration: 'Configuration',

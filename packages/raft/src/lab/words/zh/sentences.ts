@@ -37,7 +37,7 @@ const labels: Sentences = {
   'last-index': '最后的索引',
   snapshot: '快照',
   'snapshot-end': '最后索引 {index}，任期 {term}',
-  'in-snapshot': '快照覆盖到条目 {index}',
+  'in-snapshot': '快照已覆盖到条目 {index}，但这些条目仍保留在日志中',
   shared: '共享',
   'own-version': '旧版本',
   configuration: '配置',
