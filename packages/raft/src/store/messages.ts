@@ -37,6 +37,8 @@ export type WatchResult =
   | { readonly type: 'watch-compacted'; readonly compacted: Revision }
   /** Nothing was done: this node does not belong to the cluster that is watched. */
   | { readonly type: 'other-cluster' }
+  /** The wait is over, and this node knows no leader. It may be cut off or removed, so others may have events. */
+  | { readonly type: 'no-leader' }
   /** Nothing was done: too many questions wait. */
   | { readonly type: 'overloaded' }
   /** Nothing was done: the question holds something wrong or unknown. `text` says what. */

@@ -59,7 +59,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
   }
 
   timeout(timer: string): void {
-    if (timer === watchTimer) this.#watches.timedOut()
+    if (timer === watchTimer) this.#watches.timedOut(this.raft.leader !== undefined)
     else this.node.timeout(timer)
   }
 

@@ -57,6 +57,7 @@ const result = oneOfTypes({
   watched: { events: listOf(watchEvent), next: positive, skip: optional(positive) },
   'watch-compacted': { compacted: count },
   'other-cluster': {},
+  'no-leader': {},
   overloaded: {},
   malformed: { text },
 })

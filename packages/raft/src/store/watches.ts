@@ -137,15 +137,16 @@ export class Watches {
     for (const held of this.#held) if (this.#answer(held)) this.#held.delete(held)
   }
 
-  /** Answers the questions whose time is up. */
-  timedOut(): void {
+  /** Answers the questions whose time is up. Without a leader, silence does not mean that nothing has happened. */
+  timedOut(knowsLeader: boolean): void {
     this.#timerAt = undefined
     const now = this.#context.elapsed()
     for (const held of this.#held) {
       if (held.dueAt > now) this.#awaitTime(held.dueAt)
       else {
         this.#held.delete(held)
-        this.#reply(held, watched([], this.#next(held), skippedBy(held)))
+        const progress = watched([], this.#next(held), skippedBy(held))
+        this.#reply(held, knowsLeader ? progress : { type: 'no-leader' })
       }
     }
   }

@@ -89,7 +89,7 @@ describe('a watcher', () => {
     node.ask(1, { range: { key: 'x' } })
     node.put('a')
     node.now = node.timer ?? 0
-    node.watches.timedOut()
+    node.watches.timedOut(true)
     expect(node.take()).toEqual([{ type: 'watched', events: [], next: 3 }])
   })
 
