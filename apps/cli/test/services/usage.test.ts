@@ -102,7 +102,7 @@ describe('help', () => {
     async (command) => {
       const { code, stdout, stderr } = await lockstep([command, '--help'])
       expect(stdout).toContain(`Usage: lockstep ${command}`)
-      expect(stdout).toMatch(/Example:\n {2}lockstep /)
+      expect(stdout).toMatch(/Examples?:\n {2}lockstep /)
       expect(stderr).toBe('')
       expect(code).toBe(0)
     },
