@@ -272,7 +272,10 @@ describe('the toy protocol in the README of the simulator', () => {
         await page.locator('[data-node="n1"]').waitFor()
         await page.getByTestId('to-workbench').click()
         await page.getByTestId('verdict-chip').click()
-        await page.getByText(/Not linearizable/).first().waitFor()
+        await page
+          .getByText(/Not linearizable/)
+          .first()
+          .waitFor()
       }
       await seeViolation()
 
