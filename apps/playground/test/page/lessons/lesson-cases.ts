@@ -1,6 +1,6 @@
 /** Plays every step of an area's lessons in both languages, and reads what a reader would see. */
 import { type Experiment, type Lab, pictureKinds, run as simulate, withKnob } from '@lockstep/sim'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { partsOf } from '../../../src/page/guide/parts.ts'
 import { placesOf } from '../../../src/page/guide/places.ts'
 import { kindsOf, settingOf, usualPictures } from '../../../src/page/pictures/shot.ts'
@@ -40,6 +40,8 @@ async function problemsOf(
   const { id, scenario, steps, knobs = [] } = lesson
   const { general = {}, terms = [] } = exceptions
   setPhrases(lab.words[language]?.phrases ?? [])
+  // The files of a worker share the page's language.
+  onTestFinished(() => speak('en'))
   await speak(language)
   const words = lab.words[language]?.experiments[id]
   const { page, run, verdicts } = await played(scenario)
