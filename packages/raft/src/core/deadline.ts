@@ -2,11 +2,12 @@ import type { Context, Milliseconds } from '@lockstep/process'
 import type { Marking } from './marks.ts'
 import type { Raft } from './raft.ts'
 import type { StateMachine } from './state-machine.ts'
+import type { LogIndex, Term } from './term.ts'
 
 /** The timer that ends the wait for a deadline. */
 export const deadlineTimer = 'deadline'
 
-/** How long an entry may take to let a deadline pass. Then the leader proposes another one. */
+/** After this time the leader looks whether its entry has let the deadline pass, or another one is needed. */
 const againMs = 100
 
 /** The timer is set again after this time at the latest; some worlds cannot wait for months. */
@@ -25,6 +26,8 @@ export class Deadline {
   readonly #raft: Raft
   /** The next deadline, in the time of the log. */
   #awaited: Milliseconds | undefined
+  /** The last entry that this node proposed for a deadline. */
+  #tick: { readonly index: LogIndex; readonly term: Term } | undefined
 
   constructor(
     context: Pick<Context, 'setTimer' | 'clearTimer'> & Marking,
@@ -49,9 +52,14 @@ export class Deadline {
   timedOut(): void {
     const due = this.#awaited
     if (due === undefined) return
-    if (due > this.#raft.time || this.#raft.propose({ type: 'tick' }) === undefined) {
-      return this.#setTimer(due)
+    const raft = this.#raft
+    // More entries would only lengthen the queue of a cluster that is slow to commit the last one.
+    if (this.#tick?.term === raft.term && this.#tick.index > raft.commit) {
+      return this.#context.setTimer(deadlineTimer, againMs)
     }
+    const index = due > raft.time ? undefined : raft.propose({ type: 'tick' })
+    if (index === undefined) return this.#setTimer(due)
+    this.#tick = { index, term: raft.term }
     this.#context.mark('let time go on for a deadline', { due })
     // The machine may need several entries for all that is due.
     this.#context.setTimer(deadlineTimer, againMs)
