@@ -18,7 +18,14 @@ export {
   traceKinds,
 } from './trace.ts'
 export { Refusal } from './refusal.ts'
-export { Cancellation, orAborted, type Signal, throwIfAborted, unlessAborted } from './signal.ts'
+export {
+  type AbortSignal,
+  Cancellation,
+  orAborted,
+  type Signal,
+  throwIfAborted,
+  unlessAborted,
+} from './signal.ts'
 export { setAlarm, systemClock } from './system-clock.ts'
 export { unreachable } from './unreachable.ts'
 export type { Verdict } from './verdict.ts'

@@ -1,10 +1,9 @@
-/** Something that was asked for and cannot be done as things stand. The message says how to mend it. */
-export class Refusal extends Error {
-  /** For programs: one word or a few with hyphens. */
-  readonly code: string
+import { type ErrorKind, LockstepError } from './async/errors.ts'
 
-  constructor(code: string, message: string) {
-    super(message)
-    this.code = code
+/** A request that cannot be met as things stand. The message says how to fix it. */
+export class Refusal extends LockstepError {
+  /** `code` is for programs: one word, or a few with hyphens. */
+  constructor(code: string, message: string, kind: ErrorKind = 'invalid') {
+    super(code, message, { kind })
   }
 }

@@ -51,9 +51,27 @@ export function unlessAborted<Value>(
   })
 }
 
-/** Ends waits of this package, like an `AbortController`. Not every platform has one. */
+/** The platform's `AbortSignal`, which `fetch` accepts. Code without platform types sees a `Signal`. */
+export type AbortSignal = typeof globalThis extends {
+  readonly AbortSignal: { readonly prototype: infer Real }
+}
+  ? Real
+  : Signal & { throwIfAborted(): void }
+
+interface Controller {
+  readonly signal: AbortSignal
+  abort(reason: unknown): void
+}
+
+const platform = globalThis as unknown as { readonly AbortController: new () => Controller }
+
+/**
+ * Ends waits, like an `AbortController`, but costs less and takes any number of listeners. Library code
+ * waits on the cancellation itself, and hands `signal` to its users.
+ */
 export class Cancellation implements Signal {
   readonly #listeners = new Set<() => void>()
+  #controller: Controller | undefined
   #aborted = false
   #reason: unknown
 
@@ -63,6 +81,15 @@ export class Cancellation implements Signal {
 
   get aborted(): boolean {
     return this.#aborted
+  }
+
+  /** A real `AbortSignal` that is aborted with this one. It is made when it is first read. */
+  get signal(): AbortSignal {
+    if (this.#controller === undefined) {
+      this.#controller = new platform.AbortController()
+      if (this.#aborted) this.#controller.abort(this.#reason)
+    }
+    return this.#controller.signal
   }
 
   addEventListener(_type: 'abort', listener: () => void): void {
@@ -78,6 +105,7 @@ export class Cancellation implements Signal {
     if (this.#aborted) return
     this.#aborted = true
     this.#reason = reason
+    this.#controller?.abort(reason)
     for (const listener of this.#listeners) listener()
     this.#listeners.clear()
   }

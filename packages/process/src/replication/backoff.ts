@@ -1,9 +1,10 @@
+import { backoffMs } from '../async/backoff.ts'
 import type { Milliseconds } from '../context.ts'
 import type { Port } from '../ports.ts'
 import { type Signal, unlessAborted } from '../signal.ts'
 
-/** The longest pause is so many times the usual one. */
-const growthMax = 64
+/** The mean pause grows to 64 times the usual one. */
+const doublingsMax = 6
 
 /**
  * The pauses of a client between two attempts. While nodes say that they are overloaded, each pause
@@ -14,7 +15,7 @@ export class Backoff {
   readonly #port: Port
   readonly #meanMs: Milliseconds
   readonly #deadline: Milliseconds
-  #growth = 1
+  #doublings = 0
 
   /** No pause lasts beyond the deadline. */
   constructor(port: Port, meanMs: Milliseconds, deadline: Milliseconds = Number.POSITIVE_INFINITY) {
@@ -25,8 +26,9 @@ export class Backoff {
 
   /** Waits after an answer of this type, or after none. */
   async after(answer: string | undefined, signal?: Signal): Promise<void> {
-    this.#growth = answer === 'overloaded' ? Math.min(growthMax, 2 * this.#growth) : 1
-    const pauseMs = this.#growth * this.#meanMs * (0.5 + this.#port.random('backoff'))
+    this.#doublings = answer === 'overloaded' ? Math.min(doublingsMax, this.#doublings + 1) : 0
+    const growth = { firstMs: this.#meanMs, longestMs: Number.POSITIVE_INFINITY }
+    const pauseMs = backoffMs(growth, this.#doublings, this.#port.random('backoff'))
     const leftMs = Math.max(0, this.#deadline - this.#port.elapsed())
     await unlessAborted(this.#port.sleep(Math.min(pauseMs, leftMs)), signal)
   }

@@ -1,0 +1,87 @@
+import type { Milliseconds } from '../context.ts'
+import type { InterruptibleClock } from '../interruptible-clock.ts'
+import { Cancellation, orAborted, type Signal } from '../signal.ts'
+import { setAlarm, systemClock } from '../system-clock.ts'
+
+/** Says when a deadline passes, and what that is called. */
+export interface DeadlineOptions {
+  /** `Infinity` never passes. */
+  readonly timeoutMs: Milliseconds
+  /** Makes the reason with which the deadline is aborted when it passes. */
+  readonly late: () => unknown
+  /** Default: `systemClock`. */
+  readonly clock?: InterruptibleClock | undefined
+  /** Aborts the deadline early, with its own reason. */
+  readonly signal?: Signal | undefined
+  /** If true, the deadline does not keep the program running. */
+  readonly background?: boolean
+}
+
+/** A signal that is aborted after a time, or with the caller's signal. Clear it when the work has ended. */
+export class Deadline extends Cancellation {
+  readonly #clock: InterruptibleClock
+  readonly #dueMs: Milliseconds
+  readonly #callers: Signal | undefined
+  readonly #follow = (): void => this.cancel(this.#callers?.reason)
+  #clearAlarm: (() => void) | undefined
+
+  constructor({ timeoutMs, late, clock = systemClock, signal, background }: DeadlineOptions) {
+    super()
+    this.#clock = clock
+    this.#dueMs = clock.elapsed() + timeoutMs
+    this.#callers = signal
+    if (signal?.aborted === true) {
+      this.#follow()
+      return
+    }
+    signal?.addEventListener('abort', this.#follow)
+    if (timeoutMs === Number.POSITIVE_INFINITY) return
+    const ring = (): void => this.cancel(late())
+    this.#clearAlarm = setAlarm(clock, timeoutMs, ring, { background: background === true })
+  }
+
+  /** The time that remains, by the clock. It can be 0 before the timer has fired. */
+  get leftMs(): Milliseconds {
+    return Math.max(0, this.#dueMs - this.#clock.elapsed())
+  }
+
+  /** Ends the timer, and stops following the caller's signal. */
+  clear(): void {
+    this.#clearAlarm?.()
+    this.#callers?.removeEventListener('abort', this.#follow)
+  }
+
+  override cancel(reason?: unknown): void {
+    this.clear()
+    super.cancel(reason)
+  }
+}
+
+/**
+ * Waits for work until a deadline. The work itself goes on.
+ *
+ * @throws what `late` returns, or the reason of the signal.
+ */
+export function withDeadline<Value>(
+  work: Promise<Value>,
+  options: DeadlineOptions,
+): Promise<Value> {
+  const deadline = new Deadline(options)
+  const waited = orAborted(work, deadline)
+  const clear = (): void => deadline.clear()
+  waited.then(clear, clear)
+  return waited
+}
+
+const late = Symbol('late')
+
+/** Resolves with whether the work succeeded before the deadline. Rejects if it failed before then. */
+export function endsWithin(
+  work: Promise<unknown>,
+  options: Omit<DeadlineOptions, 'late'>,
+): Promise<boolean> {
+  return withDeadline(work, { ...options, late: () => late }).then(
+    () => true,
+    (error: unknown) => (error === late ? false : Promise.reject(error)),
+  )
+}

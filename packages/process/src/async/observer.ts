@@ -1,0 +1,51 @@
+import { messageOf } from './errors.ts'
+
+/** Node has warnings of its own, which a program can listen to. Browsers have only the console. */
+interface Platform {
+  readonly process?: { emitWarning?(message: string, type: string): void }
+  readonly console: { warn(message: string): void }
+}
+
+function warn(message: string): void {
+  const { process: node, console } = globalThis as unknown as Platform
+  if (node?.emitWarning === undefined) console.warn(message)
+  else node.emitWarning(message, 'LockstepWarning')
+}
+
+/**
+ * Wraps a callback that only observes, so that it cannot change an outcome. If it throws or rejects, the
+ * first such error becomes a warning, and the callback is still called for later events.
+ */
+export function guarded<Values extends readonly unknown[]>(
+  name: string,
+  callback: (...values: Values) => unknown,
+): (...values: Values) => void {
+  let hasWarned = false
+  const failed = (error: unknown): void => {
+    if (!hasWarned) warn(`${name} threw, and its errors are ignored: ${messageOf(error)}`)
+    hasWarned = true
+  }
+  return (...values) => {
+    try {
+      const result = callback(...values)
+      if (result instanceof Promise) result.catch(failed)
+    } catch (error) {
+      failed(error)
+    }
+  }
+}
+
+type Hook = (...values: readonly unknown[]) => unknown
+
+/** An observer with the same hooks, each of them `guarded`. A hook that it lacks does nothing. */
+export function guardedObserver<Observer extends object>(
+  observer: Observer | undefined,
+  hooks: readonly (keyof Observer & string)[],
+): Required<Observer> {
+  const given = (observer ?? {}) as Readonly<Record<string, Hook | undefined>>
+  const entries = hooks.map((hook) => [
+    hook,
+    guarded(`observer.${hook}`, (...values: readonly unknown[]) => given[hook]?.(...values)),
+  ])
+  return Object.fromEntries(entries) as Required<Observer>
+}

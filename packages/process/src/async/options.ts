@@ -1,0 +1,56 @@
+import { InvalidOptionError } from './errors.ts'
+import { isMisspelling } from './misspelling.ts'
+import type { OptionRule } from './option-rules.ts'
+
+/** A rule for each option, so that the type checker notices an option without one. */
+export type OptionRules<Options> = { readonly [Name in keyof Options]-?: OptionRule }
+
+/**
+ * Checks options before anything starts. `refusal` makes the package's own error.
+ *
+ * An unknown name is refused if it resembles a known one that was not given, such as `ttlMS`, `timeout` or
+ * `maxHolders`. Other names are left alone, because programs share one object of settings between libraries.
+ *
+ * @throws {InvalidOptionError} unless `refusal` is given.
+ * @example
+ * checkOptions(options, { ttlMs: option.duration(), client: option.text })
+ */
+export function checkOptions<Options extends object>(
+  options: Options,
+  rules: NoInfer<OptionRules<Options>>,
+  refusal: (message: string) => Error = (message) => new InvalidOptionError(message),
+): void {
+  const mistake = mistakeIn(options, rules)
+  if (mistake !== undefined) throw refusal(mistake)
+}
+
+function mistakeIn(
+  options: unknown,
+  rules: Readonly<Record<string, OptionRule>>,
+): string | undefined {
+  if (typeof options !== 'object' || options === null) {
+    return `the options must be an object, not ${shown(options)}`
+  }
+  for (const name in options) {
+    if (Object.hasOwn(rules, name)) continue
+    const meant = Object.keys(rules).find(
+      (known) => Reflect.get(options, known) === undefined && isMisspelling(name, known),
+    )
+    if (meant !== undefined) return `there is no option ${name}: did you mean ${meant}?`
+  }
+  for (const name in rules) {
+    const value: unknown = Reflect.get(options, name)
+    const expected = rules[name]?.(value)
+    if (expected !== undefined) return `${name} must be ${expected}, not ${shown(value)}`
+  }
+  return undefined
+}
+
+/** Long strings and objects are not repeated, because they may hold a password. */
+function shown(value: unknown): string {
+  if (typeof value === 'string') return value.length > 12 ? 'a string' : JSON.stringify(value)
+  if (typeof value === 'function') return 'a function'
+  if (typeof value === 'bigint') return `${value}n`
+  if (Array.isArray(value)) return `an array of ${value.length}`
+  return typeof value === 'object' && value !== null ? 'this object' : String(value)
+}

@@ -1,0 +1,68 @@
+import { setImmediate } from 'node:timers/promises'
+import {
+  type InterruptibleClock,
+  type Milliseconds,
+  setAlarm,
+  type SleepOptions,
+  systemClock,
+  throwIfAborted,
+} from '@lockstep/process'
+
+interface Sleeper {
+  readonly dueMs: Milliseconds
+  readonly wake: () => void
+}
+
+/** Real time that can jump ahead, and that knows who sleeps on it. */
+export class WatchedClock implements InterruptibleClock {
+  readonly #sleepers = new Set<Sleeper>()
+  #aheadMs = 0
+
+  /** The number of sleeps that have not ended. */
+  get sleeping(): number {
+    return this.#sleepers.size
+  }
+
+  wall(): Milliseconds {
+    return systemClock.wall() + Math.ceil(this.#aheadMs)
+  }
+
+  elapsed(): Milliseconds {
+    return systemClock.elapsed() + this.#aheadMs
+  }
+
+  sleep(after: Milliseconds, { signal, background = false }: SleepOptions = {}): Promise<void> {
+    return new Promise((resolve, reject) => {
+      throwIfAborted(signal)
+      const end = (): void => {
+        clear()
+        this.#sleepers.delete(sleeper)
+        signal?.removeEventListener('abort', leave)
+      }
+      const leave = (): void => {
+        end()
+        reject(signal?.reason)
+      }
+      const wake = (): void => {
+        end()
+        resolve()
+      }
+      const sleeper = { dueMs: this.elapsed() + after, wake }
+      const clear = setAlarm(systemClock, after, wake, { background })
+      this.#sleepers.add(sleeper)
+      signal?.addEventListener('abort', leave)
+    })
+  }
+
+  /** Jumps to the end of the next sleep, so many times, and lets the woken code run. */
+  async skip(sleeps: number): Promise<void> {
+    for (let left = sleeps; left > 0; left--) {
+      await setImmediate()
+      const [next] = [...this.#sleepers].toSorted((a, b) => a.dueMs - b.dueMs)
+      if (next === undefined) continue
+      this.#aheadMs += Math.max(0, next.dueMs - this.elapsed())
+      next.wake()
+    }
+    await setImmediate()
+  }
+}
