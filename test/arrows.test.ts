@@ -24,6 +24,7 @@ const general: Readonly<Record<string, readonly string[]>> = {
   process: [],
   patterns: [],
   servers: [],
+  drivers: ['process'],
   sim: ['process'],
   check: ['process'],
   host: ['process'],

@@ -1,0 +1,64 @@
+import type { Row, SqlResult } from './port.ts'
+
+/** Rows or a header, and the descriptions of the columns. */
+export type MysqlReply = readonly [result: unknown, ...rest: unknown[]]
+
+/** The result of a statement without rows. */
+interface Header {
+  readonly affectedRows: number
+  /** Text if a number would be rounded. */
+  readonly insertId: number | string
+  readonly info?: string
+}
+
+interface Field {
+  readonly name: string
+  readonly table: string
+}
+
+/** The rows as the client made them. */
+export function resultOf([result]: MysqlReply): SqlResult {
+  if (Array.isArray(result)) return { rows: result, insertId: '', changed: result.length }
+  const { affectedRows, insertId, info = '' } = result as Header
+  // Without the client's flag FOUND_ROWS, `affectedRows` leaves out the rows that kept their values.
+  const [, matched = affectedRows] = /^Rows matched: (\d+)/.exec(info) ?? []
+  return { rows: [], insertId: String(insertId), changed: Number(matched) }
+}
+
+/** The rows by column name, whatever the client's `rowsAsArray` and `nestTables` are. */
+export function plainResult(reply: MysqlReply): SqlResult {
+  const [rows, fields] = reply
+  if (!Array.isArray(rows)) return resultOf(reply)
+  const plain = Array.isArray(fields) ? rows.map((row: Row) => plainRow(row, fields)) : rows
+  return { rows: plain, insertId: '', changed: 0 }
+}
+
+function plainRow(row: Row, fields: readonly Field[]): Row {
+  const values: readonly unknown[] = Array.isArray(row) ? row : Object.values(row)
+  const valueOf = ({ name, table }: Field, index: number): unknown => {
+    const nested = row[table]
+    if (isNest(nested) && name in nested) return nested[name]
+    return !Array.isArray(row) && name in row ? row[name] : values[index]
+  }
+  return Object.fromEntries(fields.map((field, index) => [field.name, valueOf(field, index)]))
+}
+
+function isNest(value: unknown): value is Row {
+  return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)
+}
+
+const platform = globalThis as unknown as {
+  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
+}
+
+/**
+ * A value for `query`, which writes it into the statement. The client escapes with backslashes, which
+ * `NO_BACKSLASH_ESCAPES` takes literally, and encodes in the connection's character set, which may lack a
+ * character. A hexadecimal literal depends on neither.
+ */
+export function safeValue(value: string): string | { toSqlString(): string } {
+  if (!/[^ -~]|['"\\]/.test(value)) return value
+  const bytes = new platform.TextEncoder().encode(value)
+  const digits = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return { toSqlString: () => `_utf8mb4 x'${digits}'` }
+}

@@ -1,0 +1,122 @@
+import { hasMethods } from '../methods.ts'
+import { type SqlAdapter, statementsOnly } from './adapter.ts'
+import { driverFor } from './common-driver.ts'
+import { connectionOf, fromPool } from './connections.ts'
+import { type PgliteClient, pgliteClient } from './pglite.ts'
+import type { Row, SqlConnection, SqlDriver, SqlResult, SqlRunner, SqlValue } from './port.ts'
+import { asText } from './text-rows.ts'
+import { serverOf } from './versions.ts'
+
+/** The result of a statement, as `pg` or PGlite return it. */
+export interface PostgresResult {
+  /** The first word of the server's reply, such as `PREPARE`. */
+  readonly command?: string
+  readonly rows: readonly unknown[]
+  readonly rowCount?: number | null
+  readonly affectedRows?: number
+}
+
+/** What Lockstep uses of a `Client` of `pg`. */
+export interface PostgresClient {
+  query(sql: string, values?: string[]): Promise<PostgresResult>
+}
+
+/** What Lockstep uses of a client that a `Pool` of `pg` has lent. */
+export interface PostgresPoolClient extends PostgresClient {
+  /** With `true` the connection is closed. */
+  release(destroy?: boolean): void
+  on(event: 'error', listener: () => void): unknown
+  removeListener?(event: 'error', listener: () => void): unknown
+  off?(event: 'error', listener: () => void): unknown
+}
+
+/** What Lockstep uses of a `Pool` of `pg`. */
+export interface PostgresPool<Client extends PostgresPoolClient = PostgresPoolClient> {
+  readonly options?: { readonly max?: number | undefined }
+  connect(): Promise<Client>
+  /** Nobody calls this form. Without it, TypeScript does not find the client of a `Pool`. */
+  connect(callback: never): void
+  query?(sql: string, values?: string[]): Promise<PostgresResult>
+}
+
+/** The driver for a `Pool` or a connected `Client` of `pg`, or for an embedded PGlite. */
+export function postgresDriver<Client extends PostgresPoolClient>(
+  pool: PostgresPool<Client>,
+): SqlDriver<Client>
+export function postgresDriver(
+  client: PostgresPool | PostgresClient | PgliteClient,
+): SqlDriver<PostgresClient>
+export function postgresDriver(
+  given: PostgresPool | PostgresClient | PgliteClient,
+): SqlDriver<PostgresClient> {
+  return driverFor(given, (): SqlAdapter<PostgresClient> => {
+    // A `Client` has `connect` too.
+    const isClient = hasMethods(given, 'escapeLiteral')
+    if (hasMethods(given, 'connect') && !isClient) return poolAdapter(given as PostgresPool)
+    const isPglite = hasMethods(given, 'exec')
+    const client = isPglite ? pgliteClient(given as PgliteClient) : (given as PostgresClient)
+    const direct = runnerOf(client)
+    if (!isClient && !isPglite) return statementsOnly(direct)
+    return { direct, probe, source: { type: 'single', client } }
+  })
+}
+
+/** A string constant that means the same whatever `standard_conforming_strings` is. */
+export function postgresLiteral(text: string): string {
+  const quoted = `'${text.replaceAll("'", "''")}'`
+  return text.includes('\\') ? ` E${quoted.replaceAll('\\', '\\\\')}` : quoted
+}
+
+const probe: SqlAdapter<unknown>['probe'] = {
+  sql: "select current_setting('server_version') as version, current_setting('synchronous_commit') as sync",
+  read: ({ version, sync }) => ({
+    server: serverOf('PostgreSQL', version),
+    // Otherwise a crash would take back IDs and tokens that are in use.
+    transaction: sync === 'off' ? { begin: 'begin; set local synchronous_commit = on' } : undefined,
+  }),
+}
+
+function poolAdapter(pool: PostgresPool): SqlAdapter<PostgresClient> {
+  const query: PostgresClient['query'] = async (sql, values) => {
+    if (pool.query !== undefined) return pool.query(sql, values)
+    const connection = await borrow(pool)
+    return connection.client.query(sql, values).finally(() => connection.release())
+  }
+  return {
+    direct: runnerOf({ query }),
+    probe: 'totalCount' in pool ? probe : undefined,
+    source: {
+      type: 'pool',
+      size: pool.options?.max,
+      connect: (signal) => fromPool(borrow(pool), signal),
+    },
+  }
+}
+
+async function borrow(pool: PostgresPool): Promise<SqlConnection<PostgresClient>> {
+  const client = await pool.connect()
+  let isLost = false
+  // Without a listener, a connection that breaks between two statements ends the program.
+  const lost = (): void => void (isLost = true)
+  client.on('error', lost)
+  return connectionOf(runnerOf(client), client, (isBroken) => {
+    if (client.removeListener === undefined) client.off?.('error', lost)
+    else client.removeListener('error', lost)
+    client.release(isBroken || isLost)
+  })
+}
+
+function runnerOf(client: PostgresClient): SqlRunner {
+  const run = async (sql: string, values: readonly SqlValue[] | undefined): Promise<SqlResult> => {
+    const reply = await client.query(sql, values && ([...values] as string[]))
+    // A text with several statements has a result for each.
+    const last = (Array.isArray(reply) ? reply.at(-1) : reply) as PostgresResult
+    const changed = last.affectedRows ?? last.rowCount ?? 0
+    return { rows: last.rows as readonly Row[], insertId: '', changed }
+  }
+  return {
+    dialect: 'postgres',
+    query: (sql, values) => run(sql, values).then(asText),
+    execute: (sql, values = []) => run(sql, values),
+  }
+}

@@ -1,0 +1,53 @@
+import { DriverError } from '../driver-error.ts'
+import { hasMethods } from '../methods.ts'
+import { statementsOnly } from './adapter.ts'
+import { driverFor } from './common-driver.ts'
+import { type MysqlClient, mysqlDriver, type MysqlPool } from './mysql.ts'
+import type { PgliteClient } from './pglite.ts'
+import type { SqlDriver, SqlStatements } from './port.ts'
+import { type PostgresClient, postgresDriver, type PostgresPool } from './postgres.ts'
+import { type SqliteClient, sqliteDriver } from './sqlite.ts'
+import { asText } from './text-rows.ts'
+
+/** What every package takes as a database: a driver, or the client that a program already has. */
+export type SqlClient =
+  | SqlStatements
+  | PostgresPool
+  | PostgresClient
+  | PgliteClient
+  | MysqlPool
+  | MysqlClient
+  | SqliteClient
+
+const dialects: ReadonlySet<unknown> = new Set(['postgres', 'mysql', 'sqlite'])
+
+/**
+ * The driver for a client of `pg`, `mysql2`, `node:sqlite` or PGlite. The same client always gets the same
+ * driver, and a driver is returned as it is.
+ *
+ * @throws {DriverError} `unsupported-client`.
+ */
+export function sqlDriver(client: SqlClient): SqlDriver {
+  const has = (...methods: readonly string[]): boolean => hasMethods(client, ...methods)
+  if (has('query') && dialects.has((client as SqlStatements).dialect)) {
+    return has('connect', 'require') ? (client as SqlDriver) : ofStatements(client as SqlStatements)
+  }
+  if (has('getConnection') || has('query', 'escapeId')) return mysqlDriver(client as MysqlClient)
+  const isPostgres =
+    has('query', 'exec') || has('query', 'escapeLiteral') || has('query', 'connect')
+  if (isPostgres) return postgresDriver(client as PostgresClient)
+  if (has('prepare')) return sqliteDriver(client as SqliteClient)
+  const text =
+    'this is not a database that Lockstep knows. Give a Pool or Client of pg, a pool or connection of mysql2, a DatabaseSync of node:sqlite, a PGlite, or an object with dialect and query()'
+  throw new DriverError('unsupported-client', text)
+}
+
+function ofStatements(statements: SqlStatements): SqlDriver {
+  return driverFor(statements, () =>
+    statementsOnly({
+      dialect: statements.dialect,
+      query: async (sql, values) => asText(await statements.query(sql, values)),
+      execute: (sql, values) => statements.query(sql, values as readonly string[] | undefined),
+    }),
+  )
+}

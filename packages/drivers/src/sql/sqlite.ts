@@ -1,0 +1,106 @@
+import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
+import { checkOptions, option } from '@lockstep/process/async'
+import { hasMethods } from '../methods.ts'
+import type { SqlAdapter } from './adapter.ts'
+import { CommonDriver, driverFor } from './common-driver.ts'
+import { sqlFailureOf } from './failures.ts'
+import type { Row, SqlDriver, SqlResult, SqlRunner, SqlValue } from './port.ts'
+import { asText } from './text-rows.ts'
+import { serverOf } from './versions.ts'
+
+interface SqliteStatement {
+  all(...values: never[]): readonly unknown[]
+  setReadBigInts?(isOn: boolean): void
+  setReturnArrays?(isOn: boolean): void
+}
+
+/** What Lockstep uses of a `DatabaseSync` of `node:sqlite`. */
+export interface SqliteClient {
+  prepare(sql: string): SqliteStatement
+}
+
+/** Says how long Lockstep's own statements wait for other processes. */
+export interface SqliteOptions {
+  /** The longest wait for a lock. Default: 5,000. */
+  readonly waitMaxMs?: Milliseconds
+  /** Default: the clock of the system. */
+  readonly clock?: InterruptibleClock
+}
+
+/** How often a locked database is tried again. */
+const pauseMs: Milliseconds = 10
+/** The most prepared statements that are kept. */
+const preparedMax = 200
+
+/**
+ * The driver for a database of `node:sqlite`, in a file or in memory. A boolean is sent as 0 or 1, and a
+ * date as its ISO text.
+ *
+ * While another process has locked the file, Lockstep's statements wait without blocking the program. So
+ * leave the `timeout` of the `DatabaseSync` at 0, unless the application's own statements need it.
+ */
+export function sqliteDriver(
+  client: SqliteClient,
+  options?: SqliteOptions,
+): SqlDriver<SqliteClient> {
+  const adapt = (): SqlAdapter<SqliteClient> => ({
+    direct: runnerOf(client, options ?? {}),
+    probe: hasMethods(client, 'exec', 'close') ? probe : undefined,
+    source: { type: 'single', client },
+  })
+  return options === undefined ? driverFor(client, adapt) : new CommonDriver(client, adapt())
+}
+
+const probe: SqlAdapter<unknown>['probe'] = {
+  sql: 'select sqlite_version() as version',
+  read: ({ version }) => ({ server: serverOf('SQLite', version) }),
+}
+
+function runnerOf(client: SqliteClient, options: SqliteOptions): SqlRunner {
+  checkOptions(options, {
+    waitMaxMs: option.duration({ min: 0, max: Number.POSITIVE_INFINITY }),
+    clock: option.having('elapsed', 'sleep'),
+  })
+  const { waitMaxMs = 5_000, clock = systemClock } = options
+  const own = ownStatements(client)
+  const run = (statement: SqliteStatement, values: readonly unknown[]): SqlResult => {
+    const rows = statement.all(...(values as never[])) as readonly Row[]
+    const [changes] = own('select changes() as count').all() as readonly Row[]
+    return { rows, insertId: '', changed: Number(changes?.['count'] ?? 0) }
+  }
+  return {
+    dialect: 'sqlite',
+    async query(sql, values = []) {
+      const lastTryMs = clock.elapsed() + waitMaxMs
+      for (;;) {
+        try {
+          return asText(run(own(sql), values))
+        } catch (error) {
+          if (sqlFailureOf(error) !== 'busy' || clock.elapsed() >= lastTryMs) throw error
+        }
+        await clock.sleep(pauseMs)
+      }
+    },
+    execute: async (sql, values = []) => run(client.prepare(sql), values.map(sqliteValueOf)),
+  }
+}
+
+/** Prepares each of Lockstep's statements once, with settings of its own. */
+function ownStatements(client: SqliteClient): (sql: string) => SqliteStatement {
+  const prepared = new Map<string, SqliteStatement>()
+  return (sql) => {
+    const known = prepared.get(sql)
+    if (known !== undefined) return known
+    const statement = client.prepare(sql)
+    statement.setReadBigInts?.(true)
+    statement.setReturnArrays?.(false)
+    if (prepared.size === preparedMax) prepared.clear()
+    prepared.set(sql, statement)
+    return statement
+  }
+}
+
+function sqliteValueOf(value: SqlValue): Exclude<SqlValue, boolean | Date> {
+  if (value instanceof Date) return value.toISOString()
+  return typeof value === 'boolean' ? Number(value) : value
+}

@@ -1,0 +1,25 @@
+import type { Row, SqlResult, TextRow } from './port.ts'
+
+const platform = globalThis as unknown as {
+  readonly TextDecoder: new () => { decode(bytes: Uint8Array): string }
+}
+
+/** Undoes whatever a client made of the server's text: numbers, booleans, buffers or parsed JSON. */
+export function asText({ rows, insertId, changed }: SqlResult): SqlResult<TextRow> {
+  return { rows: rows.map(textRowOf), insertId, changed }
+}
+
+function textRowOf(row: Row): TextRow {
+  const text: Record<string, string | null> = {}
+  for (const name of Object.keys(row)) text[name] = textOf(row[name])
+  return text
+}
+
+function textOf(value: unknown): string | null {
+  if (typeof value === 'string') return value
+  if (value === null || value === undefined) return null
+  if (typeof value === 'number' || typeof value === 'bigint') return String(value)
+  if (typeof value === 'boolean') return value ? 't' : 'f'
+  if (value instanceof Uint8Array) return new platform.TextDecoder().decode(value)
+  return JSON.stringify(value)
+}

@@ -1,0 +1,45 @@
+import { hasServer, startServer } from '@lockstep/servers'
+import callbacks from 'mysql2'
+import mysql from 'mysql2/promise'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { sqlDriver } from '../../src/index.ts'
+import { sqlCases } from '../sql-cases.ts'
+
+describe.skipIf(!hasServer('mariadb'))(
+  'MariaDB with autocommit off and no backslash escapes',
+  () => {
+    let server
+    const clients = []
+    const kept = (client) => (clients.push(client.promise?.() ?? client), client)
+    const pool = (options = {}) => kept(mysql.createPool({ uri: server.url, ...options }))
+    beforeAll(async () => {
+      const settings = { autocommit: '0', sql_mode: 'NO_BACKSLASH_ESCAPES,STRICT_ALL_TABLES' }
+      server = await startServer('mariadb', { settings })
+    })
+    afterAll(async () => {
+      await Promise.all(clients.map((client) => client.end()))
+      await server.stop()
+    })
+
+    describe.for([
+      {},
+      { rowsAsArray: true, typeCast: false, flags: ['-FOUND_ROWS'] },
+      { nestTables: true, charset: 'latin1_swedish_ci' },
+      { nestTables: '_', namedPlaceholders: true, stringifyObjects: true },
+    ])('by a pool with %j', (options) => sqlCases(() => sqlDriver(pool(options))))
+
+    describe('by a pool with callbacks', () =>
+      sqlCases(() => sqlDriver(kept(callbacks.createPool({ uri: server.url })))))
+
+    describe('by one connection', () =>
+      sqlCases(async () => sqlDriver(kept(await mysql.createConnection({ uri: server.url })))))
+
+    test('a statement is committed, and a read sees what was committed since the last one', async () => {
+      const [writer, reader] = [sqlDriver(pool()), sqlDriver(pool({ connectionLimit: 1 }))]
+      await writer.create('create table if not exists seen (n int)')
+      expect((await reader.query('select n from seen')).rows).toEqual([])
+      await writer.query('insert into seen values (1)')
+      expect((await reader.query('select n from seen')).rows).toEqual([{ n: '1' }])
+    })
+  },
+)
