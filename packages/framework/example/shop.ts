@@ -98,8 +98,7 @@ export const teaShop: Configuration = {
     beanMethod(
       sql.SqlSessionFactory,
       [DatabaseSync],
-      (database) =>
-        new sql.SqlSessionFactory({ environment: 'shop', dataSource: sql.sqliteSource(database) }),
+      (database) => new sql.SqlSessionFactory({ environment: 'shop', dataSource: database }),
     ),
     component(sql.SqlSessionTemplate, [sql.SqlSessionFactory]),
     component(TeaRepository, [sql.SqlSessionTemplate]),

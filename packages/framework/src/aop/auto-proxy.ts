@@ -5,6 +5,7 @@
  *
  * Lockstep has both kinds of proxies here: one in front of the object, and one that is a subclass.
  */
+import { checkOptions, option } from '@lockstep/process/async'
 import { BeanPostProcessor } from '../ioc/bean-post-processor.ts'
 import { type BeanDefinition, beanMethod } from '../ioc/definition.ts'
 import { all } from '../ioc/dependency.ts'
@@ -26,7 +27,9 @@ export interface AutoProxyOptions {
  * It finds all aspects of the container. The aspects and the beans that they need get no advice
  * themselves, because they are made first.
  */
-export function autoProxyCreator({ kind = 'interface' }: AutoProxyOptions = {}): BeanDefinition {
+export function autoProxyCreator(options: AutoProxyOptions = {}): BeanDefinition {
+  checkOptions(options, { kind: option.oneOf('interface', 'subclass') })
+  const { kind = 'interface' } = options
   return beanMethod(
     BeanPostProcessor,
     [all(Aspect)],

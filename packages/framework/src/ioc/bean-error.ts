@@ -1,3 +1,5 @@
+import { type ErrorKind, LockstepError, messageOf } from '@lockstep/process/async'
+
 /**
  * The reasons for which a container refuses something.
  *
@@ -45,10 +47,19 @@ export interface BeanFault {
   readonly cause?: unknown
 }
 
+/** Every other code is a mistake in the definitions. */
+const kinds: Readonly<Partial<Record<BeanErrorCode, ErrorKind>>> = {
+  'no-such-bean': 'not-found',
+  'no-such-property': 'not-found',
+  'no-such-message': 'not-found',
+  'creation-failed': 'unavailable',
+  'destruction-failed': 'unavailable',
+  closed: 'closed',
+}
+
 /** The container refused a request, or could not make a bean. */
-export class BeanError extends Error {
+export class BeanError extends LockstepError<BeanErrorCode> {
   override readonly name = 'BeanError'
-  readonly code: BeanErrorCode
   /** From the bean that was asked for to the bean that has the problem. Each one needs the next. */
   readonly path: readonly string[]
   /** The names of the beans that fit, if the code is `no-unique-bean`. */
@@ -58,8 +69,11 @@ export class BeanError extends Error {
   readonly #fault: BeanFault
 
   constructor(path: readonly string[], fault: BeanFault) {
-    super(`${path.join(' → ')}: ${fault.problem}; ${fault.remedy}`, { cause: fault.cause })
-    this.code = fault.code
+    const { code, problem, remedy, cause } = fault
+    super(code, `${path.join(' → ')}: ${problem}; ${remedy}`, {
+      kind: kinds[code] ?? 'invalid',
+      cause,
+    })
     this.path = path
     this.candidates = fault.candidates ?? []
     this.cycle = fault.cycle ?? []
@@ -71,7 +85,7 @@ export class BeanError extends Error {
     if (error instanceof BeanError) return new BeanError([name, ...error.path], error.#fault)
     return new BeanError([name], {
       code: 'creation-failed',
-      problem: `its creation failed: ${error instanceof Error ? error.message : String(error)}`,
+      problem: `its creation failed: ${messageOf(error)}`,
       remedy: 'the cause of this error has the place',
       cause: error,
     })
@@ -81,7 +95,7 @@ export class BeanError extends Error {
 /** The error of callbacks that threw while beans were destroyed. All other callbacks have run. */
 export function destructionFailed(name: string, errors: readonly unknown[]): BeanError {
   const [first] = errors
-  const texts = errors.map((error) => (error instanceof Error ? error.message : String(error)))
+  const texts = errors.map(messageOf)
   return new BeanError([name], {
     code: 'destruction-failed',
     problem: `a callback failed: ${texts.join('; ')}`,

@@ -1,5 +1,15 @@
-/** Ends a request with a status. The client sees the message. */
-export class ResponseStatusError extends Error {
+import { type ErrorKind, LockstepError } from '@lockstep/process/async'
+
+const kinds: Readonly<Record<number, ErrorKind>> = {
+  404: 'not-found',
+  408: 'timeout',
+  409: 'conflict',
+  429: 'exhausted',
+  504: 'timeout',
+}
+
+/** Ends a request with a status. The client sees the message. The `code` is `response-status`. */
+export class ResponseStatusError extends LockstepError {
   override readonly name = 'ResponseStatusError'
   readonly status: number
   /** Headers of the answer, such as `allow`. */
@@ -10,7 +20,8 @@ export class ResponseStatusError extends Error {
     message: string,
     { headers = {}, cause }: { headers?: Readonly<Record<string, string>>; cause?: unknown } = {},
   ) {
-    super(message, { cause })
+    const kind = kinds[status] ?? (status < 500 ? 'invalid' : 'unavailable')
+    super('response-status', message, { kind, cause })
     this.status = status
     this.headers = headers
   }

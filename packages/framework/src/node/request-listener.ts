@@ -7,6 +7,7 @@ import {
   type WebAnswer,
   type WebRequest,
 } from '@lockstep/framework/mvc'
+import { checkOptions, guarded, option } from '@lockstep/process/async'
 import { Bodies, isHangUp } from './bodies.ts'
 
 /** The options of a request listener. */
@@ -30,12 +31,15 @@ export interface RequestListenerOptions {
  */
 export function requestListener(
   servlet: Pick<DispatcherServlet, 'service'>,
-  {
-    bodyBytesMax = 1_000_000,
-    around = (work) => work(),
-    onError = console.error,
-  }: RequestListenerOptions = {},
+  options: RequestListenerOptions = {},
 ): RequestListener {
+  checkOptions(options, {
+    bodyBytesMax: option.count({ min: 0, max: Number.POSITIVE_INFINITY }),
+    around: option.callback,
+    onError: option.callback,
+  })
+  const { bodyBytesMax = 1_000_000, around = (work) => work() } = options
+  const onError = guarded('onError', options.onError ?? console.error)
   const answer = async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
     const bodies = new Bodies(incoming, outgoing, onError)
     try {

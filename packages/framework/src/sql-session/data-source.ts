@@ -1,8 +1,13 @@
-/** What a parameter of a statement can be. */
-export type SqlValue = string | number | bigint | boolean | Date | Uint8Array | null
+import {
+  type Row,
+  type SqlClient,
+  type SqlDriver,
+  sqlDriver,
+  type SqlValue,
+} from '@lockstep/drivers'
+import { waitFor, type WaitOptions } from './key-locks.ts'
 
-/** The values of one row, by the names of its columns. */
-export type Row = Readonly<Record<string, unknown>>
+export type { Row, SqlValue }
 
 /** The answer of a database to one statement. */
 export interface SqlResult {
@@ -20,9 +25,36 @@ export interface SqlConnection {
   release(isBroken: boolean): void
 }
 
-/** Lends connections to one database. */
+/** Lends connections to one database. Implement it for a client library that has no driver. */
 export interface DataSource {
   /** The text that stands for a value, such as `?` or `$1`. The first value has position 1. */
   placeholder(position: number): string
   connect(): Promise<SqlConnection>
+}
+
+/** The data source for whatever a program has given. @throws {DriverError} `unsupported-client` */
+export function dataSourceOf(given: DataSource | SqlClient, wait: WaitOptions): DataSource {
+  const isOwn = 'placeholder' in Object(given) && !('dialect' in given)
+  return isOwn ? (given as DataSource) : sourceOf(sqlDriver(given as SqlClient), wait)
+}
+
+/** Sessions wait for the only connection of a database within `wait`. A pool has its own limit. */
+export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
+  return {
+    placeholder: (position) => driver.placeholder(position),
+    async connect() {
+      // The start of an embedded database does not count as a wait for other sessions.
+      await driver.server()
+      const connection = await (driver.connectionsMax === 1
+        ? waitFor('the only connection', wait, (deadline) => driver.connect(deadline))
+        : driver.connect())
+      return {
+        async execute(sql, values) {
+          const { rows, changed } = await connection.execute(sql, values)
+          return { rows, rowCount: changed }
+        },
+        release: (isBroken) => connection.release(isBroken),
+      }
+    },
+  }
 }

@@ -15,10 +15,6 @@ export type { WaitOptions } from './key-locks.ts'
 export type { MappedStatement, SelectStatement, UpdateStatement } from './mapped-statement.ts'
 export { Namespace, type NamespaceOptions, type SelectOptions } from './namespace.ts'
 export type { RowBounds } from './query.ts'
-export { type MysqlPool, mysqlSource } from './sources/mysql.ts'
-export { type PgliteDatabase, pgliteSource } from './sources/pglite.ts'
-export { type PostgresPool, postgresSource } from './sources/postgres.ts'
-export { type SqliteDatabase, sqliteSource } from './sources/sqlite.ts'
 export {
   type SessionOptions,
   type SqlConfiguration,
@@ -27,3 +23,13 @@ export {
 } from './sql-session.ts'
 export { SqlSessionError, type SqlSessionErrorCode } from './sql-session-error.ts'
 export { SqlSessionTemplate } from './sql-session-template.ts'
+export {
+  type MysqlPool,
+  mysqlSource,
+  type PgliteDatabase,
+  pgliteSource,
+  type PostgresPool,
+  postgresSource,
+  type SqliteDatabase,
+  sqliteSource,
+} from './deprecated.ts'

@@ -1,4 +1,11 @@
-import { Cancellation, type InterruptibleClock, systemClock } from '@lockstep/process'
+import type { InterruptibleClock } from '@lockstep/process'
+import {
+  Deadline,
+  option,
+  type OptionRules,
+  type Release,
+  Semaphore,
+} from '@lockstep/process/async'
 import { SqlSessionError } from './sql-session-error.ts'
 
 /** Says how long a session waits for another session. */
@@ -9,45 +16,61 @@ export interface WaitOptions {
   readonly clock?: InterruptibleClock
 }
 
-interface Claim {
-  readonly owner: object
-  readonly granted: Cancellation
+export const waitRules: OptionRules<WaitOptions> = {
+  timeoutMs: option.duration({ min: 0, max: Number.POSITIVE_INFINITY }),
+  clock: option.having('elapsed'),
 }
 
-/** One lock for each key. Owners get a lock in the order in which they asked. */
+/** Waits for something that another session keeps. `subject` names it in the error `timed-out`. */
+export async function waitFor<Value>(
+  subject: string,
+  { timeoutMs = 30_000, clock }: WaitOptions,
+  take: (deadline: Deadline) => Promise<Value>,
+): Promise<Value> {
+  const late = (): SqlSessionError => {
+    const message = `other sessions have kept ${subject} for ${timeoutMs} ms; commit or close them earlier`
+    return new SqlSessionError('timed-out', message)
+  }
+  const deadline = new Deadline({ timeoutMs, clock, late })
+  try {
+    return await take(deadline)
+  } finally {
+    deadline.clear()
+  }
+}
+
+interface KeyLock {
+  readonly mutex: Semaphore
+  holder?: { readonly owner: object; readonly release: Release } | undefined
+}
+
+/** One lock for each key of a cache. Owners get a lock in the order in which they asked. */
 export class KeyLocks {
-  /** The first claim of a key holds its lock. A free key has no entry. */
-  readonly #claims = new Map<string, Claim[]>()
-  readonly #subject: string
+  /** A free key has no entry. */
+  readonly #locks = new Map<string, KeyLock>()
   readonly #options: WaitOptions
 
-  /** `subject` says in errors what the locks protect. */
-  constructor(subject: string, options: WaitOptions) {
-    this.#subject = subject
+  constructor(options: WaitOptions) {
     this.#options = options
   }
 
   /** Waits until `owner` holds the lock. @throws {SqlSessionError} `timed-out` */
   async acquire(key: string, owner: object): Promise<void> {
-    const claims = this.#claims.get(key) ?? []
-    if (claims[0]?.owner === owner) return
-    const claim = { owner, granted: new Cancellation() }
-    this.#claims.set(key, claims)
-    if (claims.push(claim) === 1) return
-    const { timeoutMs = 30_000, clock = systemClock } = this.#options
-    await clock.sleep(timeoutMs, { signal: claim.granted }).catch(() => undefined)
-    if (claims[0] === claim) return
-    claims.splice(claims.indexOf(claim), 1)
-    const message = `other sessions have kept ${this.#subject} for ${timeoutMs} ms; commit or close them earlier`
-    throw new SqlSessionError('timed-out', message)
+    const lock = this.#locks.get(key) ?? { mutex: new Semaphore() }
+    if (lock.holder?.owner === owner) return
+    this.#locks.set(key, lock)
+    const release =
+      lock.mutex.tryAcquire() ??
+      (await waitFor('a key of the cache', this.#options, (until) => lock.mutex.acquire(until)))
+    lock.holder = { owner, release }
   }
 
   /** Hands the lock to the next owner. Does nothing unless `owner` holds the lock. */
   release(key: string, owner: object): void {
-    const claims = this.#claims.get(key)
-    if (claims?.[0]?.owner !== owner) return
-    claims.shift()
-    if (claims.length === 0) this.#claims.delete(key)
-    else claims[0].granted.cancel()
+    const lock = this.#locks.get(key)
+    if (lock?.holder?.owner !== owner) return
+    lock.holder.release()
+    lock.holder = undefined
+    if (lock.mutex.held === 0) this.#locks.delete(key)
   }
 }

@@ -1,3 +1,4 @@
+import { checkOptions, option } from '@lockstep/process/async'
 import type { SharedCache } from './cache/cache.ts'
 import type { Row, SqlValue } from './data-source.ts'
 import type { MappedStatement, SelectStatement, UpdateStatement } from './mapped-statement.ts'
@@ -42,8 +43,11 @@ export class Namespace {
   select<P = void, R = Row>(
     name: string,
     sql: string,
-    { resultMap, useCache = true, flushCache = false }: SelectOptions<R> = {},
+    options: SelectOptions<R> = {},
   ): SelectStatement<P, R> {
+    const { callback, flag } = option
+    checkOptions(options, { resultMap: callback, useCache: flag, flushCache: flag })
+    const { resultMap, useCache = true, flushCache = false } = options
     return { type: 'select', ...this.#mapped(name, sql, flushCache), useCache, resultMap }
   }
 
@@ -55,9 +59,10 @@ export class Namespace {
   update<P = void>(
     name: string,
     sql: string,
-    { flushCache = true }: { readonly flushCache?: boolean } = {},
+    options: { readonly flushCache?: boolean } = {},
   ): UpdateStatement<P> {
-    return { type: 'update', ...this.#mapped(name, sql, flushCache) }
+    checkOptions(options, { flushCache: option.flag })
+    return { type: 'update', ...this.#mapped(name, sql, options.flushCache ?? true) }
   }
 
   #mapped(name: string, sql: string, flushCache: boolean): MappedStatement<unknown> {

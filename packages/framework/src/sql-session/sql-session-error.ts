@@ -1,3 +1,5 @@
+import { type ErrorKind, LockstepError } from '@lockstep/process/async'
+
 /**
  * The reasons for which a session refuses something. Errors of the database keep their own class.
  *
@@ -22,13 +24,27 @@ export type SqlSessionErrorCode =
   | 'cache-failed'
   | 'closed'
 
+const kinds: Readonly<Record<SqlSessionErrorCode, ErrorKind>> = {
+  'invalid-mapping': 'invalid',
+  'invalid-parameter': 'invalid',
+  'too-many-results': 'conflict',
+  'read-only': 'invalid',
+  'rollback-only': 'conflict',
+  'timed-out': 'timeout',
+  'not-serializable': 'invalid',
+  'cache-failed': 'unavailable',
+  closed: 'closed',
+}
+
 /** A session, a statement or a cache refused something. The message has the remedy. */
-export class SqlSessionError extends Error {
+export class SqlSessionError extends LockstepError<SqlSessionErrorCode> {
   override readonly name = 'SqlSessionError'
-  readonly code: SqlSessionErrorCode
 
   constructor(code: SqlSessionErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options)
-    this.code = code
+    super(code, message, {
+      kind: kinds[code],
+      maybeApplied: code === 'cache-failed',
+      cause: options?.cause,
+    })
   }
 }

@@ -1,17 +1,20 @@
-import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
+import type { SqlClient } from '@lockstep/drivers'
+import { checkOptions, option, type OptionRules, Semaphore } from '@lockstep/process/async'
 import { BaseExecutor, type Executor, type LocalCacheScope } from './base-executor.ts'
 import { CachingExecutor } from './caching-executor.ts'
-import type { DataSource, SqlResult } from './data-source.ts'
+import { type DataSource, dataSourceOf, type SqlResult } from './data-source.ts'
+import { type WaitOptions, waitRules } from './key-locks.ts'
 import type { SelectStatement, UpdateStatement } from './mapped-statement.ts'
 import { boundSql, cacheKeyOf, type RowBounds } from './query.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 import { Transaction } from './transaction.ts'
 
-/** What all sessions of one database have in common. */
-export interface SqlConfiguration {
+/** What all sessions of one database have in common. `timeoutMs` limits the wait for a database's only connection. */
+export interface SqlConfiguration extends WaitOptions {
   /** The name of the database in cache keys. Two databases need two names. */
   readonly environment: string
-  readonly dataSource: DataSource
+  /** A pool of `pg` or `mysql2`, a `DatabaseSync`, a PGlite, or a data source of your own. */
+  readonly dataSource: SqlClient | DataSource
   /** False switches all second-level caches off. True by default. */
   readonly cacheEnabled?: boolean
   /** `session` by default. With `statement`, the first-level cache never answers. */
@@ -26,16 +29,32 @@ export interface SessionOptions {
   readonly isReadOnly?: boolean
 }
 
+const sessionRules: OptionRules<SessionOptions> = {
+  isAutoCommit: option.flag,
+  isReadOnly: option.flag,
+}
+
+type CheckedConfiguration = SqlConfiguration & { readonly dataSource: DataSource }
+
 /** Opens sessions of one database. */
 export class SqlSessionFactory {
-  readonly #configuration: SqlConfiguration
+  readonly #configuration: CheckedConfiguration
 
   constructor(configuration: SqlConfiguration) {
-    this.#configuration = configuration
+    checkOptions(configuration, {
+      ...waitRules,
+      environment: option.text,
+      dataSource: option.required(option.any),
+      cacheEnabled: option.flag,
+      localCacheScope: option.oneOf('session', 'statement'),
+    })
+    const dataSource = dataSourceOf(configuration.dataSource, configuration)
+    this.#configuration = { ...configuration, dataSource }
   }
 
   /** Opens a session, which its owner must close. The session takes a connection only when it needs one. */
   openSession(options: SessionOptions = {}): SqlSession {
+    checkOptions(options, sessionRules)
     return new SqlSession(this.#configuration, options)
   }
 }
@@ -48,14 +67,14 @@ export class SqlSessionFactory {
  */
 export class SqlSession {
   protected readonly executor: Executor
-  readonly #configuration: SqlConfiguration
+  readonly #configuration: CheckedConfiguration
   readonly #options: SessionOptions
-  readonly #queue = new CommandQueue()
+  readonly #turns = new Semaphore()
   /** Whether the transaction has changes that are not committed. */
   #isDirty = false
   #closing: Promise<void> | undefined
 
-  constructor(configuration: SqlConfiguration, options: SessionOptions) {
+  constructor(configuration: CheckedConfiguration, options: SessionOptions) {
     const { dataSource, cacheEnabled = true, localCacheScope = 'session' } = configuration
     const transaction = new Transaction(dataSource, options.isAutoCommit === true)
     const base = new BaseExecutor(transaction, localCacheScope)
@@ -154,7 +173,7 @@ export class SqlSession {
   }
 
   #inTurn<R>(work: () => R | Promise<R>): Promise<R> {
-    if (this.#closing === undefined) return this.#queue.run(work)
+    if (this.#closing === undefined) return this.#turns.run(async () => work())
     return Promise.reject(new SqlSessionError('closed', 'the session is closed; open a new one'))
   }
 }

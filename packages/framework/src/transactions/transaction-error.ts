@@ -1,3 +1,5 @@
+import { type ErrorKind, LockstepError } from '@lockstep/process/async'
+
 /**
  * The reasons for which a transaction is refused or has ended otherwise than expected.
  *
@@ -12,13 +14,18 @@ export type TransactionErrorCode =
   | 'rolled-back'
   | 'no-savepoints'
 
+const kinds: Readonly<Record<TransactionErrorCode, ErrorKind>> = {
+  'no-transaction': 'invalid',
+  'unwanted-transaction': 'invalid',
+  'rolled-back': 'conflict',
+  'no-savepoints': 'invalid',
+}
+
 /** A transaction cannot begin here, or was rolled back although its work has succeeded. */
-export class TransactionError extends Error {
+export class TransactionError extends LockstepError<TransactionErrorCode> {
   override readonly name = 'TransactionError'
-  readonly code: TransactionErrorCode
 
   constructor(code: TransactionErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options)
-    this.code = code
+    super(code, message, { kind: kinds[code], cause: options?.cause })
   }
 }

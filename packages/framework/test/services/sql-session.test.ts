@@ -5,7 +5,6 @@ import { Pool } from 'pg'
 import { createClient } from 'redis'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import {
-  type DataSource,
   mysqlSource,
   Namespace,
   pgliteSource,
@@ -18,13 +17,14 @@ import { Cells, cellStatements } from '../sql-session/cells.ts'
 import { sourceCases } from '../sql-session/source-cases.ts'
 
 describe('PGlite', () => {
-  let source: DataSource
+  let source
   beforeAll(async () => {
     const database = await PGlite.create()
-    source = pgliteSource(database)
+    source = database
     return () => database.close()
   })
   sourceCases(() => source, 'bytea')
+  describe('by its earlier adapter', () => sourceCases(() => pgliteSource(source), 'bytea'))
 })
 
 describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
@@ -34,7 +34,8 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     pool = new Pool({ connectionString: server.url, max: 3 }).on('error', () => undefined)
     return () => pool.end().then(() => server.stop())
   })
-  sourceCases(() => postgresSource(pool), 'bytea')
+  sourceCases(() => pool, 'bytea')
+  describe('by its earlier adapter', () => sourceCases(() => postgresSource(pool), 'bytea'))
 
   test('a connection that breaks between two statements fails its transaction, and no other', async () => {
     const backend = new Namespace('server').select<void, { pid: number }>(
@@ -43,7 +44,7 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     )
     await using session = new SqlSessionFactory({
       environment: 'test',
-      dataSource: postgresSource(pool),
+      dataSource: pool,
     }).openSession()
     const first = await session.selectOne(backend, undefined)
     await pool.query('select pg_terminate_backend($1, 60000)', [first?.pid])
@@ -53,14 +54,15 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
 })
 
 describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
-  let source: DataSource
+  let source
   beforeAll(async () => {
     const server = await startServer('mariadb')
     const pool = createPool({ uri: server.url, connectionLimit: 3 })
-    source = mysqlSource(pool)
+    source = pool
     return () => pool.end().then(() => server.stop())
   })
   sourceCases(() => source, 'blob')
+  describe('by its earlier adapter', () => sourceCases(() => mysqlSource(source), 'blob'))
 })
 
 test.skipIf(!hasServer('redis'))(

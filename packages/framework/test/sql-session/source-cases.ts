@@ -1,6 +1,5 @@
 import { beforeEach, expect, test } from 'vitest'
 import {
-  type DataSource,
   memoryCache,
   Namespace,
   SqlSessionFactory,
@@ -8,7 +7,7 @@ import {
 } from '../../src/sql-session/index.ts'
 
 /** What sessions do over every database. `bytesType` is the type of a column of bytes. */
-export function sourceCases(sourceOf: () => DataSource, bytesType: string): void {
+export function sourceCases(sourceOf, bytesType: string): void {
   const items = new Namespace('items', { cache: memoryCache() })
   const reset = [
     items.update('drop', 'drop table if exists items'),

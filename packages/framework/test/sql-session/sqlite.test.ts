@@ -6,13 +6,13 @@ import { sourceCases } from './source-cases.ts'
 const database = new DatabaseSync(':memory:')
 afterAll(() => database.close())
 
-sourceCases(() => sqliteSource(database), 'blob')
+sourceCases(() => database, 'blob')
 
-test('a second transaction waits for the only connection, but not for ever', async () => {
-  const factory = new SqlSessionFactory({
-    environment: 'test',
-    dataSource: sqliteSource(database, { timeoutMs: 1 }),
-  })
+test.for([
+  { dataSource: database, timeoutMs: 1 },
+  { dataSource: sqliteSource(database, { timeoutMs: 1 }) },
+])('a second transaction waits for the only connection, but not for ever: %#', async (options) => {
+  const factory = new SqlSessionFactory({ environment: 'test', ...options })
   const echo = new Namespace('any').select<{ value: Date | boolean }>(
     'echo',
     'select #{value} as value',

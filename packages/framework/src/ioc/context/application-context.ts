@@ -6,6 +6,7 @@
  * Lockstep has a facade here, in front of beans, events, texts and settings. `refresh` is a template
  * method, and the listeners are observers.
  */
+import { checkOptions, option, type OptionRules } from '@lockstep/process/async'
 import { attemptAll } from '../attempts.ts'
 import { BeanError, destructionFailed } from '../bean-error.ts'
 import type { BeanFactory } from '../bean-factory.ts'
@@ -61,6 +62,18 @@ export interface ContextOptions extends Configuration {
   readonly onRefresh?: (context: ApplicationContext) => void | Promise<void>
 }
 
+const contextRules: OptionRules<ContextOptions> = {
+  beans: option.having('map'),
+  imports: option.any,
+  condition: option.callback,
+  parent: option.having('getBean'),
+  profiles: option.any,
+  properties: option.any,
+  messages: option.any,
+  scopes: option.any,
+  onRefresh: option.callback,
+}
+
 /**
  * A whole program behind one object: its beans, events, texts and settings.
  *
@@ -77,6 +90,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
   #closing: Promise<void> | undefined
 
   constructor(options: ContextOptions) {
+    checkOptions(options, contextRules)
     const { parent, profiles, properties } = options
     this.#options = options
     this.environment = new Environment(profiles, properties, parent?.environment)

@@ -1,8 +1,9 @@
 /** Decorators of a cache. Each of them adds one thing, and leaves the rest to its delegate. */
 import { type Clock, systemClock } from '@lockstep/process'
+import { checkOptions, guarded } from '@lockstep/process/async'
 import { parse, stringify } from 'devalue'
 import type { Row } from '../data-source.ts'
-import { KeyLocks, type WaitOptions } from '../key-locks.ts'
+import { KeyLocks, type WaitOptions, waitRules } from '../key-locks.ts'
 import { SqlSessionError } from '../sql-session-error.ts'
 import type { Cache, SharedCache } from './cache.ts'
 
@@ -12,6 +13,7 @@ export function scheduledCache<V>(
   flushIntervalMs: number,
   clock: Pick<Clock, 'elapsed'> = systemClock,
 ): Cache<V> {
+  checkOptions({ flushIntervalMs }, { flushIntervalMs: waitRules.timeoutMs })
   let clearedAt = clock.elapsed()
   const clear = (): Promise<void> => {
     clearedAt = clock.elapsed()
@@ -67,13 +69,14 @@ export function loggingCache<V>(
   delegate: Cache<V>,
   log: (statistics: CacheStatistics) => void,
 ): Cache<V> {
+  const tell = guarded('log', log)
   let [requests, hits] = [0, 0]
   return {
     async get(key) {
       const value = await delegate.get(key)
       requests += 1
       if (value !== undefined) hits += 1
-      log({ requests, hits })
+      tell({ requests, hits })
       return value
     },
     put: (key, value) => delegate.put(key, value),
@@ -91,7 +94,8 @@ export function blockingCache(
   delegate: Cache<readonly Row[]>,
   options: WaitOptions = {},
 ): SharedCache {
-  const locks = new KeyLocks('a key of the cache', options)
+  checkOptions(options, waitRules)
+  const locks = new KeyLocks(options)
   return {
     async get(key, reader) {
       await locks.acquire(key, reader)

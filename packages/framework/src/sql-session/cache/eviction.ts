@@ -1,12 +1,13 @@
 /** Decorators that keep a cache from growing without end. */
+import { InvalidOptionError } from '@lockstep/process/async'
 import type { Cache } from './cache.ts'
 
-/** Keeps the `sizeMax` keys that were used last. @throws {RangeError} if `sizeMax` is below 1. */
+/** Keeps the `sizeMax` keys that were used last. @throws {InvalidOptionError} if `sizeMax` is below 1. */
 export function lruCache<V>(delegate: Cache<V>, sizeMax: number): Cache<V> {
   return evicting(delegate, new KeyQueue(sizeMax), true)
 }
 
-/** Keeps the `sizeMax` keys that came last. @throws {RangeError} if `sizeMax` is below 1. */
+/** Keeps the `sizeMax` keys that came last. @throws {InvalidOptionError} if `sizeMax` is below 1. */
 export function fifoCache<V>(delegate: Cache<V>, sizeMax: number): Cache<V> {
   return evicting(delegate, new KeyQueue(sizeMax), false)
 }
@@ -39,7 +40,7 @@ class KeyQueue {
   readonly #sizeMax: number
 
   constructor(sizeMax: number) {
-    if (!(sizeMax >= 1)) throw new RangeError(`sizeMax must be at least 1, not ${sizeMax}`)
+    if (!(sizeMax >= 1)) throw new InvalidOptionError(`sizeMax must be at least 1, not ${sizeMax}`)
     this.#sizeMax = sizeMax
   }
 

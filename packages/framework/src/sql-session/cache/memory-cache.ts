@@ -1,5 +1,6 @@
+import { checkOptions, option } from '@lockstep/process/async'
 import type { Row } from '../data-source.ts'
-import type { WaitOptions } from '../key-locks.ts'
+import { type WaitOptions, waitRules } from '../key-locks.ts'
 import { type Cache, perpetualCache, type SharedCache } from './cache.ts'
 import {
   blockingCache,
@@ -34,6 +35,18 @@ export interface MemoryCacheOptions extends WaitOptions {
  * ```
  */
 export function memoryCache(options: MemoryCacheOptions = {}): SharedCache {
+  checkOptions(options, {
+    ...waitRules,
+    eviction: option.oneOf('lru', 'fifo', 'weak'),
+    sizeMax: option.count({
+      min: options.eviction === 'weak' ? 0 : 1,
+      max: Number.POSITIVE_INFINITY,
+    }),
+    flushIntervalMs: waitRules.timeoutMs,
+    isReadOnly: option.flag,
+    isBlocking: option.flag,
+    log: option.callback,
+  })
   const { isReadOnly = false, isBlocking = false, log } = options
   const rows: Cache<readonly Row[]> = isReadOnly
     ? expiring(options)
