@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { anchorOf, documentsOf } from '../docs/generator/guides.ts'
+import { anchorOf, documentsOf } from '../apps/site/src/guides.ts'
 
 const root = join(import.meta.dirname, '..')
 const documents = documentsOf(root)

@@ -1,8 +1,8 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { ModuleReader } from '../docs/generator/declarations.ts'
-import { firstSentence } from '../docs/generator/doc-comment.ts'
+import { ModuleReader } from '../apps/site/src/declarations.ts'
+import { firstSentence } from '../apps/site/src/doc-comment.ts'
 import { moduleOf } from '../packages/patterns/test/principles/parsed.ts'
 
 const root = join(import.meta.dirname, '..')

@@ -20,9 +20,9 @@ const contentOf = (folder: string) =>
     .map((path) => [path, readFileSync(join(folder, path), 'utf8')])
 
 test.each([
-  ['api', 'docs/generator/main.ts'],
-  ['patterns', 'docs/generator/explanations/main.ts'],
-  ['code', 'docs/generator/explanations/deciding-main.ts'],
+  ['api', 'apps/site/src/main.ts'],
+  ['patterns', 'apps/site/src/explanations/main.ts'],
+  ['code', 'apps/site/src/explanations/deciding-main.ts'],
 ])('%s is complete with the paths of Windows, in an odd folder', async (name, generator) => {
   const imitation = ['--import', './test/services/windows-paths.ts']
   const args = ['--conditions=@lockstep/source', ...imitation, generator, join(copy.path, 'out')]

@@ -18,7 +18,7 @@ const shims: Readonly<Record<string, string>> = {
 
 registerHooks({
   resolve(specifier, context, next) {
-    const shim = context.parentURL?.includes('/docs/generator/') ? shims[specifier] : undefined
+    const shim = context.parentURL?.includes('/apps/site/src/') ? shims[specifier] : undefined
     if (shim === undefined) return next(specifier, context)
     return { url: `data:text/javascript,${encodeURIComponent(shim)}`, shortCircuit: true }
   },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ModuleReader } from '../../docs/generator/declarations.ts'
+import { ModuleReader } from '../../apps/site/src/declarations.ts'
 import { exportsOf, lacking, merged, recorded, routesIn, surface } from './surface.ts'
 
 test('no public name has disappeared', () => {

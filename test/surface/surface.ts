@@ -5,9 +5,9 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { readerOf } from '../../docs/generator/api.ts'
-import type { ModuleReader } from '../../docs/generator/declarations.ts'
-import { packageOf } from '../../docs/generator/entry-points.ts'
+import { readerOf } from '../../apps/site/src/api.ts'
+import type { ModuleReader } from '../../apps/site/src/declarations.ts'
+import { packageOf } from '../../apps/site/src/entry-points.ts'
 import { published } from '../published.ts'
 import { read } from '../sources.ts'
 

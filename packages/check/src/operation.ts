@@ -1,4 +1,5 @@
 import type { History, HistoryEvent, NodeId } from '@lockstep/process'
+import { LockstepError } from '@lockstep/process/async'
 import type { Outcome } from './model.ts'
 
 /** One operation of a history that may have had an effect. */
@@ -26,15 +27,13 @@ export type MalformedCode =
   | 'time-went-back'
 
 /** A history that no clients can have recorded. It was not judged. */
-export class MalformedHistory extends Error {
+export class MalformedHistory extends LockstepError<MalformedCode> {
   override readonly name = 'MalformedHistory'
-  readonly code: MalformedCode
   /** The index of the first event that is not possible. */
   readonly index: number
 
   constructor(code: MalformedCode, index: number, text: string) {
-    super(`event ${index} of the history: ${text}`)
-    this.code = code
+    super(code, `event ${index} of the history: ${text}`, { kind: 'invalid' })
     this.index = index
   }
 }

@@ -5,6 +5,8 @@ const bundles = new WeakSet<readonly object[]>()
  * encodes messages then encodes these objects only once.
  *
  * If the array is a field of a message, the receiver gets a plain array.
+ *
+ * @internal
  */
 export function bundled<Item extends object>(items: readonly Item[]): readonly Item[] {
   bundles.add(items)

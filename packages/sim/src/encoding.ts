@@ -1,14 +1,13 @@
 import { messageLevelsMax, unreachable } from '@lockstep/process'
+import { LockstepError } from '@lockstep/process/async'
 
 /** The most bytes of one value, as a live host takes them. */
 export const encodedBytesMax: number = 8 << 20
 
 /** A value that no live host could send or write, and why. */
-export class EncodingError extends Error {
-  readonly code: string = 'cannot-encode'
-
+export class EncodingError extends LockstepError {
   constructor(reason: string) {
-    super(`a live host cannot encode this: ${reason}`)
+    super('cannot-encode', `a live host cannot encode this: ${reason}`, { kind: 'invalid' })
     this.name = 'EncodingError'
   }
 }

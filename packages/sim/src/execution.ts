@@ -8,6 +8,7 @@ import type {
   TimedFault,
   Verdict,
 } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import { microseconds } from './clock.ts'
 import { Faults } from './faults.ts'
 import { type ClientRecorder, HistoryLog } from './history.ts'
@@ -318,7 +319,7 @@ export class Execution<Config, Op, Value> {
       () => this.#finished(client),
       (error: unknown) => {
         this.#finished(client)
-        const text = error instanceof Error ? error.message : String(error)
+        const text = messageOf(error)
         const { steps, violations } = this.#world
         violations.push({ invariant: 'no client throws', text, step: steps, node: port.id })
       },

@@ -36,7 +36,7 @@ export interface SwarmReport {
   readonly unknown: { readonly runs: number; readonly text: string } | undefined
 }
 
-/** The report of no runs. */
+/** The report of no runs. @internal */
 export const emptySwarm: SwarmReport = {
   runs: 0,
   steps: 0,

@@ -7,6 +7,7 @@ import {
   Refusal,
   unreachable,
 } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import { SimClock } from './clock.ts'
 import { SimDisk } from './disk.ts'
 import { Draws } from './draws.ts'
@@ -456,7 +457,7 @@ export class SimWorld implements Machinery, Wires {
       body()
       if (running.fuse >= 0) running.process.flush?.()
     } catch (error) {
-      const text = `${node.id} threw: ${error instanceof Error ? error.message : String(error)}`
+      const text = `${node.id} threw: ${messageOf(error)}`
       this.violated(node, { invariant: 'no process throws', text })
       this.crash(node)
       return

@@ -17,7 +17,7 @@ export interface LockBenchOptions extends RoundOptions {
   readonly ttlMs: number
   /** How many clients want the same lock, in each of several runs. */
   readonly clients: readonly number[]
-  /** How long a program waits for a server that stands still. */
+  /** How long a program waits for a server that is paused. */
   readonly giveUpMs: number
   /** How long each of them holds it. */
   readonly holdMs: number

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { Refusal } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import { type Lab, parseScenario } from '@lockstep/sim'
 import * as v from 'valibot'
 import { labNamed, labs, tracedAreas } from '../areas.ts'
@@ -29,7 +30,7 @@ export async function loadLab(nameOrFile: string): Promise<Lab> {
   try {
     return isFile ? labIn(await imported(nameOrFile)) : labNamed(nameOrFile)
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = messageOf(error)
     throw new Refusal(
       'bad-lab',
       isFile ? `Cannot load a lab from ${nameOrFile}. ${reason}` : reason,

@@ -1,5 +1,6 @@
 /** What the server and the worker of a session agree on about its end. */
 import { Refusal } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import type { FromSession } from './protocol.ts'
 
 /**
@@ -10,7 +11,7 @@ export const endWithinMs = 20_000
 
 /** What the page is told before its session dies. */
 export function failureOf(error: unknown): FromSession {
-  const why = error instanceof Error ? error.message : String(error)
+  const why = messageOf(error)
   const { code, message } = new Refusal(
     'session-failed',
     `The session failed (${why}). The terminal of the server has the details.`,

@@ -1,5 +1,6 @@
 import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
 import { Refusal, unreachable, type Verdict } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import {
   type Lab,
   parseScenario,
@@ -232,5 +233,5 @@ function reasonOf(error: unknown): { readonly code: string; readonly text: strin
   if (error instanceof Refusal || error instanceof ScenarioError) {
     return { code: error.code, text: error.message }
   }
-  return { code: 'failed', text: error instanceof Error ? error.message : String(error) }
+  return { code: 'failed', text: messageOf(error) }
 }

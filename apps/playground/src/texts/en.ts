@@ -220,7 +220,7 @@ export const en = {
     timer: (name: string, us: number) => `${name} in ${aboutMs(us)}`,
     clockOff: (us: number) => `clock ${signedMs(us)}`,
     you: 'This client does what you type in the panel “Client”.',
-    final: 'This client reads everything back after all faults are mended.',
+    final: 'This client reads everything back after all faults are healed.',
     votes: (granted: number, needed: number) => `${granted} of ${needed} votes`,
   },
 
@@ -236,17 +236,17 @@ export const en = {
 
   do: {
     crash: (id: string) => `Crash ${id}`,
-    stop: (id: string) => `Stop ${id} in good order`,
+    stop: (id: string) => `Shut down ${id} gracefully`,
     restart: (id: string) => `Restart ${id}`,
     restartWiped: (id: string) => `Restart ${id} with an empty disk`,
     pause: (id: string) => `Pause ${id}`,
     resume: (id: string) => `Resume ${id}`,
     isolate: (id: string) => `Isolate ${id}`,
-    rejoin: (id: string) => `Mend all links of ${id}`,
+    rejoin: (id: string) => `Heal all links of ${id}`,
     cut: (from: string, to: string) => `Cut ${from} → ${to}`,
     cutBoth: (a: string, b: string) => `Cut ${a} ↔ ${b}`,
-    mend: (from: string, to: string) => `Mend ${from} → ${to}`,
-    mendBoth: (a: string, b: string) => `Mend ${a} ↔ ${b}`,
+    mend: (from: string, to: string) => `Heal ${from} → ${to}`,
+    mendBoth: (a: string, b: string) => `Heal ${a} ↔ ${b}`,
     slow: (from: string, to: string, byMs: number) => `Slow ${from} → ${to} by ${byMs} ms`,
     unslow: (from: string, to: string) => `Full speed on ${from} → ${to}`,
     lose: (from: string, to: string) => `Lose half of ${from} → ${to}`,
@@ -282,12 +282,12 @@ export const en = {
     admit: (id: string) => `Finish adding ${id}`,
     remove: (id: string) => `Remove ${id}`,
     wait: ({ do: what, node }: { readonly do: 'add' | 'remove'; readonly node: string }) =>
-      `One change at a time: ${what === 'add' ? 'adding' : 'removing'} ${node} is under way.`,
+      `One change at a time: ${what === 'add' ? 'adding' : 'removing'} ${node} is in progress.`,
   },
 
   partition: {
     title: 'Partition the network',
-    text: 'From now on, nodes on different sides cannot reach each other. Mend the links or heal to undo it.',
+    text: 'From now on, nodes on different sides cannot reach each other. Heal the links to undo it.',
     left: 'Side A',
     right: 'Side B',
     node: (id: string, side: string) => `${id}: ${side}`,
@@ -321,7 +321,7 @@ export const en = {
     phase: {
       faults: 'faults',
       heal: 'heal',
-      quiet: 'all faults mended',
+      quiet: 'all faults healed',
       final: 'final reads',
       end: 'end',
     } as Record<string, string>,
@@ -462,7 +462,7 @@ export const en = {
     paused: 'paused',
     disk: 'The stack beside a node shows the writes that its disk has not synced yet.',
     links:
-      'A dashed link with a stroke is cut. If it has an arrow, only this direction is cut. After the faults, the run mends all links and restarts all nodes, to see whether the cluster recovers.',
+      'A dashed link with a stroke is cut. If it has an arrow, only this direction is cut. After the faults, the run heals all links and restarts all nodes, to see whether the cluster recovers.',
     words:
       'An event is one step of the run. A mark is an event that matters, such as a new leader. A stop is a condition that you watch: playing stops when it becomes true.',
     api: 'The API of the packages',

@@ -22,7 +22,7 @@ export const kinds: Readonly<Record<TraceKind, string>> = {
   pause: 'paused',
   resume: 'resumed',
   cut: 'link cut',
-  mend: 'link mended',
+  mend: 'link healed',
   slow: 'link slowed',
   lose: 'link made lossy',
   stall: 'disk slowed',

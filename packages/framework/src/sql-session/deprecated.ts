@@ -1,4 +1,5 @@
 /** Names of earlier releases. `docs/upgrading.md` says what to write instead. */
+import type * as drivers from '@lockstep/drivers'
 import { mysqlDriver, postgresDriver, sqliteDriver } from '@lockstep/drivers'
 import { type DataSource, type Row, sourceOf, type SqlValue } from './data-source.ts'
 import type { WaitOptions } from './key-locks.ts'
@@ -20,7 +21,7 @@ export interface PostgresPool {
 
 /** @deprecated Give the pool itself as `dataSource`. */
 export function postgresSource(pool: PostgresPool): DataSource {
-  return sourceOf(postgresDriver(pool), unlimited)
+  return sourceOf(postgresDriver(pool as drivers.PostgresPool), unlimited)
 }
 
 type MysqlReply = Promise<readonly [result: unknown, ...rest: unknown[]]>
@@ -53,7 +54,7 @@ export function pgliteSource(database: PgliteDatabase, options: WaitOptions = {}
   const query: PgliteDatabase['query'] = (sql, values) => database.query(sql, values)
   const exec = async (sql: string): Promise<unknown[]> => [await query(sql, [])]
   const client = 'exec' in database ? database : { query, exec }
-  return sourceOf(postgresDriver(client), options)
+  return sourceOf(postgresDriver(client as drivers.PgliteClient), options)
 }
 
 /** @deprecated Use `SqliteClient` of `@lockstep/drivers`. */

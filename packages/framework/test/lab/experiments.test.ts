@@ -1,7 +1,7 @@
 import { trace } from '@lockstep/patterns/lab'
 import { expect, test } from 'vitest'
 import { tracedCases } from '../../../patterns/test/lab/traced-cases.ts'
-import { experiments, words } from '../../src/lab.ts'
+import { experiments, words } from '../../src/lab/lab.ts'
 
 tracedCases('framework', experiments, words)
 

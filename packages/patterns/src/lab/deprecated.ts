@@ -38,7 +38,7 @@ export {
   type TypeKind,
   /** @deprecated Import it from `@lockstep/patterns/lab`. */
   type TypeSpec,
-} from '../lab.ts'
+} from './lab.ts'
 export {
   /** @deprecated Filter `experiments` of `@lockstep/patterns/lab`. */
   creational,

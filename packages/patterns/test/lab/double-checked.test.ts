@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { StateGraph } from '../../src/lab.ts'
+import type { StateGraph } from '../../src/lab/lab.ts'
 import { interleavings } from '../../src/lab/interleavings.ts'
 
 function after({ states }: StateGraph, ...labels: readonly string[]) {

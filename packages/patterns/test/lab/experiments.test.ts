@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { EventBus } from '../../src/behavioral/observer.ts'
-import { experiments, trace, type TracedExperiment, Tracer, words } from '../../src/lab.ts'
+import { experiments, trace, type TracedExperiment, Tracer, words } from '../../src/lab/lab.ts'
 import { ObjectPool } from '../../src/structural/object-pool.ts'
 import { tracedCases } from './traced-cases.ts'
 

@@ -8,7 +8,7 @@ export interface LeapRules {
   mayLeap(ahead: number, sinceMs: Milliseconds): boolean
 }
 
-/** Which terms or epochs of others a node believes, so that a liar cannot use all of them up. */
+/** Which terms or epochs of others a node believes, so that a liar cannot use all of them up. @internal */
 export class Leaps {
   readonly #context: Pick<Context, 'elapsed'>
   readonly #rules: LeapRules

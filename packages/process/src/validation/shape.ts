@@ -54,14 +54,14 @@ export function isWhole(value: unknown): boolean {
 export const count: Check = (value) =>
   isCount(value) ? undefined : ' must be a whole number from 0 on'
 
-/** A whole number from 1 on. */
+/** A whole number from 1 on. @internal */
 export const positive: Check = (value) =>
   isPositive(value) ? undefined : ' must be a whole number from 1 on'
 
 /** A whole number of any sign. */
 export const whole: Check = (value) => (isWhole(value) ? undefined : ' must be a whole number')
 
-/** `true` or `false`. */
+/** `true` or `false`. @internal */
 export const flag: Check = (value) =>
   typeof value === 'boolean' ? undefined : ' must be true or false'
 
@@ -159,6 +159,8 @@ export function listOf(check: Check, lengthMax: number = Number.POSITIVE_INFINIT
 /**
  * Says what a check found wrong: 'key must be a text' for a part of the value, and 'the command
  * must be an object' for the whole.
+ *
+ * @internal
  */
 export function wrongIn(subject: string, found: string): string {
   return found.startsWith('.') ? found.slice(1) : `${subject}${found}`

@@ -1,4 +1,5 @@
 import type { Fault } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import type { AreaWords, Scenario } from '@lockstep/sim'
 import { type Accessor, createSignal, type Setter } from 'solid-js'
 import {
@@ -159,7 +160,7 @@ export class Model {
       const answer = await this.ask({ type: 'members', change })
       if (answer.type === 'done') this.notices.tell(answer.text)
     } catch (error) {
-      this.notices.tell(error instanceof Error ? error.message : String(error), 'error')
+      this.notices.tell(messageOf(error), 'error')
     } finally {
       this.#setChanging(undefined)
     }
@@ -173,7 +174,7 @@ export class Model {
       if (answer.type === 'found') await this.open(answer.scenario, undefined)
     } catch (error) {
       if (!(error instanceof Refused && error.code === 'stopped'))
-        this.notices.tell(error instanceof Error ? error.message : String(error), 'error')
+        this.notices.tell(messageOf(error), 'error')
     } finally {
       this.#setSearching(undefined)
     }
@@ -277,7 +278,7 @@ export class Model {
       await this.ask(request)
       return true
     } catch (error) {
-      this.notices.tell(error instanceof Error ? error.message : String(error), 'error')
+      this.notices.tell(messageOf(error), 'error')
       return false
     }
   }

@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/process/async'
 import { decodeLink, type OwnGuide, type Scenario } from '@lockstep/sim'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { say, texts } from '../texts.ts'
@@ -68,7 +69,7 @@ export async function openFile(model: Model, file: File): Promise<void> {
   try {
     scenario = JSON.parse(await file.text())
   } catch (error) {
-    model.notices.tell(texts.share.unreadable(file.name, reason(error)), 'error')
+    model.notices.tell(texts.share.unreadable(file.name, messageOf(error)), 'error')
     return
   }
   if (!isScenarioLike(scenario)) model.notices.tell(texts.share.notScenario(file.name), 'error')
@@ -178,8 +179,4 @@ function canonical(scenario: Scenario): string {
 /** Checks just enough to send the scenario. The session says exactly what is wrong with the rest. */
 function isScenarioLike(value: unknown): value is Scenario {
   return typeof value === 'object' && value !== null && 'lab' in value && 'seed' in value
-}
-
-function reason(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
 }

@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/process/async'
 import { personId } from '@lockstep/sim'
 import { createEffect, createMemo, createSignal, For, type JSX, on, Show } from 'solid-js'
 import type { OperationCard } from '../../session/protocol.ts'
@@ -28,7 +29,7 @@ export function Console(): JSX.Element {
       await model.operate(text)
       return true
     } catch (error) {
-      setProblem(error instanceof Error ? error.message : String(error))
+      setProblem(messageOf(error))
       return false
     }
   }

@@ -1,6 +1,6 @@
-import { explanations as framework } from '../../../packages/framework/src/lab/words/zh-explanations.ts'
-import type { Explanation } from '../../../packages/patterns/src/lab.ts'
-import { explanations as patterns } from '../../../packages/patterns/src/lab/words/zh/explanations.ts'
+import { explanations as framework } from '../../../../packages/framework/src/lab/words/zh/explanations.ts'
+import type { Explanation } from '@lockstep/patterns/lab'
+import { explanations as patterns } from '../../../../packages/patterns/src/lab/words/zh/explanations.ts'
 
 /** The Chinese of each English text. */
 export const translations: ReadonlyMap<string, string> = new Map([...patterns, ...framework])

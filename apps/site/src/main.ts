@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path'
 import { writeApi } from './api.ts'
 
-const root = join(import.meta.dirname, '..', '..')
+const root = join(import.meta.dirname, '..', '..', '..')
 const given = process.argv[2]
 const folder = resolve(given ?? join(root, 'docs', 'api'))
 console.log(`${writeApi(root, folder, given !== undefined)} pages in ${folder}`)

@@ -16,7 +16,7 @@ export function readerOf(root: string, packages: readonly Package[]): ModuleRead
   return ModuleReader.on(root, (specifier) => files.get(specifier))
 }
 
-/** Reads all packages of a repository with the doc comments of what they export, unless it is deprecated. */
+/** Reads all packages of a repository with the doc comments of what they export, unless it is deprecated or internal. */
 export function documentedPackages(root: string): readonly DocumentedPackage[] {
   const packages = packagesOf(root)
   const reader = readerOf(root, packages)
@@ -31,10 +31,10 @@ export function documentedPackages(root: string): readonly DocumentedPackage[] {
 
 function current(module: ModuleDocs): ModuleDocs {
   const declarations = module.declarations
-    .filter(({ isDeprecated }) => !isDeprecated)
+    .filter(({ isHidden }) => !isHidden)
     .map((one) => ({
       ...one,
-      members: one.members.filter(({ comment }) => comment?.isDeprecated !== true),
+      members: one.members.filter(({ comment }) => comment?.isHidden !== true),
     }))
   return { ...module, declarations }
 }

@@ -1,5 +1,5 @@
 import { type ESTree, parseSync, Visitor } from 'vite'
-import type { CodeLine } from '../../../packages/patterns/src/lab.ts'
+import type { CodeLine } from '@lockstep/patterns/lab'
 import { membersNamed } from './members.ts'
 import { type Kind, kindsOf, type Span, tokensOf } from './tokens.ts'
 import { type Cut, tracingIn } from './tracing.ts'

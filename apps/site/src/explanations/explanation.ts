@@ -5,7 +5,7 @@ import type {
   Explanation,
   SourceExcerpt,
   TracedExperiment,
-} from '../../../packages/patterns/src/lab.ts'
+} from '@lockstep/patterns/lab'
 import { ModuleReader } from '../declarations.ts'
 import { pageOf } from '../pages.ts'
 import { pathsIn } from '../paths.ts'

@@ -3,7 +3,7 @@
  *
  * Each run gives a sequence diagram and a class picture as plain data.
  */
-export type { StateGraph, TracedBox } from './lab/boxes.ts'
+export type { StateGraph, TracedBox } from './boxes.ts'
 export {
   type ClassPicture,
   classPictureOf,
@@ -12,7 +12,7 @@ export {
   type Relation,
   type TypeKind,
   type TypeSpec,
-} from './lab/class-picture.ts'
+} from './class-picture.ts'
 export {
   type Difference,
   trace,
@@ -20,16 +20,16 @@ export {
   type TracedQuestion,
   type TracedRun,
   type TracedStep,
-} from './lab/experiment.ts'
+} from './experiment.ts'
 export type {
   CodeLine,
   CodePlace,
   CodeToken,
   Explanation,
   SourceExcerpt,
-} from './lab/explanation.ts'
-export { experiments } from './lab/experiments.ts'
-export type { LessonWords } from './lab/lesson-words.ts'
+} from './explanation.ts'
+export { experiments } from './experiments.ts'
+export type { LessonWords } from './lesson-words.ts'
 export {
   type Activation,
   type Answer,
@@ -37,6 +37,6 @@ export {
   type SequenceDiagram,
   sequenceOf,
   type Step,
-} from './lab/sequence.ts'
-export { type Moment, Tracer } from './lab/tracer.ts'
-export { words } from './lab/words.ts'
+} from './sequence.ts'
+export { type Moment, Tracer } from './tracer.ts'
+export { words } from './words.ts'

@@ -1,8 +1,5 @@
-import { experiments as framework } from '../../../packages/framework/src/lab.ts'
-import {
-  experiments as patterns,
-  type TracedExperiment,
-} from '../../../packages/patterns/src/lab.ts'
+import { experiments as framework } from '@lockstep/framework/lab'
+import { experiments as patterns, type TracedExperiment } from '@lockstep/patterns/lab'
 
 /** The traced experiments of all packages. */
 export const experiments: readonly TracedExperiment[] = [...patterns, ...framework]

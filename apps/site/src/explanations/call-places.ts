@@ -1,11 +1,6 @@
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import {
-  type CodePlace,
-  sequenceOf,
-  type TracedExperiment,
-  Tracer,
-} from '../../../packages/patterns/src/lab.ts'
+import { type CodePlace, sequenceOf, type TracedExperiment, Tracer } from '@lockstep/patterns/lab'
 import { withSlashes } from '../paths.ts'
 
 const framesMax = 100

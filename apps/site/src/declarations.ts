@@ -17,8 +17,8 @@ export interface Declaration {
   readonly parents: readonly string[]
   /** The earlier declaration, where a type and a value have one name. */
   readonly namesake?: Declaration
-  /** Whether its comment says so, or it comes by way of a `deprecated.ts`. */
-  readonly isDeprecated: boolean
+  /** Whether its comment says `@deprecated` or `@internal`, or it comes by way of a `deprecated.ts`. */
+  readonly isHidden: boolean
   /** The path from the repository's root. */
   readonly file: string
   /** Counted from 1. */
@@ -97,7 +97,7 @@ export class ModuleReader {
       const target = this.#targetOf(file, again.specifier)
       if (target === undefined) throw new Error(`${file}: nothing is known of ${again.specifier}`)
       const found = this.#declaration(target, again.name)
-      return { ...found, name, isDeprecated: found.isDeprecated || holdsDeprecated(file) }
+      return { ...found, name, isHidden: found.isHidden || holdsDeprecated(file) }
     }
     const own = module.own.get(name)
     if (own === undefined) throw new Error(`${file} exports ${name} and has none`)
@@ -223,7 +223,7 @@ function declarationsIn(
     comment: before(start),
     members,
     parents: parents.flatMap((parent) => (parent?.type === 'Identifier' ? [parent.name] : [])),
-    isDeprecated: holdsDeprecated(file) || before(start)?.isDeprecated === true,
+    isHidden: holdsDeprecated(file) || before(start)?.isHidden === true,
     file,
     line: source.slice(0, start).split('\n').length,
   })

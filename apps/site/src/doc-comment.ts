@@ -5,7 +5,8 @@ export interface DocComment {
   /** Examples as code that runs. */
   readonly examples: readonly string[]
   readonly tags: readonly Tag[]
-  readonly isDeprecated: boolean
+  /** Whether it says `@deprecated` or `@internal`. The API reference leaves those out. */
+  readonly isHidden: boolean
 }
 
 /** A `@throws`, `@param` or `@returns`. */
@@ -29,7 +30,7 @@ export function docCommentOf(inside: string): DocComment {
     text: text.trim(),
     tags,
     examples: examples.map(codeOf),
-    isDeprecated: /(?:^|\s)@deprecated\b/.test(inside),
+    isHidden: /(?:^|\s)@(?:deprecated|internal)\b/.test(inside),
   }
 }
 

@@ -1,5 +1,5 @@
 import { type ESTree, Visitor } from 'vite'
-import type { CodeToken } from '../../../packages/patterns/src/lab.ts'
+import type { CodeToken } from '@lockstep/patterns/lab'
 
 /** A range of characters of a source text. */
 export interface Span {

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { packagesOf } from '../docs/generator/entry-points.ts'
-import { inChinese, translations } from '../docs/generator/explanations/chinese.ts'
-import { experiments } from '../docs/generator/explanations/experiments.ts'
-import { explanationOf } from '../docs/generator/explanations/explanation.ts'
-import { pageOf } from '../docs/generator/pages.ts'
-import { type Explanation, trace } from '../packages/patterns/src/lab.ts'
+import { packagesOf } from '../src/entry-points.ts'
+import { inChinese, translations } from '../src/explanations/chinese.ts'
+import { experiments } from '../src/explanations/experiments.ts'
+import { explanationOf } from '../src/explanations/explanation.ts'
+import { pageOf } from '../src/pages.ts'
+import { type Explanation, trace } from '@lockstep/patterns/lab'
 
-const root = join(import.meta.dirname, '..')
+const root = join(import.meta.dirname, '..', '..', '..')
 const pages = new Set(
   packagesOf(root).flatMap(({ entryPoints }) =>
     entryPoints.map(({ specifier }) => pageOf(specifier)),

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { SourceExcerpt } from '../../../packages/patterns/src/lab.ts'
+import type { SourceExcerpt } from '@lockstep/patterns/lab'
 import { ModuleText } from './module-text.ts'
 
 /** A simulated experiment, as far as it names code. */

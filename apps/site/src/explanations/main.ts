@@ -8,7 +8,7 @@ import { inChinese } from './chinese.ts'
 import { experiments } from './experiments.ts'
 import { explanationOf } from './explanation.ts'
 
-const root = join(import.meta.dirname, '..', '..', '..')
+const root = join(import.meta.dirname, '..', '..', '..', '..')
 const [folder] = process.argv.slice(2)
 if (folder === undefined) throw new RangeError('name the folder: main.ts folder')
 rmSync(resolve(folder), { recursive: true, force: true })

@@ -1,13 +1,13 @@
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { documentedPackages } from '../docs/generator/api.ts'
-import { type Declaration, ModuleReader } from '../docs/generator/declarations.ts'
-import { firstSentence } from '../docs/generator/doc-comment.ts'
-import { guidesOf } from '../docs/generator/guides.ts'
-import { escaped, linkedCode } from '../docs/generator/markdown.ts'
-import { pageOf, pagesOf } from '../docs/generator/pages.ts'
+import { documentedPackages } from '../src/api.ts'
+import { type Declaration, ModuleReader } from '../src/declarations.ts'
+import { firstSentence } from '../src/doc-comment.ts'
+import { guidesOf } from '../src/guides.ts'
+import { escaped, linkedCode } from '../src/markdown.ts'
+import { pageOf, pagesOf } from '../src/pages.ts'
 
-const root = join(import.meta.dirname, '..')
+const root = join(import.meta.dirname, '..', '..', '..')
 const packages = documentedPackages(root)
 const pages = pagesOf(packages, guidesOf(root))
 
@@ -66,9 +66,10 @@ test('the patterns show everything at work that can run', () => {
   expect(withoutExample(declarations.flat())).toEqual([])
 })
 
-test('no page shows a deprecated export, member or entry point', () => {
+test('no page shows a deprecated or internal export, member or entry point', () => {
   const api = [...pages].flatMap(([path, page]) => (path.startsWith('guides') ? [] : [path, page]))
-  const old = /@deprecated|\b(?:createSegments|fannedOut|emitInTurn|soundCounter)\b|text-of/g
+  const old =
+    /@deprecated|@internal|\b(?:emptySwarm|createSegments|fannedOut|emitInTurn|soundCounter)\b|text-of/g
   expect(api.join().match(old)).toBeNull()
 })
 
