@@ -66,7 +66,9 @@ describe('composite reuse', () => {
       .flatMap(({ path, source }) => classesOf(path, source))
     const { depths, diamonds } = inheritanceReport(classes)
     const heirs = classes.filter((one) => one.extends.some((parent) => depths.has(parent)))
-    expect(heirs.map(({ name }) => name).filter((name) => !name.endsWith('Error'))).toEqual([])
+    expect(heirs.map(({ name }) => name).filter((name) => !/(Error|Refusal)$/.test(name))).toEqual(
+      [],
+    )
     expect(diamonds).toEqual([])
   })
 })

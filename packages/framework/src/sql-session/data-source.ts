@@ -7,7 +7,7 @@ import {
 } from '@lockstep/drivers'
 import { waitFor, type WaitOptions } from './key-locks.ts'
 
-export type { Row, SqlValue }
+export type { Row, SqlValue } from '@lockstep/drivers'
 
 /** The answer of a database to one statement. */
 export interface SqlResult {

@@ -16,8 +16,8 @@
  *
  * Lockstep uses it in `packages/cluster/src/cluster.ts`, so that only one task at a time
  * writes the cluster's file. Other users are `apps/playground/src/session/session.ts`,
- * `apps/playground/src/session/inspector.ts`, `apps/playground/src/session/live.ts`,
- * `packages/cluster/src/administrator.ts` and `packages/framework/src/sql-session/sql-session.ts`.
+ * `apps/playground/src/session/inspector.ts`, `apps/playground/src/session/live.ts` and
+ * `packages/cluster/src/administrator.ts`.
  */
 
 /**

@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../context.ts'
 import type { InterruptibleClock } from '../interruptible-clock.ts'
-import { Cancellation, orAborted, type Signal } from '../signal.ts'
+import { type AbortSignal, Cancellation, orAborted, type Signal } from '../signal.ts'
 import { setAlarm, systemClock } from '../system-clock.ts'
 
 /** Says when a deadline passes, and what that is called. */
@@ -18,7 +18,8 @@ export interface DeadlineOptions {
 }
 
 /** A signal that is aborted after a time, or with the caller's signal. Clear it when the work has ended. */
-export class Deadline extends Cancellation {
+export class Deadline implements Signal {
+  readonly #over = new Cancellation()
   readonly #clock: InterruptibleClock
   readonly #dueMs: Milliseconds
   readonly #callers: Signal | undefined
@@ -26,7 +27,6 @@ export class Deadline extends Cancellation {
   #clearAlarm: (() => void) | undefined
 
   constructor({ timeoutMs, late, clock = systemClock, signal, background }: DeadlineOptions) {
-    super()
     this.#clock = clock
     this.#dueMs = clock.elapsed() + timeoutMs
     this.#callers = signal
@@ -40,6 +40,19 @@ export class Deadline extends Cancellation {
     this.#clearAlarm = setAlarm(clock, timeoutMs, ring, { background: background === true })
   }
 
+  get aborted(): boolean {
+    return this.#over.aborted
+  }
+
+  get reason(): unknown {
+    return this.#over.reason
+  }
+
+  /** The same as a real `AbortSignal`, for users. */
+  get signal(): AbortSignal {
+    return this.#over.signal
+  }
+
   /** The time that remains, by the clock. It can be 0 before the timer has fired. */
   get leftMs(): Milliseconds {
     return Math.max(0, this.#dueMs - this.#clock.elapsed())
@@ -51,9 +64,18 @@ export class Deadline extends Cancellation {
     this.#callers?.removeEventListener('abort', this.#follow)
   }
 
-  override cancel(reason?: unknown): void {
+  /** Aborts the deadline now. */
+  cancel(reason?: unknown): void {
     this.clear()
-    super.cancel(reason)
+    this.#over.cancel(reason)
+  }
+
+  addEventListener(type: 'abort', listener: () => void): void {
+    this.#over.addEventListener(type, listener)
+  }
+
+  removeEventListener(type: 'abort', listener: () => void): void {
+    this.#over.removeEventListener(type, listener)
   }
 }
 
