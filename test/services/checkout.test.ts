@@ -46,7 +46,7 @@ test('Git for Windows checks out no CRLF', async () => {
 
 test('an old Node without the bundled one gets one sentence before anything is built', async () => {
   await inDirectory(async (cwd) => {
-    for (const file of ['package.json', 'apps/cli/bin']) {
+    for (const file of ['package.json', 'apps/cli/bin', 'pack']) {
       await cp(join(root, file), join(cwd, file), { recursive: true })
     }
     const old = "Object.defineProperty(process.versions,'node',{value:'22.18.0'})"
@@ -57,6 +57,19 @@ test('an old Node without the bundled one gets one sentence before anything is b
     ).rejects.toMatchObject({
       code: 2,
       stderr: expect.stringMatching(/^lockstep needs Node 24 or newer here;.*\n$/),
+    })
+  })
+})
+
+test('a folder that Vite cannot build in gets one sentence', async () => {
+  await inDirectory(async (directory) => {
+    const cwd = join(directory, 'C# notes')
+    for (const file of ['package.json', 'apps/cli/bin', 'pack']) {
+      await cp(join(root, file), join(cwd, file), { recursive: true })
+    }
+    await expect(run('npm', ['start', '--silent'], { cwd })).rejects.toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(/^lockstep cannot be built in .*'#'.*\n$/),
     })
   })
 })

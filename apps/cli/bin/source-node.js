@@ -1,5 +1,5 @@
-// A checkout runs from TypeScript source, which needs Node 24. `npm start` runs this file before it builds
-// anything, so that an older Node gets one sentence and no stack trace.
+// A checkout runs from TypeScript source, which needs Node 24. An older Node gets one sentence and no
+// stack trace.
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 

@@ -17,7 +17,7 @@ export function sqlCases(open) {
 
   test('any text is stored as it is, and rows come back as text', async () => {
     const { driver, table, insert } = await withTable()
-    const unit = fc.constantFrom(...'ab \'"\\?%$;\n订单é😀')
+    const unit = fc.constantFrom(...Array.from('ab \'"\\?%$;\n订单é😀'))
     await fc.assert(
       fc.asyncProperty(fc.string({ unit }), async (note) => {
         await driver.query(`delete from ${table}`)

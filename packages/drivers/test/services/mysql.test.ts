@@ -26,13 +26,17 @@ describe.skipIf(!hasServer('mariadb'))(
       { rowsAsArray: true, typeCast: false, flags: ['-FOUND_ROWS'] },
       { nestTables: true, charset: 'latin1_swedish_ci' },
       { nestTables: '_', namedPlaceholders: true, stringifyObjects: true },
-    ])('by a pool with %j', (options) => sqlCases(() => sqlDriver(pool(options))))
+    ])('by a pool with %j', (options) => {
+      sqlCases(() => sqlDriver(pool(options)))
+    })
 
-    describe('by a pool with callbacks', () =>
-      sqlCases(() => sqlDriver(kept(callbacks.createPool({ uri: server.url })))))
+    describe('by a pool with callbacks', () => {
+      sqlCases(() => sqlDriver(kept(callbacks.createPool({ uri: server.url }))))
+    })
 
-    describe('by one connection', () =>
-      sqlCases(async () => sqlDriver(kept(await mysql.createConnection({ uri: server.url })))))
+    describe('by one connection', () => {
+      sqlCases(async () => sqlDriver(kept(await mysql.createConnection({ uri: server.url }))))
+    })
 
     test('a statement is committed, and a read sees what was committed since the last one', async () => {
       const [writer, reader] = [sqlDriver(pool()), sqlDriver(pool({ connectionLimit: 1 }))]

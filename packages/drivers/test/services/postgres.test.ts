@@ -26,15 +26,18 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     await server.stop()
   })
 
-  describe('by a pool', () => sqlCases(() => sqlDriver(opened(pg.Pool))))
+  describe('by a pool', () => {
+    sqlCases(() => sqlDriver(opened(pg.Pool)))
+  })
 
-  describe('by a client with its own type parsers', () =>
+  describe('by a client with its own type parsers', () => {
     sqlCases(async () => {
-      const types = { getTypeParser: (oid) => (oid === 23 ? BigInt : Buffer.from) }
+      const types = { getTypeParser: (oid) => (oid === 23 ? BigInt : (text) => Buffer.from(text)) }
       const client = opened(pg.Client, { types })
       await client.connect()
       return sqlDriver(client)
-    }))
+    })
+  })
 
   test('eight programs create the same objects at once', async () => {
     const drivers = Array.from({ length: 8 }, () => sqlDriver(opened(pg.Pool)))

@@ -24,7 +24,9 @@ describe('PGlite', () => {
     return () => database.close()
   })
   sourceCases(() => source, 'bytea')
-  describe('by its earlier adapter', () => sourceCases(() => pgliteSource(source), 'bytea'))
+  describe('by its earlier adapter', () => {
+    sourceCases(() => pgliteSource(source), 'bytea')
+  })
 })
 
 describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
@@ -35,7 +37,9 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     return () => pool.end().then(() => server.stop())
   })
   sourceCases(() => pool, 'bytea')
-  describe('by its earlier adapter', () => sourceCases(() => postgresSource(pool), 'bytea'))
+  describe('by its earlier adapter', () => {
+    sourceCases(() => postgresSource(pool), 'bytea')
+  })
 
   test('a connection that breaks between two statements fails its transaction, and no other', async () => {
     const backend = new Namespace('server').select<void, { pid: number }>(
@@ -62,7 +66,9 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
     return () => pool.end().then(() => server.stop())
   })
   sourceCases(() => source, 'blob')
-  describe('by its earlier adapter', () => sourceCases(() => mysqlSource(source), 'blob'))
+  describe('by its earlier adapter', () => {
+    sourceCases(() => mysqlSource(source), 'blob')
+  })
 })
 
 test.skipIf(!hasServer('redis'))(

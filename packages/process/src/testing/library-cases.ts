@@ -70,7 +70,11 @@ async function using(
   try {
     await work(instance, clock)
   } finally {
-    await dispose(instance).finally(() => instance.end?.())
+    try {
+      await dispose(instance)
+    } finally {
+      await instance.end?.()
+    }
   }
 }
 
