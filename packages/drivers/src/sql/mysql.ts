@@ -75,8 +75,10 @@ function runnerOf(client: MysqlClient): SqlRunner {
     // A prepared statement keeps the values apart from the text. Not every statement can be prepared.
     execute: async (sql, values = []) => {
       const given = [...values] as string[]
-      const prepared = given.length === 0 ? undefined : client.execute?.(sql, given)
-      return resultOf(await (prepared ?? client.query(sql, given)))
+      // Otherwise the client rounds an integer above 2^53, such as a Snowflake ID. Now it gives its text.
+      const statement = (isMysql2 ? { sql, supportBigNumbers: true } : sql) as string
+      const prepared = given.length === 0 ? undefined : client.execute?.(statement, given)
+      return resultOf(await (prepared ?? client.query(statement, given)))
     },
   }
 }

@@ -39,7 +39,7 @@ export interface SqlRunner extends SqlStatements {
    * The statement must cast times, arrays and numbers above 2^53 to text itself.
    */
   query(sql: string, values?: readonly string[]): Promise<SqlResult<TextRow>>
-  /** Runs one of the application's statements. Values and rows follow the client's settings. */
+  /** Runs one of the application's statements. Rows follow the client's settings, but no integer is rounded. */
   execute(sql: string, values?: readonly SqlValue[]): Promise<SqlResult>
 }
 

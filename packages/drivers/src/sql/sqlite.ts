@@ -34,7 +34,7 @@ const preparedMax = 200
 
 /**
  * The driver for a database of `node:sqlite`, in a file or in memory. A boolean is sent as 0 or 1, and a
- * date as its ISO text.
+ * date as its ISO text. An integer that a number would round is read as a bigint.
  *
  * While another process has locked the file, Lockstep's statements wait without blocking the program. So
  * leave the `timeout` of the `DatabaseSync` at 0, unless the application's own statements need it.
@@ -63,6 +63,7 @@ function runnerOf(client: SqliteClient, options: SqliteOptions): SqlRunner {
   })
   const { waitMaxMs = 5_000, clock = systemClock } = options
   const own = ownStatements(client)
+  let readsBigInts: boolean | undefined
   const run = (statement: SqliteStatement, values: readonly unknown[]): SqlResult => {
     const rows = statement.all(...(values as never[])) as readonly Row[]
     const [changes] = own('select changes() as count').all() as readonly Row[]
@@ -81,7 +82,16 @@ function runnerOf(client: SqliteClient, options: SqliteOptions): SqlRunner {
         await clock.sleep(pauseMs)
       }
     },
-    execute: async (sql, values = []) => run(client.prepare(sql), values.map(sqliteValueOf)),
+    async execute(sql, values = []) {
+      readsBigInts ??=
+        typeof Object.values(client.prepare('select 1').all()[0] ?? {})[0] === 'bigint'
+      const statement = client.prepare(sql)
+      // Otherwise an integer above 2^53, such as a Snowflake ID, makes the client throw.
+      statement.setReadBigInts?.(true)
+      const result = run(statement, values.map(sqliteValueOf))
+      if (!readsBigInts) for (const row of result.rows) narrowIntegers(row)
+      return result
+    },
   }
 }
 
@@ -102,5 +112,13 @@ function ownStatements(client: SqliteClient): (sql: string) => SqliteStatement {
 
 function sqliteValueOf(value: SqlValue): Exclude<SqlValue, boolean | Date> {
   if (value instanceof Date) return value.toISOString()
-  return typeof value === 'boolean' ? Number(value) : value
+  // The client sends every number as a float, which a column of text stores as '5.0'.
+  return typeof value === 'boolean' || Number.isSafeInteger(value) ? BigInt(value as number) : value
+}
+
+/** Makes a number of each integer that a number can hold. */
+function narrowIntegers(row: Record<string, unknown>): void {
+  for (const [name, value] of Object.entries(row)) {
+    if (typeof value === 'bigint' && Number.isSafeInteger(Number(value))) row[name] = Number(value)
+  }
 }
