@@ -21,12 +21,16 @@ export class Annotation<V> {
     method: keyof T,
     value: V,
   ): void {
-    const prototype = type.prototype as object
+    this.onPrototype(type.prototype as object, method, value)
+  }
+
+  /** Does the same for the prototype of a class, as a decorator of `experimentalDecorators` sees it. */
+  onPrototype(prototype: object, method: PropertyKey, value: V): void {
     const values = this.#byPrototype.get(prototype) ?? new Map<PropertyKey, V>()
     this.#byPrototype.set(prototype, values.set(method, value))
   }
 
-  /** Marks the function of a method, as a decorator sees it. */
+  /** Marks the function of a method, as a standard decorator sees it. */
   onFunction(method: object, value: V): void {
     this.#byMethod.set(method, value)
   }

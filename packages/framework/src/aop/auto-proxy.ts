@@ -38,6 +38,14 @@ export function autoProxyCreator(options: AutoProxyOptions = {}): BeanDefinition
   )
 }
 
+/** The definitions whose beans an auto-proxy creator has seen, and the proxies that it has made. */
+const seen = new WeakSet<object>()
+
+/** False for a bean that was made before the auto-proxy creator, or without one. */
+export function mayHaveAdvice(definition: BeanDefinition, bean: object): boolean {
+  return seen.has(definition) || seen.has(bean)
+}
+
 type ProxyKind = NonNullable<AutoProxyOptions['kind']>
 
 /** Wraps beans. Its steps have the names that they have in Spring. */
@@ -64,11 +72,14 @@ class AutoProxyCreator implements BeanPostProcessor {
 
   /** Returns the bean itself if no aspect has anything for it. */
   protected wrapIfNecessary(target: object, definition: BeanDefinition): object {
+    seen.add(definition)
     const chains = this.findEligibleAdvisors(target, definition)
     const parts = this.#aspects.flatMap((aspect) => aspect.introduce?.(target, definition) ?? [])
     if (chains.size + parts.length === 0) return target
     const proxy = this.createAopProxy(this.#kind, target, chains)
-    return parts.length === 0 ? proxy : introducing(proxy, parts)
+    const shown = parts.length === 0 ? proxy : introducing(proxy, parts)
+    seen.add(shown)
+    return shown
   }
 
   protected findEligibleAdvisors(target: object, definition: BeanDefinition): Chains {

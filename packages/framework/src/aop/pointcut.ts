@@ -27,7 +27,7 @@ export function within(type: BeanType<unknown>): Pointcut {
  *
  * `*` stands for any number of letters. The name of a class above the class of the bean counts too.
  *
- * @throws {BeanError} `not-proxyable` for a `#private` method.
+ * @throws {BeanError} `not-proxyable` for a `#private` method, or a pattern in AspectJ's syntax.
  */
 export function execution(pattern: string): Pointcut {
   if (pattern.includes('#')) {
@@ -35,6 +35,13 @@ export function execution(pattern: string): Pointcut {
       code: 'not-proxyable',
       problem: 'no proxy can reach a private method',
       remedy: 'give the advice to the public method that calls it',
+    })
+  }
+  if (/[\s()]/.test(pattern)) {
+    throw new BeanError([pattern], {
+      code: 'not-proxyable',
+      problem: 'no method has such a name',
+      remedy: 'leave out the return type and the parameters, as in Orders.place',
     })
   }
   const [method = '', type = '*'] = pattern.split('.').toReversed()

@@ -15,6 +15,9 @@ export type Chains = ReadonlyMap<string, InterceptorChain>
 /** Returns an object that hands calls to their chains, and otherwise looks like the target. */
 type StandIn = (target: object, chains: Chains) => object
 
+/** Gives the proxy for a method that returns `this`, so that a chained call keeps its advice. */
+type Shown = (result: unknown) => unknown
+
 /** Marks a method that no subclass proxy may replace: `final.on(Orders, 'place', true)`. */
 export const final: Annotation<true> = new Annotation('final')
 
@@ -32,7 +35,9 @@ export const interfaceStandIn: StandIn = (target, chains) => {
       'do not freeze the object, or make the method a method of its class',
     )
   }
-  return proxied(target, withoutAdvice(target), withAdvice(chains))
+  const shown: Shown = (result) => (result === target ? standIn : result)
+  const standIn = proxied(target, withoutAdvice(target, shown), withAdvice(chains, shown))
+  return standIn
 }
 
 /**
@@ -50,10 +55,11 @@ export const subclassStandIn: StandIn = (target, chains) => {
     )
   }
   for (const method of chains.keys()) refuseFinal(target, method)
+  const shown: Shown = (result) => (result === target ? standIn : result)
   const subclass = subclassProxy(
     prototype.constructor as Constructor<object, never[]>,
-    withoutAdvice(target),
-    withAdvice(chains),
+    withoutAdvice(target, shown),
+    withAdvice(chains, shown),
   )
   // The constructor does not run again, because the target has done its work already.
   const standIn = Object.create(subclass.prototype as object) as object
@@ -70,15 +76,18 @@ export const subclassStandIn: StandIn = (target, chains) => {
   return standIn
 }
 
-function withoutAdvice(target: object): InvocationHandler {
+function withoutAdvice(target: object, shown: Shown): InvocationHandler {
   return ({ method, parameters }) =>
-    Reflect.apply(Reflect.get(target, method) as () => unknown, target, parameters)
+    shown(Reflect.apply(Reflect.get(target, method) as () => unknown, target, parameters))
 }
 
-function withAdvice(chains: ReadonlyMap<PropertyKey, InterceptorChain>): CallbackFilter {
+function withAdvice(
+  chains: ReadonlyMap<PropertyKey, InterceptorChain>,
+  shown: Shown,
+): CallbackFilter {
   return (method) => {
     const chain = chains.get(method)
-    return chain && ((...parameters) => chain.invoke(parameters))
+    return chain && ((...parameters) => shown(chain.invoke(parameters)))
   }
 }
 

@@ -45,7 +45,7 @@ export function Autowired<T>(wanted: Wanted<T>): PropertyMark<T> {
 const postConstruct = new Annotation<true>('PostConstruct')
 const preDestroy = new Annotation<true>('PreDestroy')
 
-/** Runs a method when the properties of a bean are filled, before `afterPropertiesSet`. */
+/** Runs a method when the properties of a bean are filled, before `afterPropertiesSet`. A base class's run first. */
 export const PostConstruct: MethodMark = markBy(postConstruct, true)
 
 /** Runs a method before a bean is destroyed. */
@@ -55,8 +55,13 @@ export const PreDestroy: MethodMark = markBy(preDestroy, true)
 export function annotationConfig(): BeanDefinition {
   const processor: BeanPostProcessor = {
     postProcessProperties: (properties, bean) => ({ ...autowiredOf(bean), ...properties }),
-    postProcessBeforeInitialization: (bean) => callMarked(bean, postConstruct),
-    postProcessBeforeDestruction: (bean) => callMarked(bean, preDestroy),
+    postProcessBeforeInitialization: (bean, { initMethod }) =>
+      callInTurn(
+        bean,
+        markedOf(bean, postConstruct, ['afterPropertiesSet', initMethod]).toReversed().flat(),
+      ),
+    postProcessBeforeDestruction: (bean, { destroyMethod }) =>
+      callInTurn(bean, markedOf(bean, preDestroy, [destroyMethod]).flat()),
   }
   const order = Number.MIN_SAFE_INTEGER
   return existing(BeanPostProcessor, processor, { name: 'annotationConfig', order })
@@ -71,14 +76,34 @@ function autowiredOf(bean: unknown): BeanDefinition['properties'] {
   return Object.fromEntries(found)
 }
 
-/** Calls the marked methods one after the other. Returns a promise only if one of them does. */
-function callMarked(bean: unknown, annotation: Annotation<true>): Promise<undefined> | undefined {
-  if (typeof bean !== 'object' || bean === null) return undefined
-  const marked = Array.from(methodsOf(bean)).filter((name) => annotation.of(bean, name) === true)
+/**
+ * The marked methods of each class of a bean, the nearest class first. An overridden method counts where it
+ * is declared first. The container calls the methods of `others` anyway.
+ */
+function markedOf(
+  bean: unknown,
+  annotation: Annotation<true>,
+  others: readonly unknown[],
+): readonly (readonly string[])[] {
+  if (typeof bean !== 'object' || bean === null) return []
+  let marked = [...methodsOf(bean)].filter(
+    (name) => annotation.of(bean, name) === true && !others.includes(name),
+  )
+  const byClass: (readonly string[])[] = []
+  for (let at = bean; marked.length > 0; at = Object.getPrototypeOf(at) as object) {
+    const above = Object(Object.getPrototypeOf(at) ?? Object.create(null)) as object
+    byClass.push(marked.filter((name) => !(name in above)))
+    marked = marked.filter((name) => name in above)
+  }
+  return byClass
+}
+
+/** Calls methods one after the other. Returns a promise only if one of them does. */
+function callInTurn(bean: unknown, marked: readonly string[]): Promise<undefined> | undefined {
   const callFrom = (first: number): Promise<undefined> | undefined => {
     for (const [at, name] of marked.entries()) {
       if (at < first) continue
-      const result = (Reflect.get(bean, name) as () => unknown).call(bean)
+      const result = (Reflect.get(bean as object, name) as () => unknown).call(bean)
       if (result instanceof Promise) return result.then(() => callFrom(at + 1))
     }
     return undefined

@@ -1,7 +1,8 @@
+import { checkOptions } from '@lockstep/process/async'
 import type { Annotation } from '../aop/annotation.ts'
 import { final } from '../aop/stand-ins.ts'
 import { transactional } from '../transactions/transactional.ts'
-import type { TransactionAttributes } from '../transactions/transactions.ts'
+import { attributeRules, type TransactionAttributes } from '../transactions/transactions.ts'
 
 /** A decorator of methods, for the decorators of the standard and for those of before. */
 export interface MethodMark {
@@ -11,14 +12,36 @@ export interface MethodMark {
 
 /** Makes a decorator that marks a method. */
 export function markBy<V>(annotation: Annotation<V>, value: V): MethodMark {
-  return (first: object, _: unknown, descriptor?: PropertyDescriptor) => {
-    // The standard gives the method itself. Before, the third parameter had it.
-    annotation.onFunction(descriptor === undefined ? first : (descriptor.value as object), value)
+  return (
+    first: object,
+    second: string | symbol | ClassMethodDecoratorContext,
+    _descriptor?: PropertyDescriptor,
+  ) => {
+    if (typeof second !== 'object') return annotation.onPrototype(first, second, value)
+    const { name } = second
+    if (second.private) {
+      throw new TypeError(`${String(name)} is private, so ${annotation.name} cannot reach it`)
+    }
+    annotation.onFunction(first, value)
+    // The standard shows a decorator no class, and another decorator may replace the function afterwards.
+    second.addInitializer(function () {
+      const bean = this as object
+      if (!hasMethod(bean, name, first))
+        annotation.onFunction(Reflect.get(bean, name) as object, value)
+    })
   }
+}
+
+/** Whether one of an object's classes still has this very function. */
+function hasMethod(target: object | null, name: string | symbol, method: object): boolean {
+  if (target === null) return false
+  if (Object.getOwnPropertyDescriptor(target, name)?.value === method) return true
+  return hasMethod(Object.getPrototypeOf(target) as object | null, name, method)
 }
 
 /** Runs a method in a transaction. An aspect by `transactionAspect` must be in the container. */
 export function Transactional(attributes: TransactionAttributes = {}): MethodMark {
+  checkOptions(attributes, attributeRules)
   return markBy(transactional, attributes)
 }
 

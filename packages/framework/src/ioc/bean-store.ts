@@ -75,6 +75,20 @@ export class BeanStore implements Home {
     slot.users.add(user)
   }
 
+  /** Sorts names so that each comes after the beans that it uses, and otherwise keeps their order. */
+  inOrderOfUse(names: readonly string[]): readonly string[] {
+    const used = new Map<string, string[]>()
+    for (const [name, { users = [] }] of this.#slots) {
+      for (const user of users) {
+        const known = used.get(user)
+        if (known === undefined) used.set(user, [name])
+        else known.push(name)
+      }
+    }
+    const wanted = new Set(names)
+    return postOrder(names, (name) => used.get(name) ?? []).filter((name) => wanted.has(name))
+  }
+
   /**
    * Destroys all beans, each before the beans that it uses. Waits for beans that are still being made.
    *
@@ -112,15 +126,29 @@ export class BeanStore implements Home {
 
   /** The newest first, but each bean after all that use it. */
   #inOrderOfDestruction(): readonly string[] {
-    const order: string[] = []
-    const seen = new Set<string>()
-    const visit = (name: string): void => {
-      if (seen.has(name)) return
-      seen.add(name)
-      for (const user of this.#slots.get(name)?.users ?? []) visit(user)
-      order.push(name)
-    }
-    for (const name of this.#finished.toReversed()) visit(name)
-    return order
+    return postOrder(this.#finished.toReversed(), (name) => this.#slots.get(name)?.users ?? [])
   }
+}
+
+/** Each name after those that must come `before` it. A chain may be longer than the call stack is deep. */
+function postOrder(
+  names: readonly string[],
+  before: (name: string) => Iterable<string>,
+): readonly string[] {
+  const order: string[] = []
+  const seen = new Set<string>()
+  const open: { readonly name?: string; readonly rest: Iterator<string> }[] = [
+    { rest: names.values() },
+  ]
+  for (let top = open.at(-1); top !== undefined; top = open.at(-1)) {
+    const next = top.rest.next()
+    if (next.done === true) {
+      open.pop()
+      if (top.name !== undefined) order.push(top.name)
+    } else if (!seen.has(next.value)) {
+      seen.add(next.value)
+      open.push({ name: next.value, rest: before(next.value)[Symbol.iterator]() })
+    }
+  }
+  return order
 }

@@ -1,5 +1,6 @@
 /** The callbacks that the container finds on a bean by their names. */
 import type { BeanFactory } from './bean-factory.ts'
+import type { BeanDefinition } from './definition.ts'
 
 /** Learns its own name. */
 export interface BeanNameAware {
@@ -16,9 +17,15 @@ export interface InitializingBean {
   afterPropertiesSet(): void | Promise<void>
 }
 
+/** A singleton that is not lazy, as others get it. */
+export interface MadeSingleton {
+  readonly definition: BeanDefinition
+  readonly bean: unknown
+}
+
 /** Does something after all singletons are made. */
 export interface SmartInitializingSingleton {
-  afterSingletonsInstantiated(): void | Promise<void>
+  afterSingletonsInstantiated(singletons?: readonly MadeSingleton[]): void | Promise<void>
 }
 
 /**

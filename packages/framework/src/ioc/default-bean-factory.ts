@@ -12,7 +12,7 @@ import { BeanCreator } from './bean-life.ts'
 import type { BeanPostProcessor } from './bean-post-processor.ts'
 import { BeanStore } from './bean-store.ts'
 import { type BeanType, isA } from './bean-type.ts'
-import { callback } from './callbacks.ts'
+import { callback, type MadeSingleton } from './callbacks.ts'
 import { circleOf, Creation, runningCreation } from './creation.ts'
 import type { BeanDefinition } from './definition.ts'
 import type { Injector } from './dependency.ts'
@@ -129,9 +129,15 @@ export class DefaultBeanFactory implements BeanFactory {
    */
   async makeSingletons(): Promise<void> {
     const eager = this.definitions.filter(({ scope, isLazy }) => scope === 'singleton' && !isLazy)
-    const beans: unknown[] = []
-    for (const { name } of eager) beans.push(await this.getBeanAsync(name))
-    for (const bean of beans) await callback(bean, 'afterSingletonsInstantiated')
+    const made: MadeSingleton[] = []
+    for (const definition of eager)
+      made.push({ definition, bean: await this.getBeanAsync(definition.name) })
+    for (const { bean } of made) await callback(bean, 'afterSingletonsInstantiated', made)
+  }
+
+  /** Sorts the names of singletons so that each comes after those that it uses, directly or not. */
+  inOrderOfUse(names: readonly string[]): readonly string[] {
+    return this.#singletons.inOrderOfUse(names)
   }
 
   /**

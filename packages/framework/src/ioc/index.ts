@@ -7,6 +7,7 @@ export type {
   BeanFactoryAware,
   BeanNameAware,
   InitializingBean,
+  MadeSingleton,
   SmartInitializingSingleton,
 } from './callbacks.ts'
 export { DefaultBeanFactory } from './default-bean-factory.ts'

@@ -1,4 +1,4 @@
-import { asyncVariable } from './async-variable.ts'
+import { type AsyncVariable, asyncVariable } from './async-variable.ts'
 import { BeanStore } from './bean-store.ts'
 
 /** Says in which store the beans of a scope live at this moment. */
@@ -6,6 +6,13 @@ export interface Scope {
   /** Returns undefined if the code that asks does not run in the scope. */
   current(): BeanStore | undefined
 }
+
+/**
+ * Takes over the end of a scope, and returns whether it has. A server sets it around a request's scopes,
+ * because a streamed body is still being made when their work has returned.
+ */
+export const postponing: AsyncVariable<((end: () => Promise<void>) => boolean) | undefined> =
+  asyncVariable()
 
 /**
  * A scope that follows work through `await`: a request, a session, a job.
@@ -33,7 +40,7 @@ export class WorkScope implements Scope {
       await store.close().catch(() => undefined)
       throw error
     }
-    await store.close()
+    if (postponing.getStore()?.(() => store.close()) !== true) await store.close()
     return result
   }
 

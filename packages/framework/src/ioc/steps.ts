@@ -64,12 +64,26 @@ interface Driver extends Listener {
 
 type Step = ReturnType<Steps<unknown>['next']>
 
+/** The call stack holds some hundred beans that ask for each other. Deeper work goes on in a microtask. */
+const depthMax = 250
+let depth = 0
+
 /** Runs steps, beginning with `part`. Returns when they wait, or when they are done. */
 export function drive(
   steps: Steps<unknown>,
   driver: Driver,
   part = (): Step => steps.next(),
 ): void {
+  if (depth === depthMax) return void Promise.resolve().then(() => drive(steps, driver, part))
+  depth++
+  try {
+    advance(steps, driver, part)
+  } finally {
+    depth--
+  }
+}
+
+function advance(steps: Steps<unknown>, driver: Driver, part: () => Step): void {
   let step: Step
   try {
     step = driver.enter(part)

@@ -13,6 +13,8 @@ export interface Executor {
   rollback(isDirty: boolean): Promise<void>
   close(isDirty: boolean): Promise<void>
   clearLocalCache(): void
+  /** Whether the session holds a connection, for which others may be waiting. */
+  readonly hasConnection: boolean
 }
 
 /** How long the first-level cache keeps a result. */
@@ -29,10 +31,15 @@ export class BaseExecutor implements Executor {
     this.#scope = scope
   }
 
+  get hasConnection(): boolean {
+    return this.#transaction.hasConnection
+  }
+
   async query(query: Query, key: string): Promise<readonly Row[]> {
-    if (query.statement.flushCache) this.clearLocalCache()
+    // A lock may have waited for a change, which the rows that were read before do not show.
+    if (query.flushCache || !query.isCacheable) this.clearLocalCache()
     const rows = this.localCache.get(key) ?? (await this.#queryFromDatabase(query))
-    if (this.#scope === 'session') this.localCache.set(key, rows)
+    if (this.#scope === 'session' && query.isCacheable) this.localCache.set(key, rows)
     return rows
   }
 

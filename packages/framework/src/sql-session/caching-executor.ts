@@ -30,11 +30,16 @@ export class CachingExecutor implements Executor {
     this.delegate = delegate
   }
 
+  get hasConnection(): boolean {
+    return this.delegate.hasConnection
+  }
+
   async query(query: Query, key: string): Promise<readonly Row[]> {
-    const caches = this.#flushIfRequired(query.statement)
     const { cache, useCache } = query.statement
-    if (cache === undefined || !useCache) return this.delegate.query(query, key)
-    const shared = await caches.get(cache, key)
+    const caches = this.#flushIfRequired({ cache, flushCache: query.flushCache })
+    if (cache === undefined || !useCache || !query.isCacheable)
+      return this.delegate.query(query, key)
+    const shared = await caches.get(cache, key, this.hasConnection)
     if (shared !== undefined) return shared
     const rows = await this.delegate.query(query, key)
     caches.put(cache, key, rows)
@@ -83,7 +88,10 @@ export class CachingExecutor implements Executor {
     this.delegate.clearLocalCache()
   }
 
-  #flushIfRequired({ cache, flushCache }: MappedStatement<never>): TransactionalCaches {
+  #flushIfRequired({
+    cache,
+    flushCache,
+  }: Pick<MappedStatement<never>, 'cache' | 'flushCache'>): TransactionalCaches {
     this.#caches ??= new TransactionalCaches()
     if (cache !== undefined && flushCache) this.#caches.clear(cache)
     return this.#caches

@@ -1,6 +1,7 @@
 import {
   type Row,
   type SqlClient,
+  type SqlDialect,
   type SqlDriver,
   sqlDriver,
   type SqlValue,
@@ -27,6 +28,8 @@ export interface SqlConnection {
 
 /** Lends connections to one database. Implement it for a client library that has no driver. */
 export interface DataSource {
+  /** With it, statements are checked by the dialect's rules, and transactions can have an isolation level. */
+  readonly dialect?: SqlDialect
   /** The text that stands for a value, such as `?` or `$1`. The first value has position 1. */
   placeholder(position: number): string
   connect(): Promise<SqlConnection>
@@ -34,13 +37,14 @@ export interface DataSource {
 
 /** The data source for whatever a program has given. @throws {DriverError} `unsupported-client` */
 export function dataSourceOf(given: DataSource | SqlClient, wait: WaitOptions): DataSource {
-  const isOwn = 'placeholder' in Object(given) && !('dialect' in given)
+  const isOwn = 'placeholder' in Object(given) && !('connectionsMax' in given)
   return isOwn ? (given as DataSource) : sourceOf(sqlDriver(given as SqlClient), wait)
 }
 
 /** Sessions wait for the only connection of a database within `wait`. A pool has its own limit. */
 export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
   return {
+    dialect: driver.dialect,
     placeholder: (position) => driver.placeholder(position),
     async connect() {
       // The start of an embedded database does not count as a wait for other sessions.

@@ -54,6 +54,10 @@ export class KeyLocks {
     this.#options = options
   }
 
+  isHeld(key: string): boolean {
+    return this.#locks.has(key)
+  }
+
   /** Waits until `owner` holds the lock. @throws {SqlSessionError} `timed-out` */
   async acquire(key: string, owner: object): Promise<void> {
     const lock = this.#locks.get(key) ?? { mutex: new Semaphore() }

@@ -1,6 +1,9 @@
 import type { SharedCache } from './cache/cache.ts'
 import type { Row, SqlValue } from './data-source.ts'
 
+/** The value of a parameter. A list fills `in (#{ids})`, or is an array of PostgreSQL. */
+export type SqlParameter = SqlValue | readonly SqlValue[]
+
 /** A statement with a name. `P` holds its parameters. A `Namespace` makes statements. */
 export interface MappedStatement<P> {
   /** The namespace and the name, such as `items.byId`. */
@@ -8,7 +11,7 @@ export interface MappedStatement<P> {
   /** The SQL around the parameters: `texts.length = values.length + 1`. */
   readonly texts: readonly string[]
   /** @throws {SqlSessionError} `invalid-parameter` */
-  readonly valuesOf: (parameters: P) => readonly SqlValue[]
+  readonly valuesOf: (parameters: P) => readonly SqlParameter[]
   readonly cache: SharedCache | undefined
   readonly flushCache: boolean
 }

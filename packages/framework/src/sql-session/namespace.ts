@@ -1,7 +1,12 @@
 import { checkOptions, option } from '@lockstep/process/async'
 import type { SharedCache } from './cache/cache.ts'
 import type { Row, SqlValue } from './data-source.ts'
-import type { MappedStatement, SelectStatement, UpdateStatement } from './mapped-statement.ts'
+import type {
+  MappedStatement,
+  SelectStatement,
+  SqlParameter,
+  UpdateStatement,
+} from './mapped-statement.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 
 /** A namespace has a second-level cache of its own, or shares the cache of the namespace `cacheRef`. */
@@ -75,14 +80,19 @@ export class Namespace {
     if (texts.some((text) => text.includes('#{')))
       throw new SqlSessionError('invalid-mapping', `${id} has a malformed parameter; write #{name}`)
     this.#ids.add(id)
-    const valuesOf = (parameters: unknown): readonly SqlValue[] =>
+    const valuesOf = (parameters: unknown): readonly SqlParameter[] =>
       names.map((one) => parameterOf(id, one, parameters))
     return { id, texts, valuesOf, cache: this.#cache, flushCache }
   }
 }
 
-function parameterOf(id: string, name: string, parameters: unknown): SqlValue {
+function parameterOf(id: string, name: string, parameters: unknown): SqlParameter {
   const value: unknown = Reflect.get(Object(parameters) as object, name)
+  if (!Array.isArray(value)) return checkedValue(id, name, value)
+  return Array.from(value, (item) => checkedValue(id, name, item))
+}
+
+function checkedValue(id: string, name: string, value: unknown): SqlValue {
   if (value === null || value instanceof Date || value instanceof Uint8Array) return value
   if (['string', 'number', 'bigint', 'boolean'].includes(typeof value)) return value as SqlValue
   const message = `${id}: #{${name}} is of type ${typeof value}; give a text, a number, a boolean, a date, bytes or null`

@@ -1,5 +1,7 @@
 import type { DataSource, SqlValue } from './data-source.ts'
-import type { MappedStatement, SelectStatement } from './mapped-statement.ts'
+import type { MappedStatement, SelectStatement, SqlParameter } from './mapped-statement.ts'
+import { SqlSessionError } from './sql-session-error.ts'
+import { shapeOf } from './statement-shape.ts'
 
 /** A statement as the database gets it. */
 export interface BoundSql {
@@ -17,18 +19,44 @@ export interface RowBounds {
 export interface Query extends BoundSql {
   readonly statement: SelectStatement<never, unknown>
   readonly bounds: RowBounds | undefined
+  /** False if the statement locks or changes rows, so that only the database can answer it. */
+  readonly isCacheable: boolean
+  /** Whether both caches are cleared first. */
+  readonly flushCache: boolean
 }
 
-/** Writes a statement in the dialect of a database. @throws {SqlSessionError} `invalid-parameter` */
+/** PostgreSQL and MySQL count the values of a statement in 16 bits. SQLite allows half as many. */
+const valuesMax = 65_535
+
+/**
+ * Writes a statement in the dialect of a database.
+ *
+ * @throws {SqlSessionError} `invalid-parameter` or `invalid-mapping`
+ */
 export function boundSql<P>(
   statement: MappedStatement<P>,
   parameters: P,
   source: DataSource,
 ): BoundSql {
-  return {
-    sql: statement.texts.reduce((sql, text, at) => sql + source.placeholder(at) + text),
-    values: statement.valuesOf(parameters),
+  const { isList } = shapeOf(statement, source.dialect)
+  const values: SqlValue[] = []
+  const refuse = (problem: string): never => {
+    throw new SqlSessionError('invalid-parameter', `${statement.id}: ${problem}`)
   }
+  const placeOf = (value: SqlParameter): string =>
+    values.length === valuesMax
+      ? refuse(`a statement has at most ${valuesMax} values; split the list`)
+      : source.placeholder(values.push(value as SqlValue))
+  const places = statement.valuesOf(parameters).map((value, at) => {
+    if (!Array.isArray(value)) return placeOf(value)
+    if (isList[at] === true) {
+      return value.map(placeOf).join(', ') || refuse('SQL has no empty list; leave the call out')
+    }
+    return source.dialect === 'postgres'
+      ? placeOf(value)
+      : refuse('a list belongs in: in (#{name})')
+  })
+  return { sql: statement.texts.reduce((sql, text, at) => sql + places[at - 1] + text), values }
 }
 
 /**
@@ -47,8 +75,9 @@ export function cacheKeyOf({ statement, bounds, sql, values }: Query, environmen
   ])
 }
 
-function typedText(value: SqlValue): string {
+function typedText(value: SqlParameter): string {
+  if (Array.isArray(value)) return JSON.stringify(value.map(typedText))
   if (value instanceof Date) return `date ${value.getTime()}`
   if (value instanceof Uint8Array) return `bytes ${value.join()}`
-  return `${typeof value} ${value}`
+  return `${typeof value} ${String(value)}`
 }

@@ -17,9 +17,10 @@ export class SqlSessionTemplate {
   constructor(factory: SqlSessionFactory) {
     this.#factory = factory
     this.transactions = new Transactions({
-      begin: async ({ isReadOnly }) => factory.openSession({ isReadOnly }),
+      hasIsolation: true,
+      begin: async (options) => factory.openSession(options),
       commit: (session) => Promise.all([session.commit(), session.close()]),
-      rollback: (session) => session.close(),
+      rollback: (session) => session.abort(),
       savepoint: (session) => session.savepoint(),
     })
   }

@@ -1,5 +1,6 @@
 import type { SqlClient } from '@lockstep/drivers'
 import { checkOptions, option, type OptionRules, Semaphore } from '@lockstep/process/async'
+import { isolations } from '../transactions/isolation.ts'
 import { BaseExecutor, type Executor, type LocalCacheScope } from './base-executor.ts'
 import { CachingExecutor } from './caching-executor.ts'
 import { type DataSource, dataSourceOf, type SqlResult } from './data-source.ts'
@@ -7,7 +8,8 @@ import { type WaitOptions, waitRules } from './key-locks.ts'
 import type { SelectStatement, UpdateStatement } from './mapped-statement.ts'
 import { boundSql, cacheKeyOf, type RowBounds } from './query.ts'
 import { SqlSessionError } from './sql-session-error.ts'
-import { Transaction } from './transaction.ts'
+import { shapeOf } from './statement-shape.ts'
+import { type SessionOptions, Transaction } from './transaction.ts'
 
 /** What all sessions of one database have in common. `timeoutMs` limits the wait for a database's only connection. */
 export interface SqlConfiguration extends WaitOptions {
@@ -21,17 +23,10 @@ export interface SqlConfiguration extends WaitOptions {
   readonly localCacheScope?: LocalCacheScope
 }
 
-/** Options of one session. Both are false by default. */
-export interface SessionOptions {
-  /** Whether the database commits each statement. The second-level caches still wait for `commit` or `close`. */
-  readonly isAutoCommit?: boolean
-  /** Whether the session refuses `update`. */
-  readonly isReadOnly?: boolean
-}
-
 const sessionRules: OptionRules<SessionOptions> = {
   isAutoCommit: option.flag,
   isReadOnly: option.flag,
+  isolation: option.oneOf(...isolations),
 }
 
 type CheckedConfiguration = SqlConfiguration & { readonly dataSource: DataSource }
@@ -76,7 +71,7 @@ export class SqlSession {
 
   constructor(configuration: CheckedConfiguration, options: SessionOptions) {
     const { dataSource, cacheEnabled = true, localCacheScope = 'session' } = configuration
-    const transaction = new Transaction(dataSource, options.isAutoCommit === true)
+    const transaction = new Transaction(dataSource, options)
     const base = new BaseExecutor(transaction, localCacheScope)
     this.executor = cacheEnabled ? new CachingExecutor(base) : base
     this.#configuration = configuration
@@ -95,10 +90,19 @@ export class SqlSession {
         'invalid-parameter',
         `${statement.id}: offset and limit must be at least 0`,
       )
-    const query = { statement, bounds, ...boundSql(statement, parameters, dataSource) }
-    const rows = await this.#inTurn(() =>
-      this.executor.query(query, cacheKeyOf(query, environment)),
-    )
+    const { writes, locks } = shapeOf(statement, dataSource.dialect)
+    if (writes) this.#refuseIfReadOnly(statement.id)
+    const query = {
+      statement,
+      bounds,
+      isCacheable: !writes && !locks,
+      flushCache: statement.flushCache || writes,
+      ...boundSql(statement, parameters, dataSource),
+    }
+    const rows = await this.#inTurn(() => {
+      if (writes) this.#isDirty = this.#options.isAutoCommit !== true
+      return this.executor.query(query, cacheKeyOf(query, environment))
+    })
     const { resultMap } = statement
     return resultMap === undefined ? (rows as readonly R[]) : rows.map((row) => resultMap(row))
   }
@@ -115,11 +119,7 @@ export class SqlSession {
 
   /** Runs an `insert`, `update` or `delete`, and clears the first-level cache. */
   async update<P>(statement: UpdateStatement<P>, parameters: P): Promise<SqlResult> {
-    if (this.#options.isReadOnly === true)
-      throw new SqlSessionError(
-        'read-only',
-        `${statement.id} writes; use a session that is not read-only`,
-      )
+    this.#refuseIfReadOnly(statement.id)
     const sql = boundSql(statement, parameters, this.#configuration.dataSource)
     return this.#inTurn(() => {
       this.#isDirty = this.#options.isAutoCommit !== true
@@ -159,9 +159,20 @@ export class SqlSession {
     return this.#closing
   }
 
+  /** Closes the session after a failure. It undoes all changes, and publishes nothing that it has read. */
+  abort(): Promise<void> {
+    this.#closing ??= this.#ending(() => this.executor.close(true))
+    return this.#closing
+  }
+
   /** Lets `await using` close the session. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close()
+  }
+
+  #refuseIfReadOnly(id: string): void {
+    if (this.#options.isReadOnly !== true) return
+    throw new SqlSessionError('read-only', `${id} writes; use a session that is not read-only`)
   }
 
   #ending(end: (isDirty: boolean) => Promise<void>): Promise<void> {

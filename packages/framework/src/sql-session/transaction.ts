@@ -1,6 +1,18 @@
+import { InvalidOptionError } from '@lockstep/process/async'
+import type { Isolation } from '../transactions/isolation.ts'
 import type { DataSource, SqlConnection, SqlResult } from './data-source.ts'
 import type { BoundSql } from './query.ts'
 import { SqlSessionError } from './sql-session-error.ts'
+
+/** Options of one session. The flags are false by default. */
+export interface SessionOptions {
+  /** Whether the database commits each statement. The second-level caches still wait for `commit` or `close`. */
+  readonly isAutoCommit?: boolean
+  /** Whether the session refuses statements that write. PostgreSQL and MySQL enforce it too, in a transaction. */
+  readonly isReadOnly?: boolean
+  /** By default that of the database. SQLite is always serializable. */
+  readonly isolation?: Isolation | undefined
+}
 
 /**
  * The connection of a session. The first statement takes it, and the end of the transaction gives it back.
@@ -11,13 +23,19 @@ import { SqlSessionError } from './sql-session-error.ts'
 export class Transaction {
   readonly #source: DataSource
   readonly #isAutoCommit: boolean
+  readonly #opening: readonly string[]
   #connection: SqlConnection | undefined
   #refusal: SqlSessionError | undefined
   #savepoints = 0
 
-  constructor(source: DataSource, isAutoCommit: boolean) {
+  constructor(source: DataSource, options: SessionOptions) {
     this.#source = source
-    this.#isAutoCommit = isAutoCommit
+    this.#isAutoCommit = options.isAutoCommit === true
+    this.#opening = openingOf(source, options)
+  }
+
+  get hasConnection(): boolean {
+    return this.#connection !== undefined
   }
 
   async execute({ sql, values }: BoundSql): Promise<SqlResult> {
@@ -26,7 +44,7 @@ export class Transaction {
     try {
       if (this.#connection === undefined) {
         this.#connection = await this.#source.connect()
-        await this.#connection.execute('begin', [])
+        for (const opening of this.#opening) await this.#connection.execute(opening, [])
       }
       return await this.#connection.execute(sql, values)
     } catch (cause) {
@@ -65,6 +83,22 @@ export class Transaction {
     this.#refusal = undefined
     if (connection !== undefined) await lastOn(connection, { sql, values: [] })
   }
+}
+
+function openingOf(
+  { dialect }: DataSource,
+  { isAutoCommit, isReadOnly, isolation }: SessionOptions,
+): readonly string[] {
+  if (isolation !== undefined && (dialect === undefined || isAutoCommit === true)) {
+    const message =
+      'isolation needs a session without isAutoCommit, and a data source with a dialect'
+    throw new InvalidOptionError(message)
+  }
+  const level = isolation === undefined ? '' : ` isolation level ${isolation}`
+  if (dialect === 'postgres') return [`begin${level}${isReadOnly === true ? ' read only' : ''}`]
+  if (dialect !== 'mysql') return ['begin']
+  const begin = isReadOnly === true ? 'start transaction read only' : 'begin'
+  return level === '' ? [begin] : [`set transaction${level}`, begin]
 }
 
 /** Runs a statement, and gives the connection back. */

@@ -1,3 +1,4 @@
+export type { Isolation } from './isolation.ts'
 export { transactional, transactionAspect } from './transactional.ts'
 export { TransactionError, type TransactionErrorCode } from './transaction-error.ts'
 export {

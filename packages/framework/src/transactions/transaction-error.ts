@@ -7,18 +7,24 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
  * - `unwanted-transaction`: the work must not run in a transaction.
  * - `rolled-back`: another part of the work has failed before. `cause` is its error.
  * - `no-savepoints`: the manager has no savepoints, which nested work needs.
+ * - `no-isolation`: the manager, or the transaction that the work joins, does not have this isolation level.
+ * - `after-commit-failed`: the transaction has committed, but a hook has thrown. `cause` is its error.
  */
 export type TransactionErrorCode =
   | 'no-transaction'
   | 'unwanted-transaction'
   | 'rolled-back'
   | 'no-savepoints'
+  | 'no-isolation'
+  | 'after-commit-failed'
 
 const kinds: Readonly<Record<TransactionErrorCode, ErrorKind>> = {
   'no-transaction': 'invalid',
   'unwanted-transaction': 'invalid',
   'rolled-back': 'conflict',
   'no-savepoints': 'invalid',
+  'no-isolation': 'invalid',
+  'after-commit-failed': 'unavailable',
 }
 
 /** A transaction cannot begin here, or was rolled back although its work has succeeded. */
@@ -26,6 +32,10 @@ export class TransactionError extends LockstepError<TransactionErrorCode> {
   override readonly name = 'TransactionError'
 
   constructor(code: TransactionErrorCode, message: string, options?: ErrorOptions) {
-    super(code, message, { kind: kinds[code], cause: options?.cause })
+    super(code, message, {
+      kind: kinds[code],
+      maybeApplied: code === 'after-commit-failed',
+      cause: options?.cause,
+    })
   }
 }

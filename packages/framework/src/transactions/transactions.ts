@@ -1,5 +1,9 @@
+import { checkOptions, messageOf, option, type OptionRules } from '@lockstep/process/async'
 import { type AsyncVariable, lastingVariable } from '../ioc/async-variable.ts'
+import { attemptAll } from '../ioc/attempts.ts'
+import { type Isolation, isolations } from './isolation.ts'
 import { TransactionError } from './transaction-error.ts'
+import { Unit } from './unit.ts'
 
 /**
  * What work does with the transaction that it finds.
@@ -41,27 +45,28 @@ export interface TransactionAttributes {
   readonly propagation?: Propagation
   /** Whether a new transaction only reads. False by default. */
   readonly isReadOnly?: boolean
+  /** By default that of the database. Work refuses to join a transaction that has not asked for as much. */
+  readonly isolation?: Isolation
   /** Whether an error of the work undoes its changes. Every error does by default. */
   readonly undoes?: (error: unknown) => boolean
 }
 
+export const attributeRules: OptionRules<TransactionAttributes> = {
+  propagation: option.oneOf(...Object.keys(actions)),
+  isReadOnly: option.flag,
+  isolation: option.oneOf(...isolations),
+  undoes: option.callback,
+}
+
 /** Begins and ends transactions of one resource, such as a database. */
 export interface TransactionManager<T> {
-  begin(options: { readonly isReadOnly: boolean }): Promise<T>
+  /** Whether `begin` heeds `isolation`. Otherwise work that asks for a level is refused. */
+  readonly hasIsolation?: boolean
+  begin(options: { readonly isReadOnly: boolean; readonly isolation?: Isolation }): Promise<T>
   commit(transaction: T): Promise<unknown>
   rollback(transaction: T): Promise<unknown>
   /** Marks the present state, for `nested` work. Returns what undoes all later changes. */
   savepoint?(transaction: T): Promise<() => Promise<unknown>>
-}
-
-/** A transaction, or a part of it that can be undone alone. */
-interface Unit<T> {
-  readonly transaction: T
-  /** The error of a part that has failed, in a list, because any value can be thrown. */
-  readonly failures: unknown[]
-  /** The unit around a nested one. */
-  readonly outer: Unit<T> | undefined
-  state: 'open' | 'kept' | 'undone'
 }
 
 /** Runs work in transactions. The work finds its transaction by `current`, also after an `await`. */
@@ -91,8 +96,27 @@ export class Transactions<T> {
    */
   current(): T | undefined {
     const unit = this.#unit()
-    if (unit?.state === 'undone') throw tooLate(unit)
-    return unit?.transaction
+    if (unit === undefined) return undefined
+    if (unit.state === 'undone') throw tooLate(unit)
+    unit.uses++
+    return unit.transaction
+  }
+
+  /**
+   * Runs a hook once the current transaction has committed, outside of it. After a rollback it never runs.
+   *
+   * @throws {TransactionError} `no-transaction`, or `rolled-back` if the code belongs to work that was undone.
+   */
+  afterCommit(hook: () => unknown): void {
+    const unit = this.#unit()
+    if (unit === undefined) {
+      throw new TransactionError(
+        'no-transaction',
+        'afterCommit needs a transaction; begin one around it',
+      )
+    }
+    if (unit.state === 'undone') throw tooLate(unit)
+    unit.afterCommit.push(hook)
   }
 
   /**
@@ -104,7 +128,8 @@ export class Transactions<T> {
    * @throws {TransactionError} and the errors of the work and of the manager.
    */
   async run<R>(work: () => R | Promise<R>, attributes: TransactionAttributes = {}): Promise<R> {
-    const { propagation = 'required', isReadOnly = false, undoes = () => true } = attributes
+    checkOptions(attributes, attributeRules)
+    const { propagation = 'required', undoes = () => true } = attributes
     const outer = this.#unit()
     const [inside, outside] = actions[propagation]
     if (outer === undefined) {
@@ -112,16 +137,19 @@ export class Transactions<T> {
         const message = 'this work needs a transaction; begin one around it, or let it be required'
         throw new TransactionError('no-transaction', message)
       }
-      return outside === 'begin' ? this.#begin(work, isReadOnly, undoes) : work()
+      return outside === 'begin' ? this.#begin(work, attributes, undoes) : work()
     }
     if (outer.state === 'undone' && inside !== 'begin' && inside !== 'leave') throw tooLate(outer)
+    if (inside === 'join' || inside === 'nest') refuseWeaker(outer, attributes.isolation)
     switch (inside) {
       case 'join':
-        return joined(outer, work, undoes)
+        // Work that only supports a transaction may go on without it.
+        if (propagation === 'supports') return joined(outer, work, undoes)
+        return outer.including(joined(outer, work, undoes))
       case 'begin':
-        return this.#begin(work, isReadOnly, undoes)
+        return this.#begin(work, attributes, undoes)
       case 'nest':
-        return this.#nest(outer, work, undoes)
+        return outer.including(outer.nesting.run(() => this.#nest(outer, work, undoes)))
       case 'leave':
         return this.#units.run(undefined, work)
       case 'refuse':
@@ -134,18 +162,28 @@ export class Transactions<T> {
   /** Work may outlive its unit. If the unit was kept, the work belongs to the one around it, or to none. */
   #unit(): Unit<T> | undefined {
     let unit = this.#units.getStore()
+    if (unit?.isLeftBehind === true) return undefined
     while (unit?.state === 'kept') unit = unit.outer
     return unit
   }
 
   async #begin<R>(
     work: () => R | Promise<R>,
-    isReadOnly: boolean,
+    { isReadOnly = false, isolation }: TransactionAttributes,
     undoes: (error: unknown) => boolean,
   ): Promise<R> {
-    const transaction = await this.#manager.begin({ isReadOnly })
-    return this.#unitOfWork({ transaction, outer: undefined }, work, undoes, {
-      keep: () => this.#manager.commit(transaction),
+    if (isolation !== undefined && this.#manager.hasIsolation !== true) {
+      const message =
+        'this manager has no isolation levels; leave the level out, or add them to the manager'
+      throw new TransactionError('no-isolation', message)
+    }
+    const transaction = await this.#manager.begin({ isReadOnly, ...(isolation && { isolation }) })
+    const unit = new Unit(transaction, isolation)
+    return this.#unitOfWork(unit, work, undoes, {
+      keep: async () => {
+        await this.#manager.commit(transaction)
+        if (unit.afterCommit.length > 0) await this.#units.run(undefined, () => runHooks(unit))
+      },
       undo: () => this.#manager.rollback(transaction),
     })
   }
@@ -155,37 +193,44 @@ export class Transactions<T> {
     work: () => R | Promise<R>,
     undoes: (error: unknown) => boolean,
   ): Promise<R> {
+    // The transaction may have failed while this part waited for its turn.
+    if (outer.state === 'undone') throw tooLate(outer)
+    const { uses } = outer
     const undo = await this.#manager.savepoint?.(outer.transaction)
     if (undo === undefined) {
       const message = 'this manager has no savepoints; use requires-new, or add them to the manager'
       throw new TransactionError('no-savepoints', message)
     }
-    return this.#unitOfWork({ transaction: outer.transaction, outer }, work, undoes, {
-      keep: async () => undefined,
+    const undoAlone = async (): Promise<void> => {
+      if (outer.uses === uses) return void (await undo())
+      const message =
+        'a nested part failed while other work used the transaction, whose changes its savepoint would undo too; await the nested part first'
+      throw new TransactionError('rolled-back', message)
+    }
+    const unit = new Unit(outer.transaction, outer.isolation, outer)
+    return this.#unitOfWork(unit, work, undoes, {
+      keep: async () => outer.afterCommit.push(...unit.afterCommit),
       // If the part cannot be undone alone, the whole transaction must be undone.
-      undo: () => joined(outer, undo, () => true),
+      undo: () => joined(outer, undoAlone, () => true),
     })
   }
 
   async #unitOfWork<R>(
-    place: Pick<Unit<T>, 'transaction' | 'outer'>,
+    unit: Unit<T>,
     work: () => R | Promise<R>,
     undoes: (error: unknown) => boolean,
     end: { readonly keep: () => Promise<unknown>; readonly undo: () => Promise<unknown> },
   ): Promise<R> {
-    const unit: Unit<T> = { ...place, failures: [], state: 'open' }
     let result: R
     try {
       result = await this.#units.run(unit, () => joined(unit, work, undoes))
     } catch (error) {
-      unit.state = endOf(unit)
-      if (unit.state === 'kept') await end.keep()
+      if ((await unit.end()) === 'kept') await end.keep()
       // The error of the work explains more than one of the end.
       else await end.undo().catch(() => undefined)
       throw error
     }
-    unit.state = endOf(unit)
-    if (unit.state === 'kept') {
+    if ((await unit.end()) === 'kept') {
       await end.keep()
       return result
     }
@@ -195,8 +240,19 @@ export class Transactions<T> {
   }
 }
 
-function endOf({ failures }: Unit<unknown>): 'kept' | 'undone' {
-  return failures.length === 0 ? 'kept' : 'undone'
+function refuseWeaker({ isolation }: Unit<unknown>, asked: Isolation | undefined): void {
+  if (asked === undefined) return
+  if (isolation !== undefined && isolations.indexOf(isolation) >= isolations.indexOf(asked)) return
+  const message = `this work needs ${asked}, but would join a transaction that has not asked for it; give the level to the outer work, or use requires-new`
+  throw new TransactionError('no-isolation', message)
+}
+
+/** Runs all hooks, even if some of them fail. */
+async function runHooks({ afterCommit }: Unit<unknown>): Promise<void> {
+  const errors = await attemptAll(afterCommit)
+  if (errors.length === 0) return
+  const message = `the transaction has committed, but a hook has failed: ${messageOf(errors[0])}`
+  throw new TransactionError('after-commit-failed', message, { cause: errors[0] })
 }
 
 /**

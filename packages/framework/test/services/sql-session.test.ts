@@ -5,6 +5,7 @@ import { Pool } from 'pg'
 import { createClient } from 'redis'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import {
+  memoryCache,
   mysqlSource,
   Namespace,
   pgliteSource,
@@ -39,6 +40,28 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
   sourceCases(() => pool, 'bytea')
   describe('by its earlier adapter', () => {
     sourceCases(() => postgresSource(pool), 'bytea')
+  })
+
+  test('the database hears of isolation and reading, and a lock is never taken from a cache', async () => {
+    const sql = new SqlSessionTemplate(
+      new SqlSessionFactory({ environment: 'test', dataSource: pool }),
+    )
+    const counters = new Namespace('counters', { cache: memoryCache() })
+    const mode = counters.select(
+      'mode',
+      "select current_setting('transaction_isolation') || current_setting('transaction_read_only') as mode",
+    )
+    const options = { isolation: 'repeatable read', isReadOnly: true } as const
+    expect(await sql.transactions.run(() => sql.selectOne(mode), options)).toEqual({
+      mode: 'repeatable readon',
+    })
+    await pool.query('create table counters as select 0 as n')
+    const lock = counters.select('lock', 'select n from counters for update')
+    const set = counters.update('set', 'update counters set n = #{n}')
+    await sql.transactions.run(() => sql.selectOne(lock))
+    const increment = async () => sql.update(set, { n: (await sql.selectOne(lock)).n + 1 })
+    await Promise.all([1, 2, 3].map(() => sql.transactions.run(increment)))
+    expect((await pool.query('select n from counters')).rows).toEqual([{ n: 3 }])
   })
 
   test('a connection that breaks between two statements fails its transaction, and no other', async () => {

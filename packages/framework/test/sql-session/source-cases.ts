@@ -55,6 +55,21 @@ export function sourceCases(sourceOf, bytesType: string): void {
     expect(await sql.selectList(ids, undefined, { offset: 1, limit: 5 })).toEqual([2])
   })
 
+  test('a list selects several rows, a number stays as it is in a text, and no ID is rounded', async () => {
+    const any = new Namespace('any')
+    const id = 1234567890123456789n
+    for (const one of [1, 2, 3]) await sql.update(add, { id: one })
+    await sql.update(any.update('name', 'update items set name = #{name}'), { name: 5 })
+    const some = any.select('some', 'select name from items where id in (#{ids})')
+    expect(await sql.selectList(some, { ids: [1, 3, 7] })).toEqual([{ name: '5' }, { name: '5' }])
+    const big = await sql.selectOne(any.select('big', `select ${id} as id`), undefined)
+    expect(String(big.id)).toBe(String(id))
+    const options = { isolation: 'serializable', isReadOnly: true } as const
+    expect(
+      await sql.transactions.run(() => sql.selectList(some, { ids: [2] }), options),
+    ).toHaveLength(1)
+  })
+
   test('concurrent transactions commit or roll back, each for itself', async () => {
     const work = async (id: number): Promise<void> => {
       await sql.update(add, { id })

@@ -278,10 +278,11 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
   }
 
   protected async finishRefresh(): Promise<void> {
-    const beans: Lifecycle[] = []
+    const beans = new Map<string, Lifecycle>()
     for (const name of this.#namesFor(Lifecycle))
-      beans.push(await this.getBeanAsync(Lifecycle, name))
-    await this.#lifecycles.startAll(beans)
+      beans.set(name, await this.getBeanAsync(Lifecycle, name))
+    const names = this.beanFactory.inOrderOfUse([...beans.keys()])
+    await this.#lifecycles.startAll(names.flatMap((name) => beans.get(name) ?? []))
     this.#refuseClosed()
     await this.publishEvent(new ContextRefreshedEvent(this))
   }

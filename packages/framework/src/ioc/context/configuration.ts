@@ -30,7 +30,9 @@ export function onProfile(name: string): Condition {
 export function onProperty(name: string, value?: unknown): Condition {
   return ({ environment }) => {
     const found = environment.getProperty(name)
-    if (value !== undefined) return found === value
+    // The environment of a process has only texts.
+    const isPlain = typeof value === 'boolean' || typeof value === 'number'
+    if (value !== undefined) return found === value || (isPlain && found === String(value))
     return found !== undefined && found !== false && found !== 'false'
   }
 }

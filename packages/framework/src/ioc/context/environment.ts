@@ -1,5 +1,6 @@
 import { BeanError } from '../bean-error.ts'
 import { Dependency } from '../dependency.ts'
+import { expectedBy, isMissing, readStrictly } from '../read-text.ts'
 
 /** Properties by their names. A name with dots also leads into nested objects. */
 export type PropertySource = Readonly<Record<string, unknown>>
@@ -50,8 +51,9 @@ function valueIn(source: PropertySource, name: string): unknown {
 /**
  * Fills a parameter with a property of the environment.
  *
- * `read` turns the value into the wanted type, and throws if it cannot: `Number`, `String`, or a parser
- * of a schema. Without a `fallback`, the property must be there.
+ * `read` turns the value into the wanted type, and throws if it cannot: `Number`, `Boolean`, `String`, or a
+ * parser of a schema. `Number` and `Boolean` are strict, and take an empty text for a missing property.
+ * Without a `fallback`, the property must be there.
  */
 export function property<T>(
   name: string,
@@ -61,19 +63,19 @@ export function property<T>(
   return new Dependency<T>(function* (injector) {
     const environment = yield* injector.get(Environment)
     const value = environment.getProperty(name)
-    if (value === undefined && fallback !== undefined) return fallback
-    if (value === undefined) {
+    if (isMissing(value, read)) {
+      if (fallback !== undefined) return fallback
       throw new BeanError([name], {
         code: 'no-such-property',
         problem: 'no source has this property',
         remedy: 'set it, or give a fallback',
       })
     }
-    const found = read(value)
-    if (!Number.isNaN(found)) return found
+    const found = readStrictly(value, read)
+    if (!Number.isNaN(found)) return found as T
     throw new BeanError([name], {
       code: 'invalid-property',
-      problem: `${JSON.stringify(value)} is not a number`,
+      problem: `${JSON.stringify(value)} is not ${expectedBy(read)}`,
       remedy: 'fix the property',
     })
   })

@@ -15,8 +15,12 @@ export interface Cache<V> {
 
 /** The second-level cache of a namespace. Every `Cache` of rows is one. */
 export interface SharedCache extends Pick<Cache<readonly Row[]>, 'put' | 'clear'> {
-  /** `reader` stands for the session that asks. */
-  get(key: string, reader: object): Promise<readonly Row[] | undefined>
+  /** `reader` stands for the session that asks. With `mayWait: false`, it must not wait for another session. */
+  get(
+    key: string,
+    reader: object,
+    options?: { readonly mayWait: boolean },
+  ): Promise<readonly Row[] | undefined>
   /** Hears that the transaction has ended in which `reader` missed the key. */
   release?(key: string, reader: object): void
 }

@@ -89,6 +89,7 @@ export function loggingCache<V>(
  * Lets only one session ask the database for a missing key. It is the outermost decorator.
  *
  * Other readers of the key wait until the transaction of that session ends, or reject with `timed-out`.
+ * A reader that holds a connection or another key asks the database instead, because its wait could deadlock.
  */
 export function blockingCache(
   delegate: Cache<readonly Row[]>,
@@ -97,7 +98,8 @@ export function blockingCache(
   checkOptions(options, waitRules)
   const locks = new KeyLocks(options)
   return {
-    async get(key, reader) {
+    async get(key, reader, { mayWait } = { mayWait: true }) {
+      if (!mayWait && locks.isHeld(key)) return delegate.get(key)
       await locks.acquire(key, reader)
       let isMiss = false
       try {

@@ -27,18 +27,29 @@ const clearedAt = new WeakMap<SharedCache, number>()
 export class TransactionalCaches {
   readonly #begunAt = clearings
   readonly #pending = new Map<SharedCache, Pending>()
+  /** The rows as the database gave them. The first level hands out the same objects again. */
+  readonly #copies = new WeakMap<readonly Row[], readonly Row[]>()
+  #hasMissed = false
 
   /** Reads a cache, unless this transaction has made its rows old. */
-  async get(cache: SharedCache, key: string): Promise<readonly Row[] | undefined> {
+  async get(
+    cache: SharedCache,
+    key: string,
+    hasConnection: boolean,
+  ): Promise<readonly Row[] | undefined> {
     const { clearsOnCommit, misses } = this.#pendingFor(cache)
     if (clearsOnCommit) return undefined
-    const rows = await cache.get(key, this)
-    if (rows === undefined) misses.add(key)
-    return rows
+    const rows = await cache.get(key, this, { mayWait: !hasConnection && !this.#hasMissed })
+    if (rows !== undefined) return rows
+    misses.add(key)
+    this.#hasMissed = true
+    return undefined
   }
 
   put(cache: SharedCache, key: string, rows: readonly Row[]): void {
-    this.#pendingFor(cache).results.set(key, rows)
+    const copy = this.#copies.get(rows) ?? unshared(rows)
+    this.#copies.set(rows, copy)
+    this.#pendingFor(cache).results.set(key, copy)
   }
 
   clear(cache: SharedCache): void {
@@ -91,4 +102,21 @@ export class TransactionalCaches {
     this.#pending.set(cache, pending)
     return pending
   }
+}
+
+/** Rows are frozen, but the caller can still change a date, bytes or a JSON column. */
+function unshared(rows: readonly Row[]): readonly Row[] {
+  const isChangeable = (value: unknown): boolean => typeof value === 'object' && value !== null
+  if (!rows.some((row) => Object.values(row).some(isChangeable))) return rows
+  return Object.freeze(rows.map((row) => Object.freeze(copyOf(row) as Row)))
+}
+
+/** An object of another class may have private fields, so it is shared. */
+function copyOf(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value
+  if (Array.isArray(value)) return value.map(copyOf)
+  if (value instanceof Date) return new Date(value)
+  if (value instanceof Uint8Array) return Uint8Array.prototype.slice.call(value)
+  if (Object.getPrototypeOf(value) !== Object.prototype) return value
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, copyOf(part)]))
 }

@@ -1,0 +1,68 @@
+import { endsWithin, Semaphore } from '@lockstep/process/async'
+import { type Creation, runningCreation } from '../ioc/creation.ts'
+import type { Isolation } from './isolation.ts'
+import { TransactionError } from './transaction-error.ts'
+
+/** How long a transaction waits at its end for joined work that nobody has awaited. */
+const unfinishedMsMax = 30_000
+
+/** A transaction, or a nested part of it that can be undone alone. */
+export class Unit<T> {
+  readonly transaction: T
+  readonly isolation: Isolation | undefined
+  /** The unit around a nested one. */
+  readonly outer: Unit<T> | undefined
+  /** The errors of the parts that have failed. Any value can be thrown. */
+  readonly failures: unknown[] = []
+  readonly afterCommit: (() => unknown)[] = []
+  /** A savepoint undoes everything after it, so nested parts run one at a time. */
+  readonly nesting: Semaphore = new Semaphore()
+  /** How often the unit's own work has asked for the transaction. */
+  uses = 0
+  state: 'open' | 'kept' | 'undone' = 'open'
+  readonly #parts = new Set<Promise<unknown>>()
+  readonly #begunIn: Creation | undefined = runningCreation.getStore()
+
+  constructor(transaction: T, isolation: Isolation | undefined, outer?: Unit<T>) {
+    this.transaction = transaction
+    this.isolation = isolation
+    this.outer = outer
+  }
+
+  /**
+   * Whether the code that asks was only started by a singleton that happened to be created in this unit,
+   * such as its timer. That code belongs to the singleton, and not to its first caller's transaction.
+   */
+  get isLeftBehind(): boolean {
+    const creation = runningCreation.getStore()
+    if (creation === undefined || creation === this.#begunIn) return false
+    const { holder } = creation
+    return holder?.definition.scope === 'singleton' && !holder.isMaking
+  }
+
+  /** Lets the unit's end wait for a part, even if its caller does not. */
+  async including<R>(part: Promise<R>): Promise<R> {
+    this.#parts.add(part)
+    try {
+      return await part
+    } finally {
+      this.#parts.delete(part)
+    }
+  }
+
+  /** Decides the end. A unit that has not failed first waits for its parts, so that none commits halfway. */
+  async end(): Promise<'kept' | 'undone'> {
+    const isWaiting = (): boolean => this.failures.length === 0 && this.#parts.size > 0
+    const drain = async (): Promise<void> => {
+      while (isWaiting()) await Promise.allSettled(this.#parts)
+    }
+    if (isWaiting()) await endsWithin(drain(), { timeoutMs: unfinishedMsMax })
+    if (isWaiting()) {
+      const message =
+        'work that joined the transaction did not end with it; await that work, or let it be requires-new'
+      this.failures.push(new TransactionError('rolled-back', message))
+    }
+    this.state = this.failures.length === 0 ? 'kept' : 'undone'
+    return this.state
+  }
+}
