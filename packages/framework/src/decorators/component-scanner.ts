@@ -1,6 +1,7 @@
 import { type FileTree, walk } from '@lockstep/patterns/behavioral/visitor'
 import type { BeanDefinition } from '../ioc/definition.ts'
 import { definitionOf } from './component.ts'
+import { routesOf } from './routes.ts'
 
 /** The modules that a scan can find. */
 export interface ModuleTree extends FileTree {
@@ -27,8 +28,9 @@ export class ComponentScanner {
     const found: BeanDefinition[] = []
     for (const path of await this.getResources(folder)) {
       for (const exported of Object.values(await this.#modules.load(path)).flat()) {
-        const definition = typeof exported === 'function' ? definitionOf(exported) : exported
-        if (isDefinition(definition)) found.push(definition)
+        const isClass = typeof exported === 'function'
+        const candidates = isClass ? [definitionOf(exported), routesOf(exported)] : [exported]
+        found.push(...candidates.filter(isDefinition))
       }
     }
     return found

@@ -1,3 +1,13 @@
 export { annotationConfig, Autowired, PostConstruct, PreDestroy } from './members.ts'
 export { beanOf, Component } from './component.ts'
 export { Final, type MethodMark, Transactional } from './method-mark.ts'
+export {
+  controllerOf,
+  DeleteMapping,
+  GetMapping,
+  PatchMapping,
+  PostMapping,
+  PutMapping,
+  RestController,
+  type RouteMark,
+} from './routes.ts'

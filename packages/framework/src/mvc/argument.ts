@@ -1,13 +1,18 @@
 /** Where the parameters of a handler method come from. */
+import { expectedBy, isMissing, readStrictly } from '../ioc/read-text.ts'
 import type { Exchange } from './exchange.ts'
+import { formOf } from './form.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 
 /** Finds the value of one parameter in a request. */
 export class Argument<T> {
   readonly resolve: (exchange: Exchange) => T | Promise<T>
+  /** The variable that the path of its mapping must have, if any. */
+  readonly pathVariable: string | undefined
 
-  constructor(resolve: (exchange: Exchange) => T | Promise<T>) {
+  constructor(resolve: (exchange: Exchange) => T | Promise<T>, variable?: string) {
     this.resolve = resolve
+    this.pathVariable = variable
   }
 }
 
@@ -16,25 +21,31 @@ export type ValuesOf<A extends readonly Argument<unknown>[]> = {
   readonly [K in keyof A]: A[K] extends Argument<infer T> ? T : never
 }
 
-/** Turns a text into the wanted type. It throws or returns `NaN` if it cannot. */
+/** Turns a text into the wanted type. It throws or returns `NaN` if it cannot. `Number` and `Boolean` are strict. */
 export type Read<T> = (text: string) => T
 
 /** A variable of the path. */
 export function pathVariable(name: string): Argument<string>
 export function pathVariable<T>(name: string, read: Read<T>): Argument<T>
 export function pathVariable(name: string, read: Read<unknown> = String): Argument<unknown> {
-  return new Argument(({ pathVariables }) =>
-    valueOf(`'${name}' in the path`, pathVariables[name], read),
+  return new Argument(
+    ({ pathVariables }) => valueOf(`'${name}' in the path`, pathVariables[name], read, []),
+    name,
   )
 }
 
 /** A parameter of the query, and the first one if there are several. */
 export function requestParam(name: string): Argument<string>
+export function requestParam<T>(
+  name: string,
+  read: Read<T>,
+  fallback: undefined,
+): Argument<T | undefined>
 export function requestParam<T>(name: string, read: Read<T>, fallback?: T): Argument<T>
 export function requestParam(
   name: string,
   read: Read<unknown> = String,
-  fallback?: unknown,
+  ...fallback: readonly unknown[]
 ): Argument<unknown> {
   return new Argument(({ request }) =>
     valueOf(`the parameter '${name}'`, request.query.get(name)?.[0], read, fallback),
@@ -43,11 +54,16 @@ export function requestParam(
 
 /** A header. Its name may have any letters. */
 export function requestHeader(name: string): Argument<string>
+export function requestHeader<T>(
+  name: string,
+  read: Read<T>,
+  fallback: undefined,
+): Argument<T | undefined>
 export function requestHeader<T>(name: string, read: Read<T>, fallback?: T): Argument<T>
 export function requestHeader(
   name: string,
   read: Read<unknown> = String,
-  fallback?: unknown,
+  ...fallback: readonly unknown[]
 ): Argument<unknown> {
   return new Argument(({ request }) =>
     valueOf(`the header '${name}'`, request.headers[name.toLowerCase()], read, fallback),
@@ -72,28 +88,41 @@ interface Issue {
 
 /** The body, checked by a schema. */
 export function requestBody<T>(schema: StandardSchema<T>): Argument<T> {
-  return new Argument(async (exchange) => {
-    const validated = await schema['~standard'].validate(await exchange.readBody())
-    if (validated.issues === undefined) return validated.value
-    throw new ResponseStatusError(400, validated.issues.map(textOf).join('; '))
-  })
+  return new Argument(async (exchange) => validated(schema, await exchange.readBody()))
+}
+
+/** The fields of a form, checked by a schema. A repeated field is an array, and an upload is a `File`. */
+export function requestForm<T>(schema: StandardSchema<T>): Argument<T> {
+  return new Argument(async ({ request }) => validated(schema, await formOf(request)))
+}
+
+async function validated<T>(schema: StandardSchema<T>, value: unknown): Promise<T> {
+  const result = await schema['~standard'].validate(value)
+  if (result.issues === undefined) return result.value
+  throw new ResponseStatusError(400, result.issues.map(textOf).join('; '))
 }
 
 /** The whole exchange, for whatever no other argument offers. */
 export const exchange: Argument<Exchange> = new Argument((one) => one)
 
-function valueOf<T>(what: string, text: string | undefined, read: Read<T>, fallback?: T): T {
-  if (text === undefined) {
-    if (fallback !== undefined) return fallback
+/** `fallback` is a list, because `undefined` is a fallback too. */
+function valueOf(
+  what: string,
+  text: string | undefined,
+  read: Read<unknown>,
+  fallback: readonly unknown[],
+): unknown {
+  if (text === undefined || isMissing(text, read)) {
+    if (fallback.length > 0) return fallback[0]
     throw new ResponseStatusError(400, `${what} is missing`)
   }
-  let value: T
+  let value: unknown
   try {
-    value = read(text)
+    value = readStrictly(text, read)
   } catch (cause) {
     throw new ResponseStatusError(400, `${what} is malformed`, { cause })
   }
-  if (Number.isNaN(value)) throw new ResponseStatusError(400, `${what} must be a number`)
+  if (Number.isNaN(value)) throw new ResponseStatusError(400, `${what} must be ${expectedBy(read)}`)
   return value
 }
 

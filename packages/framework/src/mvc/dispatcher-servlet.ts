@@ -26,9 +26,10 @@ import {
   HandlerMethodAdapter,
   ReturnValueHandler,
 } from './handler.ts'
-import { HandlerExceptionResolver, problem } from './handler-exception-resolver.ts'
+import { HandlerExceptionResolver, nearestFirst, problem } from './handler-exception-resolver.ts'
 import { HandlerExecutionChain, HandlerInterceptor } from './handler-interceptor.ts'
 import { ModelAndView } from './handler-result.ts'
+import { type Head, joinedHead } from './headers.ts'
 import { HttpMessageConverter, usualConverters } from './http-message-converter.ts'
 import { Controller, RequestMappingHandlerMapping } from './request-mapping.ts'
 import { ResponseStatusError } from './response-status-error.ts'
@@ -47,6 +48,15 @@ export interface DispatcherStrategies {
 
 type Outcome = { readonly result: ModelAndView | WebAnswer } | { readonly error: unknown }
 
+/** A request can still fail while its answer is sent. */
+const exchanges = new WeakMap<WebRequest, Exchange>()
+
+/** The headers that interceptors have set for a request that failed. Without those of CORS, a browser hides the status. */
+export function headAfterFailure(request: WebRequest): Head {
+  const exchange = exchanges.get(request)
+  return exchange === undefined ? { headers: {} } : joinedHead(exchange)
+}
+
 /** Takes all requests of a program. */
 export class DispatcherServlet {
   protected readonly strategies: DispatcherStrategies
@@ -61,10 +71,11 @@ export class DispatcherServlet {
    */
   async service(request: WebRequest): Promise<WebAnswer> {
     const exchange = new Exchange(request, this.strategies.converters)
+    exchanges.set(request, exchange)
     let answer: WebAnswer | undefined
     try {
       answer = await this.doDispatch(exchange)
-      return { ...answer, headers: { ...exchange.headers, ...answer.headers } }
+      return { ...answer, ...joinedHead(exchange, answer) }
     } finally {
       release(exchange, answer?.body)
     }
@@ -196,7 +207,7 @@ export const webMvc: Configuration = {
           handlerMappings: [new RequestMappingHandlerMapping(controllers), ...mappings],
           handlerAdapters: [new HandlerMethodAdapter(converters, returnValueHandlers), ...adapters],
           interceptors,
-          exceptionResolvers,
+          exceptionResolvers: nearestFirst(exceptionResolvers),
           viewResolvers,
           converters,
         })

@@ -9,6 +9,8 @@ export class Exchange {
   pathVariables: Readonly<Record<string, string>> = {}
   /** Headers for the answer, whoever makes it. */
   readonly headers: Record<string, string> = {}
+  /** Values of `set-cookie` for the answer. Add to this list, so that no cookie replaces another. */
+  readonly cookies: string[] = []
   /** Notes of interceptors, for each other and for handlers. */
   readonly attributes: Map<string, unknown> = new Map()
   readonly #converters: readonly HttpMessageConverter[]
@@ -25,9 +27,11 @@ export class Exchange {
    */
   async readBody(): Promise<unknown> {
     const type = (this.request.headers['content-type'] ?? '').split(';', 1)[0]?.trim().toLowerCase()
-    const converter = this.#converters.find(
-      ({ mediaType, read }) => read !== undefined && mediaType.split(';', 1)[0] === type,
-    )
+    const readerOf = (wanted: string | undefined): HttpMessageConverter | undefined =>
+      this.#converters.find(
+        ({ mediaType, read }) => read !== undefined && mediaType.split(';', 1)[0] === wanted,
+      )
+    const converter = readerOf(type) ?? readerOf(type?.replace(/\/.+\+json$/, '/json'))
     if (converter?.read === undefined) {
       const known = this.#converters.filter(({ read }) => read !== undefined)
       const text = `the body must be ${known.map(({ mediaType }) => mediaType).join(' or ')}`

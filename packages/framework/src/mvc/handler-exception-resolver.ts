@@ -1,6 +1,7 @@
 import { type BeanClass, type BeanDefinition, existing, Token } from '../ioc/index.ts'
 import type { WebAnswer } from './web-answer.ts'
 import type { Exchange } from './exchange.ts'
+import { joinedHead } from './headers.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 
 /** Makes an answer of an error. */
@@ -18,8 +19,10 @@ export const HandlerExceptionResolver: Token<HandlerExceptionResolver> = new Tok
 )
 
 let handlers = 0
+/** How many classes stand above that of each `exceptionHandler`. */
+const depths = new WeakMap<HandlerExceptionResolver, number>()
 
-/** Answers all errors of a class. */
+/** Answers all errors of a class. If several handlers fit an error, that of the nearest class wins. */
 export function exceptionHandler<E>(
   type: BeanClass<E>,
   handle: (error: E, exchange: Exchange) => unknown,
@@ -28,8 +31,24 @@ export function exceptionHandler<E>(
     resolveException: (error, exchange) =>
       error instanceof type ? handle(error, exchange) : undefined,
   }
+  depths.set(resolver, depthOf(type.prototype))
   const name = `exception handler ${++handlers} for ${type.name}`
   return existing(HandlerExceptionResolver, resolver, { name })
+}
+
+function depthOf(prototype: unknown): number {
+  return prototype === null ? 0 : 1 + depthOf(Object.getPrototypeOf(prototype))
+}
+
+/** Puts the handler of each class before those of the classes above it. Other resolvers keep their places. */
+export function nearestFirst(
+  resolvers: readonly HandlerExceptionResolver[],
+): readonly HandlerExceptionResolver[] {
+  const sorted = resolvers
+    .filter((one) => depths.has(one))
+    .toSorted((one, other) => (depths.get(other) ?? 0) - (depths.get(one) ?? 0))
+    .values()
+  return resolvers.map((one) => (depths.has(one) ? (sorted.next().value ?? one) : one))
 }
 
 /** Says in JSON what was wrong with a request (RFC 9457). Throws every other error again. */
@@ -38,7 +57,7 @@ export function problem(error: unknown): WebAnswer {
   const { status, message, headers } = error
   return {
     status,
-    headers: { 'content-type': 'application/problem+json', ...headers },
+    ...joinedHead({ headers: { 'content-type': 'application/problem+json' } }, { headers }),
     body: JSON.stringify({ status, detail: message }),
   }
 }

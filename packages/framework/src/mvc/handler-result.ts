@@ -1,15 +1,24 @@
 /** What a handler can return besides a plain value, which becomes the body. */
 
+import { type GivenHeaders, type Head, joinedHead } from './headers.ts'
+
 /** A body with its status and headers. */
 export class ResponseEntity {
   readonly status: number
   readonly body: unknown
+  /** As they were given. A list is joined, or for `set-cookie` is in `cookies`. */
   readonly headers: Readonly<Record<string, string>>
+  readonly cookies: readonly string[]
 
-  constructor(status: number, body?: unknown, headers: Readonly<Record<string, string>> = {}) {
+  /** Give a list for a header that is repeated, such as `set-cookie`. */
+  constructor(status: number, body?: unknown, headers: GivenHeaders = {}) {
+    const head: Head = Object.values(headers).some(Array.isArray)
+      ? joinedHead({ headers })
+      : { headers: headers as Head['headers'] }
     this.status = status
     this.body = body
-    this.headers = headers
+    this.headers = head.headers
+    this.cookies = head.cookies ?? []
   }
 }
 

@@ -3,6 +3,7 @@ import type { Argument } from './argument.ts'
 import type { WebAnswer } from './web-answer.ts'
 import type { Exchange } from './exchange.ts'
 import { ModelAndView, ResponseEntity } from './handler-result.ts'
+import { joinedHead } from './headers.ts'
 import { type HttpMessageConverter, written } from './http-message-converter.ts'
 import { adopt } from './streamed-body.ts'
 
@@ -110,8 +111,9 @@ export function answerOf(
   if (returned instanceof ModelAndView) return returned
   adopt(exchange, returned)
   const isEntity = returned instanceof ResponseEntity
+  const own = isEntity ? joinedHead(returned) : undefined
   // An entity that names its type leaves nothing to negotiate.
-  const isTyped = isEntity && 'content-type' in returned.headers
+  const isTyped = own?.headers['content-type'] !== undefined
   const { headers, body } = written(
     isEntity ? returned.body : returned,
     isTyped ? undefined : exchange.request.headers['accept'],
@@ -119,7 +121,7 @@ export function answerOf(
   )
   return {
     status: isEntity ? returned.status : 200,
-    headers: isEntity ? { ...headers, ...returned.headers } : headers,
+    ...(own === undefined ? { headers } : joinedHead({ headers }, own)),
     ...(body === undefined ? {} : { body }),
   }
 }

@@ -18,7 +18,25 @@ export const HttpMessageConverter: Token<HttpMessageConverter> = new Token('Http
 
 const isBinary = (value: unknown): boolean => value instanceof Uint8Array || isStreamed(value)
 
-/** Texts, bytes and JSON, in this order. */
+/** A bigint becomes its decimal text, because most readers of JSON would round such a number. */
+function jsonOf(value: unknown): string {
+  try {
+    return JSON.stringify(value) ?? 'null'
+  } catch {
+    // A replacer makes every value slower, so only this second attempt has one.
+    return JSON.stringify(value, (_, part: unknown) =>
+      typeof part === 'bigint' ? String(part) : part,
+    )
+  }
+}
+
+/** Real clients write `q=.2`, and name UTF-8 for types that have no charset. RFC 9110 allows neither. */
+function tolerated(accept: string | undefined): string | undefined {
+  if (accept?.includes(';') !== true) return accept
+  return accept.replaceAll(/\bq=\./gi, 'q=0.').replaceAll(/; ?charset="?utf-?8"?/gi, '')
+}
+
+/** Texts, bytes, server-sent events and JSON, in this order. */
 export const usualConverters: readonly HttpMessageConverter[] = [
   {
     mediaType: 'text/plain; charset=utf-8',
@@ -32,9 +50,14 @@ export const usualConverters: readonly HttpMessageConverter[] = [
     write: (value) => value as AnswerBody,
   },
   {
+    mediaType: 'text/event-stream',
+    canWrite: isStreamed,
+    write: (value) => value as AnswerBody,
+  },
+  {
     mediaType: 'application/json',
     canWrite: (value) => !isBinary(value),
-    write: (value) => JSON.stringify(value) ?? 'null',
+    write: jsonOf,
     read: (text) => JSON.parse(text) as unknown,
   },
 ]
@@ -52,7 +75,7 @@ export function written(
   if (value === undefined) return { headers: {} }
   const able = converters.filter((converter) => converter.canWrite(value))
   const offers = able.map(({ mediaType }) => mediaType)
-  const chosen = able[offers.indexOf(negotiate(accept, offers) ?? '')]
+  const chosen = able[offers.indexOf(negotiate(tolerated(accept), offers) ?? '')]
   if (chosen !== undefined) {
     return { headers: { 'content-type': chosen.mediaType }, body: chosen.write(value) }
   }

@@ -4,6 +4,7 @@ export {
   pathVariable,
   type Read,
   requestBody,
+  requestForm,
   requestHeader,
   requestParam,
   type StandardSchema,

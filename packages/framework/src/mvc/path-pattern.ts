@@ -21,6 +21,8 @@ const everything = '/**'
 /** A pattern that paths fit or not. */
 export class PathPattern {
   readonly text: string
+  /** The names of its variables. */
+  readonly variables: readonly string[]
   /** Each segment is a text, or a form with the variables as named groups. */
   readonly #segments: readonly (string | RegExp)[]
   /** Whether more segments may follow. */
@@ -33,8 +35,8 @@ export class PathPattern {
     this.#isPrefix = text.endsWith(everything)
     const start = this.#isPrefix ? text.slice(0, -everything.length) : text
     this.#segments = segmentsIn(start).map((segment) => segmentOf(segment, text))
-    const names = [...start.matchAll(/\{(\w+)/g)].map(([, name]) => name)
-    if (new Set(names).size < names.length) {
+    this.variables = Array.from(start.matchAll(pieces)).flatMap(([, name]) => name ?? [])
+    if (new Set(this.variables).size < this.variables.length) {
       throw new SyntaxError(`the path pattern '${text}' has a variable twice`)
     }
   }
@@ -86,7 +88,9 @@ export function segmentsOf(path: string): readonly string[] {
 export function bySpecificity(one: PathPattern, other: PathPattern): number {
   const [a, b] = [specificityOf(one.text), specificityOf(other.text)]
   if (a.isPrefix || b.isPrefix) {
-    return Number(a.isPrefix) - Number(b.isPrefix) || b.length - a.length
+    return (
+      Number(a.isPrefix) - Number(b.isPrefix) || b.length - a.length || a.wildcards - b.wildcards
+    )
   }
   return a.wildcards - b.wildcards || b.length - a.length || a.stars - b.stars
 }

@@ -7,6 +7,8 @@ import {
   provider,
   Token,
 } from '../ioc/index.ts'
+import { Dependency } from '../ioc/dependency.ts'
+import { noSuchBean } from '../ioc/registry.ts'
 import type { Argument, ValuesOf } from './argument.ts'
 import type { Exchange } from './exchange.ts'
 import { type HandlerMapping, HandlerMethod } from './handler.ts'
@@ -25,7 +27,7 @@ export interface RequestMapping<C> {
 /**
  * Maps requests with any method.
  *
- * @throws {SyntaxError} if the path is not a pattern.
+ * @throws {SyntaxError} if the path is not a pattern, or lacks a variable that a parameter names.
  */
 export function requestMapping<C, const A extends readonly Argument<unknown>[]>(
   method: string,
@@ -33,12 +35,12 @@ export function requestMapping<C, const A extends readonly Argument<unknown>[]>(
   parameters: A,
   handle: (bean: C, ...values: ValuesOf<A>) => unknown,
 ): RequestMapping<C> {
-  return {
-    method,
-    pattern: new PathPattern(path),
-    parameters,
-    handle: handle as RequestMapping<C>['handle'],
+  const pattern = new PathPattern(path)
+  for (const { pathVariable } of parameters) {
+    if (pathVariable === undefined || pattern.variables.includes(pathVariable)) continue
+    throw new SyntaxError(`the path pattern '${path}' has no variable '${pathVariable}'`)
   }
+  return { method, pattern, parameters, handle: handle as RequestMapping<C>['handle'] }
 }
 
 type MappingOf = <C, const A extends readonly Argument<unknown>[]>(
@@ -79,7 +81,11 @@ export function controller<C>(
   mappings: readonly RequestMapping<C>[],
 ): BeanDefinition {
   const { name } = type
-  return beanMethod(Controller, [provider(type)], (bean) => ({ name, bean, mappings }), {
+  const defined = new Dependency((injector) => {
+    if (!injector.has(type)) throw noSuchBean(type)
+    return provider(type).resolve(injector)
+  })
+  return beanMethod(Controller, [defined], (bean) => ({ name, bean, mappings }), {
     name: `controller of ${name}`,
   })
 }
@@ -100,6 +106,7 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
     this.#mapped = controllers
       .flatMap(mappedOf)
       .toSorted((a, b) => bySpecificity(a.pattern, b.pattern))
+    refuseDuplicates(this.#mapped)
     for (const one of this.#mapped) {
       if (!one.pattern.isLiteral) continue
       const others = this.#literal.get(one.pattern.text)
@@ -130,6 +137,19 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
       return new HandlerMethod('OPTIONS', [], () => new ResponseEntity(200, undefined, headers))
     }
     throw new ResponseStatusError(405, `this path takes ${headers.allow}`, { headers })
+  }
+}
+
+/** Of two mappings that differ at most in the names of their variables, the second would never be called. */
+function refuseDuplicates(mapped: readonly Mapped[]): void {
+  const known = new Map<string, HandlerMethod>()
+  for (const { method, pattern, handler } of mapped) {
+    const route = `${method} ${pattern.text.replaceAll(/\{[A-Za-z_]\w*/g, '{')}`
+    const first = known.get(route)
+    if (first !== undefined) {
+      throw new SyntaxError(`one route is mapped twice: '${first.name}' and '${handler.name}'`)
+    }
+    known.set(route, handler)
   }
 }
 

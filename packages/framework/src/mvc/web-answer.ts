@@ -5,6 +5,8 @@ export type AnswerBody = string | Uint8Array | AsyncIterable<string | Uint8Array
 export interface WebAnswer {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>
+  /** Further values of `set-cookie`, before the one in `headers`. Each needs a header line of its own. */
+  readonly cookies?: readonly string[]
   readonly body?: AnswerBody
 }
 

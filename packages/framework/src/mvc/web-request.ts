@@ -1,3 +1,5 @@
+import type { AbortSignal } from '@lockstep/process'
+
 /** A request as a server has read it. */
 export interface WebRequest {
   /** In capitals, such as `GET`. */
@@ -8,6 +10,12 @@ export interface WebRequest {
   readonly query: ReadonlyMap<string, readonly string[]>
   /** The headers by their names in small letters. */
   readonly headers: Readonly<Record<string, string | undefined>>
-  /** Reads the body. @throws {ResponseStatusError} 413 if it is too long, and 400 if it is not UTF-8. */
+  /** The address of the client, or of the proxy in front of the server. */
+  readonly remoteAddress?: string | undefined
+  /** Aborted when the client leaves before the whole response is sent. */
+  readonly signal?: AbortSignal
+  /** Reads the body. @throws {ResponseStatusError} 413 if it is too long, and 400 if it is not in its charset. */
   text(): Promise<string>
+  /** Reads the body as it is. @throws {ResponseStatusError} 413 if it is too long. */
+  bytes?(): Promise<Uint8Array>
 }

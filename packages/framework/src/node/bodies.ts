@@ -1,12 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
+import { ResponseStatusError } from '@lockstep/framework/mvc'
 import { discard } from '../mvc/streamed-body.ts'
 import { isStreamed, type StreamedBody } from '../mvc/web-answer.ts'
 
 /** The streamed bodies of one request. They end when the answer is over, or when the client leaves. */
 export class Bodies {
   readonly #held = new Set<StreamedBody>()
-  readonly #reported = new Set<unknown>()
+  readonly #known = new Set<unknown>()
   readonly #onError: (error: unknown) => void
   readonly #incoming: IncomingMessage
   readonly #outgoing: ServerResponse
@@ -34,19 +35,12 @@ export class Bodies {
     if (!isStreamed(body) || this.#held.has(body)) return
     if (this.#held.size === 0) this.#endWithClient()
     this.#held.add(body)
-    body.on?.('error', (error) => this.#failed(error))
-  }
-
-  /** Reports an error once, though both a stream and its reader may raise it. */
-  report(error: unknown): void {
-    if (this.#reported.has(error)) return
-    this.#reported.add(error)
-    this.#onError(error)
+    body.on?.('error', (error) => this.failed(error))
   }
 
   end(): void {
     this.#isOver = true
-    for (const body of this.#held) discard(body).catch((error: unknown) => this.#failed(error))
+    for (const body of this.#held) discard(body).catch((error: unknown) => this.failed(error))
     this.#held.clear()
   }
 
@@ -60,16 +54,22 @@ export class Bodies {
     this.#incoming.once('close', onClose)
   }
 
-  /** A stream that is ended before its last part says so with an error, which is no news. */
-  #failed(error: unknown): void {
-    const isAbort = this.#isOver && error instanceof Error && error.name === 'AbortError'
-    const isOfClient = this.hasClientLeft && isHangUp(error)
-    if (!isAbort && !isOfClient) this.report(error)
+  /**
+   * Reports an error of the program once, though both a stream and its reader may raise it. A client that
+   * has left, a stream that is ended early, and a refusal with a status are no such errors.
+   */
+  failed(error: unknown): void {
+    if (this.#known.has(error)) return
+    this.#known.add(error)
+    const isAbort = error instanceof Error && error.name === 'AbortError'
+    if (this.hasClientLeft ? isAbort || isHangUp(error) : this.#isOver && isAbort) return
+    if (error instanceof ResponseStatusError && !this.#outgoing.headersSent) return
+    this.#onError(error)
   }
 }
 
 /** Whether an error is of the kind that a closed connection causes. */
-export function isHangUp(error: unknown): boolean {
+function isHangUp(error: unknown): boolean {
   const code = error instanceof Error && 'code' in error ? error.code : undefined
   return [
     'ECONNRESET',

@@ -1,6 +1,9 @@
-import { lstat, readdir, stat } from 'node:fs/promises'
+import { lstat, readdir, realpath, stat } from 'node:fs/promises'
+import { argv } from 'node:process'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { checkOptions, endsWithin, option } from '@lockstep/process/async'
 import { ComponentScanner, type ModuleTree } from '../decorators/component-scanner.ts'
+import { BeanError } from '../ioc/bean-error.ts'
 import type { BeanDefinition } from '../ioc/definition.ts'
 
 /** Options of a scan. */
@@ -14,20 +17,39 @@ export interface ScanOptions {
  *
  * So a program gets a new bean when somebody adds a file. The modules are imported by their path, one
  * after the other. An export may also be a list of definitions, or a class with the decorator `Component`.
- * Links are not followed.
+ * Links are not followed. The main module is left out if it awaits the scan at its top level.
  *
  * Importing runs code. The folder must be part of the program.
  */
 export async function componentScan(
   folder: string | URL,
-  { isComponent = isModule }: ScanOptions = {},
+  options: ScanOptions = {},
 ): Promise<readonly BeanDefinition[]> {
+  checkOptions(options, { isComponent: option.callback })
   const scanner = new ComponentScanner({
     ...files,
-    isComponent,
-    load: (path) => import(pathToFileURL(path).href) as Promise<Readonly<Record<string, unknown>>>,
+    isComponent: options.isComponent ?? isModule,
+    load,
   })
   return scanner.doScan(folder instanceof URL ? fileURLToPath(folder) : folder)
+}
+
+/** The main module is loaded already, so its import ends at once unless it awaits this very scan. */
+const mainMsMax = 250
+const importMsMax = 60_000
+
+/** A module that awaits the scan at its top level cannot be imported by that scan. */
+async function load(path: string): Promise<Readonly<Record<string, unknown>>> {
+  const [own, main] = await Promise.all([realpath(path), realpath(argv[1] ?? '').catch(() => '')])
+  const imported = import(pathToFileURL(path).href) as ReturnType<typeof load>
+  if (await endsWithin(imported, { timeoutMs: own === main ? mainMsMax : importMsMax }))
+    return imported
+  if (own === main) return {}
+  throw new BeanError([path], {
+    code: 'in-creation',
+    problem: `its import has not ended after ${importMsMax} ms, as happens if it awaits this scan`,
+    remedy: 'leave it out by isComponent',
+  })
 }
 
 function isModule(path: string): boolean {

@@ -53,18 +53,20 @@ async function fileIn(
   const found = await stat(file).catch(refuse)
   if (!file.startsWith(join(root, sep)) || !found.isFile()) refuse()
   const headers = { etag: `W/"${found.size}-${found.mtimeMs}"`, 'cache-control': 'no-cache' }
-  if (knownTags.includes(headers.etag)) return new ResponseEntity(304, undefined, headers)
+  if (knownTags === '*' || knownTags.includes(headers.etag))
+    return new ResponseEntity(304, undefined, headers)
   const type = lookup(asked) ?? 'application/octet-stream'
-  return new ResponseEntity(200, bytesOf(file), {
+  return new ResponseEntity(200, bytesOf(file, found.size), {
     ...headers,
+    'content-length': String(found.size),
     'content-type': type.startsWith('text/') ? `${type}; charset=utf-8` : type,
     'x-content-type-options': 'nosniff',
   })
 }
 
 /** Opens the file only when somebody reads the body. The body of an answer to `HEAD` is never read. */
-async function* bytesOf(file: string): AsyncGenerator<Uint8Array> {
-  yield* createReadStream(file)
+async function* bytesOf(file: string, size: number): AsyncGenerator<Uint8Array> {
+  if (size > 0) yield* createReadStream(file, { end: size - 1 })
 }
 
 function refuse(cause?: unknown): never {

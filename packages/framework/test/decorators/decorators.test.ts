@@ -49,7 +49,7 @@ test.each([
     'open true',
     'afterPropertiesSet',
     'begin',
-    'sell',
+    'sell 2',
     'commit',
     'tea',
     'close',

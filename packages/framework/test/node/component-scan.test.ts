@@ -1,8 +1,9 @@
+import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { DefaultBeanFactory } from '../../src/ioc/index.ts'
 import { componentScan } from '../../src/node/index.ts'
 
@@ -67,4 +68,17 @@ test('a folder that is not there, and a module that fails, are not hidden', asyn
   await expect(componentScan(join(folder, 'nothing'))).rejects.toThrow('no such file')
   const all = componentScan(folder, { isComponent: (path) => path.endsWith('a.test.mjs') })
   await expect(all).rejects.toThrow('a test must not be imported')
+})
+
+test('the main module may await a scan of its own folder', () => {
+  const own = mkdtempSync(join(tmpdir(), 'lockstep-scan-'))
+  onTestFinished(() => rmSync(own, { recursive: true }))
+  const node = pathToFileURL(join(import.meta.dirname, '../../src/node/index.ts')).href
+  const main = join(own, 'main.mjs')
+  writeFileSync(
+    main,
+    `console.log(await (await import('${node}')).componentScan(import.meta.dirname))`,
+  )
+  const args = ['--conditions=@lockstep/source', main]
+  expect(execFileSync(process.execPath, args, { encoding: 'utf8' })).toBe('[]\n')
 })

@@ -1,0 +1,29 @@
+import type { WebAnswer } from './web-answer.ts'
+
+/** Headers as a program writes them: names in any case, and a list for a header that is repeated. */
+export type GivenHeaders = Readonly<Record<string, string | readonly string[]>>
+
+/** The headers and the cookies of an answer. */
+export type Head = Pick<WebAnswer, 'headers' | 'cookies'>
+
+/**
+ * Joins headers under names in small letters. A later header replaces an earlier one of the same name, but
+ * every cookie stays.
+ */
+export function joinedHead(
+  ...heads: readonly { readonly headers: GivenHeaders; readonly cookies?: readonly string[] }[]
+): Head {
+  const headers: Record<string, string> = {}
+  const cookies: string[] = []
+  for (const head of heads) {
+    if (head.cookies !== undefined) cookies.push(...head.cookies)
+    for (const [given, value] of Object.entries(head.headers)) {
+      const name = given.toLowerCase()
+      if (name === 'set-cookie') cookies.push(...[value].flat())
+      else headers[name] = Array.isArray(value) ? value.join(', ') : (value as string)
+    }
+  }
+  const last = cookies.pop()
+  if (last !== undefined) headers['set-cookie'] = last
+  return cookies.length === 0 ? { headers } : { headers, cookies }
+}

@@ -1,0 +1,83 @@
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { TextDecoder } from 'node:util'
+import { ResponseStatusError, type WebRequest } from '@lockstep/framework/mvc'
+
+/** A proxy sends the whole URL (RFC 9112, section 3.2.2). */
+const origin = /^https?:\/\/[^/?]*/i
+
+/** Reads a request of `node:http`. Its body is read once, however many ask for it. */
+export function requestOf(
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+  bytesMax: number,
+): WebRequest {
+  const [path = '', ...question] = (incoming.url ?? '').replace(origin, '').split('?')
+  const query = new Map<string, string[]>()
+  for (const [name, value] of new URLSearchParams(question.join('?'))) {
+    const values = query.get(name)
+    if (values === undefined) query.set(name, [value])
+    else values.push(value)
+  }
+  let reading: Promise<Uint8Array> | undefined
+  let signal: AbortSignal | undefined
+  const bytes = (): Promise<Uint8Array> => (reading ??= bytesOf(incoming, bytesMax))
+  return {
+    method: incoming.method ?? 'GET',
+    path: path || '/',
+    query,
+    headers: incoming.headers as WebRequest['headers'],
+    remoteAddress: incoming.socket.remoteAddress,
+    get signal() {
+      return (signal ??= endOf(incoming, outgoing))
+    },
+    bytes,
+    text: async () => textOf(await bytes(), incoming.headers['content-type']),
+  }
+}
+
+/** Aborted when the client leaves before the whole response is sent. */
+function endOf({ socket }: IncomingMessage, outgoing: ServerResponse): AbortSignal {
+  const left = new AbortController()
+  const leave = (): void => left.abort()
+  if (outgoing.writableFinished) return left.signal
+  if (socket.destroyed) leave()
+  // A response that waits behind another one on its connection gets no 'close' of its own.
+  else socket.once('close', leave)
+  outgoing.once('finish', () => socket.off('close', leave))
+  return left.signal
+}
+
+async function bytesOf(incoming: IncomingMessage, bytesMax: number): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = []
+  let bytes = Number(incoming.headers['content-length'] ?? 0)
+  if (bytes <= bytesMax) {
+    bytes = 0
+    for await (const chunk of incoming.iterator({ destroyOnReturn: false })) {
+      chunks.push(chunk as Uint8Array)
+      bytes += (chunk as Uint8Array).length
+      if (bytes > bytesMax) break
+    }
+  }
+  if (bytes <= bytesMax) return Buffer.concat(chunks)
+  // The rest of the body is not worth reading, so the connection ends.
+  const headers = { connection: 'close' }
+  throw new ResponseStatusError(413, `a body has at most ${bytesMax} bytes`, { headers })
+}
+
+/** JSON is UTF-8 whatever its header says (RFC 8259, section 11). */
+function textOf(bytes: Uint8Array, type = ''): string {
+  const [, charset = 'UTF-8'] = /[/+]json\b/i.test(type)
+    ? []
+    : (/;\s*charset="?([\w.:-]{1,40})/i.exec(type) ?? [])
+  let decoder: TextDecoder
+  try {
+    decoder = new TextDecoder(charset, { fatal: true })
+  } catch (cause) {
+    throw new ResponseStatusError(415, `the charset ${charset} is not known`, { cause })
+  }
+  try {
+    return decoder.decode(bytes)
+  } catch (cause) {
+    throw new ResponseStatusError(400, `the body is not ${charset}`, { cause })
+  }
+}

@@ -1,0 +1,82 @@
+import { once } from 'node:events'
+import { createServer, type Server, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import program from 'node:process'
+import { type BeanDefinition, beanMethod, Lifecycle, Token } from '@lockstep/framework/ioc'
+import { DispatcherServlet } from '@lockstep/framework/mvc'
+import type { Milliseconds } from '@lockstep/process'
+import { checkOptions, endsWithin, option } from '@lockstep/process/async'
+import { listenerRules, requestListener, type RequestListenerOptions } from './request-listener.ts'
+
+/** Says where a server listens, and how long its shutdown may take. */
+export interface WebServerOptions extends RequestListenerOptions {
+  /** 0 lets the system choose. */
+  readonly port: number
+  /** `127.0.0.1` by default. In a container, use `0.0.0.0`. */
+  readonly host?: string
+  /** How long requests in flight may take at shutdown, before their connections are cut. 20 s by default. */
+  readonly graceMs?: Milliseconds
+}
+
+/** The HTTP server of a context. */
+export interface WebServer extends Lifecycle {
+  /** The port on which it listens, once the context has started. */
+  readonly port: number
+}
+
+/** By this type a program finds its server. */
+export const WebServer: Token<WebServer> = new Token('WebServer')
+
+/**
+ * Defines a server for the `DispatcherServlet`. It starts after all other beans and stops before them: it
+ * takes no new connection, and waits for the requests in flight.
+ */
+export function webServer(options: WebServerOptions): BeanDefinition {
+  checkOptions(options, {
+    ...listenerRules,
+    port: option.required(option.count({ min: 0, max: 65_535 })),
+    host: option.text,
+    graceMs: option.duration({ min: 0 }),
+  })
+  const create = (servlet: DispatcherServlet): WebServer =>
+    serverOf(createServer(requestListener(servlet, options)), options)
+  return beanMethod(WebServer, [DispatcherServlet], create, { provides: [Lifecycle] })
+}
+
+function serverOf(
+  server: Server,
+  { port, host = '127.0.0.1', graceMs = 20_000 }: WebServerOptions,
+): WebServer {
+  // A kept-alive connection would hold the shutdown up after its last response.
+  const closeIdle = (): void => {
+    if (!server.listening) server.closeIdleConnections()
+  }
+  server.on('request', (_, outgoing: ServerResponse) => outgoing.once('close', closeIdle))
+  return {
+    phase: Number.MAX_SAFE_INTEGER,
+    get port() {
+      return (server.address() as AddressInfo | null)?.port ?? port
+    },
+    start: async () => void (await once(server.listen(port, host), 'listening')),
+    async stop() {
+      const closed = once(server.close(), 'close')
+      if (!(await endsWithin(closed, { timeoutMs: graceMs }))) server.closeAllConnections()
+      await closed
+    },
+  }
+}
+
+/**
+ * Closes a context on SIGTERM or SIGINT. A second signal ends the program at once. If closing fails, the
+ * error is printed and the exit code is 1.
+ */
+export function registerShutdownHook(context: { close(): Promise<void> }): void {
+  const close = (): void => {
+    program.off('SIGTERM', close).off('SIGINT', close)
+    context.close().catch((error: unknown) => {
+      console.error(error)
+      program.exitCode = 1
+    })
+  }
+  program.on('SIGTERM', close).on('SIGINT', close)
+}
