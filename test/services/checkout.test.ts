@@ -73,3 +73,19 @@ test('a folder that Vite cannot build in gets one sentence', async () => {
     })
   })
 })
+
+test.for([
+  ['pack/lockstep.js', {}, 'without --ignore-scripts'],
+  ['pack/prepare.js', { _PACOTE_NO_PREPARE_: '', npm_config_global: 'true' }, 'in a project'],
+] as const)(
+  '%s says in one sentence why an install from git has no build',
+  async ([file, env, remedy]) => {
+    await inDirectory(async (cwd) => {
+      for (const name of ['package.json', file]) await cp(join(root, name), join(cwd, name))
+      await expect(run(process.execPath, [file], { cwd, env })).rejects.toMatchObject({
+        code: 2,
+        stderr: expect.stringMatching(new RegExp(`^lockstep .*${remedy}.*\\n$`)),
+      })
+    })
+  },
+)
