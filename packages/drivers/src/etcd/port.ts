@@ -1,0 +1,52 @@
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
+
+/** Calls etcd's JSON gateway. `path` is for example `kv/range`. The body and the reply are JSON. */
+export type EtcdCall = (path: string, body: object) => Promise<unknown>
+
+/** The name of a key: bytes, or a text that is stored in UTF-8. */
+export type EtcdKey = string | Uint8Array
+
+/** A key that exists. */
+export interface EtcdEntry {
+  /** What follows the prefix or the key that was asked for. */
+  readonly suffix: string
+  readonly value: string
+  /** The revision that created the key. Every later key has a higher one. */
+  readonly createRevision: number
+}
+
+/** A key and its new value. Without `lease`, the key lasts until it is removed. */
+export interface EtcdPut {
+  readonly key: EtcdKey
+  readonly value: string
+  readonly lease?: string
+}
+
+/**
+ * An etcd cluster, as every package takes it. `etcdDriver` makes one from a URL. All reads are
+ * linearizable. A method that rejects may have done its work or not.
+ */
+export interface EtcdDriver {
+  /** Grants a lease. Leases have whole seconds, and etcd makes very short ones longer. */
+  grant(ttlMs: Milliseconds): Promise<{ readonly lease: string; readonly ttlMs: Milliseconds }>
+  /** Lets a lease last its full time from now. Resolves with false if there is no such lease. */
+  keepAlive(lease: string): Promise<boolean>
+  /** Ends a lease, and removes its keys. */
+  revoke(lease: string): Promise<void>
+  get(key: EtcdKey): Promise<EtcdEntry | undefined>
+  /** The keys that begin with a prefix, which must end in a slash. */
+  list(prefix: EtcdKey): Promise<readonly EtcdEntry[]>
+  /** Resolves with false if there is no such lease. */
+  put(put: EtcdPut): Promise<boolean>
+  /** In one transaction, writes if a key belongs to a lease, or without `lease` if that key does not exist. */
+  putIf(guard: { readonly key: EtcdKey; readonly lease?: string }, put: EtcdPut): Promise<boolean>
+  /** Writes the value of a key, which keeps its lease. Rejects if there is no such key. */
+  write(key: EtcdKey, value: string): Promise<void>
+  /** Resolves with whether the key was there. */
+  remove(key: EtcdKey): Promise<boolean>
+  /**
+   * Resolves with the value of a key, or with `undefined` if there is none. Then calls `changed` once when
+   * the key was written or removed, or earlier. The signal ends the watch.
+   */
+  watch(key: EtcdKey, changed: () => void, signal: AbortSignal): Promise<string | undefined>
+}

@@ -1,0 +1,56 @@
+import { versionGuard } from '../version-guard.ts'
+import type { RedisAdapter, RunScript } from './adapter.ts'
+import type { RedisCommands } from './port.ts'
+
+const platform = globalThis as unknown as {
+  readonly crypto: {
+    readonly subtle: { digest(algorithm: 'SHA-1', bytes: Uint8Array): Promise<ArrayBuffer> }
+  }
+  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
+}
+
+/** A script, because a cluster or a proxy can route it by its keys. `pcall` survives a refused `INFO`. */
+const versionScript = `
+local info = redis.pcall('INFO', 'server')
+return {type(info) == 'string' and string.match(info, 'redis_version:([%d.]+)') or ''}`
+
+/** Before version 5, a script that has read the time cannot write. */
+export function checkingVersion(byText: RunScript): RunScript {
+  const guard = versionGuard('Redis', '5')
+  return (script, keys, values) =>
+    guard(
+      async () => texts(await byText(versionScript, keys, []))[0] ?? '',
+      () => byText(script, keys, values),
+    )
+}
+
+/** Sends the text of a script once, and then its digest, until the server has forgotten the script. */
+export function cachingScripts({
+  byText,
+  byDigest,
+}: Pick<RedisAdapter, 'byText' | 'byDigest'>): RedisCommands['eval'] {
+  const digests = new Map<string, string>()
+  return async (script, keys, values) => {
+    const digest = digests.get(script)
+    try {
+      if (digest !== undefined) return texts(await byDigest(digest, keys, values))
+    } catch (error) {
+      // After any other error the script may have run.
+      if (!(error instanceof Error && error.message.startsWith('NOSCRIPT'))) throw error
+    }
+    const [reply, known] = await Promise.all([byText(script, keys, values), sha1(script)])
+    digests.set(script, known)
+    return texts(reply)
+  }
+}
+
+function texts(reply: unknown): readonly string[] {
+  return Array.isArray(reply) ? reply.map(String) : [String(reply)]
+}
+
+/** The SHA-1 digest of a text in UTF-8, as 40 hexadecimal digits. */
+async function sha1(text: string): Promise<string> {
+  const bytes = new platform.TextEncoder().encode(text)
+  const digest = new Uint8Array(await platform.crypto.subtle.digest('SHA-1', bytes))
+  return Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('')
+}

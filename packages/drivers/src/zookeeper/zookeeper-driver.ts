@@ -1,0 +1,111 @@
+import { setAlarm, systemClock } from '@lockstep/process'
+import { DriverError } from '../driver-error.ts'
+import { hasMethods } from '../methods.ts'
+import type { NodeZooKeeperClient, NodeZooKeeperSession } from './client.ts'
+import { stopConnecting } from './connection-manager.ts'
+import type { ZooKeeperDriver, ZooKeeperSession } from './port.ts'
+import { ZooKeeperRequests } from './requests.ts'
+
+/** What a package takes as a ZooKeeper: a driver, or the connected client that a program already has. */
+export type ZooKeeperClient = ZooKeeperDriver | NodeZooKeeperClient
+
+const ephemeralSequential = 3
+
+/** The client runs only in Node. It takes and returns buffers, whose `toString` reads UTF-8. */
+const platform = globalThis as unknown as { readonly Buffer: { from(text: string): Uint8Array } }
+
+const drivers = new WeakMap<object, ZooKeeperDriver>()
+
+/**
+ * The driver for a connected client of `node-zookeeper-client`, which remains the caller's. The same client
+ * always gets the same driver, and a driver is returned as it is.
+ *
+ * @throws {DriverError} `unsupported-client`.
+ */
+export function zooKeeperDriver(given: ZooKeeperClient): ZooKeeperDriver {
+  if (hasMethods(given, 'createEphemeralSequential')) return given as ZooKeeperDriver
+  if (!hasMethods(given, 'mkdirp')) {
+    const text =
+      'this is not a ZooKeeper client that Lockstep knows. Give one of node-zookeeper-client'
+    throw new DriverError('unsupported-client', text)
+  }
+  const client = given as NodeZooKeeperClient
+  const driver = drivers.get(client) ?? driverOf(client, new ZooKeeperRequests(client))
+  drivers.set(client, driver)
+  return driver
+}
+
+/** Connects a new client of `node-zookeeper-client`, and closes it at the end of its session. Requests wait. */
+export function openZooKeeperSession(client: NodeZooKeeperSession): ZooKeeperSession {
+  const requests = new ZooKeeperRequests(client)
+  keepConnected(client, requests)
+  return {
+    ...driverOf(client, requests),
+    ended: requests.ended,
+    async createdBy(path) {
+      const stat = await requests.ifThere((done) => client.exists(path, done))
+      const { czxid } = (stat ?? {}) as { readonly czxid?: { readBigInt64BE(): bigint } }
+      return czxid && Number(czxid.readBigInt64BE())
+    },
+    write: (path, text) =>
+      requests.ask((done) => client.setData(path, platform.Buffer.from(text), done)),
+    watch: async (path, changed) =>
+      textOf(await requests.ask((done) => client.getData(path, changed, done))),
+    close: () => requests.end(),
+  }
+}
+
+function driverOf(client: NodeZooKeeperClient, requests: ZooKeeperRequests): ZooKeeperDriver {
+  return {
+    sessionMs: () => client.getSessionTimeout(),
+    createEphemeralSequential: (path) =>
+      requests.ask((done) => client.create(path, ephemeralSequential, done)),
+    ensure: (path) => requests.ask((done) => client.mkdirp(path, done)),
+    children: (path) => requests.ask((done) => client.getChildren(path, done)),
+    async exists(path) {
+      const stat = await requests.ifThere((done) => client.exists(path, done))
+      return stat !== null && stat !== undefined
+    },
+    remove: (path) => requests.ask((done) => client.remove(path, done)),
+    read: async (path) => textOf(await requests.ask((done) => client.getData(path, done))),
+    async writeIf(guard, path, text) {
+      const transaction = client.transaction()
+      transaction.check(guard)
+      transaction.setData(path, platform.Buffer.from(text))
+      const isWritten = await requests.ifThere<true>((done) =>
+        transaction.commit((error) => done(error, true)),
+      )
+      return isWritten ?? false
+    },
+  }
+}
+
+function textOf(data: Uint8Array | undefined): string {
+  return data?.toString() ?? ''
+}
+
+/**
+ * A session that had no connection for its whole time is given up. A ZooKeeper that has lost its data
+ * would never say that the session has expired.
+ */
+function keepConnected(client: NodeZooKeeperSession, requests: ZooKeeperRequests): void {
+  const end = (): void => requests.end()
+  /** Set while there is no connection. */
+  let clearAlarm: (() => void) | undefined
+  const disconnected = (): void => {
+    clearAlarm ??= setAlarm(systemClock, client.getSessionTimeout(), end, { background: true })
+  }
+  client.on('connected', () => {
+    clearAlarm?.()
+    clearAlarm = undefined
+  })
+  client.on('disconnected', disconnected)
+  client.on('authenticationFailed', end)
+  requests.ended.addEventListener('abort', () => {
+    if (clearAlarm === undefined) return client.close()
+    clearAlarm()
+    stopConnecting(client)
+  })
+  disconnected()
+  client.connect()
+}
