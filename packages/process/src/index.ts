@@ -17,6 +17,7 @@ export {
   type TraceKind,
   traceKinds,
 } from './trace.ts'
+export { type Randomness, systemRandomness } from './randomness.ts'
 export { Refusal } from './refusal.ts'
 export {
   type AbortSignal,
