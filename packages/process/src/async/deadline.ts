@@ -86,11 +86,16 @@ export class Deadline implements Signal {
  */
 export function withDeadline<Value>(
   work: Promise<Value>,
-  options: DeadlineOptions,
+  { timeoutMs, late, clock = systemClock, signal, background = false }: DeadlineOptions,
 ): Promise<Value> {
-  const deadline = new Deadline(options)
-  const waited = orAborted(work, deadline)
-  const clear = (): void => deadline.clear()
+  if (timeoutMs === Number.POSITIVE_INFINITY) return orAborted(work, signal)
+  // Every request to a store comes through here, and a `Deadline` would cost more than the timer.
+  let clear = (): void => undefined
+  const timed = new Promise<Value>((resolve, reject) => {
+    clear = setAlarm(clock, timeoutMs, () => reject(late()), { background })
+    Promise.resolve(work).then(resolve, reject)
+  })
+  const waited = orAborted(timed, signal)
   waited.then(clear, clear)
   return waited
 }
