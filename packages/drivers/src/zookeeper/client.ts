@@ -1,3 +1,10 @@
+/** The `Buffer` of Node, which the client demands. Code without Node's types sees its base class. */
+export type NodeBuffer = typeof globalThis extends {
+  readonly Buffer: { isBuffer(value: unknown): value is infer Real }
+}
+  ? Real
+  : Uint8Array
+
 type Done<Answer> = (error: unknown, answer: Answer) => void
 
 /** The parts of a `node-zookeeper-client` that tell of its session. */
@@ -18,14 +25,14 @@ export interface NodeZooKeeperClient extends NodeZooKeeperLink {
   getChildren(path: string, done: Done<string[]>): void
   exists(path: string, done: Done<unknown>): void
   remove(path: string, done: (error: unknown) => void): void
-  getData(path: string, done: Done<Uint8Array | undefined>): void
+  getData(path: string, done: Done<NodeBuffer | undefined>): void
   transaction(): NodeZooKeeperTransaction
 }
 
 /** What Lockstep uses of a transaction of `node-zookeeper-client`. */
 export interface NodeZooKeeperTransaction {
   check(path: string): unknown
-  setData(path: string, data: Uint8Array): unknown
+  setData(path: string, data: NodeBuffer): unknown
   commit(done: (error: unknown) => void): void
 }
 
@@ -37,7 +44,7 @@ export interface NodeZooKeeperSession extends NodeZooKeeperClient {
   ): unknown
   connect(): void
   close(): void
-  getData(path: string, done: Done<Uint8Array | undefined>): void
-  getData(path: string, watcher: () => void, done: Done<Uint8Array | undefined>): void
-  setData(path: string, data: Uint8Array, done: (error: unknown) => void): void
+  getData(path: string, done: Done<NodeBuffer | undefined>): void
+  getData(path: string, watcher: () => void, done: Done<NodeBuffer | undefined>): void
+  setData(path: string, data: NodeBuffer, done: (error: unknown) => void): void
 }

@@ -1,7 +1,7 @@
 import { setAlarm, systemClock } from '@lockstep/process'
 import { DriverError } from '../driver-error.ts'
 import { hasMethods } from '../methods.ts'
-import type { NodeZooKeeperClient, NodeZooKeeperSession } from './client.ts'
+import type { NodeBuffer, NodeZooKeeperClient, NodeZooKeeperSession } from './client.ts'
 import { stopConnecting } from './connection-manager.ts'
 import type { ZooKeeperDriver, ZooKeeperSession } from './port.ts'
 import { ZooKeeperRequests } from './requests.ts'
@@ -12,7 +12,7 @@ export type ZooKeeperClient = ZooKeeperDriver | NodeZooKeeperClient
 const ephemeralSequential = 3
 
 /** The client runs only in Node. It takes and returns buffers, whose `toString` reads UTF-8. */
-const platform = globalThis as unknown as { readonly Buffer: { from(text: string): Uint8Array } }
+const platform = globalThis as unknown as { readonly Buffer: { from(text: string): NodeBuffer } }
 
 const drivers = new WeakMap<object, ZooKeeperDriver>()
 
@@ -80,7 +80,7 @@ function driverOf(client: NodeZooKeeperClient, requests: ZooKeeperRequests): Zoo
   }
 }
 
-function textOf(data: Uint8Array | undefined): string {
+function textOf(data: NodeBuffer | undefined): string {
   return data?.toString() ?? ''
 }
 
