@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import { option, type OptionRule } from '@lockstep/process/async'
 import { LockError } from './lock-error.ts'
 
 const dayMs: Milliseconds = 24 * 3600 * 1000
@@ -9,6 +10,7 @@ const resourceLengthMax = 512
  * Checks the name of a resource. Two names that a store could not tell apart are never both valid.
  *
  * @throws {LockError} `invalid-option`.
+ * @internal
  */
 export function checkedResource(resource: string): string {
   const isValid = resource.length > 0 && resource.length <= resourceLengthMax
@@ -27,10 +29,13 @@ export function checkedClient(client: string): string {
   )
 }
 
+/** The rule for an option that is a time to live. */
+export const ttlRule: OptionRule = option.duration({ min: ttlMsMin, max: dayMs })
+
 /** Checks the time to live of a lock. */
-export function checkedTtl(ttlMs: Milliseconds, option = 'ttlMs'): Milliseconds {
+export function checkedTtl(ttlMs: Milliseconds): Milliseconds {
   if (ttlMs >= ttlMsMin && ttlMs <= dayMs) return Math.round(ttlMs)
-  const text = `${option} must be from ${ttlMsMin} to ${dayMs}, not ${ttlMs}`
+  const text = `ttlMs must be from ${ttlMsMin} to ${dayMs}, not ${ttlMs}`
   throw new LockError('invalid-option', text)
 }
 

@@ -1,8 +1,12 @@
 import {
+  type AbortSignal,
+  assert,
   Cancellation,
   type InterruptibleClock,
   type Milliseconds,
   setAlarm,
+  type Signal,
+  throwIfAborted,
 } from '@lockstep/process'
 import { LockError } from './lock-error.ts'
 import type { LockClaim, LockSession } from './lock-store.ts'
@@ -11,11 +15,13 @@ import type { Lock } from './locks.ts'
 /** What a held lock asks its store, through the client that acquired it. */
 export interface LockKeeper {
   readonly clock: InterruptibleClock
+  /** Aborted when the client is closed. */
+  readonly closed: Signal
   /**
    * Resolves with the new end of the lock, or with `undefined` if the lock is lost. The signal ends
    * the wait for the store.
    */
-  extend(claim: LockClaim, signal: AbortSignal): Promise<Milliseconds | undefined>
+  extend(claim: LockClaim, signal: Signal): Promise<Milliseconds | undefined>
   /** Resolves with whether the lock was still this holder's. */
   leave(claim: LockClaim): Promise<boolean>
 }
@@ -34,9 +40,7 @@ export class HeldLock {
   readonly #claim: LockClaim
   readonly #keeper: LockKeeper
   #untilMs: Milliseconds
-  /** Its signal is made on first use, which is slow. So this class asks `#isLost`. */
-  readonly #loss = new AbortController()
-  #isLost = false
+  readonly #loss = new Cancellation()
   /** Ends the work in the background. */
   readonly #end = new Cancellation()
   /** How many have entered this lock and not left it. */
@@ -66,16 +70,16 @@ export class HeldLock {
   }
 
   async extend(): Promise<void> {
-    this.signal.throwIfAborted()
-    const untilMs = await this.#keeper.extend(this.#claim, this.signal)
+    throwIfAborted(this.#loss)
+    const untilMs = await this.#keeper.extend(this.#claim, this.#loss)
     if (untilMs === undefined) this.#lose('it has another holder, or its time was over')
     else this.#untilMs = Math.max(this.#untilMs, untilMs)
-    this.signal.throwIfAborted()
+    throwIfAborted(this.#loss)
   }
 
   /** Throws a `LockError` if the lock is lost or released. */
   enter(): EnteredLock {
-    if (this.#isLost) this.signal.throwIfAborted()
+    throwIfAborted(this.#loss)
     if (this.#end.aborted) throw this.released()
     this.#inside++
     return new EnteredLock(this)
@@ -95,6 +99,7 @@ export class HeldLock {
   }
 
   async leave(): Promise<boolean> {
+    assert(this.#inside > 0, 'a lock is left once for each entry')
     this.#inside--
     return this.#inside > 0 ? this.isHeld() : this.#release()
   }
@@ -104,9 +109,10 @@ export class HeldLock {
   }
 
   async #release(): Promise<boolean> {
+    assert(this.#loss.aborted || !this.#end.aborted, 'a lock is released once')
     const wasHeld = this.isHeld()
     this.#end.cancel()
-    if (this.#isLost) return false
+    if (this.#loss.aborted) return false
     const wasOurs = await this.#keeper.leave(this.#claim).catch(() => false)
     return wasHeld && wasOurs
   }
@@ -121,6 +127,7 @@ export class HeldLock {
   }
 
   async #extendAlways(): Promise<void> {
+    assert(!this.#end.aborted, 'the alarm for the first extension ends with the lock')
     const { ttlMs } = this.#claim
     let pauseMs: Milliseconds
     void this.#watchTime()
@@ -138,7 +145,7 @@ export class HeldLock {
       if (this.isHeld()) continue
       this.#lose('its time was over before it could be extended')
       // The store may still count. Nobody has to wait for the rest.
-      await this.#keeper.leave(this.#claim).catch(() => false)
+      if (!this.#keeper.closed.aborted) await this.#keeper.leave(this.#claim).catch(() => false)
     }
   }
 
@@ -164,8 +171,7 @@ export class HeldLock {
     // After a release the lock is not lost but given back.
     if (this.#end.aborted) return
     this.#end.cancel()
-    this.#isLost = true
-    this.#loss.abort(this.#lost(why))
+    this.#loss.cancel(this.#lost(why))
   }
 
   #lost(why: string): LockError {

@@ -1,18 +1,22 @@
+import { Semaphore } from '@lockstep/process/async'
+
 /**
  * Runs the steps of each holder one after the other. Otherwise a caller that gives up could look for
  * its place in a store before the place exists.
  */
 export class HolderSteps {
-  readonly #last = new Map<string, Promise<unknown>>()
+  readonly #mutexes = new Map<string, Semaphore>()
 
   /** Runs a step after all earlier steps of the same holder, also after failed ones. */
   run<Answer>(holder: string, step: () => Promise<Answer>): Promise<Answer> {
-    const answer = (this.#last.get(holder) ?? Promise.resolve()).then(step, step)
-    this.#last.set(holder, answer)
-    const tidy = (): void => {
-      if (this.#last.get(holder) === answer) this.#last.delete(holder)
-    }
-    answer.then(tidy, tidy)
-    return answer
+    const mutex = this.#mutexes.get(holder) ?? new Semaphore()
+    this.#mutexes.set(holder, mutex)
+    return mutex.run(async () => {
+      try {
+        return await step()
+      } finally {
+        if (mutex.waiting === 0) this.#mutexes.delete(holder)
+      }
+    })
   }
 }

@@ -6,9 +6,9 @@ export type { Handover, LockAnswer, LockClaim, LockSession, LockStore } from './
 export { memoryLocks } from './memory/memory-locks.ts'
 export {
   createPostgresLocks,
-  type PostgresConnection,
   type PostgresLockStoreOptions,
 } from './postgres/postgres-lock-store.ts'
+export type { PostgresConnection } from './postgres/connections.ts'
 export { postgresLocks } from './postgres/postgres-locks.ts'
 export { type LeaseSettings, leasedKeySessions } from './queue/leased-key-sessions.ts'
 export type { LeasedKey, LeasedKeys } from './queue/leased-keys.ts'
@@ -30,13 +30,15 @@ export {
   nodeRedisConnection,
   type NodeRedisSubscriber,
   type RedisConnection,
-} from './redis/redis-connection.ts'
+} from './deprecated.ts'
 export type { RedisLockStoreOptions } from './redis/redis-lock-store.ts'
 export { redisLocks } from './redis/redis-locks.ts'
 export { redlockLocks } from './redis/redlock/redlock-locks.ts'
 export type { RedlockStoreOptions } from './redis/redlock/redlock-store.ts'
 export type { ScriptRunnerOptions } from './redis/script-runner.ts'
+export { anyDuration, checkLockOptions } from './options.ts'
 export { mayPass } from './rules.ts'
+export type { TransactionSession } from './sql/savepoint.ts'
 export { createSqlFence, passSqlFence } from './sql/sql-fence.ts'
 export { treeQueues, type TreeSettings } from './zookeeper/tree-queues.ts'
 export type { TreeSession } from './zookeeper/tree-session.ts'

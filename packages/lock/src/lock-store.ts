@@ -1,4 +1,4 @@
-import type { Milliseconds } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import type { Holder } from './locks.ts'
 
 /** A lock, and the holder that wants it or has it. */

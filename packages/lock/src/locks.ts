@@ -1,4 +1,4 @@
-import type { Milliseconds } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
 
 /** Says for how long a lock lasts. */
 export interface LockOptions {

@@ -9,9 +9,18 @@
  * than 1 %. A holder that was paused can still send a write after its time. Only the token stops that
  * write, at the resource (Kleppmann, 'How to do distributed locking', 2016).
  */
-import { type Randomness, systemRandomness, UuidV4 } from '@lockstep/idgen'
-import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
-import { answered } from './answered.ts'
+import {
+  type AbortSignal,
+  Cancellation,
+  type InterruptibleClock,
+  type Milliseconds,
+  type Randomness,
+  type Signal,
+  systemClock,
+  systemRandomness,
+  throwIfAborted,
+} from '@lockstep/process'
+import { option, withDeadline } from '@lockstep/process/async'
 import {
   checkedClient,
   checkedHoldersMax,
@@ -21,9 +30,10 @@ import {
 } from './claim.ts'
 import { EnteredLock, HeldLock, type LockKeeper } from './held-lock.ts'
 import { Listening } from './listening.ts'
-import { LockError } from './lock-error.ts'
+import { closedError, LockError, storeFailure } from './lock-error.ts'
 import type { LockAnswer, LockClaim, LockStore } from './lock-store.ts'
 import type { AcquireOptions, Holder, Lock, LockOptions, Locks } from './locks.ts'
+import { anyDuration, checkLockOptions } from './options.ts'
 import { type LockRules, soundLock } from './rules.ts'
 import { Turns } from './turns.ts'
 
@@ -63,7 +73,7 @@ const instanceBytes = 8
 type Work<Result> = (lock: Lock) => Promise<Result>
 
 /** Makes locks of a store of your own. */
-export function storedLocks(options: StoredLocksOptions): Locks {
+export function storedLocks(options: StoredLocksOptions): Locks & AsyncDisposable {
   return new StoredLocks(options)
 }
 
@@ -79,10 +89,17 @@ export class StoredLocks implements Locks {
   readonly #turns: Turns
   readonly #keeper: LockKeeper
   #holders = 0
-  #isClosed = false
+  readonly #closed = new Cancellation()
   readonly #listening: Listening
 
   constructor(options: StoredLocksOptions, rules: LockRules = soundLock) {
+    checkLockOptions(options, {
+      store: option.required(option.having('ask')),
+      answerMs: anyDuration,
+      clock: option.having('elapsed', 'sleep'),
+      client: option.text,
+      randomness: option.having('draw'),
+    })
     const {
       store,
       clock = systemClock,
@@ -93,12 +110,13 @@ export class StoredLocks implements Locks {
     this.#clock = clock
     this.#answerMs = answerMs
     this.#rules = rules
-    this.#client = checkedClient(options.client ?? new UuidV4({ randomness }).nextSync())
-    this.#instance = drawInstance(randomness)
+    this.#client = checkedClient(options.client ?? drawUuid(randomness))
+    this.#instance = drawDigits(randomness, instanceBytes)
     this.#turns = new Turns(clock)
     this.#listening = new Listening(store, this.#client, this.#turns, clock)
     this.#keeper = {
       clock,
+      closed: this.#closed,
       extend: (claim, signal) => this.#extend(claim, signal),
       leave: (claim) => this.#leave(claim),
     }
@@ -156,14 +174,21 @@ export class StoredLocks implements Locks {
   }
 
   async holderOf(resource: string): Promise<Holder | undefined> {
-    return this.#answer(this.#store.holderOf(checkedResource(resource)))
+    return this.#answer(this.#store.holderOf(checkedResource(resource))).catch((error: unknown) => {
+      throwIfAborted(this.#closed)
+      throw error
+    })
   }
 
   close(): Promise<void> {
-    this.#isClosed = true
+    this.#closed.cancel(closedError())
     this.#listening.end()
     this.#turns.wakeAll()
     return this.#store.close()
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 
   #claim(resource: string, { ttlMs = ttlMsUsual, holdersMax = 1 }: LockOptions): LockClaim {
@@ -193,7 +218,7 @@ export class StoredLocks implements Locks {
     signal: AbortSignal | undefined,
   ): Promise<HeldLock | Extract<LockAnswer, { is: 'taken' }>> {
     signal?.throwIfAborted()
-    this.#refuseClosed()
+    throwIfAborted(this.#closed)
     const askedAtMs = this.#clock.elapsed()
     const asking = this.#store.ask(claim, waits)
     const answer = await this.#answer(asking, signal).catch((error: unknown) => {
@@ -221,11 +246,8 @@ export class StoredLocks implements Locks {
     throw new LockError('unavailable', text)
   }
 
-  async #extend(
-    claim: LockClaim,
-    signal: AbortSignal | undefined,
-  ): Promise<Milliseconds | undefined> {
-    this.#refuseClosed()
+  async #extend(claim: LockClaim, signal: Signal | undefined): Promise<Milliseconds | undefined> {
+    throwIfAborted(this.#closed)
     const askedAtMs = this.#clock.elapsed()
     const isOurs = await this.#answer(this.#store.extend(claim), signal)
     if (!isOurs) return undefined
@@ -240,14 +262,16 @@ export class StoredLocks implements Locks {
     try {
       return await this.#answer(this.#store.leave(claim))
     } catch (error) {
-      void this.#leaveLater(claim)
+      this.#leaveLater(claim).catch(() => undefined)
       throw error
     }
   }
 
+  /** Rejects when the locks are closed. */
   async #leaveLater(claim: LockClaim): Promise<void> {
+    const pause = { signal: this.#closed, background: true }
     for (let left = leaveAttempts; left > 0 || this.#store.hasSessions === true; left--) {
-      await this.#clock.sleep(claim.ttlMs / leaveAttempts, { background: true })
+      await this.#clock.sleep(claim.ttlMs / leaveAttempts, pause)
       const hasLeft = this.#answer(this.#store.leave(claim)).then(
         () => true,
         () => false,
@@ -256,17 +280,34 @@ export class StoredLocks implements Locks {
     }
   }
 
-  #refuseClosed(): void {
-    if (this.#isClosed) throw new LockError('unavailable', 'these locks are closed: make new ones')
+  /**
+   * A store that hangs must not let its callers hang.
+   *
+   * @throws {LockError} `unavailable` if the store fails or is late; or the reason of the signal.
+   */
+  #answer<Answer>(answer: Promise<Answer>, signal?: Signal): Promise<Answer> {
+    const deadline = { clock: this.#clock, timeoutMs: this.#answerMs, late: this.#late, signal }
+    return withDeadline(answer.catch(fail), deadline)
   }
 
-  #answer<Answer>(answer: Promise<Answer>, signal?: AbortSignal): Promise<Answer> {
-    return answered(answer, this.#clock, this.#answerMs, signal)
-  }
+  readonly #late = (): LockError =>
+    new LockError(
+      'unavailable',
+      `the store of the locks did not answer within ${this.#answerMs} ms`,
+    )
 }
 
-function drawInstance(randomness: Randomness): string {
-  const bytes = new Uint8Array(instanceBytes)
+function fail(error: unknown): never {
+  throw storeFailure('the store of the locks failed', error)
+}
+
+/** A UUID of version 4. */
+function drawUuid(randomness: Randomness): string {
+  return drawDigits(randomness, 15).replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-4$3-8$4-')
+}
+
+function drawDigits(randomness: Randomness, byteCount: number): string {
+  const bytes = new Uint8Array(byteCount)
   randomness.draw(bytes)
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
 }

@@ -1,4 +1,10 @@
-import { Cancellation, type InterruptibleClock, type Milliseconds } from '@lockstep/process'
+import {
+  type AbortSignal,
+  assert,
+  Cancellation,
+  type InterruptibleClock,
+  type Milliseconds,
+} from '@lockstep/process'
 import type { Handover } from './lock-store.ts'
 
 /** The callers of a process that wait for locks. */
@@ -12,6 +18,7 @@ export class Turns {
 
   /** Begins to listen for a holder. Nothing that wakes it from now on is missed. */
   expect(holder: string): Turn {
+    assert(!this.#turns.has(holder), 'each acquisition has a holder name of its own')
     const turn = new Turn(this.#clock)
     this.#turns.set(holder, turn)
     return turn

@@ -1,8 +1,8 @@
+import type { RedisDriver } from '@lockstep/drivers'
 import type { SimRedis } from '../src/lab/redis/sim-redis.ts'
-import type { RedisConnection } from '../src/redis/redis-connection.ts'
 
 /** Connects to a simulated server without a network. Each client needs a connection of its own. */
-export function connectionTo(server: SimRedis): RedisConnection {
+export function connectionTo(server: SimRedis): RedisDriver {
   const channels = new Map<string, (text: string) => void>()
   return {
     async eval(script, keys, values) {

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { ioRedisConnection, redisLocks, redlockLocks } from '@lockstep/lock'
+import { redisLocks, redlockLocks } from '@lockstep/lock'
 import { Redlock as SesameRedlock } from '@sesamecare-oss/redlock'
 import { Redis } from 'ioredis'
 import { type LockOptions, Mutex, RedlockMutex } from 'redis-semaphore'
@@ -48,8 +48,7 @@ function ofRedlock5(locks: Redlock5, ttlMs: number): ReturnType<Open> {
 
 /** Ours, and what people install today. Each one is set up as its own documents say. */
 const packages: Readonly<Record<string, Open>> = {
-  Lockstep: (servers, ttlMs) => {
-    const masters = servers.map((redis) => ioRedisConnection(redis))
+  Lockstep: (masters, ttlMs) => {
     const [redis] = masters
     const answerMs = ttlMs
     const locks =

@@ -1,11 +1,4 @@
-import { postgresDatabase } from '@lockstep/idgen'
-import {
-  createPostgresLocks,
-  type Locks,
-  nodeRedisConnection,
-  postgresLocks,
-  redisLocks,
-} from '@lockstep/lock'
+import { createPostgresLocks, type Locks, postgresLocks, redisLocks } from '@lockstep/lock'
 import type { NodeZooKeeperSession } from '@lockstep/lock/node'
 import { UsageError } from '../terminal/usage.ts'
 
@@ -27,7 +20,7 @@ export async function openLocks(url: string, sessionMs: number): Promise<OpenedL
       return openRedis(url)
     case 'etcd': {
       const { etcdLocks } = await import('@lockstep/lock/node')
-      return alone(etcdLocks({ url: `http://${address}`, sessionMs, answerMs }))
+      return alone(etcdLocks({ etcd: `http://${address}`, sessionMs, answerMs }))
     }
     case 'zookeeper': {
       const { zooKeeperLocks } = await import('@lockstep/lock/node')
@@ -57,7 +50,7 @@ async function openRedis(url: string): Promise<OpenedLocks> {
   client.on('error', () => undefined)
   await client.connect()
   wasConnected = true
-  const locks = redisLocks({ redis: nodeRedisConnection(client), answerMs })
+  const locks = redisLocks({ redis: client, answerMs })
   const close = async (): Promise<void> => {
     await locks.close()
     client.destroy()
@@ -72,7 +65,7 @@ async function openPostgres(url: string): Promise<OpenedLocks> {
   const client = connect().on('error', () => {})
   await client.connect()
   try {
-    await createPostgresLocks(postgresDatabase(client))
+    await createPostgresLocks(client)
   } finally {
     await client.end()
   }

@@ -1,6 +1,13 @@
-import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
+import {
+  type AbortSignal,
+  type InterruptibleClock,
+  type Milliseconds,
+  systemClock,
+} from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { LockError } from '../lock-error.ts'
 import type { Holder, Lock, LockOptions, Locks } from '../locks.ts'
+import { anyDuration, checkLockOptions } from '../options.ts'
 
 /** The leadership of a candidate, from its election to its end. */
 export interface Leadership {
@@ -46,7 +53,14 @@ export class Election {
   readonly #lookMs: Milliseconds
   readonly #clock: InterruptibleClock
 
-  constructor({ locks, name, lookMs = 1_000, clock = systemClock }: ElectionOptions) {
+  constructor(options: ElectionOptions) {
+    checkLockOptions(options, {
+      locks: option.required(option.having('acquire')),
+      name: option.required(option.text),
+      lookMs: anyDuration,
+      clock: option.having('sleep'),
+    })
+    const { locks, name, lookMs = 1_000, clock = systemClock } = options
     this.#locks = locks
     this.#name = name
     this.#lookMs = lookMs
@@ -54,8 +68,8 @@ export class Election {
   }
 
   /**
-   * Waits until this program leads, also through failures of the store. Only the signal ends the wait,
-   * and then this rejects with its reason.
+   * Waits until this program leads, also through failures of the store. Rejects with the signal's
+   * reason, or with the kind `closed` once the locks are closed.
    */
   async campaign(options: Omit<LockOptions, 'holdersMax'> = {}): Promise<Leadership> {
     for (;;) {
@@ -90,9 +104,9 @@ export class Election {
   /** Waits after a failure that can pass. Throws all others. */
   async #patience(error: unknown, signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted()
-    const code = error instanceof LockError ? error.code : undefined
-    if (code !== 'timeout' && code !== 'unavailable') throw error
-    if (code === 'unavailable') await this.#pause(signal)
+    const mayPass = error instanceof LockError && error.kind !== 'closed'
+    if (mayPass && error.code === 'unavailable') await this.#pause(signal)
+    else if (!mayPass || error.code !== 'timeout') throw error
   }
 
   /** The caller looks at the signal after the pause. */

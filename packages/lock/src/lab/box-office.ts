@@ -27,7 +27,7 @@ import type {
 } from './messages.ts'
 import { databaseId } from './participants.ts'
 import { OfficeStore } from './redis/office-store.ts'
-import { book } from './requests.ts'
+import { book } from './request-schemas.ts'
 import { type Attempt, Witness } from './witness.ts'
 
 /** A seat that this box office has sold. */

@@ -3,7 +3,7 @@ import type { Glyph, Label } from '@lockstep/sim'
 import { wordsOf } from '../redis/scripts.ts'
 import { ensembleGlyph } from './ensemble/labels.ts'
 import type { Eval, Evaled, LabMessage } from './messages.ts'
-import { tokenNumber } from './tokens.ts'
+import { tokenNumber } from './short-token.ts'
 
 type Glyphs = {
   readonly [Type in LabMessage['type']]: (m: Extract<LabMessage, { type: Type }>) => Glyph

@@ -7,7 +7,7 @@ import { colourOf, databaseId, replicaId } from './participants.ts'
 import type { RedisView } from './redis/redis-server.ts'
 import type { ShownLock } from './redis/shown-locks.ts'
 import type { SeatView } from './seat-database.ts'
-import { tokenNumber } from './tokens.ts'
+import { tokenNumber } from './short-token.ts'
 import type { View } from './views.ts'
 
 /** Who believes to hold a lock, what the store says of it, and what the database has. */

@@ -1,6 +1,6 @@
 import type { Fact, TraceEvent } from '@lockstep/process'
 import { commonReport, Speaker } from '@lockstep/sim'
-import { tokenNumber } from './tokens.ts'
+import { tokenNumber } from './short-token.ts'
 import { sentences } from './words/en/sentences.ts'
 
 /** Gives verdicts and violations their English. */

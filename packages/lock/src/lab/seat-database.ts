@@ -2,7 +2,7 @@ import type { Context, Message, NodeId, Process, RecoveredState } from '@lockste
 import * as v from 'valibot'
 import { mayPass } from '../rules.ts'
 import type { Read, Show, Sold, TokenRefused, Write, Written } from './messages.ts'
-import { seatRequest } from './requests.ts'
+import { seatRequest } from './request-schemas.ts'
 
 /** What the database knows of a show. */
 export interface SeatRow {

@@ -4,7 +4,7 @@ import type { MemberView } from './ensemble/members.ts'
 import { colourOf } from './participants.ts'
 import type { RedisView } from './redis/redis-server.ts'
 import type { SeatView } from './seat-database.ts'
-import { tokenNumber } from './tokens.ts'
+import { tokenNumber } from './short-token.ts'
 
 /** What the processes of this lab tell people of themselves. */
 export type View = BoxOfficeView | RedisView | MemberView | SeatView

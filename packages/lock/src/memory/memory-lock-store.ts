@@ -1,4 +1,4 @@
-import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
+import { assert, type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
 
@@ -96,6 +96,7 @@ export class MemoryLockStore implements LockStore {
       entry.token = ++this.#lastToken
     }
     entry.room = Math.min(entry.room, holdersMax)
+    assert(entry.holders.has(holder) || entry.holders.size < entry.room, 'a new holder finds room')
     entry.holders.set(holder, this.#clock.elapsed() + ttlMs)
     if (entry.queue[0]?.holder === holder) entry.queue.shift()
     this.#wakeNext(entry)

@@ -9,6 +9,6 @@ import { MemoryLockStore } from './memory-lock-store.ts'
  * const locks = memoryLocks()
  * await locks.using('orders', {}, async (lock) => book(lock.token))
  */
-export function memoryLocks(options: ClientOptions = {}): Locks {
+export function memoryLocks(options: ClientOptions = {}): Locks & AsyncDisposable {
   return new StoredLocks({ ...options, store: new MemoryLockStore(options.clock) })
 }

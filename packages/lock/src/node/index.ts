@@ -1,5 +1,5 @@
 export { zooKeeperLocks, type ZooKeeperLocksOptions } from './zookeeper-locks.ts'
-export type { NodeZooKeeperSession } from './zookeeper-session.ts'
+export type { NodeZooKeeperSession } from '@lockstep/drivers'
 export { etcdLocks, type EtcdLocksOptions } from './etcd-locks.ts'
 export {
   type FencedHandler,

@@ -1,4 +1,6 @@
+import type { NodeZooKeeperSession } from '@lockstep/drivers'
 import {
+  checkLockOptions,
   type ClientOptions,
   type Locks,
   QueueLockStore,
@@ -6,7 +8,8 @@ import {
   treeQueues,
   type TreeSettings,
 } from '@lockstep/lock'
-import { type NodeZooKeeperSession, zooKeeperSession } from './zookeeper-session.ts'
+import { option } from '@lockstep/process/async'
+import { zooKeeperSession } from './zookeeper-session.ts'
 
 /** The options of locks in ZooKeeper. */
 export interface ZooKeeperLocksOptions extends ClientOptions, TreeSettings {
@@ -27,7 +30,10 @@ export interface ZooKeeperLocksOptions extends ClientOptions, TreeSettings {
  * const locks = zooKeeperLocks({ connect })
  * await locks.using('orders', {}, async (lock) => book(lock.token))
  */
-export function zooKeeperLocks(options: ZooKeeperLocksOptions): Locks {
+export function zooKeeperLocks(options: ZooKeeperLocksOptions): Locks & AsyncDisposable {
+  checkLockOptions<Pick<ZooKeeperLocksOptions, 'connect'>>(options, {
+    connect: option.required(option.callback),
+  })
   const open = treeQueues(() => zooKeeperSession(options.connect()), options)
   return storedLocks({ ...options, store: new QueueLockStore(open) })
 }

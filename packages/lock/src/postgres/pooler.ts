@@ -5,9 +5,10 @@
  * same lock. One connection cannot notice that: a quiet pool gives it the same backend every time. But
  * it gives that backend to a second connection too.
  */
-import type { PostgresClient } from '@lockstep/idgen'
-import { type InterruptibleClock, type Milliseconds, setAlarm } from '@lockstep/process'
+import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
+import { endsWithin } from '@lockstep/process/async'
 import { LockError } from '../lock-error.ts'
+import type { Statements } from './connections.ts'
 
 /**
  * Which of two connections asks next. The order has no period (Thue-Morse), so a pool that ignores who
@@ -26,9 +27,9 @@ export function sharedBackends(): LockError {
 }
 
 /** The process id of the backend that answers. */
-export async function backendOf(connection: PostgresClient): Promise<unknown> {
+export async function backendOf(connection: Statements): Promise<string> {
   const { rows } = await connection.query('select pg_backend_pid() as pid')
-  return (rows[0] as { readonly pid: unknown }).pid
+  return String(rows[0]?.['pid'])
 }
 
 /**
@@ -38,17 +39,18 @@ export async function backendOf(connection: PostgresClient): Promise<unknown> {
  * @throws {LockError} `invalid-option`.
  */
 export async function checkOwnBackends(
-  first: PostgresClient,
-  second: Promise<PostgresClient>,
+  first: Statements,
+  second: Promise<Statements>,
   clock: InterruptibleClock,
 ): Promise<void> {
   const own = await backendOf(first)
   const asking = second.then(backendOf)
-  if (!(await settlesWithin(asking, clock, queuedAfterMs))) {
+  const settled = asking.catch(() => undefined)
+  if (!(await endsWithin(settled, { clock, timeoutMs: queuedAfterMs }))) {
     // The pool may have no other backend. One that shares them serves its clients in order, so the first
     // connection cannot keep overtaking the second.
     for (const _ of order) if ((await backendOf(first)) !== own) throw sharedBackends()
-    if (!(await settlesWithin(asking, clock, 0))) return
+    if (!(await endsWithin(settled, { clock, timeoutMs: 0 }))) return
   }
   const other = await asking
   if (other === own) throw sharedBackends()
@@ -56,19 +58,4 @@ export async function checkOwnBackends(
     const [connection, expected] = turn === '0' ? [first, own] : [await second, other]
     if ((await backendOf(connection)) !== expected) throw sharedBackends()
   }
-}
-
-function settlesWithin(
-  work: Promise<unknown>,
-  clock: InterruptibleClock,
-  forMs: Milliseconds,
-): Promise<boolean> {
-  return new Promise((resolve) => {
-    const clearAlarm = setAlarm(clock, forMs, () => resolve(false))
-    const settled = (): void => {
-      clearAlarm()
-      resolve(true)
-    }
-    work.then(settled, settled)
-  })
 }

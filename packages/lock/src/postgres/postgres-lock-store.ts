@@ -5,26 +5,31 @@
  * own, and the server keeps the queue of those who wait. The server ends a connection on which nothing
  * was said for the time to live of the lock (`idle_session_timeout`). That makes a lease of it.
  */
-import type { PostgresClient, SqlDatabase } from '@lockstep/idgen'
-import { type InterruptibleClock, systemClock } from '@lockstep/process'
+import { type SqlClient, sqlDriver, type TextRow } from '@lockstep/drivers'
+import { assert, Cancellation, type InterruptibleClock, systemClock } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { HolderSteps } from '../holder-steps.ts'
 import { LockError } from '../lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
+import { checkLockOptions } from '../options.ts'
 import { nameOf, textOf } from '../queue/names.ts'
+import {
+  newConnections,
+  type OpenConnection,
+  type OwnConnection,
+  pooledConnections,
+  type PostgresConnection,
+  type Statements,
+} from './connections.ts'
 import { backendOf, checkOwnBackends, sharedBackends } from './pooler.ts'
 
-/** The functions of a `Client` of `pg` that the locks use. */
-export interface PostgresConnection extends PostgresClient {
-  connect(): Promise<unknown>
-  end(): Promise<void>
-  on(event: 'error' | 'end', heard: () => void): unknown
-}
-
-/** Says how to connect. */
+/** Says how to connect. Give either `database` or `connect`. */
 export interface PostgresLockStoreOptions {
+  /** A `Pool` of `pg`. Each holder and each waiter takes a connection out of it, and closes it at the end. */
+  readonly database?: SqlClient
   /** Makes a new `Client` of `pg` that is not connected yet. */
-  readonly connect: () => PostgresConnection
+  readonly connect?: () => PostgresConnection
   /** Default: the clock of this machine. */
   readonly clock?: InterruptibleClock
 }
@@ -33,21 +38,23 @@ export interface PostgresLockStoreOptions {
  * Creates the sequence `lock_tokens`, which gives the fencing tokens. It begins with the time, so the
  * tokens of a new database are higher than those of the one before.
  */
-export async function createPostgresLocks(database: SqlDatabase): Promise<void> {
+export async function createPostgresLocks(database: SqlClient): Promise<void> {
+  const driver = sqlDriver(database)
   // Where the sequence exists, this needs no right to create one.
-  const { rows } = await database.query(`select to_regclass('lock_tokens') is not null as "isThere",
+  const { rows } = await driver.query(`select to_regclass('lock_tokens') is not null as "isThere",
     (extract(epoch from clock_timestamp()) * 1000000)::bigint::text as micros`)
-  const { isThere, micros } = rows[0] as { readonly isThere: boolean; readonly micros: string }
-  if (isThere) return
-  await database.query(`create sequence if not exists lock_tokens start with ${BigInt(micros)}`)
+  const { isThere, micros } = rows[0] as { readonly isThere: string; readonly micros: string }
+  if (isThere === 't') return
+  await driver.create(`create sequence if not exists lock_tokens start with ${BigInt(micros)}`)
 }
 
 /** A holder with its connection, which has the lock or waits for it. */
 interface Place {
-  readonly connection: PostgresConnection
-  readonly ended: AbortController
+  readonly own: OwnConnection
+  readonly connection: Statements
+  readonly ended: Cancellation
   /** The process of the server that has the lock for this connection. */
-  readonly pid: unknown
+  readonly pid: string
   hasLock: boolean
   /** Why the connection cannot be used any more. */
   failure: unknown
@@ -75,17 +82,26 @@ const findHolder = `select application_name as name from pg_locks join pg_stat_a
 
 /** Keeps locks in one PostgreSQL server. */
 export class PostgresLockStore implements LockStore {
-  readonly #connect: () => PostgresConnection
+  readonly #open: OpenConnection
   readonly #clock: InterruptibleClock
   readonly #places = new Map<string, Place>()
   readonly #steps = new HolderSteps()
   #woken: (holder: string) => void = () => undefined
   /** The check of the pooler before the server, if there is one. A check that failed is made again. */
   #poolerCheck: Promise<void> | undefined
+  #isVersionChecked = false
 
-  constructor({ connect, clock = systemClock }: PostgresLockStoreOptions) {
+  constructor(options: PostgresLockStoreOptions) {
+    checkLockOptions(options, {
+      database: option.any,
+      connect: option.callback,
+      clock: option.having('sleep'),
+    })
+    const { database, connect, clock = systemClock } = options
     this.#clock = clock
-    this.#connect = connect
+    if (connect !== undefined) this.#open = newConnections(connect)
+    else if (database !== undefined) this.#open = pooledConnections(database)
+    else throw new LockError('invalid-option', 'locks in PostgreSQL need database or connect')
   }
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
@@ -121,7 +137,7 @@ export class PostgresLockStore implements LockStore {
             nameOf(resource),
           )
         }
-        return place.hasLock && !place.ended.signal.aborted
+        return place.hasLock && !place.ended.aborted
       } finally {
         this.#end(holder)
       }
@@ -129,16 +145,14 @@ export class PostgresLockStore implements LockStore {
   }
 
   async holderOf(resource: string): Promise<Holder | undefined> {
-    const connection = this.#connect()
-    connection.on('error', () => undefined)
+    const own = this.#open()
     try {
-      await connection.connect()
+      const connection = await own.opened
       const { rows } = await connection.query(findHolder, [nameOf(resource)])
-      const { name = '' } = (rows[0] ?? {}) as { readonly name?: string }
-      const [, token, client] = /^(\d+) (.+)$/.exec(name) ?? []
+      const [, token, client] = /^(\d+) (.+)$/.exec(rows[0]?.['name'] ?? '') ?? []
       return client === undefined ? undefined : { client: textOf(client), token: Number(token) }
     } finally {
-      leave(connection)
+      own.end()
     }
   }
 
@@ -148,38 +162,31 @@ export class PostgresLockStore implements LockStore {
 
   async close(): Promise<void> {
     for (const [holder, { ended }] of this.#places) {
-      ended.abort()
+      ended.cancel()
       this.#end(holder)
     }
   }
 
   /** Connects a holder, and tries to get the lock or begins to wait for it. */
   async #begin({ resource, holder, ttlMs }: LockClaim, waits: boolean): Promise<Place> {
-    const connection = this.#connect()
-    const ended = new AbortController()
-    connection.on('error', () => ended.abort())
-    connection.on('end', () => ended.abort())
+    const ended = new Cancellation()
+    const own = this.#open(() => ended.cancel())
     try {
-      await connection.connect()
+      const connection = await own.opened
       const pid = await this.#prepare(connection, String(ttlMs))
-      const place: Place = {
-        connection,
-        ended,
-        pid,
-        hasLock: false,
-        failure: undefined,
-      }
+      const place: Place = { own, connection, ended, pid, hasLock: false, failure: undefined }
       const name = nameOf(resource)
       await lock(place, `pg_try_advisory_lock(${key})`, name)
       if (waits && !place.hasLock) void this.#wait(holder, place, name)
+      assert(!this.#places.has(holder), 'a holder has one connection')
       this.#places.set(holder, place)
       // The holder of a lost lock never leaves. One who waits must still hear the failure.
-      ended.signal.addEventListener('abort', () => {
+      ended.addEventListener('abort', () => {
         if (place.hasLock) this.#end(holder)
       })
       return place
     } catch (error) {
-      leave(connection)
+      own.end()
       throw error
     }
   }
@@ -188,11 +195,13 @@ export class PostgresLockStore implements LockStore {
    * Gives a connection its settings, and returns its backend. The server tells each new connection the
    * id of its backend. A pooler tells one of its own, and then nothing is set before it has been checked.
    */
-  async #prepare(connection: PostgresConnection, ttl: string): Promise<unknown> {
-    const { processID } = connection as { readonly processID?: unknown }
+  async #prepare(connection: Statements, ttl: string): Promise<string> {
+    if (!this.#isVersionChecked) await connection.require('postgresLocks', { PostgreSQL: '14' })
+    this.#isVersionChecked = true
+    const { processID } = connection
     if (typeof processID === 'number') {
       const { rows } = await connection.query(prepare, [ttl, String(processID)])
-      if (rows.length > 0) return processID
+      if (rows.length > 0) return String(processID)
     }
     // A backend that comes with a lock is shared, even if the pooler was in session mode before.
     if ((await connection.query(holdsAny)).rows.length > 0) throw sharedBackends()
@@ -202,19 +211,17 @@ export class PostgresLockStore implements LockStore {
     return pid
   }
 
-  async #checkPooler(first: PostgresConnection): Promise<void> {
-    const second = this.#connect()
-    second.on('error', () => undefined)
-    const connecting = second.connect().then(() => second)
+  async #checkPooler(first: Statements): Promise<void> {
+    const second = this.#open()
     // If the first connection fails, nobody else waits for this one.
-    connecting.catch(() => undefined)
+    second.opened.catch(() => undefined)
     try {
-      await checkOwnBackends(first, connecting, this.#clock)
+      await checkOwnBackends(first, second.opened, this.#clock)
     } catch (error) {
       this.#poolerCheck = undefined
       throw error
     } finally {
-      leave(second)
+      second.end()
     }
   }
 
@@ -231,14 +238,14 @@ export class PostgresLockStore implements LockStore {
   #end(holder: string): void {
     const place = this.#places.get(holder)
     this.#places.delete(holder)
-    if (place !== undefined) leave(place.connection)
+    place?.own.end()
   }
 }
 
 /** Asks for the lock by a call that says whether the connection has it. */
 async function lock(place: Place, call: string, name: string): Promise<void> {
   const row = await inBackend(place, `select ${call} as "hasLock" ${inOwnBackend}`, name)
-  place.hasLock = (row as { readonly hasLock: boolean }).hasLock
+  place.hasLock = row['hasLock'] === 't'
 }
 
 /** Runs a statement that has the condition `inOwnBackend`, and returns its row. */
@@ -246,20 +253,14 @@ async function inBackend(
   { connection, pid }: Pick<Place, 'connection' | 'pid'>,
   sql: string,
   value: string,
-): Promise<unknown> {
-  const { rows } = await connection.query(sql, [value, String(pid)])
-  if (rows.length === 0) throw sharedBackends()
-  return rows[0]
-}
-
-/** The server ends the session whether it still hears the good-bye or not. */
-function leave(connection: PostgresConnection): void {
-  connection.end().catch(() => undefined)
+): Promise<TextRow> {
+  const [row] = (await connection.query(sql, [value, pid])).rows
+  if (row === undefined) throw sharedBackends()
+  return row
 }
 
 /** Draws the token. The idle time of the server begins again here, and so does that of the holder. */
 async function granted({ holder, ttlMs }: LockClaim, place: Place): Promise<LockAnswer> {
-  const row = await inBackend(place, drawToken, nameOf(clientOf(holder)))
-  const { token } = row as { readonly token: string }
+  const { token } = await inBackend(place, drawToken, nameOf(clientOf(holder)))
   return { is: 'granted', token: Number(token), session: { ttlMs, ended: place.ended.signal } }
 }

@@ -10,9 +10,11 @@ import { PostgresLockStore, type PostgresLockStoreOptions } from './postgres-loc
  * refused with `invalid-option`.
  *
  * @example
- * const locks = postgresLocks({ connect: () => new Client({ connectionString }) })
+ * const locks = postgresLocks({ database: new Pool({ connectionString }) })
  * await locks.using('orders', {}, async (lock) => book(lock.token))
  */
-export function postgresLocks(options: ClientOptions & PostgresLockStoreOptions): Locks {
+export function postgresLocks(
+  options: ClientOptions & PostgresLockStoreOptions,
+): Locks & AsyncDisposable {
   return new StoredLocks({ ...options, store: new PostgresLockStore(options) })
 }

@@ -1,5 +1,7 @@
-import type { Milliseconds } from '@lockstep/process'
-import { checkedTtl } from '../claim.ts'
+import { type AbortSignal, Cancellation, type Milliseconds } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
+import { ttlRule } from '../claim.ts'
+import { checkLockOptions } from '../options.ts'
 import type { LeasedKey, LeasedKeys } from './leased-keys.ts'
 import { entryNameOf, entryOf, nameOf } from './names.ts'
 import type { OpenQueueSession, QueueEntry, QueueSession } from './queue-session.ts'
@@ -21,11 +23,12 @@ export interface LeaseSettings {
  */
 export function leasedKeySessions<Lease>(
   keys: LeasedKeys<Lease>,
-  { prefix = 'lockstep/locks', sessionMs = 10_000 }: LeaseSettings,
+  settings: LeaseSettings,
 ): OpenQueueSession {
-  const askedMs = checkedTtl(sessionMs, 'sessionMs')
+  checkLockOptions(settings, { prefix: option.text, sessionMs: ttlRule })
+  const { prefix = 'lockstep/locks', sessionMs = 10_000 } = settings
   return async () => {
-    const { lease, ttlMs } = await keys.grant(askedMs)
+    const { lease, ttlMs } = await keys.grant(Math.round(sessionMs))
     return new LeaseSession(keys, lease, ttlMs, prefix)
   }
 }
@@ -43,7 +46,7 @@ class LeaseSession<Lease> implements QueueSession {
   readonly #keys: LeasedKeys<Lease>
   readonly #lease: Lease
   readonly #prefix: string
-  readonly #end = new AbortController()
+  readonly #end = new Cancellation()
 
   constructor(keys: LeasedKeys<Lease>, lease: Lease, ttlMs: Milliseconds, prefix: string) {
     this.#keys = keys
@@ -87,7 +90,7 @@ class LeaseSession<Lease> implements QueueSession {
   }
 
   async close(): Promise<void> {
-    this.#end.abort()
+    this.#end.cancel()
     // If the store does not answer, the lease ends by itself.
     await this.#keys.revoke(this.#lease).catch(() => undefined)
   }
@@ -97,7 +100,7 @@ class LeaseSession<Lease> implements QueueSession {
   }
 
   #livesIf(isThere: boolean): boolean {
-    if (!isThere) this.#end.abort()
+    if (!isThere) this.#end.cancel()
     return isThere
   }
 }

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
 
 /** A key of a store with leases. */
 export interface LeasedKey {

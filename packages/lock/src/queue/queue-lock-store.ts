@@ -8,7 +8,9 @@
  * If all those before a caller have the lock and leave room, the caller has it too. That makes
  * semaphores and read-write locks of the same queue.
  */
+import { assert, Cancellation, throwIfAborted } from '@lockstep/process'
 import { HolderSteps } from '../holder-steps.ts'
+import { closedError } from '../lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
 import { joint } from './joint.ts'
@@ -27,7 +29,7 @@ interface Place extends SharedSession {
   entry: QueueEntry | undefined
   hasLock: boolean
   /** Ends the watch of entries before. `undefined` while nothing is watched. */
-  watch: AbortController | undefined
+  watch: Cancellation | undefined
 }
 
 /** A caller that waits looks after its entry when this share of the session has passed. */
@@ -41,7 +43,7 @@ const sessionsEnd = `${sessionsMax} sessions ended as soon as they had begun`
 export class QueueLockStore implements LockStore {
   readonly hasSessions = true
   readonly #open: OpenQueueSession
-  readonly #closing = new AbortController()
+  readonly #closing = new Cancellation()
   #shared: Promise<SharedSession> | undefined
   readonly #places = new Map<string, Place>()
   readonly #steps = new HolderSteps()
@@ -58,7 +60,7 @@ export class QueueLockStore implements LockStore {
         // The caller counts the time of its lock from this question. So the session must last as long.
         const answer = (await place.keepAlive()) ? await this.#look(claim, place, waits) : undefined
         if (answer !== undefined) return answer
-        place.watch?.abort()
+        place.watch?.cancel()
         this.#places.delete(claim.holder)
       }
       throw new Error(sessionsEnd)
@@ -77,7 +79,7 @@ export class QueueLockStore implements LockStore {
     return this.#steps.run(claim.holder, async () => {
       const place = this.#places.get(claim.holder)
       if (place === undefined) return false
-      place.watch?.abort()
+      place.watch?.cancel()
       const wasThere = await removed(claim, place)
       this.#places.delete(claim.holder)
       return wasThere && place.hasLock
@@ -102,7 +104,7 @@ export class QueueLockStore implements LockStore {
   }
 
   async close(): Promise<void> {
-    this.#closing.abort(new Error('the locks were closed'))
+    this.#closing.cancel(closedError())
     const shared = await this.#shared?.catch(() => undefined)
     await shared?.session.close()
   }
@@ -139,7 +141,7 @@ export class QueueLockStore implements LockStore {
       if (shared === 'again') continue
       if (shared !== 'wait') return take(place, own, shared)
       if (waits) return taken(place)
-      place.watch?.abort()
+      place.watch?.cancel()
       await session.remove(own)
       this.#places.delete(claim.holder)
       return taken(place)
@@ -155,12 +157,13 @@ export class QueueLockStore implements LockStore {
    */
   async #join(place: Place, upToOwn: readonly QueueEntry[]): Promise<number | 'wait' | 'again'> {
     const before = upToOwn.slice(0, -1)
+    assert(before.length > 0, 'the first entry of a queue joins nobody')
     const room = roomFor(upToOwn)
     const marks = await this.#watch(place, before.slice(-1))
     if (marks === undefined) return 'again'
     if (marks[0] === '') return 'wait'
     if (before.length < room) {
-      place.watch?.abort()
+      place.watch?.cancel()
       return Number(marks[0])
     }
     return (await this.#watch(place, inTheWay(before, room))) === undefined ? 'again' : 'wait'
@@ -174,12 +177,12 @@ export class QueueLockStore implements LockStore {
     place: Place,
     entries: readonly QueueEntry[],
   ): Promise<readonly string[] | undefined> {
-    place.watch?.abort()
-    const watch = new AbortController()
+    place.watch?.cancel()
+    const watch = new Cancellation()
     place.watch = watch
     const changed = (): void => {
-      if (watch.signal.aborted) return
-      watch.abort()
+      if (watch.aborted) return
+      watch.cancel()
       place.watch = undefined
       if (place.entry !== undefined) this.#woken(place.entry.holder)
     }
@@ -189,7 +192,7 @@ export class QueueLockStore implements LockStore {
   }
 
   #opened(): Promise<SharedSession> {
-    this.#closing.signal.throwIfAborted()
+    throwIfAborted(this.#closing)
     const opening = this.#open(this.#closing.signal).then((session) => {
       session.ended.addEventListener('abort', () => {
         forget()
@@ -201,6 +204,7 @@ export class QueueLockStore implements LockStore {
       if (this.#shared === opening) this.#shared = undefined
     }
     opening.catch(forget)
+    assert(this.#shared === undefined, 'a client has one session at a time')
     this.#shared = opening
     return opening
   }
@@ -209,7 +213,7 @@ export class QueueLockStore implements LockStore {
   #dismiss(session: QueueSession): void {
     for (const [holder, place] of this.#places) {
       if (place.session !== session) continue
-      place.watch?.abort()
+      place.watch?.cancel()
       this.#places.delete(holder)
       this.#woken(holder)
     }

@@ -1,5 +1,7 @@
-import type { Milliseconds } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import type { Locks } from '../locks.ts'
+import { checkLockOptions } from '../options.ts'
 import { type LeaseSettings, leasedKeySessions } from '../queue/leased-key-sessions.ts'
 import type { LeasedKey, LeasedKeys } from '../queue/leased-keys.ts'
 import { QueueLockStore } from '../queue/queue-lock-store.ts'
@@ -51,8 +53,9 @@ export interface RaftLocksOptions extends ClientOptions, LeaseSettings {
  * const locks = raftLocks({ raft: new StoreClient(connection, { nodes }) })
  * await locks.using('orders', {}, async (lock) => book(lock.token))
  */
-export function raftLocks({ raft, ...options }: RaftLocksOptions): Locks {
-  const store = new QueueLockStore(leasedKeySessions(raftKeys(raft.try), options))
+export function raftLocks(options: RaftLocksOptions): Locks & AsyncDisposable {
+  checkLockOptions<Pick<RaftLocksOptions, 'raft'>>(options, { raft: option.required(option.any) })
+  const store = new QueueLockStore(leasedKeySessions(raftKeys(options.raft.try), options))
   return new StoredLocks({ ...options, store })
 }
 

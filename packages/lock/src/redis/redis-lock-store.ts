@@ -1,8 +1,10 @@
+import { type RedisDriver, redisDriver } from '@lockstep/drivers'
 import type { Milliseconds } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { LockError } from '../lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
-import type { RedisConnection } from './redis-connection.ts'
+import { checkLockOptions } from '../options.ts'
 import { ScriptRunner, type ScriptRunnerOptions } from './script-runner.ts'
 
 /** The options of locks in one Redis server. */
@@ -21,18 +23,27 @@ const replicasMs: Milliseconds = 500
 
 /** Keeps locks in one Redis server, version 5 or later. */
 export class RedisLockStore implements LockStore {
-  readonly #redis: RedisConnection
+  readonly #redis: RedisDriver
   readonly #scripts: ScriptRunner
   readonly #replicasMin: number
   /** The last place of each waiter. Redis forgets it if a request is late, and the waiter names it again. */
   readonly #places = new WeakMap<LockClaim, string>()
 
-  constructor({ replicasMin = 0, ...options }: RedisLockStoreOptions) {
-    if (replicasMin > 0 && options.redis.wait === undefined) {
-      throw new LockError('invalid-option', 'this connection cannot wait for replicas')
+  constructor(options: RedisLockStoreOptions) {
+    checkLockOptions(options, {
+      redis: option.required(option.any),
+      prefix: option.text,
+      replicasMin: option.count({ min: 0 }),
+    })
+    const { replicasMin = 0 } = options
+    this.#redis = redisDriver(options.redis)
+    if (replicasMin > 0 && this.#redis.wait === undefined) {
+      throw new LockError(
+        'invalid-option',
+        'a cluster or a pool cannot wait for replicas: leave out replicasMin',
+      )
     }
     this.#replicasMin = replicasMin
-    this.#redis = options.redis
     this.#scripts = new ScriptRunner(options, 'single')
   }
 

@@ -1,13 +1,14 @@
+import { type RedisClient, type RedisDriver, redisDriver } from '@lockstep/drivers'
 import { LockError } from '../lock-error.ts'
 import { type LockClaim, type LockStore } from '../lock-store.ts'
 import { textOf } from '../queue/names.ts'
-import type { RedisConnection } from './redis-connection.ts'
 import { type LockScripts, soundScripts, wordsOf } from './scripts.ts'
 import { subscribe, unsubscribe } from './subscriptions.ts'
 
 /** Where the scripts run, and how their keys are named. */
 export interface ScriptRunnerOptions {
-  readonly redis: RedisConnection
+  /** A client of `ioredis` or `redis` (node-redis). It stays open when the locks are closed. */
+  readonly redis: RedisClient
   /** The beginning of all keys and channels. `lock` by default. */
   readonly prefix?: string
 }
@@ -20,7 +21,7 @@ export interface NamedHolder {
 
 /** Runs the scripts of the locks in one Redis server. */
 export class ScriptRunner {
-  readonly #redis: RedisConnection
+  readonly #redis: RedisDriver
   readonly #prefix: string
   /** The beginning of the name of each client's channel. */
   readonly #channels: string
@@ -28,7 +29,7 @@ export class ScriptRunner {
   readonly #subscribed = new Map<string, (message: string) => void>()
 
   constructor({ redis, prefix = 'lock' }: ScriptRunnerOptions, kind: 'single' | 'redlock') {
-    this.#redis = redis
+    this.#redis = redisDriver(redis)
     this.#prefix = prefix
     this.#channels = `${prefix}:turn:`
     this.#moreKeys = kind === 'redlock' ? [`${prefix}:since`] : []
@@ -79,6 +80,7 @@ export class ScriptRunner {
     throw new LockError(
       'unavailable',
       `too many callers hold or want the lock of '${resource}': try again later`,
+      { kind: 'exhausted' },
     )
   }
 }

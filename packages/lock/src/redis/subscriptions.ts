@@ -1,19 +1,15 @@
-import type { RedisConnection } from './redis-connection.ts'
+import type { RedisDriver } from '@lockstep/drivers'
 
 type Listener = (message: string) => void
 
 /** The listeners of each channel of a connection. */
-const listening = new WeakMap<RedisConnection, Map<string, Set<Listener>>>()
+const listening = new WeakMap<RedisDriver, Map<string, Set<Listener>>>()
 
 /**
  * Adds a listener to a channel. A connection has one subscription for each channel, and clients with the
  * same name have the same channel, so they share it.
  */
-export function subscribe(
-  redis: RedisConnection,
-  channel: string,
-  listener: Listener,
-): Promise<void> {
+export function subscribe(redis: RedisDriver, channel: string, listener: Listener): Promise<void> {
   const channels = listening.get(redis) ?? new Map<string, Set<Listener>>()
   const listeners = channels.get(channel) ?? new Set()
   listening.set(redis, channels.set(channel, listeners.add(listener)))
@@ -24,7 +20,7 @@ export function subscribe(
 
 /** Removes a listener. The subscription ends with its last one. */
 export async function unsubscribe(
-  redis: RedisConnection,
+  redis: RedisDriver,
   channel: string,
   listener: Listener,
 ): Promise<void> {

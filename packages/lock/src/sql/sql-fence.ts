@@ -1,7 +1,8 @@
-import type { SqlDatabase, SqlDialect, SqlResult } from '@lockstep/idgen'
-import { LockError } from '../lock-error.ts'
+import { type SqlClient, type SqlDialect, sqlDriver, type SqlResult } from '@lockstep/drivers'
+import { LockError, storeFailure } from '../lock-error.ts'
 import type { Lock } from '../locks.ts'
 import { mayPass } from '../rules.ts'
+import { savepointIn, type TransactionSession } from './savepoint.ts'
 
 /** The statements of one dialect. */
 interface Statements {
@@ -49,39 +50,43 @@ const statements: Readonly<Record<SqlDialect, Statements>> = {
 }
 
 /** Creates the table `lock_fences`, which keeps the highest token of each resource. */
-export async function createSqlFence(database: SqlDatabase): Promise<void> {
-  await run(() => database.query(statements[database.dialect].create))
+export async function createSqlFence(database: SqlClient): Promise<void> {
+  const driver = sqlDriver(database)
+  await run(driver.create(statements[driver.dialect].create), 'the table of fences was not created')
 }
 
 /**
  * Lets a transaction go on only if no later holder of the lock was here before.
  *
- * Call it first in a transaction, over the connection of the transaction. Until the end of the
- * transaction, later holders wait here. So no old holder can write after a new one has read. SQLite
- * does not notice if the transaction is missing.
+ * Call it first in a transaction, with the connection of the transaction or a session of `@lockstep/tx`.
+ * Until the end of the transaction, later holders wait here. So no old holder can write after a new one
+ * has read. SQLite does not notice if the transaction is missing.
  *
  * @throws {LockError} `lost` if a higher token was here, and `unavailable` if the database fails or
  * there is no transaction. Then roll the transaction back.
  * @example
  * await client.query('begin')
- * await passSqlFence(postgresDatabase(client), lock)
+ * await passSqlFence(client, lock)
  * await client.query('update stock set amount = amount - 1 where id = 7')
  * await client.query('commit')
  */
 export async function passSqlFence(
-  database: SqlDatabase,
+  connection: SqlClient | TransactionSession,
   { resource, token }: Pick<Lock, 'resource' | 'token'>,
 ): Promise<void> {
   const values = { resource, token: String(token) }
   let last: SqlResult | undefined
-  await run(() => database.query('savepoint lock_fence'), needsTransaction)
+  const database = await run(savepointIn(connection, 'lock_fence'), needsTransaction)
   for (const [sql, names] of statements[database.dialect].pass) {
     const given = names.map((name) => values[name])
-    last = await run(() => database.query(sql, given))
+    last = await run(
+      database.query(sql, given),
+      'the database did not check the token, so roll back',
+    )
   }
   // Without a transaction, or on another connection, there is no such savepoint. MySQL also ends the
   // whole transaction in a deadlock.
-  await run(() => database.query('release savepoint lock_fence'), needsTransaction)
+  await run(database.query('release savepoint lock_fence'), needsTransaction)
   // PostgreSQL and SQLite return no row if they changed none.
   const seen = last?.rows[0]?.['token']
   if (seen !== undefined && mayPass(Number(seen), token)) return
@@ -92,14 +97,6 @@ export async function passSqlFence(
 const needsTransaction =
   'passSqlFence needs a transaction that is still open, and the connection of this transaction'
 
-async function run(
-  query: () => Promise<SqlResult>,
-  problem: string = 'the database did not check the token, so roll back',
-): Promise<SqlResult> {
-  try {
-    return await query()
-  } catch (error) {
-    const said = error instanceof Error ? error.message : String(error)
-    throw new LockError('unavailable', `${problem}: ${said}`, { cause: error })
-  }
+function run<Result>(work: Promise<Result>, problem: string): Promise<Result> {
+  return work.catch((error: unknown) => Promise.reject(storeFailure(problem, error)))
 }

@@ -1,5 +1,7 @@
+import { option } from '@lockstep/process/async'
 import type { TreeClient } from '@lockstep/zab'
 import type { Locks } from '../locks.ts'
+import { checkLockOptions } from '../options.ts'
 import { QueueLockStore } from '../queue/queue-lock-store.ts'
 import { type ClientOptions, StoredLocks } from '../stored-locks.ts'
 import { treeQueues, type TreeSettings } from '../zookeeper/tree-queues.ts'
@@ -20,7 +22,10 @@ export interface ZabLocksOptions extends ClientOptions, TreeSettings {
  * const locks = zabLocks({ connect: () => new TreeClient(connection, { nodes }) })
  * await locks.using('orders', async (lock) => book(lock.token))
  */
-export function zabLocks(options: ZabLocksOptions): Locks {
+export function zabLocks(options: ZabLocksOptions): Locks & AsyncDisposable {
+  checkLockOptions<Pick<ZabLocksOptions, 'connect'>>(options, {
+    connect: option.required(option.callback),
+  })
   const open = treeQueues(() => zabSession(options.connect()), options)
   return new StoredLocks({ ...options, store: new QueueLockStore(open) })
 }

@@ -1,3 +1,4 @@
+import { Cancellation } from '@lockstep/process'
 import type { TreeClient, TreeOutcome, Zxid } from '@lockstep/zab'
 import type { TreeSession } from '../zookeeper/tree-session.ts'
 
@@ -8,13 +9,13 @@ function zxidToken({ epoch, counter }: Zxid): number {
 
 /** The session of a client of `@lockstep/zab`. */
 export function zabSession(client: TreeClient): TreeSession {
-  const end = new AbortController()
-  client.ended.addEventListener('abort', () => end.abort())
-  if (client.ended.aborted) end.abort()
+  const end = new Cancellation()
+  client.ended.addEventListener('abort', () => end.cancel())
+  if (client.ended.aborted) end.cancel()
   const ifThere = <Value>(outcome: TreeOutcome<Value>): Value | undefined => {
     if (outcome.type === 'ok') return outcome.value
     const isMissing = outcome.type === 'failed' && outcome.code === 'no-node'
-    if (isMissing || end.signal.aborted) return undefined
+    if (isMissing || end.aborted) return undefined
     throw new Error(outcome.text)
   }
   return {
@@ -29,7 +30,7 @@ export function zabSession(client: TreeClient): TreeSession {
       const last = (await Promise.all(creating)).at(-1)
       if (last === undefined) throw new Error(`a path begins with '/', and '${path}' does not`)
       if (last.type === 'ok' || (last.type === 'failed' && last.code === 'node-exists')) return
-      if (!end.signal.aborted) throw new Error(last.text)
+      if (!end.aborted) throw new Error(last.text)
     },
     createEntry: async (path) =>
       ifThere(await client.create(path, '', { mode: 'ephemeral', sequential: true }))?.path,
@@ -42,7 +43,7 @@ export function zabSession(client: TreeClient): TreeSession {
     watch: async (path, changed) => ifThere(await client.get(path, changed))?.data,
     remove: async (path) => ifThere(await client.delete(path)) !== undefined,
     close() {
-      end.abort()
+      end.cancel()
       return client.close()
     },
   }

@@ -1,4 +1,6 @@
-import type { Milliseconds } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
+import { checkLockOptions } from '../options.ts'
 import { entryNameOf, entryOf, nameOf } from '../queue/names.ts'
 import type { OpenQueueSession, QueueEntry, QueueSession } from '../queue/queue-session.ts'
 import type { TreeSession } from './tree-session.ts'
@@ -10,10 +12,9 @@ export interface TreeSettings {
 }
 
 /** Opens sessions whose entries are ephemeral sequential nodes, below one parent for each queue. */
-export function treeQueues(
-  open: () => TreeSession,
-  { path = '/lockstep/locks' }: TreeSettings,
-): OpenQueueSession {
+export function treeQueues(open: () => TreeSession, settings: TreeSettings): OpenQueueSession {
+  checkLockOptions(settings, { path: option.text })
+  const { path = '/lockstep/locks' } = settings
   return async (signal) => {
     const tree = open()
     const giveUp = (): void => void tree.close()

@@ -1,3 +1,4 @@
+import type { AbortSignal } from '@lockstep/process'
 import type { LockSession } from '../lock-store.ts'
 
 /**

@@ -1,18 +1,16 @@
 import { fc, test as property } from '@fast-check/vitest'
+import type { RedisDriver } from '@lockstep/drivers'
 import { expect, test } from 'vitest'
 import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { SimRedis } from '../../src/lab/redis/sim-redis.ts'
 import type { Lock } from '../../src/locks.ts'
-import type { RedisConnection } from '../../src/redis/redis-connection.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { lockBytesMax } from '../../src/redis/scripts.ts'
 import { connectionTo } from '../sim-connection.ts'
 import { VirtualBench } from '../virtual-bench.ts'
 
 /** One Redis. `change` replaces parts of the connection. */
-function redisWith(
-  change: (redis: RedisConnection, time: VirtualTime) => Partial<RedisConnection>,
-) {
+function redisWith(change: (redis: RedisDriver, time: VirtualTime) => Partial<RedisDriver>) {
   const time = new VirtualTime()
   const server = new SimRedis(() => 1_767_225_600_000 + Math.floor(time.wall()))
   const redis = connectionTo(server)

@@ -181,7 +181,7 @@ describe('Redlock', () => {
       const refused = bench.done(locks.acquire('r', options))
       await expect(refused).rejects.toMatchObject({ code: 'invalid-option' })
     }
-    expect(() => new RedlockStore({ masters: [] })).toThrow('needs masters')
+    expect(() => new RedlockStore({ masters: [] })).toThrow('masters must')
   })
 
   const majority = fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 3 })

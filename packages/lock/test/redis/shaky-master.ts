@@ -1,15 +1,15 @@
+import type { RedisDriver } from '@lockstep/drivers'
 import type { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { SimRedis } from '../../src/lab/redis/sim-redis.ts'
-import type { RedisConnection } from '../../src/redis/redis-connection.ts'
 import { connectionTo } from '../sim-connection.ts'
 
 const never = new Promise<never>(() => undefined)
 
 /** A simulated Redis whose network and memory the test controls. */
-export class ShakyMaster implements RedisConnection {
+export class ShakyMaster implements RedisDriver {
   readonly #time: VirtualTime
   readonly #aheadMs: number
-  #redis: RedisConnection
+  #redis: RedisDriver
   mode: 'up' | 'refusing' | 'hanging' = 'up'
   /** How long each way of the next message takes. */
   delayMs = (): number => 0
@@ -28,7 +28,7 @@ export class ShakyMaster implements RedisConnection {
     this.#redis = this.#started()
   }
 
-  async eval(...question: Parameters<RedisConnection['eval']>): Promise<readonly string[]> {
+  async eval(...question: Parameters<RedisDriver['eval']>): Promise<readonly string[]> {
     this.asked++
     if (this.mode === 'refusing') throw new Error('connection refused')
     if (this.mode === 'hanging') return never
@@ -55,7 +55,7 @@ export class ShakyMaster implements RedisConnection {
     if (delayMs > 0) await this.#time.sleep(delayMs)
   }
 
-  #started(): RedisConnection {
+  #started(): RedisDriver {
     const clock = (): number => this.#aheadMs + this.#time.wall()
     return connectionTo(new SimRedis(clock))
   }

@@ -8,7 +8,7 @@ import { RealBench } from './real-bench.ts'
 describe.skipIf(!hasServer('etcd'))('locks in etcd', () => {
   let server: RunningServer
   const bench = new RealBench((isSilent) =>
-    etcdLockStore({ url: server.url, sessionMs: isSilent ? ttlMs : 15_000 }),
+    etcdLockStore({ etcd: server.url, sessionMs: isSilent ? ttlMs : 15_000 }),
   )
   beforeAll(async () => {
     // etcd makes leases longer than its elections.

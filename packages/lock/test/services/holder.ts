@@ -1,11 +1,5 @@
 /** A program that takes a lock, prints its token, and holds it until its input ends or it is killed. */
-import {
-  ioRedisConnection,
-  type Locks,
-  postgresLocks,
-  redisLocks,
-  redlockLocks,
-} from '@lockstep/lock'
+import { type Locks, postgresLocks, redisLocks, redlockLocks } from '@lockstep/lock'
 import { etcdLocks, zooKeeperLocks } from '@lockstep/lock/node'
 
 /** What the program reads from its argument. */
@@ -24,12 +18,12 @@ const kinds: Record<'redis' | 'redlock' | 'zookeeper' | 'etcd' | 'postgres', () 
   {
     redis: async () => {
       const { Redis } = await import('ioredis')
-      return redisLocks({ redis: ioRedisConnection(new Redis(url)), answerMs })
+      return redisLocks({ redis: new Redis(url), answerMs })
     },
     redlock: async () => {
       const { Redis } = await import('ioredis')
       return redlockLocks({
-        masters: urls.map((one) => ioRedisConnection(new Redis(one))),
+        masters: urls.map((one) => new Redis(one)),
         answerMs,
       })
     },

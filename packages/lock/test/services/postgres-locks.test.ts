@@ -1,12 +1,8 @@
-import { postgresDatabase } from '@lockstep/idgen'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
-import { Client } from 'pg'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import {
-  createPostgresLocks,
-  type PostgresConnection,
-  PostgresLockStore,
-} from '../../src/postgres/postgres-lock-store.ts'
+import { Client, Pool } from 'pg'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { type PostgresConnection, postgresLocks } from '../../src/index.ts'
+import { createPostgresLocks, PostgresLockStore } from '../../src/postgres/postgres-lock-store.ts'
 import type { StoredLocks } from '../../src/stored-locks.ts'
 import { locksHold } from '../lock-suite.ts'
 import { locksOutliveHolders, locksSurviveCrashes } from './crash-suite.ts'
@@ -25,8 +21,8 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
     admin = connect()
     admin.on('error', () => undefined)
     await admin.connect()
-    await createPostgresLocks(postgresDatabase(admin))
-    await createPostgresLocks(postgresDatabase(admin))
+    await createPostgresLocks(admin)
+    await createPostgresLocks(admin)
   })
   afterAll(async () => {
     await bench.close()
@@ -100,6 +96,37 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
       .poll(() => lock.signal.reason, patience)
       .toMatchObject({ code: 'lost', message: expect.stringMatching(/session/) })
     expect(lock.isHeld()).toBe(false)
+  })
+
+  test('a pool lends a connection to each holder and waiter, and gets none of them back', async () => {
+    // With this parser, a false that is read as the client gives it would count as a grant.
+    const types = { getTypeParser: () => String }
+    const pool = new Pool({ connectionString: server.url, types })
+    onTestFinished(() => pool.end())
+    await using locks = postgresLocks({ database: pool, answerMs: patience.timeout })
+    const first = await locks.acquire('pooled')
+    expect(await locks.tryAcquire('pooled')).toBeUndefined()
+    const second = locks.acquire('pooled', { waitMs: patience.timeout })
+    await first.release()
+    expect((await second).token).toBeGreaterThan(first.token)
+    await (await second).release()
+    await expect.poll(() => pool.totalCount, patience).toBe(0)
+    expect(() => postgresLocks({ database: admin })).toThrow('give a Pool')
+  })
+
+  test('a server before version 14 is refused', async () => {
+    const old = (): Client => {
+      const connection = connect()
+      const query = connection.query.bind(connection)
+      connection.query = (sql) => query(sql.replace("current_setting('server_version')", "'13.9'"))
+      return connection
+    }
+    await expect(
+      postgresLocks({ connect: old, answerMs: patience.timeout }).acquire('old'),
+    ).rejects.toMatchObject({
+      code: 'invalid-option',
+      cause: { code: 'unsupported-server' },
+    })
   })
 
   test('a lock for several holders is refused', async () => {

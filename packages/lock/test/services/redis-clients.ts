@@ -1,14 +1,10 @@
+import { type RedisDriver, redisDriver } from '@lockstep/drivers'
 import { Redis } from 'ioredis'
 import { createClient } from 'redis'
-import {
-  ioRedisConnection,
-  nodeRedisConnection,
-  type RedisConnection,
-} from '../../src/redis/redis-connection.ts'
 
 /** A connection of the locks, and a way past them. */
 export interface Connection {
-  readonly redis: RedisConnection
+  readonly redis: RedisDriver
   readonly command: (...words: string[]) => Promise<unknown>
   close(): Promise<void>
 }
@@ -23,7 +19,7 @@ const clients = {
     client.on('error', () => {})
     await client.connect()
     return {
-      redis: nodeRedisConnection(client),
+      redis: redisDriver(client),
       command: (...words) => client.sendCommand(words),
       close: async () => client.destroy(),
     }
@@ -35,7 +31,7 @@ const clients = {
     client.on('error', () => {})
     await client.connect()
     return {
-      redis: ioRedisConnection(client),
+      redis: redisDriver(client),
       command: (first = '', ...words) => client.call(first, ...words),
       close: async () => client.disconnect(),
     }
@@ -62,7 +58,7 @@ export class Connections {
   }
 
   /** A connection for locks that are made at once. The first question waits for it. */
-  redis(url: string): RedisConnection {
+  redis(url: string): RedisDriver {
     const opening = this.open(url)
     return {
       eval: async (...question) => (await opening).redis.eval(...question),

@@ -1,12 +1,8 @@
+import { type RedisDriver, redisDriver } from '@lockstep/drivers'
 import { freePorts, hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { Cluster } from 'ioredis'
 import { createCluster } from 'redis'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import {
-  ioRedisClusterConnection,
-  nodeRedisClusterConnection,
-  type RedisConnection,
-} from '../../src/redis/redis-connection.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { locksHold, sharedLocksHold } from '../lock-suite.ts'
 import { RealBench } from './real-bench.ts'
@@ -23,9 +19,9 @@ describe.skipIf(!hasServer('redis'))('locks in a Redis Cluster of three masters'
   const servers: RunningServer[] = []
   let ioRedis: Cluster
   let nodeRedis: ReturnType<typeof createCluster>
-  const connect: Record<ClientName, () => RedisConnection> = {
-    ioredis: () => ioRedisClusterConnection(ioRedis),
-    'node-redis': () => nodeRedisClusterConnection(nodeRedis),
+  const connect: Record<ClientName, () => RedisDriver> = {
+    ioredis: () => redisDriver(ioRedis),
+    'node-redis': () => redisDriver(nodeRedis),
   }
   let clients = 0
   // Both client libraries work on the same locks, in turns.

@@ -1,7 +1,7 @@
+import { redisDriver } from '@lockstep/drivers'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { Redis } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { ioRedisConnection } from '../../src/redis/redis-connection.ts'
 import { clientNames, Connections } from './redis-clients.ts'
 
 const patience = { timeout: 60_000 }
@@ -38,7 +38,7 @@ describe.skipIf(!hasServer('redis'))('a subscription', () => {
       made.resolve(subscriber)
       return subscriber
     }
-    const redis = ioRedisConnection(client)
+    const redis = redisDriver(client)
     onTestFinished(() => redis.unsubscribe(channel))
     await redis.subscribe(channel, () => undefined)
     return { redis, subscriber: await made.promise }

@@ -1,15 +1,18 @@
-import { mysqlDatabase, postgresDatabase, type SqlDatabase } from '@lockstep/idgen'
+import { sqlDriver, type SqlStatements } from '@lockstep/drivers'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { createConnection } from 'mysql2/promise'
 import { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LockError } from '../../src/lock-error.ts'
+import type { TransactionSession } from '../../src/sql/savepoint.ts'
 import { passSqlFence } from '../../src/sql/sql-fence.ts'
 import { fencesHold } from '../sql/fence-suite.ts'
 
 /** One connection, on which transactions run. */
 interface Connection {
-  readonly database: SqlDatabase
+  readonly database: SqlStatements
+  /** What a transaction of `@lockstep/tx` gives to its work. */
+  readonly session: TransactionSession
   close(): Promise<void>
 }
 
@@ -17,11 +20,14 @@ const connectTo: Readonly<Record<'postgres' | 'mariadb', (url: string) => Promis
   postgres: async (url) => {
     const client = new Client({ connectionString: url })
     await client.connect()
-    return { database: postgresDatabase(client), close: () => client.end() }
+    const session = { query: client.query.bind(client) }
+    return { database: sqlDriver(client), session, close: () => client.end() }
   },
   mariadb: async (url) => {
     const client = await createConnection({ uri: url })
-    return { database: mysqlDatabase(client), close: () => client.end() }
+    await client.query("set sql_mode = concat(@@sql_mode, ',NO_BACKSLASH_ESCAPES')")
+    const session = { query: client.query.bind(client), execute: client.execute.bind(client) }
+    return { database: sqlDriver(client), session, close: () => client.end() }
   },
 }
 
@@ -59,12 +65,21 @@ for (const kind of ['postgres', 'mariadb'] as const) {
       await early.query('commit')
       await passing
       const { rows } = await late.query('select amount from stock')
-      expect(rows).toEqual([{ amount: 4 }])
+      expect(rows).toEqual([{ amount: '4' }])
       await late.query('commit')
       await early.query('begin')
       const again = passSqlFence(early, { resource, token: 1 })
       await expect(again).rejects.toMatchObject({ code: 'lost' })
       await early.query('rollback')
+    })
+
+    test('a bare session sees the same fences as its client', async () => {
+      const resource = "it's \\ 锁"
+      await one.database.query('begin')
+      await passSqlFence(one.session, { resource, token: 2 })
+      const stale = passSqlFence(one.database, { resource, token: 1 })
+      await expect(stale).rejects.toMatchObject({ code: 'lost' })
+      await one.database.query('rollback')
     })
 
     test('needs a transaction', async () => {

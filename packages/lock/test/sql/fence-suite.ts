@@ -1,9 +1,9 @@
-import type { SqlDatabase } from '@lockstep/idgen'
+import type { SqlStatements } from '@lockstep/drivers'
 import { beforeAll, expect, test } from 'vitest'
 import { createSqlFence, passSqlFence } from '../../src/sql/sql-fence.ts'
 
 /** What a fence promises in every database. */
-export function fencesHold(database: () => SqlDatabase): void {
+export function fencesHold(database: () => SqlStatements): void {
   const pass = async (resource: string, token: number): Promise<void> => {
     await database().query('begin')
     try {

@@ -1,5 +1,5 @@
 import { DatabaseSync } from 'node:sqlite'
-import { sqliteDatabase } from '@lockstep/idgen'
+import { sqlDriver } from '@lockstep/drivers'
 import { afterAll, describe, expect, test } from 'vitest'
 import { passSqlFence } from '../../src/sql/sql-fence.ts'
 import { fencesHold } from './fence-suite.ts'
@@ -7,11 +7,25 @@ import { fencesHold } from './fence-suite.ts'
 describe('fences in SQLite', () => {
   const client = new DatabaseSync(':memory:')
   afterAll(() => client.close())
-  fencesHold(() => sqliteDatabase(client))
+  fencesHold(() => sqlDriver(client))
+
+  test('do not wait for the transaction that has the only connection', async () => {
+    const connection = await sqlDriver(client).connect()
+    await passSqlFence(client, { resource: 'inside', token: 1 })
+    connection.release()
+  })
+
+  test('refuse a session that does not show its database', async () => {
+    const session = { query: async () => ({ rows: [] }) }
+    await expect(passSqlFence(session, { resource: 'r', token: 1 })).rejects.toMatchObject({
+      code: 'invalid-option',
+      message: expect.stringContaining('postgresDriver(session)'),
+    })
+  })
 
   test('say what is wrong if there is no table', async () => {
     const empty = new DatabaseSync(':memory:')
-    const passing = passSqlFence(sqliteDatabase(empty), { resource: 'r', token: 1 })
+    const passing = passSqlFence(empty, { resource: 'r', token: 1 })
     await expect(passing).rejects.toMatchObject({
       code: 'unavailable',
       message: expect.stringMatching(/no such table/),

@@ -1,4 +1,4 @@
-import type { Milliseconds, Port } from '@lockstep/process'
+import type { AbortSignal, Milliseconds, Port } from '@lockstep/process'
 import { StoreClient } from '@lockstep/raft'
 import { TreeClient } from '@lockstep/zab'
 import { leasedKeySessions } from '../../queue/leased-key-sessions.ts'

@@ -1,7 +1,7 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
 import * as v from 'valibot'
 import type { Copied, Copy } from '../messages.ts'
-import { copy } from '../requests.ts'
+import { copy } from '../request-schemas.ts'
 import type { KeyState } from './redis-data.ts'
 import type { RedisView } from './redis-server.ts'
 import { shownLocks } from './shown-locks.ts'

@@ -9,7 +9,7 @@ import type {
 import * as v from 'valibot'
 import type { LockScripts } from '../../redis/scripts.ts'
 import type { Copy, Eval, Evaled, Published, Subscribed, Waited } from '../messages.ts'
-import { redisRequest } from '../requests.ts'
+import { redisRequest } from '../request-schemas.ts'
 import { Copies } from './copies.ts'
 import type { KeyState } from './redis-data.ts'
 import { type ShownLock, shownLocks } from './shown-locks.ts'

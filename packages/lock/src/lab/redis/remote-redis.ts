@@ -1,3 +1,4 @@
+import type { RedisDriver } from '@lockstep/drivers'
 import {
   assert,
   type Message,
@@ -6,7 +7,6 @@ import {
   type Port,
   type Reply,
 } from '@lockstep/process'
-import type { RedisConnection } from '../../redis/redis-connection.ts'
 import { type LockScripts, soundScripts } from '../../redis/scripts.ts'
 import type { Evaled, Published, Subscribed } from '../messages.ts'
 
@@ -14,7 +14,7 @@ import type { Evaled, Published, Subscribed } from '../messages.ts'
 const answerMs: Milliseconds = 250
 
 /** A connection to a Redis of the lab over the network, as a client library has one. */
-export class RemoteRedis implements RedisConnection {
+export class RemoteRedis implements RedisDriver {
   readonly #port: Port
   readonly #server: NodeId
   #subscription:

@@ -1,4 +1,5 @@
 import { mayPass } from '@lockstep/lock'
+import { assert } from '@lockstep/process'
 
 /**
  * Lets the holders of one lock into a resource, in the order of their tokens.
@@ -11,6 +12,8 @@ export class Gate {
   /** Resolves when the holder with the highest token may come in. */
   #open: Promise<void> = Promise.resolve()
   #inside = 0
+  /** The token of those who are inside. */
+  #insideToken = 0
   readonly #emptied: (() => void)[] = []
 
   constructor(highest = 0) {
@@ -30,11 +33,14 @@ export class Gate {
     await this.#open
     // Another one may have come with a higher token during the wait.
     if (!mayPass(this.#highest, token)) return false
+    assert(this.#inside === 0 || this.#insideToken === token, 'all who are inside have one token')
+    this.#insideToken = token
     this.#inside++
     return true
   }
 
   leave(): void {
+    assert(this.#inside > 0, 'only a holder that came in leaves')
     this.#inside--
     if (this.#inside === 0) for (const emptied of this.#emptied.splice(0)) emptied()
   }

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { checkedResource, type Lock } from '@lockstep/lock'
+import { anyDuration, checkedResource, checkLockOptions, type Lock } from '@lockstep/lock'
 import type { Milliseconds } from '@lockstep/process'
+import { endsWithin, option } from '@lockstep/process/async'
 import { Gate } from './gate.ts'
 import { TokenLog } from './token-log.ts'
 
@@ -62,8 +62,17 @@ export class HttpFence {
     this.#waitMs = waitMs
   }
 
-  /** @throws {HostError} if the directory cannot be used. */
+  /**
+   * Opens a fence. It needs the optional peer `@lockstep/host`, whose write-ahead log keeps the tokens.
+   *
+   * @throws {HostError} if the directory cannot be used.
+   */
   static async open(options: HttpFenceOptions): Promise<HttpFence> {
+    checkLockOptions(options, {
+      directory: option.required(option.text),
+      resourcesMax: (most) => (Number(most ?? 0) >= 0 ? undefined : 'a number of at least 0'),
+      waitMs: anyDuration,
+    })
     return new HttpFence(await TokenLog.open(options.directory), options)
   }
 
@@ -93,15 +102,14 @@ export class HttpFence {
     const gate = this.#gateOf(resource)
     if (gate === undefined) return refuse(response, 503, 'resources', texts.resources)
     const entering = gate.enter(token, () => this.#log.raise(resource, token))
-    const entered = await Promise.race([entering, sleep(this.#waitMs, 'late', { ref: false })])
-    if (entered === 'late') {
+    if (!(await endsWithin(entering, { timeoutMs: this.#waitMs, background: true }))) {
       const leave = (isInside: boolean): void => {
         if (isInside) gate.leave()
       }
       entering.then(leave, () => undefined)
       return refuse(response, 503, 'busy', texts.busy)
     }
-    if (!entered) return refuse(response, 412, 'lost', texts.lost)
+    if (!(await entering)) return refuse(response, 412, 'lost', texts.lost)
     try {
       // A client that has left during the wait may have been told that its lock is lost.
       if (!response.destroyed) await handler(request, response)
@@ -124,6 +132,11 @@ export class HttpFence {
   /** Lets go of the directory. Requests that come later are refused. */
   close(): Promise<void> {
     return this.#log.close()
+  }
+
+  /** Closes the fence at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 }
 

@@ -1,9 +1,9 @@
-import { RecordLog } from '@lockstep/host/wal'
-import * as v from 'valibot'
+import type { RecordLog } from '@lockstep/host/wal'
+import { LockError } from '@lockstep/lock'
+import { assert } from '@lockstep/process'
 
 /** The highest token of a resource. */
-const record = v.tuple([v.string(), v.pipe(v.number(), v.safeInteger())])
-const snapshot = v.optional(v.array(record), [])
+type TokenRecord = readonly [resource: string, token: number]
 
 /** After this many records, the log is written anew with one record for each resource. */
 const recordsMax = 10_000
@@ -16,14 +16,15 @@ export class TokenLog {
 
   private constructor(log: RecordLog) {
     this.#log = log
-    const entries = v.parse(v.array(record), log.saved.entries)
-    this.#tokens = new Map([...v.parse(snapshot, log.saved.snapshot), ...entries])
+    const { snapshot = [], entries } = log.saved
+    this.#tokens = new Map([...recordsIn(snapshot), ...recordsIn(entries)])
     this.#records = entries.length
   }
 
   /** Opens the log in a directory, which belongs to this process until `close`. */
   static async open(directory: string): Promise<TokenLog> {
-    const log = await RecordLog.open(directory)
+    const wal = await import('@lockstep/host/wal').catch(explainMissing)
+    const log = await wal.RecordLog.open(directory)
     try {
       return new TokenLog(log)
     } catch (error) {
@@ -42,6 +43,7 @@ export class TokenLog {
 
   /** Resolves when the token is durable. */
   raise(resource: string, token: number): Promise<void> {
+    assert(token > this.highest(resource), 'the token of a resource only rises')
     this.#tokens.set(resource, token)
     const appended = this.#log.append([resource, token])
     if (++this.#records >= Math.max(recordsMax, 2 * this.#tokens.size)) {
@@ -54,4 +56,20 @@ export class TokenLog {
   close(): Promise<void> {
     return this.#log.close()
   }
+}
+
+function explainMissing(cause: NodeJS.ErrnoException): never {
+  if (cause.code !== 'ERR_MODULE_NOT_FOUND') throw cause
+  const text = 'HttpFence keeps its tokens in the log of @lockstep/host: install that package too'
+  throw new LockError('invalid-option', text, { cause })
+}
+
+function recordsIn(saved: unknown): readonly TokenRecord[] {
+  if (Array.isArray(saved) && saved.every(isRecord)) return saved
+  const text = 'this directory holds something other than fencing tokens: give the fence its own'
+  throw new LockError('unavailable', text, { kind: 'corrupt' })
+}
+
+function isRecord(value: unknown): value is TokenRecord {
+  return Array.isArray(value) && typeof value[0] === 'string' && Number.isSafeInteger(value[1])
 }

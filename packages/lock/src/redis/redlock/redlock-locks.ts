@@ -7,9 +7,11 @@ import { RedlockStore, type RedlockStoreOptions } from './redlock-store.ts'
  * the servers does.
  *
  * @example
- * const masters = urls.map((url) => ioRedisConnection(new Redis(url)))
+ * const masters = urls.map((url) => new Redis(url))
  * const locks = redlockLocks({ masters })
  */
-export function redlockLocks(options: ClientOptions & RedlockStoreOptions): Locks {
+export function redlockLocks(
+  options: ClientOptions & RedlockStoreOptions,
+): Locks & AsyncDisposable {
   return new StoredLocks({ ...options, store: new RedlockStore(options) })
 }

@@ -11,12 +11,14 @@
  *
  * `StoredLocks` takes the time that an acquisition took off the time of the lock.
  */
+import type { RedisClient } from '@lockstep/drivers'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
-import { checkedTtl } from '../../claim.ts'
+import { option } from '@lockstep/process/async'
+import { ttlRule } from '../../claim.ts'
 import { LockError } from '../../lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../../lock-store.ts'
 import type { Holder } from '../../locks.ts'
-import type { RedisConnection } from '../redis-connection.ts'
+import { anyDuration, checkLockOptions } from '../../options.ts'
 import type { ScriptRunnerOptions } from '../script-runner.ts'
 import { type Asking, Master, type Vote } from './master.ts'
 import { type Asked, askAll, type Patience } from './round.ts'
@@ -25,7 +27,7 @@ import { agreedToken, majorityOf, proposedToken } from './rules.ts'
 /** The options of locks by Redlock. */
 export interface RedlockStoreOptions extends Omit<ScriptRunnerOptions, 'redis'> {
   /** Independent Redis servers, each of which takes writes. Usually 3 or 5. */
-  readonly masters: readonly RedisConnection[]
+  readonly masters: readonly RedisClient[]
   /** How long a caller waits for a master that does not answer. 50 ms by default. */
   readonly masterAnswerMs?: Milliseconds
   /**
@@ -44,9 +46,15 @@ export class RedlockStore implements LockStore {
   readonly #patience: Patience
   readonly #ttlMsMax: Milliseconds
 
-  constructor({ masters, ttlMsMax = 10_000, ...options }: RedlockStoreOptions) {
-    if (masters.length === 0) throw new LockError('invalid-option', 'Redlock needs masters')
-    checkedTtl(ttlMsMax, 'ttlMsMax')
+  constructor(options: RedlockStoreOptions) {
+    checkLockOptions(options, {
+      masters: option.required(option.list),
+      prefix: option.text,
+      masterAnswerMs: anyDuration,
+      ttlMsMax: ttlRule,
+      clock: option.having('wall', 'sleep'),
+    })
+    const { masters, ttlMsMax = 10_000 } = options
     this.#masters = masters.map((redis) => new Master({ ...options, redis }, ttlMsMax))
     this.#majority = majorityOf(masters.length)
     this.#patience = { clock: options.clock ?? systemClock, answerMs: options.masterAnswerMs ?? 50 }

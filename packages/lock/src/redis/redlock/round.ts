@@ -1,4 +1,4 @@
-import { type InterruptibleClock, type Milliseconds, setAlarm } from '@lockstep/process'
+import { assert, type InterruptibleClock, type Milliseconds, setAlarm } from '@lockstep/process'
 import type { Master } from './master.ts'
 import { majorityOf } from './rules.ts'
 
@@ -49,6 +49,7 @@ export function askAll<Answer>(
   return new Promise((resolve) => {
     let state: 'early' | 'late' | 'over' = 'early'
     const look = (): void => {
+      assert(state !== 'over', 'the votes of a round are final once it is over')
       const isComplete = !questions.some(({ isOpen, isAwaited }) => isOpen && isAwaited)
       const isOverdue = state === 'late' && isDecided(questions, majority)
       if (!isComplete && !isOverdue && !isEnough(questions)) return

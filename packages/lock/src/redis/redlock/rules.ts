@@ -1,6 +1,6 @@
 /** The decisions of Redlock, https://redis.io/docs/latest/develop/clients/patterns/distributed-locks. */
 
-import type { Milliseconds } from '@lockstep/process'
+import { assert, type Milliseconds } from '@lockstep/process'
 import { proposalAgeMsMax } from '../scripts.ts'
 
 /** The number of masters that is more than half of all. Any two such groups share a master. */
@@ -29,6 +29,7 @@ export interface AgreedToken {
  */
 export function agreedToken(tokens: readonly number[], masters: number): AgreedToken {
   const majority = majorityOf(masters)
+  assert(tokens.length >= majority, 'a token is chosen from the votes of a majority')
   const rising = tokens.toSorted((a, b) => a - b)
   const token = rising[majority - 1] ?? Number.NaN
   return { token, isKnown: tokens.filter((one) => one >= token).length >= majority }
