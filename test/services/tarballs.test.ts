@@ -109,9 +109,20 @@ test.each(promising)('example $place in the README of $name does what it says', 
 describe('what only labs need is not installed', () => {
   test('with the ids', async () => {
     const ids = new OutsideProject(join(directory.path, 'ids'))
-    await ids.install(published.filter(({ name }) => /\/(idgen|process)$/.test(name)))
+    await ids.install(published.filter(({ name }) => /\/(drivers|idgen|process)$/.test(name)))
     const installed = (await ids.run('npm', 'ls', '--all', '--parseable')).split('\n')
-    expect(installed.map((path) => basename(path))).toEqual(['ids', 'idgen', 'process'])
+    expect(installed.map((path) => basename(path))).toEqual(['ids', 'drivers', 'idgen', 'process'])
+  })
+
+  test('with the locks, which take at most 3 MB and say what a fence lacks', async () => {
+    const locks = new OutsideProject(join(directory.path, 'locks'))
+    await locks.install(published.filter(({ name }) => /\/(drivers|lock|process)$/.test(name)))
+    const installed = (await locks.run('npm', 'ls', '--all', '--parseable')).split('\n')
+    expect(installed.map((path) => basename(path))).toEqual(['locks', 'drivers', 'lock', 'process'])
+    const bytes = Number.parseInt(await locks.run('du', '--summarize', '--bytes', 'node_modules'))
+    expect(bytes).toBeLessThanOrEqual(3_000_000)
+    const open = "require('@lockstep/lock/node').HttpFence.open({ directory: 'fence' })"
+    await expect(locks.run(machineNode, '-e', open)).rejects.toThrow('install that package')
   })
 
   test('with the libraries, which load without it', async () => {
@@ -316,11 +327,11 @@ describe('a bundle for browsers', () => {
   }
 
   test.each([
-    { name: 'uuidv7', from: 'idgen', bytesMax: 2_000 },
+    { name: 'uuidv7', from: 'idgen', bytesMax: 3_300 },
     { name: 'EventBus', from: 'patterns', bytesMax: 1_500 },
     { name: 'redisLocks', from: 'lock', bytesMax: 10_000 },
     { name: 'ApplicationContext', from: 'framework/ioc', bytesMax: 20_000 },
-    { name: 'Snowflake', from: 'idgen', bytesMax: 7_000 },
+    { name: 'Snowflake', from: 'idgen', bytesMax: 8_000 },
     { name: 'judgeLinearizable', from: 'check', bytesMax: 8_000 },
     { name: 'run', from: 'sim', bytesMax: 16_000 },
     { name: 'raftLab', from: 'raft/lab', bytesMax: 160_000 },

@@ -1,5 +1,23 @@
 /** Names of earlier releases. `docs/upgrading.md` says what to write instead. */
-import type { InterruptibleClock } from '@lockstep/process'
+import {
+  type EtcdCall,
+  type IoRedisClient,
+  type MysqlClient,
+  mysqlDriver,
+  type NodeRedisClient,
+  type PostgresClient,
+  postgresDriver,
+  postingCalls,
+  type RedisCommands,
+  redisDriver,
+  sqlFailureOf,
+  type SqliteClient,
+  sqliteDriver,
+  type SqliteOptions,
+  type SqlStatements,
+  type ZooKeeperDriver,
+} from '@lockstep/drivers'
+import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import {
   type SegmentShape,
   SqlSegmentStore,
@@ -13,6 +31,28 @@ import {
 import type { ClockPosition } from './snowflake/rules.ts'
 import type { RaftAnswer } from './worker/raft-worker-leases.ts'
 
+export type {
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  EtcdCall,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  IoRedisClient,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  MysqlClient,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  NodeRedisClient,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  PostgresClient,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  RedisCommands,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  SqlDialect,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  SqliteClient,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  SqliteOptions,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  SqlResult,
+} from '@lockstep/drivers'
 export {
   /** @deprecated Import it from `@lockstep/idgen/lab`. */
   type SegmentFlaw,
@@ -74,4 +114,72 @@ export async function createSequence(
   shape?: SequenceShape,
 ): Promise<void> {
   await new DatabaseSequence(options).create(shape)
+}
+
+/** @deprecated Use `SqlClient` or `SqlStatements` of `@lockstep/drivers`. */
+export interface SqlDatabase extends SqlStatements {}
+
+/** @deprecated Use `string`. */
+export type SqlValue = string
+
+/** @deprecated Use `ZooKeeperDriver` of `@lockstep/drivers`. */
+export interface ZooKeeperNodes extends ZooKeeperDriver {}
+
+/** @deprecated Give the URL itself as `etcd`. */
+export type EtcdFetch = Parameters<typeof postingCalls>[1]
+
+/** @deprecated Give the URL itself as `etcd`. */
+export function etcdHttp(url: string, fetch: EtcdFetch): EtcdCall {
+  return postingCalls(url, fetch)
+}
+
+/** @deprecated Give the client itself as `redis`. */
+export function nodeRedis(client: NodeRedisClient): RedisCommands {
+  return redisDriver(client, { checksVersion: false })
+}
+
+/** @deprecated Give the client itself as `redis`. */
+export function ioRedis(client: IoRedisClient): RedisCommands {
+  return redisDriver(client, { checksVersion: false })
+}
+
+/** @deprecated Give the client itself as `database`. */
+export function postgresDatabase(client: PostgresClient): SqlDatabase {
+  const bare: PostgresClient = { query: (sql, values) => client.query(sql, values) }
+  const { direct } = postgresDriver(bare)
+  return { dialect: 'postgres', query: (sql, values) => direct.execute(sql, values) }
+}
+
+/** @deprecated Give the client itself as `database`. */
+export function mysqlDatabase(client: MysqlClient): SqlDatabase {
+  const { direct } = mysqlDriver({ query: (sql, values) => client.query(sql, values) })
+  const query: SqlDatabase['query'] = async (sql, values) => {
+    for (let left = 1_000; ; left--) {
+      try {
+        const result = await direct.execute(sql, values)
+        return result.rows.length > 0 ? { ...result, changed: 0 } : result
+      } catch (error) {
+        if (sqlFailureOf(error) !== 'conflict' || left === 1) throw error
+      }
+    }
+  }
+  return { dialect: 'mysql', query }
+}
+
+/** @deprecated Give the client itself as `database`, or `sqliteDriver(client, options)`. */
+export function sqliteDatabase(
+  client: SqliteClient,
+  { waitMaxMs = 5_000, clock = systemClock }: SqliteOptions = {},
+): SqlDatabase {
+  const { direct } = sqliteDriver(client)
+  const query: SqlDatabase['query'] = async (sql, values) => {
+    for (const lastTryMs = clock.elapsed() + waitMaxMs; ; await clock.sleep(10)) {
+      try {
+        return { ...(await direct.execute(sql, values)), changed: 0 }
+      } catch (error) {
+        if (sqlFailureOf(error) !== 'busy' || clock.elapsed() >= lastTryMs) throw error
+      }
+    }
+  }
+  return { dialect: 'sqlite', query }
 }

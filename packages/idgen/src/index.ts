@@ -1,15 +1,15 @@
 export {
   type InterruptibleClock,
+  type Randomness,
   type Signal,
   type SleepOptions,
   systemClock,
+  systemRandomness,
 } from '@lockstep/process'
 export { batchMax, type IdGenerator, type NextOptions, type SyncIdGenerator } from './generator.ts'
 export type { HighWaterMark } from './high-water-mark.ts'
 export { IdError, type IdErrorCode, type IdErrorDetails } from './id-error.ts'
 export type { IdObserver, WaitReason } from './observer.ts'
-export { systemRandomness } from './platform.ts'
-export type { Randomness } from './randomness.ts'
 export { ulid, uuidv4, uuidv7 } from './shared-generators.ts'
 export { UuidV4, type UuidV4Options } from './uuid/v4.ts'
 export type { WorkerLease } from './worker-lease.ts'
@@ -24,10 +24,6 @@ export {
   type SequenceShape,
 } from './sequence/database-sequence.ts'
 export { NativeSequence, type NativeSequenceOptions } from './sequence/native-sequence.ts'
-export { type MysqlClient, mysqlDatabase } from './sql/mysql.ts'
-export { type PostgresClient, postgresDatabase } from './sql/postgres.ts'
-export type { SqlDatabase, SqlDialect, SqlResult, SqlValue } from './sql/sql-database.ts'
-export { type SqliteClient, type SqliteOptions, sqliteDatabase } from './sql/sqlite.ts'
 export { isUlid, type UlidFields, ulidBytes, ulidFields, ulidText } from './ulid/text.ts'
 export { Ulid, type UlidOptions } from './ulid/ulid.ts'
 export {
@@ -48,22 +44,12 @@ export {
   SqlSegmentStore,
   type SqlSegmentStoreOptions,
 } from './segment/sql-segment-store.ts'
-export {
-  type IoRedisClient,
-  ioRedis,
-  type NodeRedisClient,
-  nodeRedis,
-  type RedisCommands,
-} from './redis/redis-commands.ts'
 export { RedisCounter, type RedisCounterOptions } from './redis/redis-counter.ts'
 export { type FloorEra, type RedisFloor, SqlRedisFloor } from './redis/redis-floor.ts'
 export { RedisSequence, type RedisSequenceOptions } from './redis/redis-sequence.ts'
 export {
-  type EtcdCall,
-  type EtcdFetch,
   EtcdWorkerLeases,
   type EtcdWorkerLeasesOptions,
-  etcdHttp,
 } from './worker/etcd-worker-leases.ts'
 export { LeasedSnowflake, type LeasedSnowflakeOptions } from './worker/leased-snowflake.ts'
 export { LeasedWorker, type LeasedWorkerOptions } from './worker/leased-worker.ts'
@@ -71,7 +57,6 @@ export { RedisWorkerLeases, type RedisWorkerLeasesOptions } from './worker/redis
 export { SqlWorkerLeases, type SqlWorkerLeasesOptions } from './worker/sql-worker-leases.ts'
 export type { LeaseSettings, LentWorker, WorkerLeases } from './worker/worker-leases.ts'
 export {
-  type ZooKeeperNodes,
   ZooKeeperWorkerLeases,
   type ZooKeeperWorkerLeasesOptions,
 } from './worker/zookeeper-worker-leases.ts'
@@ -96,17 +81,37 @@ export {
   type CounterRules,
   createSegments,
   createSequence,
+  type EtcdCall,
+  type EtcdFetch,
+  etcdHttp,
+  ioRedis,
+  type IoRedisClient,
   type LeaseFlaw,
-  type LeaseRules,
   leaseFlaws,
+  type LeaseRules,
   type LoadHistory,
+  type MysqlClient,
+  mysqlDatabase,
+  nodeRedis,
+  type NodeRedisClient,
+  type PostgresClient,
+  postgresDatabase,
   type RaftTold,
+  type RedisCommands,
   type SegmentFlaw,
-  type SegmentRules,
   segmentFlaws,
+  type SegmentRules,
   type SnowflakeFlaw,
-  type SnowflakeRules,
   snowflakeFlaws,
+  type SnowflakeRules,
   soundCounter,
+  type SqlDatabase,
+  type SqlDialect,
+  type SqliteClient,
+  sqliteDatabase,
+  type SqliteOptions,
+  type SqlResult,
+  type SqlValue,
   type Standing,
+  type ZooKeeperNodes,
 } from './deprecated.ts'

@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import { guardedObserver } from '@lockstep/process/async'
 import type { IdErrorCode } from './id-error.ts'
 
 /** Why a generator let a caller wait. */
@@ -7,8 +8,8 @@ export type WaitReason = Extract<IdErrorCode, 'clock-behind' | 'exhausted' | 'un
 /**
  * Gets the metrics of a generator. All hooks are optional.
  *
- * The generator calls them in the middle of its work, so they must return quickly and must not
- * throw.
+ * The generator calls them in the middle of its work, so they must return quickly. If one throws,
+ * the generator goes on.
  */
 export interface IdObserver {
   /** This many ids were given. A generator may report many ids together, and later. */
@@ -28,4 +29,20 @@ export interface IdObserver {
   leaseLost?(workerId: number): void
   /** The source of the ids answered a request after this time. */
   loaded?(afterMs: Milliseconds): void
+}
+
+/** An observer that cannot harm its generator. Without an observer, an id costs no call at all. */
+export function guardedIdObserver(observer: IdObserver | undefined): IdObserver | undefined {
+  return (
+    observer &&
+    guardedObserver(observer, [
+      'issued',
+      'waited',
+      'refused',
+      'turnedBack',
+      'leased',
+      'leaseLost',
+      'loaded',
+    ])
+  )
 }

@@ -1,7 +1,8 @@
 import { DatabaseSync } from 'node:sqlite'
 import { expect, expectTypeOf, onTestFinished, test } from 'vitest'
 import * as idgen from '../src/index.ts'
-import * as lab from '../src/lab.ts'
+import { zooKeeperNodes } from '../src/node/index.ts'
+import * as lab from '../src/lab/lab.ts'
 
 function database(): idgen.SqlDatabase {
   const client = new DatabaseSync(':memory:')
@@ -30,6 +31,24 @@ test.each([{}, { try: {} }])(
     await expect(new idgen.RaftWorkerLeases({ raft }).lend()).rejects.toBe(asked)
   },
 )
+
+test('the adapters send what they are given and nothing else, and return the rows of the client', async () => {
+  const rows = [{ one: 1 }]
+  expect(await database().query('select 1 as one')).toEqual({ rows, insertId: '', changed: 0 })
+  const sent: unknown[] = []
+  const replying = (reply) => async (first) => sent.push(first) && reply
+  const postgres = idgen.postgresDatabase({ query: replying({ rows, rowCount: 1 }) })
+  expect(await postgres.query('pg')).toEqual({ rows, insertId: '', changed: 1 })
+  await idgen.ioRedis({ eval: replying([]), evalsha: replying([]) }).eval('io', [], [])
+  await idgen.nodeRedis({ eval: replying([]), evalSha: replying([]) }).eval('node', [], [])
+  await idgen.etcdHttp('etcd', replying(new Response('{}')))('kv/range', {})
+  await zooKeeperNodes({
+    on() {},
+    getSessionTimeout: () => 0,
+    mkdirp: (path, done) => done(void sent.push(path)),
+  }).ensure('/zk')
+  expect(sent).toEqual(['pg', 'io', 'node', 'etcd/v3/kv/range', '/zk'])
+})
 
 test('the flaws, the experiments and the types are those of today', () => {
   const { leaseFlaws, segmentFlaws, snowflakeFlaws } = idgen

@@ -1,4 +1,4 @@
-import type { Randomness } from '../src/randomness.ts'
+import type { Randomness } from '@lockstep/process'
 
 /** Random bytes from a seed, with a record of all given bytes. */
 export class TestRandomness implements Randomness {

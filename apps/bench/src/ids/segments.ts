@@ -1,13 +1,8 @@
 /** Measures segments of ids, as Leaf has them, over a slow database. */
 import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as sleep } from 'node:timers/promises'
-import {
-  postgresDatabase,
-  SegmentIds,
-  type SqlDatabase,
-  SqlSegmentStore,
-  sqliteDatabase,
-} from '@lockstep/idgen'
+import { sqlDriver, type SqlStatements } from '@lockstep/drivers'
+import { SegmentIds, SqlSegmentStore } from '@lockstep/idgen'
 import { isInstalled, startServer } from '@lockstep/servers'
 import { Pool } from 'pg'
 
@@ -32,7 +27,7 @@ export interface SegmentBenchOptions {
 /** A database that counts its answers. */
 interface Counted {
   readonly name: string
-  readonly database: SqlDatabase
+  readonly database: SqlStatements
   readonly asked: { count: number }
 }
 
@@ -43,7 +38,7 @@ interface Counted {
 export async function benchSegments(options: SegmentBenchOptions): Promise<readonly SegmentRow[]> {
   const sqlite = new DatabaseSync(':memory:')
   const name = `SQLite, ${options.latencyMs} ms a statement`
-  const slow = counted(name, slowed(sqliteDatabase(sqlite), options.latencyMs))
+  const slow = counted(name, slowed(sqlDriver(sqlite), options.latencyMs))
   const rows = [
     ...(await rates(slow, options)),
     ...(await crowd(slow, options)),
@@ -54,7 +49,7 @@ export async function benchSegments(options: SegmentBenchOptions): Promise<reado
   return rows
 }
 
-function slowed(database: SqlDatabase, latencyMs: number): SqlDatabase {
+function slowed(database: SqlStatements, latencyMs: number): SqlStatements {
   return {
     dialect: database.dialect,
     query: async (sql, values) => {
@@ -64,9 +59,9 @@ function slowed(database: SqlDatabase, latencyMs: number): SqlDatabase {
   }
 }
 
-function counted(name: string, database: SqlDatabase): Counted {
+function counted(name: string, database: SqlStatements): Counted {
   const asked = { count: 0 }
-  const query: SqlDatabase['query'] = async (sql, values) => {
+  const query: SqlStatements['query'] = async (sql, values) => {
     const result = await database.query(sql, values)
     asked.count++
     return result
@@ -186,7 +181,7 @@ async function onPostgres(options: SegmentBenchOptions): Promise<readonly Segmen
   // A connection that is still closing reports here that its server has stopped.
   pool.on('error', () => undefined)
   try {
-    return await rates(counted('PostgreSQL', postgresDatabase(pool)), options)
+    return await rates(counted('PostgreSQL', sqlDriver(pool)), options)
   } finally {
     await pool.end()
     await server.stop()

@@ -7,13 +7,13 @@ import {
   type NodeId,
   type Process,
   ProcessPort,
+  type Randomness,
   type RecoveredState,
 } from '@lockstep/process'
 import type { IdGenerator } from '../generator.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
 import type { IdObserver } from '../observer.ts'
-import type { Randomness } from '../randomness.ts'
 import { RedisSequence } from '../redis/redis-sequence.ts'
 import { SegmentIds } from '../segment/segment-ids.ts'
 import type { Segment } from '../segment/segment-store.ts'
@@ -28,7 +28,7 @@ import type { GivenIds } from './given-ids.ts'
 import { layoutOf } from './layout.ts'
 import { refusals, waits } from './marks.ts'
 import type { Given, IdKind, Insert, Inserted, Next, NextReply } from './messages.ts'
-import { insertKeys, RemoteFloor, RemoteLeases, RemoteRedis, RemoteStore } from './remote.ts'
+import { insertKeys, RemoteFloor, RemoteLeases, RemoteRedis, RemoteStore } from './remote-stores.ts'
 import { replacedRules } from '../replaced-rules.ts'
 
 /** What stands on a node's disk: the mark of its worker id, where that is its own. */

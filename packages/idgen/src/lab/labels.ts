@@ -2,7 +2,7 @@ import type { Message } from '@lockstep/process'
 import type { Glyph, Label } from '@lockstep/sim'
 import { take } from '../redis/scripts.ts'
 import type { Evaled, Given, LabMessage } from './messages.ts'
-import { countedText, numberOfDay, rangeText } from './numbers.ts'
+import { countedText, numberOfDay, rangeText } from './counter-numbers.ts'
 
 type Glyphs = {
   readonly [Type in LabMessage['type']]: (m: Extract<LabMessage, { type: Type }>) => Glyph

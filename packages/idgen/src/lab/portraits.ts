@@ -2,9 +2,9 @@ import type { NodeId } from '@lockstep/process'
 import type { Box, Label, Portrait } from '@lockstep/sim'
 import type { DatabaseView } from './database.ts'
 import type { LenderView } from './lender.ts'
-import { numberOfDay, rangeText } from './numbers.ts'
+import { numberOfDay, rangeText } from './counter-numbers.ts'
 import { nodePortrait } from './portraits/node.ts'
-import { databaseId, lenderId, redisId } from './remote.ts'
+import { databaseId, lenderId, redisId } from './remote-stores.ts'
 import type { View } from './views.ts'
 
 /** What the pictures show of a generator or a service. */

@@ -2,8 +2,8 @@ import type { Legend, LogRow, Summary } from '@lockstep/sim'
 import type { DatabaseView } from './database.ts'
 import type { IdNodeView } from './id-node.ts'
 import type { LenderView } from './lender.ts'
-import type { RedisView } from './redis.ts'
-import { numberOfDay, rangeText } from './numbers.ts'
+import type { RedisView } from './redis-server.ts'
+import { numberOfDay, rangeText } from './counter-numbers.ts'
 import { idsText } from './work.ts'
 
 /** What the processes of this lab tell people of themselves. */

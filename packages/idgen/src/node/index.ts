@@ -2,11 +2,9 @@ export { FileMark } from './file-mark.ts'
 export { FileWorkerMemory } from './file-worker-memory.ts'
 export {
   type NodeZooKeeperClient,
+  type NodeZooKeeperLink,
   type NodeZooKeeperTransaction,
   zooKeeperNodes,
-} from './zookeeper-nodes.ts'
-export {
-  type NodeZooKeeperLink,
   type ZooKeeperRequest,
   ZooKeeperRequests,
-} from './zookeeper-requests.ts'
+} from './deprecated.ts'

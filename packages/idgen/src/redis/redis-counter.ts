@@ -1,12 +1,14 @@
+import { type RedisClient, type RedisCommands, redisDriver } from '@lockstep/drivers'
 import { orAborted, throwIfAborted } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { CounterMemory, type IdRange } from '../counter-memory.ts'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
-import { IdError } from '../id-error.ts'
-import type { RedisCommands } from './redis-commands.ts'
+import { storeFailure } from '../id-error.ts'
+import { checkIdOptions } from '../options.ts'
 
 /** Says which key counts. */
 export interface RedisCounterOptions {
-  readonly redis: RedisCommands
+  readonly redis: RedisClient
   /** Holds the last id. A missing key counts as 0. Other programs may use `INCR` on it. */
   readonly key: string
 }
@@ -29,11 +31,17 @@ return at`
  * `RedisSequence` survives such a loss, and needs a SQL database for that.
  */
 export class RedisCounter implements IdGenerator<bigint> {
-  readonly #options: RedisCounterOptions
+  readonly #redis: RedisCommands
+  readonly #key: string
   readonly #given = new CounterMemory()
 
   constructor(options: RedisCounterOptions) {
-    this.#options = options
+    checkIdOptions(options, {
+      redis: option.required(option.any),
+      key: option.required(option.text),
+    })
+    this.#redis = redisDriver(options.redis)
+    this.#key = options.key
   }
 
   next(options?: NextOptions): Promise<bigint> {
@@ -49,24 +57,22 @@ export class RedisCounter implements IdGenerator<bigint> {
 
   async #firstOf(count: number, { signal }: NextOptions = {}): Promise<bigint> {
     throwIfAborted(signal)
-    const taken = this.#given.take(`counter '${this.#options.key}'`, (after) =>
-      this.#ask(count, after),
-    )
+    const taken = this.#given.take(`counter '${this.#key}'`, (after) => this.#ask(count, after))
     return ((await orAborted(taken, signal)) as IdRange).first
   }
 
   async #ask(count: number, after: bigint): Promise<IdRange> {
-    const { redis, key } = this.#options
+    const key = this.#key
     try {
-      const [at = 'nothing'] = await redis.eval(
+      const [at = 'nothing'] = await this.#redis.eval(
         take,
         [key],
         [String(count), after < 0n ? '' : String(after)],
       )
       return { first: BigInt(at) + 1n, last: BigInt(at) + BigInt(count) }
     } catch (cause) {
-      const text = `Redis did not count '${key}': check the server, and that the key holds a number below 2^63`
-      throw new IdError('unavailable', text, { cause })
+      const text = `Redis did not count '${key}', which must hold a number below 2^63`
+      throw storeFailure(text, cause)
     }
   }
 }

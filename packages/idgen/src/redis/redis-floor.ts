@@ -1,9 +1,17 @@
+import {
+  type SqlClient,
+  type SqlDialect,
+  type SqlDriver,
+  sqlDriver,
+  type SqlResult,
+} from '@lockstep/drivers'
+import { option } from '@lockstep/process/async'
 import { untilWon } from '../contention.ts'
 import { IdError } from '../id-error.ts'
+import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
-import type { SqlDatabase, SqlDialect, SqlResult, SqlValue } from '../sql/sql-database.ts'
 
 /** An era of a counter, and the highest id that may have been given before it. */
 export interface FloorEra {
@@ -81,24 +89,23 @@ const hasChanged = ({ rows, changed }: SqlResult): boolean => rows.length + chan
 
 /** Keeps the floors in a table with one row for each name. */
 export class SqlRedisFloor implements RedisFloor {
-  readonly #database: SqlDatabase
+  readonly #database: SqlDriver
   readonly #statements: Statements
 
-  constructor({
-    database,
-    table = defaultTable,
-  }: {
-    readonly database: SqlDatabase
+  constructor(options: {
+    readonly database: SqlClient
     /** Default: `lockstep_redis_floors`. */
     readonly table?: string
   }) {
-    this.#database = database
-    this.#statements = statements[database.dialect](identifier(table))
+    checkIdOptions(options, { database: option.required(option.any), table: option.text })
+    const { database, table = defaultTable } = options
+    this.#database = sqlDriver(database)
+    this.#statements = statements[this.#database.dialect](identifier(table))
   }
 
   /** Creates the table if it does not exist. */
   async create(): Promise<void> {
-    await this.#query(this.#statements.createTable)
+    await this.#database.create(this.#statements.createTable).catch(fail)
   }
 
   async begin(name: string): Promise<FloorEra> {
@@ -130,14 +137,14 @@ export class SqlRedisFloor implements RedisFloor {
     return row && { era: Number(row['era']), bound: BigInt(String(row['bound'])) }
   }
 
-  async #query(sql: string, values: readonly SqlValue[] = []): Promise<SqlResult> {
-    try {
-      return await this.#database.query(sql, values)
-    } catch (error) {
-      const failure = sqlFailure(error, 'the floors of Redis', 'create the table with create()')
-      throw failure.code === 'no-such-sequence'
-        ? new IdError('unavailable', failure.message, { cause: error })
-        : failure
-    }
+  #query(sql: string, values: readonly string[] = []): Promise<SqlResult> {
+    return this.#database.query(sql, values).catch(fail)
   }
+}
+
+function fail(error: unknown): never {
+  const failure = sqlFailure(error, 'the floors of Redis', 'create the table with create()')
+  throw failure.code === 'no-such-sequence'
+    ? new IdError('unavailable', failure.message, { cause: error })
+    : failure
 }

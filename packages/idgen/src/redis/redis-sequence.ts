@@ -24,6 +24,7 @@
  * An old master may go on beside the new one. Then its clients get ids up to the old bound only.
  * The clients of the new master get ids after that bound.
  */
+import { type RedisClient, type RedisCommands, redisDriver } from '@lockstep/drivers'
 import {
   type InterruptibleClock,
   type Milliseconds,
@@ -31,18 +32,19 @@ import {
   systemClock,
   throwIfAborted,
 } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
 import { storeBehind } from '../counter-memory.ts'
-import { IdError } from '../id-error.ts'
-import type { IdObserver } from '../observer.ts'
+import { IdError, storeFailure } from '../id-error.ts'
+import { guardedIdObserver, type IdObserver } from '../observer.ts'
+import { checkIdOptions } from '../options.ts'
 import { dayOf } from './day.ts'
-import type { RedisCommands } from './redis-commands.ts'
 import type { FloorEra, RedisFloor } from './redis-floor.ts'
 import { adopt, take } from './scripts.ts'
 
 /** Says which counter to use. */
 export interface RedisSequenceOptions {
-  readonly redis: RedisCommands
+  readonly redis: RedisClient
   /** Remembers durably up to which id the counter has given ids. */
   readonly floor: RedisFloor
   readonly name: string
@@ -92,36 +94,35 @@ export class RedisSequence implements IdGenerator<bigint> {
   #raised: FloorEra = { era: 0, bound: 0n }
   #raising: Promise<FloorEra | undefined> | undefined
 
-  constructor({
-    redis,
-    floor,
-    name,
-    prefix = 'lockstep:ids',
-    ahead = 10_000,
-    keepForMs = twoDaysMs,
-    clock = systemClock,
-    observer,
-  }: RedisSequenceOptions) {
-    if (!Number.isInteger(ahead) || ahead < 1 || ahead > 1_000_000) {
-      throw new IdError(
-        'invalid-option',
-        `the floor cannot be ${ahead} ids ahead: choose 1 to 1,000,000`,
-      )
-    }
-    if (!(keepForMs >= 1_000)) {
-      throw new IdError(
-        'invalid-option',
-        `a counter cannot be kept for ${keepForMs} ms: choose a day or more`,
-      )
-    }
-    this.#redis = redis
+  constructor(options: RedisSequenceOptions) {
+    checkIdOptions(options, {
+      redis: option.required(option.any),
+      floor: option.required(option.having('begin', 'raise')),
+      name: option.required(option.text),
+      prefix: option.text,
+      ahead: option.count({ max: 1_000_000 }),
+      keepForMs: option.duration({ min: 1_000, max: Number.POSITIVE_INFINITY }),
+      clock: option.having('wall', 'elapsed'),
+      observer: option.any,
+    })
+    const {
+      redis,
+      floor,
+      name,
+      prefix = 'lockstep:ids',
+      ahead = 10_000,
+      keepForMs = twoDaysMs,
+      clock = systemClock,
+      observer,
+    } = options
+    this.#redis = redisDriver(redis)
     this.#floor = floor
     this.#name = name
     this.#prefix = prefix
     this.#ahead = BigInt(ahead)
     this.#keepForSeconds = String(Math.ceil(keepForMs / 1000))
     this.#clock = clock
-    this.#observer = observer
+    this.#observer = guardedIdObserver(observer)
   }
 
   async next(options: NextOptions = {}): Promise<bigint> {
@@ -247,9 +248,7 @@ export class RedisSequence implements IdGenerator<bigint> {
     try {
       return await this.#redis.eval(script, keys, [String(day), ...values])
     } catch (error) {
-      const said = error instanceof Error ? error.message : String(error)
-      const text = `Redis gave no ids of '${this.#name}': ${said}`
-      throw new IdError('unavailable', text, { cause: error })
+      throw storeFailure(`Redis gave no ids of '${this.#name}'`, error)
     }
   }
 }

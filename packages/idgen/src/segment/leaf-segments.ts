@@ -1,6 +1,7 @@
 import { Cancellation, type Milliseconds, systemClock } from '@lockstep/process'
 import { IdError } from '../id-error.ts'
-import { SegmentIds, type SegmentSettings } from './segment-ids.ts'
+import { anyDuration, checkIdOptions } from '../options.ts'
+import { SegmentIds, segmentSettingRules, type SegmentSettings } from './segment-ids.ts'
 
 /** The settings for all tags of a store. */
 export interface LeafSegmentsOptions extends SegmentSettings {
@@ -26,6 +27,7 @@ export class LeafSegments {
 
   /** Reads the tags. Rejects with an `IdError` if this fails. */
   static async open(settings: LeafSegmentsOptions): Promise<LeafSegments> {
+    checkIdOptions(settings, { ...segmentSettingRules, refreshEveryMs: anyDuration })
     const leaf = new LeafSegments(settings)
     await leaf.refresh()
     void leaf.#keepFresh()
@@ -66,10 +68,13 @@ export class LeafSegments {
   /** Stops all tags. They give no more ids, and the store gets no more requests. */
   close(): void {
     this.#cancellation.cancel()
-    for (const ids of this.#tags.values()) {
-      ids.close(new IdError('unavailable', `tag '${ids.tag}' is no longer served`))
-    }
+    for (const ids of this.#tags.values()) ids.close()
     this.#tags.clear()
+  }
+
+  /** Stops all tags at the end of an `await using` block. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.close()
   }
 
   async #keepFresh(): Promise<void> {

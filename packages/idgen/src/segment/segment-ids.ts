@@ -16,17 +16,19 @@ import {
   type InterruptibleClock,
   type Milliseconds,
   orAborted,
+  type Randomness,
   systemClock,
+  systemRandomness,
   throwIfAborted,
 } from '@lockstep/process'
+import { option, type OptionRules, withDeadline } from '@lockstep/process/async'
+import { storeDeadline } from '../deadline.ts'
 import { batchMax, checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
 import { storeBehind } from '../counter-memory.ts'
-import { IdError } from '../id-error.ts'
-import { inTime } from '../in-time.ts'
-import type { IdObserver } from '../observer.ts'
-import { systemRandomness } from '../platform.ts'
-import type { Randomness } from '../randomness.ts'
+import { closedError, IdError } from '../id-error.ts'
+import { guardedIdObserver, type IdObserver } from '../observer.ts'
 
+import { anyDuration, checkIdOptions } from '../options.ts'
 import { BackOff } from './back-off.ts'
 import { leaf, type SegmentRules } from './rules.ts'
 import type { Segment, SegmentStore } from './segment-store.ts'
@@ -48,6 +50,15 @@ export interface SegmentSettings {
 export interface SegmentIdsOptions extends SegmentSettings {
   /** The name of the counter in the store. */
   readonly tag: string
+}
+
+/** The rules for the options that `LeafSegments` has too. */
+export const segmentSettingRules: OptionRules<Omit<SegmentSettings, symbol>> = {
+  store: option.required(option.having('load')),
+  clock: option.having('elapsed', 'sleep'),
+  randomness: option.having('draw'),
+  observer: option.any,
+  loadTimeoutMs: anyDuration,
 }
 
 const loadTimeoutDefaultMs: Milliseconds = 5_000
@@ -80,19 +91,21 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
   #wanted = 0
   #closed: IdError | undefined
 
-  constructor({
-    tag,
-    store,
-    clock = systemClock,
-    randomness = systemRandomness,
-    observer,
-    loadTimeoutMs = loadTimeoutDefaultMs,
-    [replacedRules]: rules = leaf,
-  }: SegmentIdsOptions) {
+  constructor(options: SegmentIdsOptions) {
+    checkIdOptions(options, { ...segmentSettingRules, tag: option.required(option.text) })
+    const {
+      tag,
+      store,
+      clock = systemClock,
+      randomness = systemRandomness,
+      observer,
+      loadTimeoutMs = loadTimeoutDefaultMs,
+      [replacedRules]: rules = leaf,
+    } = options
     this.tag = tag
     this.#store = store
     this.#clock = clock
-    this.#observer = observer
+    this.#observer = guardedIdObserver(observer)
     this.#loadTimeoutMs = loadTimeoutMs
     this.#rules = rules
     this.#backOff = new BackOff(clock, randomness)
@@ -145,10 +158,15 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
   }
 
   /** Stops the generator. Every later call gets this error. */
-  close(why: IdError): void {
+  close(why: IdError = closedError(`tag '${this.tag}' is no longer served`)): void {
     this.#closed = why
     this.#left = 0
     this.#ready = undefined
+  }
+
+  /** Closes the generator at the end of an `await using` block. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.close()
   }
 
   async #collect(count: number, signal: NextOptions['signal']): Promise<readonly bigint[]> {
@@ -223,10 +241,8 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
       // This lets all callers of the same turn add to `#wanted` first.
       await Promise.resolve()
       const loading = this.#store.load(this.tag, this.#size(step))
-      const segment = await inTime(loading, this.#clock, {
-        within: this.#loadTimeoutMs,
-        late: 'the store did not answer',
-      })
+      const deadline = storeDeadline(this.#clock, this.#loadTimeoutMs, 'the store did not answer')
+      const segment = await withDeadline(loading, deadline)
       if (this.#closed !== undefined) throw this.#closed
       if (this.#end !== undefined && segment.first < this.#end) {
         throw storeBehind(`tag '${this.tag}'`, segment.first - 1n, this.#end - 1n)

@@ -1,10 +1,18 @@
+import {
+  type SqlClient,
+  type SqlDialect,
+  type SqlDriver,
+  sqlDriver,
+  type SqlResult,
+} from '@lockstep/drivers'
+import { option } from '@lockstep/process/async'
 import { untilWon } from '../contention.ts'
 import { CounterMemory, type IdRange, storeBehind } from '../counter-memory.ts'
 import { IdError } from '../id-error.ts'
+import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName, hasAtMost } from '../sql/name.ts'
-import type { SqlDatabase, SqlDialect, SqlResult, SqlValue } from '../sql/sql-database.ts'
 import type { Segment, SegmentStore } from './segment-store.ts'
 
 const defaultTable = 'leaf_alloc'
@@ -84,7 +92,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
 
 /** Says which table holds the tags. */
 export interface SqlSegmentStoreOptions {
-  readonly database: SqlDatabase
+  readonly database: SqlClient
   /** Default: `leaf_alloc`, the name that Leaf uses. */
   readonly table?: string
 }
@@ -104,7 +112,7 @@ interface LoadedSegment extends Segment, IdRange {}
 
 /** Keeps segments in Leaf's table. Each tag is a row, and each load is one `UPDATE` of that row. */
 export class SqlSegmentStore implements SegmentStore {
-  readonly #database: SqlDatabase
+  readonly #database: SqlDriver
   readonly #table: string
   readonly #statements: Statements
   /** The last known steps. A load succeeds only if the row still has the same step. */
@@ -112,10 +120,12 @@ export class SqlSegmentStore implements SegmentStore {
   /** What this process got of each tag. This stays when a tag is removed, because it may return. */
   readonly #given = new Map<string, CounterMemory>()
 
-  constructor({ database, table = defaultTable }: SqlSegmentStoreOptions) {
-    this.#database = database
+  constructor(options: SqlSegmentStoreOptions) {
+    checkIdOptions(options, { database: option.required(option.any), table: option.text })
+    const { database, table = defaultTable } = options
+    this.#database = sqlDriver(database)
     this.#table = identifier(table)
-    this.#statements = statements[database.dialect](this.#table)
+    this.#statements = statements[this.#database.dialect](this.#table)
   }
 
   /**
@@ -141,7 +151,7 @@ export class SqlSegmentStore implements SegmentStore {
     }
     const { createTable, create } = this.#statements
     try {
-      await this.#database.query(createTable)
+      await this.#database.create(createTable)
       await this.#database.query(create, [tag, String(step), description, String(start)])
     } catch (error) {
       throw sqlFailure(error, `tag '${tag}'`, 'the table could not be created')
@@ -206,7 +216,7 @@ export class SqlSegmentStore implements SegmentStore {
     return { step, next: BigInt(String(row['max_id'])) }
   }
 
-  async #query(sql: string, values: readonly SqlValue[], what: string): Promise<SqlResult> {
+  async #query(sql: string, values: readonly string[], what: string): Promise<SqlResult> {
     try {
       return await this.#database.query(sql, values)
     } catch (error) {

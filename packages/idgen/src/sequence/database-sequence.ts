@@ -9,16 +9,18 @@
  * Each call costs one round trip and one synced write. If you need many ids, take them in batches
  * or use segments.
  */
+import { type SqlClient, type SqlDriver, sqlDriver, type SqlResult } from '@lockstep/drivers'
 import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
 import { CounterMemory, type IdRange, storeBehind } from '../counter-memory.ts'
 import { untilWon } from '../contention.ts'
 import { IdError } from '../id-error.ts'
-import type { IdObserver } from '../observer.ts'
+import { guardedIdObserver, type IdObserver } from '../observer.ts'
+import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
-import type { SqlDatabase, SqlResult, SqlValue } from '../sql/sql-database.ts'
 import { type SequenceStatements, sequenceStatements } from './statements.ts'
 
 const defaultTable = 'lockstep_sequences'
@@ -30,7 +32,7 @@ const remedy = 'create it with create(), and start above all ids in use'
 
 /** Says which sequence to use. */
 export interface DatabaseSequenceOptions {
-  readonly database: SqlDatabase
+  readonly database: SqlClient
   readonly name: string
   /** The table with the sequence. Default: `lockstep_sequences`. */
   readonly table?: string
@@ -56,7 +58,7 @@ interface TakenIds extends IdRange {
 
 /** Gives the ids of a sequence that is a row of a table. `create` makes the row. */
 export class DatabaseSequence implements IdGenerator<bigint> {
-  readonly #database: SqlDatabase
+  readonly #database: SqlDriver
   readonly #name: string
   readonly #table: string
   readonly #statements: SequenceStatements
@@ -66,19 +68,21 @@ export class DatabaseSequence implements IdGenerator<bigint> {
   #step: bigint | undefined
   readonly #given = new CounterMemory()
 
-  constructor({
-    database,
-    name,
-    table = defaultTable,
-    clock = systemClock,
-    observer,
-  }: DatabaseSequenceOptions) {
-    this.#database = database
+  constructor(options: DatabaseSequenceOptions) {
+    checkIdOptions(options, {
+      database: option.required(option.any),
+      name: option.required(option.text),
+      table: option.text,
+      clock: option.having('elapsed'),
+      observer: option.any,
+    })
+    const { database, name, table = defaultTable, clock = systemClock, observer } = options
+    this.#database = sqlDriver(database)
     this.#name = checkedName('a sequence', name)
     this.#table = identifier(table)
-    this.#statements = sequenceStatements[database.dialect](this.#table)
+    this.#statements = sequenceStatements[this.#database.dialect](this.#table)
     this.#clock = clock
-    this.#observer = observer
+    this.#observer = guardedIdObserver(observer)
   }
 
   /**
@@ -92,7 +96,7 @@ export class DatabaseSequence implements IdGenerator<bigint> {
       throw new IdError('invalid-option', `${text}: 0 <= start <= highest, 1 <= step <= ${stepMax}`)
     }
     try {
-      await this.#database.query(this.#statements.createTable)
+      await this.#database.create(this.#statements.createTable)
       await this.#database.query(
         this.#statements.create,
         [this.#name, start - step, step, highest].map(String),
@@ -164,7 +168,7 @@ export class DatabaseSequence implements IdGenerator<bigint> {
     return { step: this.#step, last: BigInt(String(row['last_id'])) }
   }
 
-  async #query(sql: string, values: readonly SqlValue[]): Promise<SqlResult> {
+  async #query(sql: string, values: readonly string[]): Promise<SqlResult> {
     const began = this.#clock.elapsed()
     try {
       const result = await this.#database.query(sql, values)

@@ -1,16 +1,18 @@
+import { type SqlClient, type SqlDriver, sqlDriver, type SqlResult } from '@lockstep/drivers'
 import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
 import { storeBehind } from '../counter-memory.ts'
 import { IdError } from '../id-error.ts'
-import type { IdObserver } from '../observer.ts'
+import { guardedIdObserver, type IdObserver } from '../observer.ts'
+import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { quotable } from '../sql/identifier.ts'
-import type { SqlDatabase, SqlResult, SqlValue } from '../sql/sql-database.ts'
 
 /** Says which sequence of the database to use. */
 export interface NativeSequenceOptions {
   /** PostgreSQL or PGlite. */
-  readonly database: SqlDatabase
+  readonly database: SqlClient
   /**
    * The name of the sequence, as in `CREATE SEQUENCE`. A name with capital letters needs quotes in
    * it, as in `'"User_id_seq"'`.
@@ -46,7 +48,7 @@ const isGrowing = `select (seqcache = 1 and seqincrement > 0)::int::text as valu
  * sequence. SQLite and MySQL have no sequences.
  */
 export class NativeSequence implements IdGenerator<bigint> {
-  readonly #database: SqlDatabase
+  readonly #database: SqlDriver
   readonly #name: string
   readonly #clock: Pick<InterruptibleClock, 'elapsed'>
   readonly #observer: IdObserver | undefined
@@ -57,15 +59,23 @@ export class NativeSequence implements IdGenerator<bigint> {
   #isGrowing = true
 
   /** @throws {IdError} `invalid-option` for other databases and for names that are not valid. */
-  constructor({ database, name, clock = systemClock, observer }: NativeSequenceOptions) {
-    if (database.dialect !== 'postgres') {
-      const text = `native sequences need PostgreSQL, not ${database.dialect}: use a DatabaseSequence`
+  constructor(options: NativeSequenceOptions) {
+    checkIdOptions(options, {
+      database: option.required(option.any),
+      name: option.required(option.text),
+      clock: option.having('elapsed'),
+      observer: option.any,
+    })
+    const { database, name, clock = systemClock, observer } = options
+    this.#database = sqlDriver(database)
+    const { dialect } = this.#database
+    if (dialect !== 'postgres') {
+      const text = `native sequences need PostgreSQL, not ${dialect}: use a DatabaseSequence`
       throw new IdError('invalid-option', text)
     }
-    this.#database = database
     this.#name = quotable(name)
     this.#clock = clock
-    this.#observer = observer
+    this.#observer = guardedIdObserver(observer)
   }
 
   async next(options: NextOptions = {}): Promise<bigint> {
@@ -114,12 +124,12 @@ export class NativeSequence implements IdGenerator<bigint> {
     return this.#isGrowing
   }
 
-  async #values(sql: string, values: readonly SqlValue[]): Promise<readonly bigint[]> {
+  async #values(sql: string, values: readonly string[]): Promise<readonly bigint[]> {
     const { rows } = await this.#query(sql, values)
     return rows.flatMap(({ value }) => (typeof value === 'string' ? [BigInt(value)] : []))
   }
 
-  async #query(sql: string, values: readonly SqlValue[]): Promise<SqlResult> {
+  async #query(sql: string, values: readonly string[]): Promise<SqlResult> {
     try {
       return await this.#database.query(sql, values)
     } catch (error) {

@@ -1,4 +1,4 @@
-import type { SqlDialect, SqlResult } from '../sql/sql-database.ts'
+import type { SqlDialect, SqlResult } from '@lockstep/drivers'
 
 /** The SQL statements for a table of sequences in one dialect. */
 export interface SequenceStatements {

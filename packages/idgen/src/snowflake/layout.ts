@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import { checkOptions, option, type OptionRules } from '@lockstep/process/async'
 import { IdError } from '../id-error.ts'
 
 /** Says how the 63 bits of an id are divided. The defaults are those of Twitter's Snowflake. */
@@ -34,13 +35,14 @@ export interface SnowflakeFields {
   readonly sequence: number
 }
 
-/** The smallest and the largest width of each field. */
-const widths = {
-  timeBits: [1, 52],
-  turnBits: [0, 8],
-  workerBits: [0, 31],
-  sequenceBits: [1, 24],
-} as const
+const optionRules: OptionRules<LayoutOptions> = {
+  timeBits: option.count({ max: 52 }),
+  turnBits: option.count({ min: 0, max: 8 }),
+  workerBits: option.count({ min: 0, max: 31 }),
+  sequenceBits: option.count({ max: 24 }),
+  tickMs: option.count(),
+  epochMs: option.count({ min: Number.MIN_SAFE_INTEGER }),
+}
 
 /** The highest bit stays 0. So ids are positive in signed 64-bit columns too. */
 const bitsMax = 63
@@ -66,6 +68,7 @@ export class SnowflakeLayout {
 
   /** @throws {IdError} `invalid-layout` if the options are not valid. */
   constructor(options: LayoutOptions = {}) {
+    checkOptions(options, optionRules, invalid)
     this.timeBits = options.timeBits ?? 41
     this.turnBits = options.turnBits ?? 0
     this.workerBits = options.workerBits ?? 10
@@ -128,23 +131,10 @@ export class SnowflakeLayout {
   }
 
   #check(): void {
-    for (const [name, [least, most]] of Object.entries(widths)) {
-      const bits = this[name as keyof typeof widths]
-      if (Number.isInteger(bits) && bits >= least && bits <= most) continue
-      throw invalid(`${name} must be an integer from ${least} to ${most}, not ${bits}`)
-    }
     const bits = this.timeBits + this.turnBits + this.workerBits + this.sequenceBits
     if (bits > bitsMax) {
       throw invalid(
         `the fields have ${bits} bits together, but an id has ${bitsMax}: remove ${bits - bitsMax}`,
-      )
-    }
-    if (!Number.isSafeInteger(this.tickMs) || this.tickMs < 1) {
-      throw invalid(`tickMs must be a whole number of milliseconds, 1 or more, not ${this.tickMs}`)
-    }
-    if (!Number.isSafeInteger(this.epochMs)) {
-      throw invalid(
-        `epochMs must be a whole number of milliseconds of Unix time, not ${this.epochMs}`,
       )
     }
     if (!Number.isSafeInteger(this.epochMs + 2 ** this.timeBits * this.tickMs)) {

@@ -9,9 +9,10 @@
  * was ahead when the generator was opened, a lower mark is saved as soon as the clock is right.
  */
 import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
+import { withDeadline } from '@lockstep/process/async'
+import { storeDeadline } from '../deadline.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
-import { inTime } from '../in-time.ts'
 import type { IdObserver } from '../observer.ts'
 
 /** The options of a keeper. */
@@ -53,6 +54,7 @@ export class MarkKeeper {
   #saving: Promise<void> | undefined
   #failed = false
   #closed = false
+  #closing: Promise<void> | undefined
   /** The error that said that the worker id now belongs to another generator. */
   #loss: IdError | undefined
 
@@ -73,10 +75,8 @@ export class MarkKeeper {
   static async open(options: KeeperOptions): Promise<MarkMemory> {
     const keeper = new MarkKeeper(options)
     const loading = keeper.#timed('loaded', () => options.mark.load())
-    const loadedMs = await inTime(loading, options.clock, {
-      within: patienceMs,
-      late: 'the high-water mark was not loaded',
-    })
+    const deadline = storeDeadline(options.clock, patienceMs, 'the high-water mark was not loaded')
+    const loadedMs = await withDeadline(loading, deadline)
     const earlierMs = loadedMs ?? Number.NEGATIVE_INFINITY
     keeper.#earlierMs = earlierMs
     keeper.savedMs = earlierMs
@@ -110,7 +110,7 @@ export class MarkKeeper {
       if (!this.#closed && this.#isDue()) await (this.#saving ?? this.#save())
     })()
     const late = 'the high-water mark was not saved'
-    await inTime(saved, this.#options.clock, { within: patienceMs, late })
+    await withDeadline(saved, storeDeadline(this.#options.clock, patienceMs, late))
   }
 
   /**
@@ -119,8 +119,17 @@ export class MarkKeeper {
    * @throws {IdError} `unavailable` if this could not be saved. Then the mark ahead remains, which
    * is safe.
    */
-  async close(untilMs: Milliseconds): Promise<void> {
+  close(untilMs: Milliseconds): Promise<void> {
     this.#closed = true
+    // A second save could take back the mark of the next incarnation.
+    this.#closing ??= this.#saveLast(untilMs).catch((error: unknown) => {
+      this.#closing = undefined
+      throw error
+    })
+    return this.#closing
+  }
+
+  async #saveLast(untilMs: Milliseconds): Promise<void> {
     await this.#saving?.catch(() => undefined)
     await this.#timed('saved', () => this.#options.mark.save(untilMs))
   }

@@ -1,9 +1,15 @@
-import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
+import {
+  type InterruptibleClock,
+  type Milliseconds,
+  type Randomness,
+  systemClock,
+  systemRandomness,
+} from '@lockstep/process'
+import { option, type OptionRules } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
-import type { IdObserver } from '../observer.ts'
-import { systemRandomness } from '../platform.ts'
-import type { Randomness } from '../randomness.ts'
+import { guardedIdObserver, type IdObserver } from '../observer.ts'
+import { anyDuration, checkIdOptions } from '../options.ts'
 import type { WorkerLease } from '../worker-lease.ts'
 import { aheadTicksMax, type ClockBack } from './clock-back.ts'
 import { type LayoutOptions, SnowflakeLayout } from './layout.ts'
@@ -81,19 +87,38 @@ export interface SnowflakeSettings {
   readonly rules: SnowflakeRules
 }
 
+/** The rules for the options that `LeasedSnowflake` has too. */
+export const snowflakeOptionRules: OptionRules<
+  Omit<OpenSnowflakeOptions, symbol | 'worker' | 'mark'>
+> = {
+  layout: option.any,
+  clockBack: option.any,
+  smallStepMs: anyDuration,
+  waitMaxMs: anyDuration,
+  randomStartMax: option.count({ min: 0 }),
+  clock: option.having('wall'),
+  randomness: option.having('draw'),
+  observer: option.any,
+  markAheadMs: anyDuration,
+}
+
 /**
  * Checks the options and fills in the defaults.
  *
  * @throws {IdError} `invalid-layout` or `invalid-option`.
  */
-export function settingsOf(options: SnowflakeOptions): SnowflakeSettings {
-  const { worker, clockBack = { policy: 'wait' } } = options
+export function settingsOf(options: OpenSnowflakeOptions): SnowflakeSettings {
+  checkIdOptions(options, {
+    ...snowflakeOptionRules,
+    // The layout says which worker ids there are.
+    worker: option.any,
+    mark: option.having('load', 'save'),
+  })
+  const { worker, clockBack = { policy: 'wait' }, smallStepMs = 5, waitMaxMs = 10_000 } = options
   const layout =
     options.layout instanceof SnowflakeLayout ? options.layout : new SnowflakeLayout(options.layout)
   const lease = typeof worker === 'object' ? worker : undefined
   const workerId = typeof worker === 'object' ? worker.workerId : numberIn(worker)
-  const smallStepMs = duration('smallStepMs', options.smallStepMs ?? 5)
-  const waitMaxMs = duration('waitMaxMs', options.waitMaxMs ?? 10_000)
   return {
     layout,
     workerId: within('the worker id', workerId, layout.workerMax),
@@ -108,7 +133,7 @@ export function settingsOf(options: SnowflakeOptions): SnowflakeSettings {
     randomStartMax: within('randomStartMax', options.randomStartMax ?? 0, layout.sequenceMax),
     clock: options.clock ?? systemClock,
     randomness: options.randomness ?? systemRandomness,
-    observer: options.observer,
+    observer: guardedIdObserver(options.observer),
     rules: { ...sound, ...options[replacedRules] },
   }
 }
@@ -123,12 +148,4 @@ function numberIn(worker: number | string): number {
 function within(name: string, value: number, most: number): number {
   if (Number.isInteger(value) && value >= 0 && value <= most) return value
   throw new IdError('invalid-option', `${name} must be an integer from 0 to ${most}, not ${value}`)
-}
-
-function duration(name: string, ms: Milliseconds): Milliseconds {
-  if (ms >= 0) return ms
-  throw new IdError(
-    'invalid-option',
-    `${name} must be a number of milliseconds, 0 or more, not ${ms}`,
-  )
 }

@@ -143,6 +143,11 @@ export class Snowflake implements SyncIdGenerator<bigint> {
     await this.#keeper?.close(untilMs)
   }
 
+  /** Closes the generator at the end of an `await using` block. A failure is ignored, because it is safe. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close().catch(() => undefined)
+  }
+
   #fillFrom(ids: BigUint64Array, from: number, patiently: boolean): number {
     let at = from
     while (at < ids.length && this.#pace.tryClaim(patiently)) {

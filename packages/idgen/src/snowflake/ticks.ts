@@ -20,9 +20,9 @@
  * This file decides at once and never waits. If there is no id now, it says why and for how long.
  */
 import type { Milliseconds } from '@lockstep/process'
-import { IdError } from '../id-error.ts'
+import { closedError, IdError } from '../id-error.ts'
 import type { WaitReason } from '../observer.ts'
-import { RandomPool } from '../randomness.ts'
+import { RandomPool } from '../random-pool.ts'
 import type { MarkKeeper, MarkMemory } from './mark-keeper.ts'
 import type { SnowflakeSettings } from './options.ts'
 
@@ -175,8 +175,10 @@ export class Ticks {
     if (tick > layout.tickMax) {
       const end = new Date(layout.timeOf(layout.tickMax + 1)).toISOString()
       throw this.#refusal(
-        'time-exhausted',
-        `the layout ends at ${end}: use more timeBits or a later epoch`,
+        new IdError(
+          'time-exhausted',
+          `the layout ends at ${end}: use more timeBits or a later epoch`,
+        ),
       )
     }
     if (keeper !== undefined && !rules.isBelowMark(layout.timeOf(tick + 1), keeper.savedMs)) {
@@ -215,17 +217,17 @@ export class Ticks {
   #mustBeOurs(): void {
     const { lease, clock, rules } = this.#settings
     if (this.#closed) {
-      throw this.#refusal('unavailable', 'this generator is closed: open a new one')
+      throw this.#refusal(closedError('this generator is closed: open a new one'))
     }
     if (lease !== undefined && !rules.isHeld(clock.elapsed(), lease.heldUntilMs())) {
       const text = `worker id ${lease.workerId} no longer belongs to this generator: lease a new one and open a generator with it`
-      throw this.#refusal('lease-lost', text)
+      throw this.#refusal(new IdError('lease-lost', text))
     }
   }
 
-  #refusal(code: IdError['code'], text: string): IdError {
-    this.#settings.observer?.refused?.(code)
-    return new IdError(code, text)
+  #refusal(error: IdError): IdError {
+    this.#settings.observer?.refused?.(error.code)
+    return error
   }
 
   #tellIssued(): void {

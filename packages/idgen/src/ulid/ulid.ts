@@ -7,12 +7,18 @@
  * An attacker who knows one ULID can guess the next one of the same millisecond. In a UUID of
  * version 7, 48 bits are random in each id.
  */
-import { type InterruptibleClock, systemClock } from '@lockstep/process'
+import {
+  type InterruptibleClock,
+  type Randomness,
+  systemClock,
+  systemRandomness,
+} from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import type { NextOptions, SyncIdGenerator } from '../generator.ts'
 import { batchNow, nextNow } from '../instant-ids.ts'
-import type { IdObserver } from '../observer.ts'
-import { systemRandomness } from '../platform.ts'
-import { type Randomness, RandomPool } from '../randomness.ts'
+import { guardedIdObserver, type IdObserver } from '../observer.ts'
+import { checkIdOptions } from '../options.ts'
+import { RandomPool } from '../random-pool.ts'
 import { type CounterRules, TimeCounter } from '../time-counter.ts'
 import { digitPairs } from './text.ts'
 import { replacedRules } from '../replaced-rules.ts'
@@ -46,7 +52,13 @@ export class Ulid implements SyncIdGenerator<string> {
   #high = -1
 
   constructor(options: UlidOptions = {}) {
-    const { clock = systemClock, randomness = systemRandomness, observer } = options
+    checkIdOptions(options, {
+      clock: option.having('wall'),
+      randomness: option.having('draw'),
+      observer: option.any,
+    })
+    const { clock = systemClock, randomness = systemRandomness } = options
+    const observer = guardedIdObserver(options.observer)
     this.#observer = observer
     this.#clock = clock
     this.#pool = new RandomPool(randomness)

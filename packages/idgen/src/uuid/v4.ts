@@ -6,11 +6,13 @@
  * They have no order. As keys of a B-tree they touch all pages, but ids of version 7 touch only the
  * last ones.
  */
+import { type Randomness, systemRandomness } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import type { NextOptions, SyncIdGenerator } from '../generator.ts'
 import { batchNow, nextNow } from '../instant-ids.ts'
-import type { IdObserver } from '../observer.ts'
-import { systemRandomness } from '../platform.ts'
-import { type Randomness, RandomPool } from '../randomness.ts'
+import { guardedIdObserver, type IdObserver } from '../observer.ts'
+import { checkIdOptions } from '../options.ts'
+import { RandomPool } from '../random-pool.ts'
 import { hex } from './hex.ts'
 
 /** The options of a generator of random UUIDs. */
@@ -26,8 +28,10 @@ export class UuidV4 implements SyncIdGenerator<string> {
   readonly #observer: IdObserver | undefined
   readonly #bytes: Uint8Array
 
-  constructor({ randomness = systemRandomness, observer }: UuidV4Options = {}) {
-    this.#observer = observer
+  constructor(options: UuidV4Options = {}) {
+    checkIdOptions(options, { randomness: option.having('draw'), observer: option.any })
+    const { randomness = systemRandomness, observer } = options
+    this.#observer = guardedIdObserver(observer)
     this.#pool = new RandomPool(randomness)
     this.#bytes = this.#pool.bytes
   }

@@ -8,12 +8,18 @@
  * The other 48 bits are random in every id. So ids of several generators are unique by chance, like
  * those of version 4. The same holds for ids before and after a restart.
  */
-import { type InterruptibleClock, systemClock } from '@lockstep/process'
+import {
+  type InterruptibleClock,
+  type Randomness,
+  systemClock,
+  systemRandomness,
+} from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import type { NextOptions, SyncIdGenerator } from '../generator.ts'
 import { batchNow, nextNow } from '../instant-ids.ts'
-import type { IdObserver } from '../observer.ts'
-import { systemRandomness } from '../platform.ts'
-import { type Randomness, RandomPool } from '../randomness.ts'
+import { guardedIdObserver, type IdObserver } from '../observer.ts'
+import { checkIdOptions } from '../options.ts'
+import { RandomPool } from '../random-pool.ts'
 import { type CounterRules, TimeCounter } from '../time-counter.ts'
 import { hex } from './hex.ts'
 import { replacedRules } from '../replaced-rules.ts'
@@ -42,7 +48,13 @@ export class UuidV7 implements SyncIdGenerator<string> {
   #time = ''
 
   constructor(options: UuidV7Options = {}) {
-    const { clock = systemClock, randomness = systemRandomness, observer } = options
+    checkIdOptions(options, {
+      clock: option.having('wall'),
+      randomness: option.having('draw'),
+      observer: option.any,
+    })
+    const { clock = systemClock, randomness = systemRandomness } = options
+    const observer = guardedIdObserver(options.observer)
     this.#observer = observer
     this.#clock = clock
     this.#pool = new RandomPool(randomness)

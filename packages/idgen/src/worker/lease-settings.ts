@@ -1,28 +1,20 @@
-import { type Milliseconds, systemClock } from '@lockstep/process'
+import { type Milliseconds, type Randomness, systemClock } from '@lockstep/process'
+import { option, type OptionRules } from '@lockstep/process/async'
 import { IdError } from '../id-error.ts'
-import type { Randomness } from '../randomness.ts'
 import type { LeaseSettings } from './worker-leases.ts'
 
-const workersMax = 2 ** 22
+/** The rules for the options that all lease stores have. */
+export const leaseSettingRules: OptionRules<LeaseSettings> = {
+  workers: option.count({ max: 2 ** 22 }),
+  leaseMs: option.count({ min: 100 }),
+  clock: option.having('wall'),
+}
 
-/**
- * Checks the settings of a lender and fills in the defaults.
- *
- * @throws {IdError} `invalid-option`.
- */
+/** Fills in the defaults of a lease store. */
 export function leaseSettings({
   workers = 1024,
   leaseMs = 10_000,
 }: LeaseSettings): Required<Omit<LeaseSettings, 'clock'>> {
-  if (!Number.isInteger(workers) || workers < 1 || workers > workersMax) {
-    throw new IdError(
-      'invalid-option',
-      `there cannot be ${workers} workers: choose 1 to ${workersMax}`,
-    )
-  }
-  if (!Number.isInteger(leaseMs) || leaseMs < 100) {
-    throw new IdError('invalid-option', `a lease cannot last ${leaseMs} ms: choose 100 or more`)
-  }
   return { workers, leaseMs }
 }
 

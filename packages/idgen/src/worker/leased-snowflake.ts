@@ -4,12 +4,14 @@ import {
   type Milliseconds,
   systemClock,
 } from '@lockstep/process'
+import { endsWithin, messageOf, option } from '@lockstep/process/async'
 import type { NextOptions, SyncIdGenerator } from '../generator.ts'
-import { IdError } from '../id-error.ts'
-import { inTime } from '../in-time.ts'
+import { closedError, IdError } from '../id-error.ts'
+import { guardedIdObserver } from '../observer.ts'
+import { checkIdOptions } from '../options.ts'
 import type { SnowflakeForms } from '../snowflake/forms.ts'
 import type { SnowflakeLayout } from '../snowflake/layout.ts'
-import type { OpenSnowflakeOptions } from '../snowflake/options.ts'
+import { type OpenSnowflakeOptions, snowflakeOptionRules } from '../snowflake/options.ts'
 import { Snowflake } from '../snowflake/snowflake.ts'
 import { LeasedWorker } from './leased-worker.ts'
 import type { WorkerLeases } from './worker-leases.ts'
@@ -29,7 +31,7 @@ interface Tenure {
 const leaseAgainMs: Milliseconds = 500
 /** How often a waiting caller looks for a worker id. */
 const lookAgainMs: Milliseconds = 20
-const givingBack = { within: 5_000, late: 'the worker id was not released' }
+const releaseMsMax: Milliseconds = 5_000
 
 /**
  * A Snowflake that leases its worker id, and leases another one after a loss. The observer hears
@@ -60,6 +62,10 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
    * @throws {IdError} `exhausted` if all worker ids are held, and the errors of `Snowflake.open`.
    */
   static async open(options: LeasedSnowflakeOptions): Promise<LeasedSnowflake> {
+    checkIdOptions(options, {
+      ...snowflakeOptionRules,
+      leases: option.required(option.having('lend')),
+    })
     return new LeasedSnowflake(options, await beginTenure(options))
   }
 
@@ -110,11 +116,16 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
     if (tenure !== undefined) await endTenure(tenure)
   }
 
+  /** Closes the generator at the end of an `await using` block. A failure is ignored, because it is safe. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close().catch(() => undefined)
+  }
+
   #ids(): Snowflake {
     if (this.#tenure !== undefined) return this.#tenure.ids
-    if (this.#closed.aborted) throw new IdError('unavailable', 'this generator is closed')
+    if (this.#closed.aborted) throw closedError('this generator is closed')
     const cause = this.#failure
-    const why = cause instanceof Error ? cause.message : 'try again in a moment'
+    const why = cause === undefined ? 'try again in a moment' : messageOf(cause)
     const text = `the worker id is lost, and there is no new one yet: ${why}`
     throw new IdError('lease-lost', text, { cause, retryAfterMs: leaseAgainMs })
   }
@@ -135,7 +146,7 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
   }
 
   async #keepOn(first: Tenure): Promise<void> {
-    const { observer } = this.#options
+    const observer = guardedIdObserver(this.#options.observer)
     let tenure: Tenure | undefined = first
     while (tenure !== undefined) {
       if (!this.#closed.aborted) {
@@ -147,7 +158,8 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
         observer?.leaseLost?.(tenure.worker.workerId)
       }
       // The lender refuses the mark of a lost lease. The mark that it has is ahead, which is safe.
-      await inTime(endTenure(tenure), this.#clock, givingBack).catch(() => undefined)
+      const deadline = { clock: this.#clock, timeoutMs: releaseMsMax, background: true }
+      await endsWithin(endTenure(tenure), deadline).catch(() => undefined)
       tenure = await this.#leaseAgain()
     }
   }

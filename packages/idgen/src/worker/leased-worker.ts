@@ -4,8 +4,10 @@ import {
   type Milliseconds,
   systemClock,
 } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
+import { anyDuration, checkIdOptions } from '../options.ts'
 import type { WorkerLease } from '../worker-lease.ts'
 import { type LeaseRules, soundLease } from './rules.ts'
 import type { LentWorker, WorkerLeases } from './worker-leases.ts'
@@ -60,6 +62,11 @@ export class LeasedWorker implements WorkerLease {
    * Leases an id. Rejects with `exhausted` if all ids are held, or with the error of the lender.
    */
   static async open(options: LeasedWorkerOptions): Promise<LeasedWorker> {
+    checkIdOptions(options, {
+      leases: option.required(option.having('lend')),
+      clock: option.having('elapsed', 'sleep'),
+      waitMaxMs: anyDuration,
+    })
     const { leases, clock = systemClock, [replacedRules]: rules = soundLease } = options
     const { asked, lent } = await lentBy(leases, clock, options.waitMaxMs ?? 60_000)
     const heldUntil = rules.heldUntil(asked, clock.elapsed(), lent.forMs)
@@ -76,6 +83,11 @@ export class LeasedWorker implements WorkerLease {
     this.#cancellation.cancel()
     this.#heldUntilMs = Number.NEGATIVE_INFINITY
     await this.#lent.release()
+  }
+
+  /** Closes the lease at the end of an `await using` block. A failure is ignored, because it is safe. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close().catch(() => undefined)
   }
 
   /** Renews the lease three times before it ends, and more often after a failure. */

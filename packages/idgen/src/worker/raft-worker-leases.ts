@@ -1,8 +1,16 @@
 import type { Milliseconds } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { untilWon } from '../contention.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
-import { freeWorker, latestMark, leaseLost, leaseSettings } from './lease-settings.ts'
+import { checkIdOptions } from '../options.ts'
+import {
+  freeWorker,
+  latestMark,
+  leaseLost,
+  leaseSettingRules,
+  leaseSettings,
+} from './lease-settings.ts'
 import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts'
 
 /** The result of a call to the store. */
@@ -64,7 +72,13 @@ export class RaftWorkerLeases implements WorkerLeases {
   readonly #workers: number
   readonly #leaseMs: Milliseconds
 
-  constructor({ raft, prefix = 'lockstep/workers', ...settings }: RaftWorkerLeasesOptions) {
+  constructor(options: RaftWorkerLeasesOptions) {
+    checkIdOptions(options, {
+      ...leaseSettingRules,
+      raft: option.required(option.any),
+      prefix: option.text,
+    })
+    const { raft, prefix = 'lockstep/workers', ...settings } = options
     this.#raft = hasTry(raft) ? raft.try : raft
     this.#prefix = prefix
     this.#settings = settings

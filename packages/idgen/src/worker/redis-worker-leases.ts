@@ -1,10 +1,16 @@
-import type { Milliseconds } from '@lockstep/process'
+import { type RedisClient, type RedisCommands, redisDriver } from '@lockstep/drivers'
+import { type Milliseconds, type Randomness, systemRandomness } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
-import { IdError } from '../id-error.ts'
-import { systemRandomness } from '../platform.ts'
-import type { Randomness } from '../randomness.ts'
-import type { RedisCommands } from '../redis/redis-commands.ts'
-import { holderName, latestMark, leaseLost, leaseSettings } from './lease-settings.ts'
+import { IdError, storeFailure } from '../id-error.ts'
+import { checkIdOptions } from '../options.ts'
+import {
+  holderName,
+  latestMark,
+  leaseLost,
+  leaseSettingRules,
+  leaseSettings,
+} from './lease-settings.ts'
 import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts'
 
 /**
@@ -78,7 +84,7 @@ return {redis.call('HGET', KEYS[3], ARGV[3]) or ''}`
 
 /** Says where to keep the leases. */
 export interface RedisWorkerLeasesOptions extends LeaseSettings {
-  readonly redis: RedisCommands
+  readonly redis: RedisClient
   /** The start of every key. Default: `lockstep:workers`. */
   readonly prefix?: string
   /** Draws the names of holders. Default: the system's secure source. */
@@ -99,14 +105,21 @@ export class RedisWorkerLeases implements WorkerLeases {
   readonly #randomness: Randomness
   readonly #settings: LeaseSettings
 
-  constructor({
-    redis,
-    prefix = 'lockstep:workers',
-    randomness = systemRandomness,
-    ...settings
-  }: RedisWorkerLeasesOptions) {
+  constructor(options: RedisWorkerLeasesOptions) {
+    checkIdOptions(options, {
+      ...leaseSettingRules,
+      redis: option.required(option.any),
+      prefix: option.text,
+      randomness: option.having('draw'),
+    })
+    const {
+      redis,
+      prefix = 'lockstep:workers',
+      randomness = systemRandomness,
+      ...settings
+    } = options
     const { workers, leaseMs } = leaseSettings(settings)
-    this.#redis = redis
+    this.#redis = redisDriver(redis)
     // The braces keep all keys on the same node of a Redis cluster.
     this.#keys = ['until', 'holders', 'marks', 'server'].map((key) => `{${prefix}}:${key}`)
     this.#workers = workers
@@ -162,10 +175,7 @@ export class RedisWorkerLeases implements WorkerLeases {
     try {
       return await this.#redis.eval(script, this.#keys, [String(this.#leaseMs), ...values])
     } catch (error) {
-      const said = error instanceof Error ? error.message : String(error)
-      throw new IdError('unavailable', `Redis did not answer for worker ids: ${said}`, {
-        cause: error,
-      })
+      throw storeFailure('Redis did not answer for worker ids', error)
     }
   }
 }

@@ -13,8 +13,10 @@
  * instead.
  */
 import type { Milliseconds } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
+import { checkIdOptions } from '../options.ts'
 import type { WorkerLease } from '../worker-lease.ts'
 
 /** Gives each node its own worker id forever. */
@@ -56,11 +58,13 @@ export interface RegisteredWorkerOptions {
  * @throws {IdError} `invalid-option` if the memory belongs to another node. If the node remembers
  * nothing, the error of the registry.
  */
-export async function registeredWorker({
-  registry,
-  memory,
-  node,
-}: RegisteredWorkerOptions): Promise<WorkerLease> {
+export async function registeredWorker(options: RegisteredWorkerOptions): Promise<WorkerLease> {
+  checkIdOptions(options, {
+    registry: option.required(option.having('register')),
+    memory: option.required(option.having('load', 'save')),
+    node: option.required(option.text),
+  })
+  const { registry, memory, node } = options
   const remembered = await memory.load()
   if (remembered !== undefined && remembered.node !== node) {
     const text = `this memory belongs to node '${remembered.node}', not '${node}': give each node its own`

@@ -1,12 +1,24 @@
-import type { Milliseconds } from '@lockstep/process'
+import {
+  type SqlClient,
+  type SqlDialect,
+  type SqlDriver,
+  sqlDriver,
+  type SqlResult,
+} from '@lockstep/drivers'
+import { type Milliseconds, type Randomness, systemRandomness } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { untilWon } from '../contention.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
-import { systemRandomness } from '../platform.ts'
-import type { Randomness } from '../randomness.ts'
+import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
-import type { SqlDatabase, SqlDialect, SqlResult, SqlValue } from '../sql/sql-database.ts'
-import { holderName, latestMark, leaseLost, leaseSettings } from './lease-settings.ts'
+import {
+  holderName,
+  latestMark,
+  leaseLost,
+  leaseSettingRules,
+  leaseSettings,
+} from './lease-settings.ts'
 import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts'
 
 const defaultTable = 'lockstep_workers'
@@ -101,7 +113,7 @@ const hasChanged = ({ rows, changed }: SqlResult): boolean => rows.length + chan
 
 /** Says where to keep the leases. */
 export interface SqlWorkerLeasesOptions extends LeaseSettings {
-  readonly database: SqlDatabase
+  readonly database: SqlClient
   /** Default: `lockstep_workers`. */
   readonly table?: string
   /** Draws the names of holders. Default: the system's secure source. */
@@ -110,22 +122,24 @@ export interface SqlWorkerLeasesOptions extends LeaseSettings {
 
 /** Lends worker ids from a table with one row for each id, by the clock of the database. */
 export class SqlWorkerLeases implements WorkerLeases {
-  readonly #database: SqlDatabase
+  readonly #database: SqlDriver
   readonly #statements: Statements
   readonly #workers: number
   readonly #leaseMs: Milliseconds
   readonly #randomness: Randomness
   readonly #settings: LeaseSettings
 
-  constructor({
-    database,
-    table = defaultTable,
-    randomness = systemRandomness,
-    ...settings
-  }: SqlWorkerLeasesOptions) {
+  constructor(options: SqlWorkerLeasesOptions) {
+    checkIdOptions(options, {
+      ...leaseSettingRules,
+      database: option.required(option.any),
+      table: option.text,
+      randomness: option.having('draw'),
+    })
+    const { database, table = defaultTable, randomness = systemRandomness, ...settings } = options
     const { workers, leaseMs } = leaseSettings(settings)
-    this.#database = database
-    this.#statements = statementsOf(words[database.dialect], identifier(table))
+    this.#database = sqlDriver(database)
+    this.#statements = statementsOf(words[this.#database.dialect], identifier(table))
     this.#workers = workers
     this.#leaseMs = leaseMs
     this.#randomness = randomness
@@ -134,7 +148,7 @@ export class SqlWorkerLeases implements WorkerLeases {
 
   /** Creates the table if it does not exist. */
   async create(): Promise<void> {
-    await this.#query(this.#statements.createTable)
+    await this.#database.create(this.#statements.createTable).catch(fail)
   }
 
   async lend(): Promise<LentWorker | undefined> {
@@ -195,15 +209,15 @@ export class SqlWorkerLeases implements WorkerLeases {
     return Number(rows[0]?.['worker_id'])
   }
 
-  async #change(sql: string, values: readonly SqlValue[]): Promise<boolean> {
+  async #change(sql: string, values: readonly string[]): Promise<boolean> {
     return hasChanged(await this.#query(sql, values))
   }
 
-  async #query(sql: string, values: readonly SqlValue[] = []): Promise<SqlResult> {
-    try {
-      return await this.#database.query(sql, values)
-    } catch (error) {
-      throw sqlFailure(error, 'worker leases', 'create the table with create()')
-    }
+  #query(sql: string, values: readonly string[] = []): Promise<SqlResult> {
+    return this.#database.query(sql, values).catch(fail)
   }
+}
+
+function fail(error: unknown): never {
+  throw sqlFailure(error, 'worker leases', 'create the table with create()')
 }

@@ -1,11 +1,19 @@
+import {
+  type SqlClient,
+  type SqlDialect,
+  type SqlDriver,
+  sqlDriver,
+  type SqlResult,
+} from '@lockstep/drivers'
+import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { untilWon } from '../contention.ts'
 import { IdError } from '../id-error.ts'
+import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
-import type { SqlDatabase, SqlDialect, SqlResult, SqlValue } from '../sql/sql-database.ts'
-import { leaseSettings } from './lease-settings.ts'
+import { leaseSettingRules } from './lease-settings.ts'
 import type { WorkerRegistry } from './registered-worker.ts'
 
 const defaultTable = 'lockstep_nodes'
@@ -58,7 +66,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
 
 /** Says where the nodes are kept. */
 export interface SqlWorkerRegistryOptions {
-  readonly database: SqlDatabase
+  readonly database: SqlClient
   /** Default: `lockstep_nodes`. */
   readonly table?: string
   /** The number of worker ids, counted from 0. Default: 1,024. */
@@ -67,19 +75,25 @@ export interface SqlWorkerRegistryOptions {
 
 /** Keeps worker ids forever, in a table with one row for each node. */
 export class SqlWorkerRegistry implements WorkerRegistry {
-  readonly #database: SqlDatabase
+  readonly #database: SqlDriver
   readonly #statements: Statements
   readonly #workers: number
 
-  constructor({ database, table = defaultTable, workers = 1024 }: SqlWorkerRegistryOptions) {
-    this.#database = database
-    this.#statements = statements[database.dialect](identifier(table))
-    this.#workers = leaseSettings({ workers }).workers
+  constructor(options: SqlWorkerRegistryOptions) {
+    checkIdOptions(options, {
+      database: option.required(option.any),
+      table: option.text,
+      workers: leaseSettingRules.workers,
+    })
+    const { database, table = defaultTable, workers = 1024 } = options
+    this.#database = sqlDriver(database)
+    this.#statements = statements[this.#database.dialect](identifier(table))
+    this.#workers = workers
   }
 
   /** Creates the table if it does not exist. */
   async create(): Promise<void> {
-    await this.#query(this.#statements.createTable)
+    await this.#database.create(this.#statements.createTable).catch(fail)
   }
 
   async register(
@@ -121,11 +135,11 @@ export class SqlWorkerRegistry implements WorkerRegistry {
     throw new IdError('invalid-option', text)
   }
 
-  async #query(sql: string, values: readonly SqlValue[] = []): Promise<SqlResult> {
-    try {
-      return await this.#database.query(sql, values)
-    } catch (error) {
-      throw sqlFailure(error, 'the registry of workers', 'create the table with create()')
-    }
+  #query(sql: string, values: readonly string[] = []): Promise<SqlResult> {
+    return this.#database.query(sql, values).catch(fail)
   }
+}
+
+function fail(error: unknown): never {
+  throw sqlFailure(error, 'the registry of workers', 'create the table with create()')
 }

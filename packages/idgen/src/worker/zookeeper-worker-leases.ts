@@ -1,34 +1,15 @@
-import type { Milliseconds } from '@lockstep/process'
+import { type ZooKeeperClient, type ZooKeeperDriver, zooKeeperDriver } from '@lockstep/drivers'
+import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
-import { IdError } from '../id-error.ts'
+import { storeFailure } from '../id-error.ts'
+import { checkIdOptions } from '../options.ts'
 import { leaseLost } from './lease-settings.ts'
 import type { LentWorker, WorkerLeases } from './worker-leases.ts'
 
-/** Everything that this package needs from ZooKeeper. Each function rejects if it fails. */
-export interface ZooKeeperNodes {
-  /**
-   * Returns how long the session lives without a message from its client. The server decides this.
-   */
-  sessionMs(): Milliseconds
-  /**
-   * Creates a node that disappears with the session. The server adds ten digits to the path.
-   * Returns the full path.
-   */
-  createEphemeralSequential(path: string): Promise<string>
-  /** Creates a node and its parents if they do not exist. */
-  ensure(path: string): Promise<void>
-  children(path: string): Promise<readonly string[]>
-  /** Returns whether a node exists. False if the session has expired. */
-  exists(path: string): Promise<boolean>
-  remove(path: string): Promise<void>
-  read(path: string): Promise<string>
-  /** Writes a node if the node `guard` exists, in one transaction. */
-  writeIf(guard: string, path: string, text: string): Promise<boolean>
-}
-
 /** Says where to keep the leases. */
 export interface ZooKeeperWorkerLeasesOptions {
-  readonly zooKeeper: ZooKeeperNodes
+  /** A connected client of `node-zookeeper-client`. */
+  readonly zooKeeper: ZooKeeperClient
   /** The number of worker ids, counted from 0. Default: 1,024. */
   readonly workers?: number
   /** The node above all others. Default: `/lockstep/workers`. */
@@ -42,19 +23,18 @@ export interface ZooKeeperWorkerLeasesOptions {
  * as long as possible before it is lent again. All ids of a client end with its session.
  */
 export class ZooKeeperWorkerLeases implements WorkerLeases {
-  readonly #zooKeeper: ZooKeeperNodes
+  readonly #zooKeeper: ZooKeeperDriver
   readonly #workers: number
   readonly #path: string
 
-  constructor({
-    zooKeeper,
-    workers = 1024,
-    path = '/lockstep/workers',
-  }: ZooKeeperWorkerLeasesOptions) {
-    if (!Number.isInteger(workers) || workers < 1) {
-      throw new IdError('invalid-option', `there cannot be ${workers} workers: choose 1 or more`)
-    }
-    this.#zooKeeper = zooKeeper
+  constructor(options: ZooKeeperWorkerLeasesOptions) {
+    checkIdOptions(options, {
+      zooKeeper: option.required(option.any),
+      workers: option.count(),
+      path: option.text,
+    })
+    const { zooKeeper, workers = 1024, path = '/lockstep/workers' } = options
+    this.#zooKeeper = zooKeeperDriver(zooKeeper)
     this.#workers = workers
     this.#path = path
   }
@@ -110,11 +90,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
     try {
       return await work()
     } catch (error) {
-      if (error instanceof IdError) throw error
-      const said = error instanceof Error ? error.message : String(error)
-      throw new IdError('unavailable', `ZooKeeper did not answer for worker ids: ${said}`, {
-        cause: error,
-      })
+      throw storeFailure('ZooKeeper did not answer for worker ids', error)
     }
   }
 }

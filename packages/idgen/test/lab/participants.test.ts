@@ -2,7 +2,7 @@ import { type Scenario, writeOut } from '@lockstep/sim'
 import { expect, it } from 'vitest'
 import type { IdLabConfig } from '../../src/lab/config.ts'
 import type { IdOp } from '../../src/lab/work.ts'
-import { idLab } from '../../src/lab.ts'
+import { idLab } from '../../src/lab/lab.ts'
 
 function services(scenario: Scenario<IdLabConfig, IdOp>): readonly string[] {
   const participants = idLab.processes(writeOut(idLab, scenario))

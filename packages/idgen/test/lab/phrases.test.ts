@@ -2,7 +2,7 @@ import { commonPhrasesZh, Phrasebook, run, type Scenario } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import type { IdLabConfig } from '../../src/lab/config.ts'
 import type { IdOp } from '../../src/lab/work.ts'
-import { idLab } from '../../src/lab.ts'
+import { idLab } from '../../src/lab/lab.ts'
 
 const { views, flaws, words } = idLab
 const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])

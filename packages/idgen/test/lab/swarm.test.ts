@@ -1,6 +1,6 @@
 import { labCases } from '@lockstep/sim/testing'
 import { describe, it } from 'vitest'
-import { idLab } from '../../src/lab.ts'
+import { idLab } from '../../src/lab/lab.ts'
 
 const long = process.env['LOCKSTEP_LONG'] === '1'
 

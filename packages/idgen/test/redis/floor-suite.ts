@@ -1,10 +1,10 @@
+import type { SqlStatements } from '@lockstep/drivers'
 import { expect, test } from 'vitest'
 import { SqlRedisFloor } from '../../src/redis/redis-floor.ts'
 import { oddNames, similarNames } from '../sql/names.ts'
-import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 
 /** The tests of a floor, for every database. */
-export function floorsHold(database: () => SqlDatabase): void {
+export function floorsHold(database: () => SqlStatements): void {
   test('a floor rises, and only for the current era', async () => {
     const floor = new SqlRedisFloor({ database: database() })
     await floor.create()

@@ -1,5 +1,5 @@
+import type { RedisCommands } from '@lockstep/drivers'
 import { CounterData } from '../../src/lab/counter-data.ts'
-import type { RedisCommands } from '../../src/redis/redis-commands.ts'
 
 let servers = 0
 

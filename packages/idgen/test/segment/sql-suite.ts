@@ -1,13 +1,13 @@
+import type { SqlStatements } from '@lockstep/drivers'
 import { expect, test } from 'vitest'
 import { LeafSegments } from '../../src/segment/leaf-segments.ts'
 import { SegmentIds } from '../../src/segment/segment-ids.ts'
 import { SqlSegmentStore } from '../../src/segment/sql-segment-store.ts'
-import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import { oddNames, similarNames } from '../sql/names.ts'
 import { repeated } from '../uniqueness.ts'
 
 /** The tests of segments, for every database. */
-export function segmentsHold(database: () => SqlDatabase): void {
+export function segmentsHold(database: () => SqlStatements): void {
   test('several processes with one tag get every id once', async () => {
     await new SqlSegmentStore({ database: database() }).create('shared', { step: 7 })
     const given = await Promise.all(

@@ -1,6 +1,6 @@
+import type { SqlStatements } from '@lockstep/drivers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { DatabaseSequence } from '../../src/sequence/database-sequence.ts'
-import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import { sqliteOf, type TestDatabase } from '../sql/test-database.ts'
 import { repeated } from '../uniqueness.ts'
 import { sequencesHold, takenBy } from './suite.ts'
@@ -19,7 +19,7 @@ describe('a sequence', () => {
    * A database that first reads a row and then writes it. Programs that need two statements do
    * this.
    */
-  function readThenWrite(database: SqlDatabase): SqlDatabase {
+  function readThenWrite(database: SqlStatements): SqlStatements {
     return {
       ...database,
       query: async (sql, values = []) => {
@@ -99,14 +99,14 @@ describe('a sequence', () => {
   })
 
   test('stops waiting when its caller does', async () => {
-    const never: SqlDatabase = { dialect: 'sqlite', query: () => new Promise(() => {}) }
+    const never: SqlStatements = { dialect: 'sqlite', query: () => new Promise(() => {}) }
     const leaving = new AbortController()
     const next = new DatabaseSequence({ database: never, name: 'x' }).next({
       signal: leaving.signal,
     })
     leaving.abort('enough')
     await expect(next).rejects.toBe('enough')
-    const failing: SqlDatabase = { dialect: 'sqlite', query: () => Promise.reject(new Error()) }
+    const failing: SqlStatements = { dialect: 'sqlite', query: () => Promise.reject(new Error()) }
     const late = new DatabaseSequence({ database: failing, name: 'x' })
     await expect(late.next({ signal: leaving.signal })).rejects.toBe('enough')
   })

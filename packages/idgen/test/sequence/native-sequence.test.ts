@@ -1,8 +1,8 @@
+import type { SqlStatements } from '@lockstep/drivers'
 import { expect, test } from 'vitest'
 import { NativeSequence } from '../../src/sequence/native-sequence.ts'
-import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 
-const never = (dialect: SqlDatabase['dialect']): SqlDatabase => ({
+const never = (dialect: SqlStatements['dialect']): SqlStatements => ({
   dialect,
   query: () => new Promise(() => {}),
 })

@@ -1,10 +1,10 @@
+import type { SqlStatements } from '@lockstep/drivers'
 import { expect, test } from 'vitest'
 import { NativeSequence } from '../../src/sequence/native-sequence.ts'
-import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import { repeated } from '../uniqueness.ts'
 
 /** The tests of native sequences, for every database that has them. */
-export function nativeSequencesHold(database: () => SqlDatabase): void {
+export function nativeSequencesHold(database: () => SqlStatements): void {
   test('concurrent callers of a native sequence get every id once', async () => {
     await database().query('create sequence native_shared start with 5')
     const takers = Array.from(

@@ -1,13 +1,13 @@
+import type { SqlStatements } from '@lockstep/drivers'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { DatabaseSequence, type SequenceShape } from '../../src/sequence/database-sequence.ts'
 import { oddNames, similarNames } from '../sql/names.ts'
-import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import { repeated } from '../uniqueness.ts'
 
 /** Some callers take ids of one sequence at the same time, in batches of these sizes. */
 export async function takenBy(
-  database: SqlDatabase,
+  database: SqlStatements,
   name: string,
   takers: readonly (readonly number[])[],
 ): Promise<readonly bigint[]> {
@@ -31,7 +31,7 @@ const takers = fc.array(fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 5
 })
 
 /** The tests of sequences, for every database. */
-export function sequencesHold(database: () => SqlDatabase, runs: number): void {
+export function sequencesHold(database: () => SqlStatements, runs: number): void {
   let made = 0
   const create = async (shape?: SequenceShape): Promise<string> => {
     const name = `s${++made}`

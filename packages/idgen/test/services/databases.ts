@@ -1,10 +1,9 @@
 import { PGlite } from '@electric-sql/pglite'
+import { sqlDriver } from '@lockstep/drivers'
 import { type RunningServer, startServer } from '@lockstep/servers'
 import { createPool } from 'mysql2/promise'
 import { Pool } from 'pg'
 import { afterAll, beforeAll } from 'vitest'
-import { mysqlDatabase } from '../../src/sql/mysql.ts'
-import { postgresDatabase } from '../../src/sql/postgres.ts'
 import type { TestDatabase } from '../sql/test-database.ts'
 
 /** A server and a pool of connections to it, with the usual driver. */
@@ -18,11 +17,11 @@ const pools: Readonly<Record<'postgres' | 'mariadb', (url: string) => TestDataba
     const pool = new Pool({ connectionString: url, max: 4 })
     // An idle connection reports here that the server was killed.
     pool.on('error', () => {})
-    return { ...postgresDatabase(pool), close: () => pool.end() }
+    return Object.assign(sqlDriver(pool), { close: () => pool.end() })
   },
   mariadb: (url) => {
     const pool = createPool({ uri: url, connectionLimit: 4 })
-    return { ...mysqlDatabase(pool), close: () => pool.end() }
+    return Object.assign(sqlDriver(pool), { close: () => pool.end() })
   },
 }
 
@@ -51,5 +50,5 @@ export function ofServer(kind: 'postgres' | 'mariadb'): Served {
 /** The embedded PostgreSQL. It needs no server, but it starts as slowly as one. */
 export async function pglite(): Promise<TestDatabase> {
   const client = await PGlite.create()
-  return { ...postgresDatabase(client), close: () => client.close() }
+  return Object.assign(sqlDriver(client), { close: () => client.close() })
 }

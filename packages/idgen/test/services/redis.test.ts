@@ -1,8 +1,8 @@
+import { type RedisCommands, redisDriver } from '@lockstep/drivers'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { Redis } from 'ioredis'
 import { createClient } from 'redis'
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { ioRedis, nodeRedis, type RedisCommands } from '../../src/redis/redis-commands.ts'
 import { RedisCounter } from '../../src/redis/redis-counter.ts'
 import { SqlRedisFloor } from '../../src/redis/redis-floor.ts'
 import { RedisSequence } from '../../src/redis/redis-sequence.ts'
@@ -24,7 +24,7 @@ const clients: Readonly<Record<string, (url: string) => Promise<Connection>>> = 
     client.on('error', () => {})
     await client.connect()
     return {
-      commands: nodeRedis(client),
+      commands: redisDriver(client),
       command: (...words) => client.sendCommand(words),
       close: async () => client.destroy(),
     }
@@ -33,7 +33,7 @@ const clients: Readonly<Record<string, (url: string) => Promise<Connection>>> = 
     const client = new Redis(url, { maxRetriesPerRequest: 0, commandTimeout: 1_000 })
     client.on('error', () => {})
     return {
-      commands: ioRedis(client),
+      commands: redisDriver(client),
       command: (first = '', ...words) => client.call(first, ...words),
       close: async () => client.disconnect(),
     }
@@ -83,7 +83,8 @@ describe.skipIf(!hasServer('redis')).each(Object.keys(clients))(
       expect(await next()).toEqual(['3'])
       await expect(next()).rejects.toThrow('four')
       expect(await next()).toEqual(['5'])
-      expect(await command('INFO', 'commandstats')).toContain('cmdstat_eval:calls=2,')
+      // One of these asked for the version.
+      expect(await command('INFO', 'commandstats')).toContain('cmdstat_eval:calls=3,')
     })
 
     test('gives single ids and batches, with a key for each name and day that expires', async () => {

@@ -1,3 +1,4 @@
+import type { ZooKeeperClient } from '@lockstep/drivers'
 import { systemClock } from '@lockstep/process'
 import {
   hasServer,
@@ -11,9 +12,7 @@ import { createClient as createZooKeeperClient } from 'node-zookeeper-client'
 import { createClient } from 'redis'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { IdError } from '../../src/id-error.ts'
-import { zooKeeperNodes } from '../../src/node/zookeeper-nodes.ts'
-import { nodeRedis } from '../../src/redis/redis-commands.ts'
-import { EtcdWorkerLeases, etcdHttp } from '../../src/worker/etcd-worker-leases.ts'
+import { EtcdWorkerLeases } from '../../src/worker/etcd-worker-leases.ts'
 import { LeasedWorker } from '../../src/worker/leased-worker.ts'
 import { RedisWorkerLeases } from '../../src/worker/redis-worker-leases.ts'
 import { SqlWorkerLeases } from '../../src/worker/sql-worker-leases.ts'
@@ -48,7 +47,7 @@ describe.skipIf(!hasServer('redis'))('worker ids from redis', () => {
     const client = createClient({ url: served.server.url })
     client.on('error', () => {})
     await client.connect()
-    return { it: nodeRedis(client), close: () => client.destroy() }
+    return { it: client, close: () => client.destroy() }
   })
   const open: OpenLeases = async (workers) => {
     const options = { redis: redis.it, prefix: `w${++opened}`, workers, leaseMs }
@@ -65,9 +64,7 @@ describe.skipIf(!hasServer('redis'))('worker ids from redis', () => {
     const leases = await open(1)
     const held = (await leases.lend()) as LentWorker
     await restartKilled(served)
-    await expect
-      .poll(() => redis.it.eval("return {redis.call('FLUSHALL').ok}", [], []))
-      .toEqual(['OK'])
+    await expect.poll(() => redis.it.flushAll()).toBe('OK')
     await expect(leases.lend()).rejects.toMatchObject({
       code: 'unavailable',
       retryAfterMs: expect.any(Number),
@@ -84,7 +81,7 @@ describe.skipIf(!hasServer('redis'))('worker ids from redis', () => {
 describe.skipIf(!hasServer('etcd'))('worker ids from etcd', () => {
   const served = serverOf('etcd')
   const open: OpenLeases = async (workers) => {
-    const etcd = etcdHttp(served.server.url, fetch)
+    const etcd = served.server.url
     return new EtcdWorkerLeases({ etcd, prefix: `w${++opened}`, workers, leaseMs })
   }
   leasesHold(open)
@@ -92,7 +89,7 @@ describe.skipIf(!hasServer('etcd'))('worker ids from etcd', () => {
   survivesRestarts(served, open)
 
   test('the error for a missing etcd names it', async () => {
-    const leases = new EtcdWorkerLeases({ etcd: etcdHttp('http://127.0.0.1:1', fetch) })
+    const leases = new EtcdWorkerLeases({ etcd: () => Promise.reject(new Error('refused')) })
     await expect(leases.lend()).rejects.toMatchObject({ code: 'unavailable' })
   })
 })
@@ -220,11 +217,11 @@ function connectedTo<T>(connecting: () => Promise<Connected<T>>): { readonly it:
 async function connectedZooKeeper(
   url: string,
   sessionTimeout = 60_000,
-): Promise<Connected<ReturnType<typeof zooKeeperNodes>>> {
+): Promise<Connected<ZooKeeperClient>> {
   const client = createZooKeeperClient(url, { sessionTimeout })
   await new Promise<void>((resolve) => {
     client.once('connected', resolve)
     client.connect()
   })
-  return { it: zooKeeperNodes(client), close: () => client.close() }
+  return { it: client, close: () => client.close() }
 }

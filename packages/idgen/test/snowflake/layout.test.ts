@@ -59,8 +59,8 @@ describe('a layout', () => {
   test.for<[what: string, options: ConstructorParameters<typeof SnowflakeLayout>[0], says: RegExp]>(
     [
       ['has more than 63 bits', { timeBits: 42 }, /64 bits together, but an id has 63: remove 1/],
-      ['has half a bit', { workerBits: 0.5 }, /workerBits must be an integer from 0/],
-      ['has no sequence', { sequenceBits: 0 }, /sequenceBits must be an integer from 1/],
+      ['has half a bit', { workerBits: 0.5 }, /workerBits must be a whole number from 0/],
+      ['has no sequence', { sequenceBits: 0 }, /sequenceBits must be a whole number from 1/],
       ['has no tick', { tickMs: 0 }, /tickMs must be a whole number/],
       ['has no epoch', { epochMs: Number.NaN }, /epochMs must be a whole number/],
       [

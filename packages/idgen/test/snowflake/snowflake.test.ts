@@ -196,8 +196,8 @@ describe('a Snowflake generator', () => {
       { clockBack: { policy: 'reserve' } },
       /turnBits in the layout, such as 2/,
     ],
-    ['a step without a length', { smallStepMs: Number.NaN }, /smallStepMs .* 0 or more, not NaN/],
-    ['a negative time to wait', { waitMaxMs: -1 }, /waitMaxMs .* 0 or more, not -1/],
+    ['a step without a length', { smallStepMs: Number.NaN }, /smallStepMs .* at least 0, not NaN/],
+    ['a negative time to wait', { waitMaxMs: -1 }, /waitMaxMs .* at least 0, not -1/],
     [
       'less than a tick to borrow',
       { clockBack: { policy: 'borrow', aheadMaxMs: 0.5 } },

@@ -2,12 +2,13 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
+import { sqliteDriver } from '@lockstep/drivers'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { DatabaseSequence } from '../../src/sequence/database-sequence.ts'
-import { sqliteDatabase } from '../../src/sql/sqlite.ts'
+import { sqliteDatabase } from '../../src/deprecated.ts'
 import { VirtualTime } from '../virtual-time.ts'
 
-describe('a SQLite file that another process has locked', () => {
+describe.each([sqliteDriver, sqliteDatabase])('a SQLite file that is locked, by %o', (adapt) => {
   let directory: string
   let client: DatabaseSync
   let other: DatabaseSync
@@ -24,7 +25,7 @@ describe('a SQLite file that another process has locked', () => {
 
   test('lets the program go on, and gives ids once it is free', async () => {
     const time = new VirtualTime()
-    const database = sqliteDatabase(client, { clock: time })
+    const database = adapt(client, { clock: time })
     await new DatabaseSequence({ database, name: 's' }).create()
     other.exec('begin exclusive')
     const next = new DatabaseSequence({ database, name: 's', clock: time }).next()
@@ -38,7 +39,7 @@ describe('a SQLite file that another process has locked', () => {
 
   test('is an error after a while', async () => {
     const time = new VirtualTime()
-    const database = sqliteDatabase(client, { clock: time, waitMaxMs: 1_000 })
+    const database = adapt(client, { clock: time, waitMaxMs: 1_000 })
     await new DatabaseSequence({ database, name: 's' }).create()
     other.exec('begin exclusive')
     const next = new DatabaseSequence({ database, name: 's', clock: time }).next()

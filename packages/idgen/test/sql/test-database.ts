@@ -1,14 +1,13 @@
 import { DatabaseSync } from 'node:sqlite'
-import type { SqlDatabase } from '../../src/sql/sql-database.ts'
-import { sqliteDatabase } from '../../src/sql/sqlite.ts'
+import { sqlDriver, type SqlStatements } from '@lockstep/drivers'
 
 /** A database for a test. The code that opens it must close it. */
-export interface TestDatabase extends SqlDatabase {
+export interface TestDatabase extends SqlStatements {
   close(): Promise<void>
 }
 
 /** Opens SQLite in memory or in a file. */
 export function sqliteOf(path = ':memory:'): TestDatabase {
   const client = new DatabaseSync(path)
-  return { ...sqliteDatabase(client), close: async () => client.close() }
+  return Object.assign(sqlDriver(client), { close: async () => client.close() })
 }

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { IdError } from '../../src/id-error.ts'
+import { EtcdWorkerLeases } from '../../src/worker/etcd-worker-leases.ts'
 import { leaseSettings } from '../../src/worker/lease-settings.ts'
 import { LeasedWorker } from '../../src/worker/leased-worker.ts'
 import { type LeaseRules, leaseFlaws, soundLease } from '../../src/worker/rules.ts'
@@ -152,8 +153,8 @@ describe('a leased worker id', () => {
 
   test('settings that are not valid are refused', () => {
     const wrong = expect.objectContaining({ code: 'invalid-option' })
-    expect(() => leaseSettings({ workers: 0 })).toThrow(wrong)
-    expect(() => leaseSettings({ leaseMs: 1 })).toThrow(wrong)
+    expect(() => new EtcdWorkerLeases({ etcd: async () => ({}), workers: 0 })).toThrow(wrong)
+    expect(() => new EtcdWorkerLeases({ etcd: async () => ({}), leaseMs: 1 })).toThrow(wrong)
     expect(leaseSettings({})).toEqual({ workers: 1024, leaseMs: 10_000 })
   })
 })

@@ -1,10 +1,10 @@
+import type { SqlStatements } from '@lockstep/drivers'
 import { expect, test } from 'vitest'
-import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import { oddNames, similarNames } from '../sql/names.ts'
 import { SqlWorkerRegistry } from '../../src/worker/sql-worker-registry.ts'
 
 /** The tests of a registry, for every database. */
-export function registriesHold(database: () => SqlDatabase): void {
+export function registriesHold(database: () => SqlStatements): void {
   test('every node has its own id forever, until there are no more', async () => {
     const table = 'nodes_of_five'
     const open = (): SqlWorkerRegistry =>

@@ -1,9 +1,9 @@
-import { mysqlDatabase, postgresDatabase, type SqlDatabase, sqliteDatabase } from '@lockstep/idgen'
+import type { SqlClient } from '@lockstep/drivers'
 import { UsageError } from '../../terminal/usage.ts'
 
 /** An open database. */
 export interface IdDatabase {
-  readonly database: SqlDatabase
+  readonly database: SqlClient
   close(): Promise<void>
 }
 
@@ -15,12 +15,12 @@ export async function openIdDatabase(url: string): Promise<IdDatabase> {
   if (scheme === 'sqlite') {
     const { DatabaseSync } = await import('node:sqlite')
     const client = new DatabaseSync(rest)
-    return { database: sqliteDatabase(client), close: async () => client.close() }
+    return { database: client, close: async () => client.close() }
   }
   if (scheme === 'mysql' || scheme === 'mariadb') {
     const { createPool } = await import('mysql2/promise')
     const pool = createPool({ uri: `mysql:${rest}`, connectionLimit: connections })
-    return { database: mysqlDatabase(pool), close: () => pool.end() }
+    return { database: pool, close: () => pool.end() }
   }
   if (scheme === undefined) {
     throw new UsageError(
@@ -32,5 +32,5 @@ export async function openIdDatabase(url: string): Promise<IdDatabase> {
   // The pool replaces a connection that breaks while it is idle. Calls report the errors that
   // matter.
   pool.on('error', () => {})
-  return { database: postgresDatabase(pool), close: () => pool.end() }
+  return { database: pool, close: () => pool.end() }
 }

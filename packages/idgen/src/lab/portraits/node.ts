@@ -1,7 +1,7 @@
 import type { Box, BoxRow, Portrait, Reading, Span } from '@lockstep/sim'
 import type { IdNodeView } from '../id-node.ts'
 import { epochMs } from '../layout.ts'
-import { countedText, rangeText } from '../numbers.ts'
+import { countedText, rangeText } from '../counter-numbers.ts'
 import { snowflakeDots, snowflakeRows, uuidRows } from './bits.ts'
 
 const issuedMax = 4

@@ -6,25 +6,25 @@ import {
   type ResolvedScenario,
   type ServerDefinition,
 } from '@lockstep/sim'
-import { type IdLabConfig, idLabConfig } from './lab/config.ts'
-import { Database, type DatabaseEntry } from './lab/database.ts'
-import { experiments as lessons } from './lab/experiments.ts'
-import { labFlaws, rulesWith } from './lab/flaws.ts'
-import { GivenIds } from './lab/given-ids.ts'
-import { IdNode, type MarkEntry } from './lab/id-node.ts'
-import { judges } from './lab/judges.ts'
-import { Lender, type LoanEntry } from './lab/lender.ts'
-import { marks } from './lab/marks.ts'
-import { places } from './lab/places.ts'
-import { type EvalEntry, RedisServer } from './lab/redis.ts'
-import { databaseId, lenderId, redisId } from './lab/remote.ts'
-import { configSchema, operationSchema } from './lab/schemas.ts'
-import { settings } from './lab/settings.ts'
-import { glyph } from './lab/labels.ts'
-import { name as nameOf, portrait } from './lab/portraits.ts'
-import { report } from './lab/reports.ts'
-import { legend, logRows, summary } from './lab/views.ts'
-import { words } from './lab/words.ts'
+import { type IdLabConfig, idLabConfig } from './config.ts'
+import { Database, type DatabaseEntry } from './database.ts'
+import { experiments as lessons } from './experiments.ts'
+import { labFlaws, rulesWith } from './flaws.ts'
+import { GivenIds } from './given-ids.ts'
+import { IdNode, type MarkEntry } from './id-node.ts'
+import { judges } from './judges.ts'
+import { Lender, type LoanEntry } from './lender.ts'
+import { marks } from './marks.ts'
+import { places } from './flaw-scenarios.ts'
+import { type EvalEntry, RedisServer } from './redis-server.ts'
+import { databaseId, lenderId, redisId } from './remote-stores.ts'
+import { configSchema, operationSchema } from './schemas.ts'
+import { settings } from './settings.ts'
+import { glyph } from './labels.ts'
+import { name as nameOf, portrait } from './portraits.ts'
+import { report } from './reports.ts'
+import { legend, logRows, summary } from './views.ts'
+import { words } from './words.ts'
 import {
   consoleExamples,
   finalReads,
@@ -37,15 +37,15 @@ import {
   operationText,
   parseOperation,
   runClient,
-} from './lab/work.ts'
+} from './work.ts'
 
-export type { IdLabConfig } from './lab/config.ts'
-export { replacedRules } from './replaced-rules.ts'
-export { type SegmentFlaw, segmentFlaws } from './segment/flaws.ts'
-export type { LoadHistory, SegmentRules } from './segment/rules.ts'
-export { type SnowflakeFlaw, snowflakeFlaws } from './snowflake/flaws.ts'
-export type { ClockPosition, SnowflakeRules } from './snowflake/rules.ts'
-export { type LeaseFlaw, type LeaseRules, leaseFlaws } from './worker/rules.ts'
+export type { IdLabConfig } from './config.ts'
+export { replacedRules } from '../replaced-rules.ts'
+export { type SegmentFlaw, segmentFlaws } from '../segment/flaws.ts'
+export type { LoadHistory, SegmentRules } from '../segment/rules.ts'
+export { type SnowflakeFlaw, snowflakeFlaws } from '../snowflake/flaws.ts'
+export type { ClockPosition, SnowflakeRules } from '../snowflake/rules.ts'
+export { type LeaseFlaw, type LeaseRules, leaseFlaws } from '../worker/rules.ts'
 
 /** Nodes that make ids, and the services that the work of this run needs. */
 function servers(scenario: ResolvedScenario<IdLabConfig, IdOp>): readonly ServerDefinition[] {

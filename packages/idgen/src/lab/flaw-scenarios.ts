@@ -1,5 +1,5 @@
 import type { Flaw } from '@lockstep/sim'
-import { databaseId, lenderId } from './remote.ts'
+import { databaseId, lenderId } from './remote-stores.ts'
 
 type Place = NonNullable<Flaw['where']>
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { mysqlDatabase } from '../../src/sql/mysql.ts'
+import { mysqlDatabase } from '../../src/deprecated.ts'
 
 /** Gives the planned answers one after the other, and counts the statements. */
 function clientOf(answers: (unknown[] | { readonly code: string })[]) {

@@ -1,7 +1,7 @@
 /** What the lab's nodes lease and load from, over the network: the ports of the generators, as other programs have them. */
+import type { RedisCommands } from '@lockstep/drivers'
 import type { Message, Milliseconds, Port, Reply } from '@lockstep/process'
 import { IdError } from '../id-error.ts'
-import type { RedisCommands } from '../redis/redis-commands.ts'
 import type { FloorEra, RedisFloor } from '../redis/redis-floor.ts'
 import type { Segment, SegmentStore } from '../segment/segment-store.ts'
 import type { LentWorker, WorkerLeases } from '../worker/worker-leases.ts'

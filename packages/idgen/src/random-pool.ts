@@ -1,11 +1,4 @@
-/**
- * A source of random bytes that nobody can predict. `systemRandomness` is the platform's secure
- * source.
- */
-export interface Randomness {
-  /** Overwrites all bytes of the array. It may have at most 65,536. */
-  draw(bytes: Uint8Array): void
-}
+import type { Randomness } from '@lockstep/process'
 
 /**
  * The number of bytes to draw at a time. One draw from the platform costs as much as several ids.

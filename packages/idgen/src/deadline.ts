@@ -1,0 +1,13 @@
+import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
+import type { DeadlineOptions } from '@lockstep/process/async'
+import { IdError } from './id-error.ts'
+
+/** A deadline for a store, which ends with `unavailable`. `problem` says what did not happen in time. */
+export function storeDeadline(
+  clock: InterruptibleClock,
+  timeoutMs: Milliseconds,
+  problem: string,
+): DeadlineOptions {
+  const late = (): IdError => new IdError('unavailable', `${problem} within ${timeoutMs} ms`)
+  return { clock, timeoutMs, late, background: true }
+}

@@ -1,0 +1,20 @@
+/** Names of earlier releases. `docs/upgrading.md` says what to write instead. */
+import { type NodeZooKeeperClient, type ZooKeeperDriver, zooKeeperDriver } from '@lockstep/drivers'
+
+export {
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  type NodeZooKeeperClient,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  type NodeZooKeeperLink,
+  /** @deprecated Import it from `@lockstep/drivers`. */
+  type NodeZooKeeperTransaction,
+  /** @deprecated Use `zooKeeperDriver` of `@lockstep/drivers`. */
+  type ZooKeeperRequest,
+  /** @deprecated Use `zooKeeperDriver` of `@lockstep/drivers`. */
+  ZooKeeperRequests,
+} from '@lockstep/drivers'
+
+/** @deprecated Give the client itself as `zooKeeper`. */
+export function zooKeeperNodes(client: NodeZooKeeperClient): ZooKeeperDriver {
+  return zooKeeperDriver(client)
+}
