@@ -32,7 +32,7 @@ import type { Raft } from '../core/raft.ts'
 import type { SessionTable } from '../core/sessions.ts'
 import { pairsOf } from '../core/tree.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from '../core/term.ts'
-import { stated } from './stated.ts'
+import { stated } from './english-fact.ts'
 
 /** The state of a node at the last check. */
 interface Glance {

@@ -13,7 +13,7 @@ import type { Revision } from '../store/key-value.ts'
 import type { KvOp, KvValue, StoreOp, StoreValue, TxnOp } from '../store/operation.ts'
 import { isIn, type KeyRange } from '../store/range.ts'
 import { revisionOf, type WatchEvent } from '../store/watch-event.ts'
-import { stated } from './stated.ts'
+import { stated } from './english-fact.ts'
 
 /** A client asks its watcher for the next events. */
 interface WatchOp extends KeyRange {

@@ -17,7 +17,7 @@ import { everyKey } from '../store/range.ts'
 import { type ChangeOp, changeText, drawChanges } from './changes.ts'
 import { knobs } from './knobs.ts'
 import { type LabOp, type LabValue, leasedPrefix } from './judges.ts'
-import { operationText } from './stage.ts'
+import { operationText } from './views.ts'
 
 /** The settings of the nodes and of the clients. */
 export interface RaftLabConfig extends RaftConfig, StoreConfig {

@@ -5,7 +5,7 @@ import { ZabNode } from '../core/node.ts'
 import type { NodeContext } from '../core/node-context.ts'
 import { type Rules, zab } from '../core/rules.ts'
 import { compareZxids, isSameZxid, noZxid } from '../core/zxid.ts'
-import { showing } from './lab-view.ts'
+import { showing } from './shown-state.ts'
 
 /**
  * A deliberate mistake, which shows that the judges find such a mistake. Nearly all of them were in

@@ -15,7 +15,7 @@ import { strangers } from './strangers.ts'
 import { glyph } from './labels.ts'
 import { portrait } from './portraits.ts'
 import { serverViews } from './server-views.ts'
-import { logRows } from './stage.ts'
+import { logRows } from './views.ts'
 import { LabStore } from './store.ts'
 import {
   client,

@@ -4,7 +4,7 @@ import type { Glyph, Label } from '@lockstep/sim'
 import type { ClientResult, ZabMessage } from '../core/messages.ts'
 import type { Txn } from '../core/txn.ts'
 import { type Zxid, zxidText } from '../core/zxid.ts'
-import { clipped } from './lab-view.ts'
+import { clipped } from './shown-state.ts'
 
 type Glyphs = {
   readonly [Type in ZabMessage['type']]: (m: Extract<ZabMessage, { type: Type }>) => Glyph

@@ -1,6 +1,6 @@
 import type { BitRow, Box, Portrait, Span } from '@lockstep/sim'
 import { type Zxid, zxidHex, zxidText } from '../core/zxid.ts'
-import { clipped, type LabView } from './lab-view.ts'
+import { clipped, type LabView } from './shown-state.ts'
 import type { Pair } from './store.ts'
 
 /** How many zxids a server shows bit by bit, and in a follower's queue. */

@@ -1,7 +1,7 @@
 import type { Views } from '@lockstep/sim'
 import { journal, measuresOf } from './monitoring.ts'
 import { report } from './reports.ts'
-import { followerLogs, legend, summary } from './stage.ts'
+import { followerLogs, legend, summary } from './views.ts'
 
 type Shared = 'legend' | 'summary' | 'followers' | 'measures' | 'journal' | 'report'
 

@@ -8,7 +8,7 @@ import type { GuardedEvent } from '../../tree/event.ts'
 import { type Applied, TreeMachine } from '../../tree/machine.ts'
 import type { Ask, TreeAsk } from '../../tree/messages.ts'
 import { TreeFront } from '../../tree/serving/front.ts'
-import { showing } from '../lab-view.ts'
+import { showing } from '../shown-state.ts'
 import { shownTree } from './shown-tree.ts'
 
 /** A promise of the tree that is broken from outside. So no code of the tree knows of flaws. */

@@ -12,7 +12,7 @@ import { judges } from './judges.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { glyph } from './labels.ts'
 import { portrait } from './portraits.ts'
-import { logRows } from './stage.ts'
+import { logRows } from './views.ts'
 import {
   client,
   finalReads,

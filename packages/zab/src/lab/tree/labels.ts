@@ -3,7 +3,7 @@ import type { Glyph, Label } from '@lockstep/sim'
 import type { Request } from '../../core/messages.ts'
 import type { TreeEvent } from '../../tree/event.ts'
 import type { Ask, TreeReply, TreeRequest, TreeResult } from '../../tree/messages.ts'
-import { clipped } from '../lab-view.ts'
+import { clipped } from '../shown-state.ts'
 import { drawn, failureGlyph, glyph as glyphOfZab, quiet } from '../labels.ts'
 
 /** How a message is drawn. Calls and events have the names of ZooKeeper's Java client. */

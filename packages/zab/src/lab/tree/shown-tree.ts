@@ -3,7 +3,7 @@ import { root } from '../../tree/path.ts'
 import type { TreeFront } from '../../tree/serving/front.ts'
 import type { Tree } from '../../tree/tree.ts'
 import type { SessionId } from '../../tree/znode.ts'
-import { clipped, firstOf } from '../lab-view.ts'
+import { clipped, firstOf } from '../shown-state.ts'
 
 /** The part of a server's tree that the pictures show. Its size does not depend on the tree. */
 export interface ShownTree {

@@ -2,7 +2,7 @@ import type { Fact, NodeId, TraceEvent } from '@lockstep/process'
 import type { Mark } from '../../core/marks.ts'
 import type { ClientReply, RaftMessage } from '../../core/messages.ts'
 import type { Watch } from '../../store/messages.ts'
-import { report } from '../report.ts'
+import { report } from '../reports.ts'
 
 /** A message of this lab. */
 export type LabMessage = RaftMessage | Watch

@@ -1,12 +1,12 @@
 import type { Fact, TraceEvent } from '@lockstep/process'
 import { commonStep } from '@lockstep/sim'
 import { glyph } from './glyph.ts'
-import { report } from './report.ts'
-import { clientFacts } from './telling/clients.ts'
-import { receivedFacts } from './telling/received.ts'
-import { sentFact } from './telling/sent.ts'
-import { type LabMessage, type Said, Step } from './telling/step.ts'
-import { wokenFacts } from './telling/timers.ts'
+import { report } from './reports.ts'
+import { clientFacts } from './step-reports/clients.ts'
+import { receivedFacts } from './step-reports/received.ts'
+import { sentFact } from './step-reports/sent.ts'
+import { type LabMessage, type Said, Step } from './step-reports/step.ts'
+import { wokenFacts } from './step-reports/timers.ts'
 
 /**
  * One or two facts about a step: what reached a participant, and what it did. A live cluster shows

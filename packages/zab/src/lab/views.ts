@@ -3,7 +3,7 @@ import type { Standing } from '../core/messages.ts'
 import type { ZabView } from '../core/view.ts'
 import { zxidText } from '../core/zxid.ts'
 import { operationText } from './console.ts'
-import type { LabView } from './lab-view.ts'
+import type { LabView } from './shown-state.ts'
 import { shortOperation } from './labels.ts'
 import type { LabOp } from './work.ts'
 

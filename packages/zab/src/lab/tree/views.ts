@@ -4,7 +4,7 @@ import type { ZabView } from '../../core/view.ts'
 import { zxidText } from '../../core/zxid.ts'
 import { isAsked, type NodeChange, type TreeChange } from '../../tree/change.ts'
 import { nameOf } from '../../tree/path.ts'
-import { clipped } from '../lab-view.ts'
+import { clipped } from '../shown-state.ts'
 
 /** The rows of a server's history. */
 export function logRows(view: unknown): readonly LogRow[] {

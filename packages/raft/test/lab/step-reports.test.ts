@@ -14,10 +14,10 @@ async function transcript(id: string, fromMs: number, steps: number): Promise<st
 // `vitest -u` writes the files again. Read them as a newcomer would before you keep them.
 test('a first election and the first writes are told step by step', async () => {
   const text = await transcript('raft-election', 0, 200)
-  await expect(text).toMatchFileSnapshot('telling/first-election.txt')
+  await expect(text).toMatchFileSnapshot('step-reports/first-election.txt')
 })
 
 test('the crash of a leader is told step by step', async () => {
   const text = await transcript('raft-leader-crash', 1000, 200)
-  await expect(text).toMatchFileSnapshot('telling/leader-crash.txt')
+  await expect(text).toMatchFileSnapshot('step-reports/leader-crash.txt')
 })
