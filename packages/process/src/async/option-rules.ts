@@ -26,6 +26,8 @@ export const option: {
   duration(bounds?: Bounds): OptionRule
   /** A whole number, by default at least 1. `Infinity` passes if it is the `max`. */
   count(bounds?: Bounds): OptionRule
+  /** Any number within the bounds, by default at least 1. Fractions and `Infinity` pass. */
+  number(bounds?: Bounds): OptionRule
   oneOf(...values: readonly (string | number)[]): OptionRule
   /** A value that has these methods, such as a clock or a client. */
   having(...methods: readonly string[]): OptionRule
@@ -50,6 +52,11 @@ export const option: {
       `a whole number ${between(min, max)}`,
       (value) =>
         typeof value === 'number' && Math.floor(value) === value && value >= min && value <= max,
+    ),
+  number: ({ min = 1, max = Number.POSITIVE_INFINITY } = {}) =>
+    rule(
+      `a number ${between(min, max)}`,
+      (value) => typeof value === 'number' && value >= min && value <= max,
     ),
   oneOf: (...values) =>
     rule(`one of ${values.map((one) => JSON.stringify(one)).join(', ')}`, (value) =>

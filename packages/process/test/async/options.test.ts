@@ -7,6 +7,7 @@ const rules = {
   waitMs: option.duration({ min: 0, max: Number.POSITIVE_INFINITY }),
   holdersMax: option.count({ max: Number.POSITIVE_INFINITY }),
   size: option.count(),
+  factor: option.number({ min: 0 }),
   mode: option.oneOf('xa', 'at'),
   clock: option.having('sleep'),
   nodes: option.list,
@@ -36,6 +37,8 @@ test.for([
   { waitMs: Number.POSITIVE_INFINITY },
   { holdersMax: Number.POSITIVE_INFINITY },
   { size: undefined },
+  { factor: 0.5 },
+  { factor: Number.POSITIVE_INFINITY },
   { nodes: ['n1'], mode: 'at', clock: { sleep() {} } },
   // Settings that a program shares with other libraries.
   { host: 'a', lock: {}, code: 1, port: 0, suffix: '' },
@@ -45,6 +48,7 @@ test.for([
 test.for([
   [{ size: 1.5 }, 'size must be a whole number of at least 1, not 1.5'],
   [{ size: Number.POSITIVE_INFINITY }, 'size must be a whole number of at least 1, not Infinity'],
+  [{ factor: Number.NaN }, 'factor must be a number of at least 0, not NaN'],
   [{ waitMs: '5' }, 'waitMs must be a number of milliseconds of at least 0, not "5"'],
   [{ mode: 'XA' }, 'mode must be one of "xa", "at", not "XA"'],
   [{ clock: 'redis://:secret@host' }, 'clock must be an object with sleep(), not a string'],
