@@ -1,0 +1,27 @@
+/**
+ * A state machine that both Raft and ZAB can replicate: a counter, a store of keys, a queue.
+ *
+ * Every node has a copy and applies the same commands in the same order. So `apply` may depend only on
+ * the state and the command, and never on a clock or a random number. Commands, queries, results and
+ * states are plain data, as in JSON. A result and a state must each fit into a message of the host.
+ */
+export interface ReplicatedMachine<
+  Command = unknown,
+  Result = unknown,
+  State = unknown,
+  Query = unknown,
+> {
+  /** Carries out one committed command. Its client gets the result. */
+  apply(command: Command): Result
+  /** Answers a query and changes nothing. */
+  query(query: Query): Result
+  /** The state as it is now. Later calls of `apply` must not change what was returned. */
+  save(): State
+  /** Goes on from a state that was saved, here or on another node. */
+  restore(state: State): void
+  /** Says what clients may send. Anything else is refused. By default any plain data is accepted. */
+  readonly format?: {
+    isCommand?(value: unknown): boolean
+    isQuery?(value: unknown): boolean
+  }
+}
