@@ -1,5 +1,4 @@
 import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
-import { setTimeout as sleep } from 'node:timers/promises'
 import {
   type Message,
   type Milliseconds,
@@ -8,13 +7,17 @@ import {
   Refusal,
   type Reply,
   type Shapes,
+  type SleepOptions,
+  systemClock,
 } from '@lockstep/process'
+import { checkOptions, guarded, option, type OptionRules } from '@lockstep/process/async'
 import { HostClock } from './clock.ts'
 import { codecOf } from './codec.ts'
 import { Draws } from './draws.ts'
+import { badLimit } from './host-error.ts'
 import { linkUrls, tryLinkUrl } from './links/address.ts'
 import { Link, type LinkEvents } from './links/link.ts'
-import { limitsOf } from './links/limits.ts'
+import { limitRules, limitsOf } from './links/limits.ts'
 import { secretKey } from './links/secret.ts'
 import { isUnanswered, type NumberedMessage, wireVersion } from './links/wire.ts'
 import { Turn } from './turn.ts'
@@ -50,8 +53,19 @@ export interface ClientOptions {
   readonly silenceMs?: Milliseconds
 }
 
+const rules: OptionRules<ClientOptions> = {
+  ...limitRules,
+  id: option.text,
+  cluster: option.required(option.text),
+  nodes: option.required(option.any),
+  secret: option.text,
+  shapes: option.any,
+  onRefused: option.callback,
+  seed: option.number({ min: Number.NEGATIVE_INFINITY }),
+}
+
 /** A client of a live cluster. */
-export interface LiveClient extends Port {
+export interface LiveClient extends Port, AsyncDisposable {
   /** Connects to new and moved nodes, and disconnects from nodes that are no longer in the list. */
   setNodes(nodes: Readonly<Record<NodeId, string>>): void
   /** Disconnects from all nodes. Open calls resolve with `undefined`. */
@@ -66,6 +80,7 @@ export interface LiveClient extends Port {
  * option is not valid.
  */
 export function connectClient(options: ClientOptions): LiveClient {
+  checkOptions(options, rules, badLimit)
   return new Client(options)
 }
 
@@ -84,6 +99,7 @@ const locatedMax = 100
 class Client implements LiveClient {
   readonly id: NodeId
   readonly #options: ClientOptions
+  readonly #onRefused: ClientOptions['onRefused']
   readonly #secret: KeyObject | undefined
   readonly #clock = new HostClock()
   readonly #draws: Draws
@@ -106,6 +122,7 @@ class Client implements LiveClient {
   constructor(options: ClientOptions) {
     this.id = options.id ?? `client-${randomUUID()}`
     this.#options = options
+    this.#onRefused = options.onRefused && guarded('onRefused', options.onRefused)
     this.#secret = secretKey(options.secret)
     codecOf(options.shapes)
     this.#draws = new Draws(options.seed ?? randomInt(2 ** 32), this.id)
@@ -120,8 +137,8 @@ class Client implements LiveClient {
     return Math.floor(this.#clock.local())
   }
 
-  async sleep(after: Milliseconds): Promise<void> {
-    await sleep(after)
+  sleep(after: Milliseconds, options?: SleepOptions): Promise<void> {
+    return systemClock.sleep(after, options)
   }
 
   random(label: string): number {
@@ -207,7 +224,7 @@ class Client implements LiveClient {
       },
       onRefused: (code, text) => {
         refusal = new Refusal(code, text)
-        this.#options.onRefused?.(node, code, text)
+        this.#onRefused?.(node, code, text)
       },
     }
   }
@@ -218,6 +235,10 @@ class Client implements LiveClient {
     this.#links.clear()
     for (const id of this.#calls.keys()) this.#settle(id, undefined)
     return Promise.resolve()
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 
   #receive(messages: readonly NumberedMessage[]): void {

@@ -1,4 +1,6 @@
-/** The kind of a `HostError`, for programs. The message explains the error to people. */
+import { type ErrorKind, LockstepError } from '@lockstep/process/async'
+
+/** The reason for a `HostError`, for programs. The message explains the error to people. */
 export type HostErrorCode =
   /** The write-ahead log or a snapshot is damaged in a way that a crash cannot cause. */
   | 'wal-corrupt'
@@ -21,7 +23,7 @@ export type HostErrorCode =
   | 'bad-secret'
   /** The node would listen beyond this machine, and has no secret. */
   | 'no-secret'
-  /** A given limit is out of range. */
+  /** A limit or another option is out of range, of the wrong type, or misspelt. */
   | 'bad-limit'
   /** The given shapes are not valid. */
   | 'bad-shapes'
@@ -33,15 +35,40 @@ export type HostErrorCode =
    */
   | 'unreachable'
 
-/** An error of the live world. */
-export class HostError extends Error {
-  override readonly name: string = 'HostError'
-  readonly code: HostErrorCode
+const kinds: Readonly<Record<HostErrorCode, ErrorKind>> = {
+  'wal-corrupt': 'corrupt',
+  'wal-format': 'invalid',
+  'directory-locked': 'conflict',
+  'disk-full': 'exhausted',
+  'disk-failed': 'unavailable',
+  'step-failed': 'invalid',
+  'port-taken': 'conflict',
+  'bad-address': 'invalid',
+  'bad-secret': 'invalid',
+  'no-secret': 'invalid',
+  'bad-limit': 'invalid',
+  'bad-shapes': 'invalid',
+  refused: 'invalid',
+  unreachable: 'unavailable',
+}
 
-  constructor(code: HostErrorCode, message: string, options?: ErrorOptions) {
-    super(message, options)
-    this.code = code
+/** An error of the live world. After a failure of the disk, a write may or may not be in the log. */
+export class HostError extends LockstepError<HostErrorCode> {
+  override readonly name: string = 'HostError'
+
+  constructor(
+    code: HostErrorCode,
+    message: string,
+    options: ErrorOptions & { readonly maybeApplied?: boolean } = {},
+  ) {
+    const { cause, maybeApplied = code === 'disk-full' || code === 'disk-failed' } = options
+    super(code, message, { kind: kinds[code], maybeApplied, cause })
   }
+}
+
+/** Makes the error for an option that `checkOptions` refuses. */
+export function badLimit(message: string): HostError {
+  return new HostError('bad-limit', message)
 }
 
 /**

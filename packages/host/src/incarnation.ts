@@ -7,6 +7,7 @@ import type {
   Process,
   RecoveredState,
 } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import type { HostClock } from './clock.ts'
 import type { Draws } from './draws.ts'
 import { HostError } from './host-error.ts'
@@ -261,7 +262,7 @@ export class Incarnation implements Context {
     try {
       step()
     } catch (error) {
-      const text = error instanceof Error ? error.message : String(error)
+      const text = messageOf(error)
       this.end()
       this.#options.onFailed(
         new HostError('step-failed', `the process of ${this.id} threw: ${text}`, { cause: error }),

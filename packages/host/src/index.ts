@@ -1,6 +1,17 @@
 export { type ClientOptions, connectClient, type LiveClient } from './client.ts'
 export { type Control, connectControl } from './control/connect.ts'
 export type { NodeState } from './control/protocol.ts'
+export { EmbeddedNode, type NotReadyCode, type ReadyOptions } from './embedded-node.ts'
+export {
+  checkEmbedded,
+  connectPeers,
+  embed,
+  type EmbeddedOptions,
+  type Embedding,
+  type PeerOptions,
+  peerRules,
+  type Protocol,
+} from './embedding.ts'
 export { CorruptLogError, HostError, type HostErrorCode } from './host-error.ts'
 export { endpointOf } from './links/address.ts'
 export type { Traffic } from './links/traffic.ts'

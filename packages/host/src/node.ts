@@ -1,17 +1,25 @@
 import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
 import { mkdir } from 'node:fs/promises'
 import type { Build, Milliseconds, NodeId, Shapes } from '@lockstep/process'
+import {
+  checkOptions,
+  endsWithin,
+  guarded,
+  messageOf,
+  option,
+  type OptionRules,
+} from '@lockstep/process/async'
 import { Bundles } from './bundles.ts'
 import { HostClock } from './clock.ts'
 import { type Codec, codecOf } from './codec.ts'
 import { attend } from './control/attend.ts'
 import type { NodeState } from './control/protocol.ts'
 import { Draws } from './draws.ts'
-import { HostError } from './host-error.ts'
+import { badLimit, HostError } from './host-error.ts'
 import { Incarnation } from './incarnation.ts'
 import type { Connection } from './links/connection.ts'
 import { goodbyeMs } from './links/hang-up.ts'
-import { limitsOf } from './links/limits.ts'
+import { limitRules, limitsOf } from './links/limits.ts'
 import type { LinkLimits } from './links/link.ts'
 import { secretKey } from './links/secret.ts'
 import { LinkServer } from './links/server.ts'
@@ -87,13 +95,32 @@ export interface NodeOptions {
   /**
    * Called at once for rare events: starts, stops, marks, links to peers, faults.
    *
-   * The call comes in the middle of a step, so it must be quick and must not throw.
+   * The call comes in the middle of a step, so it must be fast.
    */
   readonly onEvent?: (event: NodeEvent) => void
 }
 
+const rules: OptionRules<NodeOptions> = {
+  ...limitRules,
+  id: option.required(option.text),
+  cluster: option.required(option.text),
+  secret: option.text,
+  directory: option.required(option.text),
+  host: option.text,
+  port: option.count({ min: 0, max: 65_535 }),
+  peers: option.any,
+  build: option.required(option.callback),
+  shapes: option.any,
+  seed: option.number({ min: Number.NEGATIVE_INFINITY }),
+  linksMax: option.number({ min: 0 }),
+  diskBytesMax: option.number({ min: 0 }),
+  segmentBytes: option.number({ min: 0 }),
+  onSync: option.callback,
+  onEvent: option.callback,
+}
+
 /** A running node. */
-export interface RunningNode {
+export interface RunningNode extends AsyncDisposable {
   readonly id: NodeId
   readonly port: number
   /** The WebSocket address for peers, clients and control. */
@@ -134,6 +161,7 @@ export interface RunningNode {
  * - `step-failed`: the process threw in its first step
  */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
+  checkOptions(options, rules, badLimit)
   const secret = secretKey(options.secret)
   const { host = '127.0.0.1' } = options
   if (secret === undefined && !isLoopback(host)) throw openToAll(options.id, host)
@@ -144,7 +172,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   try {
     await node.start()
   } catch (error) {
-    node.fail(error instanceof Error ? error : new Error(String(error)))
+    node.fail(error instanceof Error ? error : new Error(messageOf(error)))
   }
   const failure = node.failure
   if (failure === undefined) return node
@@ -259,7 +287,7 @@ class HostNode implements RunningNode {
   }
 
   async start(): Promise<void> {
-    const { directory, build, peers } = this.#options
+    const { directory, build, peers, onSync } = this.#options
     const { log, saved, incarnation, torn } = await WriteAheadLog.open(
       new DirectoryFiles(directory),
       {
@@ -267,7 +295,7 @@ class HostNode implements RunningNode {
         bytesMax: this.#options.diskBytesMax ?? Number.POSITIVE_INFINITY,
         stall: this.#stall,
         begin: (write) => this.#turn.atEnd('disk', write),
-        ...(this.#options.onSync === undefined ? {} : { onSync: this.#options.onSync }),
+        ...(onSync === undefined ? {} : { onSync: guarded('onSync', onSync) }),
         codec: this.#codec,
         encoded: (entries) => this.#bundles.bytesOf(entries),
         onSynced: (position, writes) => this.#current?.onSynced(position, writes),
@@ -310,14 +338,13 @@ class HostNode implements RunningNode {
     const current = this.#current
     if (current !== undefined && patienceMs > 0 && !this.#ending) {
       this.#finishing ??= current.stop()
-      let patience: NodeJS.Timeout | undefined
-      const overdue = new Promise<void>((resolve) => {
-        patience = setTimeout(resolve, patienceMs)
-      })
-      await Promise.race([this.#finishing, this.ended, overdue])
-      clearTimeout(patience)
+      await endsWithin(Promise.race([this.#finishing, this.ended]), { timeoutMs: patienceMs })
     }
     await this.#end(undefined)
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop()
   }
 
   /** Ends the node at once, as a crash would. */
@@ -341,7 +368,7 @@ class HostNode implements RunningNode {
     try {
       await Promise.all([logClosed, this.#server.close(isGraceful ? goodbyeMs : 0)])
     } catch (error) {
-      this.failure ??= error instanceof Error ? error : new Error(String(error))
+      this.failure ??= error instanceof Error ? error : new Error(messageOf(error))
     } finally {
       await this.#lock.release()
       this.#resolveEnded(this.failure)

@@ -1,4 +1,5 @@
 import type { NodeId, TraceEvent, TraceKind } from '@lockstep/process'
+import { guarded } from '@lockstep/process/async'
 import { trueMicroseconds } from './clock.ts'
 import type { HostMark } from './marks.ts'
 
@@ -60,7 +61,7 @@ export class Tracer {
 
   constructor(id: NodeId, onEvent?: (event: NodeEvent) => void) {
     this.#id = id
-    this.#onEvent = onEvent
+    this.#onEvent = onEvent && guarded('onEvent', onEvent)
   }
 
   /** True if marks and other rare events are reported to anyone. */

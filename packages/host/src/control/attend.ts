@@ -1,4 +1,5 @@
 import { unreachable } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { plain } from '../codec.ts'
 import type { AcceptedLink, Handler } from '../links/server.ts'
@@ -70,7 +71,7 @@ export function attend(controlled: ControlledNode, { connection, refuse }: Accep
         say({
           type: 'failed',
           request,
-          text: error instanceof Error ? error.message : String(error),
+          text: messageOf(error),
         })
       }
     },

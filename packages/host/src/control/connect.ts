@@ -1,11 +1,12 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import { checkOptions, guarded } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { WebSocket } from 'ws'
 import { plain } from '../codec.ts'
-import { HostError } from '../host-error.ts'
+import { badLimit, HostError } from '../host-error.ts'
 import { Connection, type ConnectionEnd, socketOptions } from '../links/connection.ts'
 import { hangUp } from '../links/hang-up.ts'
-import { limitsOf } from '../links/limits.ts'
+import { limitRules, limitsOf } from '../links/limits.ts'
 import { DiallerHandshake, secretKey, unprovenWelcome } from '../links/secret.ts'
 import {
   controlPath,
@@ -26,7 +27,7 @@ import { ControlAnswerSchema, type NodeState } from './protocol.ts'
  * Requests reject with a `HostError`: `refused` if the node says why it will not do it,
  * `unreachable` if the connection broke or fell silent before the answer.
  */
-export interface Control {
+export interface Control extends AsyncDisposable {
   /** The id of the node that answered. */
   readonly id: NodeId
   readonly incarnation: number
@@ -60,6 +61,7 @@ export async function connectControl(
   secret?: string,
   options: { readonly silenceMs?: Milliseconds } = {},
 ): Promise<Control> {
+  checkOptions(options, { silenceMs: limitRules.silenceMs }, badLimit)
   const { silenceMs } = limitsOf(options)
   const greeting: Hello = { type: 'hello', version: wireVersion, role: 'control', cluster }
   const shaking = new DiallerHandshake(greeting, secretKey(secret))
@@ -121,7 +123,7 @@ class ControlLink implements Control {
   }
 
   onEvents(listener: EventListener): void {
-    this.#listener = listener
+    this.#listener = guarded('the listener of onEvents', listener)
     // If the connection is gone, no events come, and `closed` has resolved.
     this.#ask({ type: 'watch', on: true }).catch(() => undefined)
   }
@@ -143,6 +145,10 @@ class ControlLink implements Control {
     await this.closed
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
   #ask(question: Readonly<Record<string, unknown>>): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (!this.#connection.isOpen) {
@@ -157,7 +163,8 @@ class ControlLink implements Control {
 
   ended(how: ConnectionEnd): void {
     const text = `the connection to ${this.id} ${how === 'silent' ? 'fell silent' : 'is closed'}`
-    for (const call of this.#waiting.values()) call.reject(new HostError('unreachable', text))
+    const error = new HostError('unreachable', text, { maybeApplied: true })
+    for (const call of this.#waiting.values()) call.reject(error)
     this.#waiting.clear()
     this.#resolveClosed()
   }

@@ -1,19 +1,21 @@
 import { linkSilenceMs } from '@lockstep/process'
-import { HostError } from '../host-error.ts'
+import { option, type OptionRules } from '@lockstep/process/async'
 import type { LinkLimits } from './link.ts'
 
-/**
- * Returns the limits that a person chose, with the defaults for the others.
- *
- * @throws `HostError` with code `bad-limit`.
- */
+/** The rules for the limits that nodes and clients share. */
+export const limitRules: OptionRules<LinkLimits> = {
+  messageBytesMax: option.number({ min: 0 }),
+  queueBytesMax: option.number({ min: 0 }),
+  handshakeMs: option.number({ min: 0 }),
+  silenceMs: option.duration({ max: Number.POSITIVE_INFINITY }),
+}
+
+/** Returns the limits that a person chose, with the defaults for the others. */
 export function limitsOf({
   messageBytesMax = 8 << 20,
   queueBytesMax = 32 << 20,
   handshakeMs = 5_000,
   silenceMs = linkSilenceMs,
 }: Partial<LinkLimits>): LinkLimits {
-  if (!(silenceMs > 0))
-    throw new HostError('bad-limit', `silenceMs must be a positive number, and is ${silenceMs}.`)
   return { messageBytesMax, queueBytesMax, handshakeMs, silenceMs }
 }

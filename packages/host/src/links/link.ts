@@ -1,5 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import type { Message, Milliseconds } from '@lockstep/process'
+import { backoffMs, type BackoffOptions } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { WebSocket } from 'ws'
 import { type Codec, codecOf, plain } from '../codec.ts'
@@ -60,14 +61,12 @@ export interface LinkEvents {
   onRefused(code: string, text: string): void
 }
 
-const backoffMinMs: Milliseconds = 20
-const backoffMaxMs: Milliseconds = 1_000
+const redials: BackoffOptions = { firstMs: 10, longestMs: 1_000 }
 
 /**
  * A connection that this side dials, and dials again when it breaks or falls silent.
  *
- * The pause between attempts doubles up to one second. Each pause is drawn evenly from the upper
- * half of its range, so that nodes do not dial in step.
+ * The pause between attempts doubles up to one second, with jitter.
  *
  * During an attempt messages wait, up to the limit. Between attempts they are dropped as
  * `receiver-down`: protocols repeat their messages, so a queue of old ones has no use.
@@ -194,8 +193,8 @@ export class Link {
 
   #redial(): void {
     if (this.#closed) return
-    const ceiling = Math.min(backoffMaxMs, backoffMinMs * 2 ** this.#attempts++)
-    this.#retry = setTimeout(() => this.#dial(), (ceiling * (1 + Math.random())) / 2)
+    const pauseMs = backoffMs(redials, this.#attempts++, Math.random())
+    this.#retry = setTimeout(() => this.#dial(), pauseMs)
   }
 
   #receive(connection: Connection, bytes: Uint8Array): void {

@@ -3,6 +3,7 @@ import type { IncomingMessage, Server } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { Milliseconds, NodeId, Shapes } from '@lockstep/process'
+import { endsWithin } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { type Codec, codecOf, plain } from '../codec.ts'
@@ -176,12 +177,7 @@ export class LinkServer {
           socket.close(goodbyeCode, 'the node is stopping')
         }),
     )
-    let patience: NodeJS.Timeout | undefined
-    const overdue = new Promise<void>((resolve) => {
-      patience = setTimeout(resolve, patienceMs)
-    })
-    await Promise.race([Promise.all(closed), overdue])
-    clearTimeout(patience)
+    await endsWithin(Promise.all(closed), { timeoutMs: patienceMs })
   }
 
   #enter(transport: Socket): void {

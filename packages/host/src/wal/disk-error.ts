@@ -1,10 +1,12 @@
+import { messageOf } from '@lockstep/process/async'
 import { HostError } from '../host-error.ts'
+import { hasCode } from './owner.ts'
 
 /** Turns an error of a disk operation into a `HostError` with code `disk-full` or `disk-failed`. */
 export function diskError(error: unknown): HostError {
   if (error instanceof HostError) return error
-  const text = error instanceof Error ? error.message : String(error)
-  if (error instanceof Error && 'code' in error && error.code === 'ENOSPC')
+  const text = messageOf(error)
+  if (hasCode(error, 'ENOSPC'))
     return new HostError('disk-full', `the disk is full: ${text}`, { cause: error })
   return new HostError('disk-failed', `the disk failed: ${text}`, { cause: error })
 }

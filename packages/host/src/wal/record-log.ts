@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises'
 import type { RecoveredState } from '@lockstep/process'
-import { HostError } from '../host-error.ts'
+import { checkOptions, option } from '@lockstep/process/async'
+import { badLimit, HostError } from '../host-error.ts'
 import { DirectoryFiles } from './files.ts'
 import { lockDirectory } from './lock.ts'
 import type { DirectoryLock } from './owner.ts'
@@ -45,12 +46,12 @@ export class RecordLog {
    * Opens the log in a directory, which is created if it does not exist. The directory belongs to
    * this process until `close`.
    *
-   * @throws {HostError} `directory-locked`, `wal-corrupt`, `disk-full` or `disk-failed`.
+   * @throws {HostError} `bad-limit`, `directory-locked`, `wal-corrupt`, `disk-full` or `disk-failed`.
    */
-  static async open(
-    directory: string,
-    { segmentBytes = 1 << 20, bytesMax = 1 << 30 }: RecordLogOptions = {},
-  ): Promise<RecordLog> {
+  static async open(directory: string, options: RecordLogOptions = {}): Promise<RecordLog> {
+    const bytes = option.number({ min: 0 })
+    checkOptions(options, { segmentBytes: bytes, bytesMax: bytes }, badLimit)
+    const { segmentBytes = 1 << 20, bytesMax = 1 << 30 } = options
     await mkdir(directory, { recursive: true })
     const lock = await lockDirectory(directory)
     const appends: Appends = { waiting: [], failure: undefined }
@@ -106,8 +107,14 @@ export class RecordLog {
 
   /** Waits until everything is durable, and lets go of the directory. */
   async close(): Promise<void> {
-    this.#appends.failure ??= new HostError('disk-failed', 'the log is closed')
+    this.#appends.failure ??= new HostError('disk-failed', 'the log is closed', {
+      maybeApplied: false,
+    })
     await this.#log.close()
     await this.#lock.release()
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 }

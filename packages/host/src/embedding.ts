@@ -1,0 +1,143 @@
+/** How a node runs inside a user's program, with a port to its own cluster. */
+import { assert, type Build, type Context, type NodeId, type Shapes } from '@lockstep/process'
+import {
+  checkOptions,
+  InvalidOptionError,
+  option,
+  type OptionRule,
+  type OptionRules,
+} from '@lockstep/process/async'
+import { connectClient, type LiveClient } from './client.ts'
+import { endpointOf } from './links/address.ts'
+import { type NodeOptions, type RunningNode, startNode } from './node.ts'
+
+/** Says where a cluster is. */
+export interface PeerOptions {
+  /** The addresses of the nodes, by id: `host:port`, or a WebSocket URL. */
+  readonly peers: Readonly<Record<NodeId, string>>
+  /** The name of the cluster, the same for all nodes and clients. Default: the protocol's name. */
+  readonly cluster?: string
+  /** The secret of the cluster. A node needs one to listen beyond its own machine. */
+  readonly secret?: string | undefined
+}
+
+/** Says which node of a cluster to run. */
+export interface EmbeddedOptions extends PeerOptions, Pick<NodeOptions, 'onEvent'> {
+  /** The name of this node among the `peers`. */
+  readonly id: NodeId
+  /** The directory for the log and the snapshots of this node alone. Created if missing. */
+  readonly directory: string
+  /** The address to listen on, such as `0.0.0.0:7101`. Default: this node's address in `peers`. */
+  readonly listen?: string
+}
+
+/**
+ * What a protocol adds to the options of its user.
+ *
+ * @internal
+ */
+export interface Protocol {
+  /** The default name of a cluster. */
+  readonly name: string
+  readonly shapes: Shapes
+}
+
+/**
+ * A node that has started, and the port of its client.
+ *
+ * @internal
+ */
+export interface Embedding<Running = unknown> {
+  readonly host: RunningNode
+  readonly process: Running
+  readonly port: LiveClient
+  readonly peers: readonly NodeId[]
+}
+
+/**
+ * The rules for `PeerOptions`.
+ *
+ * @internal
+ */
+export const peerRules: OptionRules<PeerOptions> = {
+  peers: (peers) =>
+    typeof peers === 'object' && Object.keys(peers ?? {}).length > 0
+      ? undefined
+      : 'the addresses of at least one node, by id',
+  cluster: option.text,
+  secret: option.text,
+}
+
+const rules: OptionRules<EmbeddedOptions> = {
+  ...peerRules,
+  id: option.required(option.text),
+  directory: option.required(option.text),
+  listen: option.text,
+  onEvent: option.callback,
+}
+
+/**
+ * Checks the options of a node, with the rules for those of its protocol. Every unknown name is refused,
+ * also in `config`, because a lost `secret` or timeout must not pass in silence.
+ *
+ * @internal
+ */
+export function checkEmbedded(
+  options: EmbeddedOptions & { readonly config?: object },
+  more: Readonly<Record<string, OptionRule>>,
+  configDefaults: object,
+): void {
+  const all = { ...rules, ...more, config: option.any }
+  checkOptions(options, all)
+  const unknownIn = (given: object, known: object): string | undefined =>
+    Object.keys(given).find((name) => !Object.hasOwn(known, name))
+  const unknown = unknownIn(options, all) ?? unknownIn(options.config ?? {}, configDefaults)
+  if (unknown !== undefined) throw new InvalidOptionError(`${unknown} is not an option`)
+  const nodes = Object.keys(options.peers)
+  if (!nodes.includes(options.id)) {
+    throw new InvalidOptionError(`${options.id} is not one of the peers: ${nodes.join(', ')}`)
+  }
+}
+
+/**
+ * Starts a node whose options were checked, and connects a port to its cluster.
+ *
+ * @internal
+ */
+export async function embed<Running extends ReturnType<Build>>(
+  options: EmbeddedOptions,
+  protocol: Protocol,
+  build: (context: Context) => Running,
+): Promise<Embedding<Running>> {
+  const { id, peers, directory, listen = peers[id] ?? '', onEvent } = options
+  let process: Running | undefined
+  const host = await startNode({
+    ...linkOptionsOf(options, protocol),
+    ...endpointOf(listen),
+    ...(onEvent === undefined ? {} : { onEvent }),
+    id,
+    directory,
+    peers,
+    build: (context) => (process = build(context)),
+  })
+  assert(process !== undefined, 'a host that has started has built its process')
+  const port = connectPeers({ ...options, peers: { ...peers, [id]: host.url } }, protocol)
+  return { host, process, port, peers: Object.keys(peers) }
+}
+
+/**
+ * Connects a port to the peers, under a name of its own.
+ *
+ * @internal
+ */
+export function connectPeers(options: PeerOptions, protocol: Protocol): LiveClient {
+  return connectClient({ ...linkOptionsOf(options, protocol), nodes: options.peers })
+}
+
+function linkOptionsOf(
+  options: PeerOptions,
+  { name, shapes }: Protocol,
+): Pick<NodeOptions, 'cluster' | 'secret' | 'shapes'> {
+  const { cluster = name, secret } = options
+  return secret === undefined ? { cluster, shapes } : { cluster, secret, shapes }
+}
