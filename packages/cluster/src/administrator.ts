@@ -1,6 +1,6 @@
 import { connectClient, type LiveClient } from '@lockstep/host'
-import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
 import { type NodeId, Refusal } from '@lockstep/process'
+import { checkOptions, option, Semaphore } from '@lockstep/process/async'
 import type { Administration, Lab, Verb } from '@lockstep/sim'
 import type { Cluster } from './cluster.ts'
 import { type Exchange, watchedPort } from './watched-port.ts'
@@ -23,10 +23,18 @@ export class Administrator {
   readonly #options: AdministratorOptions
   readonly #connection: LiveClient
   readonly #administration: Administration | undefined
-  readonly #changes = new CommandQueue()
+  readonly #changes = new Semaphore()
   #isEnding = false
 
   constructor(options: AdministratorOptions) {
+    checkOptions(options, {
+      lab: option.required(option.having('processes')),
+      cluster: option.required(option.having('status')),
+      name: option.required(option.text),
+      id: option.required(option.text),
+      secret: option.text,
+      onExchange: option.callback,
+    })
     const { lab, cluster, name, id, secret, onExchange } = options
     const { shapes, live } = lab
     this.#options = options
@@ -85,7 +93,11 @@ export class Administrator {
   async close(): Promise<void> {
     this.#isEnding = true
     await this.#connection.close()
-    await this.#changes.idle()
+    await this.#changes.run(() => Promise.resolve())
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 
   async #change(change: (administration: Administration) => Promise<string>): Promise<string> {
@@ -95,7 +107,7 @@ export class Administrator {
       throw new Refusal('fixed', `The nodes of '${name}' are fixed from its start.`)
     }
     return this.#changes.run(() => {
-      if (this.#isEnding) throw new Refusal('ending', 'The cluster ends.')
+      if (this.#isEnding) throw new Refusal('ending', 'The cluster ends.', 'closed')
       return change(administration)
     })
   }

@@ -1,4 +1,12 @@
-import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
+import type {
+  InterruptibleClock,
+  Message,
+  Milliseconds,
+  NodeId,
+  Port,
+  Reply,
+  SleepOptions,
+} from '@lockstep/process'
 
 /**
  * The port of a client that people can break. A paused client stands still, its clock may jump or
@@ -6,7 +14,7 @@ import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/proce
  */
 export class BreakablePort implements Port {
   readonly id: NodeId
-  readonly #port: Port
+  readonly #port: InterruptibleClock & Port
   #isEnded = false
   #paused: { readonly over: Promise<void>; readonly resume: () => void } | undefined
   #rate = 1
@@ -33,8 +41,8 @@ export class BreakablePort implements Port {
     return this.#port.random(label)
   }
 
-  sleep(after: Milliseconds): Promise<void> {
-    return this.#awaited(this.#port.sleep(after / this.#rate))
+  sleep(after: Milliseconds, options?: SleepOptions): Promise<void> {
+    return this.#awaited(this.#port.sleep(after / this.#rate, options))
   }
 
   call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {

@@ -1,5 +1,6 @@
 import { connectClient, type LiveClient } from '@lockstep/host'
 import { type Fault, type NodeId, type Port, type Recorder, Refusal } from '@lockstep/process'
+import { checkOptions, option } from '@lockstep/process/async'
 import type { Lab, PlannedOperation, ResolvedScenario, Views } from '@lockstep/sim'
 import { BreakablePort } from './breakable-port.ts'
 import { serversOf } from './live-scenario.ts'
@@ -61,6 +62,15 @@ export class ClusterClient {
   #nodes: Readonly<Record<NodeId, string>>
 
   constructor(options: ClusterClientOptions) {
+    checkOptions(options, {
+      lab: option.required(option.having('client')),
+      scenario: option.required(option.any),
+      cluster: option.required(option.text),
+      id: option.required(option.text),
+      nodes: option.required(option.any),
+      secret: option.text,
+      onExchange: option.callback,
+    })
     const { lab, scenario, id, cluster, nodes, secret, onExchange } = options
     const { shapes } = lab
     this.#options = options
@@ -163,6 +173,10 @@ export class ClusterClient {
   close(): Promise<void> {
     this.#port.end()
     return this.#connection.close()
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 
   /** Ends the code of the client where it is. Nobody knows how its open operations end. */

@@ -5,14 +5,14 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Control, connectControl, type NodeFault } from '@lockstep/host'
-import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
 import { type Fault, type NodeId, Refusal, unreachable } from '@lockstep/process'
+import { checkOptions, guarded, option, type OptionRules, Semaphore } from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
 import { faultText } from './fault-text.ts'
 import { removeClusterFile, writeClusterFile } from './cluster-file.ts'
 import { LastingControl } from './lasting-control.ts'
 import { logFileOf } from './log/log-file.ts'
-import type { LogLevel } from './log/log-line.ts'
+import { type LogLevel, logLevels } from './log/log-line.ts'
 import { liveScenario, serversOf } from './live-scenario.ts'
 import {
   type Ended,
@@ -51,6 +51,21 @@ export interface ClusterOptions {
   readonly signal?: AbortSignal
   /** Hears of everything that happens to the processes. */
   readonly onChange?: (change: Change) => void
+}
+
+const rules: OptionRules<ClusterOptions> = {
+  program: option.required(option.any),
+  lab: option.required(option.having('processes')),
+  cluster: option.required(option.text),
+  nodes: option.required(option.count({ min: 0 })),
+  directory: option.required(option.text),
+  flaws: option.any,
+  settings: option.any,
+  secret: option.any,
+  metrics: option.flag,
+  logLevel: option.oneOf(...logLevels),
+  signal: option.having('addEventListener'),
+  onChange: option.callback,
 }
 
 /** Something that happened to the process of a node. */
@@ -97,16 +112,19 @@ export class Cluster {
   #faults: NodeFault[] = []
   #stopping = false
   /** Writes the cluster's file in order, so that the last write says how things stand. */
-  readonly #writes = new CommandQueue()
+  readonly #writes = new Semaphore()
+  readonly #tell: (change: Change) => void
 
   private constructor(options: ClusterOptions, roster: Roster) {
     this.#options = options
+    this.#tell = guarded('onChange', (change: Change) => options.onChange?.(change))
     this.#founders = roster.founders
     this.#places = new Map(roster.nodes.map(({ id, joins }) => [id, emptyPlace(joins)]))
   }
 
   /** Starts all nodes, and resolves when they know each other. If one fails, the others end. */
   static async start(options: ClusterOptions): Promise<Cluster> {
+    checkOptions(options, rules)
     const roster = (await readRoster(options.directory)) ?? foundersOf(options)
     const cluster = new Cluster(options, roster)
     const started = await Promise.allSettled(cluster.nodes.map((id) => cluster.#start(id)))
@@ -234,8 +252,11 @@ export class Cluster {
         await Promise.all([place.control?.close(), place.running?.end()])
       }),
     )
-    await this.#writes.idle()
-    await removeClusterFile(this.#options.directory)
+    await this.#writes.run(() => removeClusterFile(this.#options.directory))
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop()
   }
 
   async #crash(id: NodeId): Promise<void> {
@@ -403,10 +424,6 @@ export class Cluster {
 
   #directoryOf(id: NodeId): string {
     return join(this.#options.directory, id)
-  }
-
-  #tell(change: Change): void {
-    this.#options.onChange?.(change)
   }
 }
 

@@ -1,6 +1,10 @@
 import { type Fault, unreachable } from '@lockstep/process'
 
-/** Says in a sentence what a fault did to a live cluster. */
+/**
+ * Says in a sentence what a fault did to a live cluster.
+ *
+ * @internal
+ */
 export function faultText(fault: Fault): string {
   switch (fault.do) {
     case 'crash':

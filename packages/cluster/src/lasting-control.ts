@@ -58,6 +58,10 @@ export class LastingControl implements Control {
     await this.closed
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
   /** An attempt may time out just as a pause ends, so a request waits for the next one too. */
   async #linked(): Promise<Control> {
     await this.#ifLinked(() => undefined)

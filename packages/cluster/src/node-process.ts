@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdir } from 'node:fs/promises'
 import type { NodeId } from '@lockstep/process'
+import { endsWithin, withDeadline } from '@lockstep/process/async'
 import { exitCodeOfSignal } from './signals.ts'
 import {
   asArgument,
@@ -102,9 +103,8 @@ export async function startNodeProcess(
   const finish = async (ask: () => void): Promise<void> => {
     if (hasSignals()) child.kill('SIGCONT')
     ask()
-    const overdue = setTimeout(() => child.kill('SIGKILL'), stopWithinMs)
+    if (!(await endsWithin(ended, { timeoutMs: stopWithinMs }))) child.kill('SIGKILL')
     await ended
-    clearTimeout(overdue)
   }
   return {
     id,
@@ -135,7 +135,7 @@ function endOf(child: ChildProcess): Promise<Ended> {
   })
 }
 
-async function untilListening(
+function untilListening(
   child: ChildProcess,
   ended: Promise<Ended>,
   id: NodeId,
@@ -145,19 +145,12 @@ async function untilListening(
       if (isListening(message)) resolve(message)
     })
   })
-  let overdue: NodeJS.Timeout | undefined
-  const late = new Promise<never>((_, reject) => {
-    overdue = setTimeout(() => {
-      child.kill('SIGKILL')
-      reject(new Error(`${id} did not start within ${startWithinMs / 1000} seconds.`))
-    }, startWithinMs)
-  })
+  const late = (): Error => {
+    child.kill('SIGKILL')
+    return new Error(`${id} did not start within ${startWithinMs / 1000} seconds.`)
+  }
   const early = ended.then(({ code, signal, said }): never => {
     throw new Error(`${id} ended before it listened (${signal ?? `exit code ${code}`}). ${said}`)
   })
-  try {
-    return await Promise.race([listening, early, late])
-  } finally {
-    clearTimeout(overdue)
-  }
+  return withDeadline(Promise.race([listening, early]), { timeoutMs: startWithinMs, late })
 }

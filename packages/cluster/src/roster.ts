@@ -29,6 +29,7 @@ const nameOf = (directory: string): string => join(directory, 'roster.json')
  * other nodes get names that no node has. Returns these names.
  *
  * @throws {HostError} `directory-locked` if the cluster runs.
+ * @internal
  */
 export async function keepOnly(directory: string, id: NodeId): Promise<readonly string[]> {
   const lock = await lockDirectory(directory)
@@ -41,7 +42,11 @@ export async function keepOnly(directory: string, id: NodeId): Promise<readonly 
   }
 }
 
-/** Gives the folders of all other nodes names that no node has, and returns these. Lock the directory first. */
+/**
+ * Gives the folders of all other nodes names that no node has, and returns these. Lock the directory first.
+ *
+ * @internal
+ */
 export async function setOthersAside(directory: string, id: NodeId): Promise<readonly string[]> {
   const folders = await readdir(directory, { withFileTypes: true })
   const others = folders.filter(

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path'
 import { HostError, type NodeOptions, type RunningNode, startNode } from '@lockstep/host'
 import type { Build, NodeId } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import type { Lab, ResolvedScenario } from '@lockstep/sim'
 import { liveScenario, serversOf } from './live-scenario.ts'
 import { LogFile, logFileOf } from './log/log-file.ts'
@@ -44,7 +45,7 @@ export async function runNode(lab: Lab, options?: LiveNodeOptions): Promise<void
     await run(lab, fromArgument(process.argv.at(-1)), supervisor())
   } catch (error) {
     // The supervisor shows the last lines of stderr when a node dies.
-    console.error(error instanceof Error ? error.message : String(error))
+    console.error(messageOf(error))
     process.exitCode = 1
   } finally {
     // An open channel would keep the process alive, and the supervisor would wait for its end.

@@ -1,5 +1,6 @@
 import { type FileHandle, open } from 'node:fs/promises'
 import { resolve } from 'node:path'
+import { messageOf } from '@lockstep/process/async'
 import { OptionError } from './option-error.ts'
 
 /** A secret, and the file that it was read from. */
@@ -59,9 +60,8 @@ async function opened(file: string): Promise<FileHandle> {
 }
 
 function unreadable(file: string, error: unknown): OptionError {
-  const reason = error instanceof Error ? error.message : String(error)
   return new OptionError(
     'secretFile',
-    `The secret cannot be read from ${file}: ${reason}. Name a file that you may read.`,
+    `The secret cannot be read from ${file}: ${messageOf(error)}. Name a file that you may read.`,
   )
 }

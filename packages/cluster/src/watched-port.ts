@@ -1,4 +1,5 @@
 import { dropReasons, type Message, type NodeId, type Port } from '@lockstep/process'
+import { guarded } from '@lockstep/process/async'
 
 /**
  * One message that a watched client sent, got or lost. The `number` of a reply is that of its
@@ -17,18 +18,21 @@ export interface Exchange {
 /**
  * The port of a client, with a listener for every message. It numbers the requests as the client
  * itself does, so only those count that have a link to leave by.
+ *
+ * @internal
  */
 export function watchedPort(
   port: Port,
   isLinked: (node: NodeId) => boolean,
-  onExchange: (exchange: Exchange) => void,
+  listener: (exchange: Exchange) => void,
 ): Port {
+  const onExchange = guarded('onExchange', listener)
   let sent = 0
   return {
     id: port.id,
     wall: () => port.wall(),
     elapsed: () => port.elapsed(),
-    sleep: (after) => port.sleep(after),
+    sleep: port.sleep.bind(port),
     random: (label) => port.random(label),
     call: async (to, request: Message, timeout) => {
       if (!isLinked(to)) return port.call(to, request, timeout)

@@ -70,7 +70,11 @@ export class LogFile {
   }
 }
 
-/** The last lines of a log, oldest first. There are none if the file does not exist. */
+/**
+ * The last lines of a log, oldest first. There are none if the file does not exist.
+ *
+ * @internal
+ */
 export async function lastLines(path: string, count: number): Promise<readonly string[]> {
   try {
     return (await readFile(path, 'utf8')).trimEnd().split('\n').slice(-count)
