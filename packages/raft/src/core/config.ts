@@ -1,4 +1,6 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import { InvalidOptionError, option, type OptionRules } from '@lockstep/process/async'
+import { withDefaults } from '@lockstep/process/replication'
 
 /**
  * Settings of a Raft node. All nodes of a cluster should have the same.
@@ -175,81 +177,60 @@ export const raftDefaults: RaftConfig = {
 }
 
 /**
- * Fills in the defaults.
+ * Fills in the defaults, and those of a machine's own settings.
  *
- * @throws {RangeError} when the settings cannot work, with a sentence that says why.
+ * @throws {InvalidOptionError} when the settings cannot work, with a sentence that says why.
  */
-export function completeConfig<Options extends RaftOptions>(
+export function completeConfig<Options extends RaftOptions, More extends object = object>(
   options: Options,
-): RaftConfig & Options {
-  const config = { ...raftDefaults, ...options }
+  moreDefaults?: More,
+): RaftConfig & More & Options {
+  const defaults = { ...raftDefaults, ...moreDefaults }
+  const config = withDefaults<RaftConfig, RaftOptions>(defaults, options, rules)
   const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = config
   if (new Set(config.nodes).size !== config.nodes.length) {
-    throw new RangeError('nodes must name every voter of a fresh cluster once')
+    throw new InvalidOptionError('nodes must name every voter of a fresh cluster once')
   }
   if (!(heartbeatMs > 0 && heartbeatMs < electionTimeoutMinMs)) {
-    throw new RangeError(
+    throw new InvalidOptionError(
       `heartbeatMs (${heartbeatMs}) must lie between 0 and electionTimeoutMinMs (${electionTimeoutMinMs})`,
     )
   }
   if (!(electionTimeoutMinMs < electionTimeoutMaxMs)) {
-    throw new RangeError(
+    throw new InvalidOptionError(
       `electionTimeoutMinMs (${electionTimeoutMinMs}) must be below electionTimeoutMaxMs (${electionTimeoutMaxMs})`,
     )
   }
   checkReads(config)
-  checkLeasts(config, leasts)
-  return config
-}
-
-/**
- * Checks that settings are not below the least that makes sense.
- *
- * @throws {RangeError} when one is.
- */
-export function checkLeasts<Name extends string>(
-  config: Readonly<Record<Name, number>>,
-  least: readonly (readonly [name: Name, least: number])[],
-): void {
-  for (const [name, value] of least) {
-    if (!(config[name] >= value)) {
-      throw new RangeError(`${name} (${config[name]}) must be at least ${value}`)
-    }
-  }
+  return config as RaftConfig & More & Options
 }
 
 function checkReads({ reads, checkQuorum, clockDriftMax }: RaftConfig): void {
-  if (reads !== 'index' && reads !== 'lease' && reads !== 'log') {
-    throw new RangeError(`reads (${String(reads)}) must be 'index', 'lease' or 'log'`)
-  }
   if (reads === 'lease' && !checkQuorum) {
-    throw new RangeError(
+    throw new InvalidOptionError(
       `reads can be 'lease' only with checkQuorum: it keeps the others from voting`,
     )
   }
-  if (!(clockDriftMax >= 0 && clockDriftMax < 1)) {
-    throw new RangeError(`clockDriftMax (${clockDriftMax}) must be at least 0 and below 1`)
+  if (clockDriftMax >= 1) {
+    throw new InvalidOptionError(`clockDriftMax (${clockDriftMax}) must be at least 0 and below 1`)
   }
 }
 
-/** The least that makes sense. */
-const leasts = [
-  ['batchEntriesMax', 1],
-  ['batchBytesMax', 1],
-  ['inFlightMessagesMax', 1],
-  ['inFlightBytesMax', 1],
-  ['uncommittedBytesMax', 1],
-  ['commitDelayMs', 0],
-  ['confirmDelayMs', 0],
-  ['snapshotEntries', 1],
-  ['keepEntries', 0],
-  ['snapshotChunkBytes', 1],
-  ['learnerLagMax', 0],
-  ['lingerMs', 0],
-  ['pendingMax', 1],
-  ['entryBytesMax', 1],
-  ['sessionsMax', 1],
-  ['sessionTimeoutMs', 1],
-  ['sessionWindow', 1],
-  ['sessionBytesMax', 1],
-] as const
+const fromZero = option.number({ min: 0 })
+
+/** All other settings are flags, or numbers of at least 1. */
+const rules: Partial<OptionRules<RaftOptions>> = {
+  nodes: (nodes) => (Array.isArray(nodes) ? undefined : 'an array of names'),
+  reads: option.oneOf('index', 'lease', 'log'),
+  electionTimeoutMinMs: fromZero,
+  electionTimeoutMaxMs: fromZero,
+  heartbeatMs: fromZero,
+  clockDriftMax: fromZero,
+  commitDelayMs: fromZero,
+  confirmDelayMs: fromZero,
+  keepEntries: fromZero,
+  learnerLagMax: fromZero,
+  lingerMs: fromZero,
+  // A setting of the store, which must not be taken for a misspelt `batchBytesMax`.
+  watchBytesMax: option.number(),
+}

@@ -7,6 +7,7 @@
  * `limits` entry changes them, and a snapshot holds them.
  */
 import type { Milliseconds } from '@lockstep/process'
+import { InvalidOptionError } from '@lockstep/process/async'
 import { type Check, isRecord } from '@lockstep/process/validation'
 
 /** Limits by name: those of the sessions, and those of the state machine. */
@@ -48,7 +49,7 @@ export const replicaLimits: Check = (value) => {
  * The limits that the settings of a node ask for, as plain data: infinity becomes the largest whole
  * number.
  *
- * @throws {RangeError} when no other node would accept them.
+ * @throws {InvalidOptionError} when no other node would accept them.
  */
 export function limitsOf(sessions: SessionLimits, machine: Limits = {}): ReplicaLimits {
   const all = [
@@ -59,7 +60,7 @@ export function limitsOf(sessions: SessionLimits, machine: Limits = {}): Replica
     all.map(([name, limit]) => [name, Math.min(limit, Number.MAX_SAFE_INTEGER)]),
   )
   const wrong = replicaLimits(limits)
-  if (wrong !== undefined) throw new RangeError(`limits${wrong}`)
+  if (wrong !== undefined) throw new InvalidOptionError(`limits${wrong}`)
   return limits as ReplicaLimits
 }
 

@@ -132,7 +132,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
  * Makes a replicated machine of one that knows nothing of other nodes. The simulator and `startNode`
  * run what this returns. Every node gets a machine of its own, and a new one whenever it starts.
  *
- * @throws {RangeError} when the settings cannot work.
+ * @throws {InvalidOptionError} when the settings cannot work.
  */
 export function replicated<Command, Result, State, Query>(
   machine: () => StateMachine<Command, Result, State, Query>,

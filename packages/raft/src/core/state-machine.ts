@@ -1,32 +1,22 @@
 import type { Milliseconds } from '@lockstep/process'
+import type { ReplicatedMachine } from '@lockstep/process/replication'
 import type { Format } from './format.ts'
 import type { Limits } from './limits.ts'
 import type { LogIndex } from './term.ts'
 
 /**
- * A state machine that Raft replicates: a counter, a store of keys, a queue.
+ * A state machine that Raft replicates: a `ReplicatedMachine`, which also runs on ZAB, with optional
+ * hooks for machines that are large or fast, or have deadlines.
  *
- * Every node has a copy and applies the same commands in the same order. So `apply` may only depend
- * on the state, the command and its index. It may not use a clock or a random number. A setting
- * that changes what `apply` does must go through `limits` and `useLimits`. Commands, results and
- * states are plain data, as in JSON. A result must fit into a message of the host.
- *
- * Four methods are enough. The others are for machines that are large or fast, or have deadlines.
+ * `apply` may also depend on the command's index. A setting that changes what `apply` does must go
+ * through `limits` and `useLimits`.
  */
-export interface StateMachine<
-  Command = unknown,
-  Result = unknown,
-  State = unknown,
-  Query = unknown,
-> {
+export interface StateMachine<Command = unknown, Result = unknown, State = unknown, Query = unknown>
+  extends Pick<ReplicatedMachine<Command, Result, State, Query>, 'save' | 'restore'> {
   /** Carries out one committed command. Its client gets the result. */
   apply(command: Command, index: LogIndex): Result
   /** Answers a question and changes nothing. `now` is the time of the log. */
   query(query: Query, now: Milliseconds): Result
-  /** The state as it is now. Later calls of `apply` must not change what was returned. */
-  save(): State
-  /** Goes on from a state that was saved, here or on another node. */
-  restore(state: State): void
 
   /** How the core handles commands, results and states, which it does not understand. */
   readonly format?: Partial<Format<Command, Result, State, Query>>

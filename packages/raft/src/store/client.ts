@@ -51,7 +51,7 @@ export class StoreClient {
    * A client that sees only the keys with a prefix, and sees them without it. It shares the session
    * of this client. Revisions, leases and members still belong to the whole store.
    *
-   * @throws {RangeError} if the prefix is empty.
+   * @throws {InvalidOptionError} if the prefix is empty.
    */
   namespace(prefix: string): StoreClient {
     return new StoreClient(this.try.namespace(prefix))

@@ -1,5 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
-import { checkLeasts, completeConfig, type RaftConfig, type RaftOptions } from '../core/config.ts'
+import { completeConfig, type RaftConfig, type RaftOptions } from '../core/config.ts'
 import type { Limits } from '../core/limits.ts'
 
 /**
@@ -66,20 +66,8 @@ export function storeLimitsOf(given: Partial<StoreLimits>): StoreLimits & Limits
 /**
  * Fills in the defaults.
  *
- * @throws {RangeError} when the settings cannot work, with a sentence that says why.
+ * @throws {InvalidOptionError} when the settings cannot work, with a sentence that says why.
  */
 export function completeStoreConfig(options: StoreOptions): RaftConfig & StoreConfig & RaftOptions {
-  const config = completeConfig({ ...storeDefaults, ...options })
-  checkLeasts(config, leasts)
-  return config
+  return completeConfig(options, storeDefaults)
 }
-
-const leasts = [
-  ['historyRevisions', 1],
-  ['watchesMax', 1],
-  ['watchBytesMax', 1],
-  ['leaseTtlMinMs', 1],
-  ['readKeysMax', 1],
-  ['removedKeysMax', 1],
-  ['answerBytesMax', 1],
-] as const

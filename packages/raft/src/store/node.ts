@@ -88,7 +88,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
 /**
  * How to build the nodes of one replicated store.
  *
- * @throws {RangeError} when the settings cannot work.
+ * @throws {InvalidOptionError} when the settings cannot work.
  */
 export function replicatedStore(options: StoreOptions): (context: StoreContext) => StoreNode {
   const config = completeStoreConfig(options)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { replicatedStore } from '../../src/index.ts'
+import { replicated, replicatedStore } from '../../src/index.ts'
 
 const nodes = ['n1', 'n2', 'n3']
 
@@ -9,13 +9,19 @@ describe('a configuration', () => {
     expect(() => replicatedStore({ nodes: [] })).not.toThrow()
   })
 
+  it('may have one of two settings whose names are alike', () => {
+    expect(() => replicatedStore({ nodes, batchBytesMax: 1 })).not.toThrow()
+    expect(() => replicated(() => ({}), { nodes, watchBytesMax: 1 })).not.toThrow()
+  })
+
   it.each([
     [{ nodes: ['n1', 'n1'] }, /every voter of a fresh cluster once/],
     [{ nodes, heartbeatMs: 150 }, /heartbeatMs \(150\) must lie between 0 and/],
     [{ nodes, electionTimeoutMaxMs: 150 }, /must be below electionTimeoutMaxMs \(150\)/],
-    [{ nodes, batchEntriesMax: 0 }, /batchEntriesMax \(0\) must be at least 1/],
-    [{ nodes, keepEntries: -1 }, /keepEntries \(-1\) must be at least 0/],
-    [{ nodes, sessionsMax: Number.NaN }, /sessionsMax \(NaN\) must be at least 1/],
+    [{ nodes, batchEntriesMax: 0 }, /batchEntriesMax must be a number of at least 1/],
+    [{ nodes, keepEntries: -1 }, /keepEntries must be a number of at least 0/],
+    [{ nodes, sessionsMax: Number.NaN }, /sessionsMax must be a number of at least 1/],
+    [{ nodes, heartbeat: 10 }, /did you mean heartbeatMs/],
   ])('that cannot work is refused: %j', (options, sentence) => {
     expect(() => replicatedStore(options)).toThrow(sentence)
   })

@@ -100,7 +100,7 @@ describe('a configuration with leases', () => {
   it.each([
     [{ nodes, reads: 'lease', checkQuorum: false } as const, /only with checkQuorum/],
     [{ nodes, clockDriftMax: 1 }, /clockDriftMax \(1\) must be at least 0 and below 1/],
-    [{ nodes, clockDriftMax: -0.1 }, /clockDriftMax \(-0.1\) must be at least 0/],
+    [{ nodes, clockDriftMax: -0.1 }, /clockDriftMax must be a number of at least 0/],
   ])('that cannot hold is refused: %j', (options, sentence) => {
     expect(() => replicatedStore(options)).toThrow(sentence)
   })

@@ -1,4 +1,5 @@
 import { type Clock, type Milliseconds, type Signal, unlessAborted } from '@lockstep/process'
+import { Deadline } from '@lockstep/process/async'
 import type { ReadFrom } from '../messages.ts'
 
 /** The limits of one call. */
@@ -24,9 +25,6 @@ export interface ChangeOptions extends CallOptions {
   readonly patienceMs?: Milliseconds | undefined
 }
 
-/** A sleep cannot be cancelled, so it is short. A long one would keep the program from ending. */
-const sleepMsMax: Milliseconds = 100
-
 /**
  * Waits for something that other calls decide. Returns `undefined` if the call is aborted first, or
  * if it has a timeout of its own and its deadline comes first.
@@ -37,17 +35,15 @@ export async function withinLimits<Value>(
   deadline: Milliseconds,
   clock: Clock,
 ): Promise<{ readonly value: Value } | undefined> {
-  const ended = unlessAborted(
+  const leftMs = timeoutMs === undefined ? Number.POSITIVE_INFINITY : deadline - clock.elapsed()
+  if (!(leftMs > 0)) return undefined
+  const limits = new Deadline({ timeoutMs: leftMs, late: () => 'late', clock, signal })
+  const ended = await unlessAborted(
     waited.then((value) => ({ value })),
-    signal,
+    limits,
   )
-  if (timeoutMs === undefined) return ended
-  while (clock.elapsed() < deadline) {
-    const slept = clock.sleep(Math.min(sleepMsMax, deadline - clock.elapsed()))
-    const first = await Promise.race([ended, slept.then(() => 'slept' as const)])
-    if (first !== 'slept') return first
-  }
-  return undefined
+  limits.clear()
+  return ended
 }
 
 /** For a call of several requests: a function that gives the options with the time that is left. */

@@ -1,4 +1,5 @@
 import type { NodeId, Port, Signal } from '@lockstep/process'
+import { refusalsBy } from '@lockstep/process/replication'
 import type { KnownNodes } from './known-nodes.ts'
 import { type Failure, type FailureCode, hindered, type Obstacle } from './outcome.ts'
 
@@ -45,14 +46,4 @@ export class Obstacles {
       text: [failure.text, ...refusalsBy(this.#nodes.all, this.#port)].join('; '),
     }
   }
-}
-
-/** A sentence for each node that refuses the connection of a port. */
-export function refusalsBy(nodes: readonly NodeId[], port: Port): readonly string[] {
-  return nodes.flatMap((node) => {
-    const refusal = port.refusalBy?.(node)
-    return refusal === undefined
-      ? []
-      : [`${node} refuses the link (${refusal.code}): ${refusal.message}`]
-  })
 }

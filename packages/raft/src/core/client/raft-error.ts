@@ -1,23 +1,45 @@
 import type { NodeId } from '@lockstep/process'
+import { type ErrorKind, LockstepError } from '@lockstep/process/async'
 import type { Failure, Outcome } from './outcome.ts'
 
-/** A call of a client did not succeed. The message says what happened, and how to correct it. */
-export class RaftError extends Error {
+/** Every other code says that the request is wrong, so its kind is `invalid`. */
+const kinds: Readonly<Record<string, ErrorKind>> = {
+  timeout: 'timeout',
+  'not-leader': 'unavailable',
+  dropped: 'unavailable',
+  'own-term-not-committed': 'unavailable',
+  'unreachable-quorum': 'unavailable',
+  overloaded: 'exhausted',
+  'lease-full': 'exhausted',
+  'change-under-way': 'conflict',
+  'not-caught-up': 'conflict',
+  'already-a-member': 'conflict',
+  'lease-exists': 'conflict',
+  'not-a-counter': 'conflict',
+  'unknown-member': 'not-found',
+  'unknown-node': 'not-found',
+  'key-not-found': 'not-found',
+  'lease-not-found': 'not-found',
+  'future-revision': 'not-found',
+  compacted: 'not-found',
+  'session-expired': 'lost',
+  'lease-lost': 'lost',
+  aborted: 'closed',
+  closed: 'closed',
+}
+
+/**
+ * A call of a client did not succeed. The message says what happened, and how to correct it. `code` is a
+ * `FailureCode`, an `UnknownCode`, a `ChangeRefusalCode` or a `RefusalCode` of the store.
+ */
+export class RaftError extends LockstepError {
   override readonly name = 'RaftError'
-  /** A `FailureCode` or an `UnknownCode`; also a `RefusalCode` of the store, or a `ChangeRefusalCode`. */
-  readonly code: string
-  /**
-   * Whether the command may have been applied, or may still be. If this is `false`, it is safe to
-   * ask again.
-   */
-  readonly maybeApplied: boolean
   /** The leader, as far as the last node knows that was asked. */
   readonly leader: NodeId | undefined
 
   constructor(failure: Failure<string>) {
-    super(failure.text)
-    this.code = failure.code
-    this.maybeApplied = failure.type === 'unknown'
+    const { type, code, text } = failure
+    super(code, text, { kind: kinds[code] ?? 'invalid', maybeApplied: type === 'unknown' })
     this.leader = failure.type === 'failed' ? failure.leader : undefined
   }
 }

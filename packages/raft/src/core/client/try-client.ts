@@ -7,6 +7,7 @@ import {
   type Signal,
   unlessAborted,
 } from '@lockstep/process'
+import { checkOptions, option, type OptionRule, type OptionRules } from '@lockstep/process/async'
 import { wrongIn } from '@lockstep/process/validation'
 import { raftDefaults } from '../config.ts'
 import type { Configuration, MembershipChange } from '../configuration.ts'
@@ -83,6 +84,20 @@ export interface RaftClientOptions {
   readonly signal?: Pick<Signal, 'aborted'>
 }
 
+const time: OptionRule = option.duration({ min: 0, max: Number.POSITIVE_INFINITY })
+
+/** The rules for the options of every client. */
+export const clientRules: OptionRules<RaftClientOptions> = {
+  nodes: option.required(option.list),
+  timeoutMs: time,
+  attemptTimeoutMs: time,
+  backoffMs: time,
+  pipelineMax: option.number({ min: 0 }),
+  entryBytesMax: option.number({ min: 0 }),
+  watchWaitMs: time,
+  signal: option.any,
+}
+
 /** The data that all commands of one session share. */
 interface Session {
   readonly name: LogIndex
@@ -132,8 +147,8 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     options: RaftClientOptions,
     format?: Partial<Format<Command, Result, unknown, Query>>,
   ) {
+    checkOptions(options, clientRules)
     const { nodes, attemptTimeoutMs = 500, backoffMs = 20, signal } = options
-    if (nodes.length === 0) throw new RangeError('a client needs the name of at least one node')
     const complete = completeFormat(format)
     this.#timeoutMs = options.timeoutMs ?? 5000
     this.nodes = new KnownNodes(nodes, port, this.#timeoutMs, () => this.members())

@@ -27,9 +27,9 @@ export class StoreConnection {
   readonly #ended: Pick<Signal, 'aborted'>
 
   constructor(port: Port, options: StoreClientOptions) {
-    const { attemptTimeoutMs = 500, backoffMs = 20, watchWaitMs: waitMs = 5000, signal } = options
     this.port = port
     this.client = new TryRaftClient(port, options, storeFormat)
+    const { attemptTimeoutMs = 500, backoffMs = 20, watchWaitMs: waitMs = 5000, signal } = options
     const { nodes, obstacles } = this.client
     this.#patience = { nodes, obstacles, attemptTimeoutMs, backoffMs, waitMs }
     this.#ended = {

@@ -1,8 +1,8 @@
 import {
+  type AbortSignal,
   Cancellation,
   type InterruptibleClock,
   type Milliseconds,
-  type Signal,
   systemClock,
 } from '@lockstep/process'
 import { type CallOptions, countdown } from '../../core/client/call-options.ts'
@@ -71,8 +71,8 @@ export class KeptLease {
   }
 
   /** Aborted with a `RaftError` of the code `lease-lost` when the lease is lost. `revoke` does not abort it. */
-  get signal(): Signal {
-    return this.#lost
+  get signal(): AbortSignal {
+    return this.#lost.signal
   }
 
   /** Whether the lease still lives, by this machine's clock. The answer can be old at the next line. */
@@ -85,6 +85,11 @@ export class KeptLease {
     this.#revoked.cancel()
     const outcome = await this.#store.revoke(this.id, options)
     if (outcome.type !== 'ok' && outcome.code !== 'lease-not-found') throw new RaftError(outcome)
+  }
+
+  /** Revokes the lease, and never rejects: a lease that cannot be revoked ends after its time. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (!this.#revoked.aborted) await this.revoke().catch(() => undefined)
   }
 
   get #leftMs(): Milliseconds {

@@ -1,4 +1,5 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import { InvalidOptionError } from '@lockstep/process/async'
 import { isText } from '@lockstep/process/validation'
 import {
   type CallOptions,
@@ -67,7 +68,7 @@ export class TryStoreClient {
 
   namespace(prefix: string): TryStoreClient {
     if (!isText(prefix) || prefix === '')
-      throw new RangeError('a prefix must be well-formed Unicode, and not empty')
+      throw new InvalidOptionError('a prefix must be well-formed Unicode, and not empty')
     return new TryStoreClient(
       this.#connection,
       new Namespace((this.#namespace?.prefix ?? '') + prefix),
