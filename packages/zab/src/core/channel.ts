@@ -9,7 +9,7 @@
  * Each end has a number that never comes again. So a packet of an earlier channel, or of an earlier
  * run of a server, belongs to no channel.
  */
-import type { Context, Milliseconds, NodeId } from '@lockstep/process'
+import { assert, type Context, type Milliseconds, type NodeId } from '@lockstep/process'
 import type { ZabConfig } from './config.ts'
 import type { Link, Linked, Packet } from './messages.ts'
 
@@ -155,6 +155,7 @@ export class Channel {
       this.#flying.shift()
       this.#movedAt = this.#heardAt
     }
+    assert(!this.isConfirmed || this.#flyingBytes === 0, 'no packet in flight, no byte in flight')
   }
 
   #transmit({ packet, number }: Flying): void {

@@ -1,5 +1,5 @@
 /** The three phases of a leader share its followers and its epoch, so they stand in one file. */
-import { type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
+import { assert, type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
 import { drawFounding, type Leaps, majority, majorityIndex } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
@@ -448,6 +448,7 @@ export class Leading {
   #count(): void {
     const reached = majorityIndex(this.#config.voters.map(this.#ackedBy))
     if (reached < 0) return
+    assert(reached <= this.#storage.history.last.index, 'a leader commits only what it has')
     this.#committed = Math.max(this.#committed, reached)
     this.#beginning ??= this.#committed
     if (this.#phase === 'synchronization') {

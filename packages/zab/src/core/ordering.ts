@@ -93,6 +93,7 @@ export class Ordering {
 
   /** Orders what waits, as far as there is room now that everything up to an index is committed. */
   advance(committed: number): void {
+    assert(committed >= this.#committed, 'what a leader has committed stays committed')
     this.#committed = committed
     while (this.#backlog.hasUrgent && this.hasNumber) this.#proposeOldest()
     if (this.#isDue && this.#hasRoom) this.#proposeDue()
@@ -148,6 +149,7 @@ export class Ordering {
 
   #append(op: unknown, origin: Origin | null): void {
     const zxid = this.#zxid
+    assert(zxid.epoch >= this.#storage.currentEpoch, 'a leader proposes in no earlier epoch')
     this.#storage.append({ type: 'txn', zxid, op, origin })
     this.#next = this.#rules.nextZxid(zxid, this.#config.counterMax)
   }

@@ -135,6 +135,7 @@ export class Storage {
 
   /** Promises an ensemble to follow no leader of an earlier epoch. Returns the position of the promise. */
   acceptEpoch(epoch: number, founding: number): number {
+    assert(epoch >= this.#acceptedEpoch, 'the accepted epoch never goes back')
     this.#acceptedEpoch = epoch
     this.#founding = founding
     return this.#write({ type: 'accepted-epoch', epoch, founding, voters: this.#voters })
@@ -142,6 +143,7 @@ export class Storage {
 
   /** Belongs to an epoch from now on. Everything that was written before is a part of its history. */
   enterEpoch(epoch: number): number {
+    assert(epoch === this.#acceptedEpoch, 'a server enters only the epoch that it accepted last')
     this.#currentEpoch = epoch
     return this.#write({ type: 'current-epoch', epoch })
   }
@@ -186,6 +188,8 @@ export class Storage {
   synced(position: number): void {
     this.#syncedTo = Math.max(this.#syncedTo, position)
     const base = this.history.base.index
+    const held = this.history.last.index - base
+    assert(this.#positions.length === held, 'every transaction has one position on the disk')
     let count = Math.max(0, this.#durable - base)
     while (count < this.#positions.length && (this.#positions[count] as number) <= position) count++
     this.#durable = Math.max(this.#durable, base + count)

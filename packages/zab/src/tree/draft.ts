@@ -1,3 +1,4 @@
+import { assert } from '@lockstep/process'
 import { changed, type NodeChange, type Stamp } from './change.ts'
 import { isWithin } from './path.ts'
 import type { TreeView } from './tree.ts'
@@ -47,7 +48,12 @@ export class Draft {
 
   change(change: NodeChange): void {
     const { path } = change
-    this.#nodes.set(path, changed(this.node(path), change, this.stamp))
+    const before = this.node(path)
+    assert(
+      (before === undefined) === (change.type === 'create'),
+      'a leader creates only missing znodes, and changes only existing ones',
+    )
+    this.#nodes.set(path, changed(before, change, this.stamp))
     this.changes.push(change)
   }
 }

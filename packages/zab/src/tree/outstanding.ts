@@ -1,4 +1,5 @@
-import { compareZxids, type Zxid } from '../core/zxid.ts'
+import { assert } from '@lockstep/process'
+import { compareZxids, noZxid, type Zxid } from '../core/zxid.ts'
 import type { Session } from './change.ts'
 import { isWithin } from './path.ts'
 import type { Tree, TreeView } from './tree.ts'
@@ -29,6 +30,7 @@ export class Outstanding implements TreeView {
   readonly #changes = new Set<Written>()
   readonly #nodes = new Map<string, Pending<Znode>>()
   readonly #sessions = new Map<SessionId, Pending<Session>>()
+  #last: Zxid = noZxid
 
   constructor(tree: Tree) {
     this.#tree = tree
@@ -69,6 +71,8 @@ export class Outstanding implements TreeView {
     nodes: ReadonlyMap<string, Znode | undefined>,
     sessions: ReadonlyMap<SessionId, Session | undefined> = noSessions,
   ): void {
+    assert(compareZxids(zxid, this.#last) > 0, 'changes are proposed in the order of their zxids')
+    this.#last = zxid
     for (const [path, value] of nodes) this.#nodes.set(path, { zxid, value })
     for (const [id, value] of sessions) this.#sessions.set(id, { zxid, value })
     this.#changes.add({ zxid, nodes: [...nodes.keys()], sessions: [...sessions.keys()] })
@@ -84,5 +88,6 @@ export class Outstanding implements TreeView {
       for (const id of sessions)
         if (this.#sessions.get(id)?.zxid === zxid) this.#sessions.delete(id)
     }
+    assert(this.#nodes.size + this.#sessions.size === 0, 'every pending record has its change')
   }
 }

@@ -1,3 +1,4 @@
+import { assert } from '@lockstep/process'
 import type { Ask, TreeAsk } from '../messages.ts'
 
 /** The requests of a connection. The network may double and reorder them, but each has its turn once. */
@@ -38,14 +39,16 @@ export class Turns {
   /** Begins to work on the next request. */
   begin(): void {
     this.#begun.add(this.#next)
-    this.#early.delete(this.#next++)
+    const isThere = this.#early.delete(this.#next++)
+    assert(isThere, 'a request begins only once it has arrived')
   }
 
   /** A request is done. Returns the message that now gets its reply, if there is one. */
   finish(turn: number): number | undefined {
     const id = this.#ids.get(turn)
     this.#ids.delete(turn)
-    this.#begun.delete(turn)
+    const hadBegun = this.#begun.delete(turn)
+    assert(hadBegun, 'a request is answered once, after it has begun')
     return id
   }
 
