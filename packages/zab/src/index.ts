@@ -5,10 +5,13 @@ export {
   type ZabClientOptions,
 } from './core/client.ts'
 export { type ZabConfig, zabDefaults, type ZabOptions } from './core/config.ts'
+export type { Machine } from './core/machine-adapter.ts'
 export { broadcast, type ZabNode } from './core/node.ts'
 export type { NodeContext } from './core/node-context.ts'
 export { type EnsembleRefounding, refoundEnsemble } from './core/refounding.ts'
 export type { Now, Primary, StateMachine } from './core/state-machine.ts'
+export type { ZabView } from './core/view.ts'
+export { ZabError, type ZabErrorCode } from './core/zab-error.ts'
 export { compareZxids, type Zxid, zxidHex, zxidText } from './core/zxid.ts'
 export { waitAtBarrier } from './recipes/barrier.ts'
 export { type Leadership, lead } from './recipes/election.ts'

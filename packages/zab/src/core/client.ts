@@ -6,11 +6,19 @@ import {
   type Signal,
   unlessAborted,
 } from '@lockstep/process'
+import {
+  checkOptions,
+  option,
+  type OptionRule,
+  type OptionRules,
+  Semaphore,
+} from '@lockstep/process/async'
 import { Backoff, inTurn } from '@lockstep/process/replication'
 import { operationBytesMax } from './config.ts'
 import type { ClientResult, RefusalCode } from './messages.ts'
 import { fits } from './size.ts'
 import { resultIn } from './validate.ts'
+import { ZabError } from './zab-error.ts'
 import { compareZxids, noZxid, type Zxid } from './zxid.ts'
 
 /** How an operation or a question ended. */
@@ -29,10 +37,19 @@ export type Outcome<Value> =
 export interface ZabClientOptions {
   /** The servers that the client may use. */
   readonly nodes: readonly NodeId[]
-  /** How long an operation may take, with all attempts. */
-  readonly timeoutMs: Milliseconds
+  /** How long an operation may take, with all attempts. 5000 by default. */
+  readonly timeoutMs?: Milliseconds
   /** How long the client waits for one answer. 1000 by default. */
   readonly attemptTimeoutMs?: Milliseconds
+}
+
+const time: OptionRule = option.duration({ min: 0, max: Number.POSITIVE_INFINITY })
+
+/** The rules for the options of a client. */
+export const clientRules: OptionRules<ZabClientOptions> = {
+  nodes: option.required(option.list),
+  timeoutMs: time,
+  attemptTimeoutMs: time,
 }
 
 /** Options of one call. */
@@ -65,6 +82,8 @@ const unknown = { type: 'unknown', text: 'the server gave no answer in time' } a
 
 const aborted = { type: 'failed', code: 'aborted', text: 'the call was aborted' } as const
 
+const closed = { type: 'failed', code: 'no-answer', text: 'the client is closed' } as const
+
 /** The mean pause after all servers refused. It doubles while they have too much to do. */
 const pauseMs = 20
 
@@ -73,7 +92,8 @@ const pauseMs = 20
  * gone or has no leader.
  *
  * The client has at most one operation under way; others wait for it. It never repeats an operation
- * that may have happened.
+ * that may have happened. `propose` and `query` reject with a `ZabError`, as those of Raft's client do
+ * with theirs. `write` and `read` never reject, and their outcomes have the zxid.
  */
 export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   readonly #port: Port
@@ -83,11 +103,23 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   /** When the server last showed that it knows the connection. */
   #confirmedAt: Milliseconds = 0
   #seen: Zxid = noZxid
-  #last: Promise<unknown> = Promise.resolve()
+  readonly #turns = new Semaphore()
 
   constructor(port: Port, options: ZabClientOptions) {
+    checkOptions(options, clientRules)
+    const { nodes, timeoutMs = 5000, attemptTimeoutMs = 1000 } = options
     this.#port = port
-    this.#options = { attemptTimeoutMs: 1000, ...options }
+    this.#options = { nodes, timeoutMs, attemptTimeoutMs }
+  }
+
+  /** Like `write`, but resolves with the machine's answer. */
+  async propose(command: Operation, options?: ZabCallOptions): Promise<Answer> {
+    return this.#valueOf(await this.write(command, options))
+  }
+
+  /** Like `read`, but resolves with the machine's answer. A query of `undefined` is sent as `null`. */
+  async query(query: Query, options?: ZabCallOptions): Promise<Answer> {
+    return this.#valueOf(await this.read((query ?? null) as Query, options))
   }
 
   /** Carries out an operation on all servers. */
@@ -108,10 +140,16 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     })
   }
 
+  #valueOf(outcome: Outcome<Answer>): Answer {
+    if (outcome.type === 'ok') return outcome.value
+    if (outcome.type === 'unknown') throw new ZabError('unknown', outcome.text)
+    if (this.#port.isClosed === true) throw new ZabError('closed', 'the client is closed')
+    throw new ZabError(outcome.code, outcome.text)
+  }
+
   /** An aborted call keeps its turn until its last attempt has ended, so no later one overtakes it. */
   async #inTurn(call: Call, attempt: Attempt): Promise<Outcome<Answer>> {
-    const ending = this.#last.then(() => this.#until(attempt, call.signal))
-    this.#last = ending
+    const ending = this.#turns.run(() => this.#until(attempt, call.signal))
     const outcome = await unlessAborted(ending, call.signal)
     if (outcome !== undefined) return outcome
     return call.isUnderWay
@@ -125,6 +163,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     const backoff = new Backoff(this.#port, pauseMs)
     for (let refusals = 1; ; refusals++) {
       if (signal?.aborted === true) return aborted
+      if (this.#port.isClosed === true) return closed
       const result = await attempt(deadline - this.#port.elapsed())
       if (result.type === 'ok') {
         if (compareZxids(result.zxid, this.#seen) > 0) this.#seen = result.zxid

@@ -1,4 +1,6 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import { InvalidOptionError, option, type OptionRules } from '@lockstep/process/async'
+import { withDefaults } from '@lockstep/process/replication'
 import { halfMax } from './zxid.ts'
 
 /** No server takes a larger operation, so no client sends one. */
@@ -117,47 +119,38 @@ export const zabDefaults: ZabConfig = {
   counterMax: halfMax,
 }
 
-type Amount = Exclude<keyof ZabConfig, 'commitsEarly'>
-
-const amounts = Object.keys(zabDefaults).filter((name) => name !== 'commitsEarly') as Amount[]
-
-const least: Readonly<Partial<Record<Amount, number>>> = {
-  logSizeFactor: 0,
-  keepTxns: 0,
-  snapshotSizeFactor: 0,
+/** All other settings are flags, or numbers of at least 1. */
+const rules: Partial<OptionRules<ZabOptions>> = {
+  voters: option.required(option.list),
+  observers: (ids) => (Array.isArray(ids ?? []) ? undefined : 'an array of names'),
+  logSizeFactor: option.number({ min: 0 }),
+  keepTxns: option.number({ min: 0 }),
+  snapshotSizeFactor: option.number({ min: 0 }),
+  counterMax: option.number({ max: halfMax }),
+  operationBytesMax: option.number({ max: operationBytesMax }),
 }
 
 /**
  * Fills in the defaults.
  *
- * @throws {RangeError} when the settings cannot work, with a sentence that says why.
+ * @throws {InvalidOptionError} when the settings cannot work, with a sentence that says why.
  */
 export function completeConfig(options: ZabOptions): ZabConfig & ZabOptions {
-  const config = { ...zabDefaults, ...options }
+  const config = withDefaults(zabDefaults, options, rules)
   const { voters, observers = [], tickMs, syncLimitMs } = config
-  if (voters.length === 0) throw new RangeError('voters must name at least one server')
   const members = [...voters, ...observers]
   if (new Set(members).size !== members.length) {
-    throw new RangeError('voters and observers must name each server once')
-  }
-  for (const name of amounts) {
-    const min = least[name] ?? 1
-    if (!(config[name] >= min)) {
-      throw new RangeError(`${name} (${config[name]}) must be at least ${min}`)
-    }
+    throw new InvalidOptionError('voters and observers must name each server once')
   }
   if (!(2 * tickMs <= syncLimitMs)) {
-    throw new RangeError(`syncLimitMs (${syncLimitMs}) must be at least twice tickMs (${tickMs})`)
-  }
-  if (!(config.finalizeWaitMs < config.voteMs)) {
-    throw new RangeError(
-      `finalizeWaitMs (${config.finalizeWaitMs}) must be below voteMs (${config.voteMs})`,
+    throw new InvalidOptionError(
+      `syncLimitMs (${syncLimitMs}) must be at least twice tickMs (${tickMs})`,
     )
   }
-  for (const name of ['counterMax', 'operationBytesMax'] as const) {
-    if (config[name] > zabDefaults[name]) {
-      throw new RangeError(`${name} (${config[name]}) must be at most ${zabDefaults[name]}`)
-    }
+  if (!(config.finalizeWaitMs < config.voteMs)) {
+    throw new InvalidOptionError(
+      `finalizeWaitMs (${config.finalizeWaitMs}) must be below voteMs (${config.voteMs})`,
+    )
   }
   return config
 }

@@ -1,10 +1,13 @@
 import type { Message, NodeId, Process, RecoveredState } from '@lockstep/process'
+import { InvalidOptionError } from '@lockstep/process/async'
 import { completeConfig, isMember, type ZabConfig, type ZabOptions } from './config.ts'
 import type { Backstage, Front } from './front.ts'
+import { adapted, type Machine } from './machine-adapter.ts'
 import type { NodeContext } from './node-context.ts'
 import { Replica } from './replica.ts'
 import { Requests } from './requests.ts'
 import { type Rules, zab } from './rules.ts'
+import { assertSound } from './soundness.ts'
 import type { StateMachine } from './state-machine.ts'
 import type { DiskRecord, SavedSnapshot } from './storage.ts'
 import { isFromServer } from './validate.ts'
@@ -35,7 +38,9 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
     front: (stage: Backstage) => Front = (stage) => new Requests(stage),
   ) {
     if (!isMember(config, context.id)) {
-      throw new RangeError(`${context.id} must be one of the voters, or one of the observers`)
+      throw new InvalidOptionError(
+        `${context.id} must be one of the voters, or one of the observers`,
+      )
     }
     this.id = context.id
     this.#context = context
@@ -76,6 +81,7 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
     for (const one of this.zab.takeSettled()) this.#front.settle(one)
     if (!this.zab.isServing) this.#front.leave()
     this.#front.flush?.()
+    assertSound(this.zab, this.replica.applied.index)
     if (this.#front.open === 0 && this.zab.isDone) this.#finished?.()
   }
 
@@ -96,12 +102,12 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
  * Makes a replicated machine of one that knows nothing of other servers. The simulator and `startNode`
  * run what this returns. Every server gets a machine of its own, and a new one whenever it starts.
  *
- * @throws {RangeError} when the settings cannot work, or do not name the server.
+ * @throws {InvalidOptionError} when the settings cannot work, or do not name the server.
  */
 export function broadcast<Operation, Answer, Query>(
-  machine: () => StateMachine<Operation, Answer, Query>,
+  machine: () => Machine<Operation, Answer, Query>,
   options: ZabOptions,
 ): (context: NodeContext) => ZabNode {
   const config = completeConfig(options)
-  return (context) => new ZabNode(context, config, zab, machine())
+  return (context) => new ZabNode(context, config, zab, adapted(machine()))
 }

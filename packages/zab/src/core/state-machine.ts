@@ -32,7 +32,8 @@ export interface Primary<Operation = unknown, Change = unknown> {
  * the state and its arguments. It may not use a clock or a random number. Operations, changes, answers
  * and parts of a snapshot are plain data, as in JSON.
  *
- * The changes are the operations themselves, unless the machine has a `lead`.
+ * The changes are the operations themselves, unless the machine has a `lead`. A machine that needs no
+ * `lead`, and whose state fits into one message, can be a `ReplicatedMachine`, which also runs on Raft.
  */
 export interface StateMachine<
   Operation = unknown,

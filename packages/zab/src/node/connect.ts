@@ -1,8 +1,9 @@
 import { randomInt, randomUUID } from 'node:crypto'
-import { connectClient } from '@lockstep/host'
+import { connectClient, peerRules } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
+import { checkOptions, option } from '@lockstep/process/async'
 import { inTurn } from '@lockstep/process/replication'
-import { TreeClient, type TreeClientOptions } from '../tree/client/client.ts'
+import { TreeClient, type TreeClientOptions, treeClientRules } from '../tree/client/client.ts'
 import { orThrow } from '../tree/client/outcome.ts'
 import { treeShapes } from '../tree/shapes.ts'
 
@@ -21,14 +22,16 @@ export interface ConnectTreeOptions extends Omit<TreeClientOptions, 'nodes' | 's
  * ends. The client gets a name that nobody can guess, because servers know a client by its name.
  *
  * @throws {TreeError} if all servers refuse the client, or if none opens a session within `timeoutMs`.
- * @throws {RangeError} when the options cannot work.
+ * @throws {InvalidOptionError} when the options cannot work.
  */
-export async function connectTree({
-  cluster,
-  nodes,
-  secret,
-  ...options
-}: ConnectTreeOptions): Promise<TreeClient> {
+export async function connectTree(given: ConnectTreeOptions): Promise<TreeClient> {
+  checkOptions(given, {
+    ...treeClientRules,
+    cluster: option.required(option.text),
+    nodes: peerRules.peers,
+    secret: option.text,
+  })
+  const { cluster, nodes, secret, ...options } = given
   const port = connectClient({
     id: randomUUID(),
     cluster,

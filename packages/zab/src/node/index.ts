@@ -1,2 +1,4 @@
-/** The tree for programs in Node. */
+/** Servers and clients for programs in Node. */
 export { type ConnectTreeOptions, connectTree } from './connect.ts'
+export type { RunningZab } from './running-zab.ts'
+export { type MachineNodeOptions, startZab, type StartZabOptions } from './start-zab.ts'

@@ -1,3 +1,4 @@
+import { checkOptions, option } from '@lockstep/process/async'
 import type { TreeCallOptions, TreeClient } from '../tree/client/client.ts'
 import { orThrow } from '../tree/client/outcome.ts'
 import { ensure, enter, insist, leave, waitFor } from './steps.ts'
@@ -14,8 +15,7 @@ export async function waitAtBarrier(
   count: number,
   { signal }: TreeCallOptions = {},
 ): Promise<void> {
-  if (!Number.isInteger(count) || count < 1)
-    throw new RangeError(`count (${count}) must be a whole number from 1 on`)
+  checkOptions({ count }, { count: option.required(option.count()) })
   const [waiting, open] = [`${path}/waiting`, `${path}/open`]
   const own = await enter(client, waiting, '', signal)
   try {

@@ -1,4 +1,4 @@
-import type { Signal } from '@lockstep/process'
+import type { AbortSignal, Signal } from '@lockstep/process'
 import type { TreeCallOptions, TreeClient } from '../tree/client/client.ts'
 import { failed, orThrow, TreeError } from '../tree/client/outcome.ts'
 import { nameOf } from '../tree/path.ts'
@@ -9,7 +9,7 @@ export interface Leadership {
   /** Higher than the token of every earlier leader at this path. A resource can so refuse old leaders. */
   readonly token: number
   /** Aborted when the client loses its server. The work must then end, because the session may expire. */
-  readonly signal: Signal
+  readonly signal: AbortSignal
 }
 
 /**

@@ -1,7 +1,16 @@
 import type { TreeCallOptions, TreeClient } from '../tree/client/client.ts'
 import { orThrow } from '../tree/client/outcome.ts'
 import { nameOf } from '../tree/path.ts'
-import { ensure, enter, failedWith, inSequence, insist, leave, waitFor } from './steps.ts'
+import {
+  checkRecipe,
+  ensure,
+  enter,
+  failedWith,
+  inSequence,
+  insist,
+  leave,
+  waitFor,
+} from './steps.ts'
 
 /** A member of a group, with what it said when it joined: an address, for example. */
 export interface GroupMember {
@@ -20,6 +29,7 @@ export class Group {
   readonly #path: string
 
   constructor(client: TreeClient, path: string) {
+    checkRecipe(client, path)
     this.#client = client
     this.#path = path
   }

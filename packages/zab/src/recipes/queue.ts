@@ -1,7 +1,7 @@
 import type { Signal } from '@lockstep/process'
 import type { TreeCallOptions, TreeClient } from '../tree/client/client.ts'
 import { failed, orThrow, TreeError } from '../tree/client/outcome.ts'
-import { ensure, failedWith, inSequence, insist, waitFor, writeOnce } from './steps.ts'
+import { checkRecipe, ensure, failedWith, inSequence, insist, waitFor, writeOnce } from './steps.ts'
 
 /**
  * A queue for many producers and consumers. Each item is added once and taken once, also if answers get
@@ -17,6 +17,7 @@ export class Queue {
   readonly #receipts: string
 
   constructor(client: TreeClient, path: string) {
+    checkRecipe(client, path)
     this.#client = client
     this.#items = `${path}/items`
     this.#receipts = `${path}/receipts`

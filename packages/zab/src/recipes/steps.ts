@@ -2,7 +2,8 @@
  * The steps that recipes are made of. The hard part of every recipe is a write whose answer got lost.
  * Each step finds out what happened, for as long as the session may live.
  */
-import { orAborted, type Signal, throwIfAborted } from '@lockstep/process'
+import { Cancellation, orAborted, type Signal, throwIfAborted } from '@lockstep/process'
+import { checkOptions, option } from '@lockstep/process/async'
 import type { TreeClient } from '../tree/client/client.ts'
 import type { Listener } from '../tree/client/listeners.ts'
 import {
@@ -24,6 +25,27 @@ function uniqueName(client: TreeClient): string {
   const count = (named.get(client) ?? 0) + 1
   named.set(client, count)
   return `${client.session}-${count}`
+}
+
+const ends = new WeakMap<TreeClient, Cancellation>()
+
+/** The end of a session, for any number of listeners. Node 20 warns of more than ten on an `AbortSignal`. */
+function endOf(client: TreeClient): Signal {
+  const known = ends.get(client)
+  if (known !== undefined) return known
+  const end = new Cancellation()
+  client.ended.addEventListener('abort', () => end.cancel())
+  ends.set(client, end)
+  return end
+}
+
+/** Checks the arguments of a recipe's constructor. The servers decide whether the path is valid. */
+export function checkRecipe(client: TreeClient, path: string): void {
+  const rules = {
+    client: option.required(option.having('children')),
+    path: option.required(option.text),
+  }
+  checkOptions({ client, path }, rules)
 }
 
 /** Whether an operation failed for this reason. */
@@ -141,7 +163,7 @@ export async function waitFor<Value>(
   let wake = (): void => undefined
   const watch = (): void => wake()
   // The next read tells why the session is over.
-  client.ended.addEventListener('abort', watch)
+  endOf(client).addEventListener('abort', watch)
   try {
     for (;;) {
       const changed = new Promise<void>((resolve) => {
@@ -152,7 +174,7 @@ export async function waitFor<Value>(
       await orAborted(changed, signal)
     }
   } finally {
-    client.ended.removeEventListener('abort', watch)
+    endOf(client).removeEventListener('abort', watch)
     void client.unwatch(watch)
   }
 }

@@ -1,4 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
+import { InvalidOptionError } from '@lockstep/process/async'
+import { withDefaults } from '@lockstep/process/replication'
 import { isDigest } from './acl.ts'
 
 /** Settings of the tree. All servers of an ensemble have the same. */
@@ -27,7 +29,7 @@ export interface TreeConfig {
 }
 
 /** Defaults for clients in the same data centre. */
-const treeDefaults: TreeConfig = {
+export const treeDefaults: TreeConfig = {
   sessionMinMs: 4000,
   sessionMaxMs: 60_000,
   sessionsMax: 20_000,
@@ -43,19 +45,18 @@ const treeDefaults: TreeConfig = {
 /**
  * Fills in the defaults.
  *
- * @throws {RangeError} when the settings cannot work, with a sentence that says why.
+ * @throws {InvalidOptionError} when the settings cannot work, with a sentence that says why.
  */
 export function completeTreeConfig(options: Partial<TreeConfig>): TreeConfig {
-  const config = { ...treeDefaults, ...options }
-  for (const name of Object.keys(treeDefaults) as Exclude<keyof TreeConfig, 'superDigest'>[]) {
-    if (!(config[name] >= 1)) throw new RangeError(`${name} (${config[name]}) must be at least 1`)
-  }
-  const { sessionMinMs, sessionMaxMs, superDigest } = config
-  if (superDigest !== undefined && !isDigest(superDigest)) {
-    throw new RangeError(`superDigest must be the result of digestOf('user:password')`)
-  }
+  const config = withDefaults(treeDefaults, options, {
+    superDigest: (digest) =>
+      digest === undefined || (typeof digest === 'string' && isDigest(digest))
+        ? undefined
+        : `the result of digestOf('user:password')`,
+  })
+  const { sessionMinMs, sessionMaxMs } = config
   if (sessionMinMs > sessionMaxMs) {
-    throw new RangeError(
+    throw new InvalidOptionError(
       `sessionMinMs (${sessionMinMs}) must be at most sessionMaxMs (${sessionMaxMs})`,
     )
   }

@@ -104,8 +104,10 @@ const ask = oneOfTypes({
   close: {},
 } satisfies ChecksOf<Ask>)
 
-const secret = shortText(256)
-const credentials = listOf(
+/** What a client may give as the secret of its session. */
+export const secret: Check = shortText(256)
+/** What a client may give as its identities. */
+export const credentials: Check = listOf(
   such(
     (value) => isText(value) && /^[\w.@-]{1,64}:.{1,256}$/.test(value),
     ' must be user:password, with only letters, digits and _.@- in the user',
@@ -125,18 +127,6 @@ const request = oneOfTypes({
   TreeListen: { id: count, connection: name, heard: count, waitMs: span, again: flag },
 } satisfies ChecksOf<TreeRequest>)
 
-const settings = record({
-  nodes: such(
-    (nodes) => Array.isArray(nodes) && nodes.length > 0,
-    ' must name at least one server',
-  ),
-  sessionTimeoutMs: span,
-  timeoutMs: span,
-  attemptTimeoutMs: span,
-  secret,
-  credentials,
-})
-
 /** Whether a value from a server is an operation on the tree, without other fields. */
 export function isTreeOperation(value: unknown): boolean {
   return passes(operation, value)
@@ -151,10 +141,4 @@ export function isTreeRequest(message: Message): message is TreeRequest {
 export function problemOfAsk(value: Ask): string | undefined {
   const found = ask(value)
   return found && wrongIn('the request', found)
-}
-
-/** Why a client cannot work with its settings; `undefined` if it can. */
-export function problemOfSettings(value: unknown): string | undefined {
-  const found = settings(value)
-  return found && wrongIn('the options', found)
 }

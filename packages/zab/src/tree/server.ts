@@ -15,7 +15,7 @@ export interface TreeOptions extends ZabOptions {
  * Makes servers that share a tree of nodes, as ZooKeeper does. The simulator and `startNode` run what
  * this returns. `TreeClient` is their client.
  *
- * @throws {RangeError} when the settings cannot work.
+ * @throws {InvalidOptionError} when the settings cannot work.
  */
 export function treeServer({
   tree = {},

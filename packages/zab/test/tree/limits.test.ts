@@ -30,7 +30,7 @@ test('what a server would drop is refused at once, with the reason', async () =>
         expect(outcome.type === 'failed' && outcome.text).toMatch(reason)
       }
       expect(port.elapsed()).toBe(began)
-      expect(() => new TreeClient(port, { nodes: [] })).toThrow(/at least one server/)
+      expect(() => new TreeClient(port, { nodes: [] })).toThrow(/nodes must be/)
       expect(() => new TreeClient(port, { nodes: ids, credentials: ['ann'] })).toThrow(
         /user:password/,
       )

@@ -1,6 +1,14 @@
-import type { Milliseconds, NodeId, Port, Signal } from '@lockstep/process'
-import type { Acl } from '../acl.ts'
-import { problemOfSettings } from '../format.ts'
+import type { AbortSignal, Milliseconds, NodeId, Port, Signal } from '@lockstep/process'
+import {
+  checkOptions,
+  guarded,
+  option,
+  type OptionRule,
+  type OptionRules,
+} from '@lockstep/process/async'
+import { type Check, passes } from '@lockstep/process/validation'
+import { type Acl, entriesMax } from '../acl.ts'
+import { credentials, secret } from '../format.ts'
 import type { Ask, Watch } from '../messages.ts'
 import type { Mode, TreeAnswer, TreeQuery, Write, Written } from '../operation.ts'
 import { watchOf } from '../watch.ts'
@@ -27,6 +35,28 @@ export interface TreeClientOptions {
   readonly signal?: Signal
   /** Gets what a listener throws. By default the error becomes an unhandled rejection. */
   readonly onError?: (error: unknown) => void
+}
+
+const time: OptionRule = option.duration({ min: 1, max: Number.MAX_SAFE_INTEGER })
+
+/** The rule for an option that servers check too. */
+function asOnWire(check: Check, expected: string): OptionRule {
+  return (value) => (value === undefined || passes(check, value) ? undefined : expected)
+}
+
+/** The rules for the options of a client. */
+export const treeClientRules: OptionRules<TreeClientOptions> = {
+  nodes: option.required(option.list),
+  sessionTimeoutMs: time,
+  timeoutMs: time,
+  attemptTimeoutMs: time,
+  secret: asOnWire(secret, 'a string of 1 to 256 characters'),
+  credentials: asOnWire(
+    credentials,
+    `at most ${entriesMax} of user:password, with only letters, digits and _.@- in the user`,
+  ),
+  signal: option.having('addEventListener'),
+  onError: option.callback,
 }
 
 /** The limits of one call. */
@@ -68,8 +98,9 @@ export class TreeClient {
   readonly #listeners: Listeners
   readonly #session: ClientSession
 
-  /** @throws {RangeError} when the options cannot work. */
+  /** @throws {InvalidOptionError} when the options cannot work. */
   constructor(port: Port, options: TreeClientOptions) {
+    checkOptions(options, treeClientRules)
     const { signal, onError = (thrown) => void Promise.reject(thrown) } = options
     const settings = {
       nodes: options.nodes,
@@ -79,13 +110,11 @@ export class TreeClient {
       secret: options.secret ?? `${port.random('secret')} ${port.random('secret')}`,
       credentials: options.credentials ?? [],
     }
-    const problem = problemOfSettings(settings)
-    if (problem !== undefined) throw new RangeError(problem)
-    this.#listeners = new Listeners(onError)
+    this.#listeners = new Listeners(guarded('onError', onError))
     this.#session = new ClientSession(port, settings, this.#listeners)
     const abort = (): void => this.#session.end(failed('aborted'))
     signal?.addEventListener('abort', abort)
-    this.ended.addEventListener('abort', () => signal?.removeEventListener('abort', abort))
+    this.#session.ended.addEventListener('abort', () => signal?.removeEventListener('abort', abort))
     if (signal?.aborted === true) abort()
   }
 
@@ -105,16 +134,16 @@ export class TreeClient {
   }
 
   /** Aborted when the client knows that its session is over. The reason is a `TreeError`. */
-  get ended(): Signal {
-    return this.#session.ended
+  get ended(): AbortSignal {
+    return this.#session.ended.signal
   }
 
   /**
    * Aborted when the client leaves its present server; `undefined` before the first one. The session
    * may then expire, and a client that reaches no server does not hear of that.
    */
-  get disconnected(): Signal | undefined {
-    return this.#session.line?.broken
+  get disconnected(): AbortSignal | undefined {
+    return this.#session.line?.broken.signal
   }
 
   // Writes
@@ -266,6 +295,10 @@ export class TreeClient {
   async close(): Promise<void> {
     if (this.#session.isInUse) await this.#ask({ type: 'close' }, 'closed', nothing)
     this.#session.end(failed('session-expired'))
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 
   // Requests

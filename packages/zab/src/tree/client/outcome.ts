@@ -1,3 +1,5 @@
+import { type ErrorKind, LockstepError } from '@lockstep/process/async'
+import { zabKinds } from '../../core/zab-error.ts'
 import type { Zxid } from '../../core/zxid.ts'
 import type { ServerRefusal, TreeResult } from '../messages.ts'
 import type { TreeAnswer, TreeRefusal } from '../operation.ts'
@@ -53,20 +55,36 @@ const texts: Readonly<Record<TreeFailure, string>> = {
   aborted: 'the client was told to stop',
 }
 
+const kinds: Readonly<Record<TreeFailure | 'unknown', ErrorKind>> = {
+  ...zabKinds,
+  'no-node': 'not-found',
+  'node-exists': 'conflict',
+  'bad-version': 'conflict',
+  'not-empty': 'conflict',
+  'nested-quota': 'conflict',
+  'no-children-for-ephemerals': 'invalid',
+  'bad-arguments': 'invalid',
+  'no-auth': 'invalid',
+  'invalid-acl': 'invalid',
+  'too-many-ephemerals': 'exhausted',
+  'too-many-sessions': 'exhausted',
+  'too-many-watches': 'exhausted',
+  'quota-exceeded': 'exhausted',
+  'too-large': 'exhausted',
+  'session-expired': 'lost',
+  'session-moved': 'unavailable',
+}
+
 /** An outcome without a value. */
 export type Setback = Exclude<TreeOutcome<never>, { readonly type: 'ok' }>
 
 /** A recipe, or an operation in `orThrow`, did not succeed. */
-export class TreeError extends Error {
+export class TreeError extends LockstepError<TreeFailure | 'unknown'> {
   override readonly name = 'TreeError'
-  readonly code: TreeFailure | 'unknown'
-  /** Whether the write may have happened, or may still happen. */
-  readonly maybeApplied: boolean
 
   constructor(outcome: Setback) {
-    super(outcome.text)
-    this.code = outcome.type === 'failed' ? outcome.code : 'unknown'
-    this.maybeApplied = outcome.type === 'unknown'
+    const code = outcome.type === 'failed' ? outcome.code : 'unknown'
+    super(code, outcome.text, { kind: kinds[code], maybeApplied: code === 'unknown' })
   }
 }
 

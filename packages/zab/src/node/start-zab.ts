@@ -1,0 +1,86 @@
+import { randomUUID } from 'node:crypto'
+import { checkEmbedded, embed, type EmbeddedOptions } from '@lockstep/host'
+import type { NodeId } from '@lockstep/process'
+import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
+import { clientRules } from '../core/client.ts'
+import { adapted } from '../core/machine-adapter.ts'
+import {
+  broadcast,
+  type Machine,
+  TreeClient,
+  type TreeClientOptions,
+  type TreeConfig,
+  treeServer,
+  treeShapes,
+  ZabClient,
+  type ZabClientOptions,
+  type ZabConfig,
+  zabDefaults,
+  type ZabOptions,
+} from '../index.ts'
+import { treeClientRules } from '../tree/client/client.ts'
+import { treeDefaults } from '../tree/config.ts'
+import { RunningTree, RunningZab } from './running-zab.ts'
+
+/** Says which server to run. All servers give the same `peers`. The default name of an ensemble is `zab`. */
+export interface StartZabOptions extends EmbeddedOptions {
+  /** The `peers` that serve clients but do not vote. None by default. */
+  readonly observers?: readonly NodeId[]
+  /** The settings that differ from the defaults. All servers of an ensemble have the same. */
+  readonly config?: Partial<ZabConfig & TreeConfig>
+  /** The options of the built-in client. */
+  readonly client?: Omit<TreeClientOptions, 'nodes'>
+}
+
+/** Says which server to run, and which state machine it replicates in the place of the tree. */
+export interface MachineNodeOptions<Command, Result, Query> extends StartZabOptions {
+  /** The machine of this server alone, in its first state. */
+  readonly machine: Machine<Command, Result, Query>
+  readonly client?: Omit<ZabClientOptions, 'nodes'>
+}
+
+const rules = { observers: option.any, client: option.any, machine: option.having('apply') }
+
+/**
+ * Runs one server of an ensemble in this process, with a client that prefers this server: `tree`, or
+ * `client` for a machine of your own. Resolves when the server listens. `ready` waits for the others.
+ *
+ * @throws `InvalidOptionError` if the options cannot work, and the `HostError`s of `startNode`.
+ */
+export function startZab<Command, Result, Query>(
+  options: MachineNodeOptions<Command, Result, Query>,
+): Promise<RunningZab & { readonly client: ZabClient<Command, Result, Query> }>
+/** Runs one server of the znode tree. The session of `tree` opens at its first call, and ends with `stop`. */
+export function startZab(
+  options: StartZabOptions,
+): Promise<RunningZab & { readonly tree: TreeClient }>
+export async function startZab(
+  options: StartZabOptions & { readonly machine?: Machine },
+): Promise<RunningZab> {
+  checkEmbedded(options, rules, { ...zabDefaults, ...treeDefaults, superDigest: undefined })
+  const { id, peers, machine, config = {} } = options
+  const ensemble = { ...config, ...membersOf(options) }
+  const asking = { ...options.client, nodes: [...new Set([id, ...Object.keys(peers)])] }
+  if (machine !== undefined) {
+    checkOptions<ZabClientOptions>(asking, clientRules)
+    const own = adapted(machine)
+    const started = await embed(
+      options,
+      { name: 'zab', shapes: [] },
+      broadcast(() => own, ensemble),
+    )
+    return Object.assign(new RunningZab(started), { client: new ZabClient(started.port, asking) })
+  }
+  checkOptions(asking, treeClientRules)
+  const build = treeServer({ ...ensemble, tree: config })
+  const started = await embed(options, { name: 'zab', shapes: treeShapes }, build)
+  return new RunningTree(started, new TreeClient(started.port, { secret: randomUUID(), ...asking }))
+}
+
+function membersOf({ peers, observers = [] }: StartZabOptions): ZabOptions {
+  const ids = Object.keys(peers)
+  if (!Array.isArray(observers) || !observers.every((id: NodeId) => ids.includes(id))) {
+    throw new InvalidOptionError(`observers must be among the peers: ${ids.join(', ')}`)
+  }
+  return { voters: ids.filter((id) => !observers.includes(id)), observers }
+}

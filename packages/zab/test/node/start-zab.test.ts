@@ -1,0 +1,60 @@
+import { join } from 'node:path'
+import { freePorts, temporaryDirectory } from '@lockstep/servers'
+import { expect, onTestFinished, test } from 'vitest'
+import { Counter } from '../../../../test/counter.ts'
+import { orThrow, ZabError } from '../../src/index.ts'
+import { startZab } from '../../src/node/index.ts'
+
+const client = { timeoutMs: 50_000, sessionTimeoutMs: 60_000, attemptTimeoutMs: 20_000 }
+
+async function site(size: number) {
+  const directory = await temporaryDirectory('lockstep-start-zab-')
+  onTestFinished(() => directory.remove())
+  const ports = await freePorts(size)
+  const peers = Object.fromEntries(ports.map((port, i) => [`n${i + 1}`, `127.0.0.1:${port}`]))
+  return async (id: string, options = {}) => {
+    const node = await startZab({
+      id,
+      peers,
+      directory: join(directory.path, id),
+      client,
+      ...options,
+    })
+    onTestFinished(() => node.stop())
+    return node
+  }
+}
+
+test('an observer serves the tree, and its session ends when it stops', async () => {
+  const start = await site(2)
+  const options = { observers: ['n2'], config: { sessionMinMs: 60_000, ephemeralsMax: 1 } }
+  const [voter, observer] = await Promise.all([start('n1', options), start('n2', options)])
+  await Promise.all([voter.ready(), observer.ready()])
+  orThrow(await observer.tree.create('/a', '', { mode: 'ephemeral' }))
+  expect(await observer.tree.create('/b', '', { mode: 'ephemeral' })).toMatchObject({
+    code: 'too-many-ephemerals',
+  })
+  expect([observer.leader, observer.view().standing]).toEqual(['n1', 'observing'])
+  await observer.stop()
+  expect(observer.tree.ended.aborted).toBe(true)
+  await expect.poll(async () => orThrow(await voter.tree.exists('/a'))).toBeNull()
+})
+
+test('a server without a majority is not ready, and still stops', async () => {
+  const node = await (await site(2))('n1')
+  await expect(node.ready({ timeoutMs: 1 })).rejects.toThrow(ZabError)
+  const asked = node.tree.get('/')
+  await node.stop()
+  expect(await asked).toMatchObject({ type: 'failed' })
+})
+
+test.each([
+  [{ observers: ['n9'] }, 'observers'],
+  [{ observers: ['n1'] }, 'voters'],
+  [{ machine: Object.assign(new Counter(), { advance() {} }) }, 'advance'],
+])('%j is refused', async (options, name) => {
+  await expect((await site(1))('n1', options)).rejects.toMatchObject({
+    code: 'invalid-option',
+    message: expect.stringContaining(name),
+  })
+})
