@@ -59,12 +59,12 @@ describe.each(twins)('$name', (twin) => {
 
   test('restores the counter from a snapshot', async () => {
     const start = await siteOf(twin, 1)
-    let restored = 0
+    const restored = { count: 0 }
     // A snapshot is written in the background, so a node may stop without it.
-    for (let count = 0; restored === 0; ) {
+    for (let count = 0; restored.count === 0; ) {
       const machine = new Counter()
       const restore = machine.restore.bind(machine)
-      machine.restore = (saved) => restore((restored = saved))
+      machine.restore = (saved) => restore((restored.count = saved))
       await using node = await start('n1', { machine })
       for (let i = 0; i < 5; i++) expect(await node.client.propose(1)).toBe(++count)
     }

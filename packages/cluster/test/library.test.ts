@@ -12,7 +12,8 @@ describe('ClusterClient', () => {
     numbers: [],
     isObserved: true,
     async open({ observe: onExchange }) {
-      const { path: directory, remove } = await temporaryDirectory('lockstep-cluster-')
+      const folder = await temporaryDirectory('lockstep-cluster-')
+      const directory = folder.path
       const node = await startNode({ id: 'n1', cluster: 'test', directory, build: buildOf('n1') })
       const nodes = { n1: node.url }
       const client = new ClusterClient({
@@ -24,7 +25,7 @@ describe('ClusterClient', () => {
         onExchange,
       })
       const operate = async () => expect((await client.operate({ type: 'add' })).type).toBe('ok')
-      return { closable: client, operate, end: () => node.stop(0).finally(remove) }
+      return { closable: client, operate, end: () => node.stop(0).then(() => folder.remove()) }
     },
   }
   // Each operation waits for a real disk.

@@ -9,7 +9,7 @@ export interface Leadership {
   /** Higher than the token of every earlier leader at this path. A resource can so refuse old leaders. */
   readonly token: number
   /** Aborted when the client loses its server. The work must then end, because the session may expire. */
-  readonly signal: AbortSignal
+  readonly signal: AbortSignal & Signal
 }
 
 /**

@@ -3,6 +3,7 @@ import {
   Cancellation,
   type InterruptibleClock,
   type Milliseconds,
+  type Signal,
   systemClock,
 } from '@lockstep/process'
 import { type CallOptions, countdown } from '../../core/client/call-options.ts'
@@ -71,7 +72,7 @@ export class KeptLease {
   }
 
   /** Aborted with a `RaftError` of the code `lease-lost` when the lease is lost. `revoke` does not abort it. */
-  get signal(): AbortSignal {
+  get signal(): AbortSignal & Signal {
     return this.#lost.signal
   }
 

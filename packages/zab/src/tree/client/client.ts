@@ -134,7 +134,7 @@ export class TreeClient {
   }
 
   /** Aborted when the client knows that its session is over. The reason is a `TreeError`. */
-  get ended(): AbortSignal {
+  get ended(): AbortSignal & Signal {
     return this.#session.ended.signal
   }
 
@@ -142,7 +142,7 @@ export class TreeClient {
    * Aborted when the client leaves its present server; `undefined` before the first one. The session
    * may then expire, and a client that reaches no server does not hear of that.
    */
-  get disconnected(): AbortSignal | undefined {
+  get disconnected(): (AbortSignal & Signal) | undefined {
     return this.#session.line?.broken.signal
   }
 
