@@ -14,10 +14,9 @@
  * When not to use it: for work that may overlap (see `Dispatcher`). A task must not wait for
  * another task of the same queue, because both would wait for ever.
  *
- * Lockstep uses it in `packages/cluster/src/cluster.ts`, so that only one task at a time
- * writes the cluster's file. Other users are `apps/playground/src/session/session.ts`,
- * `apps/playground/src/session/inspector.ts`, `apps/playground/src/session/live.ts` and
- * `packages/cluster/src/administrator.ts`.
+ * Lockstep uses it in `apps/playground/src/session/session.ts`, so that a session handles one
+ * request at a time. Other users are `apps/playground/src/session/inspector.ts` and
+ * `apps/playground/src/session/live.ts`.
  */
 
 /**
