@@ -1,4 +1,4 @@
-import type { Milliseconds, NodeId, Signal } from '@lockstep/process'
+import type { Milliseconds, Signal } from '@lockstep/process'
 import { refusalsBy } from '@lockstep/process/replication'
 import type { Embedding } from './embedding.ts'
 
@@ -6,7 +6,13 @@ import type { Embedding } from './embedding.ts'
 const lookEveryMs: Milliseconds = 10
 
 /** Why the wait for a node ended. */
-export type NotReadyCode = 'timeout' | 'aborted' | 'closed' | 'refused'
+type NotReadyCode = 'timeout' | 'aborted' | 'closed' | 'refused'
+
+/** What the protocol decides about the wait for a node. */
+interface Readiness {
+  isReady(): boolean
+  errorOf(code: NotReadyCode, message: string): Error
+}
 
 /** The limits of the wait for a node. */
 export interface ReadyOptions {
@@ -15,41 +21,34 @@ export interface ReadyOptions {
   readonly timeoutMs?: Milliseconds | undefined
 }
 
-/** A node of a cluster in this process, with a client of that cluster. */
-export abstract class EmbeddedNode {
-  readonly id: NodeId
-  /** The address on which the node listens. */
-  readonly address: string
-  /**
-   * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that
-   * ended it, such as a full disk. Its client is closed then.
-   */
+/**
+ * The lifecycle of a node in this process, and of its client's port.
+ *
+ * @internal
+ */
+export class EmbeddedNode {
+  /** Resolves when the node is down and the port is closed. */
   readonly ended: Promise<Error | undefined>
   readonly #embedding: Embedding
+  readonly #readiness: Readiness
 
-  constructor(embedding: Embedding) {
+  constructor(embedding: Embedding, readiness: Readiness) {
     const { host, port } = embedding
-    this.id = host.id
-    this.address = host.url
     this.ended = host.ended.then(async (failure) => {
       await port.close()
       return failure
     })
     this.#embedding = embedding
+    this.#readiness = readiness
   }
 
-  /**
-   * Resolves once the cluster works and this node takes part.
-   *
-   * @throws the protocol's error, with code `timeout`, `aborted` or `closed`; with `refused` as soon as
-   * half of the peers refuse this node.
-   */
+  /** Resolves once the node takes part in its cluster. Gives up if half of the peers refuse it. */
   async ready({ signal, timeoutMs = 60_000 }: ReadyOptions = {}): Promise<void> {
-    const { port, peers } = this.#embedding
+    const { host, port, peers } = this.#embedding
     const deadline = port.elapsed() + timeoutMs
     const notReady = (code: NotReadyCode, ...reasons: readonly string[]): Error =>
-      this.errorOf(code, `${this.id} is not ready: ${reasons.join('; ')}`)
-    while (this.hasEnded || !this.isReady) {
+      this.#readiness.errorOf(code, `${host.id} is not ready: ${reasons.join('; ')}`)
+    while (this.hasEnded || !this.#readiness.isReady()) {
       const refusals = refusalsBy(peers, port)
       if (this.hasEnded) throw notReady('closed', 'it has ended')
       if (signal?.aborted === true) throw notReady('aborted', 'the wait was aborted')
@@ -65,17 +64,9 @@ export abstract class EmbeddedNode {
     await this.ended
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.stop()
-  }
-
-  protected get hasEnded(): boolean {
+  get hasEnded(): boolean {
     return this.#embedding.port.isClosed === true
   }
-
-  protected abstract get isReady(): boolean
-
-  protected abstract errorOf(code: NotReadyCode, message: string): Error
 }
 
 const late =

@@ -1,7 +1,7 @@
 export { type ClientOptions, connectClient, type LiveClient } from './client.ts'
 export { type Control, connectControl } from './control/connect.ts'
 export type { NodeState } from './control/protocol.ts'
-export { EmbeddedNode, type NotReadyCode, type ReadyOptions } from './embedded-node.ts'
+export { EmbeddedNode, type ReadyOptions } from './embedded-node.ts'
 export {
   checkEmbedded,
   connectPeers,

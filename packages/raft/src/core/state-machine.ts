@@ -1,5 +1,4 @@
 import type { Milliseconds } from '@lockstep/process'
-import type { ReplicatedMachine } from '@lockstep/process/replication'
 import type { Format } from './format.ts'
 import type { Limits } from './limits.ts'
 import type { LogIndex } from './term.ts'
@@ -11,12 +10,20 @@ import type { LogIndex } from './term.ts'
  * `apply` may also depend on the command's index. A setting that changes what `apply` does must go
  * through `limits` and `useLimits`.
  */
-export interface StateMachine<Command = unknown, Result = unknown, State = unknown, Query = unknown>
-  extends Pick<ReplicatedMachine<Command, Result, State, Query>, 'save' | 'restore'> {
+export interface StateMachine<
+  Command = unknown,
+  Result = unknown,
+  State = unknown,
+  Query = unknown,
+> {
   /** Carries out one committed command. Its client gets the result. */
   apply(command: Command, index: LogIndex): Result
   /** Answers a question and changes nothing. `now` is the time of the log. */
   query(query: Query, now: Milliseconds): Result
+  /** The state as it is now. Later calls of `apply` must not change what was returned. */
+  save(): State
+  /** Goes on from a state that was saved, here or on another node. */
+  restore(state: State): void
 
   /** How the core handles commands, results and states, which it does not understand. */
   readonly format?: Partial<Format<Command, Result, State, Query>>

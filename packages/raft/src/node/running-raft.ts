@@ -1,22 +1,39 @@
-import { EmbeddedNode, type Embedding, type NotReadyCode } from '@lockstep/host'
+import { EmbeddedNode, type Embedding, type ReadyOptions } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
 import { RaftError, type RaftNode, type RaftView } from '../index.ts'
 
 /**
  * A node of a cluster in this process. It is ready once it has applied an entry of its leader's term.
- * A leader that is stopped first transfers its leadership.
  */
-export class RunningRaft extends EmbeddedNode {
+export class RunningRaft {
+  readonly id: NodeId
+  /** The address on which the node listens. */
+  readonly address: string
+  /**
+   * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that
+   * ended it, such as a full disk. Its client is closed then.
+   */
+  readonly ended: Promise<Error | undefined>
   readonly #node: RaftNode
+  readonly #embedded: EmbeddedNode
 
   constructor(embedding: Embedding<RaftNode>) {
-    super(embedding)
-    this.#node = embedding.process
+    const { host, process: node } = embedding
+    this.id = host.id
+    this.address = host.url
+    this.#node = node
+    this.#embedded = new EmbeddedNode(embedding, {
+      isReady: () =>
+        node.raft.leader !== undefined &&
+        node.raft.log.termAt(node.raft.applied) === node.raft.term,
+      errorOf: (code, text) => new RaftError({ type: 'failed', code, text }),
+    })
+    this.ended = this.#embedded.ended
   }
 
   /** The leader, as far as this node knows. */
   get leader(): NodeId | undefined {
-    return this.hasEnded ? undefined : this.#node.raft.leader
+    return this.#embedded.hasEnded ? undefined : this.#node.raft.leader
   }
 
   /**
@@ -32,12 +49,22 @@ export class RunningRaft extends EmbeddedNode {
     return this.#node.view()
   }
 
-  protected get isReady(): boolean {
-    const { leader, log, applied, term } = this.#node.raft
-    return leader !== undefined && log.termAt(applied) === term
+  /**
+   * Resolves once the cluster works and this node takes part.
+   *
+   * @throws `RaftError` with code `timeout`, `aborted` or `closed`; with `refused` as soon as half of
+   * the peers refuse this node.
+   */
+  ready(options?: ReadyOptions): Promise<void> {
+    return this.#embedded.ready(options)
   }
 
-  protected errorOf(code: NotReadyCode, text: string): RaftError {
-    return new RaftError({ type: 'failed', code, text })
+  /** Ends the node and its client. A leader first transfers its leadership. */
+  stop(): Promise<void> {
+    return this.#embedded.stop()
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop()
   }
 }

@@ -1,4 +1,4 @@
-import { EmbeddedNode, type Embedding, type NotReadyCode } from '@lockstep/host'
+import { EmbeddedNode, type Embedding, type ReadyOptions } from '@lockstep/host'
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import { type TreeClient, ZabError, type ZabNode, type ZabView } from '../index.ts'
@@ -10,17 +10,36 @@ const closeWithinMs: Milliseconds = 1000
  * A server of an ensemble in this process. It is ready once it has its leader's history and serves
  * clients. When it is stopped, it first finishes the requests in flight.
  */
-export class RunningZab extends EmbeddedNode {
+export class RunningZab {
+  readonly id: NodeId
+  /** The address on which the node listens. */
+  readonly address: string
+  /**
+   * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that
+   * ended it, such as a full disk. Its client is closed then.
+   */
+  readonly ended: Promise<Error | undefined>
   readonly #node: ZabNode
+  readonly #embedded: EmbeddedNode
+  readonly #tree: TreeClient | undefined
 
-  constructor(embedding: Embedding<ZabNode>) {
-    super(embedding)
-    this.#node = embedding.process
+  constructor(embedding: Embedding<ZabNode>, tree?: TreeClient) {
+    const { host, process: node } = embedding
+    this.id = host.id
+    this.address = host.url
+    this.#node = node
+    this.#tree = tree
+    this.#embedded = new EmbeddedNode(embedding, {
+      isReady: () => node.zab.isServing,
+      errorOf: (code, text) => new ZabError(code, text),
+    })
+    this.ended = this.#embedded.ended
   }
 
   /** The established leader, as far as this server knows. */
   get leader(): NodeId | undefined {
-    return this.hasEnded || !this.isReady ? undefined : (this.#node.zab.following ?? this.id)
+    const { isServing, following = this.id } = this.#node.zab
+    return isServing && !this.#embedded.hasEnded ? following : undefined
   }
 
   /**
@@ -36,28 +55,25 @@ export class RunningZab extends EmbeddedNode {
     return this.#node.view()
   }
 
-  protected get isReady(): boolean {
-    return this.#node.zab.isServing
+  /**
+   * Resolves once the cluster works and this node takes part.
+   *
+   * @throws `ZabError` with code `timeout`, `aborted` or `closed`; with `refused` as soon as half of
+   * the peers refuse this node.
+   */
+  ready(options?: ReadyOptions): Promise<void> {
+    return this.#embedded.ready(options)
   }
 
-  protected errorOf(code: NotReadyCode, message: string): ZabError {
-    return new ZabError(code, message)
-  }
-}
-
-/** A server of the tree. It ends the session of its client first, so that the ephemeral znodes go at once. */
-export class RunningTree extends RunningZab {
-  readonly tree: TreeClient
-
-  constructor(embedding: Embedding<ZabNode>, tree: TreeClient) {
-    super(embedding)
-    this.tree = tree
-  }
-
-  override async stop(): Promise<void> {
-    const closed = this.tree.close()
+  /** Ends the session of `tree`, so that its ephemeral znodes go at once, and then the server. */
+  async stop(): Promise<void> {
+    const closed = Promise.resolve(this.#tree?.close())
     await endsWithin(closed, { timeoutMs: closeWithinMs })
-    await super.stop()
+    await this.#embedded.stop()
     await closed
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop()
   }
 }

@@ -20,7 +20,7 @@ import {
 } from '../index.ts'
 import { treeClientRules } from '../tree/client/client.ts'
 import { treeDefaults } from '../tree/config.ts'
-import { RunningTree, RunningZab } from './running-zab.ts'
+import { RunningZab } from './running-zab.ts'
 
 /** Says which server to run. All servers give the same `peers`. The default name of an ensemble is `zab`. */
 export interface StartZabOptions extends EmbeddedOptions {
@@ -74,7 +74,8 @@ export async function startZab(
   checkOptions(asking, treeClientRules)
   const build = treeServer({ ...ensemble, tree: config })
   const started = await embed(options, { name: 'zab', shapes: treeShapes }, build)
-  return new RunningTree(started, new TreeClient(started.port, { secret: randomUUID(), ...asking }))
+  const tree = new TreeClient(started.port, { secret: randomUUID(), ...asking })
+  return Object.assign(new RunningZab(started, tree), { tree })
 }
 
 function membersOf({ peers, observers = [] }: StartZabOptions): ZabOptions {
