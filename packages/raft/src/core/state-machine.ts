@@ -4,14 +4,11 @@ import type { Limits } from './limits.ts'
 import type { LogIndex } from './term.ts'
 
 /**
- * A state machine that Raft replicates: a counter, a store of keys, a queue.
+ * A state machine that Raft replicates: a `ReplicatedMachine`, which also runs on ZAB, with optional
+ * hooks for machines that are large or fast, or have deadlines.
  *
- * Every node has a copy and applies the same commands in the same order. So `apply` may only depend
- * on the state, the command and its index. It may not use a clock or a random number. A setting
- * that changes what `apply` does must go through `limits` and `useLimits`. Commands, results and
- * states are plain data, as in JSON. A result must fit into a message of the host.
- *
- * Four methods are enough. The others are for machines that are large or fast, or have deadlines.
+ * `apply` may also depend on the command's index. A setting that changes what `apply` does must go
+ * through `limits` and `useLimits`.
  */
 export interface StateMachine<
   Command = unknown,

@@ -1,0 +1,73 @@
+import type { Milliseconds, Signal } from '@lockstep/process'
+import { refusalsBy } from '@lockstep/process/replication'
+import type { Embedding } from './embedding.ts'
+
+/** How often `ready` looks at the node. */
+const lookEveryMs: Milliseconds = 10
+
+/** Why the wait for a node ended. */
+type NotReadyCode = 'timeout' | 'aborted' | 'closed' | 'refused'
+
+/** What the protocol decides about the wait for a node. */
+interface Readiness {
+  isReady(): boolean
+  errorOf(code: NotReadyCode, message: string): Error
+}
+
+/** The limits of the wait for a node. */
+export interface ReadyOptions {
+  readonly signal?: Signal | undefined
+  /** Default: 60,000. */
+  readonly timeoutMs?: Milliseconds | undefined
+}
+
+/**
+ * The lifecycle of a node in this process, and of its client's port.
+ *
+ * @internal
+ */
+export class EmbeddedNode {
+  /** Resolves when the node is down and the port is closed. */
+  readonly ended: Promise<Error | undefined>
+  readonly #embedding: Embedding
+  readonly #readiness: Readiness
+
+  constructor(embedding: Embedding, readiness: Readiness) {
+    const { host, port } = embedding
+    this.ended = host.ended.then(async (failure) => {
+      await port.close()
+      return failure
+    })
+    this.#embedding = embedding
+    this.#readiness = readiness
+  }
+
+  /** Resolves once the node takes part in its cluster. Gives up if half of the peers refuse it. */
+  async ready({ signal, timeoutMs = 60_000 }: ReadyOptions = {}): Promise<void> {
+    const { host, port, peers } = this.#embedding
+    const deadline = port.elapsed() + timeoutMs
+    const notReady = (code: NotReadyCode, ...reasons: readonly string[]): Error =>
+      this.#readiness.errorOf(code, `${host.id} is not ready: ${reasons.join('; ')}`)
+    while (this.hasEnded || !this.#readiness.isReady()) {
+      const refusals = refusalsBy(peers, port)
+      if (this.hasEnded) throw notReady('closed', 'it has ended')
+      if (signal?.aborted === true) throw notReady('aborted', 'the wait was aborted')
+      if (2 * refusals.length >= peers.length) throw notReady('refused', ...refusals)
+      if (port.elapsed() >= deadline) throw notReady('timeout', late, ...refusals)
+      await port.sleep(lookEveryMs)
+    }
+  }
+
+  /** Shuts the node down gracefully, and closes its client. */
+  async stop(): Promise<void> {
+    await this.#embedding.host.stop()
+    await this.ended
+  }
+
+  get hasEnded(): boolean {
+    return this.#embedding.port.isClosed === true
+  }
+}
+
+const late =
+  'it did not join its cluster in time: see that the other nodes run, and that this node is a member'
