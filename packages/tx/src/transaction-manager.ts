@@ -1,8 +1,8 @@
-import type { Coordinator } from './coordinator.ts'
-import type { RunOptions } from './coordinator-options.ts'
-import type { GlobalTransaction } from './global-transaction.ts'
-import type { Mode, Resources } from './resource.ts'
-import { TxError } from './tx-error.ts'
+import type { Coordinator } from './core/coordinator.ts'
+import type { RunOptions } from './core/coordinator-options.ts'
+import type { GlobalTransaction } from './core/global-transaction.ts'
+import type { Mode, Resources } from './core/resource.ts'
+import { TxError } from './core/tx-error.ts'
 
 /** Ends the work of a transaction. Returns what `Coordinator.run` returns. */
 type End = (commits: boolean) => Promise<unknown>

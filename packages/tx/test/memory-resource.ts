@@ -1,5 +1,5 @@
-import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../src/resource.ts'
-import type { Decision, DecisionLog, Remembered } from '../src/decision-log.ts'
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../src/core/resource.ts'
+import type { Decision, DecisionLog, Remembered } from '../src/core/decision-log.ts'
 
 /** What a test changes in a `MemoryResource`. */
 export interface Behaviour {

@@ -1,5 +1,5 @@
 import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
-import { textOf, TxError } from '../tx-error.ts'
+import { textOf, TxError } from '../core/tx-error.ts'
 
 /** Options of a database whose changes can be undone. */
 export interface AtOptions {

@@ -5,7 +5,7 @@
  * accepted before. Everything happens in one new local transaction: a refused row leaves all others
  * as they were.
  */
-import { TxError } from '../tx-error.ts'
+import { TxError } from '../core/tx-error.ts'
 import type { Image, RowChange } from './row-change.ts'
 import type { AtRules } from './rules.ts'
 

@@ -8,7 +8,7 @@ import {
   unreachable,
 } from '@lockstep/process'
 import type { RowChange } from '../at/row-change.ts'
-import type { BranchEnd } from '../resource.ts'
+import type { BranchEnd } from '../core/resource.ts'
 import type { BankReply, BankRequest, Booking, BranchRequest, Change } from './messages.ts'
 import { Xids } from './xids.ts'
 

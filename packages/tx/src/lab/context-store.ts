@@ -1,5 +1,5 @@
 import type { Context, Message, ProcessPort, RecoveredState } from '@lockstep/process'
-import type { RecordStore } from '../recorded-decisions.ts'
+import type { RecordStore } from '../log/recorded-decisions.ts'
 
 /**
  * The disk of a process as the store of a log. A record counts once the disk holds it, or at once if a

@@ -1,5 +1,5 @@
 import type { Message, NodeId, Reply } from '@lockstep/process'
-import type { BranchEnd } from '../resource.ts'
+import type { BranchEnd } from '../core/resource.ts'
 
 /** A question. The port that asks adds the number. */
 interface Question extends Message {

@@ -1,5 +1,5 @@
 import type { NodeId, Port } from '@lockstep/process'
-import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../resource.ts'
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { askBank, type BankSession } from './remote-bank.ts'
 
 /** A bank that reserves money, as a resource of the coordinator. Each change is a try. */

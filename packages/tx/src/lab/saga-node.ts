@@ -6,12 +6,12 @@ import {
   ProcessPort,
   type RecoveredState,
 } from '@lockstep/process'
-import { labRules } from '../lab-rules.ts'
+import { labRules } from '../core/lab-rules.ts'
 import { Saga } from '../saga/definition.ts'
 import type { SagaRules } from '../saga/rules.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
 import { Sagas } from '../saga/sagas.ts'
-import { textOf, TxError } from '../tx-error.ts'
+import { textOf, TxError } from '../core/tx-error.ts'
 import type { TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
 import type { Doubtful, FencedRequest, Found, Transfer, Transferred } from './messages.ts'

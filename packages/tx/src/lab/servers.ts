@@ -1,7 +1,7 @@
 import type { Build, Message, NodeId, Port } from '@lockstep/process'
 import { replicatedStore } from '@lockstep/raft'
 import { nodeIds, type ResolvedScenario, type ServerDefinition } from '@lockstep/sim'
-import type { LogRecord, LogSnapshot } from '../log-record.ts'
+import type { LogRecord, LogSnapshot } from '../log/log-record.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
 import { type BankEntry, BankServer } from './bank.ts'
 import { modeOf, type TxLabConfig } from './config.ts'

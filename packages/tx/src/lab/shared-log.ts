@@ -1,6 +1,6 @@
 import type { Milliseconds, NodeId, ProcessPort } from '@lockstep/process'
 import { StoreClient } from '@lockstep/raft'
-import { RaftLog, type RaftStore } from '../raft/raft-log.ts'
+import { RaftLog, type RaftStore } from '../log/raft-log.ts'
 import type { ProgramRules } from './flaws.ts'
 
 /** The cluster of Raft that holds the shared decision log. */

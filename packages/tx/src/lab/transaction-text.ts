@@ -1,4 +1,4 @@
-import { parseBranch } from '../transaction-id.ts'
+import { parseBranch } from '../core/transaction-id.ts'
 
 /** The short name of a transaction or of one of its branches. `T2.5` is the fifth transaction of n2. */
 export function shortName(name: string): string {

@@ -1,4 +1,4 @@
-import type { BranchEnd } from '../resource.ts'
+import type { BranchEnd } from '../core/resource.ts'
 import type { BankReply, EndOf, Xid } from './messages.ts'
 
 /**

@@ -12,7 +12,7 @@ import {
   systemClock,
 } from '@lockstep/process'
 import type { SqlDatabase, SqlDialect, Statement } from '../sql/sql-database.ts'
-import { asStored } from '../stored-value.ts'
+import { asStored } from '../core/stored-value.ts'
 
 /** A message in the outbox. */
 export interface OutgoingMessage {

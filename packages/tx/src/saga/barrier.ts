@@ -1,7 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
-import { asStored } from '../stored-value.ts'
+import { asStored } from '../core/stored-value.ts'
 import type { Fences } from '../tcc/fence.ts'
-import { TxError } from '../tx-error.ts'
+import { TxError } from '../core/tx-error.ts'
 
 /** The longest time of a step or of its undoing in the database. */
 const timeoutMs: Milliseconds = 60_000

@@ -1,5 +1,5 @@
 import type { Signal } from '@lockstep/process'
-import { TxError } from '../tx-error.ts'
+import { TxError } from '../core/tx-error.ts'
 import { diagramOf } from './diagram.ts'
 import type { PlannedStep, StepCall } from './planned-step.ts'
 

@@ -1,8 +1,8 @@
 import { unreachable } from '@lockstep/process'
 import * as v from 'valibot'
-import { readStored } from '../log-record.ts'
-import type { RecordStore } from '../recorded-decisions.ts'
-import { textOf, TxError } from '../tx-error.ts'
+import { readStored } from '../log/log-record.ts'
+import type { RecordStore } from '../log/recorded-decisions.ts'
+import { textOf, TxError } from '../core/tx-error.ts'
 
 /** What a log knows of a saga that has not ended. */
 export interface UnfinishedSaga {

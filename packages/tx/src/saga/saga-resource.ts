@@ -1,4 +1,4 @@
-import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../resource.ts'
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import type { TccCalls } from '../tcc/action.ts'
 import type { Fences } from '../tcc/fence.ts'
 import { TccResource } from '../tcc/tcc-resource.ts'

@@ -5,9 +5,9 @@ import {
   type Signal,
   throwIfAborted,
 } from '@lockstep/process'
-import { asStored } from '../stored-value.ts'
-import { traced, type Tracer } from '../tracing.ts'
-import { textOf } from '../tx-error.ts'
+import { asStored } from '../core/stored-value.ts'
+import { traced, type Tracer } from '../core/tracing.ts'
+import { textOf } from '../core/tx-error.ts'
 import type { SagaObserver } from './observer.ts'
 import type { PlannedStep, StepCall } from './planned-step.ts'
 import type { SagaRules } from './rules.ts'

@@ -1,8 +1,8 @@
 import type { Milliseconds } from '@lockstep/process'
 import * as v from 'valibot'
-import { readStored } from '../log-record.ts'
-import type { BranchEnd } from '../resource.ts'
-import { TxError } from '../tx-error.ts'
+import { readStored } from '../log/log-record.ts'
+import type { BranchEnd } from '../core/resource.ts'
+import { TxError } from '../core/tx-error.ts'
 import type { SqlDatabase, Statement } from './sql-database.ts'
 
 /** `open`: the part has committed in this database, and its transaction has not ended. */

@@ -1,5 +1,5 @@
-import { Turns } from '../turns.ts'
-import { TxError } from '../tx-error.ts'
+import { Turns } from '../core/turns.ts'
+import { TxError } from '../core/tx-error.ts'
 
 /**
  * Stands before the statements of one transaction, and refuses all of them after the first failure.

@@ -9,9 +9,9 @@
  * Source: Pat Helland, 'Life beyond distributed transactions', 2007, section 5 (tentative operations).
  */
 import type { Milliseconds } from '@lockstep/process'
-import { labRules, type WithLabRules } from '../lab-rules.ts'
-import { asStored } from '../stored-value.ts'
-import { TxError } from '../tx-error.ts'
+import { labRules, type WithLabRules } from '../core/lab-rules.ts'
+import { asStored } from '../core/stored-value.ts'
+import { TxError } from '../core/tx-error.ts'
 import type { AnyAction, TccActions } from './action.ts'
 import type { Fence, Fences, TriedCall } from './fence.ts'
 import { soundTccRules, type TccRules } from './rules.ts'

@@ -1,7 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import * as v from 'valibot'
 import type { SqlDatabase, Statement } from '../sql/sql-database.ts'
-import { TxError } from '../tx-error.ts'
+import { TxError } from '../core/tx-error.ts'
 import type { Fence, FenceChange, Fences } from './fence.ts'
 
 /** The longest time of a statement that changes no business data. */

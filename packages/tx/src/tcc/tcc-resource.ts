@@ -1,6 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
-import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../resource.ts'
-import { TxError } from '../tx-error.ts'
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
+import { TxError } from '../core/tx-error.ts'
 import type { TccActions, TccCalls } from './action.ts'
 import type { Fence, Fences } from './fence.ts'
 import { TccParticipant } from './participant.ts'

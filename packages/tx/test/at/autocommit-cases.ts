@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { AutocommitResource } from '../../src/at/autocommit/autocommit-resource.ts'
-import { Coordinator } from '../../src/coordinator.ts'
+import { Coordinator } from '../../src/core/coordinator.ts'
 import { MemoryLog } from '../memory-resource.ts'
 
 interface Session {

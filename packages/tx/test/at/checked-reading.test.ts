@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { checkedReading } from '../../src/at/postgres/checked-reading.ts'
 import { lockingSelectIn } from '../../src/at/postgres/locking-select.ts'
-import type { PostgresConnection } from '../../src/postgres/postgres-pool.ts'
+import type { PostgresConnection } from '../../src/sql/postgres/postgres-pool.ts'
 
 test.each([
   ['select * from a', undefined],

@@ -1,8 +1,8 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import type { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { Coordinator } from '../../src/coordinator.ts'
-import { PostgresLog, type PostgresLogOptions } from '../../src/postgres/postgres-log.ts'
+import { Coordinator } from '../../src/core/coordinator.ts'
+import { PostgresLog, type PostgresLogOptions } from '../../src/log/postgres-log.ts'
 import { MemoryResource } from '../memory-resource.ts'
 import { openPool } from './pool.ts'
 

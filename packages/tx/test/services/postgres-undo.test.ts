@@ -2,9 +2,9 @@ import { PGlite } from '@electric-sql/pglite'
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
-import { PglitePool } from '../../src/postgres/pglite-pool.ts'
-import type { PostgresSession } from '../../src/postgres/postgres-resource.ts'
-import type { PostgresConnection } from '../../src/postgres/postgres-pool.ts'
+import { PglitePool } from '../../src/sql/postgres/pglite-pool.ts'
+import type { PostgresSession } from '../../src/xa/postgres-resource.ts'
+import type { PostgresConnection } from '../../src/sql/postgres/postgres-pool.ts'
 
 /** Types of columns, with values that are easy to lose on the way through a text. */
 const types: Readonly<Record<string, readonly string[]>> = {

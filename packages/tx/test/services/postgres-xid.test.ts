@@ -5,9 +5,9 @@ import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { Client, Pool } from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
-import type { PostgresPool } from '../../src/postgres/postgres-pool.ts'
-import { PostgresResource } from '../../src/postgres/postgres-resource.ts'
-import type { BranchEnd, BranchKey, Resource } from '../../src/resource.ts'
+import type { PostgresPool } from '../../src/sql/postgres/postgres-pool.ts'
+import { PostgresResource } from '../../src/xa/postgres-resource.ts'
+import type { BranchEnd, BranchKey, Resource } from '../../src/core/resource.ts'
 import type { Session } from './bank.ts'
 
 const patience = { timeout: 60_000 }

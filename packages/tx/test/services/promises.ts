@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { BranchKey, Resource } from '../../src/resource.ts'
-import { LastResource } from '../../src/sql/last-resource.ts'
+import type { BranchKey, Resource } from '../../src/core/resource.ts'
+import { LastResource } from '../../src/xa/last-resource.ts'
 import type { Effect } from '../cut.ts'
 import { balance, type BankResources, type Banks, type Session, transfer } from './bank.ts'
 import { type Fixture, losingAnswerTo, transfersIn, withWest } from './suite.ts'

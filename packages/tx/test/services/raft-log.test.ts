@@ -2,10 +2,10 @@ import { connectClient, type LiveClient, type RunningNode, startNode } from '@lo
 import { replicatedStore, StoreClient } from '@lockstep/raft'
 import { type TemporaryDirectory, temporaryDirectory } from '@lockstep/servers'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { Coordinator } from '../../src/coordinator.ts'
-import type { DecisionLog } from '../../src/decision-log.ts'
-import type { GlobalTransaction } from '../../src/global-transaction.ts'
-import { RaftLog, type RaftStore } from '../../src/raft/raft-log.ts'
+import { Coordinator } from '../../src/core/coordinator.ts'
+import type { DecisionLog } from '../../src/core/decision-log.ts'
+import type { GlobalTransaction } from '../../src/core/global-transaction.ts'
+import { RaftLog, type RaftStore } from '../../src/log/raft-log.ts'
 import { MemoryResource } from '../memory-resource.ts'
 
 const ids = ['n1', 'n2', 'n3']

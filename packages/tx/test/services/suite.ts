@@ -1,9 +1,9 @@
 import { inDirectory, type RunningServer, startServer } from '@lockstep/servers'
 import { openFileLog } from '@lockstep/tx/node'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import { Coordinator } from '../../src/coordinator.ts'
-import type { CoordinatorOptions } from '../../src/coordinator-options.ts'
-import type { Decision } from '../../src/decision-log.ts'
+import { Coordinator } from '../../src/core/coordinator.ts'
+import type { CoordinatorOptions } from '../../src/core/coordinator-options.ts'
+import type { Decision } from '../../src/core/decision-log.ts'
 import type { Effect } from '../cut.ts'
 import {
   balance,

@@ -1,4 +1,4 @@
-import type { GlobalTransaction } from '../../src/global-transaction.ts'
+import type { GlobalTransaction } from '../../src/core/global-transaction.ts'
 import { SqlFences } from '../../src/tcc/sql-fences.ts'
 import { TccResource } from '../../src/tcc/tcc-resource.ts'
 import type { Banks, Session } from './bank.ts'

@@ -6,7 +6,7 @@ import { randomInt } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
 import type { DecisionLog } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
-import { Coordinator } from '../../src/coordinator.ts'
+import { Coordinator } from '../../src/core/coordinator.ts'
 import { withoutSearches } from '../cut.ts'
 import { type BankKind, openBanks, transfer } from './bank.ts'
 

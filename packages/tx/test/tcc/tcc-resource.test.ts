@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { Coordinator } from '../../src/coordinator.ts'
+import { Coordinator } from '../../src/core/coordinator.ts'
 import { SagaResource } from '../../src/saga/saga-resource.ts'
 import { TccResource } from '../../src/tcc/tcc-resource.ts'
 import { MemoryLog, MemoryResource } from '../memory-resource.ts'

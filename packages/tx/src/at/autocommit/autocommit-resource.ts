@@ -9,10 +9,10 @@
  * Triggers write the undo records, and an undo record is the global lock of its row.
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
-import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../resource.ts'
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
 import { Markers } from '../../sql/markers.ts'
 import type { SqlDatabase, Statement } from '../../sql/sql-database.ts'
-import { TxError } from '../../tx-error.ts'
+import { TxError } from '../../core/tx-error.ts'
 import type { AtOptions } from '../lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { undoChanges } from '../undo.ts'

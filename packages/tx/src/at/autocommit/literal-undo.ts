@@ -1,5 +1,5 @@
 import type { Statement } from '../../sql/sql-database.ts'
-import { TxError } from '../../tx-error.ts'
+import { TxError } from '../../core/tx-error.ts'
 import type { Image, RowChange } from '../row-change.ts'
 import type { UndoTransaction } from '../undo.ts'
 import { type Column, type Engine, imageOf, keyOf, quoted, type Table } from './engine.ts'

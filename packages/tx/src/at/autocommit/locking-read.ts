@@ -4,7 +4,7 @@
  * This is not a parser. Strings, comments and brackets are blanked out, and patterns read the rest.
  * Every statement that the patterns do not understand is refused.
  */
-import { TxError } from '../../tx-error.ts'
+import { TxError } from '../../core/tx-error.ts'
 
 /** The parts of a `SELECT … FOR UPDATE`. */
 export interface LockingRead {

@@ -1,5 +1,5 @@
 import type { Statement } from '../../sql/sql-database.ts'
-import { textOf, TxError } from '../../tx-error.ts'
+import { textOf, TxError } from '../../core/tx-error.ts'
 import { type Engine, events, imageOf, keyOf, quoted, type RowEvent, type Table } from './engine.ts'
 
 /** A trigger that notes an event or refuses it. Its name has a hash of its definition. */

@@ -1,5 +1,5 @@
-import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
-import { TxError } from '../../tx-error.ts'
+import type { PostgresConnection } from '../../sql/postgres/postgres-pool.ts'
+import { TxError } from '../../core/tx-error.ts'
 import { lockingSelectIn } from './locking-select.ts'
 
 /** A statement in the forms that a session takes: a text with values, or a configuration of `pg`. */

@@ -1,5 +1,5 @@
-import type { PostgresPool } from '../../postgres/postgres-pool.ts'
-import { TxError } from '../../tx-error.ts'
+import type { PostgresPool } from '../../sql/postgres/postgres-pool.ts'
+import { TxError } from '../../core/tx-error.ts'
 import { schema, sqlStates, triggerName, withImageSettings } from './schema.ts'
 
 /** What the catalog says of a table. Names are quoted where they need it. */

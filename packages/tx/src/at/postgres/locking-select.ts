@@ -1,5 +1,5 @@
 import type { Node, SelectStmt } from 'libpg-query'
-import { TxError } from '../../tx-error.ts'
+import { TxError } from '../../core/tx-error.ts'
 
 /** A table in a statement, with its name as the statement has it. */
 interface TableInStatement {

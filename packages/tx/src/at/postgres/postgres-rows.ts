@@ -1,4 +1,4 @@
-import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
+import type { PostgresConnection } from '../../sql/postgres/postgres-pool.ts'
 import type { Image, RowChange } from '../row-change.ts'
 
 /** A column, with its name quoted where it needs that. */

@@ -9,8 +9,8 @@
  * rows, that statement can fail. Then the records are replayed backwards as far as the foreign keys
  * allow, which moves the values back in a valid order, and the statement is tried again.
  */
-import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
-import { TxError } from '../../tx-error.ts'
+import type { PostgresConnection } from '../../sql/postgres/postgres-pool.ts'
+import { TxError } from '../../core/tx-error.ts'
 import type { Image } from '../row-change.ts'
 import type { AtRules } from '../rules.ts'
 import { dirtyWrite } from '../undo.ts'

@@ -1,4 +1,4 @@
-import type { SqliteDatabase, SqliteSession } from '../../sqlite/sqlite-database.ts'
+import type { SqliteDatabase, SqliteSession } from '../../sql/sqlite-database.ts'
 import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
 import type { Execute } from '../autocommit/engine.ts'
 import type { AtOptions } from '../lock-wait.ts'

@@ -1,5 +1,5 @@
 import type { Statement } from '../../sql/sql-database.ts'
-import { TxError } from '../../tx-error.ts'
+import { TxError } from '../../core/tx-error.ts'
 import type { Engine, Table } from '../autocommit/engine.ts'
 
 const text = (value: string): string => `'${value.replaceAll("'", "''")}'`

@@ -47,7 +47,7 @@ const automatic: TxExperiment = {
       id: 'decision',
       when: { mark: 'decided' },
       look: ['n1'],
-      code: 'packages/tx/src/coordinator.ts##commit',
+      code: 'packages/tx/src/core/coordinator.ts##commit',
     },
     { id: 'clean', when: { mark: 'committed', node: 'west' }, look: ['east', 'west'] },
   ],

@@ -1,6 +1,6 @@
 import type { Message } from '@lockstep/process'
 import type { Glyph, GlyphShape, Label } from '@lockstep/sim'
-import type { BranchEnd } from '../../resource.ts'
+import type { BranchEnd } from '../../core/resource.ts'
 import type { LabMessage } from '../messages.ts'
 import { signed } from '../transaction-text.ts'
 import { colours } from './view.ts'

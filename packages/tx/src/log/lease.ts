@@ -1,0 +1,112 @@
+/**
+ * Lets one process coordinate, while others with the same name stand by.
+ *
+ * The holder raises a version in the log three times in each lease. A standby takes over once it has
+ * seen the same version for a whole lease. Each side measures with its own clock, and the holder begins
+ * to count earlier. So the holder stops to recover before the standby begins.
+ *
+ * Atomicity does not depend on the lease: the log refuses every decision of an earlier life.
+ *
+ * Source: Gray and Cheriton, 'Leases', 1989.
+ */
+import {
+  Cancellation,
+  type InterruptibleClock,
+  type Milliseconds,
+  type Signal,
+} from '@lockstep/process'
+import { mistakeIn } from '../core/deadline.ts'
+
+/** Says when a process may take over a shared decision log. */
+export interface LeaseOptions {
+  /**
+   * `Coordinator.open` waits until the former coordinator has been silent for this time. All processes
+   * with one name need the same value. Without it, a process takes over at once.
+   */
+  readonly leaseMs?: Milliseconds
+  /** Ends the wait for the lease. `Coordinator.open` rejects with its reason. */
+  readonly signal?: Signal
+}
+
+/** `expired`: the log has not answered in time. `lost`: another life has begun. */
+export type LeaseState = 'held' | 'expired' | 'lost'
+
+/** The record of a lease in a log. */
+interface LeaseRecord<Life> {
+  /** Changes with each new life and each renewal. It is 0 before the first life. */
+  version(): Promise<number>
+  /** Begins a life, unless the version has changed. */
+  begin(version: number): Promise<Life | undefined>
+  /** Returns false if another life has begun. */
+  renew(): Promise<boolean>
+}
+
+/** The lease of one life of a coordinator. */
+export class Lease {
+  readonly #clock: InterruptibleClock
+  readonly #options: LeaseOptions
+  readonly #ending = new Cancellation()
+  #renewing: Promise<void> | undefined
+  #until: Milliseconds = 0
+  #isLost = false
+
+  constructor(clock: InterruptibleClock, options: LeaseOptions) {
+    const mistake =
+      options.leaseMs === undefined ? undefined : mistakeIn(options.leaseMs, 'leaseMs')
+    if (mistake !== undefined) throw mistake
+    this.#clock = clock
+    this.#options = options
+  }
+
+  get state(): LeaseState {
+    if (this.#isLost) return 'lost'
+    return this.#clock.elapsed() < this.#until ? 'held' : 'expired'
+  }
+
+  /** Waits until the lease is free, begins a life, and renews the lease until `end`. */
+  async acquire<Life>(record: LeaseRecord<Life>): Promise<Life> {
+    const { leaseMs } = this.#options
+    for (;;) {
+      const version = await this.#expiredVersion(record)
+      const asked = this.#clock.elapsed()
+      const life = await record.begin(version)
+      if (life === undefined) continue
+      this.#until = asked + (leaseMs ?? Number.POSITIVE_INFINITY)
+      if (leaseMs !== undefined) this.#renewing = this.#renew(record, leaseMs)
+      return life
+    }
+  }
+
+  async end(): Promise<void> {
+    this.#ending.cancel()
+    await this.#renewing
+  }
+
+  async #expiredVersion(record: LeaseRecord<unknown>): Promise<number> {
+    const { leaseMs, signal } = this.#options
+    let seen = await record.version()
+    if (leaseMs === undefined || seen === 0) return seen
+    let since = this.#clock.elapsed()
+    while (this.#clock.elapsed() < since + leaseMs) {
+      await this.#clock.sleep(leaseMs / 3, signal && { signal })
+      // While the log is away, the holder cannot renew either. So the time begins again.
+      const version = await record.version().catch(() => undefined)
+      if (version !== seen) since = this.#clock.elapsed()
+      seen = version ?? seen
+    }
+    return seen
+  }
+
+  async #renew(record: LeaseRecord<unknown>, leaseMs: Milliseconds): Promise<void> {
+    while (!this.#ending.aborted && !this.#isLost) {
+      try {
+        await this.#clock.sleep(leaseMs / 3, { signal: this.#ending, background: true })
+        const asked = this.#clock.elapsed()
+        this.#isLost = !(await record.renew())
+        this.#until = asked + leaseMs
+      } catch {
+        // The lease expires, unless a later renewal succeeds.
+      }
+    }
+  }
+}

@@ -1,0 +1,87 @@
+import * as v from 'valibot'
+import type { Decision } from '../core/decision-log.ts'
+import { TxError } from '../core/tx-error.ts'
+
+/** One record of a log that only grows. */
+export type LogRecord =
+  | { readonly type: 'life'; readonly life: string }
+  | { readonly type: 'decision'; readonly decision: Decision }
+  | { readonly type: 'removed'; readonly transaction: string }
+
+/** What stands for all records before it. */
+export interface LogSnapshot {
+  readonly lives: readonly string[]
+  readonly decisions: readonly Decision[]
+}
+
+const end = v.picklist(['committed', 'rolled-back', 'open', 'unknown'])
+const branch = v.strictObject({
+  resource: v.string(),
+  kind: v.exactOptional(v.picklist(['xa', 'at', 'tcc', 'saga', 'last'])),
+  id: v.string(),
+  evidence: v.string(),
+})
+const decision: v.GenericSchema<Decision> = v.strictObject({
+  transaction: v.string(),
+  branches: v.array(branch),
+  last: v.exactOptional(branch),
+  ends: v.exactOptional(v.record(v.string(), end)),
+})
+const record: v.GenericSchema<LogRecord> = v.variant('type', [
+  v.strictObject({ type: v.literal('life'), life: v.string() }),
+  v.strictObject({ type: v.literal('decision'), decision }),
+  v.strictObject({ type: v.literal('removed'), transaction: v.string() }),
+])
+const snapshot: v.GenericSchema<LogSnapshot> = v.strictObject({
+  lives: v.array(v.string()),
+  decisions: v.array(decision),
+})
+
+/**
+ * Reads a record of unknown origin.
+ *
+ * @throws {TxError} `log-unreadable`.
+ */
+export function readRecord(input: unknown): LogRecord {
+  return read(record, input)
+}
+
+/**
+ * Reads a snapshot of unknown origin. Nothing was saved before the first one.
+ *
+ * @throws {TxError} `log-unreadable`.
+ */
+export function readSnapshot(input: unknown): LogSnapshot {
+  return input === undefined ? { lives: [], decisions: [] } : read(snapshot, input)
+}
+
+/**
+ * Reads a decision of unknown origin.
+ *
+ * @throws {TxError} `log-unreadable`.
+ */
+export function readDecision(input: unknown): Decision {
+  return read(decision, input)
+}
+
+function read<Value>(schema: v.GenericSchema<Value>, input: unknown): Value {
+  return readStored('the decision log', schema, input)
+}
+
+/**
+ * Reads what a log holds.
+ *
+ * @throws {TxError} `log-unreadable`.
+ */
+export function readStored<Value>(
+  log: string,
+  schema: v.GenericSchema<Value>,
+  input: unknown,
+): Value {
+  const result = v.safeParse(schema, input)
+  if (result.success) return result.output
+  const [issue] = result.issues
+  const path = v.getDotPath(issue) ?? 'record'
+  const text = `${log} has a ${path} that this version cannot read: ${issue.message}`
+  throw new TxError('log-unreadable', text)
+}

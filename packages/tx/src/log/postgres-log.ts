@@ -1,0 +1,160 @@
+import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
+import type { Decision, DecisionLog, Remembered } from '../core/decision-log.ts'
+import { Lease, type LeaseOptions, type LeaseState } from './lease.ts'
+import { readDecision } from './log-record.ts'
+import { takenOver } from '../core/taken-over.ts'
+import type { PostgresPool } from '../sql/postgres/postgres-pool.ts'
+
+/** Says where a log is kept. */
+export interface PostgresLogOptions extends LeaseOptions {
+  readonly pool: Pick<PostgresPool, 'query'>
+  /** The name of the coordinator. Each one has a row of its own. */
+  readonly name: string
+  /** The longest time for which a decision is saved again after a broken connection. Default: 10 s. */
+  readonly retryMs?: Milliseconds
+  readonly clock?: InterruptibleClock
+}
+
+/** The pause before a decision is saved again. */
+const againMs: Milliseconds = 100
+
+const tables = `
+  create table if not exists lockstep_coordinator (
+    name text primary key,
+    lives text[] not null,
+    version bigint not null default 1
+  );
+  create table if not exists lockstep_decision (
+    transaction text primary key,
+    coordinator text not null references lockstep_coordinator (name),
+    decision jsonb not null
+  )`
+
+/** The row of the coordinator is locked until the new life counts. */
+const begin = `
+  insert into lockstep_coordinator as known (name, lives)
+  values ($1, array[substr(replace(gen_random_uuid()::text, '-', ''), 1, 12)])
+  on conflict (name) do update
+  set lives = (known.lives || excluded.lives)[greatest(1, cardinality(known.lives) - 998):],
+    version = known.version + 1
+  where known.version = $2
+  returning lives`
+
+const renew = `
+  update lockstep_coordinator set version = version + 1
+  where name = $1 and lives[cardinality(lives)] = $2
+  returning name`
+
+/** Writes nothing if another life has begun. A life that begins at the same time waits for this row. */
+const save = `
+  insert into lockstep_decision (transaction, coordinator, decision)
+  select $1, name, $2::jsonb from lockstep_coordinator
+  where name = $3 and lives[cardinality(lives)] = $4
+  for share
+  on conflict (transaction) do update set decision = excluded.decision
+  returning transaction`
+
+/**
+ * A decision log in two tables of a PostgreSQL database, for programs without a disk of their own.
+ *
+ * Another process can take over the name of a coordinator, and completes its
+ * transactions. The former coordinator cannot commit any more, and its `run` rejects with
+ * `taken-over`.
+ */
+export class PostgresLog implements DecisionLog {
+  readonly #options: PostgresLogOptions
+  readonly #clock: InterruptibleClock
+  readonly #lease: Lease
+  readonly #removing = new Set<Promise<unknown>>()
+  #life = ''
+
+  constructor(options: PostgresLogOptions) {
+    this.#options = options
+    this.#clock = options.clock ?? systemClock
+    this.#lease = new Lease(this.#clock, options)
+  }
+
+  get lease(): LeaseState {
+    return this.#lease.state
+  }
+
+  /** Creates the tables if they do not exist. Call this once, before the first start. */
+  static async create(pool: Pick<PostgresPool, 'query'>): Promise<void> {
+    await pool.query(tables)
+  }
+
+  begin(): Promise<Remembered> {
+    const { pool, name } = this.#options
+    return this.#lease.acquire({
+      version: async () => {
+        const sql = 'select version from lockstep_coordinator where name = $1'
+        const [row] = (await pool.query(sql, [name])).rows as readonly {
+          readonly version: string
+        }[]
+        return Number(row?.version ?? 0)
+      },
+      begin: (version) => this.#begin(version),
+      renew: async () => (await pool.query(renew, [name, this.#life])).rows.length > 0,
+    })
+  }
+
+  async #begin(version: number): Promise<Remembered | undefined> {
+    const { pool, name } = this.#options
+    const [row] = (await pool.query(begin, [name, String(version)])).rows as readonly {
+      readonly lives: readonly string[]
+    }[]
+    if (row === undefined) return undefined
+    const { lives } = row
+    this.#life = lives.at(-1) ?? ''
+    // The earlier life can save nothing any more, so this is everything that it decided.
+    const found = await pool.query(
+      'select decision from lockstep_decision where coordinator = $1',
+      [name],
+    )
+    const decisions = found.rows.map((one) => readDecision((one as { decision: unknown }).decision))
+    return { life: this.#life, lives: lives.slice(0, -1), decisions }
+  }
+
+  async save(decision: Decision): Promise<void> {
+    const { name } = this.#options
+    const { rows, mayBeSaved } = await this.#untilAnswered(save, [
+      decision.transaction,
+      JSON.stringify(decision),
+      name,
+      this.#life,
+    ])
+    if (rows.length === 0) throw takenOver(name, mayBeSaved)
+  }
+
+  remove(transaction: string): void {
+    const sql = 'delete from lockstep_decision where transaction = $1'
+    // A lost removal costs the next life one look at participants that have ended.
+    const removing = this.#options.pool.query(sql, [transaction]).catch(() => undefined)
+    this.#removing.add(removing)
+    void removing.then(() => this.#removing.delete(removing))
+  }
+
+  /** Waits for what is being removed. The pool stays open. */
+  async close(): Promise<void> {
+    await this.#lease.end()
+    await Promise.all(this.#removing)
+  }
+
+  /** After a broken connection, nobody knows whether the decision was saved. To save it again is safe. */
+  async #untilAnswered(
+    sql: string,
+    values: string[],
+  ): Promise<{ readonly rows: readonly unknown[]; readonly mayBeSaved: boolean }> {
+    const { pool, retryMs = 10_000 } = this.#options
+    const until = this.#clock.elapsed() + retryMs
+    for (let mayBeSaved = false; ; mayBeSaved = true) {
+      try {
+        const { rows } = await pool.query(sql, values)
+        return { rows, mayBeSaved }
+      } catch (error) {
+        if (this.#clock.elapsed() >= until) throw error
+        await this.#clock.sleep(againMs)
+      }
+    }
+  }
+}

@@ -1,0 +1,179 @@
+import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
+import type { Decision, DecisionLog, Remembered } from '../core/decision-log.ts'
+import { Lease, type LeaseOptions, type LeaseState } from './lease.ts'
+import { readDecision, readSnapshot } from './log-record.ts'
+import { takenOver } from '../core/taken-over.ts'
+import { TxError } from '../core/tx-error.ts'
+
+/** The outcome of a call to the store of `@lockstep/raft`. */
+type Outcome<Value> =
+  | { readonly type: 'ok'; readonly value: Value }
+  | { readonly type: 'failed' | 'unknown'; readonly text: string }
+
+interface KeyValue {
+  readonly value: string
+  readonly modRevision: number
+}
+
+interface Put {
+  readonly type: 'put'
+  readonly key: string
+  readonly value: string
+}
+
+/** The functions of `StoreClient.try` of `@lockstep/raft` that this package uses. */
+export interface RaftStore {
+  keyValue(key: string): Promise<Outcome<KeyValue | null>>
+  range(range: {
+    readonly key: string
+    readonly end: string
+  }): Promise<Outcome<{ readonly kvs: readonly KeyValue[] }>>
+  delete(key: string): Promise<Outcome<unknown>>
+  txn(txn: {
+    readonly compare: readonly {
+      readonly key: string
+      readonly is: 'equal'
+      readonly target: 'modRevision'
+      readonly than: number
+    }[]
+    readonly success: readonly Put[]
+  }): Promise<Outcome<{ readonly revision: number; readonly succeeded: boolean }>>
+}
+
+/** Says where a replicated log is kept. */
+export interface RaftLogOptions extends LeaseOptions {
+  /** A `StoreClient`. */
+  readonly store: { readonly try: RaftStore }
+  /** The name of the coordinator. Each one has keys of its own. */
+  readonly name: string
+  /** The longest time for which a decision is saved again while the store does not answer. Default: 10 s. */
+  readonly retryMs?: Milliseconds
+  readonly clock?: InterruptibleClock
+}
+
+/** The log remembers so many earlier lives. */
+const livesMax = 1_000
+/** The pause before a decision is saved again. */
+const againMs: Milliseconds = 100
+
+/**
+ * A decision log in a store that Raft replicates. It survives the loss of a minority of its nodes, with
+ * their disks.
+ *
+ * Another process can take over the name of a coordinator, and completes its transactions.
+ * The former coordinator cannot commit any more, and its `run` rejects with `taken-over`.
+ */
+export class RaftLog implements DecisionLog {
+  readonly #options: RaftLogOptions
+  readonly #clock: InterruptibleClock
+  readonly #lease: Lease
+  readonly #removing = new Set<Promise<unknown>>()
+  /** The revision that wrote the present life. Each later life has another one. */
+  #revision = 0
+
+  constructor(options: RaftLogOptions) {
+    this.#options = options
+    this.#clock = options.clock ?? systemClock
+    this.#lease = new Lease(this.#clock, options)
+  }
+
+  get lease(): LeaseState {
+    return this.#lease.state
+  }
+
+  begin(): Promise<Remembered> {
+    return this.#lease.acquire({
+      version: async () =>
+        valueOf(await this.#options.store.try.keyValue(this.#leaseKey))?.modRevision ?? 0,
+      begin: (version) => this.#begin(version),
+      renew: async () => valueOf(await this.#write(this.#leaseKey, '')).succeeded,
+    })
+  }
+
+  async #begin(version: number): Promise<Remembered | undefined> {
+    const store = this.#options.store.try
+    const known = valueOf(await store.keyValue(this.#livesKey))
+    const lives = readLives(known?.value)
+    const life = `r${1 + Number(lives.at(-1)?.slice(1) ?? 0)}`
+    const value = JSON.stringify([...lives, life].slice(-livesMax))
+    // Each new life writes the lease. So an unchanged lease means unchanged lives.
+    const written = valueOf(
+      await store.txn({
+        compare: [{ key: this.#leaseKey, is: 'equal', target: 'modRevision', than: version }],
+        success: [
+          { type: 'put', key: this.#livesKey, value },
+          { type: 'put', key: this.#leaseKey, value: '' },
+        ],
+      }),
+    )
+    if (!written.succeeded) return undefined
+    this.#revision = written.revision
+    // The earlier life can save nothing any more, so this is everything that it decided.
+    const prefix = this.#decisionKey('')
+    const { kvs } = valueOf(await store.range({ key: prefix, end: `${prefix.slice(0, -1)}0` }))
+    return { life, lives, decisions: kvs.map((one) => readDecision(JSON.parse(one.value))) }
+  }
+
+  async save(decision: Decision): Promise<void> {
+    const until = this.#clock.elapsed() + (this.#options.retryMs ?? 10_000)
+    let mayBeSaved = false
+    for (;;) {
+      const key = this.#decisionKey(decision.transaction)
+      const outcome = await this.#write(key, JSON.stringify(decision))
+      if (outcome.type === 'ok') {
+        if (outcome.value.succeeded) return
+        throw takenOver(this.#options.name, mayBeSaved)
+      }
+      mayBeSaved ||= outcome.type === 'unknown'
+      // To save the same decision twice is safe.
+      if (this.#clock.elapsed() >= until) throw new Error(outcome.text)
+      await this.#clock.sleep(againMs)
+    }
+  }
+
+  remove(transaction: string): void {
+    // A lost removal costs the next life one look at participants that have ended.
+    const removing = this.#options.store.try.delete(this.#decisionKey(transaction))
+    this.#removing.add(removing)
+    void removing.then(() => this.#removing.delete(removing))
+  }
+
+  /** Waits for what is being removed. The client of the store stays open. */
+  async close(): Promise<void> {
+    await this.#lease.end()
+    await Promise.all(this.#removing)
+  }
+
+  get #leaseKey(): string {
+    return `lockstep/tx/${this.#options.name}/lease`
+  }
+
+  get #livesKey(): string {
+    return `lockstep/tx/${this.#options.name}/lives`
+  }
+
+  #decisionKey(transaction: string): string {
+    return `lockstep/tx/${this.#options.name}/decision/${transaction}`
+  }
+
+  /** Writes a key unless another life has begun. */
+  #write(
+    key: string,
+    value: string,
+  ): Promise<Outcome<{ readonly revision: number; readonly succeeded: boolean }>> {
+    const than = { is: 'equal', target: 'modRevision', than: this.#revision } as const
+    return this.#options.store.try.txn({
+      compare: [{ key: this.#livesKey, ...than }],
+      success: [{ type: 'put', key, value }],
+    })
+  }
+}
+
+function valueOf<Value>(outcome: Outcome<Value>): Value {
+  if (outcome.type === 'ok') return outcome.value
+  throw new TxError('log-failed', `the decision log does not answer: ${outcome.text}`)
+}
+
+function readLives(text: string | undefined): readonly string[] {
+  return text === undefined ? [] : readSnapshot({ lives: JSON.parse(text), decisions: [] }).lives
+}

@@ -1,0 +1,83 @@
+import type { Decision, DecisionLog, Remembered } from '../core/decision-log.ts'
+import { type LogRecord, type LogSnapshot, readRecord, readSnapshot } from './log-record.ts'
+
+/** A durable place for records that keeps their order. Only one process can have it open. */
+export interface RecordStore<One = LogRecord, All = LogSnapshot> {
+  /** What a crash left, in order. */
+  readonly saved: { readonly snapshot: unknown; readonly entries: readonly unknown[] }
+  /** Draws a name that no earlier life has. */
+  newLife(): string
+  /** Resolves once the record, and everything before it, is durable. */
+  append(record: One): Promise<void>
+  /** Replaces everything that was appended so far. Nothing waits for it. */
+  compact(snapshot: All): void
+  close(): Promise<void>
+}
+
+/** The number of earlier lives whose prepared parts recovery can still judge. */
+const livesMax = 1_000
+/** A snapshot replaces the log after this many records. */
+const compactAfter = 10_000
+
+/** A decision log that writes one record after the other. */
+export class RecordedDecisions implements DecisionLog {
+  readonly #store: RecordStore
+  readonly #decisions = new Map<string, Decision>()
+  readonly #removed: string[] = []
+  #lives: readonly string[] = []
+  /** The number of records since the last snapshot. */
+  #records = 0
+
+  constructor(store: RecordStore) {
+    this.#store = store
+  }
+
+  async begin(): Promise<Remembered> {
+    const { lives, decisions } = readSnapshot(this.#store.saved.snapshot)
+    this.#lives = lives
+    for (const decision of decisions) this.#decisions.set(decision.transaction, decision)
+    for (const entry of this.#store.saved.entries) this.#apply(readRecord(entry))
+    const remembered = { lives: this.#lives, decisions: [...this.#decisions.values()] }
+    const life = this.#store.newLife()
+    await this.#write({ type: 'life', life })
+    return { ...remembered, life }
+  }
+
+  save(decision: Decision): Promise<void> {
+    this.flush()
+    return this.#write({ type: 'decision', decision })
+  }
+
+  /** A removal waits for the next decision, and shares its sync. */
+  remove(transaction: string): void {
+    this.#removed.push(transaction)
+  }
+
+  flush(): void {
+    // A lost removal costs one more look at participants that have ended.
+    for (const transaction of this.#removed.splice(0))
+      this.#write({ type: 'removed', transaction }).catch(() => undefined)
+  }
+
+  close(): Promise<void> {
+    this.flush()
+    return this.#store.close()
+  }
+
+  async #write(record: LogRecord): Promise<void> {
+    this.#apply(record)
+    const written = this.#store.append(record)
+    if (this.#records >= Math.max(compactAfter, 2 * this.#decisions.size)) {
+      this.#records = 0
+      this.#store.compact({ lives: this.#lives, decisions: [...this.#decisions.values()] })
+    }
+    await written
+  }
+
+  #apply(record: LogRecord): void {
+    this.#records++
+    if (record.type === 'life') this.#lives = [...this.#lives, record.life].slice(-livesMax)
+    else if (record.type === 'removed') this.#decisions.delete(record.transaction)
+    else this.#decisions.set(record.decision.transaction, record.decision)
+  }
+}

@@ -1,0 +1,64 @@
+/** The evidence of a branch in PostgreSQL is `xid/timeline/incarnation`. `xid-rules.ts` says why. */
+import type { BranchEnd } from '../../core/resource.ts'
+import { type BranchPhase, provenEnd, soundXidRules, type XidSource } from '../xid-rules.ts'
+import type { PostgresPool } from './postgres-pool.ts'
+
+/** Aurora refuses the WAL functions. Its replicas share their storage with the primary. */
+const timelineSql = `case when to_regproc('aurora_version') is null
+  then left(pg_walfile_name(pg_current_wal_lsn()), 8) else 'shared' end`
+
+/**
+ * The postmaster outlives the crash of a backend, so its start time is not enough. Crash recovery also
+ * resets the statistics and writes a checkpoint. Before version 15, reading statistics waits for the
+ * collector, so the checkpoint serves there. Either may also change without a crash, which errs on the
+ * safe side.
+ */
+const incarnationSql = `extract(epoch from pg_postmaster_start_time())::text || '-' ||
+  case when current_setting('server_version_num')::int >= 150000
+    then extract(epoch from pg_stat_get_bgwriter_stat_reset_time())::text
+    else (pg_control_checkpoint()).checkpoint_lsn::text end`
+
+/**
+ * A query for the evidence, as the column `xid`. It has no row if the expression `xid` is null.
+ *
+ * `isFlushed` is the SQL condition under which preparing the branch waits for the disk.
+ */
+export function selectEvidence(xid: string, isFlushed = 'true'): string {
+  return `select format('%s/%s/%s', own, case when ${isFlushed} then ${timelineSql} end, ${incarnationSql}) as xid
+    from (select ${xid} as own offset 0) assigned where own is not null`
+}
+
+/** A replica may not have replayed the end of the transaction yet, so it gives no row. */
+const selectStatus = `select pg_xact_status($1::xid8) as status, ${timelineSql} as timeline,
+  ${incarnationSql} as incarnation where not pg_is_in_recovery()`
+
+/** PostgreSQL's code for an xid that it has not given out yet: invalid_parameter_value. */
+const inTheFuture = '22023'
+
+const ends: Readonly<Record<string, BranchEnd>> = {
+  committed: 'committed',
+  aborted: 'rolled-back',
+  'in progress': 'open',
+}
+
+/** Asks the server how the transaction with this evidence ended. */
+export async function endByEvidence(
+  pool: Pick<PostgresPool, 'query'>,
+  evidence: string,
+  phase: BranchPhase,
+): Promise<BranchEnd> {
+  if (evidence === '') return 'unknown'
+  // The position of a checkpoint has a slash of its own.
+  const [xid = '', timeline, ...rest] = evidence.split('/')
+  try {
+    const { rows } = await pool.query(selectStatus, [xid])
+    const [now] = rows as readonly (XidSource & { readonly status: string | null })[]
+    if (now === undefined) return 'open'
+    // Decision logs of earlier releases hold a bare xid, which is taken to be of this timeline.
+    const origin = { incarnation: rest.join('/'), timeline: timeline ?? now.timeline }
+    return provenEnd(ends[now.status ?? ''] ?? 'unknown', soundXidRules.isOwn(origin, now, phase))
+  } catch (error) {
+    if ((error as { readonly code?: unknown }).code === inTheFuture) return 'rolled-back'
+    throw error
+  }
+}

@@ -1,0 +1,84 @@
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
+import { TxError } from '../core/tx-error.ts'
+import { Markers } from '../sql/markers.ts'
+import type { SqlDatabase } from '../sql/sql-database.ts'
+
+/**
+ * A database that cannot promise a commit, such as SQLite. A transaction can have one such resource.
+ *
+ * 1. All other participants promise, and the log notes them.
+ * 2. This database commits its changes together with a marker row. This commit is the decision.
+ * 3. The other participants commit.
+ *
+ * After a crash, recovery looks for the marker. While this database is away, the others keep their locks.
+ *
+ * Source: the 'last agent' of Samaras, Britton, Citron and Mohan, 'Two-phase commit optimizations and
+ * tradeoffs in the commercial environment', 1993.
+ */
+export class LastResource<Session> implements Resource<Session> {
+  readonly kind = 'last'
+  readonly #database: SqlDatabase<Session>
+  readonly #markers: Markers
+
+  constructor(database: SqlDatabase<Session>) {
+    this.#database = database
+    this.#markers = new Markers(database, 'lockstep_marker')
+  }
+
+  /** Creates the table `lockstep_marker` if it does not exist. Call this before the first transaction. */
+  create(): Promise<void> {
+    return this.#markers.create()
+  }
+
+  begin({ id, timeoutMs }: BranchOptions): Promise<Branch<Session>> {
+    return new Promise((begun, failed) => {
+      // The local transaction stays open until the coordinator has chosen its end.
+      const ended: Promise<void> = this.#database.transaction(timeoutMs, async (session, run) => {
+        const mayCommit = await new Promise<boolean>((choose) => {
+          const end = (choice: boolean): Promise<void> => {
+            choose(choice)
+            return ended
+          }
+          begun(branchOf(session, end))
+        })
+        if (!mayCommit) throw new TxError('rolled-back', `${id} was rolled back`)
+        await this.#markers.open(run, id)
+      })
+      ended.catch(failed)
+    })
+  }
+
+  /** The parts whose marker may still be needed. Recovery finishes them once the log has forgotten them. */
+  prepared(prefix: string): Promise<readonly string[]> {
+    return this.#markers.search(prefix)
+  }
+
+  /** Lets the marker expire. The end of the part cannot change any more. */
+  finish({ id }: BranchKey): Promise<BranchEnd> {
+    return this.#markers.transaction(async (run) => {
+      const marker = await this.#markers.fence(run, id)
+      if (marker !== 'open') return marker
+      await this.#markers.end(run, id, 'committed')
+      return 'committed'
+    })
+  }
+
+  /** A part that has not committed by now can never commit. */
+  async endOf({ id }: BranchKey): Promise<BranchEnd> {
+    const marker = await this.#markers.transaction((run) => this.#markers.fence(run, id))
+    return marker === 'open' ? 'committed' : marker
+  }
+}
+
+function branchOf<Session>(
+  session: Session,
+  end: (mayCommit: boolean) => Promise<void>,
+): Branch<Session> {
+  return {
+    session,
+    changes: () => Promise.resolve(''),
+    prepare: () => Promise.reject(new TxError('invalid-option', 'a last resource cannot prepare')),
+    commit: () => end(true),
+    rollback: () => end(false).catch(() => undefined),
+  }
+}

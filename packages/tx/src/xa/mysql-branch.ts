@@ -1,0 +1,101 @@
+import type { Branch } from '../core/resource.ts'
+import { StatementGuard } from '../sql/statement-guard.ts'
+import { TxError } from '../core/tx-error.ts'
+import { guardedSession, type MysqlConnection, type MysqlSession } from '../sql/mysql/mysql-session.ts'
+import { ownerLock } from './mysql-orphans.ts'
+
+/** What a part needs of its resource. */
+interface Home {
+  /** The connection belongs to the prepared part from now on. */
+  prepared(): void
+  /** Rolls back a part that may be prepared. */
+  rollback(): Promise<unknown>
+}
+
+/** The name of a part in an `XA` statement: the transaction, and then the resource. */
+export function xidOf(id: string): string {
+  const at = id.lastIndexOf('/')
+  return [id.slice(0, at), id.slice(at + 1)]
+    .map((part) => `'${part.replaceAll("'", "''")}'`)
+    .join(',')
+}
+
+/** The part of a transaction in one MariaDB or MySQL database. */
+export class MysqlBranch<Connection extends MysqlConnection>
+  implements Branch<MysqlSession<Connection>>
+{
+  readonly session: MysqlSession<Connection>
+  readonly #connection: Connection
+  readonly #id: string
+  readonly #home: Home
+  readonly #guard: StatementGuard
+  #isEnded = false
+  #preparing: Promise<unknown> | undefined
+
+  constructor(connection: Connection, id: string, home: Home) {
+    this.#connection = connection
+    this.#id = id
+    this.#home = home
+    this.#guard = new StatementGuard(id)
+    this.session = guardedSession(connection, this.#guard)
+  }
+
+  /** Even a `select` can write, by a function. So the part never votes 'read only'. */
+  async changes(): Promise<string> {
+    this.#guard.closeForCommit()
+    await this.#connection.query(`xa end ${xidOf(this.#id)}`)
+    return ''
+  }
+
+  async prepare(): Promise<void> {
+    this.#end()
+    this.#preparing = this.#connection
+      .query(`do get_lock(${ownerLock}, 0)`, [this.#id])
+      .then(() => this.#connection.query(`xa prepare ${xidOf(this.#id)}`))
+    try {
+      await this.#preparing
+      this.#home.prepared()
+    } catch (error) {
+      this.#connection.destroy()
+      throw error
+    }
+  }
+
+  async commit(): Promise<void> {
+    this.#end()
+    try {
+      await this.#connection.query(`xa commit ${xidOf(this.#id)} one phase`)
+      this.#connection.release()
+    } catch (error) {
+      this.#connection.destroy()
+      throw error
+    }
+  }
+
+  async rollback(): Promise<void> {
+    this.#guard.close()
+    if (this.#preparing !== undefined) {
+      await this.#preparing.catch(() => undefined)
+      await this.#home.rollback().catch(() => undefined)
+      return
+    }
+    if (this.#isEnded) return
+    this.#isEnded = true
+    // A statement may wait for a lock. The server rolls back what a closed connection left.
+    if (this.#guard.isBusy) return this.#connection.destroy()
+    const xid = xidOf(this.#id)
+    // The work may have ended already, by `changes` or by an error such as a deadlock.
+    await this.#connection.query(`xa end ${xid}`).catch(() => undefined)
+    try {
+      await this.#connection.query(`xa rollback ${xid}`)
+      this.#connection.release()
+    } catch {
+      this.#connection.destroy()
+    }
+  }
+
+  #end(): void {
+    if (this.#isEnded) throw new TxError('transaction-over', `${this.#id} has ended already`)
+    this.#isEnded = true
+  }
+}

@@ -1,0 +1,59 @@
+/**
+ * Knows when a prepared part may be ended by another connection than its owner.
+ *
+ * MariaDB can lose a commit that comes while the owner disconnects:
+ *
+ * 1. The server frees the name of the part. InnoDB still counts the part as the owner's.
+ * 2. Another connection sends `XA COMMIT`. The server forgets the name, and answers with success.
+ * 3. InnoDB has committed nothing. The part keeps its locks, and is invisible until the server restarts.
+ *
+ * So the owner holds a named lock. Others wait until this lock has been free for a while, because no
+ * ordinary user can see the end of step 1.
+ */
+import { type Milliseconds, systemClock } from '@lockstep/process'
+import type { MysqlConnection } from '../sql/mysql/mysql-session.ts'
+
+const graceMs: Milliseconds = 1_000
+
+/** The name of the owner's lock, with a `?` for the part. MySQL allows 64 characters. */
+export const ownerLock = 'sha2(?, 256)'
+
+/** A prepared transaction, as `XA RECOVER` lists it. */
+interface Recovered {
+  readonly gtrid_length: number
+  readonly data: string
+}
+
+/** The prepared parts of one server whose owners have left. */
+export class Orphans {
+  /** When each part was first seen without its owner. */
+  readonly #since = new Map<string, Milliseconds>()
+
+  /** Returns all prepared parts that begin with the prefix, and notes the orphans among them. */
+  async search(connection: MysqlConnection, prefix: string): Promise<readonly string[]> {
+    const [rows] = await connection.query('xa recover')
+    const all = new Set(
+      (rows as readonly Recovered[]).map(
+        ({ gtrid_length, data }) => `${data.slice(0, gtrid_length)}/${data.slice(gtrid_length)}`,
+      ),
+    )
+    for (const id of this.#since.keys()) if (!all.has(id)) this.#since.delete(id)
+    const found = [...all].filter((id) => id.startsWith(prefix))
+    for (const id of found.filter((one) => !this.#since.has(one))) {
+      const [free] = await connection.query(`select 1 from dual where is_free_lock(${ownerLock})`, [
+        id,
+      ])
+      if ((free as readonly unknown[]).length > 0) this.#since.set(id, systemClock.elapsed())
+    }
+    return found
+  }
+
+  /** Waits until the part may be ended. Returns false at once if no search has found it as an orphan. */
+  async adopt(id: string): Promise<boolean> {
+    const since = this.#since.get(id)
+    if (since === undefined) return false
+    await systemClock.sleep(since + graceMs - systemClock.elapsed())
+    this.#since.delete(id)
+    return true
+  }
+}

@@ -1,0 +1,42 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { ending } from '../../src/sql/postgres/local-transaction.ts'
+import { statementFinder } from '../../src/sql/postgres/statement-kind.ts'
+
+const find = await statementFinder()
+
+const endings = [
+  ['commit'],
+  ['END', 'work'],
+  ['abort'],
+  ['rollback', 'and', 'chain'],
+  ['prepare', 'transaction', "'own'"],
+]
+const others = [
+  ['select', "'; commit'"],
+  ['select', String.raw`E'\'; commit; \''`],
+  ['select', "'\n\t\u0001\"汉'"],
+  ['select', '1', 'as', '"; commit"'],
+  ['do', '$x$ begin perform 1; end $x$'],
+  ['select', 'case', 'when', 'true', 'then', '1', 'end'],
+  ['rollback', 'to', 'mine'],
+  ['rollback', 'work', 'to', 'savepoint', 'mine'],
+  ['prepare', 'transactions', 'as', 'select', '1'],
+  [],
+]
+const gap = fc.constantFrom(' ', '\n', " -- it's; commit\n", '/* ; /* inner */ ; end */')
+
+test('the end of a transaction is found wherever it stands, but not in a value or a comment', () => {
+  const statement = fc.record({ words: fc.constantFrom(...others, ...endings), gap })
+  const property = fc.property(fc.array(statement, { maxLength: 4 }), (statements) => {
+    const sql = statements.map((one) => ['', ...one.words, ''].join(one.gap)).join(';')
+    const first = statements.find(({ words }) => endings.includes(words))
+    expect(find(sql, ending)).toBe(first?.words[0])
+  })
+  fc.assert(property, { numRuns: 1000 })
+})
+
+test('a deep expression hides nothing, and a broken text is left to the database', () => {
+  expect(find(`select 1${'+1'.repeat(20_000)}; commit`, ending)).toBe('commit')
+  expect(find("select 'open; commit", ending)).toBeUndefined()
+})
