@@ -7,7 +7,7 @@ import { TccParticipant } from '../tcc/participant.ts'
 import type { TccRules } from '../tcc/rules.ts'
 import { textOf, TxError } from '../core/tx-error.ts'
 import type { BankReply, Booking, FencedRequest } from './messages.ts'
-import { type BookEntry, checkMoney, FencedBook, move, type Move, moveNow } from './fenced-book.ts'
+import { type BookEntry, checkMoney, FencedBook, move, type Move, moveNow } from './fenced-ledger.ts'
 
 const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
   trying: 'open',

@@ -6,7 +6,7 @@ import { soundTccRules, type TccRules } from '../tcc/rules.ts'
 import { soundXidRules, type XidRules } from '../sql/xid-rules.ts'
 import { type BankRules, soundBank } from './bank.ts'
 import type { LabMode } from './config.ts'
-import type { NotingRules } from './noting-bank.ts'
+import type { NotingRules } from './at-bank.ts'
 import type { TxOp } from './work.ts'
 
 /** What a program must do for its coordinator. */

@@ -6,7 +6,7 @@ import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
 import { type BankEntry, BankServer } from './bank.ts'
 import { modeOf, type TxLabConfig } from './config.ts'
 import { FencedBank } from './fenced-bank.ts'
-import type { BookEntry } from './fenced-book.ts'
+import type { BookEntry } from './fenced-ledger.ts'
 import {
   bankRules,
   coordinatorRules,
@@ -16,9 +16,9 @@ import {
   tccRules,
   xidRules,
 } from './flaws.ts'
-import { FourBooks, type ModeEntry } from './four-books.ts'
-import type { NotedEntry } from './noted-book.ts'
-import { NotingBank } from './noting-bank.ts'
+import { FourBooks, type ModeEntry } from './four-mode-bank.ts'
+import type { NotedEntry } from './at-ledger.ts'
+import { NotingBank } from './at-bank.ts'
 import { RemoteBank } from './remote-bank.ts'
 import { RemoteFencedBank } from './remote-fenced-bank.ts'
 import { SagaNode } from './saga-node.ts'

@@ -1,6 +1,6 @@
 import { run, swarm } from '@lockstep/sim'
 import { expect, test } from 'vitest'
-import type { FourBooksView } from '../../src/lab/four-books.ts'
+import type { FourBooksView } from '../../src/lab/four-mode-bank.ts'
 import { txLab } from '../../src/lab/lab.ts'
 
 const id = 'tx-four-modes'

@@ -2,7 +2,7 @@ import { swarm, swarmScenario } from '@lockstep/sim'
 import { labCases } from '@lockstep/sim/testing'
 import { describe, expect, test } from 'vitest'
 import { txLab } from '../../src/lab/lab.ts'
-import { rareMarks } from '../../src/lab/report.ts'
+import { rareMarks } from '../../src/lab/reports.ts'
 
 const long = process.env['LOCKSTEP_LONG'] === '1'
 

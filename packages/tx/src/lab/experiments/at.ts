@@ -30,7 +30,7 @@ const automatic: TxExperiment = {
   ...staged,
   id: 'tx-at',
   chapter: 'at',
-  code: 'packages/tx/src/lab/noting-bank.ts##commit',
+  code: 'packages/tx/src/lab/at-bank.ts##commit',
   windowMs: [0, 265],
   minutes: 3,
   after: ['tx-two-phase-commit'],

@@ -25,7 +25,7 @@ const tryConfirm: TxExperiment = {
   ...staged,
   id: 'tx-tcc',
   chapter: 'tcc',
-  code: 'packages/tx/src/lab/fenced-book.ts#move',
+  code: 'packages/tx/src/lab/fenced-ledger.ts#move',
   windowMs: [0, 220],
   minutes: 3,
   after: ['tx-two-phase-commit'],

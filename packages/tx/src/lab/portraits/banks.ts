@@ -2,7 +2,7 @@ import type { Box, BoxRow, Label, Portrait, Span } from '@lockstep/sim'
 import { type BankView, openingBalance, type UndoRecord } from '../bank.ts'
 import type { FencedBankView } from '../fenced-bank.ts'
 import { shortName, signed } from '../transaction-text.ts'
-import { colours, shownMax } from './view.ts'
+import { colours, shownMax } from '../views.ts'
 
 type AccountRow = Omit<BoxRow, 'name'>
 type FenceView = FencedBankView['fences'][number]

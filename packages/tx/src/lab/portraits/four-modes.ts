@@ -1,7 +1,7 @@
 import type { BoxRow, Portrait } from '@lockstep/sim'
 import type { LabMode } from '../config.ts'
-import type { FourBooksView, Hold } from '../four-books.ts'
-import { colours } from './view.ts'
+import type { FourBooksView, Hold } from '../four-mode-bank.ts'
+import { colours } from '../views.ts'
 
 /** The modes as Seata spells them. */
 export const modeNames: Readonly<Record<LabMode, string>> = {

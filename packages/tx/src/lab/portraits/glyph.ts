@@ -3,7 +3,7 @@ import type { Glyph, GlyphShape, Label } from '@lockstep/sim'
 import type { BranchEnd } from '../../core/resource.ts'
 import type { LabMessage } from '../messages.ts'
 import { signed } from '../transaction-text.ts'
-import { colours } from './view.ts'
+import { colours } from '../views.ts'
 
 const { first, second } = colours
 

@@ -1,9 +1,9 @@
 import type { RaftView, StoreOp } from '@lockstep/raft'
-import type { BankView } from '../bank.ts'
-import type { FencedBankView } from '../fenced-bank.ts'
-import type { FourBooksView } from '../four-books.ts'
-import type { SagaNodeView } from '../saga-node.ts'
-import type { TxNodeView } from '../tx-node.ts'
+import type { BankView } from './bank.ts'
+import type { FencedBankView } from './fenced-bank.ts'
+import type { FourBooksView } from './four-mode-bank.ts'
+import type { SagaNodeView } from './saga-node.ts'
+import type { TxNodeView } from './tx-node.ts'
 
 /** A Raft node of the shared decision log. */
 export type LogNodeView = RaftView<StoreOp> & { readonly is?: undefined }

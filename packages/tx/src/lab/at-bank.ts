@@ -14,7 +14,7 @@ import type { BranchEnd } from '../core/resource.ts'
 import { textOf } from '../core/tx-error.ts'
 import type { BankView } from './bank.ts'
 import type { BankReply, BankRequest, BranchRequest, Change, Deposit } from './messages.ts'
-import { amountOf, NotedBook, type NotedEntry } from './noted-book.ts'
+import { amountOf, NotedBook, type NotedEntry } from './at-ledger.ts'
 import { Xids } from './xids.ts'
 
 /** The decisions of a bank that undoes its changes. */

@@ -4,7 +4,7 @@ import type { Phase } from '../phase-port.ts'
 import type { SagaNodeView } from '../saga-node.ts'
 import { shortName } from '../transaction-text.ts'
 import type { TxNodeView } from '../tx-node.ts'
-import { colours, type LogNodeView, shownMax } from './view.ts'
+import { colours, type LogNodeView, shownMax } from '../views.ts'
 
 /** Where a mode has its own word for a phase. */
 const phaseWords: Readonly<Partial<Record<LabMode, Partial<Record<Phase, string>>>>> = {

@@ -4,8 +4,8 @@ import { modeOf, type TxLabConfig } from '../config.ts'
 import { logNodes } from '../shared-log.ts'
 import { banks } from '../work.ts'
 import { modeNames } from './four-modes.ts'
-import { portrait } from './portrait.ts'
-import type { View } from './view.ts'
+import { portrait } from '../portraits.ts'
+import type { View } from '../views.ts'
 
 /** What the pictures of this lab mean. */
 export const legend: Legend = {

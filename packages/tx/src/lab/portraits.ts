@@ -1,8 +1,8 @@
 import type { Portrait } from '@lockstep/sim'
-import { fencedBankPortrait, lockingBankPortrait } from './banks.ts'
-import { coordinatorPortrait, logNodePortrait, orchestratorPortrait } from './coordinators.ts'
-import { fourModesPortrait } from './four-modes.ts'
-import type { View } from './view.ts'
+import { fencedBankPortrait, lockingBankPortrait } from './portraits/banks.ts'
+import { coordinatorPortrait, logNodePortrait, orchestratorPortrait } from './portraits/coordinators.ts'
+import { fourModesPortrait } from './portraits/four-modes.ts'
+import type { View } from './views.ts'
 
 /** The spans and the boxes of a participant. */
 export function portrait(any: unknown): Portrait {
