@@ -38,6 +38,16 @@ const worlds: readonly string[] = ['sim', 'host', 'check', 'cluster', 'servers']
  */
 const within: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   raft: { core: [], store: ['core'] },
+  tx: {
+    core: [],
+    sql: ['core'],
+    log: ['core', 'sql'],
+    xa: ['core', 'sql'],
+    at: ['core', 'sql'],
+    tcc: ['core', 'sql'],
+    saga: ['core', 'log', 'tcc'],
+    outbox: ['core', 'sql', 'tcc', 'saga'],
+  },
 }
 
 const isArea = ({ name, folder }: Room): boolean =>

@@ -11,9 +11,15 @@ export type {
   RecoveryReport,
   RunOptions,
 } from './core/coordinator-options.ts'
-export type { DecidedBranch, Decision, DecisionLog, Remembered } from './core/decision-log.ts'
+export type {
+  DecidedBranch,
+  Decision,
+  DecisionLog,
+  LeaseState,
+  Remembered,
+} from './core/decision-log.ts'
 export type { GlobalTransaction } from './core/global-transaction.ts'
-export type { LeaseOptions, LeaseState } from './log/lease.ts'
+export type { LeaseOptions } from './log/lease.ts'
 export type { LogRecord, LogSnapshot } from './log/log-record.ts'
 export { MysqlDatabase } from './sql/mysql/mysql-database.ts'
 export { type MysqlPool, MysqlResource } from './xa/mysql-resource.ts'
@@ -30,7 +36,11 @@ export type { TxObserver } from './core/observer.ts'
 export { type PgliteClient, PglitePool } from './sql/postgres/pglite-pool.ts'
 export { PostgresDatabase } from './sql/postgres/postgres-database.ts'
 export { PostgresLog, type PostgresLogOptions } from './log/postgres-log.ts'
-export type { PostgresConnection, PostgresPool, PostgresResult } from './sql/postgres/postgres-pool.ts'
+export type {
+  PostgresConnection,
+  PostgresPool,
+  PostgresResult,
+} from './sql/postgres/postgres-pool.ts'
 export { PostgresResource, type PostgresSession } from './xa/postgres-resource.ts'
 export { RaftLog, type RaftLogOptions, type RaftStore } from './log/raft-log.ts'
 export { RecordedDecisions, type RecordStore } from './log/recorded-decisions.ts'

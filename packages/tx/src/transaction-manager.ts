@@ -1,7 +1,10 @@
+import { option } from '@lockstep/process/async'
 import type { Coordinator } from './core/coordinator.ts'
 import type { RunOptions } from './core/coordinator-options.ts'
 import type { GlobalTransaction } from './core/global-transaction.ts'
+import { checkTxOptions } from './core/options.ts'
 import type { Mode, Resources } from './core/resource.ts'
+import { aTimeout } from './core/timeout.ts'
 import { TxError } from './core/tx-error.ts'
 
 /** Ends the work of a transaction. Returns what `Coordinator.run` returns. */
@@ -20,6 +23,11 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
 
   /** The options hold for every transaction. */
   constructor(coordinator: Coordinator<All>, options: RunOptions<In> = {}) {
+    checkTxOptions<RunOptions>(options, {
+      mode: option.text,
+      timeoutMs: aTimeout,
+      signal: option.any,
+    })
     this.#coordinator = coordinator
     this.#options = options
   }

@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/process/async'
 import { Coordinator, type Decision, TxError } from '@lockstep/tx'
 import { document, note, say, table } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
@@ -53,7 +54,7 @@ async function recovered({ name, log }: RecoverOptions, databases: Databases): P
     observer: {
       recovered: (transaction, database, end) => ended.push({ transaction, database, end }),
       failed: (database, error) => {
-        failed[database] = error instanceof Error ? error.message : String(error)
+        failed[database] = messageOf(error)
       },
     },
   }).catch((error: unknown) => {

@@ -1,11 +1,19 @@
 import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
-import { textOf, TxError } from '../core/tx-error.ts'
+import { backoffMs, type BackoffOptions, messageOf } from '@lockstep/process/async'
+import { jitterOf } from '../core/jitter.ts'
+import { aClock, anyWait, checkTxOptions } from '../core/options.ts'
+import { TxError } from '../core/tx-error.ts'
 
 /** Options of a database whose changes can be undone. */
 export interface AtOptions {
   /** How long a statement waits for a row that another transaction has changed. Default: 1 s. */
   readonly lockWaitMs?: Milliseconds
   readonly clock?: Clock
+}
+
+/** @throws {TxError} `invalid-option`. */
+export function checkAtOptions(options: AtOptions): void {
+  checkTxOptions(options, { lockWaitMs: anyWait, clock: aClock })
 }
 
 /** A statement that can be tried again. */
@@ -18,8 +26,7 @@ export interface Attempt<Value> {
 }
 
 /** The first pause is short: most locks belong to a transaction that has committed, and cleans up now. */
-const pauseMsFirst: Milliseconds = 1
-const pauseMsMax: Milliseconds = 100
+const backoff: BackoffOptions = { firstMs: 1, longestMs: 100 }
 
 /**
  * Runs a statement, and again while its rows are locked.
@@ -32,17 +39,17 @@ export async function whenUnlocked<Value>(
   { clock = systemClock, lockWaitMs = 1_000 }: AtOptions,
 ): Promise<Value> {
   const until = clock.elapsed() + lockWaitMs
-  for (let pauseMs = pauseMsFirst; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+  for (let pauses = 0; ; pauses++) {
     try {
       return await attempt.run()
     } catch (cause) {
       if (!attempt.isLocked(cause)) throw cause
       if (clock.elapsed() >= until) {
-        const text = `gave up after ${lockWaitMs} ms: ${textOf(cause)}`
+        const text = `gave up after ${lockWaitMs} ms: ${messageOf(cause)}`
         throw new TxError('row-locked', text, { cause })
       }
       await attempt.undo?.()
-      await clock.sleep(pauseMs)
+      await clock.sleep(backoffMs(backoff, pauses, jitterOf(clock)))
     }
   }
 }

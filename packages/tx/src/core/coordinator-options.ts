@@ -1,7 +1,9 @@
 import type { InterruptibleClock, Milliseconds, Signal } from '@lockstep/process'
+import { option, type OptionRules } from '@lockstep/process/async'
 import type { Decision, DecisionLog } from './decision-log.ts'
 import type { WithLabRules } from './lab-rules.ts'
 import type { TxObserver } from './observer.ts'
+import { aClock, anyWait, atLeast } from './options.ts'
 import type { Recovered } from './recovery.ts'
 import type { Mode, Resources } from './resource.ts'
 import type { TxRules } from './rules.ts'
@@ -30,6 +32,18 @@ export interface CoordinatorOptions<All extends Resources> extends WithLabRules<
   readonly observer?: TxObserver
   /** A tracer of OpenTelemetry. Each transaction gets a span, and each of its phases gets a child. */
   readonly tracer?: Tracer
+}
+
+export const coordinatorOptionRules: OptionRules<Omit<CoordinatorOptions<Resources>, symbol>> = {
+  name: option.required(option.text),
+  resources: option.required(option.any),
+  log: option.required(option.having('begin')),
+  recoverEveryMs: anyWait,
+  patienceMs: anyWait,
+  unfinishedMax: atLeast(0),
+  clock: aClock,
+  observer: option.any,
+  tracer: option.having('startActiveSpan'),
 }
 
 /** Options of one transaction. */

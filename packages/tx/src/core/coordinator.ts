@@ -26,14 +26,15 @@ import {
   orAborted,
   systemClock,
 } from '@lockstep/process'
-import type {
-  Committed,
-  CoordinatorOptions,
-  CoordinatorStatus,
-  RecoveryReport,
-  RunOptions,
+import { endsWithin, guardedObserver, messageOf, Semaphore } from '@lockstep/process/async'
+import {
+  type Committed,
+  coordinatorOptionRules,
+  type CoordinatorOptions,
+  type CoordinatorStatus,
+  type RecoveryReport,
+  type RunOptions,
 } from './coordinator-options.ts'
-import { deadlineOf, endsWithin, mistakeIn } from './deadline.ts'
 import { DecidedTransactions } from './decided.ts'
 import type { DecidedBranch, Decision, Remembered } from './decision-log.ts'
 import {
@@ -43,16 +44,17 @@ import {
   type UnpreparedBranch,
 } from './global-transaction.ts'
 import { labRules } from './lab-rules.ts'
-import { guarded, type TxObserver } from './observer.ts'
+import type { TxObserver } from './observer.ts'
+import { checkTxOptions } from './options.ts'
 import { type Recovered, recoverOnce } from './recovery.ts'
 import { resourcesByName } from './participants-by-mode.ts'
 import type { BranchEnd, Mode, Resource, Resources } from './resource.ts'
 import { soundRules, type TxRules } from './rules.ts'
 import { takenOver } from './taken-over.ts'
+import { deadlineOf, mistakeIn, timedOut } from './timeout.ts'
 import { traced } from './tracing.ts'
 import { checkCoordinatorName, checkResourceName, transactionText } from './transaction-id.ts'
-import { Turns } from './turns.ts'
-import { textOf, TxError } from './tx-error.ts'
+import { TxError } from './tx-error.ts'
 
 /** The pause before a participant that is not sure yet is asked again. */
 const askAgainMs: Milliseconds = 50
@@ -73,7 +75,7 @@ export class Coordinator<All extends Resources> {
   readonly #decided: DecidedTransactions
   /** The transactions whose end recovery must leave to `run`. */
   readonly #active = new Map<string, Promise<unknown>>()
-  readonly #searches: ReadonlyMap<string, Turns>
+  readonly #searches: ReadonlyMap<string, Semaphore>
   readonly #closing = new Cancellation()
   readonly #watching: Promise<unknown>
   #next = 1
@@ -89,6 +91,7 @@ export class Coordinator<All extends Resources> {
   static async open<All extends Resources>(
     options: CoordinatorOptions<All>,
   ): Promise<Coordinator<All>> {
+    checkTxOptions<CoordinatorOptions<Resources>>(options, coordinatorOptionRules)
     checkCoordinatorName(options.name)
     const resources = resourcesByName(options.resources)
     for (const name of resources.keys()) checkResourceName(name)
@@ -109,16 +112,16 @@ export class Coordinator<All extends Resources> {
     resources: ReadonlyMap<string, Resource>,
     remembered: Remembered,
   ) {
-    const { clock = systemClock, observer = {}, log } = options
+    const { clock = systemClock, observer, log } = options
     this.#options = options
     this.#resources = resources
     this.#clock = clock
     this.#rules = options[labRules] ?? soundRules
-    this.#observer = guarded(observer)
+    this.#observer = guardedObserver(observer, ['decided', 'recovered', 'damaged', 'failed'])
     this.#life = remembered.life
     this.#lives = new Set([...remembered.lives, remembered.life])
     this.#decided = new DecidedTransactions(log, remembered.decisions)
-    this.#searches = new Map(Array.from(resources.keys(), (name) => [name, new Turns()]))
+    this.#searches = new Map(Array.from(resources.keys(), (name) => [name, new Semaphore()]))
     this.#watching = Promise.all(Array.from(resources.keys(), (name) => this.#watch(name)))
   }
 
@@ -197,6 +200,10 @@ export class Coordinator<All extends Resources> {
     await this.#options.log.close()
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
   async #carryOut<Value, In extends Mode>(
     transaction: string,
     work: (transaction: GlobalTransaction<All, In>) => Promise<Value>,
@@ -208,17 +215,18 @@ export class Coordinator<All extends Resources> {
   ): Promise<Committed<Value>> {
     const deadline = deadlineOf(this.#clock, timeoutMs, signal)
     const { resources, tracer } = this.#options
-    const options = { mode, timeoutMs, signal: deadline.signal }
+    const options = { mode, timeoutMs, deadline }
     const participants = new Participants(transaction, resources, options)
     let value: Value
     let ballot: Ballot
     try {
-      value = await orAborted(work(participants), deadline.signal)
+      value = await orAborted(work(participants), deadline)
       ballot = await traced(tracer, 'prepare', {}, () =>
-        orAborted(participants.vote(this.#rules), deadline.signal),
+        orAborted(participants.vote(this.#rules), deadline),
       )
     } catch (error) {
-      const reason = deadline.reasonOf(error)
+      // The database may notice the timeout before the timer of the program does.
+      const reason = deadline.aborted || deadline.leftMs > 0 ? error : timedOut(timeoutMs, error)
       await this.#undo(participants)
       throw reason
     } finally {
@@ -270,7 +278,7 @@ export class Coordinator<All extends Resources> {
         await this.#undo(participants)
         throw cause
       }
-      const text = `the decision log failed: ${textOf(cause)}`
+      const text = `the decision log failed: ${messageOf(cause)}`
       this.#refusal = new TxError('log-failed', `${text}. Open the coordinator again`, { cause })
       if (decision.last !== undefined) {
         // The last part never commits now. So the decision is void, even if the log holds it.
@@ -327,7 +335,7 @@ export class Coordinator<All extends Resources> {
       const { id, resource } = key
       const isUndone = end === 'rolled-back'
       throw isUndone
-        ? new TxError('rolled-back', `'${resource}' did not commit: ${textOf(cause)}`, { cause })
+        ? new TxError('rolled-back', `'${resource}' did not commit: ${messageOf(cause)}`, { cause })
         : new TxError('outcome-unknown', `'${resource}' does not say whether ${id} committed`, {
             cause,
           })
@@ -355,7 +363,7 @@ export class Coordinator<All extends Resources> {
 
   /** Waits for work that never rejects, but not for ever. The work goes on. */
   #patiently(work: Promise<void>): Promise<boolean> {
-    return endsWithin(this.#clock, this.#options.patienceMs ?? 5_000, work)
+    return endsWithin(work, { clock: this.#clock, timeoutMs: this.#options.patienceMs ?? 5_000 })
   }
 
   /** Searches one resource again and again until the coordinator closes. Never rejects. */
@@ -371,7 +379,7 @@ export class Coordinator<All extends Resources> {
 
   /** Two searches of one resource take turns. Else both would end the same parts. */
   async #recover(name: string): Promise<Recovered> {
-    const endTurn = await this.#searches.get(name)?.take()
+    const endTurn = await this.#searches.get(name)?.acquire()
     return await this.#search(name).finally(endTurn)
   }
 

@@ -1,4 +1,3 @@
-import type { LeaseState } from '../log/lease.ts'
 import type { BranchEnd, BranchKey, ResourceKind } from './resource.ts'
 
 /** The part of a decided transaction in one resource. */
@@ -31,6 +30,9 @@ export interface Remembered {
   /** The decisions that were never removed. */
   readonly decisions: readonly Decision[]
 }
+
+/** `expired`: the log has not answered in time. `lost`: another life has begun. */
+export type LeaseState = 'held' | 'expired' | 'lost'
 
 /**
  * The memory of a coordinator. Only decisions to commit are in it: a transaction without one is

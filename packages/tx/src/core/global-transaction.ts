@@ -1,15 +1,18 @@
-import { type Milliseconds, orAborted, type Signal, throwIfAborted } from '@lockstep/process'
+import { type AbortSignal, type Milliseconds, orAborted, throwIfAborted } from '@lockstep/process'
+import { type Deadline, messageOf } from '@lockstep/process/async'
 import type { DecidedBranch } from './decision-log.ts'
 import { type NamedResource, resourceIn } from './participants-by-mode.ts'
 import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resource.ts'
 import type { TxRules, Vote } from './rules.ts'
 import { branchText } from './transaction-id.ts'
-import { textOf, TxError } from './tx-error.ts'
+import { TxError } from './tx-error.ts'
 
 /** What the work of a transaction gets. */
 export interface GlobalTransaction<All extends Resources, In extends Mode = 'xa'> {
   /** The name of the transaction, as recovery and operators see it. */
   readonly id: string
+  /** Is aborted if the time runs out before the decision, or with the signal of `run`. */
+  readonly signal: AbortSignal
   /**
    * Takes a resource into the transaction, and returns its session. The same resource gives the same
    * session again. Rejects once the transaction has ended.
@@ -47,7 +50,7 @@ interface ParticipantsOptions<In extends Mode> {
   readonly mode: In
   readonly timeoutMs: Milliseconds
   /** Ends the transaction early. */
-  readonly signal: Signal
+  readonly deadline: Deadline
 }
 
 /** The parts of one transaction, until all of them have voted. */
@@ -58,7 +61,7 @@ export class Participants<All extends Resources, In extends Mode>
   readonly #resources: All
   readonly #mode: In
   readonly #timeoutMs: Milliseconds
-  readonly #signal: Signal
+  readonly #deadline: Deadline
   readonly #enlisted = new Map<string, Promise<Enlisted>>()
   #voters: readonly Enlisted[] = []
   #isOver = false
@@ -68,22 +71,34 @@ export class Participants<All extends Resources, In extends Mode>
     this.#resources = resources
     this.#mode = options.mode
     this.#timeoutMs = options.timeoutMs
-    this.#signal = options.signal
+    this.#deadline = options.deadline
+  }
+
+  get signal(): AbortSignal {
+    return this.#deadline.signal
   }
 
   async on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>> {
-    throwIfAborted(this.#signal)
+    throwIfAborted(this.#deadline)
     if (this.#isOver) throw new TxError('transaction-over', `${this.id} has ended already`)
     const enlisted =
       this.#enlisted.get(name) ?? this.#enlist(resourceIn(this.#resources, name, this.#mode))
     this.#enlisted.set(name, enlisted)
-    const { branch } = await orAborted(enlisted, this.#signal)
+    const { branch } = await orAborted(enlisted, this.#deadline)
     return branch.session as SessionOf<All[Name], In>
   }
 
   async #enlist({ name, resource }: NamedResource): Promise<Enlisted> {
     const id = branchText(this.id, name)
-    const branch = await resource.begin({ id, timeoutMs: this.#timeoutMs })
+    const deadline = this.#deadline
+    const branch = await resource.begin({
+      id,
+      timeoutMs: this.#timeoutMs,
+      // Few resources read the signal, and it is made on demand.
+      get signal() {
+        return deadline.signal
+      },
+    })
     return { resource: name, id, branch, kind: resource.kind ?? 'xa' }
   }
 
@@ -114,7 +129,7 @@ export class Participants<All extends Resources, In extends Mode>
       }),
     )
     // The time ran out meanwhile, and everything is rolled back.
-    throwIfAborted(this.#signal)
+    throwIfAborted(this.#deadline)
     const written = parts.flatMap(({ resource, kind, branch, key }) =>
       key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
     )
@@ -180,7 +195,7 @@ async function answerOf<Answer>(resource: string, answer: Promise<Answer>): Prom
   try {
     return await answer
   } catch (cause) {
-    const text = `'${resource}' cannot commit, so everything was rolled back: ${textOf(cause)}`
+    const text = `'${resource}' cannot commit, so everything was rolled back: ${messageOf(cause)}`
     throw new TxError('rolled-back', text, { cause })
   }
 }

@@ -17,22 +17,3 @@ export interface TxObserver {
   /** A resource did not do what recovery asked it to do. Recovery asks again. */
   failed?(resource: string, error: unknown): void
 }
-
-/** The same observer, without its errors. */
-export function guarded(observer: TxObserver): Required<TxObserver> {
-  return {
-    decided: (...said) => quietly(() => observer.decided?.(...said)),
-    recovered: (...said) => quietly(() => observer.recovered?.(...said)),
-    damaged: (...said) => quietly(() => observer.damaged?.(...said)),
-    failed: (...said) => quietly(() => observer.failed?.(...said)),
-  }
-}
-
-/** Tells an observer something. What was decided stands, whatever the observer does. */
-export function quietly(tell: () => void): void {
-  try {
-    tell()
-  } catch {
-    // Observers have no say.
-  }
-}

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
 
 /**
  * How one participant of a transaction ended.
@@ -26,6 +26,8 @@ export interface BranchOptions {
   readonly id: string
   /** The transaction ends after this time. No lock may outlive it before the part is prepared. */
   readonly timeoutMs: Milliseconds
+  /** The signal of the transaction. A coordinator always gives one. */
+  readonly signal?: AbortSignal
 }
 
 /**

@@ -1,3 +1,4 @@
+import * as v from 'valibot'
 import { TxError } from './tx-error.ts'
 
 /** The most characters of one stored value, as JSON. */
@@ -14,4 +15,22 @@ export function asStored(value: unknown): unknown {
   if (text.length <= lengthMax) return JSON.parse(text)
   const reason = `an input or a result has ${text.length} characters, and may have ${lengthMax}`
   throw new TxError('invalid-option', reason)
+}
+
+/**
+ * Reads what a log holds.
+ *
+ * @throws {TxError} `log-unreadable`.
+ */
+export function readStored<Value>(
+  log: string,
+  schema: v.GenericSchema<Value>,
+  input: unknown,
+): Value {
+  const result = v.safeParse(schema, input)
+  if (result.success) return result.output
+  const [issue] = result.issues
+  const path = v.getDotPath(issue) ?? 'record'
+  const text = `${log} has a ${path} that this version cannot read: ${issue.message}`
+  throw new TxError('log-unreadable', text)
 }

@@ -1,4 +1,5 @@
-import { textOf, TxError } from './tx-error.ts'
+import { messageOf } from '@lockstep/process/async'
+import { TxError } from './tx-error.ts'
 
 /** The functions of a `Span` of OpenTelemetry that this package uses. */
 export interface Span {
@@ -30,7 +31,7 @@ export function traced<Value>(
       return await work()
     } catch (error) {
       span.setAttribute('error.type', error instanceof TxError ? error.code : '_OTHER')
-      span.setStatus({ code: errorStatus, message: textOf(error) })
+      span.setStatus({ code: errorStatus, message: messageOf(error) })
       throw error
     } finally {
       span.end()

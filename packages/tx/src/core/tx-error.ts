@@ -1,3 +1,5 @@
+import { type ErrorKind, LockstepError } from '@lockstep/process/async'
+
 /** Why a transaction did not commit, or why the coordinator refused a call. */
 export type TxErrorCode =
   /** A participant could not keep its promise, so everything was rolled back. */
@@ -39,25 +41,40 @@ export type TxErrorCode =
   /** The decision log holds something that this version cannot read. */
   | 'log-unreadable'
 
+const kinds: Readonly<Record<TxErrorCode, ErrorKind>> = {
+  'rolled-back': 'conflict',
+  'rolling-back': 'timeout',
+  'timed-out': 'timeout',
+  'outcome-unknown': 'unavailable',
+  suspended: 'closed',
+  'row-locked': 'conflict',
+  'dirty-write': 'corrupt',
+  'cannot-undo': 'invalid',
+  'transaction-over': 'closed',
+  'taken-over': 'lost',
+  'log-failed': 'unavailable',
+  overloaded: 'exhausted',
+  closed: 'closed',
+  'no-such-transaction': 'not-found',
+  'invalid-option': 'invalid',
+  'log-unreadable': 'corrupt',
+}
+
+/** After these errors, changes of the transaction may be in the databases. */
+const leavesChanges: readonly TxErrorCode[] = ['outcome-unknown', 'rolling-back', 'dirty-write']
+
 /** An error of a coordinator. `code` says why, and the text says how to go on. */
-export class TxError extends Error {
+export class TxError extends LockstepError<TxErrorCode> {
   override readonly name = 'TxError'
-  readonly code: TxErrorCode
   /** The name of the saga that failed. Empty for other errors. */
   readonly transaction: string
 
   constructor(
     code: TxErrorCode,
     text: string,
-    options: { readonly cause?: unknown; readonly transaction?: string } = {},
+    { cause, transaction = '' }: { readonly cause?: unknown; readonly transaction?: string } = {},
   ) {
-    super(text, options)
-    this.code = code
-    this.transaction = options.transaction ?? ''
+    super(code, text, { kind: kinds[code], maybeApplied: leavesChanges.includes(code), cause })
+    this.transaction = transaction
   }
-}
-
-/** The text of anything that was thrown. */
-export function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
 }

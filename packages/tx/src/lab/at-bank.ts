@@ -7,11 +7,11 @@ import {
   type RecoveredState,
   unreachable,
 } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import type { RowChange } from '../at/row-change.ts'
 import type { AtRules } from '../at/rules.ts'
 import { undoChanges } from '../at/undo.ts'
 import type { BranchEnd } from '../core/resource.ts'
-import { textOf } from '../core/tx-error.ts'
 import type { BankView } from './bank.ts'
 import type { BankReply, BankRequest, BranchRequest, Change, Deposit } from './messages.ts'
 import { amountOf, NotedBook, type NotedEntry } from './at-ledger.ts'
@@ -79,7 +79,7 @@ export class NotingBank implements Process<Message, NotedEntry> {
   async #reply(from: NodeId, request: BankRequest): Promise<void> {
     const { id: re } = request
     const answer = await this.#answer(request).catch(
-      (error: unknown): BankReply => ({ type: 'Refused', re, text: textOf(error) }),
+      (error: unknown): BankReply => ({ type: 'Refused', re, text: messageOf(error) }),
     )
     this.#context.sendOnceSynced(from, answer)
   }

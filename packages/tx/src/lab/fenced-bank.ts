@@ -1,13 +1,21 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import { labRules } from '../core/lab-rules.ts'
 import type { BranchEnd } from '../core/resource.ts'
 import { Barrier } from '../saga/barrier.ts'
 import type { Fence, TriedCall } from '../tcc/fence.ts'
 import { TccParticipant } from '../tcc/participant.ts'
 import type { TccRules } from '../tcc/rules.ts'
-import { textOf, TxError } from '../core/tx-error.ts'
+import { TxError } from '../core/tx-error.ts'
 import type { BankReply, Booking, FencedRequest } from './messages.ts'
-import { type BookEntry, checkMoney, FencedBook, move, type Move, moveNow } from './fenced-ledger.ts'
+import {
+  type BookEntry,
+  checkMoney,
+  FencedBook,
+  move,
+  type Move,
+  moveNow,
+} from './fenced-ledger.ts'
 
 const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
   trying: 'open',
@@ -79,7 +87,7 @@ export class FencedBank implements Process<Message, BookEntry> {
       const isLate = error instanceof TxError && error.code === 'suspended'
       if (isLate && 'branch' in request)
         this.#context.mark('refused a late try', { branch: request.branch })
-      return { type: 'Refused', re, text: isLate ? 'the transaction is over' : textOf(error) }
+      return { type: 'Refused', re, text: isLate ? 'the transaction is over' : messageOf(error) }
     })
     this.#context.sendOnceSynced(from, answer)
   }

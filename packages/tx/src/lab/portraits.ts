@@ -1,6 +1,10 @@
 import type { Portrait } from '@lockstep/sim'
 import { fencedBankPortrait, lockingBankPortrait } from './portraits/banks.ts'
-import { coordinatorPortrait, logNodePortrait, orchestratorPortrait } from './portraits/coordinators.ts'
+import {
+  coordinatorPortrait,
+  logNodePortrait,
+  orchestratorPortrait,
+} from './portraits/coordinators.ts'
 import { fourModesPortrait } from './portraits/four-modes.ts'
 import type { View } from './views.ts'
 

@@ -6,12 +6,13 @@ import {
   ProcessPort,
   type RecoveredState,
 } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import { labRules } from '../core/lab-rules.ts'
 import { Saga } from '../saga/definition.ts'
 import type { SagaRules } from '../saga/rules.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
 import { Sagas } from '../saga/sagas.ts'
-import { textOf, TxError } from '../core/tx-error.ts'
+import { TxError } from '../core/tx-error.ts'
 import type { TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
 import type { Doubtful, FencedRequest, Found, Transfer, Transferred } from './messages.ts'
@@ -130,7 +131,7 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
       const { id } = await this.#sagas.run(this.#transfer, order, { timeoutMs })
       return { type: 'Transferred', re, transaction: id, isCommitted: true, why: '' }
     } catch (error) {
-      const why = textOf(error)
+      const why = messageOf(error)
       const isUndone = error instanceof TxError && error.code === 'rolled-back'
       if (!isUndone) return { type: 'Doubtful', re, why }
       return { type: 'Transferred', re, transaction: error.transaction, isCommitted: false, why }

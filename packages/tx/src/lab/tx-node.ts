@@ -6,6 +6,7 @@ import {
   type Process,
   type RecoveredState,
 } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import { Coordinator } from '../core/coordinator.ts'
 import type { DecisionLog } from '../core/decision-log.ts'
 import { labRules } from '../core/lab-rules.ts'
@@ -14,7 +15,7 @@ import type { TxObserver } from '../core/observer.ts'
 import { RecordedDecisions } from '../log/recorded-decisions.ts'
 import type { Resource } from '../core/resource.ts'
 import type { TxRules } from '../core/rules.ts'
-import { textOf, TxError } from '../core/tx-error.ts'
+import { TxError } from '../core/tx-error.ts'
 import { type LabMode, modeOf, type TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
 import type { ProgramRules } from './flaws.ts'
@@ -159,7 +160,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
       )
       return { type: 'Transferred', re, transaction, isCommitted: true, why: '' }
     } catch (error) {
-      const why = textOf(error)
+      const why = messageOf(error)
       if (error instanceof TxError && error.code === 'outcome-unknown') {
         return { type: 'Doubtful', re, why }
       }

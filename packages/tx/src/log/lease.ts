@@ -15,7 +15,7 @@ import {
   type Milliseconds,
   type Signal,
 } from '@lockstep/process'
-import { mistakeIn } from '../core/deadline.ts'
+import type { LeaseState } from '../core/decision-log.ts'
 
 /** Says when a process may take over a shared decision log. */
 export interface LeaseOptions {
@@ -27,9 +27,6 @@ export interface LeaseOptions {
   /** Ends the wait for the lease. `Coordinator.open` rejects with its reason. */
   readonly signal?: Signal
 }
-
-/** `expired`: the log has not answered in time. `lost`: another life has begun. */
-export type LeaseState = 'held' | 'expired' | 'lost'
 
 /** The record of a lease in a log. */
 interface LeaseRecord<Life> {
@@ -51,9 +48,6 @@ export class Lease {
   #isLost = false
 
   constructor(clock: InterruptibleClock, options: LeaseOptions) {
-    const mistake =
-      options.leaseMs === undefined ? undefined : mistakeIn(options.leaseMs, 'leaseMs')
-    if (mistake !== undefined) throw mistake
     this.#clock = clock
     this.#options = options
   }

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { Decision } from '../core/decision-log.ts'
-import { TxError } from '../core/tx-error.ts'
+import { readStored } from '../core/stored-value.ts'
 
 /** One record of a log that only grows. */
 export type LogRecord =
@@ -66,22 +66,4 @@ export function readDecision(input: unknown): Decision {
 
 function read<Value>(schema: v.GenericSchema<Value>, input: unknown): Value {
   return readStored('the decision log', schema, input)
-}
-
-/**
- * Reads what a log holds.
- *
- * @throws {TxError} `log-unreadable`.
- */
-export function readStored<Value>(
-  log: string,
-  schema: v.GenericSchema<Value>,
-  input: unknown,
-): Value {
-  const result = v.safeParse(schema, input)
-  if (result.success) return result.output
-  const [issue] = result.issues
-  const path = v.getDotPath(issue) ?? 'record'
-  const text = `${log} has a ${path} that this version cannot read: ${issue.message}`
-  throw new TxError('log-unreadable', text)
 }

@@ -1,22 +1,16 @@
-import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
-import type { Decision, DecisionLog, Remembered } from '../core/decision-log.ts'
-import { Lease, type LeaseOptions, type LeaseState } from './lease.ts'
+import { systemClock } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
+import type { Decision, DecisionLog, LeaseState, Remembered } from '../core/decision-log.ts'
+import { checkTxOptions } from '../core/options.ts'
+import { Lease } from './lease.ts'
 import { readDecision } from './log-record.ts'
-import { takenOver } from '../core/taken-over.ts'
 import type { PostgresPool } from '../sql/postgres/postgres-pool.ts'
+import { saveWithRetries, type SharedLogOptions, sharedLogRules } from './shared-log.ts'
 
 /** Says where a log is kept. */
-export interface PostgresLogOptions extends LeaseOptions {
+export interface PostgresLogOptions extends SharedLogOptions {
   readonly pool: Pick<PostgresPool, 'query'>
-  /** The name of the coordinator. Each one has a row of its own. */
-  readonly name: string
-  /** The longest time for which a decision is saved again after a broken connection. Default: 10 s. */
-  readonly retryMs?: Milliseconds
-  readonly clock?: InterruptibleClock
 }
-
-/** The pause before a decision is saved again. */
-const againMs: Milliseconds = 100
 
 const tables = `
   create table if not exists lockstep_coordinator (
@@ -63,15 +57,14 @@ const save = `
  */
 export class PostgresLog implements DecisionLog {
   readonly #options: PostgresLogOptions
-  readonly #clock: InterruptibleClock
   readonly #lease: Lease
   readonly #removing = new Set<Promise<unknown>>()
   #life = ''
 
   constructor(options: PostgresLogOptions) {
+    checkTxOptions(options, { ...sharedLogRules, pool: option.required(option.having('query')) })
     this.#options = options
-    this.#clock = options.clock ?? systemClock
-    this.#lease = new Lease(this.#clock, options)
+    this.#lease = new Lease(options.clock ?? systemClock, options)
   }
 
   get lease(): LeaseState {
@@ -115,15 +108,15 @@ export class PostgresLog implements DecisionLog {
     return { life: this.#life, lives: lives.slice(0, -1), decisions }
   }
 
-  async save(decision: Decision): Promise<void> {
-    const { name } = this.#options
-    const { rows, mayBeSaved } = await this.#untilAnswered(save, [
-      decision.transaction,
-      JSON.stringify(decision),
-      name,
-      this.#life,
-    ])
-    if (rows.length === 0) throw takenOver(name, mayBeSaved)
+  save(decision: Decision): Promise<void> {
+    const values = [decision.transaction, JSON.stringify(decision), this.#options.name, this.#life]
+    return saveWithRetries(this.#options, () =>
+      this.#options.pool.query(save, values).then(
+        ({ rows }) => (rows.length > 0 ? 'saved' : 'fenced'),
+        // After a broken connection, nobody knows whether the decision was saved.
+        (error: unknown) => ({ error, maybeApplied: true }),
+      ),
+    )
   }
 
   remove(transaction: string): void {
@@ -140,21 +133,7 @@ export class PostgresLog implements DecisionLog {
     await Promise.all(this.#removing)
   }
 
-  /** After a broken connection, nobody knows whether the decision was saved. To save it again is safe. */
-  async #untilAnswered(
-    sql: string,
-    values: string[],
-  ): Promise<{ readonly rows: readonly unknown[]; readonly mayBeSaved: boolean }> {
-    const { pool, retryMs = 10_000 } = this.#options
-    const until = this.#clock.elapsed() + retryMs
-    for (let mayBeSaved = false; ; mayBeSaved = true) {
-      try {
-        const { rows } = await pool.query(sql, values)
-        return { rows, mayBeSaved }
-      } catch (error) {
-        if (this.#clock.elapsed() >= until) throw error
-        await this.#clock.sleep(againMs)
-      }
-    }
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 }

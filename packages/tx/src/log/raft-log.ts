@@ -1,9 +1,11 @@
-import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
-import type { Decision, DecisionLog, Remembered } from '../core/decision-log.ts'
-import { Lease, type LeaseOptions, type LeaseState } from './lease.ts'
+import { systemClock } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
+import type { Decision, DecisionLog, LeaseState, Remembered } from '../core/decision-log.ts'
+import { checkTxOptions } from '../core/options.ts'
+import { Lease } from './lease.ts'
 import { readDecision, readSnapshot } from './log-record.ts'
-import { takenOver } from '../core/taken-over.ts'
 import { TxError } from '../core/tx-error.ts'
+import { saveWithRetries, type SharedLogOptions, sharedLogRules } from './shared-log.ts'
 
 /** The outcome of a call to the store of `@lockstep/raft`. */
 type Outcome<Value> =
@@ -41,20 +43,13 @@ export interface RaftStore {
 }
 
 /** Says where a replicated log is kept. */
-export interface RaftLogOptions extends LeaseOptions {
+export interface RaftLogOptions extends SharedLogOptions {
   /** A `StoreClient`. */
   readonly store: { readonly try: RaftStore }
-  /** The name of the coordinator. Each one has keys of its own. */
-  readonly name: string
-  /** The longest time for which a decision is saved again while the store does not answer. Default: 10 s. */
-  readonly retryMs?: Milliseconds
-  readonly clock?: InterruptibleClock
 }
 
 /** The log remembers so many earlier lives. */
 const livesMax = 1_000
-/** The pause before a decision is saved again. */
-const againMs: Milliseconds = 100
 
 /**
  * A decision log in a store that Raft replicates. It survives the loss of a minority of its nodes, with
@@ -65,16 +60,15 @@ const againMs: Milliseconds = 100
  */
 export class RaftLog implements DecisionLog {
   readonly #options: RaftLogOptions
-  readonly #clock: InterruptibleClock
   readonly #lease: Lease
   readonly #removing = new Set<Promise<unknown>>()
   /** The revision that wrote the present life. Each later life has another one. */
   #revision = 0
 
   constructor(options: RaftLogOptions) {
+    checkTxOptions(options, { ...sharedLogRules, store: option.required(option.any) })
     this.#options = options
-    this.#clock = options.clock ?? systemClock
-    this.#lease = new Lease(this.#clock, options)
+    this.#lease = new Lease(options.clock ?? systemClock, options)
   }
 
   get lease(): LeaseState {
@@ -114,21 +108,14 @@ export class RaftLog implements DecisionLog {
     return { life, lives, decisions: kvs.map((one) => readDecision(JSON.parse(one.value))) }
   }
 
-  async save(decision: Decision): Promise<void> {
-    const until = this.#clock.elapsed() + (this.#options.retryMs ?? 10_000)
-    let mayBeSaved = false
-    for (;;) {
-      const key = this.#decisionKey(decision.transaction)
+  save(decision: Decision): Promise<void> {
+    const key = this.#decisionKey(decision.transaction)
+    return saveWithRetries(this.#options, async () => {
       const outcome = await this.#write(key, JSON.stringify(decision))
-      if (outcome.type === 'ok') {
-        if (outcome.value.succeeded) return
-        throw takenOver(this.#options.name, mayBeSaved)
-      }
-      mayBeSaved ||= outcome.type === 'unknown'
-      // To save the same decision twice is safe.
-      if (this.#clock.elapsed() >= until) throw new Error(outcome.text)
-      await this.#clock.sleep(againMs)
-    }
+      if (outcome.type === 'ok') return outcome.value.succeeded ? 'saved' : 'fenced'
+      const error = new TxError('outcome-unknown', outcome.text)
+      return { error, maybeApplied: outcome.type === 'unknown' }
+    })
   }
 
   remove(transaction: string): void {
@@ -142,6 +129,10 @@ export class RaftLog implements DecisionLog {
   async close(): Promise<void> {
     await this.#lease.end()
     await Promise.all(this.#removing)
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
   }
 
   get #leaseKey(): string {

@@ -64,6 +64,10 @@ export class RecordedDecisions implements DecisionLog {
     return this.#store.close()
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
   async #write(record: LogRecord): Promise<void> {
     this.#apply(record)
     const written = this.#store.append(record)

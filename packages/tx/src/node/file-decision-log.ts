@@ -8,6 +8,6 @@ import { openRecords } from './records.ts'
  * The directory must survive a restart: it knows which half of a transaction still has to commit.
  * Only one process can use it. Rejects with a `HostError` if it cannot be used.
  */
-export async function openFileLog(directory: string): Promise<DecisionLog> {
+export async function openFileLog(directory: string): Promise<DecisionLog & AsyncDisposable> {
   return new RecordedDecisions(await openRecords(directory))
 }

@@ -3,13 +3,18 @@ import { RecordLog } from '@lockstep/host/wal'
 import type { RecordStore } from '@lockstep/tx'
 
 /** Opens the write-ahead log in a directory as a place for records. */
-export async function openRecords<One, All>(directory: string): Promise<RecordStore<One, All>> {
+export async function openRecords<One, All>(
+  directory: string,
+): Promise<RecordStore<One, All> & AsyncDisposable> {
   const log = await RecordLog.open(directory)
+  let closing: Promise<void> | undefined
+  const close = (): Promise<void> => (closing ??= log.close())
   return {
     saved: log.saved,
     newLife: () => randomBytes(6).toString('hex'),
     append: (record) => log.append(record),
     compact: (snapshot) => log.compact(snapshot),
-    close: () => log.close(),
+    close,
+    [Symbol.asyncDispose]: close,
   }
 }

@@ -7,6 +7,6 @@ import { openRecords } from './records.ts'
  *
  * Only one process can use it. Rejects with a `HostError` if it cannot be used.
  */
-export function openSagaStore(directory: string): Promise<SagaStore> {
+export function openSagaStore(directory: string): Promise<SagaStore & AsyncDisposable> {
   return openRecords(directory)
 }

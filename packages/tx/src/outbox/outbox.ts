@@ -6,11 +6,15 @@
  * `idempotentConsumer`.
  */
 import {
+  type AbortSignal,
   type InterruptibleClock,
   type Milliseconds,
   type Signal,
   systemClock,
 } from '@lockstep/process'
+import { guarded, option } from '@lockstep/process/async'
+import { aClock, anyWait, checkTxOptions } from '../core/options.ts'
+import { deadlineOf } from '../core/timeout.ts'
 import type { SqlDatabase, SqlDialect, Statement } from '../sql/sql-database.ts'
 import { asStored } from '../core/stored-value.ts'
 
@@ -26,8 +30,11 @@ export interface OutgoingMessage {
 /** Adds a message to the local transaction. The same `id` in the outbox is the same message. */
 export type Send = (message: OutgoingMessage) => Promise<void>
 
-/** Hands a message to whoever delivers it. If it rejects, the message stays and comes again. */
-export type Publish = (message: OutgoingMessage) => Promise<void>
+/**
+ * Hands a message to whoever delivers it. If it rejects, the message stays and comes again. A relay gives
+ * it a signal, which is aborted when the relay ends, or when a batch has taken 30 s.
+ */
+export type Publish = (message: OutgoingMessage, signal?: AbortSignal) => Promise<void>
 
 /** Says how messages leave the outbox. */
 export interface RelayOptions {
@@ -82,18 +89,30 @@ export class Outbox<Session> {
   }
 
   /**
-   * Hands on messages until the signal is aborted. Never rejects.
+   * Hands on messages until the signal is aborted. Rejects only with `invalid-option`.
    *
    * Messages leave in the order of their transactions, and a message that cannot be published holds up
    * all later ones. Several programs can run a relay: one works, and the others wait.
    */
   async relay(options: RelayOptions): Promise<void> {
-    const { publish, signal, failed, pauseMs = 200, clock = systemClock } = options
+    checkTxOptions(options, {
+      publish: option.required(option.callback),
+      signal: option.required(option.having('addEventListener')),
+      failed: option.callback,
+      pauseMs: anyWait,
+      clock: aClock,
+    })
+    const { publish, signal, pauseMs = 200, clock = systemClock } = options
+    const failed = guarded('failed', (error: unknown) => options.failed?.(error))
     while (!signal.aborted) {
-      const published = await this.publishOnce(publish).catch((error: unknown) => {
-        failed?.(error)
-        return 0
-      })
+      const batch = deadlineOf(clock, relayTimeoutMs, signal)
+      const published = await this.publishOnce((message) => publish(message, batch.signal)).catch(
+        (error: unknown) => {
+          failed(error)
+          return 0
+        },
+      )
+      batch.clear()
       if (published > 0) continue
       await clock.sleep(pauseMs, { signal, background: true }).catch(() => undefined)
     }

@@ -1,4 +1,6 @@
-import type { Signal } from '@lockstep/process'
+import type { AbortSignal } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
+import { atLeast, checkTxOptions } from '../core/options.ts'
 import { TxError } from '../core/tx-error.ts'
 import { diagramOf } from './diagram.ts'
 import type { PlannedStep, StepCall } from './planned-step.ts'
@@ -13,8 +15,8 @@ export interface SagaCall<Input, Results> {
   readonly input: Input
   /** What the steps before this one returned, by their names. */
   readonly results: Results
-  /** Is aborted when the saga gives up. */
-  readonly signal: Signal
+  /** Is aborted when the engine closes. That of `run` is also aborted when the saga gives up. */
+  readonly signal: AbortSignal
 }
 
 /** A change in one place, and how to undo it. Input and results are stored as JSON. */
@@ -85,10 +87,14 @@ export class Saga<Input, Results extends object = object> {
     name: Name,
     step: SagaStep<Input, Pick<Results, After>, Result, After>,
   ): Saga<Input, Results & Readonly<Record<Name, Result>>> {
+    checkTxOptions(step, {
+      after: option.any,
+      attempts: atLeast(1),
+      run: option.required(option.callback),
+      undo: option.callback,
+    })
     const before = this.#before(name, step.after)
     const { attempts = 1 } = step
-    if (!(attempts >= 1))
-      throw new TxError('invalid-option', `'${name}' needs at least 1 attempt, not ${attempts}`)
     const callOf = (call: StepCall): SagaCall<Input, Pick<Results, After>> => ({
       ...call,
       input: call.input as Input,

@@ -1,11 +1,11 @@
-import type { Signal } from '@lockstep/process'
+import type { AbortSignal } from '@lockstep/process'
 
 /** What a step gets, with the results of all steps that are done. */
 export interface StepCall {
   readonly key: string
   readonly input: unknown
   readonly results: Readonly<Record<string, unknown>>
-  readonly signal: Signal
+  readonly signal: AbortSignal
 }
 
 /** A step of a saga as it is carried out. The steps of a part have its name in front: `ship/pack`. */

@@ -1,8 +1,9 @@
 import { unreachable } from '@lockstep/process'
+import { LockstepError, messageOf } from '@lockstep/process/async'
 import * as v from 'valibot'
-import { readStored } from '../log/log-record.ts'
+import { readStored } from '../core/stored-value.ts'
 import type { RecordStore } from '../log/recorded-decisions.ts'
-import { textOf, TxError } from '../core/tx-error.ts'
+import { TxError } from '../core/tx-error.ts'
 
 /** What a log knows of a saga that has not ended. */
 export interface UnfinishedSaga {
@@ -69,8 +70,13 @@ const snapshot: v.GenericSchema<readonly UnfinishedSaga[]> = v.array(
 const compactAfter = 1_000
 
 /** The log failed. Nobody knows whether it holds the last record. */
-export class SagaLogFailure extends Error {
+export class SagaLogFailure extends LockstepError<'log-failed'> {
   override readonly name = 'SagaLogFailure'
+
+  constructor(cause: unknown) {
+    const text = `the log of the sagas failed: ${messageOf(cause)}`
+    super('log-failed', text, { kind: 'unavailable', maybeApplied: true, cause })
+  }
 }
 
 /** The sagas that have not ended, as the log knows them. */
@@ -113,7 +119,7 @@ export class SagaLog {
     try {
       await written
     } catch (cause) {
-      throw new SagaLogFailure(`the log of the sagas failed: ${textOf(cause)}`, { cause })
+      throw new SagaLogFailure(cause)
     }
   }
 

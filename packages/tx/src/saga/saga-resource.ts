@@ -1,3 +1,4 @@
+import type { AbortSignal } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import type { TccCalls } from '../tcc/action.ts'
 import type { Fences } from '../tcc/fence.ts'
@@ -9,7 +10,7 @@ import { TccResource } from '../tcc/tcc-resource.ts'
  */
 export interface SagaAction<Session, Input, Result> {
   /** Makes the change. If it throws, nothing was changed, and everybody is rolled back. */
-  run(session: Session, input: Input): Promise<Result>
+  run(session: Session, input: Input, signal?: AbortSignal): Promise<Result>
   /** Undoes the change. If it throws, it is called again until it succeeds. */
   undo(session: Session, input: Input, result: Result): Promise<unknown>
 }

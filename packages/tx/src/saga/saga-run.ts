@@ -1,17 +1,18 @@
 import {
   Cancellation,
   type InterruptibleClock,
-  type Milliseconds,
   type Signal,
   throwIfAborted,
+  unlessAborted,
 } from '@lockstep/process'
+import { backoffMs, type BackoffOptions, messageOf } from '@lockstep/process/async'
+import { jitterOf } from '../core/jitter.ts'
 import { asStored } from '../core/stored-value.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
-import { textOf } from '../core/tx-error.ts'
 import type { SagaObserver } from './observer.ts'
 import type { PlannedStep, StepCall } from './planned-step.ts'
 import type { SagaRules } from './rules.ts'
-import { type SagaLog, SagaLogFailure } from './saga-log.ts'
+import type { SagaLog } from './saga-log.ts'
 
 /** What all sagas of an engine share. */
 export interface SagaWorld {
@@ -24,9 +25,7 @@ export interface SagaWorld {
   readonly closing: Signal
 }
 
-/** The first pause before something is repeated. Each further pause is twice as long. */
-const againMs: Milliseconds = 100
-const againMsMax: Milliseconds = 60_000
+const backoff: BackoffOptions = { firstMs: 100, longestMs: 60_000 }
 
 /** How the steps of a saga went. */
 type Forward = { readonly isDone: true } | { readonly isDone: false; readonly error: unknown }
@@ -58,11 +57,13 @@ export class SagaRun {
     const { log, rules, closing } = this.#world
     const running = new Tasks()
     const stop = (): void => this.#givenUp.cancel(closing.reason)
-    const late = abortionOf(over)
     closing.addEventListener('abort', stop)
     try {
       do {
-        if (over.aborted) this.#givenUp.cancel(over.reason)
+        if (over.aborted) {
+          this.#givenUp.cancel(over.reason)
+          break
+        }
         const done = new Set(Object.keys(log.saga(this.#id).results))
         const ready = this.#givenUp.aborted ? [] : rules.ready(this.#steps, done)
         for (const step of this.#named(ready)) {
@@ -70,9 +71,8 @@ export class SagaRun {
           this.#begun.add(step.name)
           running.add(this.#run(step, over))
         }
-      } while (!over.aborted && (await running.next(late.happened)))
+      } while (await running.next(over))
     } finally {
-      late.forget()
       closing.removeEventListener('abort', stop)
     }
     if (!this.#givenUp.aborted) return { isDone: true }
@@ -91,7 +91,7 @@ export class SagaRun {
     const { undoing, results } = log.saga(this.#id)
     if (undoing === undefined) {
       const steps = [...rules.toUndo(this.#begun, new Set(Object.keys(results)))]
-      const stored = log.write({ type: 'undoing', id: this.#id, why: textOf(error), steps })
+      const stored = log.write({ type: 'undoing', id: this.#id, why: messageOf(error), steps })
       if (rules.whenToUndo() === 'stored') await stored
       observer.undoing(this.#id, error)
     }
@@ -113,48 +113,56 @@ export class SagaRun {
 
   /** Runs one step until it succeeds or has failed often enough. Rejects only if the log fails. */
   async #run(step: PlannedStep, over: Signal): Promise<void> {
+    const { log, observer, tracer } = this.#world
+    const run = (): Promise<unknown> => step.run(this.#callOf(step, this.#givenUp))
+    let result: unknown
     for (let attempt = 1; ; attempt++) {
       try {
-        const run = (): Promise<unknown> => step.run(this.#callOf(step))
-        const result = asStored(await traced(this.#world.tracer, 'step', { step: step.name }, run))
-        // The answer is too late: the step is being undone already.
-        if (over.aborted) return
-        return await this.#world.log.write({ type: 'done', id: this.#id, step: step.name, result })
+        result = asStored(await traced(tracer, 'step', { step: step.name }, run))
+        break
       } catch (error) {
-        if (error instanceof SagaLogFailure) throw error
-        this.#world.observer.failed(this.#id, step.name, error)
+        observer.failed(this.#id, step.name, error)
         if (attempt >= step.attempts) return this.#givenUp.cancel(error)
         await this.#pause(attempt, this.#givenUp).catch(() => undefined)
         if (this.#givenUp.aborted || over.aborted) return
       }
     }
+    // After `over`, the answer is too late: the step is being undone already.
+    if (!over.aborted) await log.write({ type: 'done', id: this.#id, step: step.name, result })
   }
 
   async #undo(step: PlannedStep): Promise<void> {
     const { log, observer, closing, tracer } = this.#world
     for (let attempt = 1; ; attempt++) {
+      // A compensation must not get the aborted signal of the steps, or no request of it could succeed.
+      const stopped = new Cancellation()
+      const stop = (): void => stopped.cancel(closing.reason)
+      closing.addEventListener('abort', stop)
       try {
         const { results } = log.saga(this.#id)
         await traced(tracer, 'undo', { step: step.name }, async () =>
-          step.undo?.(this.#callOf(step), results[step.name]),
+          step.undo?.(this.#callOf(step, stopped), results[step.name]),
         )
         break
       } catch (error) {
         observer.failed(this.#id, step.name, error)
         await this.#pause(attempt, closing)
+      } finally {
+        closing.removeEventListener('abort', stop)
       }
     }
     await log.write({ type: 'undone', id: this.#id, step: step.name })
   }
 
-  #callOf({ name }: PlannedStep): StepCall {
+  #callOf({ name }: PlannedStep, { signal }: Cancellation): StepCall {
     const { input, results } = this.#world.log.saga(this.#id)
-    return { key: `${this.#id}/${name}`, input, results, signal: this.#givenUp }
+    return { key: `${this.#id}/${name}`, input, results, signal }
   }
 
   #pause(attempt: number, signal: Signal): Promise<void> {
-    const pauseMs = Math.min(againMsMax, againMs * 2 ** (attempt - 1))
-    return this.#world.clock.sleep(pauseMs, { signal, background: true })
+    const { clock } = this.#world
+    const pauseMs = backoffMs(backoff, attempt - 1, jitterOf(clock))
+    return clock.sleep(pauseMs, { signal, background: true })
   }
 }
 
@@ -175,28 +183,14 @@ class Tasks {
   }
 
   /**
-   * Waits until one task has ended, or for `earlier`. Returns false if no task is running.
+   * Waits until one task has ended, or until the signal is aborted. Returns false if no task is running.
    *
    * @throws the error of the first task that failed.
    */
-  async next(earlier?: Promise<void>): Promise<boolean> {
+  async next(signal?: Signal): Promise<boolean> {
     const isRunning = this.#running.size > 0
-    const waited = earlier === undefined ? [...this.#running] : [...this.#running, earlier]
-    if (isRunning) await Promise.race(waited)
+    if (isRunning) await unlessAborted(Promise.race(this.#running), signal)
     if (this.#failure !== undefined) throw this.#failure.error
     return isRunning
   }
-}
-
-function abortionOf(signal: Signal): {
-  readonly happened: Promise<void>
-  readonly forget: () => void
-} {
-  let tell = (): void => undefined
-  const happened = new Promise<void>((resolve) => {
-    tell = resolve
-  })
-  if (signal.aborted) tell()
-  signal.addEventListener('abort', tell)
-  return { happened, forget: () => signal.removeEventListener('abort', tell) }
 }

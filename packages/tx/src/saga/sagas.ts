@@ -16,13 +16,14 @@ import {
   type Signal,
   systemClock,
 } from '@lockstep/process'
-import { deadlineOf, endsWithin, mistakeIn } from '../core/deadline.ts'
+import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/process/async'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
-import { quietly } from '../core/observer.ts'
+import { aClock, anyWait, atLeast, checkTxOptions } from '../core/options.ts'
 import { asStored } from '../core/stored-value.ts'
+import { deadlineOf, mistakeIn } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { checkCoordinatorName, transactionText } from '../core/transaction-id.ts'
-import { textOf, TxError } from '../core/tx-error.ts'
+import { TxError } from '../core/tx-error.ts'
 import type { Saga } from './definition.ts'
 import type { SagaObserver } from './observer.ts'
 import type { PlannedStep } from './planned-step.ts'
@@ -84,15 +85,26 @@ export class Sagas {
    * @throws {TxError} `invalid-option` or `log-unreadable`.
    */
   constructor(options: SagasOptions) {
+    checkTxOptions(options, {
+      name: option.required(option.text),
+      sagas: option.required(option.having('find')),
+      store: option.required(option.having('newLife', 'append')),
+      patienceMs: anyWait,
+      runningMax: atLeast(0),
+      clock: aClock,
+      observer: option.any,
+      tracer: option.having('startActiveSpan'),
+    })
     checkCoordinatorName(options.name)
-    const { clock = systemClock, observer = {}, store, tracer } = options
+    const { clock = systemClock, store, tracer } = options
+    const observer = guardedObserver(options.observer, ['failed', 'undoing', 'ended'])
     const rules = options[labRules] ?? soundSagaRules
     this.#options = options
     this.#clock = clock
     this.#life = store.newLife()
     const log = new SagaLog(store)
     const closing = this.#closing
-    this.#world = { log, clock, rules, observer: guarded(observer), closing, tracer }
+    this.#world = { log, clock, rules, observer, closing, tracer }
     const left = log.sagas.map((saga) => ({ saga, steps: this.#stepsOf(saga) }))
     for (const { saga, steps } of left) {
       // Nobody waits for the end. The observer hears of it.
@@ -122,7 +134,7 @@ export class Sagas {
     options: SagaOptions = {},
   ): Promise<Finished<Results>> {
     if (this.#refusal !== undefined) throw this.#refusal
-    const mistake = options.timeoutMs === undefined ? undefined : mistakeIn(options.timeoutMs)
+    const mistake = mistakeIn(options.timeoutMs)
     if (mistake !== undefined) throw mistake
     const { runningMax = 10_000, name: coordinator, sagas } = this.#options
     const { log } = this.#world
@@ -148,6 +160,10 @@ export class Sagas {
     await this.#world.log.close()
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
   /** Brings a saga to its end, and returns the results of its steps. */
   #carryOut(
     id: string,
@@ -169,7 +185,7 @@ export class Sagas {
     const { undoing } = log.saga(id)
     if (undoing === undefined) {
       const deadline = deadlineOf(this.#clock, timeoutMs, signal)
-      const forward = await run.forward(deadline.signal).finally(() => deadline.clear())
+      const forward = await run.forward(deadline).finally(() => deadline.clear())
       if (forward.isDone) {
         const { results } = log.saga(id)
         this.#end(id, 'done')
@@ -184,9 +200,9 @@ export class Sagas {
   async #undo(id: string, run: SagaRun, cause: unknown): Promise<never> {
     const undone = this.#task(run.backward(cause).then(() => this.#end(id, 'undone')))
     const { patienceMs = 5_000 } = this.#options
-    const why = textOf(cause)
+    const why = messageOf(cause)
     const about = { cause, transaction: id }
-    if (await endsWithin(this.#clock, patienceMs, undone))
+    if (await endsWithin(undone, { clock: this.#clock, timeoutMs: patienceMs }))
       throw new TxError('rolled-back', `every step was undone: ${why}`, about)
     throw new TxError('rolling-back', `some steps are not undone yet: ${why}`, about)
   }
@@ -224,13 +240,5 @@ export class Sagas {
     if (missing === undefined) return steps
     const text = `${id} has not ended: the saga '${saga}' needs its step '${missing}' again`
     throw new TxError('invalid-option', text)
-  }
-}
-
-function guarded(observer: SagaObserver): Required<SagaObserver> {
-  return {
-    failed: (...said) => quietly(() => observer.failed?.(...said)),
-    undoing: (...said) => quietly(() => observer.undoing?.(...said)),
-    ended: (...said) => quietly(() => observer.ended?.(...said)),
   }
 }

@@ -1,7 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import * as v from 'valibot'
-import { readStored } from '../log/log-record.ts'
 import type { BranchEnd } from '../core/resource.ts'
+import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { SqlDatabase, Statement } from './sql-database.ts'
 

@@ -1,8 +1,8 @@
 import { type Milliseconds, orAborted, systemClock } from '@lockstep/process'
-import { deadlineOf } from '../core/deadline.ts'
+import { Semaphore } from '@lockstep/process/async'
+import { deadlineOf } from '../core/timeout.ts'
 import type { SqlDatabase, SqlDialect, Statement } from './sql-database.ts'
 import { StatementGuard } from './statement-guard.ts'
-import { Turns } from '../core/turns.ts'
 
 /** The function of a `DatabaseSync` of `node:sqlite` that this package uses. */
 export interface SqliteClient {
@@ -35,7 +35,7 @@ const dialect: SqlDialect = {
 export class SqliteDatabase implements SqlDatabase<SqliteSession> {
   readonly dialect: SqlDialect = dialect
   readonly #client: SqliteClient
-  readonly #turns = new Turns()
+  readonly #turns = new Semaphore()
 
   constructor(client: SqliteClient) {
     this.#client = client
@@ -46,19 +46,19 @@ export class SqliteDatabase implements SqlDatabase<SqliteSession> {
     timeoutMs: Milliseconds,
     work: (session: SqliteSession, run: Statement) => Promise<Value>,
   ): Promise<Value> {
-    const endTurn = await this.#turns.take()
+    const endTurn = await this.#turns.acquire()
     const guard = new StatementGuard()
     const run = (sql: string, values?: readonly unknown[]): ReturnType<Statement> =>
       guard.run(() => this.#run(sql, values))
     const session: SqliteSession = {
       query: async (sql, values) => ({ rows: await run(sql, values) }),
     }
-    const deadline = deadlineOf(systemClock, timeoutMs, undefined)
+    const deadline = deadlineOf(systemClock, timeoutMs)
     let hasBegun = false
     try {
       await this.#run('begin immediate')
       hasBegun = true
-      const value = await orAborted(work(session, run), deadline.signal)
+      const value = await orAborted(work(session, run), deadline)
       guard.closeForCommit()
       await this.#run('commit')
       return value

@@ -1,4 +1,4 @@
-import { Turns } from '../core/turns.ts'
+import { Semaphore } from '@lockstep/process/async'
 import { TxError } from '../core/tx-error.ts'
 
 /**
@@ -9,7 +9,7 @@ import { TxError } from '../core/tx-error.ts'
  */
 export class StatementGuard {
   readonly #name: string
-  readonly #turns = new Turns()
+  readonly #turns = new Semaphore()
   #isOpen = true
   #running = 0
   #failure: { readonly error: unknown } | undefined
@@ -48,7 +48,7 @@ export class StatementGuard {
   /** Runs a statement after those before it have succeeded. */
   async run<Value>(statement: () => Promise<Value>): Promise<Value> {
     this.#running++
-    const endTurn = await this.#turns.take()
+    const endTurn = await this.#turns.acquire()
     try {
       this.throwIfOver()
       return await statement()

@@ -1,3 +1,5 @@
+import type { AbortSignal } from '@lockstep/process'
+
 /**
  * Something that a participant can reserve, and then use or give back. Each function runs in a local
  * transaction, and reads and writes business data by the session.
@@ -6,8 +8,11 @@
  * input in the same form.
  */
 export interface TccAction<Session, Input, Result> {
-  /** Checks and reserves. If it throws, it has reserved nothing, and everybody is rolled back. */
-  try(session: Session, input: Input): Promise<Result>
+  /**
+   * Checks and reserves. If it throws, it has reserved nothing, and everybody is rolled back. Under a
+   * coordinator, `signal` is that of the transaction.
+   */
+  try(session: Session, input: Input, signal?: AbortSignal): Promise<Result>
   /** Uses what was reserved. If it throws, it is called again until it succeeds. */
   confirm(session: Session, input: Input, result: Result): Promise<unknown>
   /** Gives back what was reserved. If it throws, it is called again until it succeeds. */
@@ -16,7 +21,7 @@ export interface TccAction<Session, Input, Result> {
 
 /** Any action, whatever it takes and returns. */
 export interface AnyAction<Session> {
-  try(session: Session, input: never): Promise<unknown>
+  try(session: Session, input: never, signal?: AbortSignal): Promise<unknown>
   confirm(session: Session, input: never, result: never): Promise<unknown>
   cancel(session: Session, input: never, result: never): Promise<unknown>
 }

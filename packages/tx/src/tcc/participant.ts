@@ -8,7 +8,7 @@
  *
  * Source: Pat Helland, 'Life beyond distributed transactions', 2007, section 5 (tentative operations).
  */
-import type { Milliseconds } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { asStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -46,12 +46,18 @@ export class TccParticipant<Session> {
   }
 
   /**
-   * Reserves. Resolves with what the action returned, also when the request comes again.
+   * Reserves. Resolves with what the action returned, also when the request comes again. The action
+   * gets the signal.
    *
    * @throws {TxError} `suspended` if the part has ended already, for example by a cancel that was
    *   faster.
    */
-  async try(branch: string, request: Try, timeoutMs: Milliseconds): Promise<unknown> {
+  async try(
+    branch: string,
+    request: Try,
+    timeoutMs: Milliseconds,
+    signal?: AbortSignal,
+  ): Promise<unknown> {
     const action = this.#action(request.action)
     const input = asStored(request.input)
     return await this.#fences.change(branch, timeoutMs, async (session, fence) => {
@@ -61,7 +67,7 @@ export class TccParticipant<Session> {
         throw new TxError('suspended', text)
       }
       if (handling === 'repeat') return { value: fence.calls[request.number - 1]?.result }
-      const result = asStored(await action.try(session, input as never))
+      const result = asStored(await action.try(session, input as never, signal))
       const calls = [...fence.calls, { action: request.action, input, result }]
       checkLength(calls)
       return { value: result, fence: { state: fence.state, calls } }

@@ -1,4 +1,3 @@
-import type { Milliseconds } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { TccActions, TccCalls } from './action.ts'
@@ -32,8 +31,9 @@ export class TccResource<Session, Actions extends TccActions<Session>>
     this.#participant = new TccParticipant(fences, actions)
   }
 
-  begin({ id, timeoutMs }: BranchOptions): Promise<Branch<TccCalls<Actions>>> {
-    const tries = new Tries(id, timeoutMs, this.#participant)
+  begin(options: BranchOptions): Promise<Branch<TccCalls<Actions>>> {
+    const { id } = options
+    const tries = new Tries(options, this.#participant)
     const calls = this.#names.map((name) => [name, (input: unknown) => tries.call(name, input)])
     return Promise.resolve({
       session: Object.fromEntries(calls) as TccCalls<Actions>,
@@ -76,20 +76,14 @@ export class TccResource<Session, Actions extends TccActions<Session>>
 
 /** The tries of one part, one after the other. */
 class Tries {
-  readonly #branch: string
-  readonly #timeoutMs: Milliseconds
+  readonly #branch: BranchOptions
   readonly #participant: Pick<TccParticipant<never>, 'try'>
   #isOpen = true
   #count = 0
   #last: Promise<unknown> = Promise.resolve()
 
-  constructor(
-    branch: string,
-    timeoutMs: Milliseconds,
-    participant: Pick<TccParticipant<never>, 'try'>,
-  ) {
+  constructor(branch: BranchOptions, participant: Pick<TccParticipant<never>, 'try'>) {
     this.#branch = branch
-    this.#timeoutMs = timeoutMs
     this.#participant = participant
   }
 
@@ -102,8 +96,9 @@ class Tries {
   call(action: string, input: unknown): Promise<unknown> {
     if (!this.#isOpen) return Promise.reject(this.#over())
     const number = ++this.#count
+    const { id, timeoutMs, signal } = this.#branch
     const run = (): Promise<unknown> =>
-      this.#participant.try(this.#branch, { number, action, input }, this.#timeoutMs)
+      this.#participant.try(id, { number, action, input }, timeoutMs, signal)
     const called = this.#last.then(run)
     this.#last = called
     // The program hears of a failure by its own call, and the coordinator by `end`.
@@ -126,6 +121,6 @@ class Tries {
   }
 
   #over(): TxError {
-    return new TxError('transaction-over', `${this.#branch} has ended already`)
+    return new TxError('transaction-over', `${this.#branch.id} has ended already`)
   }
 }

@@ -1,7 +1,11 @@
 import type { Branch } from '../core/resource.ts'
 import { StatementGuard } from '../sql/statement-guard.ts'
 import { TxError } from '../core/tx-error.ts'
-import { guardedSession, type MysqlConnection, type MysqlSession } from '../sql/mysql/mysql-session.ts'
+import {
+  guardedSession,
+  type MysqlConnection,
+  type MysqlSession,
+} from '../sql/mysql/mysql-session.ts'
 import { ownerLock } from './mysql-orphans.ts'
 
 /** What a part needs of its resource. */

@@ -35,3 +35,12 @@ test.each([
     expect([...a.ends.values()]).toEqual([end])
   }),
 )
+
+test('`await using` closes a log that its coordinator has closed already, and frees the directory', () =>
+  inDirectory(async (directory) => {
+    for (let starts = 0; starts < 2; starts++) {
+      await using log = await openFileLog(directory)
+      await using coordinator = await Coordinator.open({ name: 'test', resources: {}, log })
+      expect(coordinator.status.unfinished).toEqual([])
+    }
+  }))

@@ -103,7 +103,7 @@ describe.skipIf(!hasServer('postgres'))('a decision log in PostgreSQL', () => {
     const log = logOf({ pool: losing })
     await log.begin()
     const saving = log.save(decision)
-    await expect(saving).rejects.not.toHaveProperty('code')
+    await expect(saving).rejects.toMatchObject({ code: 'outcome-unknown' })
     await expect(saving).rejects.toThrow('may know the decision')
     expect(await next[0]).toMatchObject({ decisions: [decision] })
   })

@@ -86,7 +86,7 @@ describe('a decision log in a cluster of Raft', () => {
     }
     const log = logOf({ try: losing })
     await log.begin()
-    await expect(log.save(decision)).rejects.not.toHaveProperty('code')
+    await expect(log.save(decision)).rejects.toMatchObject({ code: 'outcome-unknown' })
   })
 
   test('another program completes a commit, although a node of the log is gone too', async () => {

@@ -13,7 +13,7 @@ import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../.
 import { Markers } from '../../sql/markers.ts'
 import type { SqlDatabase, Statement } from '../../sql/sql-database.ts'
 import { TxError } from '../../core/tx-error.ts'
-import type { AtOptions } from '../lock-wait.ts'
+import { type AtOptions, checkAtOptions } from '../lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { undoChanges } from '../undo.ts'
 import { AutocommitStatements } from './autocommit-statements.ts'
@@ -41,6 +41,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
     sessionOf: (execute: Execute<Session>) => Session,
     options: AtOptions,
   ) {
+    checkAtOptions(options)
     this.#database = database
     this.#engine = engine
     this.#sessionOf = sessionOf

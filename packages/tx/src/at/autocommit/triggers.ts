@@ -1,5 +1,6 @@
+import { messageOf } from '@lockstep/process/async'
 import type { Statement } from '../../sql/sql-database.ts'
-import { textOf, TxError } from '../../core/tx-error.ts'
+import { TxError } from '../../core/tx-error.ts'
 import { type Engine, events, imageOf, keyOf, quoted, type RowEvent, type Table } from './engine.ts'
 
 /** A trigger that notes an event or refuses it. Its name has a hash of its definition. */
@@ -49,7 +50,7 @@ export async function watchedTables(engine: Engine, run: Statement): Promise<rea
 
 /** Gives the refusal of a trigger its type. Other errors stay as they are. */
 export function typedRefusal(cause: unknown): unknown {
-  const text = textOf(cause)
+  const text = messageOf(cause)
   return text.startsWith(refusalMark)
     ? new TxError('cannot-undo', text.slice(refusalMark.length), { cause })
     : cause

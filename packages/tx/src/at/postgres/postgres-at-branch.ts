@@ -1,3 +1,4 @@
+import { Semaphore } from '@lockstep/process/async'
 import { selectEvidence } from '../../sql/postgres/evidence.ts'
 import { literal, type LocalTransaction } from '../../sql/postgres/local-transaction.ts'
 import type { PostgresConnection } from '../../sql/postgres/postgres-pool.ts'
@@ -28,8 +29,8 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   readonly #lockWait: AtOptions
   /** Undoes what may have committed. */
   readonly #undo: () => Promise<unknown>
-  /** Ends when the last statement of the program has ended. */
-  #turn: Promise<unknown> = Promise.resolve()
+  /** The statements of the program run one after the other, and the vote comes after them. */
+  readonly #turns = new Semaphore()
   /**
    * Our savepoint: set and before no statement yet, before the latest statement, or covered by a
    * savepoint of the program.
@@ -48,17 +49,13 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     this.#id = id
     this.#lockWait = lockWait
     this.#undo = undo
-    const query = (...statement: Parameters<PostgresConnection['query']>): Promise<unknown> => {
-      const result = this.#turn.then(() => this.#run(statement)).then(this.#writes.observe)
-      this.#turn = result.catch(() => undefined)
-      return result
-    }
+    const query = (...statement: Parameters<PostgresConnection['query']>): Promise<unknown> =>
+      this.#turns.run(() => this.#run(statement)).then(this.#writes.observe)
     this.session = { query: query as Connection['query'] }
   }
 
   async changes(): Promise<string | undefined> {
-    this.#local.close()
-    await this.#turn
+    await this.#endWork()
     // After its end, the connection may serve somebody else.
     if (this.#local.isEnded) throw this.#local.over()
     const promise = this.#local.connection.query(selectEvidence(this.#promise, isFlushed))
@@ -75,12 +72,16 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   quickVote(): (() => Promise<string>) | undefined {
     if (!this.#writes.hasWritten) return undefined
     return async () => {
-      this.#local.close()
-      await this.#turn
+      await this.#endWork()
       // The program may have gone back to a savepoint, and then the part has no undo record.
       const xid = `coalesce(${this.#promise}, pg_current_xact_id()::text)`
       return await this.#commitAfter(`${selectEvidence(xid, isFlushed)}; `)
     }
+  }
+
+  #endWork(): Promise<void> {
+    this.#local.close()
+    return this.#turns.acquire().then((endTurn) => endTurn())
   }
 
   get #promise(): string {

@@ -1,13 +1,13 @@
 import type { Milliseconds } from '@lockstep/process'
+import { Semaphore } from '@lockstep/process/async'
 import { endByEvidence } from '../../sql/postgres/evidence.ts'
 import { LocalTransaction, literal } from '../../sql/postgres/local-transaction.ts'
 import { placesOf } from '../../sql/postgres/branch-permits.ts'
 import type { PostgresConnection, PostgresPool } from '../../sql/postgres/postgres-pool.ts'
 import type { PostgresSession } from '../../xa/postgres-resource.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
-import { Turns } from '../../core/turns.ts'
 import type { BranchPhase } from '../../sql/xid-rules.ts'
-import type { AtOptions } from '../lock-wait.ts'
+import { type AtOptions, checkAtOptions } from '../lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { enableTables } from './enable.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
@@ -32,11 +32,12 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   readonly kind = 'at'
   readonly #pool: PostgresPool<Connection>
   readonly #lockWait: AtOptions
-  readonly #cleanups = new Turns()
+  readonly #cleanups = new Semaphore()
   readonly #forgetting: string[] = []
   #nextCleanup: Promise<ReadonlySet<string>> | undefined
 
   constructor(pool: PostgresPool<Connection>, options: AtOptions = {}) {
+    checkAtOptions(options)
     this.#pool = pool
     this.#lockWait = options
   }
@@ -108,7 +109,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
    */
   #forget(branch: string): Promise<ReadonlySet<string>> {
     this.#forgetting.push(branch)
-    this.#nextCleanup ??= this.#cleanups.take().then((endTurn) => this.#cleanUp().finally(endTurn))
+    this.#nextCleanup ??= this.#cleanups.run(() => this.#cleanUp())
     return this.#nextCleanup
   }
 

@@ -1,7 +1,7 @@
-import { Turns } from '../../core/turns.ts'
+import { Semaphore } from '@lockstep/process/async'
 import type { PostgresPool } from './postgres-pool.ts'
 
-const placesByPool = new WeakMap<object, Turns>()
+const placesByPool = new WeakMap<object, Semaphore>()
 
 /**
  * The places of a pool for parts of transactions: all connections but one. The last one serves the log,
@@ -13,10 +13,10 @@ const placesByPool = new WeakMap<object, Turns>()
  *
  * Returns `undefined` for a pool that does not tell its size, or has no connection to spare.
  */
-export function placesOf(pool: Pick<PostgresPool, 'options'>): Turns | undefined {
+export function placesOf(pool: Pick<PostgresPool, 'options'>): Semaphore | undefined {
   const { max = 0 } = pool.options ?? {}
   if (max < 3) return undefined
-  const places = placesByPool.get(pool) ?? new Turns(max - 1)
+  const places = placesByPool.get(pool) ?? new Semaphore(max - 1)
   placesByPool.set(pool, places)
   return places
 }

@@ -1,4 +1,4 @@
-import type { Turns } from '../../core/turns.ts'
+import type { Semaphore } from '@lockstep/process/async'
 import { TxError } from '../../core/tx-error.ts'
 import { lazyBegin } from './lazy-begin.ts'
 import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
@@ -14,7 +14,7 @@ export interface LocalOptions {
    */
   readonly timeoutMs: number
   /** The transaction takes one of these places for as long as it has its connection. */
-  readonly places?: Turns | undefined
+  readonly places?: Semaphore | undefined
   /** By default that of the database. */
   readonly isolation?: 'read committed'
   /** Statements that follow `begin` at once. */
@@ -48,7 +48,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     options: LocalOptions,
   ): Promise<LocalTransaction<Connection>> {
     const findStatement = await statementFinder()
-    const leavePlace = await options.places?.take()
+    const leavePlace = await options.places?.acquire()
     try {
       return new LocalTransaction(await pool.connect(), leavePlace, findStatement, options)
     } catch (error) {

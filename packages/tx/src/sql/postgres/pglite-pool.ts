@@ -1,4 +1,4 @@
-import { Turns } from '../../core/turns.ts'
+import { Semaphore } from '@lockstep/process/async'
 import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
 
 /** The functions of a PGlite that this package uses. */
@@ -17,14 +17,14 @@ export interface PgliteClient {
  */
 export class PglitePool implements PostgresPool {
   readonly #client: PgliteClient
-  readonly #turns = new Turns()
+  readonly #turns = new Semaphore()
 
   constructor(client: PgliteClient) {
     this.#client = client
   }
 
   async connect(): Promise<PostgresConnection> {
-    const endTurn = await this.#turns.take()
+    const endTurn = await this.#turns.acquire()
     return {
       query: (sql, values) => this.#run(sql, values),
       release: (isBroken = false) => {

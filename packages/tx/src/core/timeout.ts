@@ -1,0 +1,27 @@
+import type { InterruptibleClock, Milliseconds, Signal } from '@lockstep/process'
+import { Deadline, option, type OptionRule } from '@lockstep/process/async'
+import { TxError } from './tx-error.ts'
+
+export const aTimeout: OptionRule = option.duration()
+
+/** Says why a transaction cannot have this timeout, if it cannot. */
+export function mistakeIn(timeoutMs: Milliseconds | undefined): TxError | undefined {
+  const expected = aTimeout(timeoutMs)
+  if (expected === undefined) return undefined
+  return new TxError('invalid-option', `timeoutMs must be ${expected}, not ${timeoutMs}`)
+}
+
+export function timedOut(timeoutMs: Milliseconds, cause?: unknown): TxError {
+  const text = `the transaction took longer than ${timeoutMs} ms, so everything was rolled back`
+  return new TxError('timed-out', text, { cause })
+}
+
+/** The latest end of a transaction that has not decided yet. The caller's signal may end it early. */
+export function deadlineOf(
+  clock: InterruptibleClock,
+  timeoutMs: Milliseconds,
+  signal?: Signal,
+): Deadline {
+  const late = (): TxError => timedOut(timeoutMs)
+  return new Deadline({ timeoutMs, clock, signal, late, background: true })
+}
