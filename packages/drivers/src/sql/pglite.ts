@@ -1,6 +1,7 @@
 interface PgliteResult {
   readonly rows: readonly unknown[]
   readonly affectedRows?: number
+  readonly command?: string
 }
 
 /** What Lockstep uses of a `PGlite`. */
@@ -10,17 +11,27 @@ export interface PgliteClient {
   exec(sql: string): Promise<readonly PgliteResult[]>
 }
 
-/** Makes a PGlite look like a client of `pg`, whose `query` without values takes several statements. */
+type Tagged = PgliteResult & { readonly command: string }
+
+/**
+ * Makes a PGlite look like a client of `pg`, whose `query` without values takes several statements. As in
+ * `pg`, the result is then an array, although its type does not say so.
+ */
 export function pgliteClient(pglite: PgliteClient): {
-  query(sql: string, values?: string[]): Promise<PgliteResult & { readonly command: string }>
+  query(sql: string, values?: string[]): Promise<Tagged>
 } {
   return {
     async query(sql, values) {
-      const result =
-        values === undefined ? (await pglite.exec(sql)).at(-1) : await pglite.query(sql, values)
-      // PGlite does not report the server's command tag, so the statement's first word stands in for it.
-      const [command = ''] = sql.trim().split(/\s/, 1)
-      return { rows: [], ...result, command: command.toUpperCase() }
+      const results =
+        values === undefined ? await pglite.exec(sql) : [await pglite.query(sql, values)]
+      // Older versions do not report the server's command tag, so the first word stands in for it.
+      const [word = ''] = sql.trim().split(/\s/, 1)
+      const tagged = (result?: PgliteResult): Tagged => ({
+        rows: [],
+        command: word.toUpperCase(),
+        ...result,
+      })
+      return results.length > 1 ? (results.map(tagged) as unknown as Tagged) : tagged(results[0])
     },
   }
 }
