@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PGlite } from '@electric-sql/pglite'
-import { Coordinator, PglitePool } from '@lockstep/tx'
+import { Coordinator } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
 import { buy, openShop } from './shop.ts'
 
@@ -11,11 +11,7 @@ const startParams = [...PGlite.defaultStartParams, '-c', 'max_prepared_transacti
 await using orders = await PGlite.create({ startParams })
 await using stock = await PGlite.create({ startParams })
 await using accounts = await PGlite.create({ startParams })
-const { resources, state } = await openShop({
-  orders: new PglitePool(orders),
-  stock: new PglitePool(stock),
-  accounts: new PglitePool(accounts),
-})
+const { resources, state } = await openShop({ orders, stock, accounts })
 
 // These databases end with the program, so the log does too.
 const directory = await mkdtemp(join(tmpdir(), 'lockstep-shop-'))

@@ -1,13 +1,13 @@
 /** An order, a stock and an account: each has its own database, and all change or none does. */
+import { sqlDriver } from '@lockstep/drivers'
 import {
   type Committed,
   type Coordinator,
   type GlobalTransaction,
   type Mode,
   PostgresAtResource,
-  PostgresDatabase,
-  type PostgresPool,
   PostgresResource,
+  type PostgresSource,
   SagaResource,
   SqlFences,
   TccResource,
@@ -62,22 +62,22 @@ const place = (session: Session, id: string, state: string): Promise<unknown> =>
 const remove = (session: Session, id: string): Promise<unknown> =>
   session.query('delete from placed where id = $1', [id])
 
-async function amountsIn(pool: PostgresPool, table: string) {
-  const { rows } = await pool.query(`select free, reserved from ${table}`)
+async function amountsIn(pool: PostgresSource, table: string) {
+  const { rows } = await sqlDriver(pool).execute(`select free, reserved from ${table}`)
   return rows[0] as { readonly free: number; readonly reserved: number }
 }
 
 /** Makes the tables in three empty databases, and a participant of each in all modes. */
-export async function openShop(pools: Readonly<Record<Name, PostgresPool>>) {
+export async function openShop(pools: Readonly<Record<Name, PostgresSource>>) {
   const fencesOf = async (name: Name, table: string) => {
     const pool = pools[name]
-    await pool.query(tables[name])
+    await sqlDriver(pool).query(tables[name])
     await PostgresAtResource.enable(pool, [table])
-    const fences = new SqlFences(new PostgresDatabase(pool))
+    const fences = new SqlFences(pool)
     await fences.create()
     return fences
   }
-  const byStatements = (pool: PostgresPool) => ({
+  const byStatements = (pool: PostgresSource) => ({
     xa: new PostgresResource(pool),
     at: new PostgresAtResource(pool),
   })
@@ -117,7 +117,8 @@ export async function openShop(pools: Readonly<Record<Name, PostgresPool>>) {
     resources,
     /** Everything that the databases hold. */
     state: async () => ({
-      orders: (await pools.orders.query('select id, state from placed order by id')).rows,
+      orders: (await sqlDriver(pools.orders).execute('select id, state from placed order by id'))
+        .rows,
       stock: await amountsIn(pools.stock, 'article'),
       accounts: await amountsIn(pools.accounts, 'account'),
     }),

@@ -1,5 +1,6 @@
 import { DatabaseSync } from 'node:sqlite'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { SqliteDatabase } from '../src/deprecated.ts'
 import {
   Barrier,
   Coordinator,
@@ -7,10 +8,10 @@ import {
   LastResource,
   Outbox,
   SqlFences,
-  SqliteDatabase,
   type SqliteSession,
   TccResource,
 } from '../src/index.ts'
+import { transactionsOf } from '../src/sql/database.ts'
 import { MemoryLog, MemoryResource } from './memory-resource.ts'
 
 /** A database with notes. `hooks.after` runs after each statement, and its error is the answer. */
@@ -19,11 +20,12 @@ function opened() {
   client.exec('create table note (text text primary key)')
   onTestFinished(() => client.close())
   const hooks = { after: (_sql: string): void => undefined }
-  const database = new SqliteDatabase({
+  const database = transactionsOf({
     prepare: (sql) => ({
       all: (...values) => {
         const rows = client.prepare(sql).all(...values)
-        hooks.after(sql)
+        // The driver's count of the changed rows is part of the statement before it.
+        if (!sql.includes('changes()')) hooks.after(sql)
         return rows
       },
     }),
@@ -98,6 +100,14 @@ test('what was tried is found by recovery, and cancelled', async () => {
   expect(await resource.prepared('part')).toEqual(['part 1'])
   await resource.finish({ id: 'part 1', evidence: '' }, 'rollback')
   expect(notes()).toEqual(['cancelled', 'tried'])
+})
+
+test('the adapter of earlier releases still works', async () => {
+  const { client, notes } = opened()
+  await new Outbox(new SqliteDatabase(client)).transaction(60_000, (session) =>
+    note(session, 'old'),
+  )
+  expect(notes()).toEqual(['old'])
 })
 
 async function withLastResource() {

@@ -3,15 +3,12 @@ import {
   type DecisionLog,
   LastResource,
   mariadbAtResource,
-  MysqlDatabase,
   MysqlResource,
   PostgresAtResource,
-  PostgresDatabase,
   PostgresLog,
   PostgresResource,
   type Resource,
   sqliteAtResource,
-  SqliteDatabase,
 } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
 import { UsageError } from '../terminal/usage.ts'
@@ -89,7 +86,7 @@ interface Connected {
 async function connect(url: string): Promise<Connected> {
   if (url.startsWith('postgres')) {
     const pool = await postgresPool(url)
-    const last = new LastResource(new PostgresDatabase(pool))
+    const last = new LastResource(pool)
     const kinds = { xa: new PostgresResource(pool), at: new PostgresAtResource(pool), last }
     return { kinds, end: () => pool.end() }
   }
@@ -98,13 +95,12 @@ async function connect(url: string): Promise<Connected> {
     if (!existsSync(file)) throw new UsageError(`There is no database at '${file}'.`)
     const { DatabaseSync } = await import('node:sqlite')
     const client = new DatabaseSync(file, { timeout: 5_000 })
-    const database = new SqliteDatabase(client)
-    const kinds = { at: sqliteAtResource(database), last: new LastResource(database) }
+    const kinds = { at: sqliteAtResource(client), last: new LastResource(client) }
     return { kinds, end: async () => client.close() }
   }
   const { createPool } = await import('mysql2/promise')
   const pool = createPool({ uri: url.replace(/^mariadb:/, 'mysql:'), connectionLimit: connections })
-  const last = new LastResource(new MysqlDatabase(pool))
+  const last = new LastResource(pool)
   const kinds = { xa: new MysqlResource(pool), at: mariadbAtResource(pool), last }
   return { kinds, end: () => pool.end() }
 }

@@ -1,6 +1,6 @@
 import { DatabaseSync } from 'node:sqlite'
 import { hasServer, inDirectory, startServer } from '@lockstep/servers'
-import { sqliteAtResource, SqliteDatabase } from '@lockstep/tx'
+import { sqliteAtResource } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
 import { Client } from 'pg'
 import { expect, test } from 'vitest'
@@ -89,7 +89,7 @@ test('parts with undo records are kept or undone, and only as what they are', ()
     const file = `${directory}/east.db`
     const client = new DatabaseSync(file)
     client.exec('create table note (number int primary key)')
-    const east = sqliteAtResource(new SqliteDatabase(client))
+    const east = sqliteAtResource(client)
     await east.enable()
     const log = await openFileLog(`${directory}/log`)
     const { life } = await log.begin()

@@ -1,15 +1,16 @@
+import type { PostgresClient, SqlDriver } from '@lockstep/drivers'
 import { systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import type { Decision, DecisionLog, LeaseState, Remembered } from '../core/decision-log.ts'
 import { checkTxOptions } from '../core/options.ts'
 import { Lease } from './lease.ts'
 import { readDecision } from './log-record.ts'
-import type { PostgresPool } from '../sql/postgres/postgres-pool.ts'
+import { type PostgresSource, statementsOn } from '../sql/postgres/postgres-client.ts'
 import { saveWithRetries, type SharedLogOptions, sharedLogRules } from './shared-log.ts'
 
 /** Says where a log is kept. */
 export interface PostgresLogOptions extends SharedLogOptions {
-  readonly pool: Pick<PostgresPool, 'query'>
+  readonly pool: PostgresSource | PostgresClient
 }
 
 const tables = `
@@ -32,7 +33,7 @@ const begin = `
   set lives = (known.lives || excluded.lives)[greatest(1, cardinality(known.lives) - 998):],
     version = known.version + 1
   where known.version = $2
-  returning lives`
+  returning to_json(lives)::text as lives`
 
 const renew = `
   update lockstep_coordinator set version = version + 1
@@ -57,6 +58,7 @@ const save = `
  */
 export class PostgresLog implements DecisionLog {
   readonly #options: PostgresLogOptions
+  readonly #driver: SqlDriver
   readonly #lease: Lease
   readonly #removing = new Set<Promise<unknown>>()
   #life = ''
@@ -64,6 +66,7 @@ export class PostgresLog implements DecisionLog {
   constructor(options: PostgresLogOptions) {
     checkTxOptions(options, { ...sharedLogRules, pool: option.required(option.having('query')) })
     this.#options = options
+    this.#driver = statementsOn(options.pool)
     this.#lease = new Lease(options.clock ?? systemClock, options)
   }
 
@@ -71,47 +74,43 @@ export class PostgresLog implements DecisionLog {
     return this.#lease.state
   }
 
-  /** Creates the tables if they do not exist. Call this once, before the first start. */
-  static async create(pool: Pick<PostgresPool, 'query'>): Promise<void> {
-    await pool.query(tables)
+  /** Creates the tables if they do not exist. Call this before the first start. */
+  static async create(pool: PostgresSource | PostgresClient): Promise<void> {
+    await statementsOn(pool).create(tables)
   }
 
   begin(): Promise<Remembered> {
-    const { pool, name } = this.#options
+    const { name } = this.#options
     return this.#lease.acquire({
       version: async () => {
         const sql = 'select version from lockstep_coordinator where name = $1'
-        const [row] = (await pool.query(sql, [name])).rows as readonly {
-          readonly version: string
-        }[]
-        return Number(row?.version ?? 0)
+        const [row] = (await this.#driver.query(sql, [name])).rows
+        return Number(row?.['version'] ?? 0)
       },
       begin: (version) => this.#begin(version),
-      renew: async () => (await pool.query(renew, [name, this.#life])).rows.length > 0,
+      renew: async () => (await this.#driver.query(renew, [name, this.#life])).rows.length > 0,
     })
   }
 
   async #begin(version: number): Promise<Remembered | undefined> {
-    const { pool, name } = this.#options
-    const [row] = (await pool.query(begin, [name, String(version)])).rows as readonly {
-      readonly lives: readonly string[]
-    }[]
+    const { name } = this.#options
+    const [row] = (await this.#driver.query(begin, [name, String(version)])).rows
     if (row === undefined) return undefined
-    const { lives } = row
+    const lives = JSON.parse(String(row['lives'])) as readonly string[]
     this.#life = lives.at(-1) ?? ''
     // The earlier life can save nothing any more, so this is everything that it decided.
-    const found = await pool.query(
-      'select decision from lockstep_decision where coordinator = $1',
+    const found = await this.#driver.query(
+      'select decision::text from lockstep_decision where coordinator = $1',
       [name],
     )
-    const decisions = found.rows.map((one) => readDecision((one as { decision: unknown }).decision))
+    const decisions = found.rows.map(({ decision }) => readDecision(JSON.parse(String(decision))))
     return { life: this.#life, lives: lives.slice(0, -1), decisions }
   }
 
   save(decision: Decision): Promise<void> {
     const values = [decision.transaction, JSON.stringify(decision), this.#options.name, this.#life]
     return saveWithRetries(this.#options, () =>
-      this.#options.pool.query(save, values).then(
+      this.#driver.query(save, values).then(
         ({ rows }) => (rows.length > 0 ? 'saved' : 'fenced'),
         // After a broken connection, nobody knows whether the decision was saved.
         (error: unknown) => ({ error, maybeApplied: true }),
@@ -122,7 +121,7 @@ export class PostgresLog implements DecisionLog {
   remove(transaction: string): void {
     const sql = 'delete from lockstep_decision where transaction = $1'
     // A lost removal costs the next life one look at participants that have ended.
-    const removing = this.#options.pool.query(sql, [transaction]).catch(() => undefined)
+    const removing = this.#driver.query(sql, [transaction]).catch(() => undefined)
     this.#removing.add(removing)
     void removing.then(() => this.#removing.delete(removing))
   }

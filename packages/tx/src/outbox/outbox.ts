@@ -15,7 +15,8 @@ import {
 import { guarded, option } from '@lockstep/process/async'
 import { aClock, anyWait, checkTxOptions } from '../core/options.ts'
 import { deadlineOf } from '../core/timeout.ts'
-import type { SqlDatabase, SqlDialect, Statement } from '../sql/sql-database.ts'
+import { type Database, type SessionIn, transactionsOf } from '../sql/database.ts'
+import { createIn, type SqlDatabase, type SqlDialect, type Statement } from '../sql/sql-database.ts'
 import { asStored } from '../core/stored-value.ts'
 
 /** A message in the outbox. */
@@ -54,14 +55,14 @@ const batchMax = 100
 const relayTimeoutMs: Milliseconds = 30_000
 
 /** The outbox of one database, in its table `lockstep_outbox`. */
-export class Outbox<Session> {
+export class Outbox<Session extends SessionIn<Client>, Client extends Database = never> {
   readonly #database: SqlDatabase<Session>
 
-  constructor(database: SqlDatabase<Session>) {
-    this.#database = database
+  constructor(database: SqlDatabase<Session> | Client) {
+    this.#database = transactionsOf<Session>(database)
   }
 
-  /** Creates the table if it does not exist. Call this once, before the first message. */
+  /** Creates the table if it does not exist. Call this before the first message. */
   async create(): Promise<void> {
     const { name, text, counter } = this.#database.dialect
     const table = `create table if not exists lockstep_outbox (
@@ -70,7 +71,7 @@ export class Outbox<Session> {
       topic ${name} not null,
       body ${text} not null
     )`
-    await this.#database.transaction(relayTimeoutMs, (_, run) => run(table))
+    await createIn(this.#database, table)
   }
 
   /** Runs the work in one local transaction. Its messages leave once it has committed. */

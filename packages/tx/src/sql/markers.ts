@@ -3,7 +3,7 @@ import * as v from 'valibot'
 import type { BranchEnd } from '../core/resource.ts'
 import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
-import type { SqlDatabase, Statement } from './sql-database.ts'
+import { createIn, type SqlDatabase, type Statement } from './sql-database.ts'
 
 /** `open`: the part has committed in this database, and its transaction has not ended. */
 type Marker = Exclude<BranchEnd, 'unknown'>
@@ -36,7 +36,7 @@ export class Markers {
       changed bigint not null,
       unique (state, changed, branch)
     )`
-    await this.transaction((run) => run(table))
+    await createIn(this.#database, table)
   }
 
   /** Runs statements of this package in one local transaction. */

@@ -35,4 +35,13 @@ export interface SqlDatabase<Session> {
     timeoutMs: Milliseconds,
     work: (session: Session, run: Statement) => Promise<Value>,
   ): Promise<Value>
+  /** Runs a `create … if not exists`, which other programs may run at the same time. Default: in a transaction. */
+  create?(sql: string): Promise<void>
+}
+
+const createMs: Milliseconds = 60_000
+
+/** Creates a table or an index, unless it exists. */
+export async function createIn(database: SqlDatabase<unknown>, sql: string): Promise<void> {
+  await (database.create?.(sql) ?? database.transaction(createMs, (_, run) => run(sql)))
 }

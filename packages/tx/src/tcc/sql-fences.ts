@@ -1,6 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import * as v from 'valibot'
-import type { SqlDatabase, Statement } from '../sql/sql-database.ts'
+import { type Database, type SessionIn, transactionsOf } from '../sql/database.ts'
+import { createIn, type SqlDatabase, type Statement } from '../sql/sql-database.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { Fence, FenceChange, Fences } from './fence.ts'
 
@@ -17,14 +18,16 @@ const fenceSchema: v.GenericSchema<Fence> = v.strictObject({
  * The fences of a business database, in its table `lockstep_fence`. The table must be in the same
  * database as the business data, because both change in one local transaction.
  */
-export class SqlFences<Session> implements Fences<Session> {
+export class SqlFences<Session extends SessionIn<Client>, Client extends Database = never>
+  implements Fences<Session>
+{
   readonly #database: SqlDatabase<Session>
 
-  constructor(database: SqlDatabase<Session>) {
-    this.#database = database
+  constructor(database: SqlDatabase<Session> | Client) {
+    this.#database = transactionsOf<Session>(database)
   }
 
-  /** Creates the table if it does not exist. Call this once, before the first transaction. */
+  /** Creates the table if it does not exist. Call this before the first transaction. */
   async create(): Promise<void> {
     const { name, text } = this.#database.dialect
     const table = `create table if not exists lockstep_fence (
@@ -34,7 +37,7 @@ export class SqlFences<Session> implements Fences<Session> {
       changed bigint not null,
       unique (state, branch)
     )`
-    await this.#quickly((run) => run(table))
+    await createIn(this.#database, table)
   }
 
   /**

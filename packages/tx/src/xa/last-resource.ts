@@ -1,5 +1,6 @@
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
+import { type Database, type SessionIn, transactionsOf } from '../sql/database.ts'
 import { Markers } from '../sql/markers.ts'
 import type { SqlDatabase } from '../sql/sql-database.ts'
 
@@ -15,14 +16,16 @@ import type { SqlDatabase } from '../sql/sql-database.ts'
  * Source: the 'last agent' of Samaras, Britton, Citron and Mohan, 'Two-phase commit optimizations and
  * tradeoffs in the commercial environment', 1993.
  */
-export class LastResource<Session> implements Resource<Session> {
+export class LastResource<Session extends SessionIn<Client>, Client extends Database = never>
+  implements Resource<Session>
+{
   readonly kind = 'last'
   readonly #database: SqlDatabase<Session>
   readonly #markers: Markers
 
-  constructor(database: SqlDatabase<Session>) {
-    this.#database = database
-    this.#markers = new Markers(database, 'lockstep_marker')
+  constructor(database: SqlDatabase<Session> | Client) {
+    this.#database = transactionsOf<Session>(database)
+    this.#markers = new Markers(this.#database, 'lockstep_marker')
   }
 
   /** Creates the table `lockstep_marker` if it does not exist. Call this before the first transaction. */

@@ -1,3 +1,4 @@
+import type { SqlConnection } from '@lockstep/drivers'
 import type { Branch } from '../core/resource.ts'
 import { StatementGuard } from '../sql/statement-guard.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -29,19 +30,19 @@ export class MysqlBranch<Connection extends MysqlConnection>
   implements Branch<MysqlSession<Connection>>
 {
   readonly session: MysqlSession<Connection>
-  readonly #connection: Connection
+  readonly #connection: SqlConnection<Connection>
   readonly #id: string
   readonly #home: Home
   readonly #guard: StatementGuard
   #isEnded = false
   #preparing: Promise<unknown> | undefined
 
-  constructor(connection: Connection, id: string, home: Home) {
+  constructor(connection: SqlConnection<Connection>, id: string, home: Home) {
     this.#connection = connection
     this.#id = id
     this.#home = home
     this.#guard = new StatementGuard(id)
-    this.session = guardedSession(connection, this.#guard)
+    this.session = guardedSession(connection.client, this.#guard)
   }
 
   /** Even a `select` can write, by a function. So the part never votes 'read only'. */
@@ -60,7 +61,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
       await this.#preparing
       this.#home.prepared()
     } catch (error) {
-      this.#connection.destroy()
+      this.#connection.release(true)
       throw error
     }
   }
@@ -71,7 +72,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
       await this.#connection.query(`xa commit ${xidOf(this.#id)} one phase`)
       this.#connection.release()
     } catch (error) {
-      this.#connection.destroy()
+      this.#connection.release(true)
       throw error
     }
   }
@@ -86,7 +87,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
     if (this.#isEnded) return
     this.#isEnded = true
     // A statement may wait for a lock. The server rolls back what a closed connection left.
-    if (this.#guard.isBusy) return this.#connection.destroy()
+    if (this.#guard.isBusy) return this.#connection.release(true)
     const xid = xidOf(this.#id)
     // The work may have ended already, by `changes` or by an error such as a deadlock.
     await this.#connection.query(`xa end ${xid}`).catch(() => undefined)
@@ -94,7 +95,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
       await this.#connection.query(`xa rollback ${xid}`)
       this.#connection.release()
     } catch {
-      this.#connection.destroy()
+      this.#connection.release(true)
     }
   }
 

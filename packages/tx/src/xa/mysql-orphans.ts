@@ -10,19 +10,13 @@
  * So the owner holds a named lock. Others wait until this lock has been free for a while, because no
  * ordinary user can see the end of step 1.
  */
+import type { SqlRunner } from '@lockstep/drivers'
 import { type Milliseconds, systemClock } from '@lockstep/process'
-import type { MysqlConnection } from '../sql/mysql/mysql-session.ts'
 
 const graceMs: Milliseconds = 1_000
 
 /** The name of the owner's lock, with a `?` for the part. MySQL allows 64 characters. */
 export const ownerLock = 'sha2(?, 256)'
-
-/** A prepared transaction, as `XA RECOVER` lists it. */
-interface Recovered {
-  readonly gtrid_length: number
-  readonly data: string
-}
 
 /** The prepared parts of one server whose owners have left. */
 export class Orphans {
@@ -30,20 +24,21 @@ export class Orphans {
   readonly #since = new Map<string, Milliseconds>()
 
   /** Returns all prepared parts that begin with the prefix, and notes the orphans among them. */
-  async search(connection: MysqlConnection, prefix: string): Promise<readonly string[]> {
-    const [rows] = await connection.query('xa recover')
+  async search(connection: SqlRunner, prefix: string): Promise<readonly string[]> {
+    const { rows } = await connection.query('xa recover')
     const all = new Set(
-      (rows as readonly Recovered[]).map(
-        ({ gtrid_length, data }) => `${data.slice(0, gtrid_length)}/${data.slice(gtrid_length)}`,
-      ),
+      rows.map(({ gtrid_length, data }) => {
+        const [xid, at] = [String(data), Number(gtrid_length)]
+        return `${xid.slice(0, at)}/${xid.slice(at)}`
+      }),
     )
     for (const id of this.#since.keys()) if (!all.has(id)) this.#since.delete(id)
     const found = [...all].filter((id) => id.startsWith(prefix))
     for (const id of found.filter((one) => !this.#since.has(one))) {
-      const [free] = await connection.query(`select 1 from dual where is_free_lock(${ownerLock})`, [
+      const free = await connection.query(`select 1 from dual where is_free_lock(${ownerLock})`, [
         id,
       ])
-      if ((free as readonly unknown[]).length > 0) this.#since.set(id, systemClock.elapsed())
+      if (free.rows.length > 0) this.#since.set(id, systemClock.elapsed())
     }
     return found
   }

@@ -1,20 +1,9 @@
+import { type SqlConnection, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
+import { driverOf } from '../sql/drivers.ts'
 import { MysqlBranch, xidOf } from './mysql-branch.ts'
-import type { MysqlConnection, MysqlSession } from '../sql/mysql/mysql-session.ts'
+import type { MysqlConnection, MysqlSession, MysqlSource } from '../sql/mysql/mysql-session.ts'
 import { Orphans, ownerLock } from './mysql-orphans.ts'
-
-/** The functions of a pool of `mysql2/promise` that this package uses. */
-export interface MysqlPool<Connection extends MysqlConnection = MysqlConnection> {
-  getConnection(): Promise<Connection>
-}
-
-/** The errors of an `XA` statement, by their numbers. */
-const xaErrors = {
-  /** The server has no such transaction, or its owner is still connected. */
-  unknown: 1397,
-  /** The prepared part had changed no row, so the server rolled it back when its owner left. */
-  unchanged: 1402,
-} as const
 
 /**
  * A MariaDB or MySQL database, by its `XA` statements. MariaDB needs version 10.5 or later: earlier versions forget a
@@ -26,24 +15,25 @@ const xaErrors = {
 export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
   implements Resource<MysqlSession<Connection>>
 {
-  readonly #pool: MysqlPool<Connection>
+  readonly #driver: SqlDriver<Connection>
   /**
    * The connections of the parts that this process has prepared. Only the owner can end such a part
    * while it is connected.
    */
-  readonly #owners = new Map<string, Connection>()
+  readonly #owners = new Map<string, SqlConnection>()
   readonly #orphans = new Orphans()
 
-  constructor(pool: MysqlPool<Connection>) {
-    this.#pool = pool
+  constructor(pool: MysqlSource<Connection>) {
+    this.#driver = driverOf(pool, 'mysql')
   }
 
   async begin({ id }: BranchOptions): Promise<Branch<MysqlSession<Connection>>> {
-    const connection = await this.#pool.getConnection()
+    await this.#driver.require('XA', { MariaDB: '10.5' })
+    const connection = await this.#driver.connect()
     try {
       await connection.query(`xa start ${xidOf(id)}`)
     } catch (error) {
-      connection.destroy()
+      connection.release(true)
       throw error
     }
     return new MysqlBranch(connection, id, {
@@ -53,7 +43,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
-    const connection = await this.#pool.getConnection()
+    const connection = await this.#driver.connect()
     try {
       return await this.#orphans.search(connection, prefix)
     } finally {
@@ -69,7 +59,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
       if ((await this.endOf(branch)) !== 'open') return done
       if (!(await this.#orphans.adopt(branch.id))) return 'open'
     }
-    const connection = owner ?? (await this.#pool.getConnection())
+    const connection = owner ?? (await this.#driver.connect())
     try {
       await connection.query(`xa ${decision} ${xidOf(branch.id)}`)
       await owner?.query(`do release_lock(${ownerLock})`, [branch.id])
@@ -77,11 +67,10 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
       return done
     } catch (error) {
       // If the owner disconnects, everybody else can end the part.
-      if (owner === undefined) connection.release()
-      else connection.destroy()
-      const { errno } = error as { readonly errno?: unknown }
-      if (errno === xaErrors.unchanged) return done
-      if (errno !== xaErrors.unknown) throw error
+      connection.release(owner !== undefined)
+      const failure = sqlFailureOf(error)
+      if (failure === 'empty-transaction') return done
+      if (failure !== 'missing-transaction') throw error
       return (await this.endOf(branch)) === 'open' ? 'open' : done
     }
   }

@@ -1,18 +1,18 @@
+import { postgresLiteral, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
-import { endByEvidence, selectEvidence } from '../sql/postgres/evidence.ts'
-import { literal, LocalTransaction } from '../sql/postgres/local-transaction.ts'
-import { placesOf } from '../sql/postgres/branch-permits.ts'
-import type { PostgresConnection, PostgresPool } from '../sql/postgres/postgres-pool.ts'
+import { driverOf } from '../sql/drivers.ts'
+import { endByEvidence, selectEvidence, withEvidence } from '../sql/postgres/evidence.ts'
+import { LocalTransaction } from '../sql/postgres/local-transaction.ts'
+import { permitsOf } from '../sql/postgres/branch-permits.ts'
+import type {
+  PostgresConnection,
+  PostgresSession,
+  PostgresSource,
+} from '../sql/postgres/postgres-client.ts'
 import { WriteWatch } from '../sql/postgres/write-watch.ts'
-
-/** Runs statements of one transaction. `query` is the one of the client, with all its forms. */
-export type PostgresSession<Connection extends PostgresConnection> = Pick<Connection, 'query'>
 
 /** The connections that wait for the decision on their promise, by the name of the part. */
 type KeptConnections = Map<string, Pick<LocalTransaction, 'releaseAfter'>>
-
-/** PostgreSQL's code for the name of a prepared transaction that does not exist: undefined_object. */
-const noSuchTransaction = '42704'
 
 /**
  * A PostgreSQL database, from version 13 on. The server needs `max_prepared_transactions` above 0:
@@ -20,49 +20,53 @@ const noSuchTransaction = '42704'
  *
  * All coordinators that share a database must use the same user, or a superuser: PostgreSQL lets
  * nobody else end a prepared transaction.
+ *
+ * A PGlite needs `startParams` with `-c`, `max_prepared_transactions=16` after its own defaults.
  */
 export class PostgresResource<Connection extends PostgresConnection = PostgresConnection>
   implements Resource<PostgresSession<Connection>>
 {
-  readonly #pool: PostgresPool<Connection>
+  readonly #driver: SqlDriver<Connection>
   readonly #kept: KeptConnections = new Map()
 
-  constructor(pool: PostgresPool<Connection>) {
-    this.#pool = pool
+  constructor(database: PostgresSource<Connection>) {
+    this.#driver = driverOf(database, 'postgres')
   }
 
   async begin(options: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
     const { id, timeoutMs } = options
-    const places = placesOf(this.#pool)
-    const local = await LocalTransaction.begin(this.#pool, { id, timeoutMs, places })
-    // Without places, the log might find all connections kept.
-    return new PostgresBranch(local, id, this, places && this.#kept)
+    await this.#driver.require('XA', withEvidence)
+    const permits = permitsOf(this.#driver)
+    const local = await LocalTransaction.begin(this.#driver, { id, timeoutMs, permits })
+    // Without permits, the log might find all connections kept.
+    return new PostgresBranch(local, id, this, permits && this.#kept)
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
     // The view shows the prepared transactions of all databases of the server.
-    const { rows } = await this.#pool.query(
+    const { rows } = await this.#driver.query(
       'select gid from pg_prepared_xacts where database = current_database() and starts_with(gid, $1)',
       [prefix],
     )
-    return rows.map((row) => String((row as { gid: unknown }).gid))
+    return rows.map(({ gid }) => String(gid))
   }
 
   async finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
-    const sql = `${decision} prepared ${literal(branch.id)}`
+    const sql = `${decision} prepared ${postgresLiteral(branch.id)}`
     const kept = this.#kept.get(branch.id)
     this.#kept.delete(branch.id)
     try {
-      await (kept === undefined ? this.#pool.query(sql) : kept.releaseAfter(sql))
+      // `query` may open a transaction, in which this statement cannot run.
+      await (kept === undefined ? this.#driver.execute(sql) : kept.releaseAfter(sql))
       return decision === 'commit' ? 'committed' : 'rolled-back'
     } catch (error) {
-      if ((error as { code?: unknown }).code !== noSuchTransaction) throw error
-      return endByEvidence(this.#pool, branch.evidence, 'prepared')
+      if (sqlFailureOf(error) !== 'missing-transaction') throw error
+      return endByEvidence(this.#driver, branch.evidence, 'prepared')
     }
   }
 
   endOf({ evidence }: BranchKey): Promise<BranchEnd> {
-    return endByEvidence(this.#pool, evidence, 'unprepared')
+    return endByEvidence(this.#driver, evidence, 'unprepared')
   }
 }
 
@@ -98,10 +102,8 @@ class PostgresBranch<Connection extends PostgresConnection>
 
   async changes(): Promise<string | undefined> {
     this.#local.close()
-    const { rows } = await this.#local.connection.query(
-      selectEvidence('pg_current_xact_id_if_assigned()'),
-    )
-    return (rows as readonly { readonly xid: string }[])[0]?.xid
+    const { rows } = await this.#local.own.query(selectEvidence('pg_current_xact_id_if_assigned()'))
+    return rows[0]?.['xid'] ?? undefined
   }
 
   async prepare(): Promise<void> {
@@ -124,7 +126,7 @@ class PostgresBranch<Connection extends PostgresConnection>
   }
 
   get #prepareText(): string {
-    return `prepare transaction ${literal(this.#id)}`
+    return `prepare transaction ${postgresLiteral(this.#id)}`
   }
 
   release(): void {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { checkedReading } from '../../src/at/postgres/checked-reading.ts'
 import { lockingSelectIn } from '../../src/at/postgres/locking-select.ts'
-import type { PostgresConnection } from '../../src/sql/postgres/postgres-pool.ts'
 
 test.each([
   ['select * from a', undefined],
@@ -25,14 +24,10 @@ test.each(['select 1; select * from a for update', 'select * from (select * from
 
 test('a prepared statement gets another name, because it has another text', async () => {
   const sent: unknown[] = []
-  const connection: Pick<PostgresConnection, 'query'> = {
-    query: (sql) => {
-      sent.push(sql)
-      return Promise.resolve({ command: 'SELECT', rows: [{ alias: 'a', key: ['id'] }] })
-    },
-  }
+  const connection = { query: async (sql) => ({ rows: [], count: sent.push(sql) }) }
+  const own = { query: async () => ({ rows: [{ json: '{"alias":"a","key":["id"]}' }] }) }
   const config = { name: 'mine', text: 'select * from a for update' }
-  await (await checkedReading(connection, [config]))()
+  await (await checkedReading({ connection, own }, [config]))()
   expect(sent.at(-1)).toEqual({
     name: 'mine checked',
     text: 'select lockstep.check_row(a.tableoid, row(a.id)) as lockstep_checked, * from a for update',

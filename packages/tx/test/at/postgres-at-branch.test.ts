@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
-import type { PostgresConnection, PostgresPool } from '../../src/sql/postgres/postgres-pool.ts'
+import type { PostgresConnection } from '../../src/sql/postgres/postgres-client.ts'
 
 test('a statement that ends after its transaction leaves the connection to others', async () => {
   const sent: string[] = []
@@ -15,7 +15,7 @@ test('a statement that ends after its transaction leaves the connection to other
     on: () => undefined,
     removeListener: () => undefined,
   }
-  const pool: PostgresPool = {
+  const pool = {
     connect: () => Promise.resolve(connection),
     query: (sql) => connection.query(sql),
   }

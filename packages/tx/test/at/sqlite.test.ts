@@ -1,10 +1,9 @@
 import { DatabaseSync } from 'node:sqlite'
 import { afterAll, expect, test } from 'vitest'
-import { sqliteAtResource, SqliteDatabase } from '../../src/index.ts'
+import { sqliteAtResource } from '../../src/index.ts'
 import { autocommitHolds, promised, undo } from './autocommit-cases.ts'
 
 const client = new DatabaseSync(':memory:')
-const database = new SqliteDatabase(client)
 afterAll(() => client.close())
 
 const rows = async (sql: string) => {
@@ -14,7 +13,7 @@ const rows = async (sql: string) => {
 }
 
 autocommitHolds({
-  resource: (lockWaitMs) => sqliteAtResource(database, { lockWaitMs }),
+  resource: (lockWaitMs) => sqliteAtResource(client, { lockWaitMs }),
   rows,
   rowsIn: (answer) => (answer as { readonly rows: unknown }).rows,
   upsert: 'on conflict do update set',
@@ -31,7 +30,7 @@ test('rows that a cascade or a REPLACE has deleted come back', async () => {
   client.exec(`
     create table family (id integer primary key, name unique, parent references family on delete cascade);
     insert into family values (1, 'a', null), (2, 'b', 1), (3, 'c', 2)`)
-  const at = sqliteAtResource(database)
+  const at = sqliteAtResource(client)
   await at.enable()
   const before = await rows('select * from family')
   const id = await promised(at, "replace into family values (9, 'a', null)")
@@ -48,7 +47,7 @@ test('rows that cascades have changed in other tables come back', async () => {
     insert into shop values (1, 10), (2, 20);
     insert into purchase values (1, 10), (2, 20), (3, 20);
     insert into item values (1, 1), (2, 2)`)
-  const at = sqliteAtResource(database)
+  const at = sqliteAtResource(client)
   await at.enable()
   const state = () =>
     Promise.all(['shop', 'purchase', 'item'].map((one) => rows(`select * from ${one}`)))
@@ -61,6 +60,6 @@ test('rows that cascades have changed in other tables come back', async () => {
 
 test('a database with a table that no trigger can watch is refused', async () => {
   client.exec('create temporary table scratch (id primary key)')
-  await expect(sqliteAtResource(database).enable()).rejects.toThrow('no trigger sees')
+  await expect(sqliteAtResource(client).enable()).rejects.toThrow('no trigger sees')
   client.exec('drop table scratch')
 })

@@ -4,12 +4,9 @@ import { AutocommitResource } from '../../src/at/autocommit/autocommit-resource.
 import { mariadbAtResource } from '../../src/at/mariadb/mariadb-at-resource.ts'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
 import type { GlobalTransaction } from '../../src/core/global-transaction.ts'
-import { MysqlDatabase } from '../../src/sql/mysql/mysql-database.ts'
 import { MysqlResource } from '../../src/xa/mysql-resource.ts'
-import { PostgresDatabase } from '../../src/sql/postgres/postgres-database.ts'
 import { PostgresResource } from '../../src/xa/postgres-resource.ts'
 import type { Resource } from '../../src/core/resource.ts'
-import type { SqlDatabase } from '../../src/sql/sql-database.ts'
 import type { Effect } from '../cut.ts'
 import { openPool } from './pool.ts'
 
@@ -35,8 +32,8 @@ export interface Session {
 /** One database with an account and a list of the transfers that changed it. */
 interface Bank {
   readonly resource: Resource<Session>
-  /** Local transactions by the same connections. */
-  readonly database: SqlDatabase<Session>
+  /** The pool of the resource, for local transactions. */
+  readonly database: Pool | MysqlPool
   /** Runs a statement outside of any transaction of a coordinator. */
   query(sql: string): Promise<unknown>
   state(): Promise<BankState>
@@ -78,7 +75,7 @@ function postgresBank(
     (await pool.query<{ name: string }>(sql)).rows.map(({ name }) => name)
   return {
     resource: resourceOf(seen),
-    database: new PostgresDatabase(seen),
+    database: seen,
     query: (sql) => pool.query(sql),
     state: async () => ({
       balance: Number((await list('select balance as name from account'))[0]),
@@ -108,7 +105,7 @@ function mariadbBank(
     ((await pool.query(sql))[0] as { name: string }[]).map(({ name }) => name)
   return {
     resource: resourceOf(seen),
-    database: new MysqlDatabase(seen),
+    database: seen,
     query: (sql) => pool.query(sql),
     state: async () => ({
       balance: Number((await list('select balance as name from account'))[0]),

@@ -1,5 +1,6 @@
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
+import { transactionsOf } from '../../src/sql/database.ts'
 import { closeBanks, openBanks, type Session, transfer } from './bank.ts'
 import { prepareIn, promisesHold } from './promises.ts'
 import { banksOf, transactionsHold } from './suite.ts'
@@ -132,7 +133,9 @@ describe.skipIf(!hasServer('mariadb'))('in two MariaDB databases', () => {
     }))
 
   test('trap: after a deadlock in a local transaction, no further statement commits alone', async () => {
-    const rows = await deadlock((work) => fixture.banks.west.database.transaction(60_000, work))
+    const rows = await deadlock((work) =>
+      transactionsOf(fixture.banks.west.database).transaction(60_000, work),
+    )
     expect(rows).toHaveLength(3)
   })
 })

@@ -2,8 +2,8 @@ import { PGlite } from '@electric-sql/pglite'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { Coordinator } from '../../src/core/coordinator.ts'
 import type { GlobalTransaction } from '../../src/core/global-transaction.ts'
-import { PglitePool } from '../../src/sql/postgres/pglite-pool.ts'
-import { PostgresDatabase } from '../../src/sql/postgres/postgres-database.ts'
+import { PglitePool, PostgresDatabase } from '../../src/deprecated.ts'
+import { Outbox } from '../../src/outbox/outbox.ts'
 import { PostgresResource } from '../../src/xa/postgres-resource.ts'
 import { TccParticipant } from '../../src/tcc/participant.ts'
 import { SqlFences } from '../../src/tcc/sql-fences.ts'
@@ -13,7 +13,6 @@ type Both = { readonly a: PostgresResource; readonly b: PostgresResource }
 
 describe('in two databases of PGlite', () => {
   let clients: readonly PGlite[]
-  let pools: readonly PglitePool[]
   let coordinator: Coordinator<Both>
   beforeAll(async () => {
     const open = async (): Promise<PGlite> => {
@@ -23,8 +22,7 @@ describe('in two databases of PGlite', () => {
       return client
     }
     clients = [await open(), await open()]
-    pools = clients.map((client) => new PglitePool(client))
-    const [a, b] = pools.map((pool) => new PostgresResource(pool))
+    const [a, b] = clients.map((client) => new PostgresResource(client))
     if (a === undefined || b === undefined) throw new Error('two databases are needed')
     coordinator = await Coordinator.open({
       name: 'test',
@@ -71,9 +69,9 @@ describe('in two databases of PGlite', () => {
   })
 
   test('what was tried is confirmed once, and a try after a cancel is refused', async () => {
-    const [pool] = pools
+    const [pool] = clients
     if (pool === undefined) throw new Error('a database is needed')
-    const fences = new SqlFences(new PostgresDatabase(pool))
+    const fences = new SqlFences(pool)
     await fences.create()
     const participant = new TccParticipant(fences, {
       note: {
@@ -98,5 +96,21 @@ describe('in two databases of PGlite', () => {
     expect((await notes())[0]).not.toContain('suspended')
     await fences.removeOlderThan(-1_000)
     expect(await fences.read('kept')).toBeUndefined()
+  })
+
+  test('a local transaction whose failed statement was ignored does not report a commit', async () => {
+    const running = new Outbox(clients[0]).transaction(10_000, (session) =>
+      session.query('select 1 / 0').catch(() => undefined),
+    )
+    await expect(running).rejects.toMatchObject({ code: 'rolled-back' })
+  })
+
+  test('the adapters of earlier releases still work', async () => {
+    const pool = new PglitePool(clients[0])
+    const { rows } = await new PostgresDatabase(pool).transaction(10_000, (session) =>
+      session.query("insert into note values ('old'); select 1 as last"),
+    )
+    expect(rows).toEqual([{ last: 1 }])
+    expect((await pool.query("select from note where text = 'old'")).rows).toHaveLength(1)
   })
 })

@@ -2,9 +2,8 @@ import { PGlite } from '@electric-sql/pglite'
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
-import { PglitePool } from '../../src/sql/postgres/pglite-pool.ts'
 import type { PostgresSession } from '../../src/xa/postgres-resource.ts'
-import type { PostgresConnection } from '../../src/sql/postgres/postgres-pool.ts'
+import type { PostgresConnection } from '../../src/sql/postgres/postgres-client.ts'
 
 /** Types of columns, with values that are easy to lose on the way through a text. */
 const types: Readonly<Record<string, readonly string[]>> = {
@@ -68,10 +67,9 @@ describe('a rollback by images', () => {
   beforeAll(async () => {
     client = await PGlite.create()
     await client.exec("create type mood as enum ('so so', 'good')")
-    resource = new PostgresAtResource(new PglitePool(client), { lockWaitMs: 0 })
+    resource = new PostgresAtResource(client, { lockWaitMs: 0 })
   }, 120_000)
   afterAll(() => client.close())
-  const pool = (): PglitePool => new PglitePool(client)
   const begin = (branch: string) => resource.begin({ id: branch, timeoutMs: 60_000 })
   const run = async (
     { query }: PostgresSession<PostgresConnection>,
@@ -96,7 +94,7 @@ describe('a rollback by images', () => {
         );
         ${old.map((chosen, at) => insertText(table, at + 1, chosen)).join(';')};
         create table was as table zoo`)
-      await PostgresAtResource.enable(pool(), ['zoo'])
+      await PostgresAtResource.enable(client, ['zoo'])
       const part = await begin(branch)
       try {
         // The settings of the program must not matter.
@@ -145,7 +143,7 @@ describe('a rollback by images', () => {
     await client.exec(`
       create table family (id int primary key, parent int references family on delete cascade);
       insert into family values (1, null), (2, 1), (3, 2), (4, 1)`)
-    await PostgresAtResource.enable(pool(), ['family'])
+    await PostgresAtResource.enable(client, ['family'])
     const before = await rowsOf('select * from family order by id')
     await promised(
       'cascade',
@@ -163,7 +161,7 @@ describe('a rollback by images', () => {
   describe('of an account', () => {
     beforeAll(async () => {
       await client.exec('create table account (id int primary key, balance int, owner text)')
-      await PostgresAtResource.enable(pool(), ['account'])
+      await PostgresAtResource.enable(client, ['account'])
     })
     beforeEach(async () => {
       await client.exec(`
@@ -332,7 +330,7 @@ describe('a rollback by images', () => {
   ])('is not possible after: %s', async (definition, reason) => {
     await client.exec(`begin; ${definition}`)
     try {
-      await expect(PostgresAtResource.enable(pool(), ['bad'])).rejects.toThrow(reason)
+      await expect(PostgresAtResource.enable(client, ['bad'])).rejects.toThrow(reason)
     } finally {
       await client.exec('rollback')
     }

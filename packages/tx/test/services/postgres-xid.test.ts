@@ -5,7 +5,6 @@ import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { Client, Pool } from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
-import type { PostgresPool } from '../../src/sql/postgres/postgres-pool.ts'
 import { PostgresResource } from '../../src/xa/postgres-resource.ts'
 import type { BranchEnd, BranchKey, Resource } from '../../src/core/resource.ts'
 import type { Session } from './bank.ts'
@@ -24,7 +23,7 @@ describe.skipIf(!hasServer('postgres'))('an xid that PostgreSQL may have reused'
   let payments = 0
 
   /** Runs a statement on a new connection, which no crash has broken. */
-  const query: PostgresPool['query'] = async (sql, values) => {
+  const query = async (sql, values) => {
     const client = new Client(server.url).on('error', () => undefined)
     await client.connect()
     try {

@@ -1,5 +1,6 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { transactionsOf } from '../../src/sql/database.ts'
 import { SqlFences } from '../../src/tcc/sql-fences.ts'
 import { balance, type BankKind, type Banks, closeBanks, foundBanks, serverOf } from './bank.ts'
 import { tccResourcesOf, tccTransfer } from './tcc-bank.ts'
@@ -33,7 +34,9 @@ function reserves(kind: BankKind, settings: Readonly<Record<string, string>>): v
     expect(inWest.balance - balance).toBe(inWest.transfers.length)
     expect(balance - inEast.balance).toBe(inEast.transfers.length)
     for (const { database } of Object.values(banks)) {
-      const run = database.transaction(10_000, (_, rows) => rows('select reserved from account'))
+      const run = transactionsOf(database).transaction(10_000, (_, rows) =>
+        rows('select reserved from account'),
+      )
       expect(Number((await run)[0]?.['reserved'])).toBe(0)
       expect(await new SqlFences(database).trying('')).toEqual([])
     }

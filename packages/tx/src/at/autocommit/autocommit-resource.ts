@@ -11,7 +11,7 @@
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
 import { Markers } from '../../sql/markers.ts'
-import type { SqlDatabase, Statement } from '../../sql/sql-database.ts'
+import { createIn, type SqlDatabase, type Statement } from '../../sql/sql-database.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, checkAtOptions } from '../lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
@@ -56,7 +56,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
    */
   async enable(): Promise<readonly string[]> {
     await this.#markers.create()
-    for (const sql of this.#engine.schema) await this.#markers.transaction((run) => run(sql))
+    for (const sql of this.#engine.schema) await createIn(this.#database, sql)
     return await this.#setTriggers('on')
   }
 

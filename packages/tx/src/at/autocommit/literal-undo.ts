@@ -31,8 +31,8 @@ export class LiteralUndo implements UndoTransaction {
     return (await run(sql, [branch])).map((row) => ({
       table: String(row['relation']),
       key: String(row['row_key']),
-      before: asImage(row['image_before']),
-      after: asImage(row['image_after']),
+      before: row['image_before'] as Image,
+      after: row['image_after'] as Image,
     }))
   }
 
@@ -67,7 +67,7 @@ export class LiteralUndo implements UndoTransaction {
     const [row] = await run(
       `select ${image} as image from ${quoted(change.table)} t ${this.#where(change)} ${forUpdate}`,
     )
-    return row === undefined ? null : asImage(row['image'])
+    return row === undefined ? null : (row['image'] as Image)
   }
 
   #where(change: RowChange): string {
@@ -97,13 +97,5 @@ function misfit({ table }: RowChange): TxError {
   return new TxError(
     'cannot-undo',
     `an undo record does not fit the table ${table}. Was the table altered?`,
-  )
-}
-
-function asImage(value: unknown): Image {
-  if (value === null || typeof value === 'string') return value
-  throw new TxError(
-    'invalid-option',
-    'the driver must return rows as objects, and texts as strings',
   )
 }

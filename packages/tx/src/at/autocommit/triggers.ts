@@ -25,9 +25,10 @@ export async function setTriggers(
   const wanted = state === 'on' ? tables.flatMap((table) => triggersOf(engine, table)) : []
   const present = new Set(tables.flatMap(({ triggers }) => triggers.filter(isOurs)))
   for (const name of present)
-    if (!wanted.some((one) => one.name === name)) await run(`drop trigger ${quoted(name)}`)
+    if (!wanted.some((one) => one.name === name))
+      await run(`drop trigger if exists ${quoted(name)}`)
   for (const { name, definition } of wanted)
-    if (!present.has(name)) await run(`create trigger ${name} ${definition}`)
+    if (!present.has(name)) await run(`create trigger if not exists ${name} ${definition}`)
   const reasons = tables.flatMap((table) =>
     events.flatMap((event) => refusalOf(table, event) ?? []),
   )

@@ -1,6 +1,5 @@
-import { MysqlDatabase } from '../../sql/mysql/mysql-database.ts'
-import type { MysqlPool } from '../../xa/mysql-resource.ts'
-import type { MysqlConnection, MysqlSession } from '../../sql/mysql/mysql-session.ts'
+import { MysqlTransactions } from '../../sql/mysql/mysql-transactions.ts'
+import type { MysqlConnection, MysqlSession, MysqlSource } from '../../sql/mysql/mysql-session.ts'
 import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
 import type { Execute } from '../autocommit/engine.ts'
 import type { AtOptions } from '../lock-wait.ts'
@@ -13,11 +12,11 @@ import { mariadbEngine } from './mariadb-engine.ts'
  * The pool is one of `mysql2/promise`. Two statements of a session can run on different connections.
  */
 export function mariadbAtResource<Connection extends MysqlConnection>(
-  pool: MysqlPool<Connection>,
+  pool: MysqlSource<Connection>,
   options: AtOptions = {},
 ): AutocommitResource<MysqlSession<Connection>> {
   // An older snapshot would hide the global locks of others.
-  const database = new MysqlDatabase(pool, { isolation: 'read committed' })
+  const database = new MysqlTransactions<Connection>(pool, { isolation: 'read committed' })
   return new AutocommitResource(database, mariadbEngine, sessionOf<Connection>, options)
 }
 

@@ -39,7 +39,7 @@ export const mariadbEngine: Engine = {
     `if ${condition} then signal sqlstate '45000' set message_text = ${text(reason)}; end if`,
   noting: async (run, id, work) => {
     await run(`set ${branch} = ?`, [id])
-    // If a statement of the work fails, `MysqlDatabase` closes the connection with its variables.
+    // If a statement of the work fails, `MysqlTransactions` closes the connection with its variables.
     const value = await work()
     await run(`set ${branch} = null`)
     return value

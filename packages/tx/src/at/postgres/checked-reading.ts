@@ -1,4 +1,5 @@
-import type { PostgresConnection } from '../../sql/postgres/postgres-pool.ts'
+import type { LocalTransaction } from '../../sql/postgres/local-transaction.ts'
+import { jsonRows } from '../../sql/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { lockingSelectIn } from './locking-select.ts'
 
@@ -11,6 +12,11 @@ type Statement = readonly [
 interface Result {
   readonly rows: readonly unknown[]
   readonly fields?: unknown[]
+}
+
+interface KeyedTable {
+  readonly alias: string
+  readonly key: readonly string[]
 }
 
 const checked = 'lockstep_checked'
@@ -47,14 +53,13 @@ export function textOfStatement([sql]: Statement): string {
  * Returns what runs the statement. All other statements stay as they are.
  */
 export async function checkedReading(
-  connection: Pick<PostgresConnection, 'query'>,
+  { connection, own }: Pick<LocalTransaction, 'connection' | 'own'>,
   statement: Statement,
 ): Promise<() => Promise<unknown>> {
   const run = connection.query.bind(connection) as (...any: readonly unknown[]) => Promise<Result>
   const select = await lockingSelectIn(textOfStatement(statement))
   if (select === undefined) return () => run(...statement)
-  const { rows } = await connection.query(keysOf, [JSON.stringify(select.tables)])
-  const tables = rows as readonly { readonly alias: string; readonly key: readonly string[] }[]
+  const tables = await jsonRows<KeyedTable>(own, keysOf, [JSON.stringify(select.tables)])
   const checks = tables.map(({ alias, key }) => {
     const columns = key.map((column) => `${alias}.${column}`).join(', ')
     return `lockstep.check_row(${alias}.tableoid, row(${columns}))`

@@ -1,4 +1,5 @@
-import type { PostgresPool } from '../../sql/postgres/postgres-pool.ts'
+import type { SqlDriver } from '@lockstep/drivers'
+import { jsonRows } from '../../sql/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { schema, sqlStates, triggerName, withImageSettings } from './schema.ts'
 
@@ -65,18 +66,15 @@ function refusalOf(table: TableFacts, enabled: readonly string[]): string | unde
  *
  * @throws {TxError} `cannot-undo` with the reason, if changes of a table could not be undone.
  */
-export async function enableTables(
-  pool: Pick<PostgresPool, 'query'>,
-  tables: readonly string[],
-): Promise<void> {
-  await pool.query(schema)
-  const facts = (await pool.query(catalog, [JSON.stringify(tables)])).rows as readonly TableFacts[]
+export async function enableTables(driver: SqlDriver, tables: readonly string[]): Promise<void> {
+  await driver.create(schema)
+  const facts = await jsonRows<TableFacts>(driver, catalog, [JSON.stringify(tables)])
   const names = facts.map(({ name }) => name)
   for (const table of facts) {
     const refusal = refusalOf(table, names)
     if (refusal !== undefined) throw new TxError('cannot-undo', refusal)
   }
-  await pool.query(facts.map(triggerText).join(';\n'))
+  await driver.create(facts.map(triggerText).join(';\n'))
 }
 
 /**

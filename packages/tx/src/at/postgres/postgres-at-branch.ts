@@ -1,8 +1,8 @@
+import { postgresLiteral } from '@lockstep/drivers'
 import { Semaphore } from '@lockstep/process/async'
 import { selectEvidence } from '../../sql/postgres/evidence.ts'
-import { literal, type LocalTransaction } from '../../sql/postgres/local-transaction.ts'
-import type { PostgresConnection } from '../../sql/postgres/postgres-pool.ts'
-import type { PostgresSession } from '../../xa/postgres-resource.ts'
+import type { LocalTransaction } from '../../sql/postgres/local-transaction.ts'
+import type { PostgresConnection, PostgresSession } from '../../sql/postgres/postgres-client.ts'
 import type { StatementKind } from '../../sql/postgres/statement-kind.ts'
 import { WriteWatch } from '../../sql/postgres/write-watch.ts'
 import type { Branch } from '../../core/resource.ts'
@@ -58,10 +58,10 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     await this.#endWork()
     // After its end, the connection may serve somebody else.
     if (this.#local.isEnded) throw this.#local.over()
-    const promise = this.#local.connection.query(selectEvidence(this.#promise, isFlushed))
+    const promise = this.#local.own.query(selectEvidence(this.#promise, isFlushed))
     this.#ending = promise
     const { rows } = await promise
-    return (rows as readonly { readonly xid: string }[])[0]?.xid
+    return rows[0]?.['xid'] ?? undefined
   }
 
   /** Commits in this database. The undo records make this a promise, and not an end. */
@@ -85,7 +85,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   }
 
   get #promise(): string {
-    return `lockstep.promise(${literal(this.#id)}, ${rowsMax}, ${bytesMax})`
+    return `lockstep.promise(${postgresLiteral(this.#id)}, ${rowsMax}, ${bytesMax})`
   }
 
   #commitAfter(sql: string): Promise<string> {
@@ -96,7 +96,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
 
   async commit(): Promise<void> {
     try {
-      await this.#local.connection.query('select lockstep.forget($1)', [this.#id])
+      await this.#local.own.query('select lockstep.forget($1)', [this.#id])
     } catch (error) {
       await this.rollback()
       throw error
@@ -122,7 +122,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       this.#savepoint = 'covered'
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
     }
-    const run = await checkedReading(connection, statement)
+    const run = await checkedReading(this.#local, statement)
     if (this.#savepoint !== 'fresh') {
       const release = this.#savepoint === 'used' ? `release savepoint ${savepoint}; ` : ''
       await connection.query(`${release}savepoint ${savepoint}`)

@@ -1,10 +1,16 @@
+import { type PostgresClient, postgresLiteral, type SqlDriver } from '@lockstep/drivers'
 import type { Milliseconds } from '@lockstep/process'
 import { Semaphore } from '@lockstep/process/async'
-import { endByEvidence } from '../../sql/postgres/evidence.ts'
-import { LocalTransaction, literal } from '../../sql/postgres/local-transaction.ts'
-import { placesOf } from '../../sql/postgres/branch-permits.ts'
-import type { PostgresConnection, PostgresPool } from '../../sql/postgres/postgres-pool.ts'
-import type { PostgresSession } from '../../xa/postgres-resource.ts'
+import { driverOf } from '../../sql/drivers.ts'
+import { endByEvidence, withEvidence } from '../../sql/postgres/evidence.ts'
+import { LocalTransaction } from '../../sql/postgres/local-transaction.ts'
+import { permitsOf } from '../../sql/postgres/branch-permits.ts'
+import {
+  type PostgresConnection,
+  type PostgresSession,
+  type PostgresSource,
+  statementsOn,
+} from '../../sql/postgres/postgres-client.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
 import type { BranchPhase } from '../../sql/xid-rules.ts'
 import { type AtOptions, checkAtOptions } from '../lock-wait.ts'
@@ -30,15 +36,15 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   implements Resource<PostgresSession<Connection>>
 {
   readonly kind = 'at'
-  readonly #pool: PostgresPool<Connection>
+  readonly #driver: SqlDriver<Connection>
   readonly #lockWait: AtOptions
   readonly #cleanups = new Semaphore()
   readonly #forgetting: string[] = []
   #nextCleanup: Promise<ReadonlySet<string>> | undefined
 
-  constructor(pool: PostgresPool<Connection>, options: AtOptions = {}) {
+  constructor(database: PostgresSource<Connection>, options: AtOptions = {}) {
     checkAtOptions(options)
-    this.#pool = pool
+    this.#driver = driverOf(database, 'postgres')
     this.#lockWait = options
   }
 
@@ -48,23 +54,30 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
    *
    * @throws {TxError} `cannot-undo` with the reason, if changes of a table could not be undone.
    */
-  static async enable(pool: Pick<PostgresPool, 'query'>, tables: readonly string[]): Promise<void> {
-    await enableTables(pool, tables)
+  static async enable(
+    database: PostgresSource | PostgresClient,
+    tables: readonly string[],
+  ): Promise<void> {
+    await enableTables(statementsOn(database), tables)
   }
 
   async begin({ id, timeoutMs }: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
-    const settings = [`set local lockstep.branch = ${literal(id)}`, `savepoint ${savepoint}`]
-    const options = { id, timeoutMs, isolation, settings, places: placesOf(this.#pool) }
-    const local = await LocalTransaction.begin(this.#pool, options)
+    await this.#driver.require('AT', withEvidence)
+    const settings = [
+      `set local lockstep.branch = ${postgresLiteral(id)}`,
+      `savepoint ${savepoint}`,
+    ]
+    const options = { id, timeoutMs, isolation, settings, permits: permitsOf(this.#driver) }
+    const local = await LocalTransaction.begin(this.#driver, options)
     return new PostgresAtBranch(local, id, this.#lockWait, () => this.#undo(id, soundAtRules))
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
-    const { rows } = await this.#pool.query(
+    const { rows } = await this.#driver.query(
       'select distinct branch from lockstep.change where starts_with(branch, $1)',
       [prefix],
     )
-    return (rows as readonly { readonly branch: string }[]).map(({ branch }) => branch)
+    return rows.map(({ branch }) => String(branch))
   }
 
   async finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
@@ -82,13 +95,13 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
 
   async #endOf({ id, evidence }: BranchKey, phase: BranchPhase): Promise<BranchEnd> {
     // The proof comes first. If the part commits in between, the second question finds it.
-    const proof = await endByEvidence(this.#pool, evidence, phase)
-    const { rows } = await this.#pool.query(
+    const proof = await endByEvidence(this.#driver, evidence, phase)
+    const { rows } = await this.#driver.query(
       'select undone_at is not null as "isUndone" from lockstep.branch where id = $1',
       [id],
     )
-    const [row] = rows as readonly { readonly isUndone: boolean }[]
-    if (row !== undefined) return row.isUndone ? 'rolled-back' : 'open'
+    const [row] = rows
+    if (row !== undefined) return row['isUndone'] === 't' ? 'rolled-back' : 'open'
     return proof
   }
 
@@ -116,10 +129,10 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   async #cleanUp(): Promise<ReadonlySet<string>> {
     this.#nextCleanup = undefined
     const sql = 'select id from json_array_elements_text($1::json) id where lockstep.forget(id)'
-    const { rows } = await this.#pool.query(sql, [
+    const { rows } = await this.#driver.query(sql, [
       JSON.stringify(this.#forgetting.splice(0).toSorted()),
     ])
-    return new Set((rows as readonly { readonly id: string }[]).map(({ id }) => id))
+    return new Set(rows.map(({ id }) => String(id)))
   }
 
   /** Undoes a branch if it has committed, and makes sure that it never commits later. */
@@ -129,17 +142,17 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
       'set constraints all deferred',
       ...imageSettings.map((setting) => `set local ${setting}`),
     ]
-    const local = await LocalTransaction.begin(this.#pool, {
+    const local = await LocalTransaction.begin(this.#driver, {
       id,
       timeoutMs: undoTimeoutMs,
       isolation,
       settings,
     })
-    const { connection } = local
+    const { own } = local
     try {
-      await connection.query('select lockstep.begin_undo($1)', [id])
-      await new PostgresUndo(connection).undo(id, rules)
-      await connection.query('delete from lockstep.change where branch = $1', [id])
+      await own.query('select lockstep.begin_undo($1)', [id])
+      await new PostgresUndo(own).undo(id, rules)
+      await own.query('delete from lockstep.change where branch = $1', [id])
       await local.end('commit', 'COMMIT')
     } catch (error) {
       if (!local.isEnded) await local.end('rollback', 'ROLLBACK').catch(() => undefined)

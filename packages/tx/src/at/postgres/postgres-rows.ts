@@ -1,4 +1,4 @@
-import type { PostgresConnection } from '../../sql/postgres/postgres-pool.ts'
+import { jsonRows, type OwnStatements } from '../../sql/postgres/postgres-client.ts'
 import type { Image, RowChange } from '../row-change.ts'
 
 /** A column, with its name quoted where it needs that. */
@@ -50,10 +50,10 @@ type Kind = (typeof kinds)[number]
 
 /** Reads and writes rows by their images. An image is the text of the whole row. */
 export class PostgresRows {
-  readonly #connection: Pick<PostgresConnection, 'query'>
+  readonly #connection: OwnStatements
   readonly #columns = new Map<string, readonly Column[]>()
 
-  constructor(connection: Pick<PostgresConnection, 'query'>) {
+  constructor(connection: OwnStatements) {
     this.#connection = connection
   }
 
@@ -67,8 +67,7 @@ export class PostgresRows {
          ) found on true order by given.position`,
         [JSON.stringify(own.map(({ sample }) => sample))],
       )
-      const found = rows as readonly { readonly image: Image }[]
-      for (const [at, change] of own.entries()) images.set(change, found[at]?.image ?? null)
+      for (const [at, change] of own.entries()) images.set(change, rows[at]?.['image'] ?? null)
     }
     return images
   }
@@ -97,9 +96,7 @@ export class PostgresRows {
   /** Whether deleting this row would delete or change others. */
   async cascades(table: string, image: string): Promise<boolean> {
     const keys = await this.#connection.query(cascadesOf, [table])
-    const conditions = (keys.rows as readonly { readonly condition: string }[]).map(
-      ({ condition }) => condition,
-    )
+    const conditions = keys.rows.map(({ condition }) => condition)
     if (conditions.length === 0) return false
     const sql = `select from (select ($1::text::${table}).*) t where ${conditions.join(' or ')}`
     return (await this.#connection.query(sql, [image])).rows.length > 0
@@ -135,7 +132,7 @@ export class PostgresRows {
   async #columnsOf(table: string): Promise<readonly Column[]> {
     const known = this.#columns.get(table)
     if (known !== undefined) return known
-    const columns = (await this.#connection.query(columnsOf, [table])).rows as readonly Column[]
+    const columns = await jsonRows<Column>(this.#connection, columnsOf, [table])
     this.#columns.set(table, columns)
     return columns
   }

@@ -9,7 +9,8 @@
  * rows, that statement can fail. Then the records are replayed backwards as far as the foreign keys
  * allow, which moves the values back in a valid order, and the statement is tried again.
  */
-import type { PostgresConnection } from '../../sql/postgres/postgres-pool.ts'
+import type { TextRow } from '@lockstep/drivers'
+import type { OwnStatements } from '../../sql/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import type { Image } from '../row-change.ts'
 import type { AtRules } from '../rules.ts'
@@ -32,10 +33,10 @@ const integrityViolation = '23'
 
 /** Restores the rows of one branch, within a local transaction of the caller. */
 export class PostgresUndo {
-  readonly #connection: Pick<PostgresConnection, 'query'>
+  readonly #connection: OwnStatements
   readonly #rows: PostgresRows
 
-  constructor(connection: Pick<PostgresConnection, 'query'>) {
+  constructor(connection: OwnStatements) {
     this.#connection = connection
     this.#rows = new PostgresRows(connection)
   }
@@ -51,7 +52,7 @@ export class PostgresUndo {
        from lockstep.change where branch = $1 order by position desc`,
       [branch],
     )
-    const records = rows as readonly UndoRecord[]
+    const records = rows as readonly (TextRow & UndoRecord)[]
     const images = new Map(await this.#rows.lock(netChanges(records)))
     const kept = new Set<string>()
     for (const [change, now] of images) {

@@ -1,4 +1,7 @@
-import type { SqliteDatabase, SqliteSession } from '../../sql/sqlite-database.ts'
+import type { SqlDriver, SqliteClient } from '@lockstep/drivers'
+import { transactionsOf } from '../../sql/database.ts'
+import type { SqlDatabase } from '../../sql/sql-database.ts'
+import type { SqliteSession } from '../../sql/sqlite-transactions.ts'
 import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
 import type { Execute } from '../autocommit/engine.ts'
 import type { AtOptions } from '../lock-wait.ts'
@@ -11,10 +14,15 @@ import { sqliteEngine } from './sqlite-engine.ts'
  * Its sessions understand `SELECT … FOR UPDATE` on one table, although SQLite itself does not.
  */
 export function sqliteAtResource(
-  database: SqliteDatabase,
+  database: SqliteClient | SqlDriver | SqlDatabase<SqliteSession>,
   options: AtOptions = {},
 ): AutocommitResource<SqliteSession> {
-  return new AutocommitResource(database, sqliteEngine, sessionOf, options)
+  return new AutocommitResource(
+    transactionsOf<SqliteSession>(database),
+    sqliteEngine,
+    sessionOf,
+    options,
+  )
 }
 
 function sessionOf(execute: Execute<SqliteSession>): SqliteSession {

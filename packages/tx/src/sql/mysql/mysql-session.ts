@@ -1,3 +1,4 @@
+import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
 import type { StatementGuard } from '../statement-guard.ts'
 
 /** The functions of a connection of `mysql2/promise` that this package uses. */
@@ -9,6 +10,12 @@ export interface MysqlConnection {
   /** Closes the connection at once. */
   destroy(): void
 }
+
+/** A MariaDB or MySQL database: a pool of `mysql2/promise`, or its driver. */
+export type MysqlSource<Connection extends MysqlConnection = MysqlConnection> =
+  | MysqlPool<Connection>
+  | SqlDriver<Connection>
+  | SqlDriver
 
 /** Runs statements of one transaction. Both functions are those of the connection. */
 export type MysqlSession<Connection extends MysqlConnection> = Pick<Connection, 'query' | 'execute'>

@@ -1,10 +1,10 @@
+import type { SqlDriver } from '@lockstep/drivers'
 import { Semaphore } from '@lockstep/process/async'
-import type { PostgresPool } from './postgres-pool.ts'
 
-const placesByPool = new WeakMap<object, Semaphore>()
+const permitsByDriver = new WeakMap<object, Semaphore>()
 
 /**
- * The places of a pool for parts of transactions: all connections but one. The last one serves the log,
+ * The permits of a pool for parts of transactions: all connections but one. The last one serves the log,
  * recovery, and the end of parts. Without it, transactions could wait for each other until their timeout:
  *
  * 1. A part has promised to commit, and keeps the lock of a row.
@@ -13,10 +13,10 @@ const placesByPool = new WeakMap<object, Semaphore>()
  *
  * Returns `undefined` for a pool that does not tell its size, or has no connection to spare.
  */
-export function placesOf(pool: Pick<PostgresPool, 'options'>): Semaphore | undefined {
-  const { max = 0 } = pool.options ?? {}
-  if (max < 3) return undefined
-  const places = placesByPool.get(pool) ?? new Semaphore(max - 1)
-  placesByPool.set(pool, places)
-  return places
+export function permitsOf(driver: SqlDriver): Semaphore | undefined {
+  const { connectionsMax = 0 } = driver
+  if (connectionsMax < 3) return undefined
+  const permits = permitsByDriver.get(driver) ?? new Semaphore(connectionsMax - 1)
+  permitsByDriver.set(driver, permits)
+  return permits
 }

@@ -1,7 +1,11 @@
 /** The evidence of a branch in PostgreSQL is `xid/timeline/incarnation`. `xid-rules.ts` says why. */
+import { sqlFailureOf, type SqlVersions } from '@lockstep/drivers'
 import type { BranchEnd } from '../../core/resource.ts'
-import { type BranchPhase, provenEnd, soundXidRules, type XidSource } from '../xid-rules.ts'
-import type { PostgresPool } from './postgres-pool.ts'
+import { type BranchPhase, provenEnd, soundXidRules } from '../xid-rules.ts'
+import type { OwnStatements } from './postgres-client.ts'
+
+/** The functions for transaction IDs of 64 bits came with this version. */
+export const withEvidence: SqlVersions = { PostgreSQL: '13' }
 
 /** Aurora refuses the WAL functions. Its replicas share their storage with the primary. */
 const timelineSql = `case when to_regproc('aurora_version') is null
@@ -32,9 +36,6 @@ export function selectEvidence(xid: string, isFlushed = 'true'): string {
 const selectStatus = `select pg_xact_status($1::xid8) as status, ${timelineSql} as timeline,
   ${incarnationSql} as incarnation where not pg_is_in_recovery()`
 
-/** PostgreSQL's code for an xid that it has not given out yet: invalid_parameter_value. */
-const inTheFuture = '22023'
-
 const ends: Readonly<Record<string, BranchEnd>> = {
   committed: 'committed',
   aborted: 'rolled-back',
@@ -43,7 +44,7 @@ const ends: Readonly<Record<string, BranchEnd>> = {
 
 /** Asks the server how the transaction with this evidence ended. */
 export async function endByEvidence(
-  pool: Pick<PostgresPool, 'query'>,
+  own: OwnStatements,
   evidence: string,
   phase: BranchPhase,
 ): Promise<BranchEnd> {
@@ -51,14 +52,19 @@ export async function endByEvidence(
   // The position of a checkpoint has a slash of its own.
   const [xid = '', timeline, ...rest] = evidence.split('/')
   try {
-    const { rows } = await pool.query(selectStatus, [xid])
-    const [now] = rows as readonly (XidSource & { readonly status: string | null })[]
-    if (now === undefined) return 'open'
+    const { rows } = await own.query(selectStatus, [xid])
+    const [row] = rows
+    if (row === undefined) return 'open'
+    const now = { incarnation: row['incarnation'] ?? '', timeline: row['timeline'] ?? '' }
     // Decision logs of earlier releases hold a bare xid, which is taken to be of this timeline.
     const origin = { incarnation: rest.join('/'), timeline: timeline ?? now.timeline }
-    return provenEnd(ends[now.status ?? ''] ?? 'unknown', soundXidRules.isOwn(origin, now, phase))
+    return provenEnd(
+      ends[row['status'] ?? ''] ?? 'unknown',
+      soundXidRules.isOwn(origin, now, phase),
+    )
   } catch (error) {
-    if ((error as { readonly code?: unknown }).code === inTheFuture) return 'rolled-back'
+    // The server has not given out this xid yet.
+    if (sqlFailureOf(error) === 'invalid-argument') return 'rolled-back'
     throw error
   }
 }

@@ -1,7 +1,9 @@
+import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
 import type { Semaphore } from '@lockstep/process/async'
 import { TxError } from '../../core/tx-error.ts'
-import { lazyBegin } from './lazy-begin.ts'
-import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
+import { connectionTo } from '../drivers.ts'
+import { begin } from './begin.ts'
+import type { OwnStatements, PostgresConnection } from './postgres-client.ts'
 import { type FindStatement, statementFinder, type StatementKind } from './statement-kind.ts'
 
 /** Says how a local transaction begins. */
@@ -13,16 +15,13 @@ export interface LocalOptions {
    * wait longer for a lock.
    */
   readonly timeoutMs: number
-  /** The transaction takes one of these places for as long as it has its connection. */
-  readonly places?: Semaphore | undefined
+  /** The transaction takes one of these permits for as long as it has its connection. */
+  readonly permits?: Semaphore | undefined
   /** By default that of the database. */
   readonly isolation?: 'read committed'
   /** Statements that follow `begin` at once. */
   readonly settings?: readonly string[]
 }
-
-/** The next statement of a broken connection fails, and that is where the coordinator hears of it. */
-const heard = (): void => undefined
 
 /** The statements that end a transaction. */
 export const ending: StatementKind = {
@@ -30,13 +29,14 @@ export const ending: StatementKind = {
   unless: /^(?:rollback(?:\s+\w+)?\s+to\b|prepare\s+(?!\s|transaction\b))/i,
 }
 
-/** One transaction of a PostgreSQL database, on a connection of its own. It begins with its first statement. */
+/** One transaction of a PostgreSQL database, on a connection of its own. */
 export class LocalTransaction<Connection extends PostgresConnection = PostgresConnection> {
-  /** Runs statements in the transaction, and checks nothing. */
+  /** Runs statements in the transaction as the client does, and checks nothing. */
   readonly connection: Pick<Connection, 'query'>
+  readonly own: OwnStatements
   readonly findStatement: FindStatement
-  readonly #pooled: Connection
-  readonly #leavePlace: (() => void) | undefined
+  readonly #pooled: SqlConnection<Connection>
+  readonly #returnPermit: (() => void) | undefined
   readonly #id: string
   /** Whether the program may still use the transaction. */
   #isOpen = true
@@ -44,22 +44,25 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   #isEnded = false
 
   static async begin<Connection extends PostgresConnection>(
-    pool: PostgresPool<Connection>,
+    driver: SqlDriver<Connection>,
     options: LocalOptions,
   ): Promise<LocalTransaction<Connection>> {
     const findStatement = await statementFinder()
-    const leavePlace = await options.places?.acquire()
+    const returnPermit = await options.permits?.acquire()
+    let pooled: SqlConnection<Connection> | undefined
     try {
-      return new LocalTransaction(await pool.connect(), leavePlace, findStatement, options)
+      pooled = await connectionTo(driver)
+      return new LocalTransaction(pooled, returnPermit, findStatement, options)
     } catch (error) {
-      leavePlace?.()
+      pooled?.release(true)
+      returnPermit?.()
       throw error
     }
   }
 
   private constructor(
-    pooled: Connection,
-    leavePlace: (() => void) | undefined,
+    pooled: SqlConnection<Connection>,
+    returnPermit: (() => void) | undefined,
     findStatement: FindStatement,
     options: LocalOptions,
   ) {
@@ -71,12 +74,13 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
       `set local idle_in_transaction_session_timeout = ${limit}`,
       ...settings,
     ]
-    this.connection = { query: lazyBegin(pooled, opening) }
+    const { query, whenBegun } = begin(pooled.client, opening)
+    this.connection = { query }
+    this.own = { query: (sql, values) => whenBegun(() => pooled.query(sql, values)) }
     this.findStatement = findStatement
     this.#pooled = pooled
-    this.#leavePlace = leavePlace
+    this.#returnPermit = returnPermit
     this.#id = id
-    pooled.on('error', heard)
   }
 
   get isOpen(): boolean {
@@ -153,8 +157,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
 
   /** Gives the connection back. A broken one is closed. */
   release(isBroken = false): void {
-    this.#leavePlace?.()
-    this.#pooled.removeListener('error', heard)
+    this.#returnPermit?.()
     this.#pooled.release(isBroken)
   }
 
@@ -172,9 +175,4 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   over(): TxError {
     return new TxError('transaction-over', `${this.#id} has ended already`)
   }
-}
-
-/** A text in a statement. */
-export function literal(text: string): string {
-  return `'${text.replaceAll("'", "''")}'`
 }

@@ -1,13 +1,9 @@
+import type { SqlDriver, SqliteClient, SqlValue } from '@lockstep/drivers'
 import { type Milliseconds, orAborted, systemClock } from '@lockstep/process'
-import { Semaphore } from '@lockstep/process/async'
 import { deadlineOf } from '../core/timeout.ts'
+import { connectionTo, driverOf } from './drivers.ts'
 import type { SqlDatabase, SqlDialect, Statement } from './sql-database.ts'
 import { StatementGuard } from './statement-guard.ts'
-
-/** The function of a `DatabaseSync` of `node:sqlite` that this package uses. */
-export interface SqliteClient {
-  prepare(sql: string): { all(...values: never[]): readonly Readonly<Record<string, unknown>>[] }
-}
 
 /** Runs statements of one transaction in SQLite. */
 export interface SqliteSession {
@@ -28,17 +24,17 @@ const dialect: SqlDialect = {
   unlessExists: (key) => `on conflict (${key}) do nothing`,
 }
 
-/**
- * Local transactions in SQLite. A client is one connection, so the transactions take turns. Nobody else
- * may use the client meanwhile. The `timeout` of the client says how long it waits for other processes.
- */
-export class SqliteDatabase implements SqlDatabase<SqliteSession> {
+/** Local transactions in SQLite. A client is one connection, so the transactions take turns. */
+export class SqliteTransactions implements SqlDatabase<SqliteSession> {
   readonly dialect: SqlDialect = dialect
-  readonly #client: SqliteClient
-  readonly #turns = new Semaphore()
+  readonly #driver: SqlDriver
 
-  constructor(client: SqliteClient) {
-    this.#client = client
+  constructor(client: SqliteClient | SqlDriver) {
+    this.#driver = driverOf(client, 'sqlite')
+  }
+
+  create(sql: string): Promise<void> {
+    return this.#driver.create(sql)
   }
 
   /** The time counts from the beginning of the turn. */
@@ -46,34 +42,32 @@ export class SqliteDatabase implements SqlDatabase<SqliteSession> {
     timeoutMs: Milliseconds,
     work: (session: SqliteSession, run: Statement) => Promise<Value>,
   ): Promise<Value> {
-    const endTurn = await this.#turns.acquire()
+    const connection = await connectionTo(this.#driver)
     const guard = new StatementGuard()
-    const run = (sql: string, values?: readonly unknown[]): ReturnType<Statement> =>
-      guard.run(() => this.#run(sql, values))
+    const run: Statement = async (sql, values) =>
+      (await guard.run(() => connection.query(sql, values?.map(String)))).rows
     const session: SqliteSession = {
-      query: async (sql, values) => ({ rows: await run(sql, values) }),
+      query: async (sql, values) => ({
+        rows: (await guard.run(() => connection.execute(sql, values as readonly SqlValue[]))).rows,
+      }),
     }
     const deadline = deadlineOf(systemClock, timeoutMs)
     let hasBegun = false
     try {
-      await this.#run('begin immediate')
+      await connection.query('begin immediate')
       hasBegun = true
       const value = await orAborted(work(session, run), deadline)
       guard.closeForCommit()
-      await this.#run('commit')
+      await connection.query('commit')
       return value
     } catch (error) {
       guard.close()
       // After some errors SQLite has rolled back already.
-      if (hasBegun) await this.#run('rollback').catch(() => undefined)
+      if (hasBegun) await connection.query('rollback').catch(() => undefined)
       throw error
     } finally {
       deadline.clear()
-      endTurn()
+      connection.release()
     }
-  }
-
-  async #run(sql: string, values: readonly unknown[] = []): ReturnType<Statement> {
-    return this.#client.prepare(sql).all(...(values as never[]))
   }
 }

@@ -1,8 +1,14 @@
+import type { SqlDriver } from '@lockstep/drivers'
 import type { Milliseconds } from '@lockstep/process'
+import { driverOf } from '../drivers.ts'
 import type { SqlDatabase, SqlDialect, Statement } from '../sql-database.ts'
 import { StatementGuard } from '../statement-guard.ts'
-import type { MysqlPool } from '../../xa/mysql-resource.ts'
-import { guardedSession, type MysqlConnection, type MysqlSession } from './mysql-session.ts'
+import {
+  guardedSession,
+  type MysqlConnection,
+  type MysqlSession,
+  type MysqlSource,
+} from './mysql-session.ts'
 
 const dialect: SqlDialect = {
   now: 'unix_timestamp()',
@@ -14,20 +20,24 @@ const dialect: SqlDialect = {
 }
 
 /** Local transactions in MariaDB or MySQL, by a pool of `mysql2/promise`. */
-export class MysqlDatabase<Connection extends MysqlConnection = MysqlConnection>
+export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnection>
   implements SqlDatabase<MysqlSession<Connection>>
 {
   readonly dialect: SqlDialect = dialect
-  readonly #pool: MysqlPool<Connection>
+  readonly #driver: SqlDriver<Connection>
   readonly #isReadCommitted: boolean
 
   /** Without `isolation`, transactions have the level of their connection. */
   constructor(
-    pool: MysqlPool<Connection>,
+    pool: MysqlSource<Connection>,
     options: { readonly isolation?: 'read committed' } = {},
   ) {
     this.#isReadCommitted = options.isolation !== undefined
-    this.#pool = pool
+    this.#driver = driverOf(pool, 'mysql')
+  }
+
+  create(sql: string): Promise<void> {
+    return this.#driver.create(sql)
   }
 
   /** The server limits how long a statement waits for a lock: `innodb_lock_wait_timeout`. */
@@ -35,17 +45,14 @@ export class MysqlDatabase<Connection extends MysqlConnection = MysqlConnection>
     _timeoutMs: Milliseconds,
     work: (session: MysqlSession<Connection>, run: Statement) => Promise<Value>,
   ): Promise<Value> {
-    const connection = await this.#pool.getConnection()
+    const connection = await this.#driver.connect()
     const guard = new StatementGuard()
-    const session = guardedSession(connection, guard)
+    const run: Statement = async (sql, values) =>
+      (await guard.run(() => connection.query(sql, values?.map(String)))).rows
     try {
-      if (this.#isReadCommitted)
-        await session.query('set transaction isolation level read committed')
-      await session.query('start transaction')
-      const value = await work(session, async (text, values) => {
-        const [rows] = await session.query(text, values)
-        return (Array.isArray(rows) ? rows : []) as Awaited<ReturnType<Statement>>
-      })
+      if (this.#isReadCommitted) await run('set transaction isolation level read committed')
+      await run('start transaction')
+      const value = await work(guardedSession(connection.client, guard), run)
       guard.closeForCommit()
       await connection.query('commit')
       connection.release()
@@ -54,11 +61,11 @@ export class MysqlDatabase<Connection extends MysqlConnection = MysqlConnection>
       guard.close()
       // The server rolls back what a closed connection left. A statement may still wait for a lock, and
       // after a failure the work could not reset its variables.
-      if (guard.isBusy || guard.hasFailed) connection.destroy()
+      if (guard.isBusy || guard.hasFailed) connection.release(true)
       else
         await connection.query('rollback').then(
           () => connection.release(),
-          () => connection.destroy(),
+          () => connection.release(true),
         )
       throw error
     }

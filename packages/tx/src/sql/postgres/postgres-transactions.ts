@@ -1,8 +1,9 @@
+import type { SqlDriver } from '@lockstep/drivers'
 import type { Milliseconds } from '@lockstep/process'
+import { driverOf } from '../drivers.ts'
 import type { SqlDatabase, SqlDialect, Statement } from '../sql-database.ts'
 import { LocalTransaction } from './local-transaction.ts'
-import type { PostgresConnection, PostgresPool } from './postgres-pool.ts'
-import type { PostgresSession } from '../../xa/postgres-resource.ts'
+import type { PostgresConnection, PostgresSession, PostgresSource } from './postgres-client.ts'
 
 const dialect: SqlDialect = {
   now: 'extract(epoch from now())::bigint',
@@ -13,15 +14,19 @@ const dialect: SqlDialect = {
   unlessExists: (key) => `on conflict (${key}) do nothing`,
 }
 
-/** Local transactions in PostgreSQL, by a pool of `pg` or a `PglitePool`. */
-export class PostgresDatabase<Connection extends PostgresConnection = PostgresConnection>
+/** Local transactions in PostgreSQL. */
+export class PostgresTransactions<Connection extends PostgresConnection = PostgresConnection>
   implements SqlDatabase<PostgresSession<Connection>>
 {
   readonly dialect: SqlDialect = dialect
-  readonly #pool: PostgresPool<Connection>
+  readonly #driver: SqlDriver<Connection>
 
-  constructor(pool: PostgresPool<Connection>) {
-    this.#pool = pool
+  constructor(database: PostgresSource<Connection>) {
+    this.#driver = driverOf(database, 'postgres')
+  }
+
+  create(sql: string): Promise<void> {
+    return this.#driver.create(sql)
   }
 
   async transaction<Value>(
@@ -29,12 +34,17 @@ export class PostgresDatabase<Connection extends PostgresConnection = PostgresCo
     work: (session: PostgresSession<Connection>, run: Statement) => Promise<Value>,
   ): Promise<Value> {
     const id = 'the local transaction of this session'
-    const local = await LocalTransaction.begin(this.#pool, { id, timeoutMs })
+    const local = await LocalTransaction.begin(this.#driver, { id, timeoutMs })
     const query = (...statement: Parameters<PostgresConnection['query']>): unknown =>
       local.run(...statement)
+    const run: Statement = async (text, values) => {
+      let number = 0
+      const numbered = text.replaceAll('?', () => `$${++number}`)
+      return (await local.own.query(numbered, values?.map(String))).rows
+    }
     try {
       const session = { query: query as Connection['query'] }
-      const value = await work(session, (text, values) => rowsOf(local.connection, text, values))
+      const value = await work(session, run)
       local.close()
       await local.end('commit', 'COMMIT')
       return value
@@ -43,15 +53,4 @@ export class PostgresDatabase<Connection extends PostgresConnection = PostgresCo
       throw error
     }
   }
-}
-
-async function rowsOf(
-  connection: Pick<PostgresConnection, 'query'>,
-  text: string,
-  values: Parameters<Statement>[1],
-): ReturnType<Statement> {
-  let number = 0
-  const numbered = text.replaceAll('?', () => `$${++number}`)
-  const { rows } = await connection.query(numbered, values?.map(String))
-  return rows as Awaited<ReturnType<Statement>>
 }

@@ -1,0 +1,74 @@
+import {
+  type MysqlPool,
+  type PgliteClient,
+  type PostgresPool,
+  type SqlClient,
+  type SqlDialect,
+  type SqlDriver,
+  sqlDriver,
+  type SqliteClient,
+} from '@lockstep/drivers'
+import type { MysqlConnection, MysqlSession } from './mysql/mysql-session.ts'
+import { MysqlTransactions } from './mysql/mysql-transactions.ts'
+import type { PostgresConnection, PostgresSession } from './postgres/postgres-client.ts'
+import { PostgresTransactions } from './postgres/postgres-transactions.ts'
+import type { SqlDatabase } from './sql-database.ts'
+import { type SqliteSession, SqliteTransactions } from './sqlite-transactions.ts'
+
+/**
+ * A database with local transactions: a pool of `pg` or `mysql2/promise`, a PGlite, a `DatabaseSync` of
+ * `node:sqlite`, the driver of one of them, or a `SqlDatabase` of your own.
+ */
+export type Database =
+  | SqlDriver
+  | PostgresPool
+  | PgliteClient
+  | MysqlPool
+  | SqliteClient
+  | SqlDatabase<unknown>
+
+/**
+ * What business code works with in the local transactions of a client. As the bound of a type parameter,
+ * it is also what TypeScript infers for that parameter. A `SqlDatabase` names its session itself.
+ */
+export type SessionIn<Client> = [Client] extends [never] ? unknown : SessionBy<Client>
+
+type SessionBy<Client> =
+  Client extends SqlDriver<infer Connection>
+    ? SessionOn<Connection>
+    : Client extends PostgresPool<infer Connection>
+      ? SessionOn<Connection>
+      : Client extends MysqlPool<infer Connection>
+        ? SessionOn<Connection>
+        : Client extends SqliteClient
+          ? SqliteSession
+          : Client extends PgliteClient
+            ? PostgresSession<PostgresConnection>
+            : unknown
+
+type SessionOn<Connection> = Connection extends MysqlConnection
+  ? MysqlSession<Connection>
+  : Connection extends SqliteClient
+    ? SqliteSession
+    : Connection extends { readonly query: unknown }
+      ? Pick<Connection, 'query'>
+      : { query(sql: string, values?: readonly unknown[]): Promise<unknown> }
+
+const transactionsBy: Readonly<
+  Record<SqlDialect, new (driver: SqlDriver) => SqlDatabase<unknown>>
+> = {
+  postgres: PostgresTransactions,
+  mysql: MysqlTransactions,
+  sqlite: SqliteTransactions,
+}
+
+/** The local transactions of a database. */
+export function transactionsOf<Session>(
+  database: SqlDatabase<Session> | Database,
+): SqlDatabase<Session> {
+  // The dialect of a driver is a name.
+  if (typeof Reflect.get(Object(database), 'dialect') === 'object')
+    return database as SqlDatabase<Session>
+  const driver = sqlDriver(database as SqlClient)
+  return new transactionsBy[driver.dialect](driver) as SqlDatabase<Session>
+}

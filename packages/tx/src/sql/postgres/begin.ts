@@ -1,0 +1,54 @@
+import type { PostgresConnection } from './postgres-client.ts'
+
+/** The `query` of `pg`, in any of its forms. */
+type Run = (...statement: readonly unknown[]) => unknown
+
+/** A transaction whose `BEGIN` may still be in flight. Both functions keep the order of their calls. */
+interface Begun<Query> {
+  /** The `query` of the client. */
+  readonly query: Query
+  readonly whenBegun: <Result>(send: () => Promise<Result>) => Promise<Result>
+}
+
+/**
+ * Begins a transaction by the statements of `opening`, and does not wait for the reply. So the
+ * round trip overlaps with whatever the program does next, such as beginning another branch.
+ *
+ * No statement is sent before the transaction has begun, because it would commit by itself. If the
+ * transaction cannot begin, all statements fail with that error.
+ */
+export function begin<Client extends Pick<PostgresConnection, 'query'>>(
+  client: Client,
+  opening: readonly string[],
+): Begun<Client['query']> {
+  const run: Run = (...statement) => (client.query as Run)(...statement)
+  const begun = client.query(opening.join('; '))
+  let hasBegun = false
+  begun.then(
+    () => (hasBegun = true),
+    () => undefined,
+  )
+  const query: Run = (...statement) =>
+    hasBegun ? run(...statement) : runAfter(begun, run, statement)
+  return {
+    query: query as Client['query'],
+    whenBegun: (send) => (hasBegun ? send() : begun.then(send)),
+  }
+}
+
+/** Runs a statement later. Returns now what `pg` would: nothing for a callback, the cursor, or a promise. */
+function runAfter(ready: Promise<unknown>, run: Run, statement: readonly unknown[]): unknown {
+  const answer = ready.then(() => run(...statement))
+  const [first, last] = [statement[0], statement.at(-1)]
+  if (isCursor(first)) {
+    answer.catch((error: unknown) => first.handleError(error))
+    return first
+  }
+  if (typeof last !== 'function') return answer
+  answer.catch(last as (error: unknown) => void)
+  return undefined
+}
+
+function isCursor(value: unknown): value is { handleError(error: unknown): void } {
+  return typeof value === 'object' && value !== null && 'submit' in value
+}
