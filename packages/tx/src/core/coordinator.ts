@@ -60,7 +60,7 @@ import { TxError } from './tx-error.ts'
 const askAgainMs: Milliseconds = 50
 
 /** The participants of a transaction once they have voted. */
-type Undoable = Pick<Participants<Resources, Mode>, 'id' | 'rollback'>
+type Voters = Pick<Participants<Resources, Mode>, 'id' | 'committed' | 'rollback'>
 
 /** Runs transactions over several databases, and ends them after every crash. */
 export class Coordinator<All extends Resources> {
@@ -240,8 +240,9 @@ export class Coordinator<All extends Resources> {
   }
 
   /** Carries out the decision to commit. Returns whether every participant has committed. */
-  async #commit(participants: Undoable, ballot: Ballot): Promise<boolean> {
+  async #commit(participants: Voters, ballot: Ballot): Promise<boolean> {
     const { id: transaction } = participants
+    assert(this.#active.has(transaction), 'recovery leaves a transaction alone until its decision')
     if (ballot.is === 'single') {
       // If nobody can tell the end, recovery may undo what still waits. There is nobody to contradict.
       await this.#commitInOnePhase(ballot.last).finally(() => this.#active.delete(transaction))
@@ -251,6 +252,11 @@ export class Coordinator<All extends Resources> {
       const decision = { transaction, branches, ...(last && { last: last.key }) }
       await this.#save(decision, participants)
       if (last !== undefined) await this.#commitLast(last, participants)
+      participants.committed()
+      assert(
+        this.#decided.isCertain(transaction),
+        'no branch commits before the decision is durable',
+      )
       this.#observer.decided(transaction)
       const completing = this.#patiently(this.#complete(decision))
       if (branches.every(({ kind }) => kind === 'at')) {
@@ -268,7 +274,7 @@ export class Coordinator<All extends Resources> {
   }
 
   /** Makes the decision durable. Without a last resource, this is the moment of the commit. */
-  async #save(decision: Decision, participants: Undoable): Promise<void> {
+  async #save(decision: Decision, participants: Voters): Promise<void> {
     try {
       await traced(this.#options.tracer, 'decide', {}, () => this.#options.log.save(decision))
     } catch (cause) {
@@ -294,7 +300,7 @@ export class Coordinator<All extends Resources> {
   }
 
   /** Commits the part that cannot promise. If nobody can tell its end, the others wait for recovery. */
-  async #commitLast(last: UnpreparedBranch, participants: Undoable): Promise<void> {
+  async #commitLast(last: UnpreparedBranch, participants: Voters): Promise<void> {
     const { id: transaction } = participants
     try {
       await this.#commitInOnePhase(last)
@@ -354,7 +360,7 @@ export class Coordinator<All extends Resources> {
     }
   }
 
-  async #undo(participants: Undoable): Promise<void> {
+  async #undo(participants: Voters): Promise<void> {
     await this.#patiently(
       traced(this.#options.tracer, 'rollback', {}, () => participants.rollback()),
     )

@@ -1,3 +1,4 @@
+import { assert } from '@lockstep/process'
 import type { DecidedBranch, Decision, DecisionLog } from './decision-log.ts'
 import type { BranchEnd } from './resource.ts'
 import { TxError } from './tx-error.ts'
@@ -43,6 +44,12 @@ export class DecidedTransactions {
     return this.#entries.has(transaction)
   }
 
+  /** Whether the log holds the decision, and no last resource can make it void any more. */
+  isCertain(transaction: string): boolean {
+    const entry = this.#entries.get(transaction)
+    return entry !== undefined && entry.decision.last === undefined
+  }
+
   add(decision: Decision): void {
     this.#entries.set(decision.transaction, { decision, ends: new Map() })
   }
@@ -84,6 +91,7 @@ export class DecidedTransactions {
     const entry = this.#entries.get(transaction)
     if (entry === undefined || end === 'open' || entry.ends.has(resource)) return
     const { decision, ends } = entry
+    assert(decision.last === undefined, 'no branch is told to commit before the last resource has')
     ends.set(resource, end)
     if (ends.size < decision.branches.length) return
     if ([...ends.values()].every((one) => one === 'committed')) this.#remove(transaction)

@@ -1,4 +1,10 @@
-import { type AbortSignal, type Milliseconds, orAborted, throwIfAborted } from '@lockstep/process'
+import {
+  type AbortSignal,
+  assert,
+  type Milliseconds,
+  orAborted,
+  throwIfAborted,
+} from '@lockstep/process'
 import { type Deadline, messageOf } from '@lockstep/process/async'
 import type { DecidedBranch } from './decision-log.ts'
 import { type NamedResource, resourceIn } from './participants-by-mode.ts'
@@ -64,7 +70,8 @@ export class Participants<All extends Resources, In extends Mode>
   readonly #deadline: Deadline
   readonly #enlisted = new Map<string, Promise<Enlisted>>()
   #voters: readonly Enlisted[] = []
-  #isOver = false
+  /** Only these steps exist: work → votes → commit, and from work or votes → rollback. */
+  #phase: 'work' | 'votes' | 'commit' | 'rollback' = 'work'
 
   constructor(id: string, resources: All, options: ParticipantsOptions<In>) {
     this.id = id
@@ -80,7 +87,8 @@ export class Participants<All extends Resources, In extends Mode>
 
   async on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>> {
     throwIfAborted(this.#deadline)
-    if (this.#isOver) throw new TxError('transaction-over', `${this.id} has ended already`)
+    if (this.#phase !== 'work')
+      throw new TxError('transaction-over', `${this.id} has ended already`)
     const enlisted =
       this.#enlisted.get(name) ?? this.#enlist(resourceIn(this.#resources, name, this.#mode))
     this.#enlisted.set(name, enlisted)
@@ -108,7 +116,8 @@ export class Participants<All extends Resources, In extends Mode>
    * Parts that only read end at once. They need no second phase.
    */
   async vote(rules: Pick<TxRules, 'decide'>): Promise<Ballot> {
-    this.#isOver = true
+    assert(this.#phase === 'work', 'a transaction votes once, and never after its rollback')
+    this.#phase = 'votes'
     const enlisted = await Promise.all(this.#enlisted.values())
     this.#voters = enlisted
     const quick = enlisted.map(quickVoteOf).filter((vote) => vote !== undefined)
@@ -150,6 +159,12 @@ export class Participants<All extends Resources, In extends Mode>
     return last === undefined ? { is: 'read-only' } : { is: 'single', last }
   }
 
+  /** Notes that the transaction has passed its commit point. */
+  committed(): void {
+    assert(this.#phase === 'votes', 'a transaction is decided once, and only after its votes')
+    this.#phase = 'commit'
+  }
+
   /** Says that the transaction needs its parts no more. Recovery ends the promises that are left. */
   release(): void {
     for (const { branch } of this.#voters) branch.release?.()
@@ -157,7 +172,8 @@ export class Participants<All extends Resources, In extends Mode>
 
   /** Undoes every part. Resolves when all participants have been told, or cannot be reached. */
   async rollback(): Promise<void> {
-    this.#isOver = true
+    assert(this.#phase !== 'commit', 'a committed transaction is never rolled back')
+    this.#phase = 'rollback'
     // No part waits for another one. A part may still wait for a connection that a second transaction
     // holds, while that transaction waits for one of ours.
     await Promise.allSettled(

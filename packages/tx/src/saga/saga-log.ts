@@ -1,4 +1,4 @@
-import { unreachable } from '@lockstep/process'
+import { assert, unreachable } from '@lockstep/process'
 import { LockstepError, messageOf } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { readStored } from '../core/stored-value.ts'
@@ -110,6 +110,7 @@ export class SagaLog {
    * @throws {SagaLogFailure}
    */
   async write(one: SagaRecord): Promise<void> {
+    if (one.type !== 'begun') assertFollows(this.#sagas.get(one.id), one)
     this.#apply(one)
     const written = this.#store.append(one)
     if (this.#records >= Math.max(compactAfter, 4 * this.#sagas.size)) {
@@ -139,6 +140,22 @@ export class SagaLog {
     if (one.type === 'ended') this.#sagas.delete(id)
     else this.#sagas.set(id, changed(saga, one))
   }
+}
+
+/** A saga goes forwards, may turn once, and then goes only backwards. Stored records are never asserted. */
+function assertFollows(saga: UnfinishedSaga | undefined, one: SagaRecord): void {
+  assert(saga !== undefined, 'a saga has no record after its end')
+  const { results, undoing } = saga
+  if (one.type === 'done') {
+    assert(undoing === undefined, 'no step is done after the decision to compensate')
+    assert(!Object.hasOwn(results, one.step), 'a step is done once')
+  }
+  if (one.type === 'undoing') assert(undoing === undefined, 'a saga decides to compensate once')
+  if (one.type === 'undone')
+    assert(
+      undoing?.left.includes(one.step) === true,
+      'a step is compensated once, after the decision',
+    )
 }
 
 function changed(

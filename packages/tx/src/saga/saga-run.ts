@@ -1,4 +1,5 @@
 import {
+  assert,
   Cancellation,
   type InterruptibleClock,
   type Signal,
@@ -75,9 +76,14 @@ export class SagaRun {
     } finally {
       closing.removeEventListener('abort', stop)
     }
-    if (!this.#givenUp.aborted) return { isDone: true }
-    throwIfAborted(closing)
-    return { isDone: false, error: this.#givenUp.reason }
+    if (this.#givenUp.aborted) {
+      throwIfAborted(closing)
+      return { isDone: false, error: this.#givenUp.reason }
+    }
+    const { results } = log.saga(this.#id)
+    const isDone = [...this.#begun].every((step) => Object.hasOwn(results, step))
+    assert(isDone, 'a saga succeeds only when every step that began is done')
+    return { isDone }
   }
 
   /**
@@ -105,6 +111,10 @@ export class SagaRun {
         running.add(this.#undo(step))
       }
     } while (await running.next())
+    assert(
+      log.saga(this.#id).undoing?.left.length === 0,
+      'a saga is undone only when every step is',
+    )
   }
 
   #named(names: readonly string[]): readonly PlannedStep[] {

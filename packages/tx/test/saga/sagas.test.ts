@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { Saga } from '../../src/saga/definition.ts'
+import { SagaLog } from '../../src/saga/saga-log.ts'
 import { Sagas, type SagasOptions } from '../../src/saga/sagas.ts'
 import { Barrier } from '../../src/saga/barrier.ts'
 import { Cut, type Effect } from '../cut.ts'
@@ -224,3 +225,43 @@ test.each([0, Number.NaN, Number.POSITIVE_INFINITY])(
     await expect(running).rejects.toMatchObject({ code: 'invalid-option' })
   },
 )
+
+/** Runs a saga whose only step is given. */
+function runAlone(step, options = {}, engine = {}) {
+  const saga = Saga.named('alone').step('only', step)
+  const sagas = new Sagas({ name: 'test', sagas: [saga], store: new SagaDisk().open(), ...engine })
+  onTestFinished(() => sagas.close())
+  return sagas.run(saga, null, options)
+}
+
+test('a step that aborts its own saga at once is compensated, with a signal that is not aborted', async () => {
+  const caller = new AbortController()
+  const signals: AbortSignal[] = []
+  const step = {
+    run: async ({ signal }) => caller.abort(void signals.push(signal)),
+    undo: async ({ signal }) => signals.push(signal),
+  }
+  const running = runAlone(step, { signal: caller.signal })
+  await expect(running).rejects.toMatchObject({ code: 'rolled-back', maybeApplied: false })
+  expect(signals.map(({ aborted }) => aborted)).toEqual([true, false])
+})
+
+test('the pauses between attempts double, and their jitter comes from the clock of a simulation', async () => {
+  const pauses: number[] = []
+  const clock = {
+    elapsed: () => 0,
+    random: () => 0.25,
+    sleep: (ms) => (ms === 60_000 ? new Promise(() => {}) : Promise.resolve(pauses.push(ms))),
+  }
+  const run = async () => (pauses.length < 3 ? Promise.reject(new Error('not yet')) : 'done')
+  await runAlone({ attempts: 4, run }, {}, { clock })
+  expect(pauses).toEqual([75, 150, 300])
+})
+
+test('the log stops a saga that would go forwards after its decision to compensate', async () => {
+  const log = new SagaLog(new SagaDisk().open())
+  await log.write({ type: 'begun', id: 'a', saga: 'trip', input: null })
+  await log.write({ type: 'undoing', id: 'a', why: 'no room', steps: ['hotel'] })
+  const late = log.write({ type: 'done', id: 'a', step: 'hotel', result: null })
+  await expect(late).rejects.toThrow('must hold')
+})
