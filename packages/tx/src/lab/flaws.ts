@@ -1,12 +1,12 @@
 import type { Flaw, ScriptedOperation } from '@lockstep/sim'
 import { resolvingRules, soundAtRules } from '../at/rules.ts'
-import { soundRules, type TxRules } from '../rules.ts'
+import { soundRules, type TxRules } from '../core/rules.ts'
 import { type SagaRules, soundSagaRules } from '../saga/rules.ts'
 import { soundTccRules, type TccRules } from '../tcc/rules.ts'
-import { soundXidRules, type XidRules } from '../xid-rules.ts'
+import { soundXidRules, type XidRules } from '../sql/xid-rules.ts'
 import { type BankRules, soundBank } from './bank.ts'
 import type { LabMode } from './config.ts'
-import type { NotingRules } from './noting-bank.ts'
+import type { NotingRules } from './at-bank.ts'
 import type { TxOp } from './work.ts'
 
 /** What a program must do for its coordinator. */

@@ -6,15 +6,16 @@ import {
   type Process,
   type RecoveredState,
 } from '@lockstep/process'
-import { Coordinator } from '../coordinator.ts'
-import type { DecisionLog } from '../decision-log.ts'
-import { labRules } from '../lab-rules.ts'
-import type { LogRecord, LogSnapshot } from '../log-record.ts'
-import type { TxObserver } from '../observer.ts'
-import { RecordedDecisions } from '../recorded-decisions.ts'
-import type { Resource } from '../resource.ts'
-import type { TxRules } from '../rules.ts'
-import { textOf, TxError } from '../tx-error.ts'
+import { messageOf } from '@lockstep/process/async'
+import { Coordinator } from '../core/coordinator.ts'
+import type { DecisionLog } from '../core/decision-log.ts'
+import { labRules } from '../core/lab-rules.ts'
+import type { LogRecord, LogSnapshot } from '../log/log-record.ts'
+import type { TxObserver } from '../core/observer.ts'
+import { RecordedDecisions } from '../log/recorded-decisions.ts'
+import type { Resource } from '../core/resource.ts'
+import type { TxRules } from '../core/rules.ts'
+import { TxError } from '../core/tx-error.ts'
 import { type LabMode, modeOf, type TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
 import type { ProgramRules } from './flaws.ts'
@@ -159,7 +160,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
       )
       return { type: 'Transferred', re, transaction, isCommitted: true, why: '' }
     } catch (error) {
-      const why = textOf(error)
+      const why = messageOf(error)
       if (error instanceof TxError && error.code === 'outcome-unknown') {
         return { type: 'Doubtful', re, why }
       }

@@ -6,13 +6,18 @@
  * `idempotentConsumer`.
  */
 import {
+  type AbortSignal,
   type InterruptibleClock,
   type Milliseconds,
   type Signal,
   systemClock,
 } from '@lockstep/process'
-import type { SqlDatabase, SqlDialect, Statement } from '../sql/sql-database.ts'
-import { asStored } from '../stored-value.ts'
+import { guarded, option } from '@lockstep/process/async'
+import { aClock, anyWait, checkTxOptions } from '../core/options.ts'
+import { deadlineOf } from '../core/timeout.ts'
+import { type Database, type SessionIn, transactionsOf } from '../sql/database.ts'
+import { createIn, type SqlDatabase, type SqlDialect, type Statement } from '../sql/sql-database.ts'
+import { asStored } from '../core/stored-value.ts'
 
 /** A message in the outbox. */
 export interface OutgoingMessage {
@@ -26,8 +31,11 @@ export interface OutgoingMessage {
 /** Adds a message to the local transaction. The same `id` in the outbox is the same message. */
 export type Send = (message: OutgoingMessage) => Promise<void>
 
-/** Hands a message to whoever delivers it. If it rejects, the message stays and comes again. */
-export type Publish = (message: OutgoingMessage) => Promise<void>
+/**
+ * Hands a message to whoever delivers it. If it rejects, the message stays and comes again. A relay gives
+ * it a signal, which is aborted when the relay ends, or when a batch has taken 30 s.
+ */
+export type Publish = (message: OutgoingMessage, signal?: AbortSignal) => Promise<void>
 
 /** Says how messages leave the outbox. */
 export interface RelayOptions {
@@ -47,14 +55,14 @@ const batchMax = 100
 const relayTimeoutMs: Milliseconds = 30_000
 
 /** The outbox of one database, in its table `lockstep_outbox`. */
-export class Outbox<Session> {
+export class Outbox<Session extends SessionIn<Client>, Client extends Database = never> {
   readonly #database: SqlDatabase<Session>
 
-  constructor(database: SqlDatabase<Session>) {
-    this.#database = database
+  constructor(database: SqlDatabase<Session> | Client) {
+    this.#database = transactionsOf<Session>(database)
   }
 
-  /** Creates the table if it does not exist. Call this once, before the first message. */
+  /** Creates the table if it does not exist. Call this before the first message. */
   async create(): Promise<void> {
     const { name, text, counter } = this.#database.dialect
     const table = `create table if not exists lockstep_outbox (
@@ -63,7 +71,7 @@ export class Outbox<Session> {
       topic ${name} not null,
       body ${text} not null
     )`
-    await this.#database.transaction(relayTimeoutMs, (_, run) => run(table))
+    await createIn(this.#database, table)
   }
 
   /** Runs the work in one local transaction. Its messages leave once it has committed. */
@@ -82,18 +90,30 @@ export class Outbox<Session> {
   }
 
   /**
-   * Hands on messages until the signal is aborted. Never rejects.
+   * Hands on messages until the signal is aborted. Rejects only with `invalid-option`.
    *
    * Messages leave in the order of their transactions, and a message that cannot be published holds up
    * all later ones. Several programs can run a relay: one works, and the others wait.
    */
   async relay(options: RelayOptions): Promise<void> {
-    const { publish, signal, failed, pauseMs = 200, clock = systemClock } = options
+    checkTxOptions(options, {
+      publish: option.required(option.callback),
+      signal: option.required(option.having('addEventListener')),
+      failed: option.callback,
+      pauseMs: anyWait,
+      clock: aClock,
+    })
+    const { publish, signal, pauseMs = 200, clock = systemClock } = options
+    const failed = guarded('failed', (error: unknown) => options.failed?.(error))
     while (!signal.aborted) {
-      const published = await this.publishOnce(publish).catch((error: unknown) => {
-        failed?.(error)
-        return 0
-      })
+      const batch = deadlineOf(clock, relayTimeoutMs, signal)
+      const published = await this.publishOnce((message) => publish(message, batch.signal)).catch(
+        (error: unknown) => {
+          failed(error)
+          return 0
+        },
+      )
+      batch.clear()
       if (published > 0) continue
       await clock.sleep(pauseMs, { signal, background: true }).catch(() => undefined)
     }

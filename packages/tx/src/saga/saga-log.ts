@@ -1,8 +1,9 @@
-import { unreachable } from '@lockstep/process'
+import { assert, unreachable } from '@lockstep/process'
+import { LockstepError, messageOf } from '@lockstep/process/async'
 import * as v from 'valibot'
-import { readStored } from '../log-record.ts'
-import type { RecordStore } from '../recorded-decisions.ts'
-import { textOf, TxError } from '../tx-error.ts'
+import { readStored } from '../core/stored-value.ts'
+import type { RecordStore } from '../log/recorded-decisions.ts'
+import { TxError } from '../core/tx-error.ts'
 
 /** What a log knows of a saga that has not ended. */
 export interface UnfinishedSaga {
@@ -69,8 +70,13 @@ const snapshot: v.GenericSchema<readonly UnfinishedSaga[]> = v.array(
 const compactAfter = 1_000
 
 /** The log failed. Nobody knows whether it holds the last record. */
-export class SagaLogFailure extends Error {
+export class SagaLogFailure extends LockstepError<'log-failed'> {
   override readonly name = 'SagaLogFailure'
+
+  constructor(cause: unknown) {
+    const text = `the log of the sagas failed: ${messageOf(cause)}`
+    super('log-failed', text, { kind: 'unavailable', maybeApplied: true, cause })
+  }
 }
 
 /** The sagas that have not ended, as the log knows them. */
@@ -104,6 +110,7 @@ export class SagaLog {
    * @throws {SagaLogFailure}
    */
   async write(one: SagaRecord): Promise<void> {
+    if (one.type !== 'begun') assertFollows(this.#sagas.get(one.id), one)
     this.#apply(one)
     const written = this.#store.append(one)
     if (this.#records >= Math.max(compactAfter, 4 * this.#sagas.size)) {
@@ -113,7 +120,7 @@ export class SagaLog {
     try {
       await written
     } catch (cause) {
-      throw new SagaLogFailure(`the log of the sagas failed: ${textOf(cause)}`, { cause })
+      throw new SagaLogFailure(cause)
     }
   }
 
@@ -133,6 +140,22 @@ export class SagaLog {
     if (one.type === 'ended') this.#sagas.delete(id)
     else this.#sagas.set(id, changed(saga, one))
   }
+}
+
+/** A saga goes forwards, may turn once, and then goes only backwards. Stored records are never asserted. */
+function assertFollows(saga: UnfinishedSaga | undefined, one: SagaRecord): void {
+  assert(saga !== undefined, 'a saga has no record after its end')
+  const { results, undoing } = saga
+  if (one.type === 'done') {
+    assert(undoing === undefined, 'no step is done after the decision to compensate')
+    assert(!Object.hasOwn(results, one.step), 'a step is done once')
+  }
+  if (one.type === 'undoing') assert(undoing === undefined, 'a saga decides to compensate once')
+  if (one.type === 'undone')
+    assert(
+      undoing?.left.includes(one.step) === true,
+      'a step is compensated once, after the decision',
+    )
 }
 
 function changed(

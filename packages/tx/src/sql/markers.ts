@@ -1,9 +1,9 @@
 import type { Milliseconds } from '@lockstep/process'
 import * as v from 'valibot'
-import { readStored } from '../log-record.ts'
-import type { BranchEnd } from '../resource.ts'
-import { TxError } from '../tx-error.ts'
-import type { SqlDatabase, Statement } from './sql-database.ts'
+import type { BranchEnd } from '../core/resource.ts'
+import { readStored } from '../core/stored-value.ts'
+import { TxError } from '../core/tx-error.ts'
+import { createIn, type SqlDatabase, type Statement } from './sql-database.ts'
 
 /** `open`: the part has committed in this database, and its transaction has not ended. */
 type Marker = Exclude<BranchEnd, 'unknown'>
@@ -36,7 +36,7 @@ export class Markers {
       changed bigint not null,
       unique (state, changed, branch)
     )`
-    await this.transaction((run) => run(table))
+    await createIn(this.#database, table)
   }
 
   /** Runs statements of this package in one local transaction. */

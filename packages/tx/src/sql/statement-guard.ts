@@ -1,5 +1,5 @@
-import { Turns } from '../turns.ts'
-import { TxError } from '../tx-error.ts'
+import { Semaphore } from '@lockstep/process/async'
+import { TxError } from '../core/tx-error.ts'
 
 /**
  * Stands before the statements of one transaction, and refuses all of them after the first failure.
@@ -9,7 +9,7 @@ import { TxError } from '../tx-error.ts'
  */
 export class StatementGuard {
   readonly #name: string
-  readonly #turns = new Turns()
+  readonly #turns = new Semaphore()
   #isOpen = true
   #running = 0
   #failure: { readonly error: unknown } | undefined
@@ -48,7 +48,7 @@ export class StatementGuard {
   /** Runs a statement after those before it have succeeded. */
   async run<Value>(statement: () => Promise<Value>): Promise<Value> {
     this.#running++
-    const endTurn = await this.#turns.take()
+    const endTurn = await this.#turns.acquire()
     try {
       this.throwIfOver()
       return await statement()

@@ -1,8 +1,8 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import type { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { Coordinator } from '../../src/coordinator.ts'
-import { PostgresLog, type PostgresLogOptions } from '../../src/postgres/postgres-log.ts'
+import { Coordinator } from '../../src/core/coordinator.ts'
+import { PostgresLog, type PostgresLogOptions } from '../../src/log/postgres-log.ts'
 import { MemoryResource } from '../memory-resource.ts'
 import { openPool } from './pool.ts'
 
@@ -103,7 +103,7 @@ describe.skipIf(!hasServer('postgres'))('a decision log in PostgreSQL', () => {
     const log = logOf({ pool: losing })
     await log.begin()
     const saving = log.save(decision)
-    await expect(saving).rejects.not.toHaveProperty('code')
+    await expect(saving).rejects.toMatchObject({ code: 'outcome-unknown' })
     await expect(saving).rejects.toThrow('may know the decision')
     expect(await next[0]).toMatchObject({ decisions: [decision] })
   })

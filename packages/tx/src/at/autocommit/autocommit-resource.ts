@@ -9,11 +9,11 @@
  * Triggers write the undo records, and an undo record is the global lock of its row.
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
-import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../resource.ts'
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
 import { Markers } from '../../sql/markers.ts'
-import type { SqlDatabase, Statement } from '../../sql/sql-database.ts'
-import { TxError } from '../../tx-error.ts'
-import type { AtOptions } from '../lock-wait.ts'
+import { createIn, type SqlDatabase, type Statement } from '../../sql/sql-database.ts'
+import { TxError } from '../../core/tx-error.ts'
+import { type AtOptions, checkAtOptions } from '../lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { undoChanges } from '../undo.ts'
 import { AutocommitStatements } from './autocommit-statements.ts'
@@ -41,6 +41,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
     sessionOf: (execute: Execute<Session>) => Session,
     options: AtOptions,
   ) {
+    checkAtOptions(options)
     this.#database = database
     this.#engine = engine
     this.#sessionOf = sessionOf
@@ -55,7 +56,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
    */
   async enable(): Promise<readonly string[]> {
     await this.#markers.create()
-    for (const sql of this.#engine.schema) await this.#markers.transaction((run) => run(sql))
+    for (const sql of this.#engine.schema) await createIn(this.#database, sql)
     return await this.#setTriggers('on')
   }
 

@@ -1,5 +1,6 @@
+import { messageOf } from '@lockstep/process/async'
 import type { Statement } from '../../sql/sql-database.ts'
-import { textOf, TxError } from '../../tx-error.ts'
+import { TxError } from '../../core/tx-error.ts'
 import { type Engine, events, imageOf, keyOf, quoted, type RowEvent, type Table } from './engine.ts'
 
 /** A trigger that notes an event or refuses it. Its name has a hash of its definition. */
@@ -24,9 +25,10 @@ export async function setTriggers(
   const wanted = state === 'on' ? tables.flatMap((table) => triggersOf(engine, table)) : []
   const present = new Set(tables.flatMap(({ triggers }) => triggers.filter(isOurs)))
   for (const name of present)
-    if (!wanted.some((one) => one.name === name)) await run(`drop trigger ${quoted(name)}`)
+    if (!wanted.some((one) => one.name === name))
+      await run(`drop trigger if exists ${quoted(name)}`)
   for (const { name, definition } of wanted)
-    if (!present.has(name)) await run(`create trigger ${name} ${definition}`)
+    if (!present.has(name)) await run(`create trigger if not exists ${name} ${definition}`)
   const reasons = tables.flatMap((table) =>
     events.flatMap((event) => refusalOf(table, event) ?? []),
   )
@@ -49,7 +51,7 @@ export async function watchedTables(engine: Engine, run: Statement): Promise<rea
 
 /** Gives the refusal of a trigger its type. Other errors stay as they are. */
 export function typedRefusal(cause: unknown): unknown {
-  const text = textOf(cause)
+  const text = messageOf(cause)
   return text.startsWith(refusalMark)
     ? new TxError('cannot-undo', text.slice(refusalMark.length), { cause })
     : cause

@@ -1,11 +1,12 @@
-import { selectEvidence } from '../../postgres/evidence.ts'
-import { literal, type LocalTransaction } from '../../postgres/local-transaction.ts'
-import type { PostgresConnection } from '../../postgres/postgres-pool.ts'
-import type { PostgresSession } from '../../postgres/postgres-resource.ts'
-import type { StatementKind } from '../../postgres/statement-kind.ts'
-import { WriteWatch } from '../../postgres/write-watch.ts'
-import type { Branch } from '../../resource.ts'
-import { TxError } from '../../tx-error.ts'
+import { postgresLiteral } from '@lockstep/drivers'
+import { Semaphore } from '@lockstep/process/async'
+import { selectEvidence } from '../../sql/postgres/evidence.ts'
+import type { LocalTransaction } from '../../sql/postgres/local-transaction.ts'
+import type { PostgresConnection, PostgresSession } from '../../sql/postgres/postgres-client.ts'
+import type { StatementKind } from '../../sql/postgres/statement-kind.ts'
+import { WriteWatch } from '../../sql/postgres/write-watch.ts'
+import type { Branch } from '../../core/resource.ts'
+import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { checkedReading, checkForm, textOfStatement } from './checked-reading.ts'
@@ -28,8 +29,8 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   readonly #lockWait: AtOptions
   /** Undoes what may have committed. */
   readonly #undo: () => Promise<unknown>
-  /** Ends when the last statement of the program has ended. */
-  #turn: Promise<unknown> = Promise.resolve()
+  /** The statements of the program run one after the other, and the vote comes after them. */
+  readonly #turns = new Semaphore()
   /**
    * Our savepoint: set and before no statement yet, before the latest statement, or covered by a
    * savepoint of the program.
@@ -48,23 +49,19 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     this.#id = id
     this.#lockWait = lockWait
     this.#undo = undo
-    const query = (...statement: Parameters<PostgresConnection['query']>): Promise<unknown> => {
-      const result = this.#turn.then(() => this.#run(statement)).then(this.#writes.observe)
-      this.#turn = result.catch(() => undefined)
-      return result
-    }
+    const query = (...statement: Parameters<PostgresConnection['query']>): Promise<unknown> =>
+      this.#turns.run(() => this.#run(statement)).then(this.#writes.observe)
     this.session = { query: query as Connection['query'] }
   }
 
   async changes(): Promise<string | undefined> {
-    this.#local.close()
-    await this.#turn
+    await this.#endWork()
     // After its end, the connection may serve somebody else.
     if (this.#local.isEnded) throw this.#local.over()
-    const promise = this.#local.connection.query(selectEvidence(this.#promise, isFlushed))
+    const promise = this.#local.own.query(selectEvidence(this.#promise, isFlushed))
     this.#ending = promise
     const { rows } = await promise
-    return (rows as readonly { readonly xid: string }[])[0]?.xid
+    return rows[0]?.['xid'] ?? undefined
   }
 
   /** Commits in this database. The undo records make this a promise, and not an end. */
@@ -75,16 +72,20 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   quickVote(): (() => Promise<string>) | undefined {
     if (!this.#writes.hasWritten) return undefined
     return async () => {
-      this.#local.close()
-      await this.#turn
+      await this.#endWork()
       // The program may have gone back to a savepoint, and then the part has no undo record.
       const xid = `coalesce(${this.#promise}, pg_current_xact_id()::text)`
       return await this.#commitAfter(`${selectEvidence(xid, isFlushed)}; `)
     }
   }
 
+  #endWork(): Promise<void> {
+    this.#local.close()
+    return this.#turns.acquire().then((endTurn) => endTurn())
+  }
+
   get #promise(): string {
-    return `lockstep.promise(${literal(this.#id)}, ${rowsMax}, ${bytesMax})`
+    return `lockstep.promise(${postgresLiteral(this.#id)}, ${rowsMax}, ${bytesMax})`
   }
 
   #commitAfter(sql: string): Promise<string> {
@@ -95,7 +96,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
 
   async commit(): Promise<void> {
     try {
-      await this.#local.connection.query('select lockstep.forget($1)', [this.#id])
+      await this.#local.own.query('select lockstep.forget($1)', [this.#id])
     } catch (error) {
       await this.rollback()
       throw error
@@ -121,7 +122,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       this.#savepoint = 'covered'
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
     }
-    const run = await checkedReading(connection, statement)
+    const run = await checkedReading(this.#local, statement)
     if (this.#savepoint !== 'fresh') {
       const release = this.#savepoint === 'used' ? `release savepoint ${savepoint}; ` : ''
       await connection.query(`${release}savepoint ${savepoint}`)

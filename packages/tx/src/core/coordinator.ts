@@ -1,0 +1,422 @@
+/**
+ * Two-phase commit with presumed abort.
+ *
+ * A program changes several databases in one transaction. First every database promises to commit
+ * (`prepare`). Then the coordinator writes its decision to its log, and tells everybody. The write
+ * to the log is the moment of the commit.
+ *
+ * | crash of the coordinator | after the restart |
+ * |---|---|
+ * | before the decision is durable | everything is rolled back |
+ * | after that | everything commits |
+ *
+ * In between, the databases keep their locks: nobody else can know the decision.
+ *
+ * Left out: transactions that span several coordinators, and snapshots across databases. A reader
+ * can see the change of one database before the change of the other.
+ *
+ * Source: Mohan, Lindsay and Obermarck, 'Transaction management in the R* distributed database
+ * management system', 1986.
+ */
+import {
+  assert,
+  Cancellation,
+  type InterruptibleClock,
+  type Milliseconds,
+  orAborted,
+  systemClock,
+} from '@lockstep/process'
+import { endsWithin, guardedObserver, messageOf, Semaphore } from '@lockstep/process/async'
+import {
+  type Committed,
+  coordinatorOptionRules,
+  type CoordinatorOptions,
+  type CoordinatorStatus,
+  type RecoveryReport,
+  type RunOptions,
+} from './coordinator-options.ts'
+import { DecidedTransactions } from './decided.ts'
+import type { DecidedBranch, Decision, Remembered } from './decision-log.ts'
+import {
+  type Ballot,
+  type GlobalTransaction,
+  Participants,
+  type UnpreparedBranch,
+} from './global-transaction.ts'
+import { labRules } from './lab-rules.ts'
+import type { TxObserver } from './observer.ts'
+import { checkTxOptions } from './options.ts'
+import { type Recovered, recoverOnce } from './recovery.ts'
+import { resourcesByName } from './participants-by-mode.ts'
+import type { BranchEnd, Mode, Resource, Resources } from './resource.ts'
+import { soundRules, type TxRules } from './rules.ts'
+import { takenOver } from './taken-over.ts'
+import { deadlineOf, mistakeIn, timedOut } from './timeout.ts'
+import { traced } from './tracing.ts'
+import { checkCoordinatorName, checkResourceName, transactionText } from './transaction-id.ts'
+import { TxError } from './tx-error.ts'
+
+/** The pause before a participant that is not sure yet is asked again. */
+const askAgainMs: Milliseconds = 50
+
+/** The participants of a transaction once they have voted. */
+type Voters = Pick<Participants<Resources, Mode>, 'id' | 'committed' | 'rollback'>
+
+/** Runs transactions over several databases, and ends them after every crash. */
+export class Coordinator<All extends Resources> {
+  readonly #options: CoordinatorOptions<All>
+  /** By the names that the log uses. */
+  readonly #resources: ReadonlyMap<string, Resource>
+  readonly #clock: InterruptibleClock
+  readonly #rules: TxRules
+  readonly #observer: Required<TxObserver>
+  readonly #life: string
+  readonly #lives: ReadonlySet<string>
+  readonly #decided: DecidedTransactions
+  /** The transactions whose end recovery must leave to `run`. */
+  readonly #active = new Map<string, Promise<unknown>>()
+  readonly #searches: ReadonlyMap<string, Semaphore>
+  readonly #closing = new Cancellation()
+  readonly #watching: Promise<unknown>
+  #next = 1
+  /** Why no transaction can begin any more. */
+  #refusal: TxError | undefined
+
+  /**
+   * Opens the log, and begins to end what an earlier life left behind. New transactions need not
+   * wait for that.
+   *
+   * @throws {TxError} `invalid-option` or `log-unreadable`.
+   */
+  static async open<All extends Resources>(
+    options: CoordinatorOptions<All>,
+  ): Promise<Coordinator<All>> {
+    checkTxOptions<CoordinatorOptions<Resources>>(options, coordinatorOptionRules)
+    checkCoordinatorName(options.name)
+    const resources = resourcesByName(options.resources)
+    for (const name of resources.keys()) checkResourceName(name)
+    const remembered = await options.log.begin()
+    const needed = remembered.decisions.flatMap(({ branches, last }) => branches.concat(last ?? []))
+    const missing = needed.find(
+      ({ resource, kind = 'xa' }) =>
+        !resources.has(resource) || (resources.get(resource)?.kind ?? 'xa') !== kind,
+    )
+    if (missing === undefined) return new Coordinator(options, resources, remembered)
+    await options.log.close()
+    const text = `a committed transaction waits for the resource '${missing.resource}' of the kind ${missing.kind ?? 'xa'}: add it to the resources`
+    throw new TxError('invalid-option', text)
+  }
+
+  private constructor(
+    options: CoordinatorOptions<All>,
+    resources: ReadonlyMap<string, Resource>,
+    remembered: Remembered,
+  ) {
+    const { clock = systemClock, observer, log } = options
+    this.#options = options
+    this.#resources = resources
+    this.#clock = clock
+    this.#rules = options[labRules] ?? soundRules
+    this.#observer = guardedObserver(observer, ['decided', 'recovered', 'damaged', 'failed'])
+    this.#life = remembered.life
+    this.#lives = new Set([...remembered.lives, remembered.life])
+    this.#decided = new DecidedTransactions(log, remembered.decisions)
+    this.#searches = new Map(Array.from(resources.keys(), (name) => [name, new Semaphore()]))
+    this.#watching = Promise.all(Array.from(resources.keys(), (name) => this.#watch(name)))
+  }
+
+  get status(): CoordinatorStatus {
+    return { active: [...this.#active.keys()], unfinished: this.#decided.all }
+  }
+
+  /**
+   * Carries out the work in one transaction: either all its changes become durable, or no change.
+   *
+   * If the work throws, everything is rolled back, and `run` rejects with the same error. After
+   * every error but `outcome-unknown`, no change stays. A part that cannot be undone at once is undone by
+   * recovery, and `observer.failed` hears why.
+   *
+   * @throws {TxError}
+   */
+  run<Value, In extends Mode = 'xa'>(
+    work: (transaction: GlobalTransaction<All, In>) => Promise<Value>,
+    options: RunOptions<In> = {},
+  ): Promise<Committed<Value>> {
+    if (this.#options.log.lease === 'lost')
+      return Promise.reject(takenOver(this.#options.name, false))
+    if (this.#refusal !== undefined) return Promise.reject(this.#refusal)
+    const { timeoutMs = 60_000, mode = 'xa' as In } = options
+    const mistake = mistakeIn(timeoutMs)
+    if (mistake !== undefined) return Promise.reject(mistake)
+    const { name: coordinator, unfinishedMax = 10_000 } = this.#options
+    if (this.#decided.count >= unfinishedMax) {
+      const text = `${unfinishedMax} committed transactions wait for a resource that does not answer`
+      return Promise.reject(new TxError('overloaded', text))
+    }
+    const transaction = transactionText({ coordinator, life: this.#life, number: this.#next++ })
+    const running = traced(this.#options.tracer, 'transaction', { transaction, mode }, () =>
+      this.#carryOut(transaction, work, { ...options, mode, timeoutMs }),
+    )
+    this.#active.set(transaction, running)
+    return running
+  }
+
+  /**
+   * Looks at once for what crashes and lost answers left behind, and ends it. The coordinator also
+   * does this by itself, again and again.
+   */
+  async recover(): Promise<RecoveryReport> {
+    const reportsOf = (isLast: boolean) =>
+      Promise.all(
+        [...this.#resources]
+          .filter(([, resource]) => (resource.kind === 'last') === isLast)
+          .map(
+            async ([name]) =>
+              [name, await this.#recover(name).catch((error: unknown) => ({ error }))] as const,
+          ),
+      )
+    // The end of a last resource says what the others must do.
+    return Object.fromEntries([...(await reportsOf(true)), ...(await reportsOf(false))])
+  }
+
+  /**
+   * Forgets a committed transaction that was damaged from outside, once a person has mended the
+   * data.
+   *
+   * @throws {TxError} `no-such-transaction`.
+   */
+  forget(transaction: string): void {
+    this.#decided.forget(transaction)
+  }
+
+  /** Refuses new transactions, waits for the running ones, and closes the log. */
+  async close(): Promise<void> {
+    this.#refusal ??= new TxError('closed', 'the coordinator is closed')
+    await Promise.allSettled(this.#active.values())
+    // Those that ended just now may still clean up.
+    await Promise.allSettled(this.#active.values())
+    this.#closing.cancel()
+    await this.#watching
+    await this.#options.log.close()
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
+  async #carryOut<Value, In extends Mode>(
+    transaction: string,
+    work: (transaction: GlobalTransaction<All, In>) => Promise<Value>,
+    {
+      mode,
+      timeoutMs,
+      signal,
+    }: RunOptions<In> & { readonly mode: In; readonly timeoutMs: Milliseconds },
+  ): Promise<Committed<Value>> {
+    const deadline = deadlineOf(this.#clock, timeoutMs, signal)
+    const { resources, tracer } = this.#options
+    const options = { mode, timeoutMs, deadline }
+    const participants = new Participants(transaction, resources, options)
+    let value: Value
+    let ballot: Ballot
+    try {
+      value = await orAborted(work(participants), deadline)
+      ballot = await traced(tracer, 'prepare', {}, () =>
+        orAborted(participants.vote(this.#rules), deadline),
+      )
+    } catch (error) {
+      // The database may notice the timeout before the timer of the program does.
+      const reason = deadline.aborted || deadline.leftMs > 0 ? error : timedOut(timeoutMs, error)
+      await this.#undo(participants)
+      throw reason
+    } finally {
+      deadline.clear()
+    }
+    try {
+      return { transaction, value, isComplete: await this.#commit(participants, ballot) }
+    } finally {
+      participants.release()
+    }
+  }
+
+  /** Carries out the decision to commit. Returns whether every participant has committed. */
+  async #commit(participants: Voters, ballot: Ballot): Promise<boolean> {
+    const { id: transaction } = participants
+    assert(this.#active.has(transaction), 'recovery leaves a transaction alone until its decision')
+    if (ballot.is === 'single') {
+      // If nobody can tell the end, recovery may undo what still waits. There is nobody to contradict.
+      await this.#commitInOnePhase(ballot.last).finally(() => this.#active.delete(transaction))
+    }
+    if (ballot.is === 'prepared') {
+      const { branches, last } = ballot
+      const decision = { transaction, branches, ...(last && { last: last.key }) }
+      await this.#save(decision, participants)
+      if (last !== undefined) await this.#commitLast(last, participants)
+      participants.committed()
+      assert(
+        this.#decided.isCertain(transaction),
+        'no branch commits before the decision is durable',
+      )
+      this.#observer.decided(transaction)
+      const completing = this.#patiently(this.#complete(decision))
+      if (branches.every(({ kind }) => kind === 'at')) {
+        // These parts have committed already. Only `close` waits until their undo records are gone.
+        this.#active.set(
+          transaction,
+          completing.then(() => this.#active.delete(transaction)),
+        )
+        return true
+      }
+      await completing
+    }
+    this.#active.delete(transaction)
+    return !this.#decided.has(transaction)
+  }
+
+  /** Makes the decision durable. Without a last resource, this is the moment of the commit. */
+  async #save(decision: Decision, participants: Voters): Promise<void> {
+    try {
+      await traced(this.#options.tracer, 'decide', {}, () => this.#options.log.save(decision))
+    } catch (cause) {
+      if (cause instanceof TxError && cause.code === 'taken-over') {
+        this.#refusal = cause
+        this.#closing.cancel()
+        await this.#undo(participants)
+        throw cause
+      }
+      const text = `the decision log failed: ${messageOf(cause)}`
+      this.#refusal = new TxError('log-failed', `${text}. Open the coordinator again`, { cause })
+      if (decision.last !== undefined) {
+        // The last part never commits now. So the decision is void, even if the log holds it.
+        await this.#undo(participants)
+        throw this.#refusal
+      }
+      // The transaction stays active, so that no recovery of this life rolls it back: the log may
+      // hold the decision. The next life reads the log and knows.
+      const unknown = `it is unknown whether ${decision.transaction} committed, because ${text}`
+      throw new TxError('outcome-unknown', unknown, { cause })
+    }
+    this.#decided.add(decision)
+  }
+
+  /** Commits the part that cannot promise. If nobody can tell its end, the others wait for recovery. */
+  async #commitLast(last: UnpreparedBranch, participants: Voters): Promise<void> {
+    const { id: transaction } = participants
+    try {
+      await this.#commitInOnePhase(last)
+      this.#decided.lastEnded(transaction, 'committed')
+    } catch (error) {
+      if (error instanceof TxError && error.code === 'rolled-back') {
+        this.#decided.lastEnded(transaction, 'rolled-back')
+        await this.#undo(participants)
+      } else this.#active.delete(transaction)
+      throw error
+    }
+  }
+
+  /** Tells every participant to commit. Recovery tells those again that do not answer. */
+  async #complete({ transaction, branches }: Decision): Promise<void> {
+    await Promise.allSettled(
+      branches.map(async (branch) => {
+        const { resource } = branch
+        const end = await traced(this.#options.tracer, 'commit', { resource }, () =>
+          this.#resource(resource).finish(branch, 'commit'),
+        )
+        if (end === 'rolled-back' || end === 'unknown')
+          this.#observer.damaged(transaction, resource, end)
+        await this.#decided.ended(transaction, resource, end)
+      }),
+    )
+  }
+
+  /** Commits a part without a promise. If the answer is lost, its evidence decides. */
+  async #commitInOnePhase({ branch, key }: UnpreparedBranch): Promise<void> {
+    try {
+      await traced(this.#options.tracer, 'commit', { resource: key.resource }, () =>
+        branch.commit(),
+      )
+    } catch (cause) {
+      const end = await this.#endOf(key)
+      if (end === 'committed') return
+      const { id, resource } = key
+      const isUndone = end === 'rolled-back'
+      throw isUndone
+        ? new TxError('rolled-back', `'${resource}' did not commit: ${messageOf(cause)}`, { cause })
+        : new TxError('outcome-unknown', `'${resource}' does not say whether ${id} committed`, {
+            cause,
+          })
+    }
+  }
+
+  async #endOf({ resource, ...key }: DecidedBranch): Promise<BranchEnd> {
+    const { patienceMs = 5_000 } = this.#options
+    const until = this.#clock.elapsed() + patienceMs
+    for (;;) {
+      const end = await this.#resource(resource)
+        .endOf(key)
+        .catch((): BranchEnd => 'open')
+      if (end !== 'open' || this.#clock.elapsed() >= until) return end
+      await this.#clock.sleep(askAgainMs)
+    }
+  }
+
+  async #undo(participants: Voters): Promise<void> {
+    await this.#patiently(
+      traced(this.#options.tracer, 'rollback', {}, () => participants.rollback()),
+    )
+    this.#active.delete(participants.id)
+  }
+
+  /** Waits for work that never rejects, but not for ever. The work goes on. */
+  #patiently(work: Promise<void>): Promise<boolean> {
+    return endsWithin(work, { clock: this.#clock, timeoutMs: this.#options.patienceMs ?? 5_000 })
+  }
+
+  /** Searches one resource again and again until the coordinator closes. Never rejects. */
+  async #watch(name: string): Promise<void> {
+    const { recoverEveryMs = 1_000 } = this.#options
+    const pause = { signal: this.#closing, background: true }
+    while (!this.#closing.aborted) {
+      await this.#recover(name).catch((error: unknown) => this.#observer.failed(name, error))
+      this.#options.log.flush?.()
+      await this.#clock.sleep(recoverEveryMs, pause).catch(() => undefined)
+    }
+  }
+
+  /** Two searches of one resource take turns. Else both would end the same parts. */
+  async #recover(name: string): Promise<Recovered> {
+    const endTurn = await this.#searches.get(name)?.acquire()
+    return await this.#search(name).finally(endTurn)
+  }
+
+  #search(name: string): Promise<Recovered> {
+    const { lease = 'held' } = this.#options.log
+    if (lease !== 'held') {
+      const text = `recovery is paused, because the lease of this process is ${lease}`
+      return Promise.reject(new TxError(lease === 'lost' ? 'taken-over' : 'log-failed', text))
+    }
+    const recovery = {
+      name,
+      resource: this.#resource(name),
+      names: this.#resources,
+      decided: this.#decided,
+      rules: this.#rules,
+      observer: this.#observer,
+      tracer: this.#options.tracer,
+    }
+    return recoverOnce(recovery, {
+      coordinator: this.#options.name,
+      life: this.#life,
+      lives: this.#lives,
+      next: this.#next,
+      active: new Set(this.#active.keys()),
+      committed: new Set(this.#decided.ids),
+    })
+  }
+
+  #resource(name: string): Resource {
+    const resource = this.#resources.get(name)
+    assert(resource !== undefined, 'every decision names a resource of this coordinator')
+    return resource
+  }
+}

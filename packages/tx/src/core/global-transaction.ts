@@ -1,0 +1,217 @@
+import {
+  type AbortSignal,
+  assert,
+  type Milliseconds,
+  orAborted,
+  throwIfAborted,
+} from '@lockstep/process'
+import { type Deadline, messageOf } from '@lockstep/process/async'
+import type { DecidedBranch } from './decision-log.ts'
+import { type NamedResource, resourceIn } from './participants-by-mode.ts'
+import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resource.ts'
+import type { TxRules, Vote } from './rules.ts'
+import { branchText } from './transaction-id.ts'
+import { TxError } from './tx-error.ts'
+
+/** What the work of a transaction gets. */
+export interface GlobalTransaction<All extends Resources, In extends Mode = 'xa'> {
+  /** The name of the transaction, as recovery and operators see it. */
+  readonly id: string
+  /** Is aborted if the time runs out before the decision, or with the signal of `run`. */
+  readonly signal: AbortSignal
+  /**
+   * Takes a resource into the transaction, and returns its session. The same resource gives the same
+   * session again. Rejects once the transaction has ended.
+   */
+  on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>>
+}
+
+/** A part that commits without a promise. */
+export interface UnpreparedBranch {
+  readonly branch: Branch
+  readonly key: DecidedBranch
+}
+
+/** How the participants stand when all of them have voted. */
+export type Ballot =
+  /** Nobody changed anything. */
+  | { readonly is: 'read-only' }
+  /** Only one resource was changed. So its own commit is the decision. */
+  | { readonly is: 'single'; readonly last: UnpreparedBranch }
+  /** All have promised to commit, except for a last resource. */
+  | {
+      readonly is: 'prepared'
+      readonly branches: readonly DecidedBranch[]
+      readonly last: UnpreparedBranch | undefined
+    }
+
+interface Enlisted {
+  readonly resource: string
+  readonly id: string
+  readonly branch: Branch
+  readonly kind: ResourceKind
+}
+
+interface ParticipantsOptions<In extends Mode> {
+  readonly mode: In
+  readonly timeoutMs: Milliseconds
+  /** Ends the transaction early. */
+  readonly deadline: Deadline
+}
+
+/** The parts of one transaction, until all of them have voted. */
+export class Participants<All extends Resources, In extends Mode>
+  implements GlobalTransaction<All, In>
+{
+  readonly id: string
+  readonly #resources: All
+  readonly #mode: In
+  readonly #timeoutMs: Milliseconds
+  readonly #deadline: Deadline
+  readonly #enlisted = new Map<string, Promise<Enlisted>>()
+  #voters: readonly Enlisted[] = []
+  /** Only these steps exist: work → votes → commit, and from work or votes → rollback. */
+  #phase: 'work' | 'votes' | 'commit' | 'rollback' = 'work'
+
+  constructor(id: string, resources: All, options: ParticipantsOptions<In>) {
+    this.id = id
+    this.#resources = resources
+    this.#mode = options.mode
+    this.#timeoutMs = options.timeoutMs
+    this.#deadline = options.deadline
+  }
+
+  get signal(): AbortSignal {
+    return this.#deadline.signal
+  }
+
+  async on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>> {
+    throwIfAborted(this.#deadline)
+    if (this.#phase !== 'work')
+      throw new TxError('transaction-over', `${this.id} has ended already`)
+    const enlisted =
+      this.#enlisted.get(name) ?? this.#enlist(resourceIn(this.#resources, name, this.#mode))
+    this.#enlisted.set(name, enlisted)
+    const { branch } = await orAborted(enlisted, this.#deadline)
+    return branch.session as SessionOf<All[Name], In>
+  }
+
+  async #enlist({ name, resource }: NamedResource): Promise<Enlisted> {
+    const id = branchText(this.id, name)
+    const deadline = this.#deadline
+    const branch = await resource.begin({
+      id,
+      timeoutMs: this.#timeoutMs,
+      // Few resources read the signal, and it is made on demand.
+      get signal() {
+        return deadline.signal
+      },
+    })
+    return { resource: name, id, branch, kind: resource.kind ?? 'xa' }
+  }
+
+  /**
+   * Asks every participant for its vote. Rejects with the reason of the first one that votes no.
+   *
+   * Parts that only read end at once. They need no second phase.
+   */
+  async vote(rules: Pick<TxRules, 'decide'>): Promise<Ballot> {
+    assert(this.#phase === 'work', 'a transaction votes once, and never after its rollback')
+    this.#phase = 'votes'
+    const enlisted = await Promise.all(this.#enlisted.values())
+    this.#voters = enlisted
+    const quick = enlisted.map(quickVoteOf).filter((vote) => vote !== undefined)
+    if (quick.length < Math.max(2, enlisted.length)) return await this.#voteInSteps(enlisted, rules)
+    const promises = quick.map((vote) => vote())
+    return { is: 'prepared', branches: await counted(promises, rules), last: undefined }
+  }
+
+  /** First asks who has changed anything, and then asks those for their promise. */
+  async #voteInSteps(
+    enlisted: readonly Enlisted[],
+    rules: Pick<TxRules, 'decide'>,
+  ): Promise<Ballot> {
+    const parts = await Promise.all(
+      enlisted.map(async ({ id, ...part }) => {
+        const evidence = await answerOf(part.resource, part.branch.changes())
+        return { ...part, key: evidence === undefined ? undefined : { id, evidence } }
+      }),
+    )
+    // The time ran out meanwhile, and everything is rolled back.
+    throwIfAborted(this.#deadline)
+    const written = parts.flatMap(({ resource, kind, branch, key }) =>
+      key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
+    )
+    const [last, rival] = written.filter(({ key }) => key.kind === 'last' || written.length === 1)
+    if (last !== undefined && rival !== undefined) {
+      const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${rival.key.resource}'`
+      throw new TxError('invalid-option', text)
+    }
+    await counted(
+      parts.map(async ({ resource, branch, key }) => {
+        if (key === undefined) await answerOf(resource, branch.commit())
+        else if (branch !== last?.branch) await answerOf(resource, branch.prepare())
+      }),
+      rules,
+    )
+    const branches = written.filter((one) => one !== last).map(({ key }) => key)
+    if (branches.length > 0) return { is: 'prepared', branches, last }
+    return last === undefined ? { is: 'read-only' } : { is: 'single', last }
+  }
+
+  /** Notes that the transaction has passed its commit point. */
+  committed(): void {
+    assert(this.#phase === 'votes', 'a transaction is decided once, and only after its votes')
+    this.#phase = 'commit'
+  }
+
+  /** Says that the transaction needs its parts no more. Recovery ends the promises that are left. */
+  release(): void {
+    for (const { branch } of this.#voters) branch.release?.()
+  }
+
+  /** Undoes every part. Resolves when all participants have been told, or cannot be reached. */
+  async rollback(): Promise<void> {
+    assert(this.#phase !== 'commit', 'a committed transaction is never rolled back')
+    this.#phase = 'rollback'
+    // No part waits for another one. A part may still wait for a connection that a second transaction
+    // holds, while that transaction waits for one of ours.
+    await Promise.allSettled(
+      Array.from(this.#enlisted.values(), async (enlisted) => (await enlisted).branch.rollback()),
+    )
+  }
+}
+
+/** What gets the promise of a part in one request, if the part offers this. */
+function quickVoteOf({
+  resource,
+  id,
+  kind,
+  branch,
+}: Enlisted): (() => Promise<DecidedBranch>) | undefined {
+  const vote = branch.quickVote?.()
+  if (vote === undefined) return undefined
+  return async () => ({ resource, id, kind, evidence: await answerOf(resource, vote()) })
+}
+
+/** Waits for all votes. Unless they allow the commit, this rejects with the reason of the first no. */
+async function counted<Answer>(
+  votes: readonly Promise<Answer>[],
+  rules: Pick<TxRules, 'decide'>,
+): Promise<readonly Answer[]> {
+  const answers = await Promise.allSettled(votes)
+  const cast = answers.map(({ status }): Vote => (status === 'fulfilled' ? 'yes' : 'no'))
+  if (rules.decide(cast) === 'rollback')
+    throw answers.find((answer) => answer.status === 'rejected')?.reason
+  return answers.filter((answer) => answer.status === 'fulfilled').map(({ value }) => value)
+}
+
+/** Waits for a participant. Its refusal names the participant. */
+async function answerOf<Answer>(resource: string, answer: Promise<Answer>): Promise<Answer> {
+  try {
+    return await answer
+  } catch (cause) {
+    const text = `'${resource}' cannot commit, so everything was rolled back: ${messageOf(cause)}`
+    throw new TxError('rolled-back', text, { cause })
+  }
+}

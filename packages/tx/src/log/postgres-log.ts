@@ -1,0 +1,138 @@
+import type { PostgresClient, SqlDriver } from '@lockstep/drivers'
+import { systemClock } from '@lockstep/process'
+import { option } from '@lockstep/process/async'
+import type { Decision, DecisionLog, LeaseState, Remembered } from '../core/decision-log.ts'
+import { checkTxOptions } from '../core/options.ts'
+import { Lease } from './lease.ts'
+import { readDecision } from './log-record.ts'
+import { type PostgresSource, statementsOn } from '../sql/postgres/postgres-client.ts'
+import { saveWithRetries, type SharedLogOptions, sharedLogRules } from './shared-log.ts'
+
+/** Says where a log is kept. */
+export interface PostgresLogOptions extends SharedLogOptions {
+  readonly pool: PostgresSource | PostgresClient
+}
+
+const tables = `
+  create table if not exists lockstep_coordinator (
+    name text primary key,
+    lives text[] not null,
+    version bigint not null default 1
+  );
+  create table if not exists lockstep_decision (
+    transaction text primary key,
+    coordinator text not null references lockstep_coordinator (name),
+    decision jsonb not null
+  )`
+
+/** The row of the coordinator is locked until the new life counts. */
+const begin = `
+  insert into lockstep_coordinator as known (name, lives)
+  values ($1, array[substr(replace(gen_random_uuid()::text, '-', ''), 1, 12)])
+  on conflict (name) do update
+  set lives = (known.lives || excluded.lives)[greatest(1, cardinality(known.lives) - 998):],
+    version = known.version + 1
+  where known.version = $2
+  returning to_json(lives)::text as lives`
+
+const renew = `
+  update lockstep_coordinator set version = version + 1
+  where name = $1 and lives[cardinality(lives)] = $2
+  returning name`
+
+/** Writes nothing if another life has begun. A life that begins at the same time waits for this row. */
+const save = `
+  insert into lockstep_decision (transaction, coordinator, decision)
+  select $1, name, $2::jsonb from lockstep_coordinator
+  where name = $3 and lives[cardinality(lives)] = $4
+  for share
+  on conflict (transaction) do update set decision = excluded.decision
+  returning transaction`
+
+/**
+ * A decision log in two tables of a PostgreSQL database, for programs without a disk of their own.
+ *
+ * Another process can take over the name of a coordinator, and completes its
+ * transactions. The former coordinator cannot commit any more, and its `run` rejects with
+ * `taken-over`.
+ */
+export class PostgresLog implements DecisionLog {
+  readonly #options: PostgresLogOptions
+  readonly #driver: SqlDriver
+  readonly #lease: Lease
+  readonly #removing = new Set<Promise<unknown>>()
+  #life = ''
+
+  constructor(options: PostgresLogOptions) {
+    checkTxOptions(options, { ...sharedLogRules, pool: option.required(option.having('query')) })
+    this.#options = options
+    this.#driver = statementsOn(options.pool)
+    this.#lease = new Lease(options.clock ?? systemClock, options)
+  }
+
+  get lease(): LeaseState {
+    return this.#lease.state
+  }
+
+  /** Creates the tables if they do not exist. Call this before the first start. */
+  static async create(pool: PostgresSource | PostgresClient): Promise<void> {
+    await statementsOn(pool).create(tables)
+  }
+
+  begin(): Promise<Remembered> {
+    const { name } = this.#options
+    return this.#lease.acquire({
+      version: async () => {
+        const sql = 'select version from lockstep_coordinator where name = $1'
+        const [row] = (await this.#driver.query(sql, [name])).rows
+        return Number(row?.['version'] ?? 0)
+      },
+      begin: (version) => this.#begin(version),
+      renew: async () => (await this.#driver.query(renew, [name, this.#life])).rows.length > 0,
+    })
+  }
+
+  async #begin(version: number): Promise<Remembered | undefined> {
+    const { name } = this.#options
+    const [row] = (await this.#driver.query(begin, [name, String(version)])).rows
+    if (row === undefined) return undefined
+    const lives = JSON.parse(String(row['lives'])) as readonly string[]
+    this.#life = lives.at(-1) ?? ''
+    // The earlier life can save nothing any more, so this is everything that it decided.
+    const found = await this.#driver.query(
+      'select decision::text from lockstep_decision where coordinator = $1',
+      [name],
+    )
+    const decisions = found.rows.map(({ decision }) => readDecision(JSON.parse(String(decision))))
+    return { life: this.#life, lives: lives.slice(0, -1), decisions }
+  }
+
+  save(decision: Decision): Promise<void> {
+    const values = [decision.transaction, JSON.stringify(decision), this.#options.name, this.#life]
+    return saveWithRetries(this.#options, () =>
+      this.#driver.query(save, values).then(
+        ({ rows }) => (rows.length > 0 ? 'saved' : 'fenced'),
+        // After a broken connection, nobody knows whether the decision was saved.
+        (error: unknown) => ({ error, maybeApplied: true }),
+      ),
+    )
+  }
+
+  remove(transaction: string): void {
+    const sql = 'delete from lockstep_decision where transaction = $1'
+    // A lost removal costs the next life one look at participants that have ended.
+    const removing = this.#driver.query(sql, [transaction]).catch(() => undefined)
+    this.#removing.add(removing)
+    void removing.then(() => this.#removing.delete(removing))
+  }
+
+  /** Waits for what is being removed. The pool stays open. */
+  async close(): Promise<void> {
+    await this.#lease.end()
+    await Promise.all(this.#removing)
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+}

@@ -1,0 +1,73 @@
+import type { SqlDriver, SqliteClient, SqlValue } from '@lockstep/drivers'
+import { type Milliseconds, orAborted, systemClock } from '@lockstep/process'
+import { deadlineOf } from '../core/timeout.ts'
+import { connectionTo, driverOf } from './drivers.ts'
+import type { SqlDatabase, SqlDialect, Statement } from './sql-database.ts'
+import { StatementGuard } from './statement-guard.ts'
+
+/** Runs statements of one transaction in SQLite. */
+export interface SqliteSession {
+  /** Runs one statement. A `?` stands for each value. A change has rows only with `RETURNING`. */
+  query(
+    sql: string,
+    values?: readonly unknown[],
+  ): Promise<{ readonly rows: readonly Readonly<Record<string, unknown>>[] }>
+}
+
+const dialect: SqlDialect = {
+  now: 'unixepoch()',
+  name: 'text',
+  counter: 'integer',
+  text: 'text',
+  // Each transaction locks the whole database.
+  forUpdate: '',
+  unlessExists: (key) => `on conflict (${key}) do nothing`,
+}
+
+/** Local transactions in SQLite. A client is one connection, so the transactions take turns. */
+export class SqliteTransactions implements SqlDatabase<SqliteSession> {
+  readonly dialect: SqlDialect = dialect
+  readonly #driver: SqlDriver
+
+  constructor(client: SqliteClient | SqlDriver) {
+    this.#driver = driverOf(client, 'sqlite')
+  }
+
+  create(sql: string): Promise<void> {
+    return this.#driver.create(sql)
+  }
+
+  /** The time counts from the beginning of the turn. */
+  async transaction<Value>(
+    timeoutMs: Milliseconds,
+    work: (session: SqliteSession, run: Statement) => Promise<Value>,
+  ): Promise<Value> {
+    const connection = await connectionTo(this.#driver)
+    const guard = new StatementGuard()
+    const run: Statement = async (sql, values) =>
+      (await guard.run(() => connection.query(sql, values?.map(String)))).rows
+    const session: SqliteSession = {
+      query: async (sql, values) => ({
+        rows: (await guard.run(() => connection.execute(sql, values as readonly SqlValue[]))).rows,
+      }),
+    }
+    const deadline = deadlineOf(systemClock, timeoutMs)
+    let hasBegun = false
+    try {
+      await connection.query('begin immediate')
+      hasBegun = true
+      const value = await orAborted(work(session, run), deadline)
+      guard.closeForCommit()
+      await connection.query('commit')
+      return value
+    } catch (error) {
+      guard.close()
+      // After some errors SQLite has rolled back already.
+      if (hasBegun) await connection.query('rollback').catch(() => undefined)
+      throw error
+    } finally {
+      deadline.clear()
+      connection.release()
+    }
+  }
+}

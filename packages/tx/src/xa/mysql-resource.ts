@@ -1,0 +1,81 @@
+import { type SqlConnection, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
+import { driverOf } from '../sql/drivers.ts'
+import { MysqlBranch, xidOf } from './mysql-branch.ts'
+import type { MysqlConnection, MysqlSession, MysqlSource } from '../sql/mysql/mysql-session.ts'
+import { Orphans, ownerLock } from './mysql-orphans.ts'
+
+/**
+ * A MariaDB or MySQL database, by its `XA` statements. MariaDB needs version 10.5 or later: earlier versions forget a
+ * promise when the program disconnects.
+ *
+ * These servers cannot prove how a part ended. If a decided part is gone, the coordinator takes it
+ * for committed. So it cannot see that somebody rolled the part back by hand.
+ */
+export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
+  implements Resource<MysqlSession<Connection>>
+{
+  readonly #driver: SqlDriver<Connection>
+  /**
+   * The connections of the parts that this process has prepared. Only the owner can end such a part
+   * while it is connected.
+   */
+  readonly #owners = new Map<string, SqlConnection>()
+  readonly #orphans = new Orphans()
+
+  constructor(pool: MysqlSource<Connection>) {
+    this.#driver = driverOf(pool, 'mysql')
+  }
+
+  async begin({ id }: BranchOptions): Promise<Branch<MysqlSession<Connection>>> {
+    await this.#driver.require('XA', { MariaDB: '10.5' })
+    const connection = await this.#driver.connect()
+    try {
+      await connection.query(`xa start ${xidOf(id)}`)
+    } catch (error) {
+      connection.release(true)
+      throw error
+    }
+    return new MysqlBranch(connection, id, {
+      prepared: () => this.#owners.set(id, connection),
+      rollback: () => this.finish({ id, evidence: '' }, 'rollback'),
+    })
+  }
+
+  async prepared(prefix: string): Promise<readonly string[]> {
+    const connection = await this.#driver.connect()
+    try {
+      return await this.#orphans.search(connection, prefix)
+    } finally {
+      connection.release()
+    }
+  }
+
+  async finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
+    const done = decision === 'commit' ? 'committed' : 'rolled-back'
+    const owner = this.#owners.get(branch.id)
+    this.#owners.delete(branch.id)
+    if (owner === undefined && !(await this.#orphans.adopt(branch.id))) {
+      if ((await this.endOf(branch)) !== 'open') return done
+      if (!(await this.#orphans.adopt(branch.id))) return 'open'
+    }
+    const connection = owner ?? (await this.#driver.connect())
+    try {
+      await connection.query(`xa ${decision} ${xidOf(branch.id)}`)
+      await owner?.query(`do release_lock(${ownerLock})`, [branch.id])
+      connection.release()
+      return done
+    } catch (error) {
+      // If the owner disconnects, everybody else can end the part.
+      connection.release(owner !== undefined)
+      const failure = sqlFailureOf(error)
+      if (failure === 'empty-transaction') return done
+      if (failure !== 'missing-transaction') throw error
+      return (await this.endOf(branch)) === 'open' ? 'open' : done
+    }
+  }
+
+  async endOf({ id }: BranchKey): Promise<BranchEnd> {
+    return (await this.prepared(id)).includes(id) ? 'open' : 'unknown'
+  }
+}

@@ -1,0 +1,149 @@
+import { postgresLiteral, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
+import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
+import { driverOf } from '../sql/drivers.ts'
+import { endByEvidence, selectEvidence, withEvidence } from '../sql/postgres/evidence.ts'
+import { LocalTransaction } from '../sql/postgres/local-transaction.ts'
+import { permitsOf } from '../sql/postgres/branch-permits.ts'
+import type {
+  PostgresConnection,
+  PostgresSession,
+  PostgresSource,
+} from '../sql/postgres/postgres-client.ts'
+import { WriteWatch } from '../sql/postgres/write-watch.ts'
+
+/** The connections that wait for the decision on their promise, by the name of the part. */
+type KeptConnections = Map<string, Pick<LocalTransaction, 'releaseAfter'>>
+
+/**
+ * A PostgreSQL database, from version 13 on. The server needs `max_prepared_transactions` above 0:
+ * one for each transaction at the same time.
+ *
+ * All coordinators that share a database must use the same user, or a superuser: PostgreSQL lets
+ * nobody else end a prepared transaction.
+ *
+ * A PGlite needs `startParams` with `-c`, `max_prepared_transactions=16` after its own defaults.
+ */
+export class PostgresResource<Connection extends PostgresConnection = PostgresConnection>
+  implements Resource<PostgresSession<Connection>>
+{
+  readonly #driver: SqlDriver<Connection>
+  readonly #kept: KeptConnections = new Map()
+
+  constructor(database: PostgresSource<Connection>) {
+    this.#driver = driverOf(database, 'postgres')
+  }
+
+  async begin(options: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
+    const { id, timeoutMs } = options
+    await this.#driver.require('XA', withEvidence)
+    const permits = permitsOf(this.#driver)
+    const local = await LocalTransaction.begin(this.#driver, { id, timeoutMs, permits })
+    // Without permits, the log might find all connections kept.
+    return new PostgresBranch(local, id, this, permits && this.#kept)
+  }
+
+  async prepared(prefix: string): Promise<readonly string[]> {
+    // The view shows the prepared transactions of all databases of the server.
+    const { rows } = await this.#driver.query(
+      'select gid from pg_prepared_xacts where database = current_database() and starts_with(gid, $1)',
+      [prefix],
+    )
+    return rows.map(({ gid }) => String(gid))
+  }
+
+  async finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
+    const sql = `${decision} prepared ${postgresLiteral(branch.id)}`
+    const kept = this.#kept.get(branch.id)
+    this.#kept.delete(branch.id)
+    try {
+      // `query` may open a transaction, in which this statement cannot run.
+      await (kept === undefined ? this.#driver.execute(sql) : kept.releaseAfter(sql))
+      return decision === 'commit' ? 'committed' : 'rolled-back'
+    } catch (error) {
+      if (sqlFailureOf(error) !== 'missing-transaction') throw error
+      return endByEvidence(this.#driver, branch.evidence, 'prepared')
+    }
+  }
+
+  endOf({ evidence }: BranchKey): Promise<BranchEnd> {
+    return endByEvidence(this.#driver, evidence, 'unprepared')
+  }
+}
+
+class PostgresBranch<Connection extends PostgresConnection>
+  implements Branch<PostgresSession<Connection>>
+{
+  readonly session: PostgresSession<Connection>
+  readonly #local: LocalTransaction<Connection>
+  readonly #writes = new WriteWatch()
+  readonly #id: string
+  readonly #resource: PostgresResource<Connection>
+  readonly #kept: KeptConnections | undefined
+  /** The request to prepare, once it was sent. */
+  #preparing: Promise<string> | undefined
+
+  constructor(
+    local: LocalTransaction<Connection>,
+    id: string,
+    resource: PostgresResource<Connection>,
+    kept: KeptConnections | undefined,
+  ) {
+    this.#local = local
+    this.#id = id
+    this.#resource = resource
+    this.#kept = kept
+    const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
+      // With a cursor or a callback, `pg` returns no promise.
+      const answer = local.run(...statement)
+      return answer instanceof Promise ? answer.then(this.#writes.observe) : answer
+    }
+    this.session = { query: query as Connection['query'] }
+  }
+
+  async changes(): Promise<string | undefined> {
+    this.#local.close()
+    const { rows } = await this.#local.own.query(selectEvidence('pg_current_xact_id_if_assigned()'))
+    return rows[0]?.['xid'] ?? undefined
+  }
+
+  async prepare(): Promise<void> {
+    this.#preparing = this.#local.end(this.#prepareText, 'PREPARE')
+    await this.#preparing
+  }
+
+  quickVote(): (() => Promise<string>) | undefined {
+    if (!this.#writes.hasWritten) return undefined
+    return () => (this.#preparing = this.#prepareAndKeep())
+  }
+
+  /** The decision comes soon, and is quicker on the same connection. */
+  async #prepareAndKeep(): Promise<string> {
+    this.#local.close()
+    const sql = `${selectEvidence('pg_current_xact_id()')}; ${this.#prepareText}`
+    const xid = await this.#local.end(sql, 'PREPARE', this.#kept === undefined ? 'release' : 'keep')
+    this.#kept?.set(this.#id, this.#local)
+    return xid
+  }
+
+  get #prepareText(): string {
+    return `prepare transaction ${postgresLiteral(this.#id)}`
+  }
+
+  release(): void {
+    if (this.#kept?.delete(this.#id) === true) this.#local.release()
+  }
+
+  async commit(): Promise<void> {
+    await this.#local.end('commit', 'COMMIT')
+  }
+
+  async rollback(): Promise<void> {
+    if (!this.#local.isEnded) {
+      await this.#local.end('rollback', 'ROLLBACK').catch(() => undefined)
+      return
+    }
+    // After a lost answer the database may hold the promise.
+    await this.#preparing?.catch(() => undefined)
+    await this.#resource.finish({ id: this.#id, evidence: '' }, 'rollback').catch(() => undefined)
+  }
+}
