@@ -2,6 +2,7 @@
  * The process of one side of the bench. It starts the store of that side, and runs its clients when
  * it is asked to measure.
  */
+import { messageOf } from '@lockstep/process/async'
 import { fill, measure } from './load.ts'
 import { residentMegabytes, spentBy, foreignCores } from './processes.ts'
 import { stores } from './stores.ts'
@@ -52,7 +53,7 @@ async function serve(options: SideOptions): Promise<void> {
 }
 
 function failed(error: unknown): void {
-  answer({ is: 'failed', text: error instanceof Error ? error.message : String(error) })
+  answer({ is: 'failed', text: messageOf(error) })
 }
 
 process.once('message', (options: SideOptions) => void serve(options).catch(failed))

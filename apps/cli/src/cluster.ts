@@ -21,6 +21,7 @@ import { wholeNumber } from './terminal/arguments.ts'
 import { type LiveChoices, withLiveChoices } from './terminal/live-options.ts'
 import { counted, note, say, table } from './terminal/output.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
+import { messageOf } from '@lockstep/process/async'
 import { UsageError } from './terminal/usage.ts'
 
 interface ClusterCommandOptions extends LiveChoices {
@@ -172,7 +173,7 @@ class Watch {
       await cluster.apply({ do: 'restart', node: id })
       note(`${id} is back.`)
     } catch (error) {
-      note(`${id} did not come back: ${error instanceof Error ? error.message : String(error)}`)
+      note(`${id} did not come back: ${messageOf(error)}`)
     }
   }
 }

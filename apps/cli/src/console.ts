@@ -10,6 +10,7 @@ import {
   outcomeText,
   standings,
 } from '@lockstep/cluster'
+import { messageOf } from '@lockstep/process/async'
 
 /** The answer to a line at the prompt. */
 export interface Said {
@@ -90,7 +91,7 @@ export class ClusterConsole {
       }
       return await this.#command(name, await this.#namesOf(rest))
     } catch (error) {
-      return { rows: [[error instanceof Error ? error.message : String(error)]] }
+      return { rows: [[messageOf(error)]] }
     }
   }
 
@@ -139,7 +140,7 @@ export class ClusterConsole {
     try {
       return lab.views.console.parse(line, client.nodes)
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
+      const reason = messageOf(error)
       throw new Refusal('bad-operation', `${reason} ('help' lists what else can be typed here.)`)
     }
   }

@@ -4,6 +4,7 @@
  * Exit codes: 0 if the verdict is the expected one, 1 if it is not, 2 for a wrong call, 3 for a
  * compare-and-swap that wrote nothing, and 75 for a lock that could not be held.
  */
+import { messageOf } from '@lockstep/process/async'
 import { CommanderError } from 'commander'
 import { program } from './program.ts'
 import { endOnBrokenPipe, note } from './terminal/output.ts'
@@ -22,7 +23,7 @@ async function main(): Promise<void> {
 function exitCodeOf(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : exit.usage
   const misuse = misuseOf(error)
-  note(`lockstep: ${misuse ?? (error instanceof Error ? error.message : String(error))}`)
+  note(`lockstep: ${misuse ?? messageOf(error)}`)
   if (process.env['LOCKSTEP_DEBUG'] !== undefined) console.error(error)
   return misuse === undefined ? exit.unexpected : exit.usage
 }

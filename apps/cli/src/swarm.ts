@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { isLabFile } from '@lockstep/playground/load-lab'
 import type { Verdict } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import {
   encodeLink,
   type Lab,
@@ -136,7 +137,7 @@ function write(file: string, scenario: Scenario): void {
   try {
     writeFileSync(file, `${JSON.stringify(scenario, null, 2)}\n`)
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = messageOf(error)
     throw new UsageError(`Cannot write ${file} (${reason}). Name another file with --out.`)
   }
 }

@@ -9,6 +9,7 @@ import {
 } from '@lockstep/sim'
 import { labNamed, labs } from '@lockstep/playground/areas'
 import { isLabFile, loadLab } from '@lockstep/playground/load-lab'
+import { messageOf } from '@lockstep/process/async'
 import { UsageError } from './terminal/usage.ts'
 
 /** The scenario that `lockstep run` runs, and where it comes from. */
@@ -70,7 +71,7 @@ function readData(target: string): unknown {
   try {
     return JSON.parse(readFileSync(target, 'utf8'))
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = messageOf(error)
     throw new UsageError(`${target} is not a JSON file: ${reason}`)
   }
 }

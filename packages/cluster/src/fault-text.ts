@@ -20,7 +20,7 @@ export function faultText(fault: Fault): string {
     case 'cut':
       return `Cut the link ${linkText(fault)}.`
     case 'mend':
-      return `Mended the link ${linkText(fault)}.`
+      return `Healed the link ${linkText(fault)}.`
     case 'isolate':
       return `Cut ${fault.node} from all others.`
     case 'silence':

@@ -78,7 +78,7 @@ describe('a new package is found by', () => {
   test('the tests', async () => {
     const found = await complaintsOf('vitest', 'run', '--project', '@lockstep/planted')
     expect(found).toContain('0 passed, 1 failed, 0 skipped')
-    const services = ['--config', 'vitest.services.config.ts', '--filesOnly']
+    const services = ['--config', 'test/config/services.ts', '--filesOnly']
     expect(await complaintsOf('vitest', 'list', ...services)).toContain(
       'packages/planted/test/services',
     )

@@ -1,4 +1,5 @@
 import { LockError } from '@lockstep/lock'
+import { messageOf } from '@lockstep/process/async'
 import type { Command } from 'commander'
 import { wholeNumber } from '../terminal/arguments.ts'
 import { note } from '../terminal/output.ts'
@@ -69,7 +70,7 @@ async function lock(
     if (error instanceof LockError && error.code === 'invalid-option') {
       throw new UsageError(error.message)
     }
-    note(`lockstep: ${error instanceof Error ? error.message : String(error)}`)
+    note(`lockstep: ${messageOf(error)}`)
     process.exitCode = exit.noLock
   } finally {
     await opened?.close()

@@ -1,3 +1,4 @@
+import { messageOf } from '@lockstep/process/async'
 import { type TxnOp, txnDepthMax } from '@lockstep/raft'
 import * as v from 'valibot'
 
@@ -128,7 +129,7 @@ function parsed(json: string): unknown {
   try {
     return JSON.parse(json)
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = messageOf(error)
     throw new Error(`The transaction is not JSON: ${reason}.`, { cause: error })
   }
 }

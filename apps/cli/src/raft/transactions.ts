@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { text } from 'node:stream/consumers'
+import { messageOf } from '@lockstep/process/async'
 import type { TxnOp } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { UsageError } from '../terminal/usage.ts'
@@ -54,7 +55,7 @@ async function contentOf(file: string): Promise<string> {
   try {
     return await readFile(file, 'utf8')
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = messageOf(error)
     throw new UsageError(`The transaction cannot be read from ${file}: ${reason}.`)
   }
 }
@@ -63,6 +64,6 @@ function orUsage<Value>(read: () => Value): Value {
   try {
     return read()
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error))
+    throw new UsageError(messageOf(error))
   }
 }

@@ -1,4 +1,5 @@
 import { Expression } from '@lockstep/patterns/behavioral/interpreter/expression'
+import { messageOf } from '@lockstep/process/async'
 import { InvalidArgumentError } from 'commander'
 
 /** Reads a whole number within bounds, for an option or an argument. */
@@ -22,7 +23,7 @@ export function condition(text: string): Expression {
   try {
     return new Expression(text)
   } catch (error) {
-    throw new InvalidArgumentError(error instanceof Error ? error.message : String(error))
+    throw new InvalidArgumentError(messageOf(error))
   }
 }
 

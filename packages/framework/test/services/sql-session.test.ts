@@ -102,9 +102,12 @@ test.skipIf(!hasServer('redis'))(
     const client = await createClient({ url: server.url }).connect()
     onTestFinished(() => client.close())
     const options = { key: 'cells', sizeMax: 2, flushIntervalMs: 600_000 }
-    const program = () =>
-      cellStatements({ cache: redisCache((command) => client.sendCommand(command), options) })
-    const [first, second, cells] = [program(), program(), new Cells()]
+    const program = (redis) => cellStatements({ cache: redisCache(redis, options) })
+    const [first, second, cells] = [
+      program(client),
+      program((command) => client.sendCommand(command)),
+      new Cells(),
+    ]
     const sql = new SqlSessionTemplate(
       new SqlSessionFactory({ environment: 'test', dataSource: cells }),
     )

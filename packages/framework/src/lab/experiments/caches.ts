@@ -156,7 +156,10 @@ const twoCaches: TracedExperiment = {
 }
 
 /** Stands in for a Redis with one hash. Its only script is the cache's `HSET` with a time to live. */
-function redisWith(hash: Map<string, string>, probe: Probe): Parameters<typeof redisCache>[0] {
+function redisWith(
+  hash: Map<string, string>,
+  probe: Probe,
+): (command: string[]) => Promise<unknown> {
   return async ([command = '', ...rest]) => {
     const [field = '', text = ''] = rest.slice(command === 'EVAL' ? 3 : 1)
     const execute = (): readonly Row[] | undefined => {

@@ -1,3 +1,5 @@
+import { type RedisClient, redisDriver } from '@lockstep/drivers'
+import { checkOptions, option, Semaphore } from '@lockstep/process/async'
 import type { Row } from '../data-source.ts'
 import type { Cache } from './cache.ts'
 import { serializedCache } from './decorators.ts'
@@ -21,20 +23,48 @@ end
 redis.call('HSET', hash, field, ARGV[2])
 if redis.call('PTTL', hash) < 0 then redis.call('PEXPIRE', hash, ARGV[3]) end`
 
+/** Sends one command over the same connection as all others. */
+type Send = (command: string[]) => Promise<unknown>
+
+/** A command on the hash, as a script whose reply is a list. A missing field gives an empty one. */
+const commandScript = `
+local reply = redis.call(ARGV[1], KEYS[1], unpack(ARGV, 2))
+if type(reply) == 'string' then return {reply} end
+return {}`
+
+/** A driver may reorder scripts that overlap, and a cache must not. So they take turns. */
+function sendBy(client: RedisClient): Send {
+  const redis = redisDriver(client)
+  const turns = new Semaphore()
+  return ([name = '', first = '', ...rest]) =>
+    turns.run(async () => {
+      const [reply] = await (name === 'EVAL'
+        ? redis.eval(first, rest.slice(1, 2), rest.slice(2))
+        : redis.eval(commandScript, [first], [name, ...rest]))
+      return reply
+    })
+}
+
 /**
  * Makes a second-level cache in Redis 6.2 or later, which several programs can share.
  *
- * `send` sends all commands over one connection: `(command) => client.sendCommand(command)`.
+ * `redis` is a client of `ioredis` or node-redis. Instead, a function may send all commands over one
+ * connection, which pipelines them: `(command) => client.sendCommand(command)`.
  *
- * @throws {RangeError} if a limit is not a positive integer.
+ * @throws {InvalidOptionError} if a limit is not a positive integer.
  */
 export function redisCache(
-  send: (command: string[]) => Promise<unknown>,
-  { key, flushIntervalMs = 60_000, sizeMax = 1_024 }: RedisCacheOptions,
+  redis: RedisClient | Send,
+  options: RedisCacheOptions,
 ): Cache<readonly Row[]> {
+  checkOptions(options, {
+    key: option.required(option.text),
+    flushIntervalMs: option.count(),
+    sizeMax: option.count(),
+  })
+  const { key, flushIntervalMs = 60_000, sizeMax = 1_024 } = options
   const limits = [flushIntervalMs, sizeMax]
-  if (!limits.every((limit) => Number.isSafeInteger(limit) && limit > 0))
-    throw new RangeError('flushIntervalMs and sizeMax must be positive integers')
+  const send = typeof redis === 'function' ? redis : sendBy(redis)
   const write = async (...command: string[]): Promise<void> => {
     await send(command)
   }

@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { dirname } from 'node:path'
-import { configOf } from './vitest.base.ts'
+import { configOf } from './base.ts'
 
 /** The tests that need real servers or much time: `npm run test:services`. */
 export default configOf({

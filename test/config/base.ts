@@ -3,6 +3,9 @@ import { defaultServerConditions } from 'vite'
 import { mergeConfig, type TestUserConfig, type ViteUserConfig } from 'vitest/config'
 import { closingLine } from './closing-line.ts'
 
+/** The root of the repository. */
+export const repository: string = join(import.meta.dirname, '../..')
+
 // The condition `module` leads to files for bundlers, which Node cannot load.
 const conditions = ['@lockstep/source', ...defaultServerConditions].filter(
   (condition) => condition !== 'module',
@@ -20,12 +23,13 @@ const native: TestUserConfig = process.argv.includes('run')
   : {}
 
 const base: ViteUserConfig = {
+  root: repository,
   resolve: { conditions },
   ssr: { resolve: { conditions } },
   test: {
-    setupFiles: [join(import.meta.dirname, 'test/setup.ts')],
+    setupFiles: [join(repository, 'test/setup.ts')],
     // Tests start many processes from source. With this cache, only the first one strips the types.
-    env: { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compile') },
+    env: { NODE_COMPILE_CACHE: join(repository, 'node_modules/.cache/compile') },
     expect: { poll: { timeout: 30_000 } },
     ...native,
     hookTimeout: 120_000,

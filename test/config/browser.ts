@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { configOf } from './vitest.base.ts'
+import { configOf } from './base.ts'
 
 /** The tests that need Chromium: `npm run test:browser`. */
 export default configOf({
