@@ -45,7 +45,7 @@ function withoutExample(file: string, text: string): string[] {
 
 /** Replaces package names by paths, so that the code runs in any folder. */
 const asModule = (code: string): string =>
-  `${code.replaceAll(/'@lockstep\/patterns\/([^']+)'/g, `'${src}/$1.ts'`)}\nexport {}\n`
+  `${code.replaceAll("patterns/lab'", "patterns/lab/lab'").replaceAll(/'@lockstep\/patterns\/([^']+)'/g, `'${src}/$1.ts'`)}\nexport {}\n`
 
 const runner = `
 const outcome = {}
