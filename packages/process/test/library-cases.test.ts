@@ -23,7 +23,7 @@ function library(mistake?: string) {
           await clock.sleep(60_000, { signal, background: true })
         }
       }
-      const timer = mistake === 'leaves a timer' ? setTimeout(() => {}, 5_000) : undefined
+      const timer = mistake === 'leaves a timer' ? setTimeout(() => {}, 600_000) : undefined
       const close = async () => closed.cancel()
       return {
         closable: mistake === 'cannot be disposed' ? { close } : { [Symbol.asyncDispose]: close },

@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
+import { systemClock } from '@lockstep/process'
 import { LockstepError, messageOf } from '@lockstep/process/async'
 import type { Library, LibraryInstance, LibrarySetup } from './library.ts'
 import { retainedBytes, watchingHandles } from './resources.ts'
@@ -18,8 +19,10 @@ const bytesPerOperationMax = 16
 const fixedBytesMax = 500_000
 /** More sleeps than any library needs to notice an outage and to begin retrying. */
 const sleepsSkipped = 50
-/** A socket takes a few turns of the event loop to close. */
-const closingTurnsMax = 2_000
+/** How long sockets may take to close. On a busy machine that is far more than a few turns. */
+const closingMsMax = 3_000
+/** Compiled code and caches stop growing, and a leak does not. So it must show in each of these runs. */
+const leakRunsMax = 3
 
 /**
  * What every library must show, so that a user who knows one package knows them all. `operations` is the
@@ -111,7 +114,8 @@ function hasRealSignals(library: Library): Promise<void> {
 function closes(library: Library): Promise<void> {
   return watchingHandles(async (alive) => {
     await using(library, {}, async (instance) => void (await instance.operate(0)))
-    for (let turn = 0; turn < closingTurnsMax && alive().length > 0; turn++) await setImmediate()
+    const untilMs = systemClock.elapsed() + closingMsMax
+    while (alive().length > 0 && systemClock.elapsed() < untilMs) await setImmediate()
     must(alive().length === 0, `these keep the program running: ${alive().join(', ')}`)
   })
 }
@@ -165,7 +169,7 @@ async function survivesObservers(library: Library): Promise<void> {
 function leaksNothing(library: Library, operations: number): Promise<void> {
   return using(library, {}, async (instance, clock) => {
     let count = 0
-    const measureAfter = async (more: number): Promise<readonly [number, number, number]> => {
+    const measureAfter = async (more: number): Promise<Held> => {
       for (const end = count + more; count < end; count++) {
         await instance.operate(count)
         // Timers get their turn, so that leases are renewed.
@@ -173,15 +177,25 @@ function leaksNothing(library: Library, operations: number): Promise<void> {
       }
       return [await retainedBytes(), clock.sleeping, (await instance.keys?.()) ?? 0]
     }
-    const [bytes, timers, keys] = await measureAfter(Math.ceil(operations / 10))
-    const [bytesNow, timersNow, keysNow] = await measureAfter(operations)
-    // Work in the background comes and goes, but does not grow with the operations.
-    const slack = operations / 100
-    must(timersNow - timers <= slack, `${timersNow - timers} timers were left behind`)
-    must(keysNow - keys <= slack, `${keysNow - keys} keys were left behind`)
-    must(
-      bytesNow - bytes <= fixedBytesMax + operations * bytesPerOperationMax,
-      `each operation left ${Math.round((bytesNow - bytes) / operations)} bytes behind`,
-    )
+    let before = await measureAfter(Math.ceil(operations / 10))
+    for (let run = 1; ; run++) {
+      const after = await measureAfter(operations)
+      const leak = leakBetween(before, after, operations)
+      if (leak === undefined) return
+      must(run < leakRunsMax, leak)
+      before = after
+    }
   })
+}
+
+type Held = readonly [bytes: number, timers: number, keys: number]
+
+function leakBetween(before: Held, after: Held, operations: number): string | undefined {
+  const [bytes, timers, keys] = [after[0] - before[0], after[1] - before[1], after[2] - before[2]]
+  // Work in the background comes and goes, but does not grow with the operations.
+  const slack = operations / 100
+  if (timers > slack) return `${timers} timers were left behind`
+  if (keys > slack) return `${keys} keys were left behind`
+  if (bytes <= fixedBytesMax + operations * bytesPerOperationMax) return undefined
+  return `each operation left ${Math.round(bytes / operations)} bytes behind`
 }
