@@ -36,7 +36,9 @@ test('the adapters send what they are given and nothing else, and return the row
   const rows = [{ one: 1 }]
   expect(await database().query('select 1 as one')).toEqual({ rows, insertId: '', changed: 0 })
   const sent: unknown[] = []
-  const replying = (reply) => async (first) => sent.push(first) && reply
+  const replying =
+    <Reply>(reply: Reply) =>
+    async (first: unknown) => (sent.push(first), reply)
   const postgres = idgen.postgresDatabase({ query: replying({ rows, rowCount: 1 }) })
   expect(await postgres.query('pg')).toEqual({ rows, insertId: '', changed: 1 })
   await idgen.ioRedis({ eval: replying([]), evalsha: replying([]) }).eval('io', [], [])
@@ -45,8 +47,8 @@ test('the adapters send what they are given and nothing else, and return the row
   await zooKeeperNodes({
     on() {},
     getSessionTimeout: () => 0,
-    mkdirp: (path, done) => done(void sent.push(path)),
-  }).ensure('/zk')
+    mkdirp: (path: string, done: () => void) => (sent.push(path), done()),
+  } as never).ensure('/zk')
   expect(sent).toEqual(['pg', 'io', 'node', 'etcd/v3/kv/range', '/zk'])
 })
 

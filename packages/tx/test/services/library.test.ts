@@ -12,7 +12,7 @@ import {
   Sagas,
   TccParticipant,
   TccResource,
-} from '../src/index.ts'
+} from '../../src/index.ts'
 
 /** A store of records that keeps nothing. */
 const forgetful = () => ({

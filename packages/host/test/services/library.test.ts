@@ -1,9 +1,9 @@
 import { libraryCases } from '@lockstep/process/testing'
 import { describe, expect, test } from 'vitest'
-import { connectClient, connectControl, startNode } from '../src/index.ts'
-import { RecordLog } from '../src/wal/index.ts'
-import { echo, started } from './cluster.ts'
-import { temporaryDirectory } from './temporary.ts'
+import { connectClient, connectControl, startNode } from '../../src/index.ts'
+import { RecordLog } from '../../src/wal/index.ts'
+import { echo, started } from '../cluster.ts'
+import { temporaryDirectory } from '../temporary.ts'
 
 const limits = ['messageBytesMax', 'queueBytesMax', 'handshakeMs', 'silenceMs']
 

@@ -9,13 +9,13 @@ import {
   redisLocks,
   redlockLocks,
   storedLocks,
-} from '../src/index.ts'
-import { SimRedis } from '../src/lab/redis/sim-redis.ts'
-import { MemoryLockStore } from '../src/memory/memory-lock-store.ts'
-import { fencingHeaders, HttpFence } from '../src/node/index.ts'
-import { forwarding } from './forwarding.ts'
-import { QueueService } from './queue/queue-service.ts'
-import { connectionTo } from './sim-connection.ts'
+} from '../../src/index.ts'
+import { SimRedis } from '../../src/lab/redis/sim-redis.ts'
+import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'
+import { fencingHeaders, HttpFence } from '../../src/node/index.ts'
+import { forwarding } from '../forwarding.ts'
+import { QueueService } from '../queue/queue-service.ts'
+import { connectionTo } from '../sim-connection.ts'
 
 /** Counts the requests to a server, and fails them once it is down. */
 class Switch {

@@ -1,8 +1,8 @@
 import { libraryCases } from '@lockstep/process/testing'
 import { describe, expect, test } from 'vitest'
-import { Counter } from '../../../test/counter.ts'
-import { SoloPort } from '../../../test/solo-port.ts'
-import { RaftClient, RaftError, replicated, replicatedStore, StoreClient } from '../src/index.ts'
+import { Counter } from '../../../../test/counter.ts'
+import { SoloPort } from '../../../../test/solo-port.ts'
+import { RaftClient, RaftError, replicated, replicatedStore, StoreClient } from '../../src/index.ts'
 
 const nodes = ['n1']
 const config = {

@@ -1,9 +1,9 @@
 import { DatabaseSync } from 'node:sqlite'
 import { libraryCases } from '@lockstep/process/testing'
 import { describe, expect, test } from 'vitest'
-import { ApplicationContext, beanMethod, Token } from '../src/ioc/index.ts'
-import { requestListener } from '../src/node/index.ts'
-import { memoryCache, Namespace, SqlSessionFactory } from '../src/sql-session/index.ts'
+import { ApplicationContext, beanMethod, Token } from '../../src/ioc/index.ts'
+import { requestListener } from '../../src/node/index.ts'
+import { memoryCache, Namespace, SqlSessionFactory } from '../../src/sql-session/index.ts'
 
 describe('SQL sessions', () => {
   const cases = libraryCases({

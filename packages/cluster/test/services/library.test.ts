@@ -2,8 +2,8 @@ import { startNode } from '@lockstep/host'
 import { libraryCases } from '@lockstep/process/testing'
 import { temporaryDirectory } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
-import { Cluster, ClusterClient, liveScenario } from '../src/index.ts'
-import { buildOf, lab } from './counter.ts'
+import { Cluster, ClusterClient, liveScenario } from '../../src/index.ts'
+import { buildOf, lab } from '../counter.ts'
 
 const scenario = liveScenario(lab, { nodes: 2, timeoutMs: 60_000 })
 

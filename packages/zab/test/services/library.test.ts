@@ -1,8 +1,8 @@
 import { systemClock } from '@lockstep/process'
 import { libraryCases } from '@lockstep/process/testing'
 import { describe, expect, test } from 'vitest'
-import { Counter } from '../../../test/counter.ts'
-import { SoloPort } from '../../../test/solo-port.ts'
+import { Counter } from '../../../../test/counter.ts'
+import { SoloPort } from '../../../../test/solo-port.ts'
 import {
   broadcast,
   Group,
@@ -12,7 +12,7 @@ import {
   TreeClient,
   treeServer,
   ZabClient,
-} from '../src/index.ts'
+} from '../../src/index.ts'
 
 const nodes = ['n1']
 const config = { voters: nodes, finalizeWaitMs: 1, keepTxns: 0, forgetTxns: 100, snapshotTxns: 500 }

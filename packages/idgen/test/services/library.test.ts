@@ -18,8 +18,8 @@ import {
   Ulid,
   UuidV4,
   UuidV7,
-} from '../src/index.ts'
-import { SimRedis } from './redis/sim-redis.ts'
+} from '../../src/index.ts'
+import { SimRedis } from '../redis/sim-redis.ts'
 
 /** SQLite in memory, behind a switch that makes every statement fail. */
 function sqlite() {
