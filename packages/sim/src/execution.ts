@@ -226,6 +226,8 @@ export class Execution<Config, Op, Value> {
     const world = this.#world
     const { history } = this
     const verdicts = judge(this.#lab, history, {
+      scenario: this.scenario,
+      messages: world.network.sent,
       violations: world.violations,
       steps: world.steps,
       escaped: this.#escaped,

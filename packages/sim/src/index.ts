@@ -9,6 +9,20 @@ export {
 export { unknownTargets } from './guide-targets.ts'
 export { Hash } from './hash.ts'
 export { brokenContext } from './kit/broken-context.ts'
+export {
+  type BroadcastOperation,
+  causalOrder,
+  deliveryIntegrity,
+  eventualDelivery,
+} from './kit/checkers/broadcast.ts'
+export {
+  countedOnce,
+  counterBounds,
+  counterConvergence,
+  type CounterOperation,
+} from './kit/checkers/counter.ts'
+export { answersAfterHeal, answersDespiteFaults, messageBudget } from './kit/checkers/demands.ts'
+export { agreement, uniqueAnswers } from './kit/checkers/values.ts'
 export { consoleWords, plainWord } from './kit/console-words.ts'
 export {
   defineLab,
@@ -17,6 +31,14 @@ export {
 } from './kit/define-lab.ts'
 export { fixedOperations } from './kit/fixed-operations.ts'
 export { type OperationOutcome, paced, type Perform } from './kit/paced.ts'
+export type { AsyncNode, NodeProgram } from './kit/protocols/async-node.ts'
+export { asyncProcess } from './kit/protocols/async-process.ts'
+export { asyncViews } from './kit/protocols/async-views.ts'
+export { calling, type CallingOptions, type NodeOperation } from './kit/protocols/calling.ts'
+export { drawnOperations, type OperationDraw } from './kit/protocols/drawn-operations.ts'
+export type { DurableValue } from './kit/protocols/durable-values.ts'
+export { type PrimaryView, viewService } from './kit/protocols/view-service.ts'
+export { withServers } from './kit/with-servers.ts'
 export { commonName } from './kit/names.ts'
 export { commonReport, commonSentence } from './kit/sentences.ts'
 export { listed } from './kit/listed.ts'
@@ -28,6 +50,7 @@ export type { Journal } from './lab/journal.ts'
 export { evenly, type Knob, knobPosition, withKnob } from './lab/knob.ts'
 export type {
   ClientSeat,
+  Demand,
   Draw,
   Flaw,
   GeneratedSettings,

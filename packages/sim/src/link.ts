@@ -14,10 +14,10 @@ const charactersMax = 6 << 20
 const pieceBytes = 1024
 
 /**
- * A scenario as the fragment of a link: a checksum, a dot, and deflated JSON in base64url. Nobody can
+ * A scenario, or the answer to a challenge, as the fragment of a link: a checksum, a dot, and deflated JSON in base64url. Nobody can
  * mistype such a link and see another run.
  */
-export function encodeLink(scenario: Scenario): string {
+export function encodeLink(scenario: Scenario | { readonly code: string }): string {
   const packed = base64urlnopad.encode(deflateSync(strToU8(JSON.stringify(scenario)), { level: 9 }))
   return `${checksum(packed)}.${packed}`
 }

@@ -29,6 +29,8 @@ export interface ShrinkOptions extends ExecutionOptions {
   readonly runsMax?: number
   /** Whether a violation of the same judge is still the same failure. By default each is. */
   readonly isSame?: (verdict: Verdict) => boolean
+  /** Whether a smaller scenario may be tried at all. By default each may. */
+  readonly isAllowed?: (scenario: Pick<Scenario, 'nodes' | 'healMs' | 'quietMs'>) => boolean
   readonly onRun?: (runs: number) => void
 }
 
@@ -102,6 +104,7 @@ class Search<Config, Op, Value> {
     candidate: ResolvedScenario<Config, Op>,
     partsLeftOut = 1,
   ): Promise<ResolvedScenario<Config, Op> | undefined> {
+    if (this.#options.isAllowed?.(candidate) === false) return undefined
     const others = Math.min(SEEDS_MAX, this.seedsAPart * partsLeftOut)
     for (let other = 0; other <= others; other++) {
       if (this.runs >= (this.#options.runsMax ?? 5000)) return undefined

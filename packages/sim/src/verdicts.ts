@@ -2,12 +2,15 @@ import type { History, NodeId, Verdict } from '@lockstep/process'
 import type { Lab } from './lab/lab.ts'
 import { finalReaderId } from './lab/participant.ts'
 import { Speaker } from './lab/speaker.ts'
+import type { ResolvedScenario } from './scenario.ts'
 import type { Seen } from './world.ts'
 
 const english = new Speaker()
 
 /** What a run shows beside its history. */
 export interface Evidence {
+  readonly scenario: Pick<ResolvedScenario, 'healMs' | 'work'>
+  readonly messages: number
   readonly violations: readonly Seen[]
   readonly steps: number
   /** A client that waits for something outside of the world. */
@@ -19,7 +22,7 @@ export interface Evidence {
 }
 
 /**
- * All verdicts on a run: those of the lab's judges, then liveness and invariants. Judges that had
+ * All verdicts on a run: those of the lab's judges and demands, then liveness and invariants. Judges that had
  * nothing to examine are left out.
  */
 export function judge<Config, Op, Value>(
@@ -27,7 +30,13 @@ export function judge<Config, Op, Value>(
   history: History<Op, Value>,
   evidence: Evidence,
 ): Verdict[] {
-  return [...judgeHistory(lab, history), ofLiveness(history, evidence), ofInvariants(evidence)]
+  const { scenario, messages } = evidence
+  return [
+    ...judgeHistory(lab, history),
+    ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
+    ofLiveness(history, evidence),
+    ofInvariants(evidence),
+  ]
 }
 
 /** The verdicts of the lab's judges that had something to examine. */

@@ -68,6 +68,7 @@ interface Optional<Config, Op, Value>
       | 'roles'
       | 'role'
       | 'invariants'
+      | 'demands'
       | 'areSpare'
       | 'strangers'
       | 'effort'

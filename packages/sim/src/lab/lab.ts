@@ -82,6 +82,16 @@ export interface Judge<Op, Value> {
   judge(history: History<Op, Value>): Verdict | undefined
 }
 
+/** Judges what a simulated run must achieve beside being safe, such as progress or a budget of messages. */
+export interface Demand<Op = unknown, Value = unknown> {
+  /** `messages` is how many were sent. */
+  judge(
+    history: History<Op, Value>,
+    scenario: Pick<ResolvedScenario, 'healMs' | 'work'>,
+    messages: number,
+  ): Verdict
+}
+
 /** Numbers in [0, 1) by label, drawn from the seed; the same label again gives the next draw. */
 export type Draw = (label: string) => number
 
@@ -160,6 +170,8 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   readonly effort?: (process: Process, message: Message | undefined) => number
   /** The most important judge comes first. The summary of a good run shows the first verdict. */
   readonly judges: readonly Judge<Op, Value>[]
+  /** Further checks of a simulated run, which see its scenario too. */
+  readonly demands?: readonly Demand<Op, Value>[]
   readonly views: Views<Op, Value>
   /** How the lab runs as OS processes. Without it the lab is only simulated. */
   readonly live?: LiveSupport<Config, Op>

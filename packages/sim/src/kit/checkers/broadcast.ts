@@ -1,0 +1,104 @@
+import type { History, NodeId } from '@lockstep/process'
+import type { Judge } from '../../lab/lab.ts'
+import { type Answered, holds, type Invoked, operationsIn, violated } from './operations.ts'
+
+/** Broadcasts a unique `value` from a node. Without one it reads the list of values that the node has delivered. */
+export interface BroadcastOperation {
+  readonly node: NodeId
+  readonly value?: string
+}
+
+type Read = Answered<BroadcastOperation, readonly string[]>
+
+function partsOf(history: History<BroadcastOperation>): {
+  readonly sent: ReadonlyMap<string | undefined, Invoked<BroadcastOperation>>
+  readonly acknowledged: readonly Answered<BroadcastOperation, unknown>[]
+  readonly reads: readonly Read[]
+} {
+  const { invoked, answered } = operationsIn(history)
+  return {
+    sent: new Map(
+      invoked.flatMap((one) => (one.op.value === undefined ? [] : [[one.op.value, one]])),
+    ),
+    acknowledged: answered.filter(({ op }) => op.value !== undefined),
+    reads: answered.filter((one): one is Read => one.op.value === undefined),
+  }
+}
+
+/** A node delivers only values that were broadcast, and each at most once. */
+export const deliveryIntegrity: Judge<BroadcastOperation, unknown> = {
+  name: 'integrity',
+  judge(history) {
+    const { sent, reads } = partsOf(history)
+    for (const read of reads) {
+      for (const [at, value] of read.value.entries()) {
+        const isSent = (sent.get(value)?.began ?? read.ended) < read.ended
+        if (isSent && read.value.indexOf(value) === at) continue
+        const say = isSent ? 'delivered-twice' : 'never-broadcast'
+        return violated('integrity', { say, node: read.op.node, value }, read)
+      }
+    }
+    return holds({ say: 'deliveries-true', count: reads.length })
+  },
+}
+
+/** After the quiet phase every node has each value that was acknowledged, or that any node has delivered. */
+export const eventualDelivery: Judge<BroadcastOperation, unknown> = {
+  name: 'delivery',
+  judge(history) {
+    const { acknowledged, reads } = partsOf(history)
+    const finals = reads.filter(({ isFinal }) => isFinal)
+    const from = finals[0]?.began
+    if (from === undefined) return undefined
+    const due = new Set([
+      ...acknowledged.flatMap(({ op, ended }) => (ended < from ? (op.value ?? []) : [])),
+      ...reads.flatMap(({ value, isFinal, ended }) => (isFinal || ended < from ? value : [])),
+    ])
+    for (const read of finals) {
+      const value = [...due].find((one) => !read.value.includes(one))
+      if (value === undefined) continue
+      return violated('delivery', { say: 'never-delivered', node: read.op.node, value }, read)
+    }
+    return holds({ say: 'all-delivered', count: due.size })
+  },
+}
+
+/**
+ * Every node delivers a value after its causes, and never changes the order of what it has delivered. The causes
+ * of a value are those that its node had acknowledged, or had returned to a reader, before it was broadcast.
+ */
+export const causalOrder: Judge<BroadcastOperation, unknown> = {
+  name: 'causal order',
+  judge(history) {
+    const { sent, acknowledged, reads } = partsOf(history)
+    const before = <One extends Answered<BroadcastOperation, unknown>>(
+      all: readonly One[],
+      { op, began }: Invoked<BroadcastOperation>,
+    ): readonly One[] => all.filter((one) => one.op.node === op.node && one.ended < began)
+    const causes = new Map(
+      Array.from(sent, ([value, post]) => [
+        value,
+        new Set([
+          ...before(acknowledged, post).flatMap(({ op }) => op.value ?? []),
+          ...before(reads, post).flatMap((read) => read.value),
+        ]),
+      ]),
+    )
+    for (const read of reads) {
+      const { node } = read.op
+      for (const [at, value] of read.value.entries()) {
+        const earlier = read.value.slice(0, at)
+        const cause = [...(causes.get(value) ?? [])].find((one) => !earlier.includes(one))
+        if (cause === undefined) continue
+        return violated('causal order', { say: 'before-its-cause', node, value, cause }, read)
+      }
+      const undone = before(reads, read).find(({ value }) =>
+        value.some((one, at) => read.value[at] !== one),
+      )
+      if (undone !== undefined) {
+        return violated('causal order', { say: 'order-changed', node }, undone, read)
+      }
+    }
+    return holds({ say: 'causally-ordered', count: reads.length })
+  },
+}

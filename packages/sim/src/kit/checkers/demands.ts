@@ -1,0 +1,50 @@
+import { microseconds } from '../../clock.ts'
+import type { Demand } from '../../lab/lab.ts'
+import { holds, operationsIn, violated } from './operations.ts'
+
+/** No operation waits for a whole timeout after the heal without an answer. */
+export const answersAfterHeal: Demand = {
+  judge(history, scenario) {
+    const { healMs, work } = scenario
+    const began = new Map<number, number>()
+    const late = history.find(({ type, at, id }) => {
+      if (type === 'invoke') began.set(id, Math.max(at, microseconds(healMs)))
+      // A client's clock counts whole milliseconds.
+      return type === 'info' && at >= (began.get(id) ?? at) + microseconds(work.timeoutMs - 1)
+    })
+    if (late === undefined) return holds({ say: 'progressed' })
+    return violated('progress', { say: 'no-progress', ms: work.timeoutMs }, late)
+  },
+}
+
+/**
+ * Every operation of the work succeeds before the heal, so the protocol is available under the scenario's faults.
+ * `isSuccess` can demand more of an answer.
+ */
+export function answersDespiteFaults<Value = unknown>(
+  isSuccess: (value: Value) => boolean = () => true,
+): Demand<unknown, Value> {
+  return {
+    judge(history, scenario) {
+      const early = history.filter(({ at }) => at < microseconds(scenario.healMs))
+      const { invoked, answered } = operationsIn(early)
+      const done = new Set(answered.flatMap(({ id, value }) => (isSuccess(value) ? [id] : [])))
+      const failed = invoked.filter(({ id }) => !done.has(id))
+      if (failed.length === 0) return holds({ say: 'available', count: invoked.length })
+      const fact = { say: 'unavailable-for', count: failed.length, all: invoked.length }
+      return violated('availability', fact, ...failed)
+    },
+  }
+}
+
+/** The run needs at most this many messages for each operation, those of the clients included. */
+export function messageBudget(perOperation: number): Demand {
+  return {
+    judge(history, _scenario, messages) {
+      const budget = perOperation * operationsIn(history).invoked.length
+      return messages <= budget
+        ? holds({ say: 'within-budget', messages, budget })
+        : violated('budget', { say: 'over-budget', messages, budget })
+    },
+  }
+}

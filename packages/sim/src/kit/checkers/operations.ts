@@ -1,0 +1,50 @@
+import type { Fact, History, Verdict } from '@lockstep/process'
+import { finalReaderId } from '../../lab/participant.ts'
+import { Speaker } from '../../lab/speaker.ts'
+
+/** One operation of a history, from its request to its end. */
+export interface Invoked<Op> {
+  readonly id: number
+  readonly op: Op
+  readonly isFinal: boolean
+  /** The place of its request in the history. */
+  readonly began: number
+}
+
+/** An operation that succeeded. */
+export interface Answered<Op, Value> extends Invoked<Op> {
+  readonly value: Value
+  /** The place of its response in the history. */
+  readonly ended: number
+}
+
+/** The operations of a history in the order of their requests, and the answered ones in that of their responses. */
+export function operationsIn<Op, Value>(
+  history: History<Op, Value>,
+): {
+  readonly invoked: readonly Invoked<Op>[]
+  readonly answered: readonly Answered<Op, Value>[]
+} {
+  const invoked = new Map<number, Invoked<Op>>()
+  const answered: Answered<Op, Value>[] = []
+  for (const [at, event] of history.entries()) {
+    const { id, client } = event
+    const isFinal = client.split('.')[0] === finalReaderId
+    if (event.type === 'invoke') invoked.set(id, { id, op: event.op, isFinal, began: at })
+    const request = invoked.get(id)
+    if (event.type === 'ok' && request !== undefined) {
+      answered.push({ ...request, value: event.value, ended: at })
+    }
+  }
+  return { invoked: [...invoked.values()], answered }
+}
+
+const english = new Speaker()
+
+export function holds(fact: Fact): Verdict {
+  return { is: 'holds', ...english.stated(fact) }
+}
+
+export function violated(by: string, fact: Fact, ...culprits: { readonly id: number }[]): Verdict {
+  return { is: 'violated', by, ...english.stated(fact), operations: culprits.map(({ id }) => id) }
+}

@@ -1,0 +1,51 @@
+import type { Milliseconds, NodeId } from '@lockstep/process'
+import type { DurableValue } from './durable-values.ts'
+
+/**
+ * One node of a small protocol that is written with `async` and `await`. A crash ends all its code and loses its
+ * variables. Messages may be lost, duplicated and reordered, except those that a node sends to itself.
+ */
+export interface AsyncNode {
+  readonly id: NodeId
+  /** All nodes, this one included. */
+  readonly nodes: readonly NodeId[]
+  /** The other nodes. */
+  readonly peers: readonly NodeId[]
+  /** The least number of nodes that is more than half of all. */
+  readonly majority: number
+  /** Handles the messages of one type, whose `body` the handler annotates. What the handler returns is the reply; nothing arrives as `null`. */
+  on(type: string, handler: (body: never, from: NodeId) => unknown): void
+  /** Sends a message once, and wants no reply. */
+  send(to: NodeId, type: string, body?: unknown): void
+  /** Sends a request once. Resolves with the reply, or with `undefined` after `timeoutMs` (200 by default). */
+  call<Reply>(
+    to: NodeId,
+    type: string,
+    body?: unknown,
+    timeoutMs?: Milliseconds,
+  ): Promise<Reply | undefined>
+  /** Sends a request again every 200 ms until its reply comes. */
+  ask<Reply>(to: NodeId, type: string, body?: unknown): Promise<Reply>
+  /** Asks all nodes, and resolves with the first replies of `count` different ones: a majority by default. */
+  quorum<Reply>(type: string, body?: unknown, count?: number): Promise<Reply[]>
+  /** A value on this node's disk. It is `initial` until it is set. */
+  durable<Value>(name: string, initial: Value): DurableValue<Value>
+  /** Resolves once all durable values that were set so far are on disk. */
+  sync(): Promise<void>
+  sleep(ms: Milliseconds): Promise<void>
+  /** Runs a task every `ms` milliseconds. */
+  every(ms: Milliseconds, task: () => unknown): void
+  /** A number in [0, 1) that the seed decides. */
+  random(): number
+  /** Shows a value of this node in the pictures. */
+  show(name: string, value: unknown): void
+}
+
+/** Sets a node up. It runs at every start of the node. */
+export type NodeProgram = (self: AsyncNode) => unknown
+
+/** What `view()` of an async node returns. */
+export interface AsyncNodeView {
+  readonly durable: readonly (readonly [name: string, value: unknown])[]
+  readonly shown: readonly (readonly [name: string, value: unknown])[]
+}

@@ -1,0 +1,19 @@
+import type { Message } from '@lockstep/process'
+
+/** A message between async nodes and their clients. The body is apart, so it may have any field. */
+export interface Envelope extends Message {
+  readonly body: unknown
+  /** The number of a request that wants a reply. */
+  readonly id?: number
+  /** In a reply: the number of its request. */
+  readonly re?: number
+}
+
+/** Data in at most `lengthMax` characters, for pictures. */
+export function briefly(data: unknown, lengthMax: number): string {
+  const text = (JSON.stringify(data) ?? '')
+    .replaceAll('"', '')
+    .replace(/^\{(.*)\}$/, '$1')
+    .replaceAll(',', ', ')
+  return text.length > lengthMax ? `${text.slice(0, lengthMax - 1)}…` : text
+}
