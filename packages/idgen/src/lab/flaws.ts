@@ -15,10 +15,13 @@ export interface LabRules {
   readonly database: DatabaseRules
 }
 
+/** Decisions that replace the sound ones. */
+export type ReplacedRules = { readonly [Part in keyof LabRules]?: Partial<LabRules[Part]> }
+
 interface LabFlaw {
   readonly name: string
   readonly text: string
-  readonly breaks: { readonly [Part in keyof LabRules]?: Partial<LabRules[Part]> }
+  readonly breaks: ReplacedRules
 }
 
 /** These flaws cost time or numbers, but no id comes twice. So the judges cannot find them. */
@@ -54,7 +57,7 @@ export const labFlaws: readonly LabFlaw[] = [
 ]
 
 /** The rules with some of them broken. The names are known: the world has checked them. */
-export function rulesWith(broken: readonly string[]): LabRules {
+export function rulesWith(broken: readonly string[], own: ReplacedRules = {}): LabRules {
   const rules = {
     snowflake: sound,
     segment: leaf,
@@ -62,8 +65,8 @@ export function rulesWith(broken: readonly string[]): LabRules {
     lender: soundLender,
     database: soundDatabase,
   }
-  for (const { name, breaks } of labFlaws) {
-    if (!broken.includes(name)) continue
+  const chosen = labFlaws.filter(({ name }) => broken.includes(name))
+  for (const breaks of [own, ...chosen.map((flaw) => flaw.breaks)]) {
     rules.snowflake = { ...rules.snowflake, ...breaks.snowflake }
     rules.segment = { ...rules.segment, ...breaks.segment }
     rules.lease = { ...rules.lease, ...breaks.lease }

@@ -5,11 +5,12 @@ import {
   nodeIds,
   type ResolvedScenario,
   type ServerDefinition,
+  withServers,
 } from '@lockstep/sim'
 import { type IdLabConfig, idLabConfig } from './config.ts'
 import { Database, type DatabaseEntry } from './database.ts'
 import { experiments as lessons } from './experiments.ts'
-import { labFlaws, rulesWith } from './flaws.ts'
+import { labFlaws, type ReplacedRules, rulesWith } from './flaws.ts'
 import { GivenIds } from './given-ids.ts'
 import { IdNode, type MarkEntry } from './id-node.ts'
 import { judges } from './judges.ts'
@@ -48,9 +49,12 @@ export type { ClockPosition, SnowflakeRules } from '../snowflake/rules.ts'
 export { type LeaseFlaw, type LeaseRules, leaseFlaws } from '../worker/rules.ts'
 
 /** Nodes that make ids, and the services that the work of this run needs. */
-function servers(scenario: ResolvedScenario<IdLabConfig, IdOp>): readonly ServerDefinition[] {
+function servers(
+  scenario: ResolvedScenario<IdLabConfig, IdOp>,
+  replaced: ReplacedRules = {},
+): readonly ServerDefinition[] {
   const { nodes, config, flaws, work, hand } = scenario
-  const rules = rulesWith(flaws)
+  const rules = rulesWith(flaws, replaced)
   const workers = 2 ** config.workerBits
   const node = (own: number): Build<Message, MarkEntry> => {
     const given = new GivenIds()
@@ -129,3 +133,8 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
 
 /** @deprecated Use `idLab.experiments`. */
 export const experiments: typeof idLab.experiments = idLab.experiments
+
+/** The lab with some rules replaced by your own. */
+export function idLabWith(rules: ReplacedRules): typeof idLab {
+  return withServers(idLab, (scenario) => servers(scenario, rules))
+}

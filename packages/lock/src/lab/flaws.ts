@@ -16,14 +16,17 @@ export interface LabRules {
   readonly answersEarly: boolean
 }
 
+/** Decisions that replace the sound ones. */
+export interface ReplacedRules {
+  readonly lock?: Partial<LockRules>
+  readonly scripts?: Partial<LockScripts>
+  readonly seats?: Partial<SeatRules>
+  readonly watching?: Watching
+  readonly answersEarly?: true
+}
+
 interface LabFlaw extends Flaw {
-  readonly breaks: {
-    readonly lock?: Partial<LockRules>
-    readonly scripts?: Partial<LockScripts>
-    readonly seats?: Partial<SeatRules>
-    readonly watching?: Watching
-    readonly answersEarly?: true
-  }
+  readonly breaks: ReplacedRules
 }
 
 /** A script with another text wherever it has `from`. */
@@ -226,7 +229,7 @@ export const labFlaws: readonly LabFlaw[] = [
 ]
 
 /** The rules with some of them broken. The names are known: the world has checked them. */
-export function rulesWith(broken: readonly string[]): LabRules {
+export function rulesWith(broken: readonly string[], own: ReplacedRules = {}): LabRules {
   const rules = {
     lock: soundLock,
     scripts: soundScripts,
@@ -234,8 +237,8 @@ export function rulesWith(broken: readonly string[]): LabRules {
     watching: watchPredecessor,
     answersEarly: false,
   }
-  for (const { name, breaks } of labFlaws) {
-    if (!broken.includes(name)) continue
+  const chosen = labFlaws.filter(({ name }) => broken.includes(name))
+  for (const breaks of [own, ...chosen.map((flaw) => flaw.breaks)]) {
     rules.lock = { ...rules.lock, ...breaks.lock }
     rules.scripts = { ...rules.scripts, ...breaks.scripts }
     rules.seats = { ...rules.seats, ...breaks.seats }

@@ -6,12 +6,13 @@ import {
   nodeIds,
   type ResolvedScenario,
   type ServerDefinition,
+  withServers,
 } from '@lockstep/sim'
 import { BoxOffice } from './box-office.ts'
 import { type LockLabConfig, lockLabConfig } from './config.ts'
 import { raftMember, treeMember } from './ensemble/members.ts'
 import { experiments } from './experiments.ts'
-import { labFlaws, type LabRules, rulesWith } from './flaws.ts'
+import { labFlaws, type LabRules, type ReplacedRules, rulesWith } from './flaws.ts'
 import { LockInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
 import { glyph } from './labels.ts'
@@ -64,9 +65,12 @@ function lockServers(config: LockLabConfig, rules: LabRules): readonly ServerDef
 }
 
 /** Box offices, the servers that have their locks, and the database that the locks protect. */
-function servers(scenario: ResolvedScenario<LockLabConfig, LockOp>): readonly ServerDefinition[] {
+function servers(
+  scenario: ResolvedScenario<LockLabConfig, LockOp>,
+  replaced: ReplacedRules = {},
+): readonly ServerDefinition[] {
   const { nodes, config, flaws } = scenario
-  const rules = rulesWith(flaws)
+  const rules = rulesWith(flaws, replaced)
   const database: Build<never, SeatRow, readonly SeatRow[]> = (context) =>
     new SeatDatabase(context, rules.seats)
   return [
@@ -133,3 +137,8 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
   // Real disks stall now and then.
   live: { config: { ttlMs: 3_000, waitMs: 10_000 } },
 })
+
+/** The lab with some rules replaced by your own. */
+export function lockLabWith(rules: ReplacedRules): typeof lockLab {
+  return withServers(lockLab, (scenario) => servers(scenario, rules))
+}

@@ -164,7 +164,9 @@ export class Replication {
   get quorumMatch(): LogIndex {
     const { durable, groups } = this.#state.log
     const matchOf = (id: NodeId): LogIndex => (id === this.#context.id ? durable : this.matchOf(id))
-    return quorumIndex(groups, matchOf, noIndex)
+    return (
+      this.#rules.replicatedUpTo?.(matchOf, this.#state) ?? quorumIndex(groups, matchOf, noIndex)
+    )
   }
 
   /**

@@ -5,6 +5,13 @@ import type { Refused } from './follower-disks.ts'
 import { asIndex, type LogIndex, type Term } from './term.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
+/** What a leader knows when it counts the copies of its entries. */
+interface CommittingLeader {
+  readonly term: Term
+  readonly commit: LogIndex
+  readonly log: { readonly groups: Groups; termOf(index: LogIndex): Term }
+}
+
 /**
  * Every safety decision of the core, each a pure function with its place in the paper: Ongaro and
  * Ousterhout, 'In Search of an Understandable Consensus Algorithm (Extended Version)', 2014.
@@ -88,6 +95,11 @@ export interface Rules {
    * a majority, n5 cannot win any more. That entry commits all before it.
    */
   mayCommit(entryTerm: Term, currentTerm: Term): boolean
+  /**
+   * §5.3: the last entry that enough voters have on disk, about which `mayCommit` is then asked. Without this
+   * rule it is the last one on a majority of each group.
+   */
+  replicatedUpTo?(matchOf: (voter: NodeId) => LogIndex, leader: CommittingLeader): LogIndex
 
   /**
    * §6: the groups whose majorities must all agree, to elect and to commit. A joint configuration

@@ -1,8 +1,9 @@
 import type { NodeId } from '@lockstep/process'
-import { defineLab, type Lab, nodeIds } from '@lockstep/sim'
+import { defineLab, type Lab, nodeIds, withServers } from '@lockstep/sim'
 import { raftDefaults } from '../core/config.ts'
 import { marks } from '../core/marks.ts'
 import type { AppendEntries } from '../core/messages.ts'
+import type { Rules } from '../core/rules.ts'
 import type { RaftView } from '../core/view.ts'
 import { storeDefaults } from '../store/config.ts'
 import { storeMarks } from '../store/marks.ts'
@@ -161,3 +162,8 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     },
   },
 })
+
+/** The lab with some rules of the paper replaced by your own. */
+export function raftLabWith(rules: Partial<Rules>): typeof raftLab {
+  return withServers(raftLab, (scenario) => servers(scenario, rules))
+}

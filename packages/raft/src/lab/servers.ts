@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import { nodeIds, type ResolvedScenario } from '@lockstep/sim'
 import type { RaftConfig } from '../core/config.ts'
+import { paper, type Rules } from '../core/rules.ts'
 import type { StoreConfig } from '../store/config.ts'
 import type { StoreContext, StoreNode } from '../store/node.ts'
 import { withChangedLimits } from './changing-limits.ts'
@@ -30,16 +31,15 @@ function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
  * Builds the nodes. With `voters` set, the nodes after the first `voters` wait until the cluster
  * adds them.
  */
-export function servers({
-  nodes,
-  config,
-  flaws: broken,
-}: Scenario): { id: NodeId; build: Build }[] {
+export function servers(
+  { nodes, config, flaws: broken }: Scenario,
+  own: Partial<Rules> = {},
+): { id: NodeId; build: Build }[] {
   const ids = nodeIds(nodes)
   const { voters } = config
   const founders = voters === 0 ? ids : ids.slice(0, voters)
   const store = storeWith(broken)
-  const rules = config.foundedBy === 'majority' ? foundedByMajority : undefined
+  const rules = { ...(config.foundedBy === 'majority' ? foundedByMajority : paper), ...own }
   return ids.map((id) => {
     const options = { ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }
     const changing = (context: StoreContext) =>

@@ -35,6 +35,9 @@ interface LabFlaw extends Flaw {
   readonly saga?: Partial<SagaRules>
 }
 
+/** Decisions that replace the sound ones. */
+export type ReplacedRules = Pick<LabFlaw, 'coordinator' | 'tcc' | 'at' | 'saga'>
+
 /** The flaw shows only if the banks take part in this way. */
 const only = (mode: LabMode): Pick<NonNullable<Flaw['where']>, 'config'> => ({
   config: { mode, log: 'disk' },

@@ -1,7 +1,7 @@
-import { defineLab, type Lab } from '@lockstep/sim'
+import { defineLab, type Lab, withServers } from '@lockstep/sim'
 import { configSchema, modes, type TxLabConfig, txLabConfig } from './config.ts'
 import { experiments } from './experiments.ts'
-import { flaws } from './flaws.ts'
+import { flaws, type ReplacedRules } from './flaws.ts'
 import { judges } from './judges.ts'
 import { glyph } from './portraits/glyph.ts'
 import { portrait } from './portraits.ts'
@@ -63,4 +63,9 @@ export const txLab: Lab<TxLabConfig, TxOp, TxValue> = {
       log: draw('log') < 0.15 ? 'raft' : 'disk',
     },
   }),
+}
+
+/** The lab with some rules replaced by your own. */
+export function txLabWith(rules: ReplacedRules): typeof txLab {
+  return withServers(txLab, (scenario) => servers(scenario, rules))
 }

@@ -12,6 +12,7 @@ import {
   coordinatorRules,
   notingRules,
   programRules,
+  type ReplacedRules,
   sagaRules,
   tccRules,
   xidRules,
@@ -27,11 +28,10 @@ import { TxNode } from './tx-node.ts'
 import { banks, type TxOp } from './work.ts'
 
 /** Programs that run transactions, the banks that take part, and the nodes of a shared log. */
-export function servers({
-  nodes,
-  config,
-  flaws,
-}: ResolvedScenario<TxLabConfig, TxOp>): readonly ServerDefinition[] {
+export function servers(
+  { nodes, config, flaws }: ResolvedScenario<TxLabConfig, TxOp>,
+  replaced: ReplacedRules = {},
+): readonly ServerDefinition[] {
   const { mode, idleMs, timeoutMs } = config
   const isShared = config.log === 'raft' && mode !== 'saga' && mode !== 'all'
   const options = {
@@ -41,21 +41,21 @@ export function servers({
         ? new RemoteFencedBank(port, bank)
         : new RemoteBank(port, bank, timeoutMs, xidRules(flaws)),
     config,
-    rules: coordinatorRules(flaws),
+    rules: { ...coordinatorRules(flaws), ...replaced.coordinator },
     program: programRules(flaws),
     isShared,
   }
   const node: Build<Message, LogRecord, LogSnapshot> = (context) => new TxNode(context, options)
   const sagaNode: Build<Message, SagaRecord, readonly UnfinishedSaga[]> = (context) =>
-    new SagaNode(context, { config, rules: sagaRules(flaws) })
+    new SagaNode(context, { config, rules: { ...sagaRules(flaws), ...replaced.saga } })
   const locking: Build<Message, BankEntry> = (context) =>
     new BankServer(context, idleMs, bankRules(flaws))
   const fenced =
     (own: 'tcc' | 'saga'): Build<Message, BookEntry> =>
     (context) =>
-      new FencedBank(context, own, tccRules(flaws))
+      new FencedBank(context, own, { ...tccRules(flaws), ...replaced.tcc })
   const noting: Build<Message, NotedEntry> = (context) =>
-    new NotingBank(context, idleMs, notingRules(flaws))
+    new NotingBank(context, idleMs, { ...notingRules(flaws), ...replaced.at })
   const books = { xa: locking, tcc: fenced('tcc'), at: noting, saga: fenced('saga') }
   const all: Build<Message, ModeEntry> = (context) => new FourBooks(context, books)
   const bank = { ...books, all }[mode]

@@ -207,10 +207,11 @@ export function serversWith(
   names: readonly string[],
   machine: () => StateMachine & { view?(): unknown },
   options: ZabOptions,
+  replaced: Partial<Rules> = {},
 ): (context: NodeContext) => ZabNode {
   const broken = names.map(flawNamed)
   const config = completeConfig(options)
-  let rules = zab
+  let rules = { ...zab, ...replaced }
   for (const flaw of broken) rules = { ...rules, ...flaw.rules }
   return (context) => {
     const world = broken.length === 0 ? context : brokenContext(context, {})

@@ -1,7 +1,8 @@
 import type { NodeId } from '@lockstep/process'
-import { defineLab, type Lab, nodeIds, type ResolvedScenario } from '@lockstep/sim'
+import { defineLab, type Lab, nodeIds, type ResolvedScenario, withServers } from '@lockstep/sim'
 import { zabDefaults } from '../core/config.ts'
 import { marks } from '../core/marks.ts'
+import type { Rules } from '../core/rules.ts'
 import type { ZabView } from '../core/view.ts'
 import { consoleExamples, consoleVerbs, operationText, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
@@ -29,13 +30,16 @@ import {
 import { words } from './words.ts'
 
 /** Builds the servers. The last ones are observers, and at least one votes. */
-function servers({ nodes, config, flaws: broken }: ResolvedScenario<ZabLabConfig, LabOp>) {
+function servers(
+  { nodes, config, flaws: broken }: ResolvedScenario<ZabLabConfig, LabOp>,
+  own: Partial<Rules> = {},
+) {
   const { attemptTimeoutMs: _, observers, ...rest } = config
   const ids = nodeIds(nodes)
   const votersCount = Math.max(1, nodes - observers)
   const voters = ids.slice(0, votersCount)
   const members = { voters, observers: ids.slice(votersCount) }
-  const build = serversWith(broken, () => new LabStore(), { ...rest, ...members })
+  const build = serversWith(broken, () => new LabStore(), { ...rest, ...members }, own)
   return ids.map((id) => ({ id, build }))
 }
 
@@ -94,3 +98,8 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   live: { config: { ...zabDefaults, attemptTimeoutMs: 2000 } },
   views: { ...serverViews, glyph, log: logRows, portrait },
 })
+
+/** The lab with some rules of the paper replaced by your own. */
+export function zabLabWith(rules: Partial<Rules>): typeof zabLab {
+  return withServers(zabLab, (scenario) => servers(scenario, rules))
+}
