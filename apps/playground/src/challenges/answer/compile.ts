@@ -1,0 +1,85 @@
+import { parser } from '@lezer/javascript'
+import { messageOf } from '@lockstep/process/async'
+import { transform } from 'sucrase'
+import { Mistake } from './mistake.ts'
+
+type SyntaxNode = ReturnType<typeof parser.parse>['topNode']
+
+/** The calls that compiled code makes: `looped(line)` in each round of a loop, `returned(line, value)` at each return. */
+export const probes = { looped: '$looped', returned: '$returned' } as const
+
+/**
+ * Turns a TypeScript module into the body of a function that fills `exports`, with probes. Lines keep their
+ * numbers. Throws a `Mistake` for a syntax error.
+ */
+export function compile(source: string): string {
+  return withProbes(withoutTypes(source))
+}
+
+function withoutTypes(source: string): string {
+  try {
+    return transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true })
+      .code
+  } catch (error) {
+    const [, message = messageOf(error), line] =
+      /^(.*) \((\d+):\d+\)$/s.exec(messageOf(error)) ?? []
+    throw new Mistake({ say: 'syntax', message }, line === undefined ? undefined : Number(line))
+  }
+}
+
+function withProbes(code: string): string {
+  const pieces: string[] = []
+  let copied = 0
+  let line = 1
+  let isParsed = true
+  const copyTo = (at: number): void => {
+    const piece = code.slice(copied, at)
+    line += piece.split('\n').length - 1
+    pieces.push(piece)
+    copied = at
+  }
+  parser.parse(code).iterate({
+    enter: ({ node }) => {
+      isParsed &&= !node.type.isError
+      const role = roleOf(node)
+      if (role === undefined) return
+      copyTo(node.from)
+      pieces.push(role === 'body' ? `{${probes.looped}(${line});` : ` ${probes.returned}(${line},(`)
+    },
+    leave: ({ node }) => {
+      const role = roleOf(node)
+      if (role === undefined) return
+      copyTo(node.to)
+      pieces.push(role === 'body' ? '}' : '))')
+    },
+  })
+  copyTo(code.length)
+  // Syntax that the parser does not know runs without probes. The watchdog still ends an endless loop.
+  return isParsed ? pieces.join('') : code
+}
+
+/** Whether a node is the body of a loop, or the value that a function returns. */
+function roleOf(node: SyntaxNode): 'body' | 'result' | undefined {
+  if (node.type.isSkipped) return undefined
+  const before = neighbour(node, 'prevSibling')?.name
+  switch (node.parent?.name ?? '') {
+    case 'WhileStatement':
+    case 'ForStatement':
+      return neighbour(node, 'nextSibling') === undefined ? 'body' : undefined
+    case 'DoStatement':
+      return before === 'do' ? 'body' : undefined
+    case 'ReturnStatement':
+      return before === 'return' && node.name !== ';' ? 'result' : undefined
+    case 'ArrowFunction':
+      return before === 'Arrow' && node.name !== 'Block' ? 'result' : undefined
+    default:
+      return undefined
+  }
+}
+
+/** The next node on one side that is no comment. */
+function neighbour(node: SyntaxNode, side: 'prevSibling' | 'nextSibling'): SyntaxNode | undefined {
+  let next = node[side]
+  while (next?.type.isSkipped === true) next = next[side]
+  return next ?? undefined
+}

@@ -1,0 +1,31 @@
+const lengthMax = 160
+const itemsMax = 12
+const levelsMax = 4
+
+/** Any value as short text, written as in code. */
+export function shown(value: unknown): string {
+  return clipped(written(value, 0), lengthMax)
+}
+
+export function clipped(text: string, length: number): string {
+  return text.length > length ? `${text.slice(0, length - 1)}…` : text
+}
+
+function written(value: unknown, level: number): string {
+  if (typeof value === 'string') return `'${clipped(value, lengthMax)}'`
+  if (typeof value === 'function') return 'function'
+  if (typeof value === 'bigint') return `${value}n`
+  if (typeof value !== 'object' || value === null) return String(value)
+  if (level >= levelsMax) return '…'
+  const listed = (items: readonly unknown[], write: (item: never) => string): string =>
+    [
+      ...items.slice(0, itemsMax).map((item) => write(item as never)),
+      ...(items.length > itemsMax ? ['…'] : []),
+    ].join(', ')
+  if (Array.isArray(value)) return `[${listed(value, (item) => written(item, level + 1))}]`
+  const kind = Object.prototype.toString.call(value).slice('[object '.length, -1)
+  if (kind !== 'Object') return kind
+  const field = ([key, inner]: [string, unknown]): string => `${key}: ${written(inner, level + 1)}`
+  const fields = listed(Object.entries(value), field)
+  return fields === '' ? '{}' : `{ ${fields} }`
+}

@@ -1,0 +1,84 @@
+/** The scenarios of protocol challenges. They name only links and times, so they fit every answer's messages. */
+import type { NodeId, TimedFault } from '@lockstep/process'
+import {
+  answersDespiteFaults,
+  type Demand,
+  type FaultProfile,
+  type NodeOperation,
+  nodeIds,
+  type Scenario,
+  type ScriptedOperation,
+} from '@lockstep/sim'
+import type { ChallengeCard } from '../card.ts'
+
+/** Makes the scenarios of one challenge. */
+export interface Scenarios {
+  /** Messages take 20 ms and a sync takes 10 ms. A crash loses all that is not synced. */
+  readonly steady: (
+    script: readonly ScriptedOperation<NodeOperation & Readonly<Record<string, unknown>>>[],
+    faults?: readonly TimedFault[],
+    more?: Partial<Scenario>,
+  ) => Scenario
+  /** Messages are lost, duplicated and reordered, and faults of these kinds come at random. */
+  readonly stormy: (kinds: FaultProfile['kinds'], more?: Partial<Scenario>) => Scenario
+}
+
+export function scenariosOf(
+  { id }: ChallengeCard,
+  { nodes, timeoutMs, quietMs }: { nodes: number; timeoutMs: number; quietMs: number },
+): Scenarios {
+  const common = { v: 1, lab: id, seed: 1, nodes, healMs: 2_000, quietMs } as const
+  return {
+    steady: (script, faults = [], more = {}) => ({
+      ...common,
+      net: { delayMinMs: 20, delaySpreadMs: 0, tailShare: 0 },
+      disk: { syncMinMs: 10, syncSpreadMs: 0, loseAll: 1 },
+      work: { script, timeoutMs },
+      faults,
+      ...more,
+    }),
+    stormy: (kinds, more = {}) => ({
+      ...common,
+      net: { delaySpreadMs: 30, tailShare: 0.05, tailMs: 400, loss: 0.1, duplicate: 0.15 },
+      disk: { syncMinMs: 5, syncSpreadMs: 40, loseAll: 0.8 },
+      work: { clients: 4, operations: 20, thinkMs: 200, timeoutMs },
+      faults: { everyMs: 150, kinds, settings: false },
+      healMs: 1_200,
+      ...more,
+    }),
+  }
+}
+
+export const crash = (node: NodeId, at: number, forMs = 50): TimedFault => ({
+  do: 'crash',
+  node,
+  at,
+  for: forMs,
+})
+
+/** Cuts the links from one participant to others, in that direction only. */
+export const cut = (from: NodeId, to: readonly NodeId[], at: number, until: number): TimedFault[] =>
+  to.map((other) => ({ do: 'cut', from, to: other, at, for: until - at }))
+
+/** Separates groups of servers, such as 'n1 n2' and 'n3'. Clients reach them all. */
+export const apart = (groups: readonly string[], at: number, until: number): TimedFault => ({
+  do: 'partition',
+  groups: groups.map((group) => group.split(' ')),
+  at,
+  for: until - at,
+})
+
+/** Two of five nodes are down until the heal. */
+export const twoDown: readonly TimedFault[] = [crash('n4', 0, 1_999), crash('n5', 0, 1_999)]
+
+export const slowDisk: Partial<Scenario> = { disk: { syncMinMs: 200, syncSpreadMs: 0, loseAll: 1 } }
+
+export const available: readonly Demand[] = [answersDespiteFaults()]
+
+export const read = (node: NodeId) => ({ type: 'Read', node })
+
+export const readsAt = (nodes: number): readonly NodeOperation[] => nodeIds(nodes).map(read)
+
+/** Only the first attempt goes out: to repeat the operation could apply it twice. */
+export const once = ({ node }: NodeOperation, attempt: number): NodeId | undefined =>
+  attempt === 0 ? node : undefined

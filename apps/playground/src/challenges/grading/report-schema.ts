@@ -1,0 +1,224 @@
+/** What a sandbox may send to the page. Foreign code runs there, so every field and size is checked. */
+import { type Fact, traceKinds } from '@lockstep/process'
+import * as v from 'valibot'
+import type { Recording } from './recording.ts'
+import { type Progress, type Report, results, stages } from './report.ts'
+
+const lengthMax = 32 << 20
+const rowsMax = 250_000
+
+const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
+  v.pipe(v.array(item), v.maxLength(most))
+const between = (least: number, most: number) =>
+  v.pipe(v.number(), v.minValue(least), v.maxValue(most))
+const maybe = v.exactOptional
+
+const text = v.pipe(v.string(), v.maxLength(4_000))
+const name = v.pipe(v.string(), v.maxLength(200))
+const count = v.pipe(between(0, 1_000_000), v.integer())
+const index = v.pipe(between(-1, rowsMax), v.integer())
+/** Microseconds of a run of up to a day. */
+const time = between(0, 86_400e6)
+const number = v.number()
+const flag = maybe(v.boolean())
+
+const factValue: v.GenericSchema = v.lazy(() => v.union([text, number, fact]))
+const fact = v.objectWithRest(
+  { say: name },
+  v.union([listOf(factValue, 200), factValue]),
+) as v.GenericSchema<unknown, Fact>
+const label = v.union([text, fact])
+const coloured = { colour: maybe(number), isWrong: flag, unique: maybe(text) }
+
+const verdict = v.variant('is', [
+  v.object({ is: v.literal('holds'), text, fact: maybe(fact) }),
+  v.object({
+    is: v.picklist(['violated', 'unknown']),
+    by: name,
+    text,
+    fact: maybe(fact),
+    step: maybe(count),
+    operations: maybe(listOf(count, 10_000)),
+  }),
+])
+
+const portrait = v.object({
+  spans: maybe(
+    listOf(
+      v.object({ key: text, label, forMs: maybe(number), exclusive: maybe(text), ...coloured }),
+      100,
+    ),
+  ),
+  boxes: maybe(
+    listOf(
+      v.object({
+        title: label,
+        note: maybe(label),
+        isDurable: flag,
+        rows: listOf(
+          v.object({
+            name: label,
+            value: maybe(label),
+            note: maybe(label),
+            depth: maybe(between(0, 64)),
+            share: maybe(number),
+            ...coloured,
+          }),
+          200,
+        ),
+      }),
+      20,
+    ),
+  ),
+  bits: maybe(
+    listOf(
+      v.object({
+        value: text,
+        note: maybe(label),
+        fields: listOf(v.object({ name: label, bits: name, value: label, ...coloured }), 20),
+        ...coloured,
+      }),
+      100,
+    ),
+  ),
+  readings: maybe(listOf(v.object({ name: label, value: number, isClock: flag, ...coloured }), 20)),
+  dots: maybe(listOf(v.object({ key: text, value: number, ...coloured }), 200)),
+  machine: maybe(label),
+  window: maybe(v.object({ from: count, to: count, label })),
+})
+
+const summary = v.object({
+  shape: v.picklist(['circle', 'dotted', 'double-ring', 'small-circle', 'square', 'drum']),
+  role: text,
+  epoch: number,
+  colour: maybe(number),
+  note: text,
+  log: maybe(
+    v.object({ end: count, synced: count, commit: count, applied: count, compacted: maybe(count) }),
+  ),
+  votes: maybe(v.object({ granted: listOf(name, 64), needed: between(0, 64) })),
+  isJoining: flag,
+  timer: maybe(name),
+})
+
+const logRow = v.object({
+  index: count,
+  epoch: number,
+  label: maybe(text),
+  text,
+  short: maybe(label),
+})
+const change = v.object({
+  row: index,
+  node: name,
+  summary,
+  log: maybe(v.object({ from: count, rows: listOf(logRow, 100) })),
+  portrait: maybe(portrait),
+})
+
+const glyph = v.object({
+  shape: v.picklist(['triangle', 'square', 'dot', 'diamond', 'chevron', 'disc']),
+  epoch: v.optional(number),
+  label: maybe(label),
+  isQuiet: flag,
+})
+
+const chunkMax = 10_000
+const rows = v.pipe(
+  v.object({
+    from: count,
+    at: listOf(time, chunkMax),
+    step: listOf(count, chunkMax),
+    kind: listOf(v.picklist(traceKinds), chunkMax),
+    node: listOf(index, chunkMax),
+    peer: listOf(index, chunkMax),
+    cause: listOf(index, chunkMax),
+    name: listOf(index, chunkMax),
+    value: listOf(number, chunkMax),
+    ids: listOf(name, 600),
+    names: listOf(text, chunkMax),
+    glyphs: listOf(v.tuple([index, glyph]), chunkMax),
+    sentences: listOf(v.tuple([index, text, v.optional(fact)]), chunkMax),
+  }),
+  // The page follows causes backwards, and must arrive.
+  v.check(({ from, cause }) => cause.every((row, at) => row < from + at)),
+)
+
+const sentences = v.record(name, text)
+const recording = v.pipe(
+  v.object({
+    lab: name,
+    epoch: name,
+    seed: number,
+    nodes: listOf(name, 64),
+    clients: listOf(name, 520),
+    speech: v.object({
+      names: listOf(v.tuple([name, label]), 600),
+      sentences: v.object({ en: sentences, zh: sentences }),
+    }),
+    rows: listOf(rows, 100),
+    changes: listOf(change, rowsMax),
+    operations: listOf(
+      v.object({
+        id: count,
+        client: name,
+        text,
+        asked: text,
+        invokedAt: time,
+        endedAt: v.optional(time),
+        outcome: v.picklist(['invoke', 'ok', 'fail', 'info']),
+      }),
+      100_000,
+    ),
+    verdicts: listOf(verdict, 64),
+    steps: count,
+    told: listOf(v.tuple([index, v.object({ text, facts: maybe(listOf(fact, 20)) })]), rowsMax),
+    cast: maybe(listOf(name, 64)),
+    windowMs: maybe(v.tuple([time, time])),
+  }),
+  v.check(({ rows: chunks }) =>
+    chunks.every(
+      ({ from }, at) => from === (chunks[at - 1]?.from ?? 0) + (chunks[at - 1]?.at.length ?? 0),
+    ),
+  ),
+)
+
+const message = v.union([
+  v.object({
+    progress: v.object({ stage: v.picklist(stages), done: count, of: between(0, 10_000) }),
+  }),
+  v.object({
+    report: v.object({
+      result: v.picklist(results),
+      tried: v.object({ scenarios: count, inputs: count, seeds: count, firstSeed: number }),
+      goal: maybe(name),
+      note: maybe(v.object({ fact, line: maybe(count), step: maybe(count) })),
+      verdict: maybe(verdict),
+      found: maybe(v.object({ seed: number, steps: count })),
+      recording: maybe(v.unknown()),
+      output: listOf(text, 200),
+    }),
+  }),
+])
+
+/** A message of a grader. `isPictureLost` says that its recording was not well-formed. */
+export type GraderMessage =
+  | { readonly progress: Progress }
+  | { readonly report: Report; readonly isPictureLost?: boolean }
+
+/** Reads the JSON text of a message. `undefined` if it is anything else. */
+export function readGraderMessage(data: unknown): GraderMessage | undefined {
+  if (typeof data !== 'string' || data.length > lengthMax) return undefined
+  try {
+    const read = v.parse(message, JSON.parse(data), { abortEarly: true })
+    if ('progress' in read) return read
+    const { recording: given, ...report } = read.report
+    const played = v.safeParse(recording, given, { abortEarly: true })
+    return played.success
+      ? { report: { ...report, recording: played.output as Recording } }
+      : { report, isPictureLost: given !== undefined }
+  } catch {
+    // It is no JSON, breaks the schema, or is too deep for the stack.
+    return undefined
+  }
+}

@@ -1,0 +1,56 @@
+import type { Verdict } from '@lockstep/process'
+import type { Note } from '../answer/program.ts'
+import type { Recording } from './recording.ts'
+
+/**
+ * How an answer did.
+ *
+ * | result | meaning |
+ * |---|---|
+ * | `passed` | nothing that was tried broke it |
+ * | `unsafe` | it misses a goal of safety |
+ * | `too-careful` | a rule refuses something that is safe, and that a goal needs |
+ * | `no-progress` | a run misses a goal of progress |
+ * | `error` | the code could not be graded |
+ */
+export const results = ['passed', 'unsafe', 'too-careful', 'no-progress', 'error'] as const
+
+/** The stages of grading, in their order. */
+export const stages = ['scenarios', 'inputs', 'seeds', 'shrinking'] as const
+
+/** How far grading is. */
+export interface Progress {
+  readonly stage: (typeof stages)[number]
+  readonly done: number
+  readonly of: number
+}
+
+/** The outcome of grading, as plain data. */
+export interface Report {
+  readonly result: (typeof results)[number]
+  /** What was tried, a failure included. The seeds are consecutive. */
+  readonly tried: {
+    readonly scenarios: number
+    readonly inputs: number
+    readonly seeds: number
+    readonly firstSeed: number
+  }
+  /** The id of the goal that was missed. */
+  readonly goal?: string
+  /** The mistake, or the call that went wrong. `step` is its step in the recording. */
+  readonly note?: Note & { readonly step?: number }
+  /** What the checker said of the failing run. */
+  readonly verdict?: Verdict
+  /** The seed of the failing run, and its steps before it was shrunk. Stored scenarios have none. */
+  readonly found?: { readonly seed: number; readonly steps: number }
+  /** The failing run, or after a pass the first one. */
+  readonly recording?: Recording
+  /** What the code logged in that run. */
+  readonly output: readonly string[]
+}
+
+/** The report on code that never came back. */
+export function silentReport(say: 'silent' | 'too-slow' | 'unreadable', firstSeed: number): Report {
+  const tried = { scenarios: 0, inputs: 0, seeds: 0, firstSeed }
+  return { result: 'error', tried, note: { fact: { say } }, output: [] }
+}

@@ -1,0 +1,34 @@
+import { type Lab, parseScenario } from '@lockstep/sim'
+import * as v from 'valibot'
+import { Mistake } from '../answer/mistake.ts'
+import type { Program } from '../answer/program.ts'
+import type { ChallengeCard } from '../card.ts'
+import type { Challenge } from '../challenge.ts'
+import { reporting } from './reporting.ts'
+
+const lab = v.object({ name: v.string(), processes: v.function(), client: v.function() })
+const seeds = 100
+
+/** A challenge whose answer is a whole lab file, with its own clients and checkers. */
+export function labChallenge(card: ChallengeCard): Challenge {
+  return {
+    ...card,
+    runsOf: (program) => {
+      const own = labIn(program)
+      const safe = own.experiments.filter(({ expect }) => expect.is === 'holds')
+      return {
+        trials: safe.map(({ scenario }) => ({ scenario: parseScenario(scenario, [own]) })),
+        seeded: [parseScenario(own.scenario, [own])],
+        seeds,
+      }
+    },
+    callsOf: () => [],
+    labOf: (program) => reporting(labIn(program), program),
+  }
+}
+
+function labIn(program: Program): Lab {
+  const found = program.load('default')
+  if (v.is(lab, found)) return found as unknown as Lab
+  throw new Mistake({ say: 'no-lab' })
+}

@@ -1,0 +1,158 @@
+import type { NodeId, Process, Recorder } from '@lockstep/process'
+import {
+  type AsyncNode,
+  answersAfterHeal,
+  asyncProcess,
+  asyncViews,
+  type CallingOptions,
+  calling,
+  defineLab,
+  drawnOperations,
+  type Judge,
+  type Lab,
+  type NodeOperation,
+  type NodeProgram,
+  nodeIds,
+  type OperationDraw,
+  type ServerDefinition,
+} from '@lockstep/sim'
+import { Mistake } from '../answer/mistake.ts'
+import type { Program } from '../answer/program.ts'
+import { shown } from '../answer/shown.ts'
+import type { ChallengeCard } from '../card.ts'
+import type { Challenge, Runs } from '../challenge.ts'
+import { reporting } from './reporting.ts'
+import type { ResultType } from './result-type.ts'
+
+/** How a whole protocol is graded. The `lab` of its scenarios is the id of the challenge. */
+export interface ProtocolExam<Op extends NodeOperation> extends Runs, CallingOptions<Op> {
+  /** Draws one operation of the generated work. */
+  operation(drawn: OperationDraw): Op
+  readonly finalReads: readonly Op[]
+  /** The type of the reply, by the type of the operation. Other replies are only acknowledgements. */
+  readonly replies: Readonly<Record<string, ResultType<unknown>>>
+  readonly judges: readonly Judge<Op, never>[]
+  /** Whether the duplicates of a client's request are dropped before the answer sees them. */
+  readonly dropsDuplicates?: boolean
+  /** Servers beside the nodes, by their ids. */
+  readonly services?: Readonly<Record<NodeId, NodeProgram>>
+  /** Runs on each node before the answer. */
+  readonly given?: NodeProgram
+}
+
+/** A challenge in which the reader writes the nodes of a protocol, as an exported function `node(self)`. */
+export function protocolChallenge<Op extends NodeOperation>(
+  card: ChallengeCard,
+  exam: ProtocolExam<Op>,
+): Challenge {
+  return {
+    ...card,
+    runsOf: () => exam,
+    callsOf: () => [],
+    labOf: (program) => reporting(labOf(card, exam, program), program),
+  }
+}
+
+function labOf<Op extends NodeOperation>(
+  card: ChallengeCard,
+  exam: ProtocolExam<Op>,
+  program: Program,
+): Lab {
+  /** The line that gave each client its last reply. */
+  const lines = new Map<NodeId, number | undefined>()
+  const client = calling<Op>(exam)
+  return defineLab<object, Op>({
+    name: card.id,
+    title: card.words.en.title,
+    ...drawnOperations((drawn) => exam.operation(drawn)),
+    servers: ({ nodes }) => serversOf(exam, nodeIds(nodes), program, lines),
+    client: (seat) => {
+      const record = typeChecked(seat.record, exam, (fact) =>
+        program.report(new Mistake(fact, lines.get(seat.port.id))),
+      )
+      return client({ ...seat, record })
+    },
+    finalReads: () => exam.finalReads,
+    judges: exam.judges,
+    demands: [answersAfterHeal],
+    views: asyncViews,
+  })
+}
+
+function serversOf<Op extends NodeOperation>(
+  { services = {}, given, dropsDuplicates = false }: ProtocolExam<Op>,
+  nodes: readonly NodeId[],
+  program: Program,
+  lines: Map<NodeId, number | undefined>,
+): readonly ServerDefinition[] {
+  const others = Object.keys(services)
+  const isClient = (id: NodeId): boolean => !nodes.includes(id) && !others.includes(id)
+  const seen = new Set<string>()
+  const node = (self: AsyncNode): unknown => {
+    given?.(self)
+    const on: AsyncNode['on'] = (type, handler) =>
+      self.on(type, async (body: never, from) => {
+        const returned = handler(body, from)
+        const reply: unknown = returned instanceof Promise ? await returned : returned
+        if (!isClient(from)) return reply
+        const line = reply === undefined ? program.lineWith(type) : program.returnLine
+        const request = `${type} ${shown(body)}`.replace(/ \{\}$/, '')
+        const fact = { say: 'replied', node: self.id, request, result: shown(reply) }
+        lines.set(from, line)
+        program.observer?.called({ fact, client: from, ...(line !== undefined && { line }) })
+        return reply
+      })
+    return program.loadFunction('node')({ ...self, on })
+  }
+  const once = (process: Process): Process => {
+    const receive = process.receive.bind(process)
+    process.receive = (from, message) => {
+      const request = `${from} ${String(Reflect.get(message, 'id'))}`
+      if (isClient(from) && seen.has(request)) return
+      if (isClient(from)) seen.add(request)
+      receive(from, message)
+    }
+    return process
+  }
+  return [
+    ...nodes.map(
+      (id): ServerDefinition => ({
+        id,
+        build: (context) => {
+          const process = asyncProcess(context, nodes, node, others)
+          return dropsDuplicates ? once(process) : process
+        },
+      }),
+    ),
+    ...Object.entries(services).map(
+      ([id, service]): ServerDefinition => ({
+        id,
+        is: 'service',
+        build: (context) => asyncProcess(context, nodes, service),
+      }),
+    ),
+  ]
+}
+
+/** A recorder that keeps replies of the wrong type from the checkers. */
+function typeChecked<Op extends NodeOperation>(
+  record: Recorder<Op>,
+  { replies }: ProtocolExam<Op>,
+  complain: (fact: Mistake['fact']) => void,
+): Recorder<Op> {
+  let call = ''
+  return {
+    invoke: (op) => {
+      call = op.type
+      return record.invoke(op)
+    },
+    ok: (id, value) => {
+      const type = replies[call]
+      if (type === undefined || type.is(value)) return record.ok(id, value)
+      complain({ say: 'wrong-type', call, result: shown(value), type: type.name })
+      record.info(id, 'no answer')
+    },
+    fail: (id, why) => record.fail(id, why),
+    info: (id, why) => record.info(id, why),
+  }
+}

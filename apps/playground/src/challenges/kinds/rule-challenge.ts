@@ -1,0 +1,88 @@
+import type { Lab } from '@lockstep/sim'
+import { Mistake } from '../answer/mistake.ts'
+import { type Call, Program } from '../answer/program.ts'
+import { shown } from '../answer/shown.ts'
+import type { ChallengeCard } from '../card.ts'
+import type { Challenge, Runs } from '../challenge.ts'
+import type { ResultType } from './result-type.ts'
+
+/** How one rule of a real protocol is graded. */
+export interface RuleExam<Args extends readonly unknown[], Result> extends Runs {
+  /** The name of the function that an answer exports. Its arguments are plain data. */
+  readonly rule: string
+  readonly returns: ResultType<Result>
+  /** The lab that follows a rule. */
+  lab(rule: (...args: Args) => Result): Lab
+  /** The table of inputs. */
+  readonly inputs: readonly Args[]
+  /**
+   * The id of the goal that a result misses, or `undefined` if the result is one of the right ones. `rule` tells
+   * what the answer returns for other inputs.
+   */
+  missed(args: Args, result: Result, rule: (...args: Args) => Result): string | undefined
+}
+
+/** A challenge in which the reader writes one rule, and the rest of the protocol is given. */
+export function ruleChallenge<Args extends readonly unknown[], Result>(
+  card: ChallengeCard,
+  exam: RuleExam<Args, Result>,
+): Challenge {
+  const { rule: name, returns } = exam
+  const solution = new Program(card.solution)
+  const textOf = (args: Args): string => `${name}(${args.map(shown).join(', ')})`
+  const resultOf = (program: Program, args: Args): Result => {
+    const rule = program.loadFunction(name)
+    program.returnLine = undefined
+    const result = rule(...structuredClone(args))
+    if (returns.is(result)) return result
+    const fact = {
+      say: 'wrong-type',
+      call: textOf(args),
+      result: shown(result),
+      type: returns.name,
+    }
+    const line = result === undefined ? undefined : program.returnLine
+    throw new Mistake(fact, line ?? program.lineWith(name))
+  }
+  // Library code may swallow an error, or reject with it. So after a mistake the run goes on with the solution.
+  const ruleOf =
+    (program: Program) =>
+    (...args: Args): Result => {
+      try {
+        if (program.mistake === undefined) return resultOf(program, args)
+      } catch (error) {
+        program.report(error)
+      }
+      return resultOf(solution, args)
+    }
+  const judged = (program: Program, args: Args, result: Result): Call => {
+    const line = program.returnLine
+    const goal = exam.missed(args, result, ruleOf(program))
+    if (goal !== undefined && !card.goals.some(({ id }) => id === goal)) {
+      throw new RangeError(`The challenge ${card.id} has no goal '${goal}'`)
+    }
+    const fact = { say: 'returned', call: textOf(args), result: shown(result) }
+    return { fact, ...(line !== undefined && { line }), ...(goal !== undefined && { goal }) }
+  }
+  return {
+    ...card,
+    runsOf: () => exam,
+    labOf: (program) =>
+      exam.lab((...args) => {
+        const result = ruleOf(program)(...args)
+        program.observer?.called(judged(program, args, result))
+        return result
+      }),
+    callsOf: (program) =>
+      exam.inputs.map((args) => judged(program, args, ruleOf(program)(...args))),
+  }
+}
+
+/** Every combination of one value from each list: a table of inputs. */
+export function combinations<const Args extends readonly unknown[]>(
+  ...lists: { readonly [At in keyof Args]: readonly Args[At][] }
+): readonly Args[] {
+  let rows: readonly (readonly unknown[])[] = [[]]
+  for (const list of lists) rows = rows.flatMap((row) => list.map((value) => [...row, value]))
+  return rows as readonly Args[]
+}
