@@ -2,6 +2,7 @@ import {
   createEffect,
   createMemo,
   type JSX,
+  lazy,
   Match,
   on,
   onCleanup,
@@ -19,6 +20,7 @@ import { listenForKeys } from './app/keys.ts'
 import { Model } from './app/model.ts'
 import { openAddress, runTitle } from './app/scenarios.ts'
 import { createView } from './app/view.ts'
+import { Downloaded } from './parts/downloaded.tsx'
 import { Compare } from './compare/compare.tsx'
 import { Help } from './dialogs/help.tsx'
 import { Palette } from './dialogs/palette.tsx'
@@ -31,7 +33,12 @@ import { Announcer } from './panels/announcer.tsx'
 import type { Connect } from './session/transport.ts'
 import { language, texts } from './texts.ts'
 
-/** The page: one model in three faces, with its dialogs and its keys. */
+/** The editor and the challenges are a download of their own. */
+const Challenges = lazy(async () => ({
+  default: (await import('./challenge/challenges.tsx')).Challenges,
+}))
+
+/** The page: one model in its faces, with its dialogs and its keys. */
 export function App(props: { connect: Connect }): JSX.Element {
   const view = createView()
   let openings = 0
@@ -46,10 +53,13 @@ export function App(props: { connect: Connect }): JSX.Element {
   const app: Parts = { model, view, finished, guide, open: (address) => void open(address) }
   followAddress(app, () => openings > 0)
   createEffect(() => {
+    if (view.face() === 'challenge') return
     const subject = view.face() === 'home' ? shownGroup(model, view)?.title : runTitle(model)
     document.title = subject === undefined ? texts.product : `${subject} · ${texts.product}`
   })
-  const area = createMemo(() => model.experiment()?.area ?? model.run()?.opening.scenario.lab)
+  const area = createMemo(
+    () => view.challengeArea() ?? model.experiment()?.area ?? model.run()?.opening.scenario.lab,
+  )
   createEffect(on([language, area, model.welcome], () => void model.learn(area()), { defer: true }))
   createEffect(on([model.experiment, view.face], () => view.setPicture(undefined)))
   onMount(() => onCleanup(listenForKeys(() => keyCommands(app))))
@@ -64,6 +74,11 @@ export function App(props: { connect: Connect }): JSX.Element {
         </Match>
         <Match when={view.face() === 'compare'}>
           <Compare />
+        </Match>
+        <Match when={view.face() === 'challenge'}>
+          <Downloaded>
+            <Challenges />
+          </Downloaded>
         </Match>
         <Match when={view.face() === 'workbench'}>
           <Frame />

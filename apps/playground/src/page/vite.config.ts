@@ -1,5 +1,6 @@
 import { defineConfig, type Plugin } from 'vite'
 import solid from 'vite-plugin-solid'
+import { sandbox } from './challenge/sandbox/plugin.ts'
 import { splitAreas } from './split/plugin.ts'
 
 /**
@@ -21,15 +22,19 @@ const preloadMain: Plugin = {
   },
 }
 
-/** The page is static files that work under any path. */
-export default defineConfig({
-  base: './',
-  plugins: [solid(), preloadMain],
+const sources = {
   resolve: {
     conditions: ['@lockstep/source', 'module', 'browser', 'development|production'],
   },
   // Packages that also run in Node ask in this way where they are. The page then leaves that code out.
   define: { 'typeof process': '"undefined"' },
+}
+
+/** The page is static files that work under any path. */
+export default defineConfig({
+  ...sources,
+  base: './',
+  plugins: [solid(), preloadMain, sandbox(sources)],
   worker: { format: 'es', plugins: () => [splitAreas()] },
   build: { target: 'es2023', outDir: '../../dist/page', emptyOutDir: true },
 })

@@ -8,15 +8,19 @@ const policy = [
   "font-src 'self'",
   "connect-src 'self'",
   "worker-src 'self'",
+  "frame-src 'self'",
   "manifest-src 'self'",
   "base-uri 'none'",
   "form-action 'none'",
   "frame-ancestors 'none'",
 ].join('; ')
 
-/** The headers of every answer. The page may run its own scripts and workers, and nothing else. */
-export function setSecurityHeaders(response: ServerResponse): void {
-  response.setHeader('Content-Security-Policy', policy)
+/** The frame that runs a reader's code has no origin. The rest of its policy is in its file, for static hosts. */
+const sandboxPolicy = "frame-ancestors 'self'; sandbox allow-scripts"
+
+/** The headers of every answer. The page may run its own scripts, workers and frames, and nothing else. */
+export function setSecurityHeaders(url: string | undefined, response: ServerResponse): void {
+  response.setHeader('Content-Security-Policy', url === '/sandbox.html' ? sandboxPolicy : policy)
   response.setHeader('X-Content-Type-Options', 'nosniff')
   response.setHeader('Referrer-Policy', 'no-referrer')
   response.setHeader('Cross-Origin-Opener-Policy', 'same-origin')

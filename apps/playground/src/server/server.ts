@@ -68,7 +68,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   }
   const files = sirv(options.page, { etag: true })
   const http = createServer((request, response) => {
-    setSecurityHeaders(response)
+    setSecurityHeaders(request.url, response)
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.writeHead(405, { Allow: 'GET, HEAD' }).end()
       return

@@ -1,5 +1,6 @@
 // Over 450 lines: all texts of the page in one place, so that a second language is a second file.
 import type { Relation } from '@lockstep/patterns/lab'
+import { challenge } from './challenge.ts'
 import { kinds } from './kinds.ts'
 import { numbersIn } from './numbers.ts'
 import { pictures } from './pictures.ts'
@@ -23,6 +24,8 @@ export const en = {
   duration: aboutMs,
   clockMs: (us: number) => fixed3.format(us / 1000),
   ms: 'ms',
+
+  challenge,
 
   top: {
     edited: 'edited',
@@ -447,6 +450,8 @@ export const en = {
     title: 'How to use this page',
     first: 'What to do first',
     firstOn: {
+      challenge:
+        'Change the code, and press Try. If a run fails, step through it to the call that went wrong.',
       home: 'Choose “See an election”. It needs no knowledge and takes a few minutes.',
       lesson:
         'Read the step of the guide, and press Next. The page plays the run to the next moment that matters. Then right-click a node to crash it, and see what the others do.',

@@ -1,6 +1,7 @@
 // Over 450 lines, as in English: all texts of the page in one place.
 import type { Texts } from './en.ts'
 import { numbersIn } from './numbers.ts'
+import { challengeZh } from './zh-challenge.ts'
 import { kindsZh } from './zh-kinds.ts'
 import { picturesZh } from './zh-pictures.ts'
 import { readerZh } from './zh-reader.ts'
@@ -30,6 +31,8 @@ export const zh: Texts = {
   duration: aboutMs,
   clockMs: (us) => fixed3.format(us / 1000),
   ms: '毫秒',
+
+  challenge: challengeZh,
 
   top: {
     edited: '已修改',
@@ -441,6 +444,7 @@ export const zh: Texts = {
     title: '如何使用这个页面',
     first: '先做什么',
     firstOn: {
+      challenge: '修改代码，然后按“评测”。如果某次运行失败，就单步查看，找到出错的那次调用。',
       home: '选择“观看一次选举”。它不需要预备知识，只要几分钟。',
       lesson:
         '阅读讲解的这一步，然后按“下一步”。页面会把运行播放到下一个重要的时刻。接着右键点击一个节点，让它崩溃，看看其他节点怎么做。',

@@ -69,6 +69,16 @@ export const views: readonly PageView[] = [
     shows: '[data-testid="sequence"]',
     steps: (page) => page.keyboard.press('ArrowRight'),
   },
+  { name: 'challenges', query: 'view=challenge', shows: '[data-challenge]' },
+  {
+    name: 'challenge',
+    query: 'challenge=raft-up-to-date',
+    shows: '.cm-content',
+    steps: async (page) => {
+      await page.getByTestId('try').click()
+      await page.locator('.replay [data-is="committed"]').first().waitFor()
+    },
+  },
   { name: 'live', query: '', shows: '[data-experiment]', steps: startsLive },
   {
     name: 'help',

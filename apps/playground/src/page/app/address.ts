@@ -1,10 +1,10 @@
 /**
  * What the page shows: the map or an area, one experiment for a reader, the same run with every
- * instrument, or beside another run.
+ * instrument, the run beside another one, or the challenges.
  */
-export type Face = 'home' | 'lesson' | 'workbench' | 'compare'
+export type Face = 'home' | 'lesson' | 'workbench' | 'compare' | 'challenge'
 
-const named: readonly Face[] = ['workbench', 'compare']
+const named: readonly Face[] = ['workbench', 'compare', 'challenge']
 
 /** What the address of the page says: which face, which run, and which moment of it. */
 export interface Address {
@@ -13,7 +13,9 @@ export interface Address {
   readonly area: string | undefined
   /** The id of an experiment. */
   readonly experiment: string | undefined
-  /** The scenario, if it is not that of the experiment. */
+  /** The id of a challenge. Without one, the face of the challenges lists them. */
+  readonly challenge: string | undefined
+  /** The scenario, if it is not that of the experiment. In a challenge: somebody's code. */
   readonly link: string | undefined
   /** The step of the guide, from 0. */
   readonly step: number
@@ -26,26 +28,30 @@ export const homeAddress: Address = {
   face: 'home',
   area: undefined,
   experiment: undefined,
+  challenge: undefined,
   link: undefined,
   step: 0,
   atMs: undefined,
 }
 
 /** These parameters belong to the run. All others, such as the language, stay. */
-const own = ['area', 'experiment', 'view', 'step', 'at'] as const
+const own = ['area', 'experiment', 'challenge', 'view', 'step', 'at'] as const
 
 /** Reads an address. A number that makes no sense counts as missing. */
 export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Address {
   const given = new URLSearchParams(search)
   const experiment = given.get('experiment') ?? undefined
+  const challenge = given.get('challenge') ?? undefined
+  const view = challenge === undefined ? given.get('view') : 'challenge'
   const link = hash.length > 1 ? hash.slice(1) : undefined
   const isHome = experiment === undefined && link === undefined
   const step = Number(given.get('step') ?? 1)
   const at = Number(given.get('at') ?? Number.NaN)
   return {
-    face: named.find((face) => face === given.get('view')) ?? (isHome ? 'home' : 'lesson'),
+    face: named.find((face) => face === view) ?? (isHome ? 'home' : 'lesson'),
     area: given.get('area') ?? undefined,
     experiment,
+    challenge,
     link,
     step: Number.isSafeInteger(step) && step > 0 ? step - 1 : 0,
     atMs: Number.isFinite(at) && at >= 0 ? at : undefined,
@@ -55,14 +61,15 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
 /** Writes an address into a URL. */
 export function writeAddress(
   into: URL,
-  { face, area, experiment, link, step, atMs }: Address,
+  { face, area, experiment, challenge, link, step, atMs }: Address,
 ): URL {
   const url = new URL(into)
   for (const name of own) url.searchParams.delete(name)
   url.hash = link ?? ''
   if (area !== undefined) url.searchParams.set('area', area)
   if (experiment !== undefined) url.searchParams.set('experiment', experiment)
-  if (named.includes(face)) url.searchParams.set('view', face)
+  if (challenge !== undefined) url.searchParams.set('challenge', challenge)
+  else if (named.includes(face)) url.searchParams.set('view', face)
   if (step > 0) url.searchParams.set('step', String(step + 1))
   if (atMs !== undefined) url.searchParams.set('at', String(atMs))
   return url

@@ -29,14 +29,21 @@ const speedStep = Math.sqrt(10)
 /** The commands that have a key on the present face of the page, in the order of the help. */
 export function keyCommands(app: App): readonly Command[] {
   const face = app.view.face()
+  // A challenge plays a run of its own.
+  if (face === 'challenge') return group('page', pageRows(app))
   const isTraced = app.model.traced() !== undefined
   return [
     ...(face === 'lesson' ? group('go', stepRows(app)) : []),
-    ...(face === 'home' ? [] : group('play', playRows(app))),
+    ...(face === 'home' ? [] : playCommands(app)),
     ...(face === 'workbench' ? group('go', placeRows(app)) : []),
     ...(face === 'home' || face === 'compare' || isTraced ? [] : group('do', doRows(app))),
     ...group('page', pageRows(app)),
   ]
+}
+
+/** The commands that move through a run. */
+export function playCommands(app: App): readonly Command[] {
+  return group('play', playRows(app))
 }
 
 /** The way through a guide. */
@@ -112,7 +119,7 @@ function pageRows({ view }: App): readonly Row[] {
 export function allCommands(app: App): readonly Command[] {
   const { model, view } = app
   const say = texts.commands
-  const run = model.run()
+  const run = view.face() === 'challenge' ? undefined : model.run()
   const rows: Row[] =
     run === undefined
       ? []
@@ -143,7 +150,7 @@ export function allCommands(app: App): readonly Command[] {
           say.experiment(titleOf(model, card)),
           [],
           () => {
-            if (view.face() === 'home') view.setFace('lesson')
+            if (view.face() === 'home' || view.face() === 'challenge') view.setFace('lesson')
             void openExperiment(model, card)
           },
         ],

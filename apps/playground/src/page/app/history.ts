@@ -15,10 +15,15 @@ function presentAddress({ model, view, guide }: App): Address {
   const isSimulated = run?.opening.world === 'simulated'
   const isOwn = isSimulated && (experiment === undefined || isEdited(model))
   if (face === 'home') return { ...homeAddress, area: view.area() }
+  if (face === 'challenge') {
+    const { challenge, link } = view.challenge()
+    return { ...homeAddress, face, challenge, link }
+  }
   const isAtStep = face === 'lesson' && (guide.place()?.row ?? -1) === row
   return {
     face,
     area: undefined,
+    challenge: undefined,
     experiment: experiment?.id,
     link: isOwn ? run.opening.link : undefined,
     step: face === 'lesson' ? guide.index() : 0,
@@ -67,13 +72,13 @@ export function followAddress(app: App, isOpening: () => boolean): void {
   })
 }
 
-function placeOf({ face, area, experiment }: Address): string {
-  return `${face} ${experiment ?? area ?? ''}`
+function placeOf({ face, area, experiment, challenge }: Address): string {
+  return `${face} ${experiment ?? challenge ?? area ?? ''}`
 }
 
-/** Copies the address of the run, with its moment and its step. */
-export async function copyLink(app: App): Promise<void> {
-  const url = writeAddress(new URL(location.href), presentAddress(app))
+/** Copies the address of the run, with its moment and its step, or another address. */
+export async function copyLink(app: App, address = presentAddress(app)): Promise<void> {
+  const url = writeAddress(new URL(location.href), address)
   const { notices } = app.model
   try {
     await navigator.clipboard.writeText(url.href)

@@ -6,6 +6,7 @@ import type { Address } from './address.ts'
 import { labOf } from './lab.ts'
 import type { App } from './context.ts'
 import type { Model } from './model.ts'
+import { saveFile } from './save-file.ts'
 
 const seeds = 2 ** 32
 
@@ -17,8 +18,9 @@ export async function openAddress(app: App, address: Address): Promise<void> {
   const { model, view, guide } = app
   const { face, experiment, link, step, atMs } = address
   view.setArea(address.area)
+  view.setChallenge(address)
   view.setFace(face)
-  if (face === 'home') {
+  if (face === 'home' || face === 'challenge') {
     model.player.pause()
     return
   }
@@ -82,14 +84,8 @@ export function saveScenario(model: Model): void {
   if (opened === undefined) return
   const guide = opened.guide ?? writtenGuide(model)
   const scenario = guide === undefined ? opened : { ...opened, guide }
-  const url = URL.createObjectURL(
-    new Blob([`${JSON.stringify(scenario, undefined, 2)}\n`], { type: 'application/json' }),
-  )
-  const anchor = document.createElement('a')
-  anchor.href = url
-  anchor.download = `${model.experiment()?.id ?? scenario.lab}-${scenario.seed}.json`
-  anchor.click()
-  setTimeout(() => URL.revokeObjectURL(url))
+  const name = `${model.experiment()?.id ?? scenario.lab}-${scenario.seed}.json`
+  saveFile(name, `${JSON.stringify(scenario, undefined, 2)}\n`, 'application/json')
 }
 
 /** The guide of the experiment as a scenario holds it, in the language of the page. */

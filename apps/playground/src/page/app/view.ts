@@ -1,11 +1,13 @@
 import type { PictureKind } from '@lockstep/sim'
 import { type Accessor, createSignal } from 'solid-js'
-import { type Face, readAddress } from './address.ts'
+import { type Address, type Face, readAddress } from './address.ts'
 import { createSetting } from './settings.ts'
 import { createTheme, type Theme } from './theme.ts'
 
 /** The dialog that is open. */
 type Dialog = 'help' | 'palette' | 'partition'
+
+type OpenChallenge = Pick<Address, 'challenge' | 'link'>
 
 /** The arrangement of the page: open panels, and their filters. */
 export interface View {
@@ -14,6 +16,12 @@ export interface View {
   /** The area whose lessons the first page lists in place of the map. */
   readonly area: Accessor<string | undefined>
   readonly setArea: (area: string | undefined) => void
+  /** The challenge that is open, and the code that came with its link. */
+  readonly challenge: Accessor<OpenChallenge>
+  readonly setChallenge: (challenge: OpenChallenge) => void
+  /** The area whose words the open challenge needs. */
+  readonly challengeArea: Accessor<string | undefined>
+  readonly setChallengeArea: (area: string | undefined) => void
   /** The tab of the pictures that the reader chose. `undefined` is the main picture. */
   readonly picture: Accessor<PictureKind | 'code' | undefined>
   readonly setPicture: (kind: PictureKind | 'code' | undefined) => void
@@ -66,7 +74,13 @@ export function createView(): View {
   const [query, setQuery] = createSignal('')
   const [picture, setPicture] = createSignal<PictureKind | 'code'>()
   const [area, setArea] = createSignal(readAddress(location).area)
+  const [challenge, setChallenge] = createSignal<OpenChallenge>(readAddress(location))
+  const [challengeArea, setChallengeArea] = createSignal<string>()
   return {
+    challenge,
+    setChallenge: (next) => setChallenge(next),
+    challengeArea,
+    setChallengeArea: (next) => setChallengeArea(next),
     area,
     setArea: (next) => setArea(next),
     picture,

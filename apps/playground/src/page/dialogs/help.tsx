@@ -15,7 +15,7 @@ export function Help(): JSX.Element {
   const half = (): number => Math.ceil(commands().length / 2)
   return (
     <Dialog title={texts.help.title} class="help" close={() => app.view.setDialog(undefined)}>
-      <Show when={app.view.face() !== 'home'}>
+      <Show when={app.view.face() !== 'home' && app.view.face() !== 'challenge'}>
         <h3>{texts.help.legend}</h3>
         <Show when={app.model.traced() === undefined} fallback={<p>{texts.help.calls}</p>}>
           <Legend />

@@ -1,10 +1,11 @@
-import { For, type JSX } from 'solid-js'
+import { For, type JSX, Show } from 'solid-js'
 import { termOf } from '../../search/term.ts'
 import type { Address } from '../app/address.ts'
 import { type Group, groupsOf } from '../app/catalogue.ts'
 import { useApp } from '../app/context.ts'
 import type { Model } from '../app/model.ts'
 import { titleOf } from '../app/scenarios.ts'
+import { ChallengeTile } from './challenge-links.tsx'
 import { Link } from '../parts/link.tsx'
 import { texts } from '../texts.ts'
 import { Sketch, type SketchKind } from './sketch.tsx'
@@ -45,6 +46,9 @@ export function AreaMap(): JSX.Element {
           </section>
         )}
       </For>
+      <Show when={model.welcome()}>
+        <ChallengeTile />
+      </Show>
     </nav>
   )
 }

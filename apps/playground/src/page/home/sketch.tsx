@@ -2,8 +2,8 @@ import type { PictureKind } from '@lockstep/sim'
 import { For, type JSX } from 'solid-js'
 import { epochVariable } from '../stage/ink.ts'
 
-/** A picture, or the sequence diagram of a traced lesson. */
-export type SketchKind = PictureKind | 'sequence'
+/** A picture, the sequence diagram of a traced lesson, or the editor of a challenge. */
+export type SketchKind = PictureKind | 'sequence' | 'code'
 
 type Block = readonly [x: number, y: number, width: number, height: number, colour: number]
 
@@ -11,6 +11,15 @@ type Block = readonly [x: number, y: number, width: number, height: number, colo
 const sketches: Readonly<
   Record<SketchKind, { readonly blocks: readonly Block[]; readonly lines?: string }>
 > = {
+  code: {
+    blocks: [
+      [30, 6, 110, 10, 0],
+      [46, 22, 84, 10, 2],
+      [46, 38, 124, 10, 1],
+      [30, 54, 16, 10, 0],
+    ],
+    lines: 'M20 2V68',
+  },
   ring: {
     blocks: [
       [92, 2, 16, 16, 1],

@@ -4,6 +4,7 @@ import { useApp } from '../app/context.ts'
 import type { Model } from '../app/model.ts'
 import { openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
 import { following } from '../app/catalogue.ts'
+import { LessonChallenges } from '../home/challenge-links.tsx'
 import { texts } from '../texts.ts'
 import { Ask } from '../telling/ask.tsx'
 import { Deeds } from './deeds.tsx'
@@ -47,6 +48,7 @@ export function Story(): JSX.Element {
           </Show>
           <Show when={isLast()}>
             <Takeaways title={texts.lesson.remember} lines={guide.words()?.remember} />
+            <LessonChallenges />
           </Show>
         </div>
         <div class="row story-ways">

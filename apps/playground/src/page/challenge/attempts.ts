@@ -1,0 +1,57 @@
+import { type Accessor, createSignal, onCleanup } from 'solid-js'
+import type { Progress } from '../../challenges/grading/report.ts'
+import { type Graded, Sandbox } from './sandbox/sandbox.ts'
+
+/** The outcome of one attempt, with the code that was graded. */
+export type Attempt = Graded & { readonly code: string }
+
+/** The grading of one challenge: what runs now, and how the last attempt ended. */
+export interface Attempts {
+  readonly isRunning: Accessor<boolean>
+  /** The newest progress of each stage. */
+  readonly progress: Accessor<readonly Progress[]>
+  readonly last: Accessor<Attempt | undefined>
+  /** Whether the last attempt had no grader. */
+  readonly isUnavailable: Accessor<boolean>
+  run(code: string): Promise<Attempt | undefined>
+  stop(): void
+}
+
+/** Every attempt gets a sandbox of its own, so that nothing of an earlier one is left. */
+export function createAttempts(id: string): Attempts {
+  const [running, setRunning] = createSignal<Sandbox>()
+  const [progress, setProgress] = createSignal<readonly Progress[]>([])
+  const [last, setLast] = createSignal<Attempt>()
+  const [isUnavailable, setUnavailable] = createSignal(false)
+  let spare: Sandbox | undefined = new Sandbox()
+  let isLeft = false
+  const stop = (): void => {
+    running()?.end()
+    setRunning(undefined)
+    setProgress([])
+  }
+  onCleanup(() => {
+    isLeft = true
+    stop()
+    spare?.end()
+  })
+  const run = async (code: string): Promise<Attempt | undefined> => {
+    stop()
+    const sandbox = spare ?? new Sandbox()
+    spare = undefined
+    setRunning(sandbox)
+    setLast(undefined)
+    setUnavailable(false)
+    const [firstSeed = 0] = crypto.getRandomValues(new Uint32Array(1))
+    const graded = await sandbox.grade({ id, code, firstSeed }, (now) =>
+      setProgress((before) => [...before.filter(({ stage }) => stage !== now.stage), now]),
+    )
+    if (isLeft || running() !== sandbox) return undefined
+    setRunning(undefined)
+    setUnavailable(graded === undefined)
+    if (graded === undefined) return undefined
+    spare = new Sandbox()
+    return setLast({ ...graded, code })
+  }
+  return { isRunning: () => running() !== undefined, progress, last, isUnavailable, run, stop }
+}

@@ -1,0 +1,101 @@
+import { createEffect, createMemo, For, type JSX, Show } from 'solid-js'
+import type { ChallengeCard } from '../../challenges/card.ts'
+import { cards } from '../../challenges/cards.ts'
+import { useApp } from '../app/context.ts'
+import { Search } from '../home/search.tsx'
+import { LanguageSwitch } from '../panels/language-switch.tsx'
+import { Notices } from '../panels/notices.tsx'
+import { Brand } from '../parts/brand.tsx'
+import { Link } from '../parts/link.tsx'
+import { PageButtons } from '../parts/page-buttons.tsx'
+import { texts } from '../texts.ts'
+import { Desk } from './desk.tsx'
+import { passKey, wordsOf } from '../app/challenge-words.ts'
+
+/** The face of the challenges: one of them, or the list. */
+export function Challenges(): JSX.Element {
+  const { view } = useApp()
+  const card = createMemo(() => cards.find(({ id }) => id === view.challenge().challenge))
+  const title = (): string | undefined => ((one) => one && wordsOf(one).title)(card())
+  createEffect(() => {
+    document.title = `${title() ?? texts.challenge.all} · ${texts.product}`
+  })
+  return (
+    <div class={card() === undefined ? 'home' : 'challenge'}>
+      <header class="lesson-bar">
+        <Brand />
+        <p class="crumbs">
+          <Show when={title()}>
+            <Link to={{ face: 'challenge' }}>{texts.challenge.all}</Link>
+            <strong>{title()}</strong>
+          </Show>
+        </p>
+        <span class="spring" />
+        <Search />
+        <LanguageSwitch />
+        <div class="row tight">
+          <PageButtons />
+        </div>
+      </header>
+      <Show when={card()} keyed fallback={<List />}>
+        {(open) => <Desk card={open} />}
+      </Show>
+      <Notices />
+    </div>
+  )
+}
+
+function List(): JSX.Element {
+  const { view } = useApp()
+  const isProtocol = ({ area }: ChallengeCard): boolean => area === 'protocols'
+  return (
+    <main>
+      <Link to={{}} class="to-map">
+        ‹ {texts.home.open}
+      </Link>
+      <h1>{texts.challenge.all}</h1>
+      <p class="lead">{texts.challenge.lead}</p>
+      <Show when={view.challenge().challenge}>
+        {(id) => <p role="alert">{texts.challenge.unknown(id().slice(0, 64))}</p>}
+      </Show>
+      <div class="area">
+        <For each={[false, true]}>
+          {(ofProtocols) => (
+            <section>
+              <h2>{ofProtocols ? texts.challenge.protocols : texts.challenge.rules}</h2>
+              <ol>
+                <For each={cards.filter((card) => isProtocol(card) === ofProtocols)}>
+                  {(card) => <Entry card={card} />}
+                </For>
+              </ol>
+            </section>
+          )}
+        </For>
+      </div>
+    </main>
+  )
+}
+
+function Entry(props: { card: ChallengeCard }): JSX.Element {
+  const { finished } = useApp()
+  const { card } = props
+  return (
+    <li>
+      <Link to={{ face: 'challenge', challenge: card.id }} data-challenge={card.id}>
+        <span class="number">
+          <Show
+            when={finished.ids().has(passKey(card))}
+            fallback={card.id === 'blank' ? '+' : cards.indexOf(card) + 1}
+          >
+            <span aria-hidden="true">✓</span>
+            <span class="for-ears">{texts.challenge.results.passed}</span>
+          </Show>
+        </span>
+        <span class="what">
+          <strong>{wordsOf(card).title}</strong>
+          <span>{wordsOf(card).summary}</span>
+        </span>
+      </Link>
+    </li>
+  )
+}

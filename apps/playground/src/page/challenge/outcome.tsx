@@ -1,0 +1,92 @@
+import { Speaker } from '@lockstep/sim'
+import { For, Index, type JSX, Show } from 'solid-js'
+import type { ChallengeCard } from '../../challenges/card.ts'
+import type { Progress, Report } from '../../challenges/grading/report.ts'
+import { sayNote } from '../../challenges/sentences.ts'
+import { language, say, texts } from '../texts.ts'
+import type { Attempt } from './attempts.ts'
+import { wordsOf } from '../app/challenge-words.ts'
+
+/** One cell for each stored scenario and each seed. The run that failed is red. */
+export function Strip(props: {
+  progress: readonly Progress[]
+  report: Report | undefined
+}): JSX.Element {
+  const cells = (stage: Progress['stage']): readonly string[] => {
+    const { done = 0, of = 0 } = props.progress.find((one) => one.stage === stage) ?? {}
+    const { report } = props
+    const isFailed =
+      report?.verdict !== undefined && (stage === 'seeds') === (report.found !== undefined)
+    return Array.from({ length: Math.min(of, 200) }, (_, at) => {
+      if (isFailed && at === done - 1) return 'failed'
+      return at < done ? 'done' : 'open'
+    })
+  }
+  return (
+    <div class="runs" aria-hidden="true">
+      <For each={['scenarios', 'seeds'] as const}>
+        {(stage) => (
+          <span data-stage={stage}>
+            <Index each={cells(stage)}>{(cell) => <i data-is={cell()} />}</Index>
+          </span>
+        )}
+      </For>
+    </div>
+  )
+}
+
+/** What grading found, in sentences. */
+export function Outcome(props: {
+  card: ChallengeCard
+  attempt: Attempt
+  isStale: boolean
+}): JSX.Element {
+  const report = (): Report => props.attempt.report
+  const goal = (): string | undefined => {
+    const { goal: id = '' } = report()
+    return props.card.goals.some((one) => one.id === id) ? wordsOf(props.card).goals[id] : undefined
+  }
+  const note = (): string | undefined => {
+    const { fact, line } = report().note ?? {}
+    return fact && texts.challenge.note(sayNote(fact, language()), line)
+  }
+  return (
+    <div class="graded" data-testid="graded" data-result={report().result}>
+      <h2>{texts.challenge.results[report().result]}</h2>
+      <Show when={goal()}>{(line) => <p>{texts.challenge.missed(line())}</p>}</Show>
+      <Show when={verdictOf(report())}>{(line) => <p>{texts.challenge.stop(line())}</p>}</Show>
+      {/* The editor shows a note that has a line, for as long as the code is the same. */}
+      <p classList={{ 'for-ears': report().note?.line !== undefined && !props.isStale }}>
+        {note()}
+      </p>
+      <p class="hint">
+        {originOf(report())} {props.attempt.isPictureLost === true && texts.challenge.noPicture}{' '}
+        {props.isStale && texts.challenge.stale}
+      </p>
+      <Show when={report().output.length > 0}>
+        <details>
+          <summary>{texts.challenge.output}</summary>
+          <pre>{report().output.join('\n')}</pre>
+        </details>
+      </Show>
+    </div>
+  )
+}
+
+function verdictOf({ verdict, recording }: Report): string | undefined {
+  if (verdict === undefined) return undefined
+  if (verdict.fact === undefined || recording === undefined) return say(verdict.text)
+  const { names, sentences } = recording.speech
+  const options = { language: language(), sentences: sentences[language()], names: new Map(names) }
+  return new Speaker(options).say(verdict.fact)
+}
+
+function originOf({ result, tried, found, recording, verdict }: Report): string {
+  if (result === 'passed') return texts.challenge.tried(tried)
+  if (found !== undefined)
+    return texts.challenge.bySeed(found.seed, found.steps, recording?.steps ?? found.steps)
+  if (result === 'error') return ''
+  return verdict === undefined && tried.inputs > 0
+    ? texts.challenge.byInput
+    : texts.challenge.byScenario
+}

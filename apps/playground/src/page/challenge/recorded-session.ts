@@ -1,0 +1,61 @@
+import type { Scenario } from '@lockstep/sim'
+import type { Recording } from '../../challenges/grading/recording.ts'
+import { type FromSession, protocolVersion, type ToSession } from '../../session/protocol.ts'
+import type { Connect } from '../session/transport.ts'
+import { texts } from '../texts.ts'
+
+/** The page's model wants a scenario, and a recording needs only its name. */
+export function scenarioOf({ lab, seed, nodes }: Recording): Scenario {
+  const work = { script: [], timeoutMs: 1 }
+  return { v: 1, lab, seed, nodes: nodes.length, work, faults: [], healMs: 1, quietMs: 0 }
+}
+
+/** A session that has one finished run. It runs no code, so nothing can be done to that run. */
+export function connectRecording(recording: Recording): Connect {
+  return (listener) => {
+    const send = (messages: readonly FromSession[]): void =>
+      queueMicrotask(() => {
+        for (const message of messages) listener.message(message)
+      })
+    const ways = { see: '', break: '', live: '' }
+    send([
+      { type: 'welcome', version: protocolVersion, labs: [], experiments: [], ways, live: false },
+    ])
+    return { send: (request) => send(answersTo(request, recording)), close: () => {} }
+  }
+}
+
+function answersTo(asked: ToSession, recording: Recording): readonly FromSession[] {
+  const { request } = asked
+  if (asked.type === 'open') return opening(request, recording)
+  if (asked.type !== 'tell') {
+    return [{ type: 'refused', request, code: 'recorded', text: texts.challenge.recorded }]
+  }
+  const [, told = { text: '' }] = recording.told.findLast(([row]) => row <= asked.row) ?? []
+  return [{ type: 'told', request, row: asked.row, ...told }]
+}
+
+function opening(request: number, recording: Recording): readonly FromSession[] {
+  const { nodes, clients, epoch, speech, rows, changes, operations, verdicts, steps } = recording
+  const verdict = verdicts[0] ?? { is: 'holds', text: '' }
+  const end = rows.at(-1)?.at.at(-1) ?? 0
+  const scenario = scenarioOf(recording)
+  return [
+    {
+      type: 'opened',
+      request,
+      world: 'simulated',
+      scenario,
+      link: '',
+      nodes,
+      clients,
+      epoch,
+      speech,
+      fromRow: 0,
+    },
+    ...rows.map((chunk) => ({ type: 'rows', rows: chunk }) as const),
+    { type: 'summaries', fromRow: 0, changes },
+    { type: 'history', operations },
+    { type: 'judged', verdict, verdicts, traceHash: undefined, steps, end, marks: {} },
+  ]
+}

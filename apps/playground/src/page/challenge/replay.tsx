@@ -1,0 +1,103 @@
+import type { PictureKind } from '@lockstep/sim'
+import { createEffect, createMemo, type JSX, on, onCleanup, Show } from 'solid-js'
+import type { Recording } from '../../challenges/grading/recording.ts'
+import type { Report } from '../../challenges/grading/report.ts'
+import type { SimulatedCard } from '../../session/protocol.ts'
+import { playCommands } from '../app/commands.ts'
+import { type App, AppContext, useApp } from '../app/context.ts'
+import { createGuide } from '../app/guide.ts'
+import { listenForKeys } from '../app/keys.ts'
+import { Model } from '../app/model.ts'
+import { PlayerBar } from '../lesson/player-bar.tsx'
+import { Notices } from '../panels/notices.tsx'
+import { Pictures } from '../pictures/pictures.tsx'
+import { Telling } from '../pictures/telling.tsx'
+import { findingsOf } from '../run/findings.ts'
+import { texts } from '../texts.ts'
+import { windowOf } from './focus.ts'
+import { connectRecording, scenarioOf } from './recorded-session.ts'
+
+/** The run of a report in the area's own pictures, with a player of its own. */
+export function Replay(props: {
+  report: Report
+  recording: Recording
+  pictures: readonly PictureKind[]
+}): JSX.Element {
+  const { report, recording, pictures } = props
+  const outer = useApp()
+  const windowMs = windowOf(recording, report.note?.step)
+  const card = cardOf(recording, { pictures, windowMs })
+  const model = new Model(connectRecording(recording), (own) => void own.open(card.scenario, card))
+  const app: App = { ...outer, model, guide: createGuide(model, outer.finished) }
+  onCleanup(listenForKeys(() => playCommands(app)))
+  onCleanup(() => model.end())
+  const run = () => (model.recording.judged() === undefined ? undefined : model.run())
+  const violationRow = createMemo(() => {
+    const whole = run()
+    const verdicts = report.verdict === undefined ? recording.verdicts : [report.verdict]
+    return whole && findingsOf(whole, verdicts)[0]?.row
+  })
+  const callRow = (): number => run()?.trace.step.indexOf(report.note?.step ?? -1) ?? -1
+  createEffect(
+    on(model.recording.judged, () => {
+      const [whole, row] = [run(), violationRow()]
+      if (whole === undefined) return
+      // Lanes slide with the player, so they stay at the damage if only the last reads reveal it.
+      const endMs = windowMs[0] + (windowMs[1] - windowMs[0]) * 0.82
+      const isInSight =
+        row !== undefined && (pictures[0] !== 'lanes' || whole.timeOf(row) <= windowMs[1] * 1000)
+      if (isInSight) model.player.rest(row)
+      else model.player.seek(endMs * 1000)
+    }),
+  )
+  return (
+    <AppContext.Provider value={app}>
+      <section class="replay" aria-label={texts.challenge.run}>
+        <div class="row jumps">
+          <Show when={callRow() >= 0}>
+            <button
+              type="button"
+              class="link"
+              data-testid="to-call"
+              onClick={() => model.player.rest(callRow())}
+            >
+              {texts.challenge.toCall}
+            </button>
+          </Show>
+          <Show when={violationRow() !== undefined}>
+            <button
+              type="button"
+              class="link"
+              onClick={() => model.player.rest(violationRow() ?? 0)}
+            >
+              {texts.verdict.toViolation}
+            </button>
+          </Show>
+        </div>
+        <div class="lesson-stage">
+          <Show when={model.run()}>{(shown) => <Pictures run={shown()} />}</Show>
+          <Notices />
+        </div>
+        <div class="replay-foot">
+          <Telling />
+          <PlayerBar />
+        </div>
+      </section>
+    </AppContext.Provider>
+  )
+}
+
+function cardOf(recording: Recording, staging: SimulatedCard['staging']): SimulatedCard {
+  return {
+    kind: 'simulated',
+    id: '',
+    area: recording.lab,
+    minutes: 0,
+    after: [],
+    steps: [],
+    compare: [],
+    expect: { is: 'holds' },
+    scenario: scenarioOf(recording),
+    staging: { ...staging, ...(recording.cast && { cast: recording.cast }) },
+  }
+}

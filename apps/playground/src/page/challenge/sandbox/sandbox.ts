@@ -1,0 +1,95 @@
+import graderPath from 'virtual:grader'
+import { type Progress, silentReport } from '../../../challenges/grading/report.ts'
+import { type GraderMessage, readGraderMessage } from '../../../challenges/grading/report-schema.ts'
+import { Watchdog } from '../../../challenges/grading/watchdog.ts'
+
+/** What the page asks its grader. */
+export interface Answer {
+  readonly id: string
+  readonly code: string
+  readonly firstSeed: number
+}
+
+export type Graded = Extract<GraderMessage, { readonly report: unknown }>
+
+const startMsMax = 60_000
+/** A grader sends one message for each run. */
+const messagesMax = 2_000
+
+let graderText: string | undefined
+
+async function download(signal: AbortSignal): Promise<string> {
+  const response = await fetch(new URL(graderPath, document.baseURI), { signal })
+  if (!response.ok) throw new Error(`${graderPath}: status ${response.status}`)
+  return response.text()
+}
+
+/**
+ * A frame without an origin, network or storage, whose worker grades one answer. It starts at once, so that it is
+ * ready by the time that somebody has written the answer.
+ */
+export class Sandbox {
+  readonly #frame = document.createElement('iframe')
+  readonly #channel = new MessageChannel()
+  readonly #ending = new AbortController()
+  /** Whether the grader has started. */
+  readonly #started: Promise<boolean>
+
+  constructor() {
+    const signal = AbortSignal.any([this.#ending.signal, AbortSignal.timeout(startMsMax)])
+    this.#started = new Promise((resolve) => {
+      signal.addEventListener('abort', () => resolve(false))
+      this.#channel.port1.onmessage = () => resolve(true)
+      this.#start(signal).catch(() => resolve(false))
+    })
+  }
+
+  /** Grades, and then ends the sandbox. Resolves with `undefined` if it could not start, or was ended. */
+  async grade(
+    answer: Answer,
+    onProgress: (progress: Progress) => void,
+  ): Promise<Graded | undefined> {
+    const isStarted = await this.#started
+    let watchdog: Watchdog | undefined
+    try {
+      if (!isStarted || this.#ending.signal.aborted) return undefined
+      return await new Promise((resolve) => {
+        const giveUp = (why: Parameters<typeof silentReport>[0]): void =>
+          resolve({ report: silentReport(why, answer.firstSeed) })
+        let messages = 0
+        watchdog = new Watchdog(giveUp)
+        this.#ending.signal.addEventListener('abort', () => resolve(undefined))
+        this.#channel.port1.onmessage = ({ data }) => {
+          watchdog?.feed()
+          const message = ++messages > messagesMax ? undefined : readGraderMessage(data)
+          if (message === undefined) giveUp('unreadable')
+          else if ('report' in message) resolve(message)
+          else onProgress(message.progress)
+        }
+        this.#channel.port1.postMessage(answer)
+      })
+    } finally {
+      watchdog?.stop()
+      this.end()
+    }
+  }
+
+  /** Removing the frame stops its worker at once, which `terminate` would not. */
+  end(): void {
+    this.#ending.abort()
+    this.#channel.port1.close()
+    this.#frame.remove()
+  }
+
+  async #start(signal: AbortSignal): Promise<void> {
+    const frame = this.#frame
+    const loaded = new Promise((resolve) => frame.addEventListener('load', resolve, { once: true }))
+    frame.hidden = true
+    frame.sandbox.add('allow-scripts')
+    frame.src = new URL('sandbox.html', document.baseURI).href
+    document.body.append(frame)
+    graderText ??= await download(signal)
+    await loaded
+    frame.contentWindow?.postMessage(graderText, '*', [this.#channel.port2])
+  }
+}

@@ -1,0 +1,137 @@
+import { encodeLink } from '@lockstep/sim'
+import { createSignal, For, type JSX, Show } from 'solid-js'
+import type { ChallengeCard } from '../../challenges/card.ts'
+import { cards } from '../../challenges/cards.ts'
+import type { Report } from '../../challenges/grading/report.ts'
+import { homeAddress } from '../app/address.ts'
+import { useApp } from '../app/context.ts'
+import { copyLink } from '../app/history.ts'
+import { Link } from '../parts/link.tsx'
+import { Prose } from '../parts/prose.tsx'
+import { texts } from '../texts.ts'
+import type { Source } from './source.ts'
+import { wordsOf } from '../app/challenge-words.ts'
+
+interface Props {
+  card: ChallengeCard
+  source: Source
+  report: Report | undefined
+}
+
+/** The task with its goals, hints and explanation. */
+export function Task(props: Props): JSX.Element {
+  const app = useApp()
+  const { card, source } = props
+  const words = () => wordsOf(card)
+  const [hints, setHints] = createSignal(0)
+  const isPassed = (): boolean => props.report?.result === 'passed'
+  const share = (): void => {
+    const link = encodeLink({ code: source.code() })
+    void copyLink(app, { ...homeAddress, face: 'challenge', challenge: card.id, link })
+  }
+  return (
+    <aside class="story-panel panel" aria-label={texts.challenge.task}>
+      <div class="story-head">
+        <h1>{words().title}</h1>
+        <Show when={card.id !== 'blank'}>
+          <p class="meta">{texts.challenge.place(cards.indexOf(card) + 1, cards.length - 1)}</p>
+        </Show>
+      </div>
+      <div class="task">
+        <For each={words().task}>{(paragraph) => <Prose text={paragraph} />}</For>
+      </div>
+      <Goals card={card} report={props.report} />
+      <div class="hints" aria-live="polite">
+        <For each={words().hints.slice(0, hints())}>{(hint) => <Prose text={hint} />}</For>
+      </div>
+      <div class="row">
+        <button
+          type="button"
+          class="button large"
+          data-testid="hint"
+          disabled={hints() >= words().hints.length}
+          onClick={() => setHints(hints() + 1)}
+        >
+          {texts.challenge.hint}
+        </button>
+        <Show when={card.solution !== card.starter}>
+          <button
+            type="button"
+            class="button large"
+            data-testid="solution"
+            onClick={source.showSolution}
+          >
+            {texts.challenge.solution}
+          </button>
+        </Show>
+        <button type="button" class="button large" data-testid="copy-code-link" onClick={share}>
+          {texts.challenge.copyLink}
+        </button>
+      </div>
+      <Show when={isPassed() || source.kind() === 'solution'}>
+        <div class="takeaways" data-testid="explanation">
+          <h2>{texts.challenge.why}</h2>
+          <Prose text={words().explanation} />
+        </div>
+      </Show>
+      <Show when={isPassed() && cards[cards.indexOf(card) + 1]}>
+        {(next) => (
+          <Link to={{ face: 'challenge', challenge: next().id }}>
+            {texts.lesson.onward(wordsOf(next()).title)}
+          </Link>
+        )}
+      </Show>
+      <Reference card={card} />
+    </aside>
+  )
+}
+
+function Goals(props: Omit<Props, 'source'>): JSX.Element {
+  const standing = (id: string): 'met' | 'missed' | 'open' => {
+    if (props.report?.result === 'passed') return 'met'
+    return props.report?.goal === id ? 'missed' : 'open'
+  }
+  return (
+    <div class="goals">
+      <h2>{texts.challenge.toPass}</h2>
+      <ul>
+        <For each={props.card.goals}>
+          {({ id }) => (
+            <li data-standing={standing(id)}>
+              <span aria-hidden="true">{{ met: '✓', missed: '✕', open: '·' }[standing(id)]}</span>
+              {wordsOf(props.card).goals[id]}
+            </li>
+          )}
+        </For>
+      </ul>
+    </div>
+  )
+}
+
+/** What a node can do, the lessons, and where the code runs. */
+function Reference(props: { card: ChallengeCard }): JSX.Element {
+  const { model } = useApp()
+  const { area, id, lessons = [] } = props.card
+  return (
+    <>
+      <Show when={area === 'protocols'}>
+        <details class="node-help" open>
+          <summary>{texts.challenge.nodeHelp}</summary>
+          <For each={texts.challenge.nodeLines}>{(line) => <Prose text={line} />}</For>
+        </details>
+      </Show>
+      <span class="spring" />
+      <div class="small-print">
+        <For each={lessons}>
+          {(experiment) => (
+            <Link to={{ face: 'lesson', experiment }}>
+              {texts.challenge.lesson(model.words().experiments[experiment]?.title ?? experiment)}
+            </Link>
+          )}
+        </For>
+        <strong>{texts.challenge.contained}</strong>
+        <Prose text={texts.challenge.terminal(id)} />
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,92 @@
+import { numbersIn } from './numbers.ts'
+
+const { count } = numbersIn('en')
+
+function counted(n: number, noun: string): string {
+  return `${count.format(n)} ${noun}${n === 1 ? '' : 's'}`
+}
+
+/** What the challenges say beside their own words. */
+export const challenge = {
+  all: 'Challenges',
+  onMap: 'Challenges: write it yourself',
+  lead: 'Write a rule or a whole protocol, and let the simulator find your bug. Nothing to install.',
+  rules: 'One rule of a real system',
+  protocols: 'A whole protocol',
+  progress: (done: number, all: number) => `${count.format(done)} of ${count.format(all)} passed`,
+  fromLesson: 'Write it yourself',
+  unknown: (id: string) => `There is no challenge called “${id}”.`,
+  notDownloaded: 'This part of the page could not be loaded. Check your connection and reload.',
+
+  task: 'Task',
+  place: (n: number, all: number) => `Challenge ${count.format(n)} of ${count.format(all)}`,
+  toPass: 'To pass',
+  hint: 'Hint',
+  solution: 'Solution',
+  copyLink: 'Copy link',
+  why: 'Why it works',
+  lesson: (title: string) => `Lesson: ${title}`,
+  contained: 'Your code runs only in this browser',
+  terminal: (id: string) => `In your own editor: \`lockstep challenge ${id}\``,
+  nodeHelp: 'What a node can do',
+  nodeLines: [
+    '`self.id`, `self.nodes`, `self.peers`, `self.majority`',
+    '`self.on(type, (body, from) => reply)` handles a message. The handler may be `async`.',
+    '`self.send(to, type, body)` sends once.',
+    '`await self.call(to, type, body)` sends once, and gives the reply, or `undefined` after 200 ms.',
+    '`await self.ask(to, type, body)` sends again until the reply comes.',
+    '`await self.quorum(type, body)` asks all nodes, itself too, and gives the replies of the first majority.',
+    '`self.durable(name, initial)` has `.value` and `.set(value)`. A crash may lose a write until `await self.sync()` returns.',
+    '`await self.sleep(ms)`, `self.every(ms, task)`, `self.random()`',
+    '`self.show(name, value)` puts a value into the picture, and `console.log` prints below the result.',
+  ] as readonly string[],
+
+  editor: 'Your code, in TypeScript',
+  fromLink:
+    'This code came with the link. It runs only when you press Try, and your draft is kept.',
+  isSolution: 'This is a solution. Your draft is kept.',
+  badLink: 'The code in this link is damaged, so your own draft is shown.',
+  keep: 'Replace my draft with it',
+  toDraft: 'Back to my draft',
+  reset: 'Start over',
+  resetHint: 'Undo in the editor brings your code back',
+  save: 'Download',
+  saveLab: 'Save as a lab file',
+  unsaved: 'The browser cannot store this draft. Download it before you leave.',
+
+  try: 'Try',
+  tryHint: 'Ctrl+Enter in the editor',
+  cancel: 'Cancel',
+  stages: {
+    scenarios: 'Stored scenarios…',
+    inputs: 'Inputs…',
+    seeds: 'Fresh seeds…',
+    shrinking: 'Shrinking…',
+  },
+  unavailable: 'The sandbox could not start. Check your connection and try again.',
+  results: {
+    passed: 'Passed',
+    unsafe: 'Unsafe',
+    'too-careful': 'More careful than needed',
+    'no-progress': 'Not enough progress',
+    error: 'The code could not be graded',
+  },
+  stop: (sentence: string) => `${sentence}.`,
+  missed: (goal: string) => `Missed goal: ${goal}.`,
+  note: (sentence: string, line: number | undefined) =>
+    line === undefined ? `${sentence}.` : `Line ${line}: ${sentence}.`,
+  tried: ({ scenarios, inputs, seeds }: { scenarios: number; inputs: number; seeds: number }) =>
+    `Tried ${counted(scenarios, 'stored scenario')}${inputs === 0 ? '' : `, ${counted(inputs, 'input')}`} and ${counted(seeds, 'fresh seed')}. That is evidence, not a proof.`,
+  bySeed: (seed: number, before: number, after: number) =>
+    after < before
+      ? `Found by seed ${seed}, and shrunk from ${count.format(before)} steps to ${count.format(after)}.`
+      : `Found by seed ${seed}.`,
+  byScenario: 'Found by a stored scenario.',
+  byInput: 'Found in the table of inputs.',
+  stale: 'This result is for other code than the editor shows now.',
+  noPicture: 'This run cannot be drawn.',
+  output: 'Output of this run',
+  run: 'The run',
+  toCall: 'Go to the call',
+  recorded: 'This run is a recording. Change the code and try again.',
+}
