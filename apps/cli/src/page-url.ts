@@ -8,6 +8,11 @@ export function pageUrl(fragment: string): string {
   return `${usualPage}#${fragment}`
 }
 
+/** The address of an answer to a challenge on the page of `lockstep play`, from the fragment of its link. */
+export function challengeUrl(id: string, fragment: string): string {
+  return `${usualPage}?challenge=${id}#${fragment}`
+}
+
 /** The address of a listed experiment on the page of `lockstep play`. */
 export function experimentUrl(id: string, page = usualPage): string {
   return `${page}?experiment=${encodeURIComponent(id)}`

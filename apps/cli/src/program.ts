@@ -13,6 +13,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   swarm: async () => (await import('./swarm.ts')).addSwarm,
   campaign: async () => (await import('./campaign/campaign.ts')).addCampaign,
   judge: async () => (await import('./judge/judge.ts')).addJudge,
+  challenge: async () => (await import('./challenge/challenge.ts')).addChallenge,
   cluster: async () => (await import('./cluster.ts')).addCluster,
   node: async () => (await import('./node.ts')).addNode,
   kv: async () => (await import('./raft/kv.ts')).addKv,

@@ -1,6 +1,7 @@
 import { labs, tracedAreas } from '@lockstep/playground/areas'
 import { Playground } from '@lockstep/playground/browser'
 import type { Lab } from '@lockstep/sim'
+import { measureChallenges } from './challenges.ts'
 import { measureFrames } from './frames.ts'
 import { measureLoad } from './load.ts'
 
@@ -11,7 +12,8 @@ export interface PageRow {
   readonly goal: number | ''
 }
 
-/** Measures the built page in Chromium: how much a lesson of each area loads, and how long its scripts take a frame. */
+/** Measures the built page in Chromium: how much a lesson of each area loads, how long its scripts take a frame,
+ * and how long people wait for the grading of a challenge. */
 export async function benchPage(
   lab: Lab,
   { measureMs }: { readonly measureMs: number },
@@ -30,6 +32,7 @@ export async function benchPage(
       )
     }
     const { inFlight, sortedMs } = await measureFrames(playground, lab, measureMs)
+    const waits = await measureChallenges(playground, measureMs)
     const quantile = (share: number): number =>
       sortedMs[Math.ceil(sortedMs.length * share) - 1] ?? Number.NaN
     return [
@@ -38,6 +41,14 @@ export async function benchPage(
       row('frames', sortedMs.length),
       row('scripts of a frame p50, ms', quantile(0.5)),
       row('scripts of a frame p95, ms', quantile(0.95), 8),
+      ...waits.flatMap(({ outcome, medianMs, slowest, slowestMs }) => [
+        row(`${outcome} of a challenge, median ms`, medianMs),
+        row(
+          `${outcome} of the slowest one (${slowest}), ms`,
+          slowestMs,
+          outcome === 'pass' ? 10_000 : 3_000,
+        ),
+      ]),
     ]
   } finally {
     await playground.end()

@@ -1,0 +1,48 @@
+import type { Playground } from '@lockstep/playground/browser'
+import { answers } from '@lockstep/playground/challenge-answers'
+
+/** How long people wait from pressing Try to one kind of result. */
+export interface Wait {
+  readonly outcome: 'counterexample' | 'pass'
+  readonly medianMs: number
+  readonly slowest: string
+  readonly slowestMs: number
+}
+
+/** A trial run of the bench measures only the first challenge. */
+const trialMsMax = 500
+
+/**
+ * Grades the tempting answer and then the solution of each challenge. Try is pressed as soon as the editor is there,
+ * so the first wait includes the start of the sandbox.
+ */
+export async function measureChallenges(
+  playground: Playground,
+  measureMs: number,
+): Promise<readonly Wait[]> {
+  const times: { readonly id: string; readonly counterexample: number; readonly pass: number }[] =
+    []
+  for (const { id, tempting } of measureMs < trialMsMax ? answers.slice(0, 1) : answers) {
+    const { page } = await playground.open(`?session=worker&challenge=${id}`)
+    const waitFor = async (shown: string): Promise<number> => {
+      const began = performance.now()
+      await page.getByTestId('try').click()
+      await page.locator(shown).waitFor()
+      return performance.now() - began
+    }
+    await page.locator('.cm-content').fill(tempting.code)
+    const counterexample = await waitFor('.replay .pictures')
+    await page.getByTestId('solution').click()
+    times.push({ id, counterexample, pass: await waitFor('[data-result="passed"]') })
+    await page.close()
+  }
+  return (['counterexample', 'pass'] as const).map((outcome) => {
+    const sorted = times.toSorted((a, b) => a[outcome] - b[outcome])
+    return {
+      outcome,
+      medianMs: sorted[Math.floor(sorted.length / 2)]?.[outcome] ?? Number.NaN,
+      slowest: sorted.at(-1)?.id ?? '',
+      slowestMs: sorted.at(-1)?.[outcome] ?? Number.NaN,
+    }
+  })
+}

@@ -1,0 +1,72 @@
+import { type Challenge, type Report, sayNote } from '@lockstep/playground/challenges'
+import { encodeLink } from '@lockstep/sim'
+import { challengeUrl } from '../page-url.ts'
+import { counted } from '../terminal/output.ts'
+
+const headlines: Readonly<Record<Report['result'], string>> = {
+  passed: 'passed',
+  unsafe: 'unsafe',
+  'too-careful': 'more careful than needed',
+  'no-progress': 'not enough progress',
+  error: 'the code could not be graded',
+}
+
+/** How many steps up to the blamed call are printed. */
+const stepsShown = 8
+
+/** A report for programs. The recording is for the page. */
+export function reportDocument({ id }: Challenge, report: Report): unknown {
+  const { recording: _recording, note, ...rest } = report
+  return { id, ...rest, ...(note && { note: { ...note, text: sayNote(note.fact, 'en') } }) }
+}
+
+/** A report for people. */
+export function reportLines(
+  { id, words }: Challenge,
+  report: Report,
+  {
+    file,
+    code,
+    isOnPage,
+  }: { readonly file: string; readonly code: string; readonly isOnPage: boolean },
+): readonly string[] {
+  const { result, goal, verdict, note, found, tried, recording, output } = report
+  const place = note?.line === undefined ? '' : `${file}:${note.line}: `
+  const all = `${counted(tried.scenarios, 'stored scenario')}, ${counted(tried.inputs, 'input')}, ${counted(tried.seeds, 'seed')} from ${tried.firstSeed}`
+  const shrunk = found && recording && `; shrunk from ${found.steps} steps to ${recording.steps}`
+  const isWatchable = result !== 'passed' && recording !== undefined && isOnPage
+  const rows: readonly (readonly [string, readonly (string | false | undefined)[]])[] = [
+    ['Result', [headlines[result]]],
+    ['Missed', [goal && words.en.goals[goal]]],
+    ['Verdict', [verdict?.text]],
+    ['Code', [note && place + sayNote(note.fact, 'en')]],
+    ['Steps', stepsOf(report)],
+    ['Output', output],
+    ['Tried', [result === 'passed' ? `${all}. That is evidence, not a proof.` : all]],
+    [
+      'Found',
+      [found && `by seed ${found.seed}${shrunk ?? ''}. Repeat it with --seed ${found.seed}`],
+    ],
+    ['Watch', [isWatchable && `${challengeUrl(id, encodeLink({ code }))} (after: lockstep play)`]],
+  ]
+  return [
+    `${words.en.title} (${id})`,
+    ...rows.flatMap(([name, lines]) =>
+      lines
+        .filter((line) => typeof line === 'string')
+        .map((line, at) => (at === 0 ? name : '').padEnd(9) + line),
+    ),
+  ]
+}
+
+/** The last steps up to the blamed call. */
+function stepsOf({ recording, note }: Report): readonly string[] {
+  if (recording === undefined || note?.step === undefined) return []
+  const { step } = note
+  const steps = recording.rows.flatMap((rows) => rows.step)
+  const times = recording.rows.flatMap(({ at }) => at)
+  return recording.told
+    .filter(([row]) => (steps[row] ?? 0) <= step)
+    .slice(-stepsShown)
+    .map(([row, { text }]) => `${Math.round((times[row] ?? 0) / 1000)} ms  ${text}`)
+}

@@ -1,0 +1,80 @@
+import { mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { lockstep } from '../command.ts'
+
+const root = join(import.meta.dirname, '../../../..')
+let cwd = ''
+const challenge = (...args: string[]) => lockstep(['challenge', ...args], { cwd })
+
+beforeAll(async () => {
+  cwd = await mkdtemp(join(tmpdir(), 'lockstep-challenge-'))
+  await symlink(join(root, 'node_modules'), join(cwd, 'node_modules'))
+  await writeFile(join(cwd, 'package.json'), '{"type":"module"}')
+})
+afterAll(() => rm(cwd, { recursive: true }))
+
+test('a reader begins a challenge, fails it on a line, and passes it', async () => {
+  const { challenges } = JSON.parse((await challenge('--json')).stdout)
+  expect(challenges).toHaveLength(21)
+  expect((await challenge('ids-clock', '--lang', 'zh')).stdout).toContain('雪花算法')
+  const file = join(cwd, 'ids-clock.ts')
+  const starter = await readFile(file, 'utf8')
+
+  const failed = await challenge('ids-clock', 'ids-clock.ts')
+  expect(failed.stdout).toMatch(/^Code +ids-clock.ts:3: standing\(\d+, \d+\) returned 'later'$/m)
+  expect(failed.code).toBe(1)
+
+  // As Windows PowerShell saves it.
+  const solved = starter.replace(
+    "return 'later'",
+    "return ['earlier', 'same', 'later'][Math.sign(clockTick - lastTick) + 1]",
+  )
+  await writeFile(file, `\ufeff${solved.replaceAll('\n', '\r\n')}`, 'utf16le')
+  expect((await challenge('ids-clock')).code).toBe(2)
+  const passed = await challenge('ids-clock', 'ids-clock.ts', '--json', '--seed', '5')
+  expect([passed.code, JSON.parse(passed.stdout)]).toMatchObject([
+    0,
+    { result: 'passed', tried: { seeds: 100, firstSeed: 5 } },
+  ])
+})
+
+test.for([
+  [
+    'a promise that nobody awaits',
+    'Promise.resolve().then(() => null.x)',
+    /answer.ts:1: The code threw/,
+  ],
+  ['an exit', 'process.exit(0)', /stopped responding/],
+] as const)('%s is no pass', async ([, code, said]) => {
+  const solution =
+    'export const onTry = (state) => ({ none: "run", tried: "repeat" })[state] ?? "refuse"'
+  await writeFile(join(cwd, 'answer.ts'), `${code}\n${solution}`)
+  const { code: exit, stdout } = await challenge('tx-tcc-try', 'answer.ts')
+  expect([exit, stdout]).toEqual([1, expect.stringMatching(said)])
+})
+
+test("the manual's file of a teacher grades answers, and a wrong one says what it lacks", async () => {
+  const manual = await readFile(join(root, 'docs/challenges.md'), 'utf8')
+  const [, example = ''] = /```ts\n([^]*?)```/.exec(manual) ?? []
+  await writeFile(join(cwd, 'teacher.ts'), example)
+  const resultOf = async (comparison: string) => {
+    await writeFile(
+      join(cwd, 'mine.ts'),
+      `export const hasWon = (votes, voters) => votes ${comparison} voters / 2`,
+    )
+    return JSON.parse(
+      (await challenge('quorum', 'mine.ts', '--from', 'teacher.ts', '--json')).stdout,
+    )
+  }
+  expect(await resultOf('>')).toMatchObject({ result: 'passed' })
+  expect(await resultOf('>=')).toMatchObject({
+    result: 'unsafe',
+    verdict: { by: 'election safety' },
+  })
+
+  await writeFile(join(cwd, 'wrong.ts'), example.replace("id: 'quorum'", "id: '../quorum'"))
+  const { code, stderr } = await challenge('--from', 'wrong.ts')
+  expect([code, stderr]).toEqual([2, expect.stringContaining('default.0.id')])
+})
