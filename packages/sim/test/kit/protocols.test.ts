@@ -118,3 +118,16 @@ test('an error after an await crashes the node, and is a violation', async () =>
   )
   expect(verdict).toMatchObject({ by: 'no process throws', text: expect.stringContaining('late') })
 })
+
+test.each([
+  [799, 'holds'],
+  [800, 'holds'],
+  [801, 'violated'],
+])('with the heal at 800 ms, a request from %d ms that gets no answer: progress %s', (ms, is) => {
+  const history = [
+    { type: 'invoke', id: 1, at: ms * 1_000 },
+    { type: 'info', id: 1, at: (ms + 500) * 1_000 },
+  ]
+  const scenario = { healMs: 800, work: { timeoutMs: 500 } }
+  expect(answersAfterHeal.judge(history as never, scenario as never, 0).is).toBe(is)
+})

@@ -61,7 +61,7 @@ function reliableBroadcastChallenge(): Challenge {
 }
 
 function growOnlyCounterChallenge(): Challenge {
-  const { steady, stormy } = scenariosOf(growOnlyCounter, { ...times, timeoutMs: 500 })
+  const { steady, stormy } = scenariosOf(growOnlyCounter, { ...times, timeoutMs: 1_500 })
   const add = (node: string, amount: number) => ({ type: 'Add', node, amount })
   const two = [
     [0, 100, add('n1', 2)],

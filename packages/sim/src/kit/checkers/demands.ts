@@ -6,11 +6,18 @@ import { holds, operationsIn, violated } from './operations.ts'
 export const answersAfterHeal: Demand = {
   judge(history, scenario) {
     const { healMs, work } = scenario
-    const began = new Map<number, number>()
+    const heal = microseconds(healMs)
+    const due = new Map<number, number>()
     const late = history.find(({ type, at, id }) => {
-      if (type === 'invoke') began.set(id, Math.max(at, microseconds(healMs)))
-      // A client's clock counts whole milliseconds.
-      return type === 'info' && at >= (began.get(id) ?? at) + microseconds(work.timeoutMs - 1)
+      // A client's clock counts whole milliseconds, and a request up to the heal itself may be lost.
+      if (type === 'invoke')
+        due.set(
+          id,
+          at > heal
+            ? at + microseconds(work.timeoutMs - 1)
+            : heal + microseconds(work.timeoutMs + 1),
+        )
+      return type === 'info' && at >= (due.get(id) ?? Number.POSITIVE_INFINITY)
     })
     if (late === undefined) return holds({ say: 'progressed' })
     return violated('progress', { say: 'no-progress', ms: work.timeoutMs }, late)
