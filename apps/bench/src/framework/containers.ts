@@ -1,6 +1,8 @@
 // oxlint-disable-next-line import/no-unassigned-import -- it adds functions to Reflect
 import 'reflect-metadata'
-import { component, DefaultBeanFactory } from '@lockstep/framework/ioc'
+import { Aspect, autoProxyCreator, execution } from '@lockstep/framework/aop'
+import { annotationConfig } from '@lockstep/framework/decorators'
+import { BeanPostProcessor, component, DefaultBeanFactory, existing } from '@lockstep/framework/ioc'
 import { asFunction, createContainer, InjectionMode } from 'awilix'
 import { Container } from 'inversify'
 import { container as tsyringe, injectable, Lifecycle } from 'tsyringe'
@@ -8,16 +10,25 @@ import type { Contest } from '../patterns/contest.ts'
 import { chainOf, graph, type PartClass, top } from './graph.ts'
 
 type Needs = ReadonlyMap<PartClass, readonly PartClass[]>
-/** A post-processor sees a `watched` prototype. The peers have none, and make a plain prototype. */
+/** Post-processors see a `watched` prototype. The peers have none, and make a plain prototype. */
 type Scope = 'singleton' | 'prototype' | 'watched'
 
 /** Makes a container with some classes. Returns the function that asks it for one of them. */
 type Build = (needs: Needs, scope: Scope) => (type: PartClass) => { count(): number }
 
+/** Adds the post-processors of a program with decorators and an aspect. Its advice is for other beans. */
+function watch(factory: DefaultBeanFactory): void {
+  const aspect = existing(Aspect, { pointcut: execution('*Service.*'), before: () => undefined })
+  const processors = [annotationConfig(), autoProxyCreator()]
+  factory.register(aspect, ...processors)
+  for (const { name } of processors)
+    factory.addBeanPostProcessor(factory.getBean(BeanPostProcessor, name))
+}
+
 const builds: Readonly<Record<string, Build>> = {
   Lockstep: (needs, scope) => {
     const factory = new DefaultBeanFactory()
-    if (scope === 'watched') factory.addBeanPostProcessor({})
+    if (scope === 'watched') watch(factory)
     for (const [type, parts] of needs) {
       const definition = component(type as new (...parts: unknown[]) => object, [...parts], {
         scope: scope === 'singleton' ? scope : 'prototype',
@@ -88,7 +99,7 @@ const lastLink = [...links.keys()].at(-1) as PartClass
 export const containerContests: readonly Contest[] = [
   contestOf('give a singleton', asking('singleton')),
   contestOf('make a tree of seven prototypes', asking('prototype')),
-  contestOf('make the tree, ours with a post-processor', asking('watched')),
+  contestOf('make the tree, ours with post-processors', asking('watched')),
 ]
 
 /** New containers, each with all its beans. */

@@ -13,6 +13,7 @@ import { Aspect } from './aspect.ts'
 import { InterceptorChain } from './chain.ts'
 import { introducing } from './introduction.ts'
 import { methodsOf } from './methods.ts'
+import { choosesByClass } from './pointcut.ts'
 import { type Chains, interfaceStandIn, subclassStandIn } from './stand-ins.ts'
 
 /** Options of the auto-proxy creator. */
@@ -68,6 +69,16 @@ class AutoProxyCreator implements BeanPostProcessor {
 
   postProcessAfterInitialization(bean: unknown, definition: BeanDefinition): unknown {
     return !isObject(bean) || this.#early.has(bean) ? bean : this.wrapIfNecessary(bean, definition)
+  }
+
+  /** A pointcut or an introduction of the program may choose by the state of each bean. */
+  ignores(bean: unknown, definition: BeanDefinition): boolean {
+    const isSettled = this.#aspects.every(
+      (aspect) =>
+        aspect.introduce === undefined &&
+        (aspect.pointcut === undefined || choosesByClass(aspect.pointcut)),
+    )
+    return isSettled && isObject(bean) && this.findEligibleAdvisors(bean, definition).size === 0
   }
 
   /** Returns the bean itself if no aspect has anything for it. */

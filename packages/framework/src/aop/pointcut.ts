@@ -15,11 +15,26 @@ export interface JoinPoint {
 /** Chooses methods. It is asked once for each method of each bean, and not at each call. */
 export type Pointcut = (point: JoinPoint) => boolean
 
+const byClass = new WeakSet<Pointcut>()
+
+/** Whether a pointcut is known to choose the same methods of all beans of one definition and class. */
+export function choosesByClass(pointcut: Pointcut): boolean {
+  return byClass.has(pointcut)
+}
+
+/** Notes that a pointcut looks at no state of a bean, unless one of its `parts` may. */
+function stateless(pointcut: Pointcut, parts: readonly Pointcut[] = []): Pointcut {
+  if (parts.every(choosesByClass)) byClass.add(pointcut)
+  return pointcut
+}
+
 /** Chooses all methods of the beans of a type. */
 export function within(type: BeanType<unknown>): Pointcut {
-  return ({ definition, target }) =>
-    definition.types.some((one) => isA(one, type)) ||
-    (typeof type === 'function' && target instanceof type)
+  return stateless(
+    ({ definition, target }) =>
+      definition.types.some((one) => isA(one, type)) ||
+      (typeof type === 'function' && target instanceof type),
+  )
 }
 
 /**
@@ -46,14 +61,16 @@ export function execution(pattern: string): Pointcut {
   }
   const [method = '', type = '*'] = pattern.split('.').toReversed()
   const [isMethod, isType] = [method, type].map(expressionOf)
-  return (point) =>
-    isMethod?.test(point.method) === true &&
-    classNamesOf(point.target).some((name) => isType?.test(name) === true)
+  return stateless(
+    (point) =>
+      isMethod?.test(point.method) === true &&
+      classNamesOf(point.target).some((name) => isType?.test(name) === true),
+  )
 }
 
 /** Chooses the methods that have a mark. */
 export function annotated(annotation: Annotation<unknown>): Pointcut {
-  return ({ target, method }) => annotation.of(target, method) !== undefined
+  return stateless(({ target, method }) => annotation.of(target, method) !== undefined)
 }
 
 /**
@@ -64,23 +81,24 @@ export function annotated(annotation: Annotation<unknown>): Pointcut {
  */
 export function matching(condition: string): Pointcut {
   const expression = new Expression(condition)
-  return ({ definition, target, method }) =>
-    expression.holds({ bean: definition.name, type: classNamesOf(target)[0], method })
+  return stateless(({ definition, target, method }) =>
+    expression.holds({ bean: definition.name, type: classNamesOf(target)[0], method }),
+  )
 }
 
 /** Chooses what all of the pointcuts choose. */
 export function both(...pointcuts: readonly Pointcut[]): Pointcut {
-  return (point) => pointcuts.every((pointcut) => pointcut(point))
+  return stateless((point) => pointcuts.every((pointcut) => pointcut(point)), pointcuts)
 }
 
 /** Chooses what one of the pointcuts chooses. */
 export function either(...pointcuts: readonly Pointcut[]): Pointcut {
-  return (point) => pointcuts.some((pointcut) => pointcut(point))
+  return stateless((point) => pointcuts.some((pointcut) => pointcut(point)), pointcuts)
 }
 
 /** Chooses what the pointcut leaves out. */
 export function not(pointcut: Pointcut): Pointcut {
-  return (point) => !pointcut(point)
+  return stateless((point) => !pointcut(point), [pointcut])
 }
 
 function expressionOf(pattern: string): RegExp {

@@ -62,6 +62,8 @@ export function annotationConfig(): BeanDefinition {
       ),
     postProcessBeforeDestruction: (bean, { destroyMethod }) =>
       callInTurn(bean, markedOf(bean, preDestroy, [destroyMethod]).flat()),
+    ignores: (bean) =>
+      Object.keys(autowiredOf(bean)).length + markedOf(bean, postConstruct, []).length === 0,
   }
   const order = Number.MIN_SAFE_INTEGER
   return existing(BeanPostProcessor, processor, { name: 'annotationConfig', order })

@@ -44,6 +44,8 @@ interface Tools {
     property?: string,
   ) => unknown
   readonly injectorFor: (creation: Creation) => Injector
+  /** Hears of a prototype that is initialized. It gets the object itself, and not its proxy. */
+  readonly notePrototype: (definition: BeanDefinition, bean: unknown) => void
 }
 
 /** The methods of a post-processor that may replace a bean. */
@@ -75,16 +77,9 @@ export class BeanCreator {
     if (isWatched || definition.properties !== noProperties)
       yield* this.populateBean(creation, bean)
     const finished = yield* this.initializeBean(definition, bean)
-    if (creation.home !== undefined) creation.dispose = disposalOf(bean, definition, tools)
+    if (creation.home === undefined) tools.notePrototype(definition, bean)
+    else creation.dispose = disposalOf(bean, definition, tools)
     return shownToAll(creation, bean, finished)
-  }
-
-  /** Whether `createBean` has done nothing for this bean but `createBeanInstance`. */
-  isPlain({ dependsOn, properties, initMethod }: BeanDefinition, bean: unknown): boolean {
-    const { postProcessors, awareMethods } = this.#tools
-    if (postProcessors.length + dependsOn.length > 0 || properties !== noProperties) return false
-    const callbacks = ['setBeanName', ...awareMethods.keys(), 'afterPropertiesSet', initMethod]
-    return callbacks.every((name) => methodOf(bean, name) === undefined)
   }
 
   protected *createBeanInstance(creation: Creation): Steps<unknown> {

@@ -28,6 +28,11 @@ export interface BeanPostProcessor {
   postProcessAfterInitialization?(bean: unknown, definition: BeanDefinition): unknown
   /** Runs before the bean is destroyed. */
   postProcessBeforeDestruction?(bean: unknown, definition: BeanDefinition): unknown
+  /**
+   * Sees the first prototype that a constructor has made. True promises that this processor has nothing to
+   * do for any bean of the definition, so the factory may leave it out.
+   */
+  ignores?(bean: unknown, definition: BeanDefinition): boolean
 }
 
 /** By this type the container finds its post-processors. */

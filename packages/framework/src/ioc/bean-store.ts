@@ -1,7 +1,7 @@
 import { attemptAll } from './attempts.ts'
 import { BeanError, destructionFailed } from './bean-error.ts'
 import type { Creation, Home } from './creation.ts'
-import { promiseOf } from './steps.ts'
+import { awaitable } from './steps.ts'
 
 /** All that a store knows about one name. */
 class Slot {
@@ -110,7 +110,7 @@ export class BeanStore implements Home {
   async #close(): Promise<void> {
     const unfinished = [...this.#slots.values()].flatMap(({ creation }) => creation ?? [])
     await Promise.allSettled(
-      unfinished.map(async (creation) => promiseOf(creation.giveTo(undefined))),
+      unfinished.map(async (creation) => awaitable(creation.giveTo(undefined))),
     )
     await Promise.all(this.#leaving)
     const names = this.#inOrderOfDestruction()

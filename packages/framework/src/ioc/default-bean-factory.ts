@@ -20,7 +20,7 @@ import { type FoundBean, readBeans } from './read-beans.ts'
 import { BeanRegistry, chooseFor, noSuchBean } from './registry.ts'
 import type { Scope } from './scope.ts'
 import { Shortcuts } from './shortcuts.ts'
-import { drive, Ending, promiseOf, type Steps } from './steps.ts'
+import { drive, Ending, awaitable, type Steps } from './steps.ts'
 
 /** A type or a name, and for a type a name too, if several beans have the type. */
 type Asked = readonly [asked: string | BeanType<unknown>, name?: string | undefined]
@@ -51,8 +51,14 @@ export class DefaultBeanFactory implements BeanFactory {
       postProcessors: this.#postProcessors,
       find: (asked, creation, property) => this.#inject([asked], creation, property),
       injectorFor: (creation) => this.#injectorFor(creation),
+      notePrototype: (definition, bean) => this.#shortcuts.note(definition, bean),
     })
-    this.#shortcuts = new Shortcuts((asked) => this.#find([asked]), this.#singletons)
+    this.#shortcuts = new Shortcuts({
+      find: (asked) => this.#find([asked]),
+      singletons: this.#singletons,
+      awareMethods: this.#awareMethods,
+      postProcessors: this.#postProcessors,
+    })
   }
 
   /** The definitions of this factory, in the order of their registration. */
@@ -178,7 +184,7 @@ export class DefaultBeanFactory implements BeanFactory {
   }
 
   async #soon(asked: Asked, asker: Creation | undefined): Promise<unknown> {
-    return promiseOf(this.#give(asked, asker))
+    return awaitable(this.#give(asked, asker))
   }
 
   /** Returns a bean, or an `Ending` if it is not ready. */
@@ -266,8 +272,6 @@ export class DefaultBeanFactory implements BeanFactory {
   #finish(creation: Creation, bean: unknown): void {
     let ended: readonly Creation[]
     try {
-      if (creation.home === undefined && this.creator.isPlain(creation.definition, bean))
-        this.#shortcuts.allow(creation.definition)
       ended = creation.finish(bean)
     } catch (error) {
       return this.#fail(creation, error)

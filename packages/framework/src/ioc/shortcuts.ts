@@ -1,7 +1,9 @@
 import { BeanError } from './bean-error.ts'
+import type { BeanPostProcessor } from './bean-post-processor.ts'
 import type { BeanStore } from './bean-store.ts'
 import type { BeanType } from './bean-type.ts'
-import type { BeanDefinition } from './definition.ts'
+import { methodOf } from './callbacks.ts'
+import { type BeanDefinition, noProperties } from './definition.ts'
 import { Dependency } from './dependency.ts'
 
 type Asked = string | BeanType<unknown>
@@ -12,22 +14,40 @@ interface Shortcut {
   readonly construct: (() => unknown) | undefined
 }
 
+/** What a factory lets its shortcuts see. */
+interface Factory {
+  readonly find: (asked: Asked) => BeanDefinition | undefined
+  readonly singletons: BeanStore
+  readonly awareMethods: ReadonlyMap<string, unknown>
+  readonly postProcessors: readonly BeanPostProcessor[]
+}
+
+/** The methods of a post-processor that the making of a prototype calls. */
+const hooks = [
+  'postProcessBeforeInstantiation',
+  'postProcessMergedBeanDefinition',
+  'postProcessAfterInstantiation',
+  'postProcessProperties',
+  'postProcessBeforeInitialization',
+  'postProcessAfterInitialization',
+] as const
+
 /**
  * Remembers how a factory has answered, as Spring remembers a resolved constructor.
  *
- * A finished singleton has a shortcut. A prototype has one if it needs only its constructor, and all
- * its dependencies have one. The first request takes the long way, which finds circles and mistakes.
+ * A finished singleton has a shortcut. A prototype has one if it needs only its constructor, every
+ * post-processor ignores it, and all its dependencies have one. The first request takes the long way,
+ * which finds circles and mistakes.
  */
 export class Shortcuts {
   readonly #known = new Map<Asked, Shortcut>()
-  readonly #plain = new Set<BeanDefinition>()
-  readonly #find: (asked: Asked) => BeanDefinition | undefined
-  readonly #singletons: BeanStore
+  /** Whether the prototypes of a definition need only their constructor. */
+  readonly #plain = new Map<BeanDefinition, boolean>()
+  readonly #factory: Factory
   #isClosed = false
 
-  constructor(find: (asked: Asked) => BeanDefinition | undefined, singletons: BeanStore) {
-    this.#find = find
-    this.#singletons = singletons
+  constructor(factory: Factory) {
+    this.#factory = factory
   }
 
   /** Returns the bean, or undefined if no shortcut is known. */
@@ -36,14 +56,15 @@ export class Shortcuts {
     return shortcut === undefined ? undefined : beanBy(shortcut)
   }
 
-  /** Notes that a prototype of this definition had no properties and no callbacks. */
-  allow(definition: BeanDefinition): void {
-    this.#plain.add(definition)
+  /** Judges the prototypes of a definition by the first of them. */
+  note(definition: BeanDefinition, bean: unknown): void {
+    if (definition.isConstructed && !this.#plain.has(definition))
+      this.#plain.set(definition, isPlain(definition, bean, this.#factory))
   }
 
   /** Looks for a shortcut for a request that has just succeeded. */
   learn(asked: Asked): Shortcut | undefined {
-    const definition = this.#isClosed ? undefined : this.#find(asked)
+    const definition = this.#isClosed ? undefined : this.#factory.find(asked)
     const shortcut = definition === undefined ? undefined : this.#shortcutTo(definition)
     if (shortcut !== undefined) this.#known.set(asked, shortcut)
     return shortcut
@@ -64,10 +85,10 @@ export class Shortcuts {
 
   #shortcutTo(definition: BeanDefinition): Shortcut | undefined {
     if (definition.scope === 'singleton') {
-      const bean = this.#singletons.get(definition.name)
+      const bean = this.#factory.singletons.get(definition.name)
       return bean === undefined ? undefined : { singleton: bean, construct: undefined }
     }
-    if (!definition.isConstructed || !this.#plain.has(definition)) return undefined
+    if (this.#plain.get(definition) !== true) return undefined
     const parts = definition.dependencies.map((wanted) =>
       wanted instanceof Dependency ? undefined : (this.#known.get(wanted) ?? this.learn(wanted)),
     )
@@ -75,6 +96,23 @@ export class Shortcuts {
       ? { singleton: undefined, construct: constructing(definition, parts) }
       : undefined
   }
+}
+
+function isPlain(definition: BeanDefinition, bean: unknown, factory: Factory): boolean {
+  const { dependsOn, properties, initMethod } = definition
+  if (dependsOn.length > 0 || properties !== noProperties) return false
+  const callbacks = [
+    'setBeanName',
+    ...factory.awareMethods.keys(),
+    'afterPropertiesSet',
+    initMethod,
+  ]
+  return (
+    callbacks.every((name) => methodOf(bean, name) === undefined) &&
+    factory.postProcessors.every(
+      (one) => one.ignores?.(bean, definition) ?? hooks.every((hook) => one[hook] === undefined),
+    )
+  )
 }
 
 function beanBy({ singleton, construct }: Shortcut): unknown {

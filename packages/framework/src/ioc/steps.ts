@@ -39,9 +39,9 @@ export class Ending {
   }
 }
 
-/** Turns an `Ending` into a promise, for callers who await it. Other values become promises too. */
-export function promiseOf(value: unknown): Promise<unknown> {
-  if (!(value instanceof Ending)) return Promise.resolve(value)
+/** Turns an `Ending` into a promise, for callers who await it. Other values stay as they are. */
+export function awaitable(value: unknown): unknown {
+  if (!(value instanceof Ending)) return value
   return new Promise((onValue, onError) => value.tell({ onValue, onError }))
 }
 

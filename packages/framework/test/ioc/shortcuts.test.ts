@@ -1,6 +1,15 @@
 import fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { type BeanDefinition, component, DefaultBeanFactory, Token } from '../../src/ioc/index.ts'
+import { Aspect, autoProxyCreator, both, execution, not } from '../../src/aop/index.ts'
+import { annotationConfig, Autowired, PostConstruct } from '../../src/decorators/index.ts'
+import {
+  type BeanDefinition,
+  BeanPostProcessor,
+  component,
+  DefaultBeanFactory,
+  existing,
+  Token,
+} from '../../src/ioc/index.ts'
 import { Shortcuts } from '../../src/ioc/shortcuts.ts'
 
 const types = [0, 1, 2, 3].map((id) => new Token<object>(`n${id}`))
@@ -20,11 +29,22 @@ const shapes = fc.record({
     'property',
     'dependsOn',
     'failure',
+    'autowired',
+    'marked',
+    'advised',
   ),
 })
 type Shape = typeof shapes extends fc.Arbitrary<infer S> ? S : never
 
-const changes = ['replace', 'primary', 'processor', 'aware', 'close'] as const
+const changes = [
+  'replace',
+  'primary',
+  'processor',
+  'annotations',
+  'aspect',
+  'aware',
+  'close',
+] as const
 const actions = fc.oneof({ arbitrary: fc.constant('get'), weight: 10 }, fc.constantFrom(...changes))
 type Step = readonly [action: 'get' | (typeof changes)[number], id: number, shape: Shape]
 
@@ -43,6 +63,9 @@ function definitionOf(
     }
   }
   Reflect.set(Bean.prototype, extra, () => journal.push(extra))
+  if (extra === 'autowired' && id > 0) Autowired(typeOf(0))(Bean.prototype, 'other')
+  if (extra === 'marked')
+    PostConstruct(Bean.prototype, extra, Object.getOwnPropertyDescriptor(Bean.prototype, extra))
   return component(Bean, needs.filter((other) => other < id).map(typeOf), {
     name: `n${id}`,
     scope,
@@ -50,6 +73,23 @@ function definitionOf(
     ...(extra === 'property' && { properties: { other: typeOf(0) } }),
     ...(extra === 'dependsOn' && { dependsOn: ['n0'] }),
   })
+}
+
+const isOdd = ({ target }) => target.serial % 2 === 1
+
+/** The first chooses by class, and the others by the state of each bean. */
+const choices = [
+  { pointcut: execution('advised') },
+  { pointcut: isOdd },
+  { pointcut: both(execution('*'), not(isOdd)) },
+  { introduce: (target) => (isOdd({ target }) ? { advised() {} } : undefined) },
+]
+
+/** Makes a post-processor in a factory of its own. */
+function processorOf(...definitions: BeanDefinition[]) {
+  const factory = new DefaultBeanFactory()
+  factory.register(...definitions)
+  return factory.getBean(BeanPostProcessor)
 }
 
 async function journalOf(
@@ -68,11 +108,17 @@ async function journalOf(
       factory.addBeanPostProcessor({
         postProcessAfterInitialization: () => void journal.push('seen'),
       })
+    if (action === 'annotations') factory.addBeanPostProcessor(processorOf(annotationConfig()))
+    if (action === 'aspect') {
+      const aspect = existing(Aspect, { ...choices[id], before: () => journal.push('advice') })
+      factory.addBeanPostProcessor(processorOf(aspect, autoProxyCreator()))
+    }
     if (action === 'aware') factory.addAwareMethod('setClock', 7)
     if (action === 'close') await factory.close()
     const ask = async (): Promise<object> =>
       get === 'getBean' ? factory.getBean(typeOf(id)) : factory.getBeanAsync(typeOf(id))
-    journal.push(await ask().then(JSON.stringify).catch(String))
+    const use = (bean) => JSON.stringify([bean, 'advised' in bean, bean.advised?.(), bean['']?.()])
+    for (let time = 0; time < 3; time++) journal.push(await ask().then(use).catch(String))
   }
   return journal
 }
@@ -96,4 +142,18 @@ test('shortcuts that outlive a change of the factory are found', async () => {
   const planted = vi.spyOn(Shortcuts.prototype, 'forget').mockReturnValue()
   onTestFinished(() => planted.mockRestore())
   expect((await fc.check(changesNothing, { seed: 1, endOnFailure: true })).failed).toBe(true)
+})
+
+test('a post-processor that ignores the prototypes of a definition sees only the first of them', () => {
+  class Part {}
+  class Other {}
+  const seen: string[] = []
+  const factory = new DefaultBeanFactory()
+  factory.register(...[Part, Other].map((type) => component(type, [], { scope: 'prototype' })))
+  factory.addBeanPostProcessor({
+    postProcessAfterInitialization: (_, { name }) => void seen.push(name),
+    ignores: (bean) => bean instanceof Part,
+  })
+  for (const type of [Part, Other, Part, Other]) expect(factory.getBean(type)).toBeInstanceOf(type)
+  expect(seen).toEqual(['part', 'other', 'other'])
 })
