@@ -27,6 +27,8 @@ class Items {
 }
 
 async function listening(server: Server): Promise<Opened> {
+  // A connection is idle for as long as the other contenders work.
+  server.keepAliveTimeout = 0
   await once(server.listen(0, '127.0.0.1'), 'listening')
   return {
     port: (server.address() as AddressInfo).port,
@@ -60,7 +62,7 @@ const servers: Readonly<Record<string, () => Promise<Opened>>> = {
   },
   fastify: async () => {
     const items = new Items()
-    const app = fastify()
+    const app = fastify({ keepAliveTimeout: 0 })
     app.get('/items/:id', async ({ params }) => {
       return items.find(Number((params as { readonly id: string }).id))
     })
@@ -84,17 +86,19 @@ async function ask(socket: Socket, times: number): Promise<unknown> {
     open += count
     if (count > 0) socket.write(question.repeat(count))
   }
-  await new Promise<void>((resolve) => {
+  await new Promise<void>((resolve, reject) => {
+    const fail = (): void => reject(new Error('a server has closed its connection'))
+    if (socket.destroyed) return fail()
     const hear = (data: Buffer): void => {
       const parts = (tail + data.toString('latin1')).split(answer)
       tail = parts.at(-1) ?? ''
       open -= parts.length - 1
       if (open < together / 2) more()
       if (open > 0) return
-      socket.off('data', hear)
+      socket.off('data', hear).off('close', fail)
       resolve()
     }
-    socket.on('data', hear)
+    socket.on('data', hear).on('close', fail)
     more()
   })
   return answer

@@ -29,7 +29,7 @@ import {
 import { HandlerExceptionResolver, nearestFirst, problem } from './handler-exception-resolver.ts'
 import { HandlerExecutionChain, HandlerInterceptor } from './handler-interceptor.ts'
 import { ModelAndView } from './handler-result.ts'
-import { type Head, joinedHead } from './headers.ts'
+import { type Head, joinedHead, withHead } from './headers.ts'
 import { HttpMessageConverter, usualConverters } from './http-message-converter.ts'
 import { Controller, RequestMappingHandlerMapping } from './request-mapping.ts'
 import { ResponseStatusError } from './response-status-error.ts'
@@ -48,12 +48,18 @@ export interface DispatcherStrategies {
 
 type Outcome = { readonly result: ModelAndView | WebAnswer } | { readonly error: unknown }
 
-/** A request can still fail while its answer is sent. */
-const exchanges = new WeakMap<WebRequest, Exchange>()
+/**
+ * A request can still fail while its answer is sent. A server's request with this key gets its exchange
+ * there, which costs the garbage collector far less than a weak map.
+ */
+export const exchangeKey: unique symbol = Symbol('exchange')
+
+/** A request that keeps its exchange. */
+export type ServedRequest = WebRequest & { [exchangeKey]: Exchange | undefined }
 
 /** The headers that interceptors have set for a request that failed. Without those of CORS, a browser hides the status. */
-export function headAfterFailure(request: WebRequest): Head {
-  const exchange = exchanges.get(request)
+export function headAfterFailure(request: ServedRequest): Head {
+  const exchange = request[exchangeKey]
   return exchange === undefined ? { headers: {} } : joinedHead(exchange)
 }
 
@@ -71,11 +77,11 @@ export class DispatcherServlet {
    */
   async service(request: WebRequest): Promise<WebAnswer> {
     const exchange = new Exchange(request, this.strategies.converters)
-    exchanges.set(request, exchange)
+    if (exchangeKey in request) Reflect.set(request, exchangeKey, exchange)
     let answer: WebAnswer | undefined
     try {
       answer = await this.doDispatch(exchange)
-      return { ...answer, ...joinedHead(exchange, answer) }
+      return withHead(answer, joinedHead(exchange, answer))
     } finally {
       release(exchange, answer?.body)
     }
@@ -98,7 +104,8 @@ export class DispatcherServlet {
       await chain?.triggerAfterCompletion(exchange, error)
       throw error
     }
-    const [failure] = (await chain?.triggerAfterCompletion(exchange)) ?? []
+    if (chain === undefined || chain.isEmpty) return answer
+    const [failure] = await chain.triggerAfterCompletion(exchange)
     if (failure !== undefined) throw failure
     return answer
   }
@@ -126,6 +133,7 @@ export class DispatcherServlet {
     chain: HandlerExecutionChain,
   ): Promise<ModelAndView | WebAnswer> {
     const adapter = this.getHandlerAdapter(chain.handler)
+    if (chain.isEmpty) return await adapter.handle(exchange, chain.handler)
     const decision = await chain.applyPreHandle(exchange)
     if (decision !== true)
       return answerOf(

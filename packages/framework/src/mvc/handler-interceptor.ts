@@ -37,6 +37,11 @@ export class HandlerExecutionChain {
     this.#interceptors = interceptors
   }
 
+  /** Whether the handler has no interceptor, so that a request need not wait for their steps. */
+  get isEmpty(): boolean {
+    return this.#interceptors.length === 0
+  }
+
   async applyPreHandle(exchange: Exchange): Promise<Decision> {
     for (const interceptor of this.#interceptors) {
       const decision = (await interceptor.preHandle?.(exchange, this.handler)) ?? true

@@ -1,9 +1,10 @@
 import { Token } from '../ioc/index.ts'
+import { isThenable } from '../ioc/steps.ts'
 import type { Argument } from './argument.ts'
 import type { WebAnswer } from './web-answer.ts'
 import type { Exchange } from './exchange.ts'
 import { ModelAndView, ResponseEntity } from './handler-result.ts'
-import { joinedHead } from './headers.ts'
+import { joinedHead, withHead } from './headers.ts'
 import { type HttpMessageConverter, written } from './http-message-converter.ts'
 import { adopt } from './streamed-body.ts'
 
@@ -80,7 +81,7 @@ export class HandlerMethodAdapter implements HandlerAdapter {
   async handle(exchange: Exchange, handler: Handler): Promise<ModelAndView | WebAnswer> {
     const returned = await this.invokeHandlerMethod(handler as HandlerMethod, exchange)
     adopt(exchange, returned)
-    return this.handleReturnValue(returned, exchange)
+    return await this.handleReturnValue(returned, exchange)
   }
 
   protected async invokeHandlerMethod(
@@ -88,8 +89,11 @@ export class HandlerMethodAdapter implements HandlerAdapter {
     exchange: Exchange,
   ): Promise<unknown> {
     const values: unknown[] = []
-    for (const parameter of parameters) values.push(await parameter.resolve(exchange))
-    return invoke(values)
+    for (const parameter of parameters) {
+      const value = parameter.resolve(exchange)
+      values.push(isThenable(value) ? await value : value)
+    }
+    return await invoke(values)
   }
 
   protected async handleReturnValue(
@@ -119,9 +123,7 @@ export function answerOf(
     isTyped ? undefined : exchange.request.headers['accept'],
     converters,
   )
-  return {
-    status: isEntity ? returned.status : 200,
-    ...(own === undefined ? { headers } : joinedHead({ headers }, own)),
-    ...(body === undefined ? {} : { body }),
-  }
+  const status = isEntity ? returned.status : 200
+  const answer = body === undefined ? { status, headers } : { status, headers, body }
+  return own === undefined ? answer : withHead(answer, joinedHead(answer, own))
 }

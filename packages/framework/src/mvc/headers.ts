@@ -17,7 +17,8 @@ export function joinedHead(
   const cookies: string[] = []
   for (const head of heads) {
     if (head.cookies !== undefined) cookies.push(...head.cookies)
-    for (const [given, value] of Object.entries(head.headers)) {
+    for (const given of Object.keys(head.headers)) {
+      const value = head.headers[given] as GivenHeaders[string]
       const name = given.toLowerCase()
       if (name === 'set-cookie') cookies.push(...[value].flat())
       else headers[name] = Array.isArray(value) ? value.join(', ') : (value as string)
@@ -26,4 +27,9 @@ export function joinedHead(
   const last = cookies.pop()
   if (last !== undefined) headers['set-cookie'] = last
   return cookies.length === 0 ? { headers } : { headers, cookies }
+}
+
+/** Returns an answer with other headers and cookies. */
+export function withHead(answer: WebAnswer, { headers, cookies }: Head): WebAnswer {
+  return cookies === undefined ? { ...answer, headers } : { ...answer, headers, cookies }
 }

@@ -18,22 +18,28 @@ const pieces = /\{(\w+)(?::((?:[^{}]|\{[^{}]*\})+))?\}|[?*]|[^{}?*]+/g
 
 const everything = '/**'
 
+/** A segment with wildcards. Its variables are named groups. */
+interface Form {
+  readonly expression: RegExp
+  /** The name of the variable, if the segment is nothing but `{name}`. */
+  readonly whole: string | undefined
+}
+
 /** A pattern that paths fit or not. */
 export class PathPattern {
   readonly text: string
   /** The names of its variables. */
   readonly variables: readonly string[]
-  /** Each segment is a text, or a form with the variables as named groups. */
-  readonly #segments: readonly (string | RegExp)[]
+  readonly #segments: readonly (string | Form)[]
   /** Whether more segments may follow. */
-  readonly #isPrefix: boolean
+  readonly isPrefix: boolean
 
   /** @throws {SyntaxError} if the text is not a pattern. */
   constructor(text: string) {
     if (!text.startsWith('/')) throw new SyntaxError(`the path pattern '${text}' must begin with /`)
     this.text = text
-    this.#isPrefix = text.endsWith(everything)
-    const start = this.#isPrefix ? text.slice(0, -everything.length) : text
+    this.isPrefix = text.endsWith(everything)
+    const start = this.isPrefix ? text.slice(0, -everything.length) : text
     this.#segments = segmentsIn(start).map((segment) => segmentOf(segment, text))
     this.variables = Array.from(start.matchAll(pieces)).flatMap(([, name]) => name ?? [])
     if (new Set(this.variables).size < this.variables.length) {
@@ -43,21 +49,31 @@ export class PathPattern {
 
   /** Whether only one path fits, which is the text itself. */
   get isLiteral(): boolean {
-    return !this.#isPrefix && this.#segments.every((segment) => typeof segment === 'string')
+    return !this.isPrefix && this.#segments.every((segment) => typeof segment === 'string')
+  }
+
+  /** The text of each segment, or `undefined` for one with a wildcard. */
+  get literals(): readonly (string | undefined)[] {
+    return this.#segments.map((segment) => (typeof segment === 'string' ? segment : undefined))
   }
 
   /** Returns the variables, or `undefined` if the path does not fit. The segments are decoded. */
   match(path: readonly string[]): Readonly<Record<string, string>> | undefined {
     const { length } = this.#segments
-    if (this.#isPrefix ? path.length < length : path.length !== length) return undefined
-    let variables = {}
-    for (const [at, segment] of this.#segments.entries()) {
-      const text = path[at] as string
+    if (this.isPrefix ? path.length < length : path.length !== length) return undefined
+    let variables: Record<string, string> = {}
+    let at = 0
+    for (const segment of this.#segments) {
+      const text = path[at++] as string
       if (typeof segment === 'string') {
         if (segment !== text) return undefined
         continue
       }
-      const found = segment.exec(text)
+      if (segment.whole !== undefined && text !== '') {
+        variables[segment.whole] = text
+        continue
+      }
+      const found = segment.expression.exec(text)
       if (found === null) return undefined
       if (found.groups !== undefined) variables = { ...variables, ...found.groups }
     }
@@ -126,7 +142,7 @@ function segmentsIn(text: string): readonly string[] {
   return segments
 }
 
-function segmentOf(segment: string, pattern: string): string | RegExp {
+function segmentOf(segment: string, pattern: string): string | Form {
   const found = [...segment.matchAll(pieces)]
   if (found.map(([piece]) => piece).join('') !== segment || segment.includes('**')) {
     throw new SyntaxError(`the path pattern '${pattern}' has a malformed segment '${segment}'`)
@@ -140,5 +156,6 @@ function segmentOf(segment: string, pattern: string): string | RegExp {
   // With k wildcards, a segment of n characters takes up to n^k steps, and the client chooses n.
   const wildcards = found.filter(([piece, name]) => piece === '*' || name !== undefined).length
   const bound = wildcards > 1 ? '(?!.{256})' : ''
-  return new RegExp(`^${bound}(?:${form.join('')})$`, 's')
+  const expression = new RegExp(`^${bound}(?:${form.join('')})$`, 's')
+  return { expression, whole: /^\{(?!__proto__)(\w+)\}$/.exec(segment)?.[1] }
 }

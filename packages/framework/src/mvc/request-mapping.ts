@@ -14,6 +14,7 @@ import type { Exchange } from './exchange.ts'
 import { type HandlerMapping, HandlerMethod } from './handler.ts'
 import { ResponseEntity } from './handler-result.ts'
 import { bySpecificity, PathPattern, segmentsOf } from './path-pattern.ts'
+import { PathTree } from './path-tree.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 
 /** Sends the requests with a method and a path to a function of `C`. */
@@ -99,6 +100,7 @@ interface Mapped {
 /** Finds the method for a request. The most specific path wins, and then the first one. */
 export class RequestMappingHandlerMapping implements HandlerMapping {
   readonly #mapped: readonly Mapped[]
+  readonly #tree: PathTree
   /** Paths without wildcards. No other pattern is more specific. */
   readonly #literal = new Map<string, Mapped[]>()
 
@@ -107,6 +109,7 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
       .flatMap(mappedOf)
       .toSorted((a, b) => bySpecificity(a.pattern, b.pattern))
     refuseDuplicates(this.#mapped)
+    this.#tree = new PathTree(this.#mapped.map(({ pattern }) => pattern))
     for (const one of this.#mapped) {
       if (!one.pattern.isLiteral) continue
       const others = this.#literal.get(one.pattern.text)
@@ -120,19 +123,20 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
     const literal = this.#literal.get(path)?.find((one) => takes(one, method))
     if (literal !== undefined) return literal.handler
     const segments = segmentsOf(path)
-    const allowed = new Set<string>()
-    for (const one of this.#mapped) {
+    const allowed: string[] = []
+    for (const place of this.#tree.candidatesFor(segments)) {
+      const one = this.#mapped[place] as Mapped
       const pathVariables = one.pattern.match(segments)
       if (pathVariables === undefined) continue
       if (takes(one, method)) {
         exchange.pathVariables = pathVariables
         return one.handler
       }
-      allowed.add(one.method)
-      if (one.method === 'GET') allowed.add('HEAD')
+      allowed.push(one.method)
+      if (one.method === 'GET') allowed.push('HEAD')
     }
-    if (allowed.size === 0) return undefined
-    const headers = { allow: [...allowed].join(', ') }
+    if (allowed.length === 0) return undefined
+    const headers = { allow: [...new Set(allowed)].join(', ') }
     if (method === 'OPTIONS') {
       return new HandlerMethod('OPTIONS', [], () => new ResponseEntity(200, undefined, headers))
     }

@@ -25,7 +25,8 @@ export function adopt(exchange: Exchange, returned: unknown): void {
  * Otherwise the request has an answer or an error of its own, and their errors do not matter.
  */
 export function release(exchange: Exchange, body?: unknown): void {
-  const bodies = seen.get(exchange) ?? new Set()
+  const bodies = seen.get(exchange)
+  if (bodies === undefined) return
   if (isStreamed(body)) sources.set(body, bodies)
   else for (const one of bodies) end(one).catch(() => undefined)
 }

@@ -1,38 +1,61 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { TextDecoder } from 'node:util'
 import { ResponseStatusError, type WebRequest } from '@lockstep/framework/mvc'
+import { exchangeKey, type ServedRequest } from '../mvc/dispatcher-servlet.ts'
 
 /** A proxy sends the whole URL (RFC 9112, section 3.2.2). */
 const origin = /^https?:\/\/[^/?]*/i
+
+const signalKey = Symbol('signal')
+
+interface Signalling {
+  readonly [signalKey]: () => AbortSignal
+}
+
+/** All requests share one getter, so they have one shape. It is their own property, which a copy keeps. */
+const lazySignal: PropertyDescriptor = {
+  configurable: true,
+  enumerable: true,
+  get(this: Signalling) {
+    return this[signalKey]()
+  },
+}
 
 /** Reads a request of `node:http`. Its body is read once, however many ask for it. */
 export function requestOf(
   incoming: IncomingMessage,
   outgoing: ServerResponse,
   bytesMax: number,
-): WebRequest {
-  const [path = '', ...question] = (incoming.url ?? '').replace(origin, '').split('?')
+): ServedRequest {
+  const url = incoming.url ?? ''
+  const target = url.startsWith('/') ? url : url.replace(origin, '')
+  const mark = target.indexOf('?')
+  let reading: Promise<Uint8Array> | undefined
+  let signal: AbortSignal | undefined
+  const bytes = (): Promise<Uint8Array> => (reading ??= bytesOf(incoming, bytesMax))
+  const signalOf = (): AbortSignal => (signal ??= endOf(incoming, outgoing))
+  const request: Omit<ServedRequest, 'signal'> & Signalling = {
+    method: incoming.method ?? 'GET',
+    path: (mark === -1 ? target : target.slice(0, mark)) || '/',
+    query: mark === -1 ? new Map() : queryOf(target.slice(mark + 1)),
+    headers: incoming.headers as WebRequest['headers'],
+    remoteAddress: incoming.socket.remoteAddress,
+    bytes,
+    text: async () => textOf(await bytes(), incoming.headers['content-type']),
+    [exchangeKey]: undefined,
+    [signalKey]: signalOf,
+  }
+  return Object.defineProperty(request, 'signal', lazySignal)
+}
+
+function queryOf(text: string): WebRequest['query'] {
   const query = new Map<string, string[]>()
-  for (const [name, value] of new URLSearchParams(question.join('?'))) {
+  for (const [name, value] of new URLSearchParams(text)) {
     const values = query.get(name)
     if (values === undefined) query.set(name, [value])
     else values.push(value)
   }
-  let reading: Promise<Uint8Array> | undefined
-  let signal: AbortSignal | undefined
-  const bytes = (): Promise<Uint8Array> => (reading ??= bytesOf(incoming, bytesMax))
-  return {
-    method: incoming.method ?? 'GET',
-    path: path || '/',
-    query,
-    headers: incoming.headers as WebRequest['headers'],
-    remoteAddress: incoming.socket.remoteAddress,
-    get signal() {
-      return (signal ??= endOf(incoming, outgoing))
-    },
-    bytes,
-    text: async () => textOf(await bytes(), incoming.headers['content-type']),
-  }
+  return query
 }
 
 /** Aborted when the client leaves before the whole response is sent. */

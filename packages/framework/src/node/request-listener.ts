@@ -9,9 +9,9 @@ import {
 import { checkOptions, guarded, option, type OptionRules } from '@lockstep/process/async'
 import { attemptAll } from '../ioc/attempts.ts'
 import { postponing } from '../ioc/scope.ts'
-import { headAfterFailure } from '../mvc/dispatcher-servlet.ts'
+import { headAfterFailure, type ServedRequest } from '../mvc/dispatcher-servlet.ts'
 import { problem } from '../mvc/handler-exception-resolver.ts'
-import { joinedHead } from '../mvc/headers.ts'
+import { joinedHead, withHead } from '../mvc/headers.ts'
 import { isStreamed } from '../mvc/web-answer.ts'
 import { Bodies } from './bodies.ts'
 import { requestOf } from './incoming-request.ts'
@@ -103,8 +103,8 @@ async function inScopes(
 }
 
 /** A body can refuse the request with a status until it gives its first part. */
-function failureOf(error: unknown, request: WebRequest): WebAnswer {
+function failureOf(error: unknown, request: ServedRequest): WebAnswer {
   const answer =
     error instanceof ResponseStatusError ? problem(error) : { status: 500, headers: {} }
-  return { ...answer, ...joinedHead(headAfterFailure(request), answer) }
+  return withHead(answer, joinedHead(headAfterFailure(request), answer))
 }

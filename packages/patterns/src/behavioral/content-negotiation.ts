@@ -92,7 +92,8 @@ export function negotiate(
   accept: string | undefined,
   offers: readonly string[],
 ): string | undefined {
-  const ranges = partsOf(accept ?? '', ',').flatMap((text) => rangeOf(text) ?? [])
+  if (accept === undefined) return offers[0]
+  const ranges = partsOf(accept, ',').flatMap((text) => rangeOf(text) ?? [])
   if (ranges.length === 0) return offers[0]
   let best: string | undefined
   let most = 0
