@@ -1,5 +1,5 @@
 /** All benches by name. A bench loads its subject and the peers only when it runs. */
-import { labNamed } from '@lockstep/playground/areas'
+import { labNamed, labs } from '@lockstep/playground/areas'
 
 /** Measures something. Each figure is a row. */
 export type Bench = () => Promise<readonly object[]>
@@ -7,7 +7,9 @@ export type Bench = () => Promise<readonly object[]>
 export const benches: Readonly<Record<string, Bench>> = {
   sim: async () => {
     const { benchSimulator } = await import('./simulator.ts')
-    return benchSimulator(labNamed('raft'))
+    const { benchSwarms } = await import('./swarms.ts')
+    const steps = await benchSimulator(labNamed('raft'))
+    return [...steps, ...(await benchSwarms(labs, { runs: 200, rounds: 3 }))]
   },
   check: async () => (await import('./checkers.ts')).benchCheckers(),
   campaign: async () => {

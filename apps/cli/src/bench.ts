@@ -28,7 +28,7 @@ async function benchCommand(what: string, { json = false }: { json?: boolean }):
     document({ bench: what, machine, rows })
     return
   }
-  const names = Object.keys(rows[0] ?? {})
+  const names = [...new Set(rows.flatMap((row) => Object.keys(row)))]
   const cells = rows.map((row) => names.map((name) => shown(row[name])))
   for (const line of table([names, ...cells])) say(line)
 }
