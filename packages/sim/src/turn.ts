@@ -2,7 +2,10 @@
 export type Turn = () => Promise<void>
 
 interface Channel {
-  readonly port1: { onmessage?: (() => void) | null }
+  readonly port1: {
+    onmessage?: (() => void) | null
+    addEventListener?(type: 'message', listener: () => void): void
+  }
   readonly port2: { postMessage(message: unknown): void }
 }
 
@@ -11,7 +14,7 @@ interface Platform {
   readonly MessageChannel?: new () => Channel
 }
 
-/** How many macrotasks are asked for at a time where that is cheaper than one by one. */
+/** How many turns are asked for at a time, which is cheaper than one by one. */
 const BATCH = 64
 
 /**
@@ -20,39 +23,56 @@ const BATCH = 64
  */
 export function platformTurn(platform: Platform = globalThis as Platform): Turn {
   const { setImmediate: immediate, MessageChannel: Channel } = platform
-  if (immediate !== undefined) return turnsInBatches(immediate)
+  if (immediate !== undefined) return turnsInBatches(byImmediates(immediate))
   if (Channel === undefined) {
     throw new Error('this platform has neither setImmediate nor MessageChannel')
   }
-  const channel = new Channel()
-  const waiting: (() => void)[] = []
-  channel.port1.onmessage = () => waiting.shift()?.()
-  return () =>
-    new Promise((resolve) => {
-      waiting.push(resolve)
-      channel.port2.postMessage(0)
-    })
+  return turnsInBatches(byListeners(new Channel()))
 }
 
-/**
- * Turns that share the rounds of the event loop. Node empties its microtask queue after every single
- * immediate, so each of a batch is a full turn, while the loop asks the kernel for news only once.
- */
-function turnsInBatches(immediate: NonNullable<Platform['setImmediate']>): Turn {
+/** Returns what starts one batch. A batch calls `take` many times, and then `end`. */
+type Batching = (take: () => void, end: () => void) => () => void
+
+/** Turns that share the rounds of the event loop. */
+function turnsInBatches(batching: Batching): Turn {
   let waiting: (() => void)[] = []
-  let scheduled = 0
+  let isScheduled = false
   const take = (): void => {
-    scheduled--
     if (waiting.length === 0) return
     const ready = waiting
     waiting = []
     for (const resolve of ready) resolve()
   }
+  const schedule = batching(take, () => {
+    isScheduled = false
+    take()
+  })
   return () =>
     new Promise((resolve) => {
       waiting.push(resolve)
-      if (scheduled > 0) return
-      scheduled = BATCH
-      for (let i = 0; i < BATCH; i++) immediate(take)
+      if (isScheduled) return
+      isScheduled = true
+      schedule()
     })
+}
+
+/** Node empties its microtask queue after every single immediate, while it asks the kernel for news only once. */
+function byImmediates(immediate: NonNullable<Platform['setImmediate']>): Batching {
+  return (take, end) => () => {
+    for (let i = 1; i < BATCH; i++) immediate(take)
+    immediate(end)
+  }
+}
+
+/**
+ * A browser empties its microtask queue after every listener of an event (HTML, 'clean up after running
+ * script'), so one message serves a whole batch. Where a platform does not, the later listeners find nobody
+ * waiting, and each turn takes a message of its own.
+ */
+function byListeners({ port1, port2 }: Channel): Batching {
+  return (take, end) => {
+    for (let i = 1; i < BATCH; i++) port1.addEventListener?.('message', () => take())
+    port1.onmessage = end
+    return () => port2.postMessage(0)
+  }
 }
