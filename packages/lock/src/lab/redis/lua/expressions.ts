@@ -42,11 +42,23 @@ export function expression(source: Source, precedence = 0): Expression {
 
 /** Compiles a list of expressions. The last one gives all its values, and each other one its first. */
 export function expressions(source: Source): Values {
-  const items = source.list(() => expression(source))
+  return valuesOf(source.list(() => expression(source)))
+}
+
+/** Most of a script's time goes into these lists, so the short ones are built without a loop. */
+function valuesOf(items: readonly Expression[]): Values {
   const rest = items.at(-1)?.all
-  if (rest === undefined) return (frame) => items.map(({ first }) => first(frame))
-  const others = items.slice(0, -1)
-  return (frame) => [...others.map(({ first }) => first(frame)), ...rest(frame)]
+  const firsts = items.slice(0, rest === undefined ? items.length : -1).map(({ first }) => first)
+  const [a, b, c] = firsts
+  if (a === undefined) return rest ?? (() => [])
+  if (rest === undefined && c === undefined)
+    return b === undefined ? (frame) => [a(frame)] : (frame) => [a(frame), b(frame)]
+  return (frame) => {
+    const values: Value[] = []
+    for (const first of firsts) values.push(first(frame))
+    if (rest !== undefined) for (const value of rest(frame)) values.push(value)
+    return values
+  }
 }
 
 function operand(source: Source): Expression {
@@ -92,18 +104,17 @@ function suffixed(source: Source, base: Expression): Expression {
   if (!source.skips(':')) return base
   const method = strings.get(source.next())
   source.expect('(')
-  const values = enclosed(source, ')')
+  const values = enclosed(source, ')', [{ first }])
   return suffixed(
     source,
-    several((frame) => call(method, [first(frame), ...values(frame)])),
+    several((frame) => call(method, values(frame))),
   )
 }
 
-function enclosed(source: Source, end: string): Values {
-  if (source.skips(end)) return () => []
-  const values = expressions(source)
+function enclosed(source: Source, end: string, before: readonly Expression[] = []): Values {
+  const items = source.peek() === end ? [] : source.list(() => expression(source))
   source.expect(end)
-  return values
+  return valuesOf([...before, ...items])
 }
 
 function constant(value: Value): Expression {

@@ -39,7 +39,8 @@ function statement(source: Source): Statement {
   const values = expressions(source)
   return (frame) => {
     const given = values(frame)
-    targets.forEach(({ assign }, at) => assign?.(frame, given[at]))
+    let at = 0
+    for (const { assign } of targets) assign?.(frame, given[at++])
     return undefined
   }
 }
@@ -52,9 +53,11 @@ function declared(
   const slots = names.map((name) => source.declare(name))
   const restAt = names.indexOf('...')
   return (frame, values) => {
-    slots.forEach(
-      (slot, at) => (frame[slot] = { value: at === restAt ? values.slice(at) : values[at] }),
-    )
+    let at = 0
+    for (const slot of slots) {
+      frame[slot] = { value: at === restAt ? values.slice(at) : values[at] }
+      at++
+    }
   }
 }
 
