@@ -6,7 +6,10 @@ import type { Reader } from './reads.ts'
 import type { Rules } from './rules.ts'
 import type { LogIndex } from './term.ts'
 
-type Out = Pick<Context<ReadIndex>, 'id' | 'incarnation' | 'send' | 'setTimer' | 'clearTimer'> &
+type Out = Pick<
+  Context<ReadIndex>,
+  'id' | 'incarnation' | 'random' | 'send' | 'setTimer' | 'clearTimer'
+> &
   Marking
 
 interface Waiting {
@@ -17,6 +20,9 @@ interface Waiting {
 
 /** The timer after which a follower asks its leader again. */
 export const readIndexTimer = 'read index'
+
+/** The numbers of one incarnation's questions begin below this. */
+const firstBatchMax = 2 ** 40
 
 /**
  * Reads that a follower answers itself (thesis §6.4). The follower asks its leader for the commit
@@ -31,6 +37,7 @@ export class ForwardedReads {
   readonly #rules: Rules
   readonly #state: NodeState
   readonly #againMs: number
+  /** The number of the last question, or 0 before the first. */
   #batch = 0
   /** The leader that got the open question. */
   #leader: NodeId | undefined
@@ -103,6 +110,9 @@ export class ForwardedReads {
   }
 
   #begin(): void {
+    // After the loss of a disk the incarnations begin anew. With the same numbers again, a late answer to a
+    // question of the lost life would serve a later read.
+    this.#batch ||= Math.floor(this.#context.random('read batch') * firstBatchMax)
     this.#batch++
     this.#asked = this.#next
     this.#next = []

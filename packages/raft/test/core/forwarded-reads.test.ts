@@ -103,7 +103,7 @@ describe('a follower that is asked to read', () => {
     all.beat('n1')
     read(all, 'n2', 2)
     all.drop(is('ReadIndex'))
-    expect(late?.message).toMatchObject({ incarnation: 1, batch: 1 })
+    expect(late?.message).toMatchObject({ incarnation: 1 })
     all.deliver()
     expect(answers(all)).toEqual([])
   })

@@ -8,6 +8,22 @@ import { quickCases } from './cases.ts'
 describe('the lab of Raft', () => {
   it.each(quickCases)('$name', (one) => one.run(), 600_000)
 
+  it('holds when a read index for a lost disk reaches the new one', async () => {
+    const text = readFileSync(new URL('late-read-index.json', import.meta.url), 'utf8')
+    const scenario = parseScenario(JSON.parse(text), [raftLab])
+    const { verdict, trace } = await run<unknown, unknown, unknown>(raftLab, scenario, {
+      keeping: { rows: 'all' },
+    })
+    expect(verdict).toMatchObject({ is: 'holds' })
+    // The answer to the lost life's question arrives first, and is not taken.
+    const events = [...trace.events()].filter(({ node }) => node === 'n1')
+    const first = events.find(({ kind, name }) => kind === 'deliver' && name === 'ReadIndexResult')
+    const sent = [...trace.events()].find(({ row }) => row === first.cause)
+    expect(sent.data).toMatchObject({ incarnation: 1, index: 2 })
+    const answered = events.find(({ name }) => name === 'answered forwarded reads')
+    expect(answered.data).toMatchObject({ index: 4 })
+  })
+
   it('holds when a removed node loses its disk and is added again', async () => {
     const text = readFileSync(new URL('added-with-empty-disk.json', import.meta.url), 'utf8')
     const scenario = parseScenario(JSON.parse(text), [raftLab])
