@@ -102,6 +102,11 @@ export class Incarnation implements Context {
     this.#step(row, () => this.#process.receive(from, message))
   }
 
+  /** Runs work of the process that no message or timer has caused. */
+  step(work: () => void): void {
+    this.#step(-1, work)
+  }
+
   /** Tells the process that the connection from a peer closed. */
   hungUp(peer: NodeId): void {
     if (this.#process.hungUp === undefined) return

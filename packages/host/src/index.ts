@@ -12,6 +12,7 @@ export {
   peerRules,
   type Protocol,
 } from './embedding.ts'
+export type { Gateway, GatewayNode, OpenGateway, ShownClient } from './gateway.ts'
 export { CorruptLogError, HostError, type HostErrorCode } from './host-error.ts'
 export { endpointOf, tryLinkUrl } from './links/address.ts'
 export type { Traffic } from './links/traffic.ts'

@@ -134,6 +134,13 @@ export interface RunningNode extends AsyncDisposable {
    */
   readonly ended: Promise<Error | undefined>
   setPeers(peers: Readonly<Record<NodeId, string>>): void
+  /** Returns the URLs of the other nodes, as far as this one knows them now. */
+  peers(): Readonly<Record<NodeId, string>>
+  /**
+   * Runs `work` at once as a step of the process, so that a flush follows. This is how a gateway hands over
+   * its requests. Never call it within another step. Work that throws ends the node.
+   */
+  step(work: () => void): void
   /** Returns the process's own view of its state. */
   view(): unknown
   /** Returns the state of the whole node, as a control link gets it. */
@@ -328,6 +335,14 @@ class HostNode implements RunningNode {
 
   setPeers(peers: Readonly<Record<NodeId, string>>): void {
     if (!this.#ending) this.#router.setPeers(peers)
+  }
+
+  peers(): Readonly<Record<NodeId, string>> {
+    return this.#router.peers
+  }
+
+  step(work: () => void): void {
+    this.#current?.step(work)
   }
 
   view(): unknown {

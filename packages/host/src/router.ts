@@ -91,6 +91,11 @@ export class Router {
     return this.#clientTraffic.total
   }
 
+  /** The URL of each peer. */
+  get peers(): Readonly<Record<NodeId, string>> {
+    return Object.fromEntries(this.#addresses.urls)
+  }
+
   /** The connections to peers that are up. */
   get established(): readonly Connection[] {
     return [...this.#links.values()].flatMap((link) => link.established ?? [])
