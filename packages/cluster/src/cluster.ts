@@ -10,6 +10,7 @@ import { checkOptions, guarded, option, type OptionRules, Semaphore } from '@loc
 import type { Lab } from '@lockstep/sim'
 import { faultText } from './fault-text.ts'
 import { removeClusterFile, writeClusterFile } from './cluster-file.ts'
+import { Gateways, type GatewayStatus } from './gateways.ts'
 import { LastingControl } from './lasting-control.ts'
 import { logFileOf } from './log/log-file.ts'
 import { type LogLevel, logLevels } from './log/log-line.ts'
@@ -45,6 +46,11 @@ export interface ClusterOptions {
   readonly secret?: Secret | undefined
   /** Whether each node serves metrics; `false` by default. */
   readonly metrics?: boolean
+  /**
+   * Lets each node serve outside clients on loopback, at this port and the following ones; 0 takes any free
+   * ones. These clients need no secret. `program` must give `runNode` a gateway. None is opened by default.
+   */
+  readonly gatewayPort?: number | undefined
   /** The least level of a line in the logs of the nodes; `info` by default. */
   readonly logLevel?: LogLevel
   /** Gives up the start of the cluster, and ends at once what has started. */
@@ -63,6 +69,7 @@ const rules: OptionRules<ClusterOptions> = {
   settings: option.any,
   secret: option.any,
   metrics: option.flag,
+  gatewayPort: option.count({ min: 0, max: 65_000 }),
   logLevel: option.oneOf(...logLevels),
   signal: option.having('addEventListener'),
   onChange: option.callback,
@@ -114,10 +121,13 @@ export class Cluster {
   /** Writes the cluster's file in order, so that the last write says how things stand. */
   readonly #writes = new Semaphore()
   readonly #tell: (change: Change) => void
+  readonly #gateways: Gateways | undefined
 
   private constructor(options: ClusterOptions, roster: Roster) {
     this.#options = options
     this.#tell = guarded('onChange', (change: Change) => options.onChange?.(change))
+    const { gatewayPort } = options
+    this.#gateways = gatewayPort === undefined ? undefined : new Gateways(gatewayPort)
     this.#founders = roster.founders
     this.#places = new Map(roster.nodes.map(({ id, joins }) => [id, emptyPlace(joins)]))
   }
@@ -146,6 +156,11 @@ export class Cluster {
     const urls: Record<NodeId, string> = {}
     for (const [id, { running }] of this.#places) if (running !== undefined) urls[id] = running.url
     return urls
+  }
+
+  /** How outside clients reach the cluster, and what they do; `undefined` without `gatewayPort`. */
+  get gateway(): GatewayStatus | undefined {
+    return this.#gateways?.statusOf(this.nodes)
   }
 
   status(): readonly NodeStatus[] {
@@ -357,9 +372,12 @@ export class Cluster {
         settings,
         metricsPort: metrics ? 0 : undefined,
         logLevel,
+        gateway: this.#gateways?.addressOf(id),
       }
       const started = await startNodeProcess(program, options, signal)
       place.running = started
+      if (started.gateway !== undefined) this.#gateways?.opened(id, started.gateway)
+      started.onReport((report) => this.#gateways?.reported(id, report))
       void started.ended.then((ended) => this.#onEnded(id, place, ended))
       const dial = (): Promise<Control> => connectControl(started.url, cluster, secret?.text)
       place.control = new LastingControl(await dial(), dial)
@@ -379,6 +397,7 @@ export class Cluster {
     place.running = undefined
     place.control = undefined
     void control?.close()
+    this.#gateways?.ended(id)
     this.#tell({ type: 'down', id, asked: ending || this.#stopping, ended })
   }
 

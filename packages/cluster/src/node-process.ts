@@ -2,11 +2,14 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdir } from 'node:fs/promises'
 import type { NodeId } from '@lockstep/process'
 import { endsWithin, withDeadline } from '@lockstep/process/async'
+import type { OutsideReport } from './outside-clients.ts'
 import { exitCodeOfSignal } from './signals.ts'
 import {
   asArgument,
   endNow,
+  type GatewayCard,
   isListening,
+  isReporting,
   type Listening,
   type LiveNodeOptions,
   stopNow,
@@ -30,7 +33,10 @@ export interface NodeProcess {
   readonly incarnation: number
   /** The address of its metrics, if it serves them. */
   readonly metrics: string | undefined
+  readonly gateway: GatewayCard | undefined
   readonly ended: Promise<Ended>
+  /** Hears of the clients of its gateway. */
+  onReport(listener: (report: OutsideReport) => void): void
   signal(signal: NodeJS.Signals): void
   /** Asks the process to finish and to end. Kills it if that takes longer than some seconds. */
   stop(): Promise<void>
@@ -112,7 +118,12 @@ export async function startNodeProcess(
     url: listening.url,
     incarnation: listening.incarnation,
     metrics: listening.metrics,
+    gateway: listening.gateway,
     ended,
+    onReport: (listener) =>
+      void child.on('message', (message) => {
+        if (isReporting(message)) listener(message.report)
+      }),
     signal: (name) => void child.kill(name),
     stop: () => finish(() => (hasSignals() ? child.kill('SIGTERM') : tell(stopNow))),
     end: () => finish(() => tell(endNow)),

@@ -9,7 +9,9 @@ import { LogFile, logFileOf } from './log/log-file.ts'
 import { logLevels } from './log/log-line.ts'
 import { NodeLog } from './log/node-log.ts'
 import { type MetricsServer, serveMetrics } from './metrics/metrics-server.ts'
+import { type LoadGateway, type NodeGateway, openGateway } from './node-gateway.ts'
 import { OptionError } from './option-error.ts'
+import type { OutsideReport } from './outside-clients.ts'
 import { readSecret } from './secret.ts'
 import { type EndingSignal, endingSignal, exitCodeOfSignal } from './signals.ts'
 import {
@@ -17,6 +19,7 @@ import {
   fromArgument,
   type Listening,
   type LiveNodeOptions,
+  type Reporting,
   stopNow,
 } from './supervision.ts'
 
@@ -24,6 +27,8 @@ import {
 interface Operator {
   /** Hears where the node is, once it listens. */
   readonly listening: (id: NodeId, listening: Listening) => void
+  /** Hears of the clients of the node's gateway. */
+  readonly onReport?: (report: OutsideReport) => void
   /** Takes each line of the node's log beside its file. */
   readonly write: (line: string) => void
   /** Resolves when the node is asked to end. It may hand over first. */
@@ -49,6 +54,8 @@ const rules: OptionRules<LiveNodeOptions> = {
   metricsHost: option.text,
   logLevel: option.oneOf(...logLevels),
   silenceMs: option.any,
+  gateway: (gateway) =>
+    typeof (gateway ?? {}) === 'object' ? undefined : 'an object with host and port',
 }
 
 /**
@@ -57,15 +64,21 @@ const rules: OptionRules<LiveNodeOptions> = {
  * Without `options` this is the whole program of a node in a `Cluster`: the supervisor says which
  * node it is. With `options` a person runs a node by hand. Then its log goes to stderr too, and a
  * signal ends it. Throws an `OptionError` for options that a node cannot start with.
+ *
+ * `gateway` loads the lab's gateway for outside clients. The node opens it if its options say where.
  */
-export async function runNode(lab: Lab, options?: LiveNodeOptions): Promise<void> {
+export async function runNode(
+  lab: Lab,
+  options?: LiveNodeOptions,
+  gateway?: LoadGateway,
+): Promise<void> {
   if (options !== undefined) {
     checkOptions(options, rules)
-    return run(lab, options, person())
+    return run(lab, options, person(), gateway)
   }
   const supervisorPid = process.ppid
   try {
-    await run(lab, fromArgument(process.argv.at(-1)), supervisor())
+    await run(lab, fromArgument(process.argv.at(-1)), supervisor(), gateway)
   } catch (error) {
     // The supervisor shows the last lines of stderr when a node dies.
     console.error(messageOf(error))
@@ -87,9 +100,11 @@ function wakeOthers(): void {
 
 function person(): Operator {
   return {
-    listening: (id, { url, metrics }) => {
+    listening: (id, { url, metrics, gateway }) => {
       console.log(`${id} is at ${url}`)
       if (metrics !== undefined) console.log(`${id} has its metrics at ${metrics}`)
+      if (gateway !== undefined)
+        console.log(`${id} serves ${gateway.protocol} clients at ${gateway.endpoint}`)
     },
     write: (line) => console.error(line),
     ending: endingSignal(),
@@ -104,6 +119,11 @@ function supervisor(): Operator {
   for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => {})
   return {
     listening: (_, listening) => process.send?.(listening),
+    onReport: (report) => {
+      const reporting: Reporting = { type: 'outside', report }
+      // The supervisor may have gone, and then this process ends anyway.
+      if (process.connected) process.send?.(reporting, () => {})
+    },
     // The supervisor shows stderr as the reason for a death, so the log stays out of it.
     write: () => {},
     ending: Promise.race([
@@ -125,7 +145,15 @@ function untilTold(expected: string): Promise<void> {
   })
 }
 
-async function run(lab: Lab, options: LiveNodeOptions, operator: Operator): Promise<void> {
+async function run(
+  lab: Lab,
+  options: LiveNodeOptions,
+  operator: Operator,
+  load: LoadGateway | undefined,
+): Promise<void> {
+  if (options.gateway !== undefined && load === undefined) {
+    throw new OptionError('gateway', `The lab '${lab.name}' has no gateway for outside clients.`)
+  }
   const { id, directory, logLevel = 'info' } = options
   const file = new LogFile(logFileOf(resolve(directory)))
   const log = new NodeLog({
@@ -137,10 +165,33 @@ async function run(lab: Lab, options: LiveNodeOptions, operator: Operator): Prom
       operator.write(line)
     },
   })
-  const { node, metrics } = await startWatched(lab, options, log)
+  const started = await startWatched(lab, options, log)
+  const { node, metrics } = started
+  let gateway: NodeGateway | undefined
+  try {
+    if (options.gateway !== undefined && load !== undefined) {
+      const { process: built, secret } = started
+      const beside = {
+        host: node,
+        process: built,
+        cluster: options.cluster,
+        secret,
+        warn: log.warn,
+      }
+      gateway = await openGateway(await load(), beside, options.gateway, operator.onReport)
+    }
+  } catch (error) {
+    await Promise.all([node.stop(0), metrics?.close()])
+    throw error
+  }
   log.begin(node)
   const { url, incarnation } = node
-  const told: Listening = { type: 'listening', url, incarnation }
+  const told: Listening = {
+    type: 'listening',
+    url,
+    incarnation,
+    ...(gateway && { gateway: gateway.card }),
+  }
   operator.listening(id, metrics === undefined ? told : { ...told, metrics: metrics.url })
   void operator.ending.then((signal) => {
     process.exitCode = exitCodeOfSignal(signal)
@@ -148,7 +199,7 @@ async function run(lab: Lab, options: LiveNodeOptions, operator: Operator): Prom
   })
   void operator.dismissed.then(() => node.stop(0))
   const failure = await node.ended
-  await metrics?.close()
+  await Promise.all([metrics?.close(), gateway?.close()])
   log.end(failure)
   await file.close()
   if (failure !== undefined) throw failure
@@ -156,26 +207,32 @@ async function run(lab: Lab, options: LiveNodeOptions, operator: Operator): Prom
 
 type Listeners = Required<Pick<NodeOptions, 'onEvent' | 'onSync'>>
 
-interface Watched {
+interface Started {
   readonly node: RunningNode
+  readonly process: unknown
+  readonly secret: string | undefined
+}
+
+interface Watched extends Started {
   readonly metrics?: MetricsServer
 }
 
 /** Starts the node with its log. Serves its metrics too, if `metricsPort` is given. */
 async function startWatched(lab: Lab, options: LiveNodeOptions, log: NodeLog): Promise<Watched> {
   const { metricsPort, metricsHost } = options
-  if (metricsPort === undefined) return { node: await start(lab, options, log) }
+  if (metricsPort === undefined) return start(lab, options, log)
   const { NodeMetrics } = await import('./metrics/node-metrics.ts')
   const metrics = new NodeMetrics(lab)
-  const node = await start(lab, options, {
+  const started = await start(lab, options, {
     onEvent: log.onEvent,
     onSync: (took, bytes) => {
       log.onSync(took, bytes)
       metrics.onSync(took, bytes)
     },
   })
+  const { node } = started
   try {
-    return { node, metrics: await serveMetrics(metrics, node, metricsPort, metricsHost) }
+    return { ...started, metrics: await serveMetrics(metrics, node, metricsPort, metricsHost) }
   } catch (error) {
     await node.stop(0)
     if (!(error instanceof Error && 'code' in error && error.code === 'EADDRINUSE')) throw error
@@ -187,27 +244,30 @@ async function start(
   lab: Lab,
   options: LiveNodeOptions,
   { onEvent, onSync }: Listeners,
-): Promise<RunningNode> {
+): Promise<Started> {
   const { id, cluster, directory, peers = {}, secretFile, silenceMs } = options
   const { nodes, flaws = [], settings = {}, listen = { host: '127.0.0.1', port: 0 } } = options
   const { shapes } = lab
   const secret = await readSecret(secretFile)
   const scenario = liveScenario(lab, { nodes, flaws, settings })
   const joins = options.joins === true ? lab.live?.membership?.newcomer(scenario) : undefined
+  const build = joins ?? founder(lab, scenario, id)
+  let built: unknown
   try {
-    return await startNode({
+    const node = await startNode({
       id,
       cluster,
       ...(secret === undefined ? {} : { secret: secret.text }),
       directory: resolve(directory),
       ...listen,
       peers,
-      build: joins ?? founder(lab, scenario, id),
+      build: (context) => (built = build(context)),
       ...(shapes === undefined ? {} : { shapes }),
       ...(silenceMs === undefined ? {} : { silenceMs }),
       onEvent,
       onSync,
     })
+    return { node, process: built, secret: secret?.text }
   } catch (error) {
     if (!(error instanceof HostError)) throw error
     if (error.code === 'no-secret') throw new OptionError('secretFile', error.message)

@@ -2,6 +2,24 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import * as v from 'valibot'
 import { type LogLevel, logLevels } from './log/log-line.ts'
+import type { OutsideReport } from './outside-clients.ts'
+
+/** Where the gateway of a node listens. */
+export interface GatewayAddress {
+  readonly host: string
+  /** 0 takes any free one. */
+  readonly port: number
+  /** Whether any free port will do if this one is taken. */
+  readonly mayMove?: boolean | undefined
+}
+
+/** What a node says of its gateway. */
+export interface GatewayCard {
+  readonly protocol: string
+  readonly command: string
+  readonly endpoint: string
+  readonly port: number
+}
 
 /** What one node of a cluster is started with. */
 export interface LiveNodeOptions {
@@ -33,6 +51,8 @@ export interface LiveNodeOptions {
   readonly logLevel?: LogLevel | undefined
   /** How long a link may carry no sign of life; 8,000 by default. */
   readonly silenceMs?: Milliseconds | undefined
+  /** Where the node serves outside clients, who need no secret. It serves none by default. */
+  readonly gateway?: GatewayAddress | undefined
 }
 
 const nodeOptions = v.strictObject({
@@ -50,6 +70,9 @@ const nodeOptions = v.strictObject({
   metricsHost: v.optional(v.string()),
   logLevel: v.optional(v.picklist(logLevels)),
   silenceMs: v.optional(v.number()),
+  gateway: v.optional(
+    v.strictObject({ host: v.string(), port: v.number(), mayMove: v.optional(v.boolean()) }),
+  ),
 })
 
 /**
@@ -78,6 +101,7 @@ export interface Listening {
   readonly incarnation: number
   /** The address of its metrics, if it serves them. */
   readonly metrics?: string
+  readonly gateway?: GatewayCard
 }
 
 /** Whether a message of a node process says that it listens. */
@@ -93,6 +117,17 @@ export function isListening(message: unknown): message is Listening {
     typeof message.incarnation === 'number' &&
     (!('metrics' in message) || typeof message.metrics === 'string')
   )
+}
+
+/** The message of a node process whose outside clients have changed. */
+export interface Reporting {
+  readonly type: 'outside'
+  readonly report: OutsideReport
+}
+
+/** Whether a message of a node process tells of its outside clients. */
+export function isReporting(message: unknown): message is Reporting {
+  return v.is(v.object({ type: v.literal('outside') }), message)
 }
 
 /** The message of a supervisor that stands for SIGTERM on Windows, where that signal kills at once. */

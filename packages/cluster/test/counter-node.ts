@@ -1,4 +1,5 @@
 import { runNode } from '@lockstep/cluster'
+import { echoGateway } from './echo-gateway.ts'
 import { lab } from './counter.ts'
 
-await runNode(lab)
+await runNode(lab, undefined, () => Promise.resolve(echoGateway))

@@ -71,6 +71,9 @@ export class NodeLog {
       this.#say('warn', 'waited for its disk', { ms: Math.round(took), bytes })
   }
 
+  /** Hears what went wrong beside the process, for example at its gateway. */
+  readonly warn = (text: string, facts: Facts): void => this.#say('warn', text, facts)
+
   /** The node listens. From now on the log asks how its process stands. */
   begin(node: RunningNode): void {
     if (node.torn !== undefined) this.#say('warn', 'dropped a torn write', { ...node.torn })
