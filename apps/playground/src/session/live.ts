@@ -25,8 +25,10 @@ import {
   unreachable,
 } from '@lockstep/process'
 import { encodeLink, type Lab, personId, type ResolvedScenario } from '@lockstep/sim'
+import { gateways } from '../node/gateways.ts'
 import { nodeProgram } from '../node/program.ts'
 import { type LiveDirectory, makeLiveDirectory } from './live-directory.ts'
+import { LiveGateway } from './live-gateway.ts'
 import { LiveJudge } from './live-judge.ts'
 import { keepBusy, loadId } from './live-load.ts'
 import { LiveMembers, type LiveMembersOptions } from './live-members.ts'
@@ -76,6 +78,7 @@ class LiveRun implements Run {
   readonly #trace: LiveTrace
   readonly #history: LiveHistory
   readonly #judge: LiveJudge
+  readonly #gateway: LiveGateway
   /** The nodes whose processes run, while the cluster starts. */
   readonly #ready: NodeId[] = []
   readonly #events = new Map<number, TraceEvent>()
@@ -106,6 +109,7 @@ class LiveRun implements Run {
       },
     )
     this.#judge = new LiveJudge(lab, this.#history, start.send)
+    this.#gateway = new LiveGateway(this.#startedAt, start.send)
   }
 
   async begin(file: string | undefined): Promise<void> {
@@ -138,6 +142,7 @@ class LiveRun implements Run {
       flaws: this.#scenario.flaws,
       directory,
       secret,
+      gatewayPort: gateways.has(lab.name) ? 0 : undefined,
       signal,
       onChange: (change) => this.#onChange(change),
     })
@@ -365,6 +370,7 @@ class LiveRun implements Run {
     }
     const changes = this.#stage?.take(until, this.#trace.length) ?? []
     if (changes.length > 0) send({ type: 'summaries', fromRow: changes[0]?.row ?? 0, changes })
+    this.#gateway.tick(this.#cluster?.gateway)
     this.#judge.tick(now - this.#startedAt, this.#trace.length, this.#marks)
   }
 }

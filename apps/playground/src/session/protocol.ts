@@ -211,6 +211,16 @@ export type FromSession =
     }
   /** Which processes of a live cluster run already, until all do. */
   | { readonly type: 'starting'; readonly ready: readonly NodeId[] }
+  /** How the clients of another system reach a live cluster, and what they do. Replaces the one before. */
+  | {
+      readonly type: 'gateway'
+      readonly protocol: string
+      readonly endpoints: string
+      /** A command that connects a usual client. */
+      readonly command: string
+      readonly connected: number
+      readonly clients: readonly OutsideClientCard[]
+    }
   | { readonly type: 'progress'; readonly steps: number; readonly at: number }
   /** How far a search is: it tries seeds, and then makes the run that it found smaller. */
   | {
@@ -256,6 +266,23 @@ export interface Speech {
 export interface MemberChange {
   readonly do: 'add' | 'remove'
   readonly node: NodeId
+}
+
+/** A connection to the gateway of a live node. */
+export interface OutsideClientCard {
+  readonly node: NodeId
+  readonly address: string
+  readonly isConnected: boolean
+  readonly sessions: readonly string[]
+  readonly watches: readonly string[]
+  /** How many requests it has sent. */
+  readonly asked: number
+  /** The latest of them, the newest one first. `at` is in microseconds since the run began. */
+  readonly requests: readonly {
+    readonly at: number
+    readonly text: string
+    readonly outcome: string | null
+  }[]
 }
 
 /** Where a newcomer begins. */

@@ -26,6 +26,8 @@ export class Recording {
   readonly progress: Accessor<Answer<'progress'> | undefined>
   /** The nodes of a live cluster whose processes start, and those that run already. */
   readonly starting: Accessor<Starting | undefined>
+  /** The gateways of a live cluster that runs, if its lab has them. */
+  readonly gateway: Accessor<Answer<'gateway'> | undefined>
   readonly frames: Frames
   readonly player: Player
   /** The time for the cursor once its rows are here. It is set before a run opens again. */
@@ -35,6 +37,7 @@ export class Recording {
   readonly #setJudged: Setter<Answer<'judged'> | undefined>
   readonly #setStarting: Setter<Starting | undefined>
   readonly #setProgress: Setter<Answer<'progress'> | undefined>
+  readonly #setGateway: Setter<Answer<'gateway'> | undefined>
   #run: Run | undefined
   #head: { readonly at: number; readonly seenAt: number } | undefined
   #notifying: ReturnType<typeof setTimeout> | undefined
@@ -46,6 +49,9 @@ export class Recording {
     const [judged, setJudged] = createSignal<Answer<'judged'>>()
     const [progress, setProgress] = createSignal<Answer<'progress'>>()
     const [starting, setStarting] = createSignal<Starting>()
+    const [gateway, setGateway] = createSignal<Answer<'gateway'>>()
+    this.gateway = gateway
+    this.#setGateway = setGateway
     this.starting = starting
     this.#setStarting = setStarting
     this.run = run
@@ -99,6 +105,9 @@ export class Recording {
       case 'starting':
         this.#hear(message.ready)
         break
+      case 'gateway':
+        this.#setGateway(message)
+        break
       case 'progress':
         this.#setProgress(message)
         this.#seen(message.at)
@@ -127,6 +136,7 @@ export class Recording {
   endLive(): void {
     this.#head = undefined
     this.stopWaiting()
+    this.#setGateway(undefined)
     this.player.pause()
   }
 
@@ -144,6 +154,7 @@ export class Recording {
     this.#head = message.world === 'live' ? { at: 0, seenAt: performance.now() } : undefined
     batch(() => {
       this.#setStarting(message.world === 'live' ? { nodes: message.nodes, ready: [] } : undefined)
+      this.#setGateway(undefined)
       this.#setTraced(undefined)
       this.#setJudged(undefined)
       this.#setProgress(undefined)
@@ -157,6 +168,7 @@ export class Recording {
     this.#run = undefined
     this.#head = undefined
     batch(() => {
+      this.#setGateway(undefined)
       this.#setTraced(new TracedRun(message))
       this.#setJudged(undefined)
       this.#setProgress(undefined)

@@ -11,6 +11,7 @@ import { Fold } from '../parts/fold.tsx'
 import { Splitter } from '../parts/splitter.tsx'
 import { texts } from '../texts.ts'
 import { Branches } from './branches.tsx'
+import { OutsideClients } from './outside-clients.tsx'
 import { Rules } from './rules.tsx'
 import { RunFacts } from './run-facts.tsx'
 import { Watches } from './watches.tsx'
@@ -28,6 +29,7 @@ export function Rail(): JSX.Element {
       aria-label={texts.rail.experiments}
       style={{ '--about': `${about()}px` }}
     >
+      <OutsideClients />
       <div class="rail-list">
         <Groups />
       </div>

@@ -1,0 +1,9 @@
+import type { LoadGateway } from '@lockstep/cluster'
+
+/**
+ * The labs whose live nodes also serve the clients of another system, by name. A lab cannot say this itself,
+ * because labs also run in the browser.
+ */
+export const gateways: ReadonlyMap<string, LoadGateway> = new Map<string, LoadGateway>([
+  // One line for each lab.
+])
