@@ -5,6 +5,7 @@ import { createInterface, type Interface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { nodeProgram } from '@lockstep/playground/node'
 import { HostError, lockDirectory } from '@lockstep/host'
+import { gateways } from '@lockstep/playground/gateways'
 import { loadLab } from '@lockstep/playground/load-lab'
 import type { NodeId } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
@@ -31,6 +32,8 @@ interface ClusterCommandOptions extends LiveChoices {
   readonly observers?: number
   readonly dir?: string
   readonly restart?: boolean
+  /** `false` stands for `--no-gateway`. */
+  readonly gateway?: number | false
 }
 
 export function addCluster(program: Command): void {
@@ -51,6 +54,12 @@ export function addCluster(program: Command): void {
       'the directory for the disks of the nodes; by default .lockstep/<lab>',
     )
     .option('--restart', 'restart a node when it crashes')
+    .option(
+      '--gateway <port>',
+      'the first port for outside clients, if the lab serves them; by default any free ones, and none with a secret',
+      wholeNumber(0, 65_000),
+    )
+    .option('--no-gateway', 'serve no outside clients')
   withLiveChoices(cluster)
     .addHelpText('after', '\nExample:\n  lockstep cluster raft --nodes 5')
     .action(clusterCommand)
@@ -96,6 +105,7 @@ async function runCluster(
     flaws,
     settings,
     metrics: true,
+    gatewayPort: gatewayPortOf(lab, options),
     secret,
     logLevel: options.logLevel,
     onChange: (change) => watch.onChange(change),
@@ -123,10 +133,7 @@ async function runCluster(
     const console = new ClusterConsole({ cluster, lab, client, administrator })
     const leader = await firstLeader(cluster, lab)
     for (const line of table(await console.status())) say(line)
-    for (const { id, metrics } of cluster.status()) say(`${id} has its metrics at ${metrics}`)
-    say(
-      `Each node writes what happens to it into its folder's node.log; 'log n1' shows the end of it.`,
-    )
+    sayAddresses(cluster)
     if (leader !== undefined) say(`The cluster is ready, and ${leader} leads.`)
     say(
       `${counted(cluster.nodes.length, 'node')} in ${directory}. Type 'help' for what can be done.`,
@@ -142,6 +149,28 @@ async function runCluster(
     await administrator.close()
     await cluster.stop()
   }
+}
+
+/** Outside clients need no secret, so a cluster that has one serves them only on request. */
+function gatewayPortOf(
+  lab: Lab,
+  { gateway, secretFile }: ClusterCommandOptions,
+): number | undefined {
+  if (gateway === false) return undefined
+  if (gateways.has(lab.name)) return gateway ?? (secretFile === undefined ? 0 : undefined)
+  if (gateway === undefined) return undefined
+  throw new UsageError(`The lab '${lab.name}' has no gateway for outside clients.`)
+}
+
+function sayAddresses(cluster: Cluster): void {
+  for (const { id, metrics } of cluster.status()) say(`${id} has its metrics at ${metrics}`)
+  say(
+    `Each node writes what happens to it into its folder's node.log; 'log n1' shows the end of it.`,
+  )
+  const { gateway } = cluster
+  if (gateway === undefined) return
+  say(`${gateway.protocol} clients connect to ${gateway.endpoints}`)
+  say(`Try: ${gateway.command}`)
 }
 
 /** Waits a few seconds for the first election, so that the first table does not show a cluster in doubt. */

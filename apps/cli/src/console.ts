@@ -11,6 +11,7 @@ import {
   standings,
 } from '@lockstep/cluster'
 import { messageOf } from '@lockstep/process/async'
+import { clientRows } from './terminal/outside-clients.ts'
 
 /** The answer to a line at the prompt. */
 export interface Said {
@@ -54,6 +55,11 @@ const memberCommands: Readonly<Record<string, Command>> = {
   },
 }
 
+/** What can also be typed if the nodes serve outside clients. */
+const gatewayCommands: Readonly<Record<string, Command>> = {
+  clients: { usage: 'clients', text: 'shows the latest outside clients', arity: [0, 0] },
+}
+
 const logLinesShown = 20
 
 /** What the prompt works on. */
@@ -74,6 +80,7 @@ export class ClusterConsole {
     this.#commands = {
       ...commands,
       ...(options.lab.live?.membership === undefined ? {} : memberCommands),
+      ...(options.cluster.gateway === undefined ? {} : gatewayCommands),
       ...options.administrator.verbs,
     }
   }
@@ -103,6 +110,7 @@ export class ClusterConsole {
     if (name === 'quit' || name === 'exit') return { rows: [], quit: true }
     if (name === 'help') return { rows: this.#help() }
     if (name === 'status') return { rows: await this.status() }
+    if (name === 'clients' && cluster.gateway) return { rows: clientRows(cluster.gateway) }
     if (name === 'log') return { rows: await this.#logRows(first) }
     if (name === 'add') return { rows: [[await administrator.join(first)]] }
     if (name === 'remove') return { rows: [[await administrator.leave(first)]] }

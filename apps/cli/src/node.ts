@@ -1,5 +1,6 @@
 import { runNode } from '@lockstep/cluster'
 import { endpointOf } from '@lockstep/host'
+import { gateways } from '@lockstep/playground/gateways'
 import { loadLab } from '@lockstep/playground/load-lab'
 import type { NodeId } from '@lockstep/process'
 import { type Command, InvalidArgumentError } from 'commander'
@@ -20,6 +21,7 @@ interface NodeCommandOptions extends LiveChoices {
   readonly nodes?: number
   readonly join?: boolean
   readonly cluster?: string
+  readonly gateway?: Address
   readonly metricsPort?: number
   readonly metricsHost: string
 }
@@ -44,6 +46,11 @@ export function addNode(program: Command): void {
     )
     .option('--join', 'join a running cluster: the node waits until the cluster adds it')
     .option('--cluster <name>', 'the name of the cluster; by default that of the lab')
+    .option(
+      '--gateway <host:port>',
+      'also serve outside clients there, if the lab can; they need no secret',
+      address,
+    )
   withLiveChoices(node)
     .option(
       '--metrics-port <number>',
@@ -69,7 +76,7 @@ async function nodeCommand(source: string, options: NodeCommandOptions): Promise
   } = options
   const { id, peers, listen, secretFile, metricsPort, metricsHost, logLevel } = options
   const own = Object.hasOwn(peers, id) ? peers[id] : undefined
-  await runNode(lab, {
+  const node = {
     id,
     cluster,
     directory,
@@ -83,7 +90,9 @@ async function nodeCommand(source: string, options: NodeCommandOptions): Promise
     metricsPort,
     metricsHost,
     logLevel,
-  })
+    gateway: options.gateway,
+  }
+  await runNode(lab, node, gateways.get(lab.name))
 }
 
 function address(text: string): Address {
