@@ -39,6 +39,7 @@ export type {
 export { orThrow, TreeError, type TreeFailure, type TreeOutcome } from './tree/client/outcome.ts'
 export type { ChildrenPage } from './tree/client/pages.ts'
 export type { TreeConfig } from './tree/config.ts'
+export type { Encoding } from './tree/data.ts'
 export type { TreeEvent } from './tree/event.ts'
 export type { Mode, Write, Written } from './tree/operation.ts'
 export { type TreeItem, treeItemsOf, TreeSeed, type TreeSeedOptions } from './tree/seed.ts'

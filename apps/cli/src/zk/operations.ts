@@ -82,7 +82,7 @@ function addReads(zk: Command): void {
       operate(
         options,
         (tree) => (options.latest === true ? tree.getLatest(path) : tree.get(path)),
-        ({ data }) => [data],
+        ({ data, encoding }) => [encoding === 'base64' ? `(Base64) ${data}` : data],
       ),
     )
   zkCommand(zk, 'ls <path>', 'Prints the names of the children.', 'ls /').action(

@@ -1,4 +1,5 @@
 import type { Context, Message, NodeId } from '@lockstep/process'
+import type { Admission } from './admission.ts'
 import type { ZabConfig } from './config.ts'
 import type { NodeContext } from './node-context.ts'
 import type { Delivered, Replica } from './replica.ts'
@@ -11,7 +12,7 @@ export interface Front {
   /** How many requests wait for an answer. */
   readonly open: number
   /** Takes a message that is not from a server. Returns false if it has a wrong form. */
-  receive(from: NodeId, message: Message): boolean
+  receive?(from: NodeId, message: Message): boolean
   /** Transactions were applied, all of them before this call. */
   answer(delivered: readonly Delivered[]): void
   /** The leader answered a request without a transaction. */
@@ -31,4 +32,6 @@ export interface Backstage {
   readonly rules: Rules
   readonly zab: Zab
   readonly replica: Replica
+  /** All fronts of a server share it, because the leader has one limit for the server. */
+  readonly admission: Admission
 }

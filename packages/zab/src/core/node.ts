@@ -6,6 +6,7 @@ import {
   Refusal,
 } from '@lockstep/process'
 import { InvalidOptionError } from '@lockstep/process/async'
+import { Admission } from './admission.ts'
 import { completeConfig, isMember, type ZabConfig, type ZabOptions } from './config.ts'
 import type { Backstage, Front } from './front.ts'
 import { adapted, type Machine } from './machine-adapter.ts'
@@ -31,7 +32,9 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
   readonly zab: Zab
   readonly replica: Replica
   readonly #context: NodeContext
-  readonly #front: Front
+  readonly #stage: Backstage
+  /** The front for Lockstep's own clients, and then those of gateways. */
+  readonly #fronts: Front[]
   #refused = 0
   /** Says that this server may end, once it was asked to. */
   #finished: (() => void) | undefined
@@ -52,7 +55,20 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
     this.#context = context
     this.replica = new Replica(machine, config)
     this.zab = new Zab(context, config, rules, this.replica)
-    this.#front = front({ context, config, rules, zab: this.zab, replica: this.replica })
+    const admission = new Admission(config)
+    this.#stage = { context, config, rules, zab: this.zab, replica: this.replica, admission }
+    this.#fronts = [front(this.#stage)]
+  }
+
+  /**
+   * Adds a front for the clients of a gateway. Call it between two steps.
+   *
+   * @internal
+   */
+  addFront<Added extends Front>(make: (stage: Backstage) => Added): Added {
+    const front = make(this.#stage)
+    this.#fronts.push(front)
+    return front
   }
 
   start(saved: RecoveredState<DiskRecord, SavedSnapshot>): void {
@@ -61,7 +77,7 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
 
   receive(from: NodeId, message: Message): void {
     if (!isFromServer(message)) {
-      if (this.#front.receive(from, message)) return
+      for (const front of this.#fronts) if (front.receive?.(from, message) === true) return
       this.#refused++
       this.#context.mark('refused a message', { from })
     } else if (message.type !== 'Notification') this.zab.onLinked(from, message)
@@ -70,7 +86,7 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
 
   timeout(timer: string): void {
     this.zab.timeout(timer)
-    this.#front.timeout?.(timer)
+    for (const front of this.#fronts) front.timeout?.(timer)
   }
 
   hungUp(peer: NodeId): void {
@@ -83,12 +99,20 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
 
   flush(): void {
     this.zab.flush()
-    this.#front.answer(this.zab.takeDelivered())
-    for (const one of this.zab.takeSettled()) this.#front.settle(one)
-    if (!this.zab.isServing) this.#front.leave()
-    this.#front.flush?.()
+    const delivered = this.zab.takeDelivered()
+    const settled = this.zab.takeSettled()
+    for (const front of this.#fronts) {
+      front.answer(delivered)
+      for (const one of settled) front.settle(one)
+      if (!this.zab.isServing) front.leave()
+      front.flush?.()
+    }
     assertSound(this.zab, this.replica.applied.index)
-    if (this.#front.open === 0 && this.zab.isDone) this.#finished?.()
+    if (this.#open === 0 && this.zab.isDone) this.#finished?.()
+  }
+
+  get #open(): number {
+    return this.#fronts.reduce((sum, { open }) => sum + open, 0)
   }
 
   /** Ends what clients have begun. So no client has to wonder what became of its operation. */
@@ -108,7 +132,7 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
 
   view(): ZabView {
     const { applied } = this.replica
-    const counts = { openRequests: this.#front.open, refused: this.#refused }
+    const counts = { openRequests: this.#open, refused: this.#refused }
     return viewOf(this.id, this.zab, { applied: applied.index, ...counts })
   }
 }

@@ -1,4 +1,4 @@
-import { Admission, type Load } from './admission.ts'
+import type { Admission, Load } from './admission.ts'
 import type { Backstage } from './front.ts'
 import type { RefusalCode } from './messages.ts'
 import { sizeOf } from './size.ts'
@@ -21,7 +21,7 @@ export class OpenRequests<Waiting> {
 
   constructor(stage: Backstage) {
     this.#stage = stage
-    this.#admission = new Admission(stage.config)
+    this.#admission = stage.admission
     // Each run begins at a place of its own. Otherwise a server that lost its disk would use numbers
     // again, and could take the answer to an old request for that to a new one.
     this.#last = Math.floor(stage.context.random('requests') * numbersMax)

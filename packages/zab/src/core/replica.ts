@@ -31,6 +31,10 @@ export class Replica {
     this.#config = config
   }
 
+  get machine(): StateMachine {
+    return this.#machine
+  }
+
   /** The last transaction whose effect the machine has. */
   get applied(): Place {
     return this.#applied
@@ -70,9 +74,10 @@ export class Replica {
    */
   isOperation(op: unknown): boolean {
     if (fits(op, this.#config.operationBytesMax)) return this.#machine.isOperation?.(op) !== false
+    if (!fits(op, 2 * operationBytesMax) || this.#machine.isOperation?.(op) === false) return false
     // A low limit for the operations of clients must not stop the heartbeats of many sessions.
-    const isKnown = fits(op, operationBytesMax) && this.#machine.isOperation?.(op) !== false
-    return isKnown && this.isUrgent(op)
+    if (this.isUrgent(op)) return fits(op, operationBytesMax)
+    return this.#machine.mayBeLarge?.(op) === true
   }
 
   /** Whether an operation of the machine goes ahead of those that wait. */

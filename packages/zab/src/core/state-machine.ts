@@ -69,6 +69,8 @@ export interface StateMachine<
    * overtakes all that wait, so it should be small. None is urgent if this is not given.
    */
   isUrgent?(operation: Operation): boolean
+  /** Whether an operation may take 2 MiB, whatever `operationBytesMax` says. None may if this is not given. */
+  mayBeLarge?(operation: Operation): boolean
   /** Whether this is a question that the machine can answer. Any plain data is one if this is not given. */
   isQuery?(value: unknown): boolean
 }

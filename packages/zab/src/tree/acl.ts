@@ -35,10 +35,15 @@ export interface Identity {
   readonly address: string | null
   /** Whether one of the digests is the `superDigest` of the servers. */
   readonly isSuper: boolean
+  /** The client uses a gateway. Its protocol has digests of another form, which the gateway checks. */
+  readonly isOutside?: true
 }
 
 /** The most entries of an ACL, and the most credentials of a client. */
 export const entriesMax = 16
+
+/** The most characters of an id in an ACL. */
+export const idLengthMax = 129
 
 /** Everybody may do everything. A node has this ACL unless it gets another one. */
 export const openAcl: Acl = [{ scheme: 'world', id: 'anyone', permissions: allPermissions }]
@@ -63,7 +68,7 @@ export function allows(acl: Acl | null, who: Identity, permission: Permission): 
 }
 
 /** The ACL as a node keeps it, without `auth`; `undefined` if it is not valid. */
-export function resolveAcl(acl: Acl, { digests }: Identity): Acl | undefined {
+export function resolveAcl(acl: Acl, { digests, isOutside }: Identity): Acl | undefined {
   if (digests.length === 0 && acl.some(({ scheme }) => scheme === 'auth')) return undefined
   const entries = acl.flatMap(
     (entry): Acl =>
@@ -71,7 +76,9 @@ export function resolveAcl(acl: Acl, { digests }: Identity): Acl | undefined {
         ? digests.map((id) => ({ ...entry, scheme: 'digest', id }))
         : [entry],
   )
-  return entries.length > 0 && entries.length <= entriesMax && entries.every(isValidEntry)
+  const isValid = (entry: AclEntry): boolean =>
+    (isOutside === true && entry.scheme === 'digest') || isValidEntry(entry)
+  return entries.length > 0 && entries.length <= entriesMax && entries.every(isValid)
     ? entries
     : undefined
 }

@@ -1,6 +1,7 @@
 import { type Milliseconds, unreachable } from '@lockstep/process'
 import type { Zxid } from '../core/zxid.ts'
 import type { Acl, Identity } from './acl.ts'
+import { type Content, withEncoding } from './data.ts'
 import type { TreeQuery, TreeRefusal } from './operation.ts'
 import {
   type Lifetime,
@@ -28,15 +29,14 @@ export interface Session {
  * Each write of a client has one change of its own node. `children` and `usage` follow from it.
  */
 export type NodeChange = { readonly path: string } & (
-  | {
+  | (Content & {
       readonly type: 'create'
-      readonly data: string
       /** Left out for a persistent node. */
       readonly lifetime?: Lifetime
       /** Left out if everybody may do everything. */
       readonly acl?: Acl
-    }
-  | { readonly type: 'set'; readonly data: string; readonly version: number }
+    })
+  | (Content & { readonly type: 'set'; readonly version: number })
   | { readonly type: 'set-acl'; readonly acl: Acl | null; readonly aversion: number }
   | { readonly type: 'set-quota' | 'usage'; readonly quota: Quota | null }
   | { readonly type: 'children'; readonly created: number; readonly children: number }
@@ -49,8 +49,8 @@ export interface Stamp {
   readonly wall: Milliseconds
 }
 
-/** The stamp of a transaction that only deletes. No node keeps the time of a deletion. */
-export function deletedAt(zxid: Zxid): Stamp {
+/** The stamp of a transaction without a time. No node keeps that of a deletion, and reserved nodes have none. */
+export function timeless(zxid: Zxid): Stamp {
   return { zxid, wall: 0 }
 }
 
@@ -66,7 +66,7 @@ export function isAsked({ type }: NodeChange): boolean {
  */
 export type TreeChange =
   | { readonly type: 'write'; readonly wall: Milliseconds; readonly nodes: readonly NodeChange[] }
-  /** `null` ends the session, and `nodes` deletes its ephemeral nodes. */
+  /** `null` ends the session, and `nodes` deletes its ephemeral nodes. A new session may create reserved ones. */
   | {
       readonly type: 'session'
       readonly id: SessionId
@@ -86,18 +86,13 @@ export function changed(
 ): Znode | undefined {
   if (change.type === 'create') {
     const { data, lifetime = persistent, acl = null } = change
-    return newNode({ data, lifetime, czxid: zxid, ctime: wall, acl })
+    return withEncoding(newNode({ data, lifetime, czxid: zxid, ctime: wall, acl }), change.encoding)
   }
   // A change of some fields may meet a state in which a later change has deleted the node.
   if (before === undefined) return undefined
   switch (change.type) {
     case 'set':
-      return copyOf(before, {
-        data: change.data,
-        version: change.version,
-        mzxid: zxid,
-        mtime: wall,
-      })
+      return copyOf(before, { version: change.version, mzxid: zxid, mtime: wall }, change)
     case 'children':
       return copyOf(before, { created: change.created, children: change.children, pzxid: zxid })
     case 'set-acl':
@@ -115,9 +110,9 @@ export function changed(
 }
 
 /** A node with other fields. A spread of both records would take several times as long. */
-function copyOf(node: Znode, other: Partial<Znode>): Znode {
-  return {
-    data: other.data ?? node.data,
+function copyOf(node: Znode, other: Partial<Znode>, content: Content = node): Znode {
+  const copy = {
+    data: content.data,
     lifetime: node.lifetime,
     czxid: node.czxid,
     mzxid: other.mzxid ?? node.mzxid,
@@ -131,4 +126,5 @@ function copyOf(node: Znode, other: Partial<Znode>): Znode {
     aversion: other.aversion ?? node.aversion,
     quota: other.quota === undefined ? node.quota : other.quota,
   }
+  return withEncoding(copy, content.encoding)
 }

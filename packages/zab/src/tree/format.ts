@@ -17,13 +17,14 @@ import {
   wrongIn,
 } from '@lockstep/process/validation'
 import { type ChecksOf, orNull, zxid } from '../core/validate.ts'
-import { allPermissions, entriesMax } from './acl.ts'
+import { allPermissions, entriesMax, idLengthMax } from './acl.ts'
+import { type Content, isEncoded } from './data.ts'
 import type { Ask, TreeRequest } from './messages.ts'
 import type { TreeOperation, Write } from './operation.ts'
 import { problemOfPath } from './path.ts'
 
 /** The most writes in one operation. */
-const writesMax = 1000
+export const writesMax = 1000
 
 /** The most watches in one message. */
 export const watchesInMessage = 500
@@ -42,23 +43,29 @@ const plainMode = oneOf('persistent', 'ephemeral', 'container')
 const acl = listOf(
   record({
     scheme: oneOf('world', 'digest', 'auth', 'ip'),
-    id: such((id) => isText(id) && id.length <= 129, ' must be a text of at most 129 characters'),
+    id: such(
+      (id) => isText(id) && id.length <= idLengthMax,
+      ` must be a text of at most ${idLengthMax} characters`,
+    ),
     permissions: listOf(oneOf(...allPermissions), allPermissions.length),
   }),
   entriesMax,
 )
+
+const encoding = optional(oneOf('base64', 'null'))
 
 const anyWrites = listOf(
   oneOfTypes({
     create: {
       path: text,
       data: text,
+      encoding,
       mode: (mode) => (typeof mode === 'string' ? plainMode(mode) : ttl(mode)),
       sequential: flag,
       acl: optional(acl),
     },
     delete: { path: text, version },
-    set: { path: text, data: text, version },
+    set: { path: text, data: text, encoding, version },
     'set-acl': { path: text, acl, version },
     'set-quota': {
       path: text,
@@ -72,7 +79,11 @@ const oneQuota = such(
   (all) => (all as readonly Write[]).filter(({ type }) => type === 'set-quota').length <= 1,
   ' must set at most one quota',
 )
-const writes: Check = (value) => anyWrites(value) ?? oneQuota(value)
+const allEncoded = such(
+  (all) => (all as readonly Content[]).every(isEncoded),
+  ' must have data in the form of its encoding',
+)
+const writes: Check = (value) => anyWrites(value) ?? oneQuota(value) ?? allEncoded(value)
 
 const path: Check = (value) => {
   const problem = typeof value === 'string' ? problemOfPath(value) : 'a path is a text'
@@ -81,14 +92,21 @@ const path: Check = (value) => {
 const page = optional(record({ after: text, limit: positive }))
 const query = record({ type: oneOf('get', 'exists', 'children', 'acl', 'quota'), path, page })
 const watch = record({ kind: oneOf('data', 'children', 'persistent', 'recursive'), path })
-const who = record({ digests: listOf(text, entriesMax), address: orNull(name), isSuper: flag })
+const who = record({
+  // A gateway gives two digests for each credential.
+  digests: listOf(text, 2 * entriesMax),
+  address: orNull(name),
+  isSuper: flag,
+  isOutside: optional(oneOf(true)),
+})
+const reserved = optional(listOf(record({ path, acl: optional(acl) }), entriesMax))
 const ofSession = { session: name, connection: name }
 
 const operation = oneOfTypes({
-  open: { secret: text, timeoutMs: span, who },
-  attach: { session: name, secret: text, who },
+  open: { secret: text, timeoutMs: span, who, reserved },
+  attach: { session: name, secret: text, who, timeoutMs: optional(span) },
   close: ofSession,
-  write: { ...ofSession, writes },
+  write: { ...ofSession, writes, who: optional(who) },
   read: { ...ofSession, query },
   touch: { sessions: listOf(name) },
   sync: {},

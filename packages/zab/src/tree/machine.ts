@@ -4,7 +4,7 @@ import type { Now, Primary, StateMachine } from '../core/state-machine.ts'
 import { noZxid, type Zxid } from '../core/zxid.ts'
 import { aclSeenBy, allows } from './acl.ts'
 import {
-  deletedAt,
+  timeless,
   isAsked,
   type NodeChange,
   type Session,
@@ -12,6 +12,7 @@ import {
   type TreeChange,
 } from './change.ts'
 import { completeTreeConfig, type TreeConfig } from './config.ts'
+import { withEncoding } from './data.ts'
 import type { GuardedEvent } from './event.ts'
 import { isTreeOperation } from './format.ts'
 import type {
@@ -57,6 +58,10 @@ export class TreeMachine
     return this.#tree
   }
 
+  get config(): TreeConfig {
+    return this.#config
+  }
+
   get bytes(): number {
     return this.#tree.bytes
   }
@@ -82,6 +87,11 @@ export class TreeMachine
   /** A session must neither expire nor fail to connect because others write much. */
   isUrgent({ type }: TreeOperation | DueOperation): boolean {
     return type === 'touch' || type === 'attach' || type === 'open'
+  }
+
+  /** ZooKeeper takes requests of 1 MiB. They are larger here, with field names and Base64. */
+  mayBeLarge(op: TreeOperation | DueOperation): boolean {
+    return op.type === 'write' && op.who?.isOutside === true
   }
 
   snapshot(): readonly Part[] {
@@ -111,13 +121,13 @@ export class TreeMachine
       case 'session': {
         const { id, session, nodes } = change
         this.#tree.putSession(id, session)
-        this.#redo(nodes, deletedAt(zxid), events)
+        this.#redo(nodes, timeless(zxid), events)
         if (session === null) return { type: 'closed' }
         const { connection, timeoutMs } = session
         return { type: 'session', session: id, connection, timeoutMs }
       }
       case 'reap':
-        this.#redo(change.nodes, deletedAt(zxid), events)
+        this.#redo(change.nodes, timeless(zxid), events)
         return { type: 'closed' }
       case 'read':
         return this.#find(change)
@@ -151,7 +161,8 @@ export class TreeMachine
     if (type === 'quota') return { type, quota: node.quota }
     const stat = statOf(node)
     if (type === 'acl') return { type, acl: aclSeenBy(node.acl, who), stat }
-    if (type === 'get') return { type: 'node', data: node.data, stat }
+    if (type === 'get')
+      return withEncoding({ type: 'node', data: node.data, stat } as const, node.encoding)
     const { names, hasMore } = this.#list(path, page)
     if (page !== undefined) return { type, names, stat, hasMore }
     return hasMore ? { type: 'refused', code: 'too-large', write: 0 } : { type, names, stat }

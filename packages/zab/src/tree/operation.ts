@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Acl, Identity } from './acl.ts'
+import type { Content, Encoding } from './data.ts'
 import type { Quota, QuotaLimits, SessionId, Stat } from './znode.ts'
 
 /** How long a new node stays. */
@@ -11,6 +12,8 @@ export type Write =
       readonly type: 'create'
       readonly path: string
       readonly data: string
+      /** Left out if `data` is a text. */
+      readonly encoding?: Encoding
       readonly mode: Mode
       /** Whether the path gets a number that no other child of this parent ever had. */
       readonly sequential: boolean
@@ -22,6 +25,7 @@ export type Write =
       readonly type: 'set'
       readonly path: string
       readonly data: string
+      readonly encoding?: Encoding
       readonly version: number | null
     }
   /** Here `version` is compared with the `aversion` of the node. */
@@ -93,7 +97,7 @@ export interface Written {
 export type TreeAnswer =
   /** All writes happened, and this is the result of each. */
   | { readonly type: 'written'; readonly results: readonly Written[] }
-  | { readonly type: 'node'; readonly data: string; readonly stat: Stat }
+  | (Content & { readonly type: 'node'; readonly stat: Stat })
   /** `null` if there is no such node. */
   | { readonly type: 'stat'; readonly stat: Stat | null }
   /** Only a page has `hasMore`. */
@@ -124,6 +128,12 @@ interface OfSession {
   readonly connection: string
 }
 
+/** An empty znode that the clients of a gateway expect in every tree. */
+export interface Reserved {
+  readonly path: string
+  readonly acl?: Acl
+}
+
 /** What a server hands to its leader for the clients. */
 export type TreeOperation =
   /** Opens a session. */
@@ -132,6 +142,8 @@ export type TreeOperation =
       readonly secret: string
       readonly timeoutMs: Milliseconds
       readonly who: Identity
+      /** Those that are missing are created, each after its parent. */
+      readonly reserved?: readonly Reserved[]
     }
   /** A session comes to another server, or back. Its earlier connection is over. */
   | {
@@ -139,10 +151,16 @@ export type TreeOperation =
       readonly session: SessionId
       readonly secret: string
       readonly who: Identity
+      /** The session keeps its timeout if this is left out. */
+      readonly timeoutMs?: Milliseconds
     }
   | ({ readonly type: 'close' } & OfSession)
-  /** All writes happen, or none of them. */
-  | ({ readonly type: 'write'; readonly writes: readonly Write[] } & OfSession)
+  /** All writes happen, or none of them. A gateway gives `who`, because its clients can authenticate at any time. */
+  | ({
+      readonly type: 'write'
+      readonly writes: readonly Write[]
+      readonly who?: Identity
+    } & OfSession)
   /** A question that sees everything that was answered before. */
   | ({ readonly type: 'read'; readonly query: TreeQuery } & OfSession)
   /** These sessions were heard. */

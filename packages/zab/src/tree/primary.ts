@@ -1,16 +1,16 @@
-import { unreachable } from '@lockstep/process'
+import { type Milliseconds, unreachable } from '@lockstep/process'
 import type { Now, Primary } from '../core/state-machine.ts'
 import { type Zxid, zxidText } from '../core/zxid.ts'
 import type { Identity } from './acl.ts'
-import { deletedAt, type Session, type TreeChange } from './change.ts'
+import { timeless, type Session, type TreeChange } from './change.ts'
 import type { TreeConfig } from './config.ts'
 import { Draft } from './draft.ts'
-import type { DueOperation, TreeOperation, TreeRefusal } from './operation.ts'
+import type { DueOperation, Reserved, TreeOperation, TreeRefusal } from './operation.ts'
 import { Outstanding } from './outstanding.ts'
 import { Reaper } from './reaper.ts'
 import { SessionClocks } from './session-clocks.ts'
 import type { Tree } from './tree.ts'
-import { carryOut, removeFrom } from './write.ts'
+import { carryOut, removeFrom, reserve } from './write.ts'
 import type { SessionId } from './znode.ts'
 
 type OfSession = Extract<TreeOperation, { readonly connection: string }>
@@ -74,29 +74,44 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   // Sessions
 
   #open(op: Extract<TreeOperation, { type: 'open' }>, zxid: Zxid, now: Now): TreeChange {
-    const { sessionMinMs, sessionMaxMs, sessionsMax } = this.#config
+    const { sessionsMax } = this.#config
     if (this.#outstanding.sessionsBound >= sessionsMax) return refused('too-many-sessions')
-    const timeoutMs = Math.min(sessionMaxMs, Math.max(sessionMinMs, op.timeoutMs))
+    const timeoutMs = this.#granted(op.timeoutMs)
     const id = zxidText(zxid)
     this.#clocks.touch(id, now.elapsed)
-    return this.#session(id, { timeoutMs, secret: op.secret, connection: id, who: op.who }, zxid)
+    const session = { timeoutMs, secret: op.secret, connection: id, who: op.who }
+    return this.#session(id, session, zxid, op.reserved)
   }
 
   #attach(op: Extract<TreeOperation, { type: 'attach' }>, zxid: Zxid, now: Now): TreeChange {
     const session = this.#outstanding.session(op.session)
     if (session === undefined || session.secret !== op.secret) return refused('session-expired')
     this.#clocks.touch(op.session, now.elapsed)
-    return this.#session(op.session, { ...session, connection: zxidText(zxid), who: op.who }, zxid)
+    const timeoutMs = op.timeoutMs === undefined ? session.timeoutMs : this.#granted(op.timeoutMs)
+    const moved = { ...session, timeoutMs, connection: zxidText(zxid), who: op.who }
+    return this.#session(op.session, moved, zxid)
   }
 
-  #session(id: SessionId, session: Session, zxid: Zxid): TreeChange {
-    this.#outstanding.add(zxid, new Map(), new Map([[id, session]]))
-    return { type: 'session', id, session, nodes: [] }
+  #granted(timeoutMs: Milliseconds): Milliseconds {
+    const { sessionMinMs, sessionMaxMs } = this.#config
+    return Math.min(sessionMaxMs, Math.max(sessionMinMs, timeoutMs))
+  }
+
+  #session(
+    id: SessionId,
+    session: Session,
+    zxid: Zxid,
+    reserved: readonly Reserved[] = [],
+  ): TreeChange {
+    const draft = new Draft(this.#outstanding, timeless(zxid))
+    for (const one of reserved) reserve(draft, one)
+    this.#outstanding.add(zxid, draft.nodes, new Map([[id, session]]))
+    return { type: 'session', id, session, nodes: draft.changes }
   }
 
   /** Ends a session, and deletes its ephemeral nodes. */
   #end(id: SessionId, zxid: Zxid): TreeChange {
-    const draft = new Draft(this.#outstanding, deletedAt(zxid))
+    const draft = new Draft(this.#outstanding, timeless(zxid))
     for (const path of this.#outstanding.ephemeralsOf(id)) removeFrom(draft, path)
     this.#clocks.forget(id)
     this.#outstanding.add(zxid, draft.nodes, new Map([[id, undefined]]))
@@ -113,7 +128,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     const { who } = session
     return op.type === 'read'
       ? { type: 'read', query: op.query, who }
-      : this.#write(op, who, zxid, now)
+      : this.#write(op, op.who ?? who, zxid, now)
   }
 
   // Nodes
@@ -138,7 +153,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   #reap(path: string, zxid: Zxid): TreeChange | undefined {
     const node = this.#outstanding.node(path)
     if (node === undefined || node.children > 0 || node !== this.#tree.node(path)) return undefined
-    const draft = new Draft(this.#outstanding, deletedAt(zxid))
+    const draft = new Draft(this.#outstanding, timeless(zxid))
     removeFrom(draft, path)
     this.#outstanding.add(zxid, draft.nodes)
     return { type: 'reap', nodes: draft.changes }

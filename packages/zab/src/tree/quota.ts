@@ -2,7 +2,7 @@
  * Quotas bound a node together with all nodes below it. As in ZooKeeper, no quota lies within another
  * one. So a write changes at most one usage, and the new usage is a part of the write's own transaction.
  */
-import { textBytes } from '@lockstep/process/validation'
+import { lengthOf } from './data.ts'
 import type { Draft } from './draft.ts'
 import { parentOf, root } from './path.ts'
 import type { Quota, Usage } from './znode.ts'
@@ -38,10 +38,10 @@ export function usageOf(draft: Draft, top: string): Usage | undefined {
   if (quotaOver(draft, top) !== undefined) return undefined
   let nodes = 0
   let bytes = 0
-  for (const [, { data, quota }] of draft.subtree(top)) {
-    if (quota !== null) return undefined
+  for (const [, node] of draft.subtree(top)) {
+    if (node.quota !== null) return undefined
     nodes++
-    bytes += textBytes(data)
+    bytes += lengthOf(node)
   }
   return { nodes, bytes }
 }

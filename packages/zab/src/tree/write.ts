@@ -5,8 +5,9 @@
 import { unreachable } from '@lockstep/process'
 import { textBytes } from '@lockstep/process/validation'
 import { allows, type Identity, type Permission, resolveAcl } from './acl.ts'
+import { lengthOf, withEncoding } from './data.ts'
 import type { Draft } from './draft.ts'
-import type { Mode, TreeRefusal, Write } from './operation.ts'
+import type { Mode, Reserved, TreeRefusal, Write } from './operation.ts'
 import { numbered, parentOf, problemOfPath, root } from './path.ts'
 import { charge, usageOf } from './quota.ts'
 import type { Lifetime, SessionId, Znode } from './znode.ts'
@@ -51,9 +52,10 @@ export function carryOut(draft: Draft, write: Write, writer: Writer): WriteRefus
 
 function create(
   draft: Draft,
-  { path: asked, data, mode, sequential, acl: given }: Extract<Write, { type: 'create' }>,
+  write: Extract<Write, { type: 'create' }>,
   { session, who, ephemeralsMax }: Writer,
 ): WriteRefusal {
+  const { path: asked, data, mode, sequential, acl: given } = write
   const acl = given === undefined ? null : resolveAcl(given, who)
   if (acl === undefined) return 'invalid-acl'
   const parentPath = parentOf(asked)
@@ -65,13 +67,24 @@ function create(
   if (mode === 'ephemeral' && !canEnd([...draft.ephemeralsOf(session), path], ephemeralsMax)) {
     return 'too-many-ephemerals'
   }
-  if (!charge(draft, parentPath, { nodes: 1, bytes: textBytes(data) })) return 'quota-exceeded'
-  const birth = { type: 'create', path, data } as const
+  if (!charge(draft, parentPath, { nodes: 1, bytes: lengthOf(write) })) return 'quota-exceeded'
+  const birth = withEncoding({ type: 'create', path, data } as const, write.encoding)
   const mortal = mode === 'persistent' ? birth : { ...birth, lifetime: lifetimeOf(mode, session) }
   draft.change(acl === null ? mortal : { ...mortal, acl })
   const { created, children } = parent
   draft.change({ type: 'children', path: parentPath, created: created + 1, children: children + 1 })
   return undefined
+}
+
+/** Creates a reserved znode if it is missing. It takes no number from its sequential siblings. */
+export function reserve(draft: Draft, { path, acl }: Reserved): void {
+  const parentPath = parentOf(path)
+  const parent = draft.node(parentPath)
+  if (parent === undefined || parent.lifetime.type === 'ephemeral') return
+  if (draft.node(path) !== undefined || !charge(draft, parentPath, { nodes: 1, bytes: 0 })) return
+  draft.change({ type: 'create', path, data: '', ...(acl && { acl }) })
+  const { created, children } = parent
+  draft.change({ type: 'children', path: parentPath, created, children: children + 1 })
 }
 
 /** The most bytes of the transaction that ends a session. It must fit into a message, which has 8 MiB. */
@@ -87,9 +100,10 @@ function set(draft: Draft, write: Extract<Write, { type: 'set' }>, { who }: Writ
   const { path, data } = write
   const node = versioned(guarded(draft, path, who, 'write'), write.version)
   if ('code' in node) return node.code
-  const bytes = textBytes(data) - textBytes(node.data)
+  const bytes = lengthOf(write) - lengthOf(node)
   if (!charge(draft, path, { nodes: 0, bytes })) return 'quota-exceeded'
-  draft.change({ type: 'set', path, data, version: node.version + 1 })
+  const change = { type: 'set', path, data, version: node.version + 1 } as const
+  draft.change(withEncoding(change, write.encoding))
   return undefined
 }
 
@@ -148,7 +162,7 @@ function remove(
 export function removeFrom(draft: Draft, path: string): void {
   const parentPath = parentOf(path)
   const parent = draft.node(parentPath)
-  charge(draft, parentPath, { nodes: -1, bytes: -textBytes(draft.node(path)?.data ?? '') })
+  charge(draft, parentPath, { nodes: -1, bytes: -lengthOf(draft.node(path) ?? { data: '' }) })
   draft.change({ type: 'delete', path })
   if (parent === undefined) return
   const { created, children } = parent

@@ -1,7 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
-import { textBytes } from '@lockstep/process/validation'
 import type { Zxid } from '../core/zxid.ts'
 import type { Acl } from './acl.ts'
+import { type Content, lengthOf } from './data.ts'
 
 /** The name of a session: the transaction that opened it, as text. */
 export type SessionId = string
@@ -22,7 +22,7 @@ export interface QuotaLimits {
   readonly bytesMax: number | null
 }
 
-/** A number of nodes, and the bytes of their data in UTF-8. */
+/** A number of nodes, and the bytes of their data. A text counts as UTF-8. */
 export interface Usage {
   readonly nodes: number
   readonly bytes: number
@@ -32,8 +32,7 @@ export interface Usage {
 export interface Quota extends QuotaLimits, Usage {}
 
 /** A node of the tree. Records never change; a new one takes their place. */
-export interface Znode {
-  readonly data: string
+export interface Znode extends Content {
   readonly lifetime: Lifetime
   /** The transaction that created the node. */
   readonly czxid: Zxid
@@ -95,14 +94,14 @@ export interface Stat {
   readonly aversion: number
   /** The session with which the node disappears; `null` for all other nodes. */
   readonly ephemeralOwner: SessionId | null
-  /** In bytes of UTF-8. */
+  /** In bytes. A text counts as UTF-8. */
   readonly dataLength: number
   readonly numChildren: number
 }
 
 /** What clients see of a node. */
 export function statOf(node: Znode): Stat {
-  const { czxid, mzxid, pzxid, ctime, mtime, version, created, children, lifetime, data } = node
+  const { czxid, mzxid, pzxid, ctime, mtime, version, created, children, lifetime } = node
   return {
     czxid,
     mzxid,
@@ -113,7 +112,7 @@ export function statOf(node: Znode): Stat {
     cversion: 2 * created - children,
     aversion: node.aversion,
     ephemeralOwner: lifetime.type === 'ephemeral' ? lifetime.session : null,
-    dataLength: textBytes(data),
+    dataLength: lengthOf(node),
     numChildren: children,
   }
 }

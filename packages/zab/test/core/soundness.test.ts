@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { assertSound } from '../../src/core/soundness.ts'
 import { Storage } from '../../src/core/storage.ts'
-import { deletedAt } from '../../src/tree/change.ts'
+import { timeless } from '../../src/tree/change.ts'
 import { Draft } from '../../src/tree/draft.ts'
 import { Outstanding } from '../../src/tree/outstanding.ts'
 import { Turns } from '../../src/tree/serving/turns.ts'
@@ -47,7 +47,7 @@ test('epochs never go back, and are accepted before they are entered', () => {
 })
 
 test('the tree refuses impossible steps of its own code', () => {
-  const draft = new Draft(new Tree(), deletedAt(zxid))
+  const draft = new Draft(new Tree(), timeless(zxid))
   expect(() => draft.change({ type: 'create', path: '/', data: '' })).toThrow(broken)
   expect(() => draft.change({ type: 'delete', path: '/a' })).toThrow(broken)
   const outstanding = new Outstanding(new Tree())

@@ -32,6 +32,7 @@ const limit = v.nullable(count)
 
 const node = v.strictObject({
   data: v.string(),
+  encoding: v.exactOptional(v.picklist(['base64', 'null'])),
   lifetime,
   czxid: zxid,
   mzxid: zxid,

@@ -1,5 +1,6 @@
 import type { AbortSignal, Milliseconds, NodeId, Port, Signal } from '@lockstep/process'
 import { checkOptions, guarded } from '@lockstep/process/async'
+import type { Encoding } from '../data.ts'
 import type { Acl } from '../acl.ts'
 import type { Ask, Watch } from '../messages.ts'
 import type { TreeAnswer, TreeQuery, Write, Written } from '../operation.ts'
@@ -37,6 +38,8 @@ export interface NodeAcl {
 /** A node with its data. */
 export interface NodeContent {
   readonly data: string
+  /** Only if the data is no text, which a ZooKeeper client can write. */
+  readonly encoding?: Encoding
   readonly stat: Stat
 }
 

@@ -1,0 +1,39 @@
+import { textBytes } from '@lockstep/process/validation'
+
+/**
+ * What `data` stands for if it is no text. ZooKeeper's clients write any bytes, and also `null`, which they
+ * tell from the empty array.
+ *
+ * | encoding | `data` |
+ * |---|---|
+ * | `base64` | bytes that are not UTF-8, or begin with a byte order mark, in Base64 with padding |
+ * | `null` | empty |
+ */
+export type Encoding = 'base64' | 'null'
+
+/** The data of a znode. A text has no `encoding`, so it is stored as all releases store it. */
+export interface Content {
+  readonly data: string
+  readonly encoding?: Encoding
+}
+
+/** How many bytes the data stands for. */
+export function lengthOf({ data, encoding }: Content): number {
+  if (encoding !== 'base64') return textBytes(data)
+  const padding = data.endsWith('==') ? 2 : Number(data.endsWith('='))
+  return (data.length / 4) * 3 - padding
+}
+
+/** Whether `data` has the form that its encoding demands. */
+export function isEncoded({ data, encoding }: Content): boolean {
+  if (encoding === 'base64') return data.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(data)
+  return encoding === undefined || data === ''
+}
+
+/** A record with an encoding. That of a text stays as it is. */
+export function withEncoding<Plain extends object>(
+  plain: Plain,
+  encoding: Encoding | undefined,
+): Plain & Pick<Content, 'encoding'> {
+  return encoding === undefined ? plain : { ...plain, encoding }
+}
