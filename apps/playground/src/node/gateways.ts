@@ -5,5 +5,5 @@ import type { LoadGateway } from '@lockstep/cluster'
  * because labs also run in the browser.
  */
 export const gateways: ReadonlyMap<string, LoadGateway> = new Map<string, LoadGateway>([
-  // One line for each lab.
+  ['zk', async () => (await import('@lockstep/zab/zookeeper')).zooKeeperGateway],
 ])

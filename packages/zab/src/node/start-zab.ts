@@ -78,7 +78,7 @@ export async function startZab(
   return Object.assign(new RunningZab(started, tree), { tree })
 }
 
-function membersOf({ peers, observers = [] }: StartZabOptions): ZabOptions {
+export function membersOf({ peers, observers = [] }: StartZabOptions): ZabOptions {
   const ids = Object.keys(peers)
   if (!Array.isArray(observers) || !observers.every((id: NodeId) => ids.includes(id))) {
     throw new InvalidOptionError(`observers must be among the peers: ${ids.join(', ')}`)

@@ -1,0 +1,53 @@
+/** The znodes below `/zookeeper`, which ZooKeeper's clients expect in every tree. */
+import { lengthOf } from '../../../tree/data.ts'
+import type { Reserved, Write } from '../../../tree/operation.ts'
+import type { Tree } from '../../../tree/tree.ts'
+import type { Znode } from '../../../tree/znode.ts'
+
+/** It stays empty. Curator would replace its connection string by the servers that it finds here. */
+export const configPath = '/zookeeper/config'
+
+/** The first session of such a client creates them. So other trees stay as they are. */
+export const reserved: readonly Reserved[] = [
+  { path: '/zookeeper' },
+  { path: configPath, acl: [{ scheme: 'world', id: 'anyone', permissions: ['read'] }] },
+  { path: '/zookeeper/quota' },
+]
+
+/** The subtree that a znode below `/zookeeper/quota` is about, if the znode has this name. */
+function subjectOf(path: string, name: 'zookeeper_stats' | 'zookeeper_limits'): string | undefined {
+  const top = '/zookeeper/quota'
+  if (!path.startsWith(`${top}/`) || !path.endsWith(`/${name}`)) return undefined
+  return path.slice(top.length, -name.length - 1) || undefined
+}
+
+/** A znode as clients read it. The usage that `listquota` prints is counted when it is read. */
+export function nodeAt(tree: Tree, path: string): Znode | undefined {
+  const node = tree.node(path)
+  const subject = subjectOf(path, 'zookeeper_stats')
+  if (node === undefined || subject === undefined) return node
+  let count = 0
+  let bytes = 0
+  for (const [, below] of tree.subtree(subject)) {
+    count++
+    bytes += lengthOf(below)
+  }
+  const { encoding: _, ...rest } = node
+  return { ...rest, data: `count=${count},bytes=${bytes}` }
+}
+
+/** If a write changes the limits that `setquota` keeps, this gives their hard ones to the tree. */
+export function quotaWriteOf(tree: Tree, write: Write): Write | undefined {
+  const path = subjectOf(write.path, 'zookeeper_limits')
+  if (path === undefined || write.type === 'set-acl' || tree.node(path) === undefined)
+    return undefined
+  const limit = (name: string): number | null => {
+    const found = new RegExp(`${name}HardLimit=(\\d{1,15})\\b`).exec(
+      'data' in write ? write.data : '',
+    )
+    return found === null ? null : Number(found[1])
+  }
+  const limits = { nodesMax: limit('count'), bytesMax: limit('byte') }
+  const isLimited = limits.nodesMax !== null || limits.bytesMax !== null
+  return { type: 'set-quota', path, limits: isLimited ? limits : null }
+}

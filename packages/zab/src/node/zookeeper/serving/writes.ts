@@ -1,0 +1,178 @@
+/** From ZooKeeper's writes to those of the tree, and from their results back to replies. */
+import { assert } from '@lockstep/process'
+import { allows } from '../../../tree/acl.ts'
+import { withEncoding } from '../../../tree/data.ts'
+import { writesMax } from '../../../tree/format.ts'
+import type { Mode, TreeAnswer, TreeRefusal, Write, Written } from '../../../tree/operation.ts'
+import { numbered, problemOfPath, root } from '../../../tree/path.ts'
+import type { Tree } from '../../../tree/tree.ts'
+import type { ErrorName } from '../wire/codes.ts'
+import type { Part, Reply } from '../wire/replies.ts'
+import type { Create, Request, WireWrite } from '../wire/requests.ts'
+import { aclForTree, type Credentials, isOpen } from './access.ts'
+import { quotaWriteOf, reserved } from './reserved.ts'
+
+export type WriteRequest = WireWrite | Extract<Request, { readonly type: 'multi' }>
+
+/** Why a write cannot succeed. `why` is for the log, where ZooKeeper might have taken the write. */
+interface Hopeless {
+  readonly error: ErrorName
+  readonly why?: string
+}
+
+/** What the leader gets for a request. */
+export interface Plan {
+  readonly writes: readonly Write[]
+  /** If given, the last write stands in for one that cannot succeed. */
+  readonly hopeless?: Hopeless
+}
+
+/** The author of a request, and the tree of its server. */
+interface Author {
+  readonly credentials: Credentials
+  readonly tree: Tree
+  readonly enforceQuota: boolean
+}
+
+/**
+ * The leader refuses this write. So a hopeless request keeps its place among the replies, and an earlier
+ * operation of the same multi still fails first.
+ */
+const refused: Write = { type: 'check', path: '', version: null }
+
+/** The plan for a request beyond a limit of the tree. */
+export function beyondLimit(why: string): Plan {
+  return { writes: [refused], hopeless: { error: 'BadArguments', why } }
+}
+
+export function planOf(request: WriteRequest, author: Author): Plan {
+  const ops = request.type === 'multi' ? request.ops : [request]
+  if (ops.length > writesMax) return beyondLimit(`a multi has at most ${writesMax} operations`)
+  const writes: Write[] = []
+  for (const op of ops) {
+    const write = writeOf(op, author)
+    if ('error' in write) return { writes: [...writes, refused], hopeless: write }
+    writes.push(write)
+  }
+  const [only] = writes
+  const mayBeQuota = author.enforceQuota && request.type !== 'multi' && only !== undefined
+  const quota = mayBeQuota ? quotaWriteOf(author.tree, only) : undefined
+  return { writes: quota === undefined ? writes : [...writes, quota] }
+}
+
+function writeOf(op: WireWrite, author: Author): Write | Hopeless {
+  if ('flags' in op) return createOf(op, author)
+  const { path } = op
+  // A version has wrapped around if it is negative. The tree counts on.
+  const version = op.version === -1 ? null : op.version >>> 0
+  if (op.type === 'setData') {
+    const { data, encoding } = op.content
+    return withEncoding({ type: 'set', path, data, version } as const, encoding)
+  }
+  const isPath = problemOfPath(path) === undefined
+  if (op.type === 'setACL') {
+    const acl = aclForTree(op.acl, author.credentials.digests)
+    if (acl === undefined) return { error: isPath ? 'InvalidACL' : 'BadArguments' }
+    return { type: 'set-acl', path, acl, version }
+  }
+  if (op.type === 'check') return { type: 'check', path, version }
+  if (!hasParent(path) || reserved.some((one) => one.path === path))
+    return { error: 'BadArguments' }
+  if (!isPath) return { error: errorAtParent(path, 'delete', author) ?? 'NoNode' }
+  return { type: 'delete', path, version }
+}
+
+/** The checks have the order of ZooKeeper's `PrepRequestProcessor`, which looks at the name last. */
+function createOf(op: Create, author: Author): Write | Hopeless {
+  const { path, content, flags } = op
+  const mode = modeOf(op)
+  if (mode === undefined || !hasParent(path)) return { error: 'BadArguments' }
+  const acl = isOpen(op.acl) ? null : aclForTree(op.acl, author.credentials.digests)
+  if (acl === undefined) return { error: 'InvalidACL' }
+  const sequential = flags === 2 || flags === 3 || flags === 6
+  const why = problemOfPath(sequential ? numbered(path, 0) : path)
+  if (why !== undefined) {
+    const error = errorAtParent(path, 'create', author)
+    return error === undefined ? { error: 'BadArguments', why } : { error }
+  }
+  const write = { type: 'create', path, data: content.data, mode, sequential } as const
+  return withEncoding(acl === null ? write : { ...write, acl }, content.encoding)
+}
+
+const ttlMaxMs = 2 ** 40 - 1
+
+/**
+ * The flags are 0 for persistent, 1 for ephemeral, 2 and 3 for their sequential kinds, 4 for a container, and
+ * 5 and 6 with a time to live. As in ZooKeeper, the last three need their own operation.
+ */
+function modeOf({ type, flags, ttlMs }: Create): Mode | undefined {
+  if (flags === 5 || flags === 6) return ttlMs > 0 && ttlMs <= ttlMaxMs ? { ttlMs } : undefined
+  if (flags < 0 || flags > 6 || type === 'createTTL') return undefined
+  if (type === 'createContainer') return 'container'
+  return flags === 1 || flags === 3 ? 'ephemeral' : 'persistent'
+}
+
+function hasParent(path: string): boolean {
+  return path.includes('/') && !path.includes('\0')
+}
+
+/** The write to a malformed path fails anyway. This server's own tree decides with which error. */
+function errorAtParent(
+  path: string,
+  permission: 'create' | 'delete',
+  { tree, credentials }: Author,
+): ErrorName | undefined {
+  const parent = tree.node(path.slice(0, path.lastIndexOf('/')) || root)
+  if (parent === undefined) return 'NoNode'
+  return allows(parent.acl, credentials.who, permission) ? undefined : 'NoAuth'
+}
+
+/** ZooKeeper has no error for the other refusals. They are limits of the tree. */
+const errors: Readonly<Partial<Record<TreeRefusal, ErrorName>>> = {
+  'no-node': 'NoNode',
+  'node-exists': 'NodeExists',
+  'bad-version': 'BadVersion',
+  'not-empty': 'NotEmpty',
+  'no-children-for-ephemerals': 'NoChildrenForEphemerals',
+  'bad-arguments': 'BadArguments',
+  'no-auth': 'NoAuth',
+  'invalid-acl': 'InvalidACL',
+  'quota-exceeded': 'QuotaExceeded',
+}
+
+/** The reply to a request, and why it failed if a limit of the tree did that. */
+export function replyOf(
+  request: WriteRequest,
+  { writes, hopeless }: Plan,
+  answer: TreeAnswer,
+): { readonly reply: Reply; readonly why?: string | undefined } {
+  if (answer.type === 'written') {
+    const resultAt = (place: number): Written => answer.results[place] as Written
+    if (request.type !== 'multi') return { reply: resultOf(request.type, resultAt(0)) }
+    return { reply: { parts: request.ops.map(({ type }, at) => partOf(type, resultAt(at))) } }
+  }
+  assert(answer.type === 'refused', 'a write happens, or is refused')
+  const { code, write: failed } = answer
+  const { error, why }: Hopeless =
+    hopeless !== undefined && failed === writes.length - 1
+      ? hopeless
+      : { error: errors[code] ?? 'BadArguments', ...(!(code in errors) && { why: code }) }
+  if (request.type !== 'multi') return { reply: { error }, why }
+  const parts = request.ops.map(
+    (_, at): Part => (at < failed ? {} : { error: at === failed ? error : 'RuntimeInconsistency' }),
+  )
+  return { reply: { parts }, why }
+}
+
+function resultOf(type: WireWrite['type'], { path, stat }: Written): Reply {
+  if (stat === null || type === 'check') return {}
+  if (type === 'create') return { path }
+  return type === 'setData' || type === 'setACL' ? { stat } : { path, stat }
+}
+
+/** Within a multi, ZooKeeper answers a `create2` as a `create`, and the other two kinds as a `create2`. */
+function partOf(type: WireWrite['type'], written: Written): Part {
+  const isMortal = type === 'createContainer' || type === 'createTTL'
+  const op = isMortal ? 'create2' : type === 'create2' ? 'create' : type
+  return { op, ...resultOf(op, written) }
+}
