@@ -18,6 +18,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   node: async () => (await import('./node.ts')).addNode,
   kv: async () => (await import('./raft/kv.ts')).addKv,
   zk: async () => (await import('./zk/zk.ts')).addZk,
+  zookeeper: async () => (await import('./zookeeper/zookeeper.ts')).addZooKeeper,
   id: async () => (await import('./idgen/id.ts')).addId,
   lock: async () => (await import('./lock/lock.ts')).addLock,
   tx: async () => (await import('./tx/tx.ts')).addTx,

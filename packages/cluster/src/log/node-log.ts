@@ -4,6 +4,11 @@ import type { Journal } from '@lockstep/sim'
 import { TokenBucket } from '@lockstep/patterns/behavioral/token-bucket'
 import { type Facts, type LogLevel, logLevels, logLine } from './log-line.ts'
 
+/**
+ * Whose log it is, and where its lines go.
+ *
+ * @internal
+ */
 export interface NodeLogOptions {
   readonly id: NodeId
   /** Which marks of the process are worth a line, and how the process stands. */
@@ -39,6 +44,8 @@ const hostLevels: Readonly<Record<string, LogLevel>> = {
 /**
  * Writes what happens at a node as readable lines. The host reports its events anyway, and twice a
  * second the log asks how the process stands. Make it before the node.
+ *
+ * @internal
  */
 export class NodeLog {
   readonly #options: NodeLogOptions

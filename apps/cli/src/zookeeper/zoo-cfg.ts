@@ -1,0 +1,142 @@
+/** From the settings of `zoo.cfg` to the options of a server. */
+import type { EnsembleOptions, StartZooKeeperOptions } from '@lockstep/zab/zookeeper'
+import { UsageError } from '../terminal/usage.ts'
+
+/** Settings, each of which is taken once. So those that are left had no effect. */
+export class Settings {
+  readonly #left: Map<string, string>
+
+  constructor(properties: ReadonlyMap<string, string>) {
+    // ZooKeeper reads each unknown name of the file as the system property `zookeeper.NAME`.
+    this.#left = new Map(
+      Array.from(properties, ([name, value]) => [name.replace(/^zookeeper\./, ''), value]),
+    )
+  }
+
+  get left(): readonly string[] {
+    return [...this.#left.keys()]
+  }
+
+  text(name: string): string | undefined {
+    const value = this.#left.get(name)
+    this.#left.delete(name)
+    return value
+  }
+
+  /** -1 stands for the default. */
+  number(name: string, least = 1, most: number = 2 ** 31 - 1): number | undefined {
+    const text = this.text(name)
+    if (text === undefined || text === '-1') return undefined
+    const value = Number(text)
+    if (/^(\d+|0x[\da-f]+)$/i.test(text) && value >= least && value <= most) return value
+    throw new UsageError(
+      `${name} must be a whole number from ${least} to ${most}, and is '${text}'.`,
+    )
+  }
+
+  flag(name: string): boolean {
+    const text = this.text(name)?.toLowerCase() ?? 'false'
+    if (text === 'true' || text === 'false') return text === 'true'
+    throw new UsageError(`${name} must be true or false, and is '${text}'.`)
+  }
+}
+
+/** A line `server.N`. */
+interface Member {
+  readonly id: string
+  readonly address: string
+  readonly isObserver: boolean
+  readonly client: { readonly host: string | undefined; readonly port: number } | undefined
+}
+
+const host = String.raw`\[[\da-fA-F:.]+\]|[\w.-]+`
+const memberLine = new RegExp(
+  String.raw`^((?:${host}):\d{1,5}):\d{1,5}(?::(participant|observer))?(?:;(?:(${host}):)?(\d{1,5}))?$`,
+  'i',
+)
+
+function membersOf(settings: Settings): readonly Member[] {
+  const names = settings.left.filter((name) => name.startsWith('server.'))
+  return names.map((name) => {
+    const text = settings.text(name) ?? ''
+    const [, address, role, clientHost, port] = memberLine.exec(text) ?? []
+    if (address === undefined || !/^server\.\d{1,15}$/.test(name)) {
+      throw new UsageError(
+        `Write ${name}=${text} as server.NUMBER=host:port:port, which :observer and ;[host:]clientPort may follow.`,
+      )
+    }
+    const client = { host: clientHost?.replaceAll(/[[\]]/g, ''), port: Number(port) }
+    return {
+      id: `n${Number(name.slice('server.'.length))}`,
+      address,
+      isObserver: role?.toLowerCase() === 'observer',
+      client: port === undefined ? undefined : client,
+    }
+  })
+}
+
+/** To start without these would let in the clients that the operator wants to keep out. */
+const demands = ['sessionRequireClientSASLAuth', 'enforce.auth.enabled']
+
+/** The options of the server that the settings describe, without its directory. */
+export function optionsOf(settings: Settings, readMyId: () => string): StartZooKeeperOptions {
+  const demand = demands.find((name) => settings.flag(name))
+  if (demand !== undefined) {
+    throw new UsageError(
+      `This server cannot demand authentication. Remove ${demand} to run without.`,
+    )
+  }
+  const members = membersOf(settings)
+  // As in ZooKeeper, a single line makes no ensemble.
+  const own = members.length > 1 ? memberOf(members, readMyId()) : members[0]
+  const ensemble = own && members.length > 1 ? ensembleOf(members, own) : undefined
+  const tickTime = settings.number('tickTime', 1, 1_000_000) ?? 3000
+  const syncLimit = ensemble && settings.number('syncLimit', 1, 1000)
+  const words = settings.text('4lw.commands.whitelist') ?? 'srvr'
+  const config = {
+    sessionMinMs: settings.number('minSessionTimeout'),
+    sessionMaxMs: settings.number('maxSessionTimeout'),
+    reapEveryMs: settings.number('znode.container.checkIntervalMs'),
+    // A server says every 100 ms that it is there, and two of these must fit.
+    syncLimitMs: syncLimit && Math.max(200, syncLimit * tickTime),
+  }
+  return given({
+    host: settings.text('clientPortAddress') ?? own?.client?.host,
+    port: settings.number('clientPort', 0, 65_535) ?? own?.client?.port,
+    ensemble,
+    tickTime,
+    config: given(config),
+    maxClientCnxns: settings.number('maxClientCnxns', 0),
+    maxCnxns: settings.number('maxCnxns', 0) || undefined,
+    maxBuffer: settings.number('jute.maxbuffer', 1024, 0xf_ffff),
+    fourLetterWords: words.split(',').map((word) => word.trim()),
+    superDigest: settings.text('DigestAuthenticationProvider.superDigest'),
+    enforceQuota: settings.flag('enforceQuota'),
+    reconfigEnabled: settings.flag('reconfigEnabled'),
+  })
+}
+
+function memberOf(members: readonly Member[], myId: string): Member {
+  const own = /^\d+$/.test(myId) ? members.find(({ id }) => id === `n${Number(myId)}`) : undefined
+  if (own !== undefined) return own
+  const numbers = members.map(({ id }) => id.slice(1)).join(', ')
+  throw new UsageError(
+    `The file myid must hold one of the numbers ${numbers}, and holds '${myId}'.`,
+  )
+}
+
+function ensembleOf(members: readonly Member[], { id }: Member): EnsembleOptions {
+  return {
+    id,
+    peers: Object.fromEntries(members.map((one) => [one.id, one.address])),
+    observers: members.filter(({ isObserver }) => isObserver).map((one) => one.id),
+  }
+}
+
+type Given<Values> = { [Name in keyof Values]?: Exclude<Values[Name], undefined> }
+
+/** Leaves out what is `undefined`, so that it keeps its default. */
+export function given<Values extends object>(values: Values): Given<Values> {
+  const entries = Object.entries(values).filter(([, value]) => value !== undefined)
+  return Object.fromEntries(entries) as Given<Values>
+}
