@@ -27,10 +27,14 @@ export function carryOut(draft: Draft, write: Write, writer: Writer): WriteRefus
   const isSequential = write.type === 'create' && write.sequential
   // The number may be the whole name.
   const path = isSequential ? numbered(write.path, 0) : write.path
-  if (problemOfPath(path) !== undefined) return 'bad-arguments'
+  const isPath = problemOfPath(path) === undefined
+  // For its own clients, ZooKeeper looks at the parent before it looks at the name.
+  const isLate =
+    writer.who.isOutside === true && (write.type === 'create' || write.type === 'delete')
+  if (!isPath && !isLate) return 'bad-arguments'
   switch (write.type) {
     case 'create':
-      return create(draft, write, writer)
+      return create(draft, write, writer, isPath)
     case 'delete':
       return remove(draft, write, writer)
     case 'set':
@@ -54,6 +58,7 @@ function create(
   draft: Draft,
   write: Extract<Write, { type: 'create' }>,
   { session, who, ephemeralsMax }: Writer,
+  isPath: boolean,
 ): WriteRefusal {
   const { path: asked, data, mode, sequential, acl: given } = write
   const acl = given === undefined ? null : resolveAcl(given, who)
@@ -61,6 +66,7 @@ function create(
   const parentPath = parentOf(asked)
   const parent = guarded(draft, parentPath, who, 'create')
   if ('code' in parent) return parent.code
+  if (!isPath) return 'bad-arguments'
   const path = sequential ? numbered(asked, parent.created) : asked
   if (draft.node(path) !== undefined) return 'node-exists'
   if (parent.lifetime.type === 'ephemeral') return 'no-children-for-ephemerals'

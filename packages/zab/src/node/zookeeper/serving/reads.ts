@@ -21,6 +21,7 @@ export function read({ type, path: given }: WireRead, { tree, who, session }: Re
   if (type === 'getEphemerals') {
     return { names: [...tree.ephemeralsOf(session)].filter((one) => one.startsWith(path)) }
   }
+  if (type === 'exists' && path.includes('\0')) return { error: 'BadArguments' }
   const node = nodeAt(tree, path)
   if (node === undefined) return { error: 'NoNode' }
   const isAllowed =

@@ -1,10 +1,9 @@
 /** From ZooKeeper's writes to those of the tree, and from their results back to replies. */
 import { assert } from '@lockstep/process'
-import { allows } from '../../../tree/acl.ts'
 import { withEncoding } from '../../../tree/data.ts'
 import { writesMax } from '../../../tree/format.ts'
 import type { Mode, TreeAnswer, TreeRefusal, Write, Written } from '../../../tree/operation.ts'
-import { numbered, problemOfPath, root } from '../../../tree/path.ts'
+import { problemOfPath } from '../../../tree/path.ts'
 import type { Tree } from '../../../tree/tree.ts'
 import type { ErrorName } from '../wire/codes.ts'
 import type { Part, Reply } from '../wire/replies.ts'
@@ -14,17 +13,17 @@ import { quotaWriteOf, reserved } from './reserved.ts'
 
 export type WriteRequest = WireWrite | Extract<Request, { readonly type: 'multi' }>
 
-/** Why a write cannot succeed. `why` is for the log, where ZooKeeper might have taken the write. */
-interface Hopeless {
+/** Why a write fails. `why` is for the log, where ZooKeeper might have taken the write. */
+interface Failure {
   readonly error: ErrorName
-  readonly why?: string
+  readonly why?: string | undefined
 }
 
 /** What the leader gets for a request. */
 export interface Plan {
   readonly writes: readonly Write[]
   /** If given, the last write stands in for one that cannot succeed. */
-  readonly hopeless?: Hopeless
+  readonly hopeless?: Failure
 }
 
 /** The author of a request, and the tree of its server. */
@@ -60,7 +59,7 @@ export function planOf(request: WriteRequest, author: Author): Plan {
   return { writes: quota === undefined ? writes : [...writes, quota] }
 }
 
-function writeOf(op: WireWrite, author: Author): Write | Hopeless {
+function writeOf(op: WireWrite, author: Author): Write | Failure {
   if ('flags' in op) return createOf(op, author)
   const { path } = op
   // A version has wrapped around if it is negative. The tree counts on.
@@ -69,32 +68,26 @@ function writeOf(op: WireWrite, author: Author): Write | Hopeless {
     const { data, encoding } = op.content
     return withEncoding({ type: 'set', path, data, version } as const, encoding)
   }
-  const isPath = problemOfPath(path) === undefined
   if (op.type === 'setACL') {
     const acl = aclForTree(op.acl, author.credentials.digests)
-    if (acl === undefined) return { error: isPath ? 'InvalidACL' : 'BadArguments' }
+    if (acl === undefined)
+      return { error: problemOfPath(path) === undefined ? 'InvalidACL' : 'BadArguments' }
     return { type: 'set-acl', path, acl, version }
   }
   if (op.type === 'check') return { type: 'check', path, version }
   if (!hasParent(path) || reserved.some((one) => one.path === path))
     return { error: 'BadArguments' }
-  if (!isPath) return { error: errorAtParent(path, 'delete', author) ?? 'NoNode' }
   return { type: 'delete', path, version }
 }
 
-/** The checks have the order of ZooKeeper's `PrepRequestProcessor`, which looks at the name last. */
-function createOf(op: Create, author: Author): Write | Hopeless {
+/** The checks have the order of ZooKeeper's `PrepRequestProcessor`. */
+function createOf(op: Create, author: Author): Write | Failure {
   const { path, content, flags } = op
   const mode = modeOf(op)
   if (mode === undefined || !hasParent(path)) return { error: 'BadArguments' }
   const acl = isOpen(op.acl) ? null : aclForTree(op.acl, author.credentials.digests)
   if (acl === undefined) return { error: 'InvalidACL' }
   const sequential = flags === 2 || flags === 3 || flags === 6
-  const why = problemOfPath(sequential ? numbered(path, 0) : path)
-  if (why !== undefined) {
-    const error = errorAtParent(path, 'create', author)
-    return error === undefined ? { error: 'BadArguments', why } : { error }
-  }
   const write = { type: 'create', path, data: content.data, mode, sequential } as const
   return withEncoding(acl === null ? write : { ...write, acl }, content.encoding)
 }
@@ -116,25 +109,13 @@ function hasParent(path: string): boolean {
   return path.includes('/') && !path.includes('\0')
 }
 
-/** The write to a malformed path fails anyway. This server's own tree decides with which error. */
-function errorAtParent(
-  path: string,
-  permission: 'create' | 'delete',
-  { tree, credentials }: Author,
-): ErrorName | undefined {
-  const parent = tree.node(path.slice(0, path.lastIndexOf('/')) || root)
-  if (parent === undefined) return 'NoNode'
-  return allows(parent.acl, credentials.who, permission) ? undefined : 'NoAuth'
-}
-
-/** ZooKeeper has no error for the other refusals. They are limits of the tree. */
+/** The other refusals are bad arguments, or limits of the tree for which ZooKeeper has no error. */
 const errors: Readonly<Partial<Record<TreeRefusal, ErrorName>>> = {
   'no-node': 'NoNode',
   'node-exists': 'NodeExists',
   'bad-version': 'BadVersion',
   'not-empty': 'NotEmpty',
   'no-children-for-ephemerals': 'NoChildrenForEphemerals',
-  'bad-arguments': 'BadArguments',
   'no-auth': 'NoAuth',
   'invalid-acl': 'InvalidACL',
   'quota-exceeded': 'QuotaExceeded',
@@ -153,15 +134,19 @@ export function replyOf(
   }
   assert(answer.type === 'refused', 'a write happens, or is refused')
   const { code, write: failed } = answer
-  const { error, why }: Hopeless =
-    hopeless !== undefined && failed === writes.length - 1
-      ? hopeless
-      : { error: errors[code] ?? 'BadArguments', ...(!(code in errors) && { why: code }) }
+  const isHopeless = hopeless !== undefined && failed === writes.length - 1
+  const { error, why } = isHopeless ? hopeless : failureOf(code, writes[failed]?.path ?? '')
   if (request.type !== 'multi') return { reply: { error }, why }
   const parts = request.ops.map(
     (_, at): Part => (at < failed ? {} : { error: at === failed ? error : 'RuntimeInconsistency' }),
   )
   return { reply: { parts }, why }
+}
+
+function failureOf(code: TreeRefusal, path: string): Failure {
+  const error = errors[code]
+  if (error !== undefined) return { error }
+  return { error: 'BadArguments', why: code === 'bad-arguments' ? problemOfPath(path) : code }
 }
 
 function resultOf(type: WireWrite['type'], { path, stat }: Written): Reply {

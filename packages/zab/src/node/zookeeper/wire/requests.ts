@@ -96,6 +96,9 @@ export interface Numbered {
   readonly request: Request
 }
 
+/** ZooKeeper answers every ping with this number. */
+const pingXid = -2
+
 const opNames = new Map(Object.entries(opCodes).map(([name, code]) => [+code, name as OpName]))
 
 /** @throws {MalformedError} */
@@ -124,7 +127,7 @@ export function requestOf(frame: Buffer): Numbered {
     return { xid, request: { type: 'unknown', why: `the operation ${code} is not known` } }
   }
   try {
-    return { xid, request: bodyOf(type, from) }
+    return { xid: type === 'ping' ? pingXid : xid, request: bodyOf(type, from) }
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error
     return { xid, request: { type: 'malformed', why: `${type}: ${error.message}` } }
