@@ -48,10 +48,13 @@ import { beyondLimit, type Plan, planOf, replyOf, type WriteRequest } from './wr
 /** The timer that tells the leader which sessions are alive. */
 const clientsTimer = 'zookeeper clients'
 
-/** The timer of one more turn, which sends the writes that began while a turn ended. */
+/** The timer of one more turn, for writes that began while a turn ended, and for requests that got no time. */
 const forwardTimer = 'forward'
 
 const handshakeMs: Milliseconds = 10_000
+
+/** After this time a connection waits for the next turn, so that costly reads cannot cause an election. */
+const sliceMs: Milliseconds = 20
 
 /** The most writes of one connection that wait for the leader. */
 const inFlightMax = 1000
@@ -252,9 +255,15 @@ export class ZooKeeperFront implements Front {
 
   /** Begins the requests of a connection in their order, as far as that is possible now. */
   #work(connection: Connection): void {
-    const now = this.#stage.context.elapsed()
-    while (this.#connections.has(connection)) {
-      const mayGoOn = !connection.isBarred && connection.unsentBytes <= stalledBytes
+    const { context } = this.#stage
+    const began = context.elapsed()
+    for (let now = began; this.#connections.has(connection); now = context.elapsed()) {
+      const hasTime = now - began < sliceMs
+      if (!hasTime) {
+        this.#resumed.add(connection)
+        context.setTimer(forwardTimer, 0)
+      }
+      const mayGoOn = hasTime && !connection.isBarred && connection.unsentBytes <= stalledBytes
       const asked = mayGoOn ? (connection.next ?? this.#next(connection, now)) : undefined
       if (mayGoOn && asked === undefined) {
         if (connection.hasEnded && connection.load.count === 0) this.close(connection)
