@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest'
+import { treeServer } from '../../src/index.ts'
+import { ZooKeeperFront } from '../../src/node/zookeeper/serving/front.ts'
+import { clientPortDefaults as settings } from '../../src/node/zookeeper/settings.ts'
+import { jute, type Op, op } from './wire-client.ts'
+
+/** A single server in virtual time, whose disk the test can hold up. */
+function server() {
+  const world = { now: 0, isDiskHeld: false, msPerLook: 0 }
+  const timers = new Map<string, number>()
+  let position = -1
+  const node = treeServer({ voters: ['n1'], pendingMax: 2, waitingMax: 2 })({
+    id: 'n1',
+    incarnation: 1,
+    wall: () => world.now,
+    elapsed: () => (world.now += world.msPerLook),
+    random: () => 0.5,
+    setTimer: (name, after) => void timers.set(name, world.now + after),
+    clearTimer: (name) => void timers.delete(name),
+    append: () => ++position,
+    send() {},
+    sendOnceSynced() {},
+    saveSnapshot() {},
+    compact() {},
+    mark() {},
+  })
+  const pass = (ms: number) => {
+    for (const end = world.now + ms; world.now < end; world.now += 10) {
+      for (const [name, at] of [...timers])
+        if (at <= world.now && timers.delete(name)) node.timeout(name)
+      if (!world.isDiskHeld) node.synced(position)
+      node.flush()
+    }
+  }
+  node.start({ snapshot: undefined, first: 0, entries: [] })
+  pass(500)
+  const facts = { port: 0, directory: '', disk: () => ({ logBytes: 0, snapshotBytes: 0 }) }
+  const front = node.addFront((stage) => new ZooKeeperFront(stage, { settings, facts, warn() {} }))
+  const connect = () => {
+    const socket = {
+      address: '127.0.0.1',
+      port: 1,
+      isPaused: false,
+      isClosed: false,
+      write() {},
+      setPaused: (isPaused: boolean) => void (socket.isPaused = isPaused),
+      end: () => void (socket.isClosed = true),
+    }
+    const connection = front.accept(socket)!
+    front.received(connection, jute(jute([0, 0n, 4000, 0n, Buffer.alloc(16)])))
+    pass(100)
+    const send = (...ops: Op[]) =>
+      front.received(connection, jute(ops.map((one) => jute([1, one]))))
+    return { socket, send, replies: () => connection.traffic.sent - 1 }
+  }
+  return { world, pass, connect }
+}
+
+const many = (count: number, one: Op) => Array.from({ length: count }, () => one)
+
+test('overload pauses sockets and costs no session, while a silent client expires', () => {
+  const { world, pass, connect } = server()
+  const [first, starved, silent] = [connect(), connect(), connect()]
+  world.isDiskHeld = true
+  for (const { send } of [first, starved]) send(...many(10, op.set('/', Buffer.alloc(20_000))))
+  pass(20_000)
+  expect([first.socket.isPaused, starved.socket.isPaused]).toEqual([true, true])
+  world.isDiskHeld = false
+  pass(1000)
+  for (const { socket, replies } of [first, starved]) {
+    expect({ ...socket, replies: replies() }).toMatchObject({
+      isPaused: false,
+      isClosed: false,
+      replies: 10,
+    })
+  }
+  expect(silent.socket.isClosed).toBe(true)
+})
+
+test('slow reads leave time for the rest of the server', () => {
+  const { world, pass, connect } = server()
+  const client = connect()
+  world.msPerLook = 1
+  client.send(...many(200, [104, '/']))
+  expect(client.replies()).toBeLessThan(50)
+  pass(1000)
+  expect(client.replies()).toBe(200)
+})
+
+test('a client that leaves too much unread loses its connection at the next event', () => {
+  const { pass, connect } = server()
+  const [deaf, writer] = [connect(), connect()]
+  writer.send(op.create('/a', Buffer.alloc(1_000_000)))
+  pass(100)
+  deaf.send(op.addWatch('/a', 0), op.multi(many(34, op.get('/a')), 22))
+  pass(100)
+  expect(deaf.socket.isClosed).toBe(false)
+  writer.send(op.delete('/a'))
+  pass(100)
+  expect([deaf.socket.isClosed, writer.socket.isClosed]).toEqual([true, false])
+})
