@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest'
+import { propertiesOf } from '../../src/zookeeper/properties.ts'
+import { optionsOf, Settings } from '../../src/zookeeper/zoo-cfg.ts'
+
+function read(text: string, myId = '2') {
+  const settings = new Settings(propertiesOf(text))
+  return { ...optionsOf(settings, () => myId), ignored: settings.left }
+}
+
+test("properties have Java's separators, comments, escapes and continued lines", () => {
+  const text = '\ufeffa=1 \r\n# b=2\\\n c : x=y\n!d\ne  C\\:\\\\zk\\\\\nf=1,\\\n   2\ng\na=\\u952e'
+  const expected = { a: '键', c: 'x=y', e: 'C:\\zk\\', f: '1,2', g: '' }
+  expect(Object.fromEntries(propertiesOf(text))).toEqual(expected)
+})
+
+test('an ensemble has its roles and addresses, and what has no effect is named', () => {
+  const lines = [
+    'tickTime=500',
+    'syncLimit=4',
+    'initLimit=10',
+    'maxSessionTimeout=-1',
+    'jute.maxbuffer=0x1000',
+    'zookeeper.enforceQuota=TRUE',
+    '4lw.commands.whitelist: ruok, mntr',
+    'server.1=zk-1.example:2888:3888;2181',
+    'server.2=[::1]:2889:3889:participant;[::1]:2182',
+    'server.3=127.0.0.1:2890:3890:observer',
+    '__proto__=1',
+  ]
+  expect(read(lines.join('\n'))).toMatchObject({
+    host: '::1',
+    port: 2182,
+    maxBuffer: 4096,
+    enforceQuota: true,
+    fourLetterWords: ['ruok', 'mntr'],
+    config: { syncLimitMs: 2000 },
+    ensemble: {
+      id: 'n2',
+      peers: { n1: 'zk-1.example:2888', n2: '[::1]:2889', n3: '127.0.0.1:2890' },
+      observers: ['n3'],
+    },
+    ignored: ['initLimit', '__proto__'],
+  })
+})
+
+test.each([
+  ['tickTime=2000 # ms', 'tickTime'],
+  ['clientPort=70000', 'clientPort'],
+  ['jute.maxbuffer=4194304', 'jute.maxbuffer'],
+  ['enforceQuota=yes', 'enforceQuota'],
+  ['server.1=a:2888', 'server.1'],
+  ['server.1=a:1:2\nserver.3=b:1:2', 'myid'],
+  ['sessionRequireClientSASLAuth=true', 'sessionRequireClientSASLAuth'],
+])('%j is refused by name', (text, name) => {
+  expect(() => read(text)).toThrow(name)
+})
