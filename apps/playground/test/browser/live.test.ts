@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { op, WireClient } from '../../../../packages/zab/test/zookeeper/wire-client.ts'
 import { labs } from '../../src/areas.ts'
 import { en } from '../../src/texts/en.ts'
 import { findChromium, Playground } from './browser.ts'
@@ -53,6 +54,26 @@ describe.skipIf(!findChromium())("'Go live' in a lesson", () => {
 
     const [line = ''] = lab.views.console.examples
     await expect.poll(() => succeeds(page, line), { timeout: 90_000 }).toBe(true)
+    expect(errors).toEqual([])
+  })
+
+  test('of zk shows how a ZooKeeper client connects, and what it does', async () => {
+    const lesson = labs.find(({ name }) => name === 'zk')?.experiments[0]
+    const { page, errors } = await playground.open(`?experiment=${lesson?.id}`)
+    onTestFinished(() => page.close())
+    page.setDefaultTimeout(90_000)
+    await page.locator('.moments button').first().waitFor()
+    await page.getByTestId('go-live').click()
+    const port = Number((await page.getByTestId('gateway-command').innerText()).split(':').at(-1))
+    const writes = async () => {
+      const client = await WireClient.open(port)
+      await client.ask(op.exists('/<b>watched', true))
+      return (await client.ask(op.create('/', '', 2))).error
+    }
+    await expect.poll(writes, { timeout: 90_000 }).toBe(0)
+    const shown = page.getByTestId('outside-clients')
+    await shown.getByText('/<b>watched', { exact: true }).first().waitFor()
+    await shown.getByRole('button', { name: /create \/.*ok, zxid/ }).click()
     expect(errors).toEqual([])
   })
 })

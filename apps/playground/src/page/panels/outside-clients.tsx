@@ -18,7 +18,12 @@ export function OutsideClients(): JSX.Element {
           </div>
           <div class="part-body">
             <div class="outside-command">
-              <code data-testid="gateway-command">{gateway().command}</code>
+              <code data-testid="gateway-command">
+                {/* A line breaks between two addresses, and not within one. */}
+                <Index each={gateway().command.split(/(?<=[, ])/)}>
+                  {(part) => <span>{part()}</span>}
+                </Index>
+              </code>
               <CopyButton text={gateway().command} />
             </div>
             <Show when={gateway().clients.length === 0}>
