@@ -27,7 +27,7 @@ describe('an ensemble of lockstep zookeeper', () => {
 
   describe.skipIf(!hasCurator())('with the Java client', () => {
     test('zkCli works', async () => {
-      const { output } = await zkCli(ensemble.addresses.join(), [
+      const output = await zkCli(ensemble.addresses.join(), [
         'create /cli hello',
         'get -w /cli',
         'set /cli again',
@@ -48,18 +48,12 @@ describe('an ensemble of lockstep zookeeper', () => {
         '[config, quota]',
         'Reconfig is disabled',
       ]
-      expect(
-        expected.filter((text) => !output.includes(text)),
-        output,
-      ).toEqual([])
+      for (const text of expected) expect(output).toContain(text)
     })
 
     test("Curator's recipes work", async () => {
-      const { code, output } = await curator(ensemble.addresses.join())
-      expect({ code, passed: output.match(/^ok /gm)?.length }, output).toEqual({
-        code: 0,
-        passed: 14,
-      })
+      const output = await curator(ensemble.addresses.join())
+      expect(output).toMatch(/^(ok \w+\n){14}$/)
     })
   })
 
@@ -89,8 +83,9 @@ describe('an ensemble of lockstep zookeeper', () => {
         )
       }
     })
-    const goesOn = (from = acknowledged.length) =>
-      expect.poll(() => acknowledged.length, patiently).toBeGreaterThan(from + 50)
+    const goesOn = async (from = acknowledged.length) => {
+      await expect.poll(() => acknowledged.length, patiently).toBeGreaterThan(from + 50)
+    }
     try {
       for (let round = 0; round < kills; round++) {
         const leader = await ensemble.leader()
@@ -119,8 +114,8 @@ describe('an ensemble of lockstep zookeeper', () => {
 describe.skipIf(!hasKazoo())('kazoo', () => {
   test('a part of its own tests passes', async () => {
     const chosen = 'TestClientTransactions or TestAuthentication or test_create or test_bad_input'
-    const { code, output } = await kazoo(['client'], chosen)
-    expect(code, output).toBe(0)
+    const output = await kazoo(['client'], chosen)
+    expect(output).toMatch(/^\d+ passed, /m)
   })
 })
 

@@ -62,8 +62,8 @@ export async function startEnsemble() {
 export type Ensemble = Awaited<ReturnType<typeof startEnsemble>>
 
 /** A client of `node-zookeeper-client`. */
-export async function connected(addresses: readonly string[]): Promise<Client> {
-  const client = createClient(addresses.join(), { sessionTimeout: 120_000, spinDelay: 50 })
+export async function connected(addresses: readonly string[], spinDelay = 50): Promise<Client> {
+  const client = createClient(addresses.join(), { sessionTimeout: 120_000, spinDelay })
   await new Promise<void>((resolve) => client.once('connected', resolve).connect())
   return client
 }

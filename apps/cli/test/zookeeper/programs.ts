@@ -33,14 +33,14 @@ export const hasCurator = () =>
     'On Debian, install zookeeper, libcurator-recipes-java and openjdk-17-jdk-headless.',
   )
 
-/** Runs a program to its end, or to the end of the test. */
+/** Runs a program to its end, or to the end of the test. Returns all that it printed. */
 function outputOf(file: string, args: readonly string[]) {
   return inDirectory(async (directory) => {
     const log = join(directory, 'output')
     const started = ServerProcess.launch({ file, arguments: args, log })
     onTestFinished(() => started.kill())
-    const { code } = await started.ended
-    return { code, output: await readFile(log, 'utf8') }
+    await started.ended
+    return readFile(log, 'utf8')
   })
 }
 

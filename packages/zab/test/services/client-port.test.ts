@@ -39,6 +39,8 @@ async function play(port: number, top: string, steps: readonly Step[]) {
       // ZooKeeper lets an auth overtake the requests in front of it.
       if (request[0] === 100) await Promise.all(answers)
       answers.push(clients[at]!.ask(request))
+      // ZooKeeper checks writes against the old ACL until a setACL is committed.
+      if (request[0] === 7) await Promise.all(answers)
     }
     return Promise.all(answers)
   }

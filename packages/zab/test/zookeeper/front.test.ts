@@ -26,7 +26,7 @@ function server() {
   })
   const pass = (ms: number) => {
     for (const end = world.now + ms; world.now < end; world.now += 10) {
-      for (const [name, at] of [...timers])
+      for (const [name, at] of new Map(timers))
         if (at <= world.now && timers.delete(name)) node.timeout(name)
       if (!world.isDiskHeld) node.synced(position)
       node.flush()

@@ -24,9 +24,8 @@ describe.skipIf(!hasKazoo())('kazoo', () => {
       'test_add_remove_observer',
       'TestReadOnlyMode',
     ]
-    const { code, output } = await kazoo(modules.split(' '), `not (${leftOut.join(' or ')})`)
-    console.log(output.trim().split('\n').at(-1))
-    expect(code, output).toBe(0)
+    const output = await kazoo(modules.split(' '), `not (${leftOut.join(' or ')})`)
+    expect(output).toMatch(/^297 passed, 1 skipped, /m)
   })
 })
 
@@ -42,7 +41,7 @@ test(
     let heard = 0
     while (clients.length < 5000) {
       const more = Array.from({ length: 250 }, async () => {
-        const client = await connected([ensemble.addresses[own]!])
+        const client = await connected([ensemble.addresses[own]!], 5000)
         clients.push(client)
         await called((done) => client.create('/client-', CreateMode.EPHEMERAL_SEQUENTIAL, done))
         await called((done) => client.exists('/go', () => heard++, done))

@@ -1,6 +1,7 @@
 /** The sockets of ZooKeeper's clients. Each of their events becomes a step of the server. */
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Server, type Socket as NetSocket } from 'node:net'
+import { clearTimeout, setTimeout } from 'node:timers'
 import {
   type Gateway,
   type GatewayNode,

@@ -1,5 +1,6 @@
 /** The four-letter words. Monitoring tools parse these lines, so they have ZooKeeper's form. */
 import { arch, hostname, release, type } from 'node:os'
+import { versions } from 'node:process'
 import type { Backstage } from '../../../core/front.ts'
 import { zxidHex } from '../../../core/zxid.ts'
 import type { Connection } from './connection.ts'
@@ -187,7 +188,7 @@ function environment(): string {
     'Environment:',
     `zookeeper.version=${version}`,
     `host.name=${hostname()}`,
-    `node.version=${process.versions.node}`,
+    `node.version=${versions.node}`,
     `os.name=${type()}`,
     `os.arch=${arch()}`,
     `os.version=${release()}`,

@@ -35,7 +35,7 @@ import type { SessionId } from '../../../tree/znode.ts'
 import type { ClientPortSettings } from '../settings.ts'
 import { MalformedError } from '../wire/jute.ts'
 import { expired, passwordBytes } from '../wire/replies.ts'
-import type { Connect, Request } from '../wire/requests.ts'
+import type { Connect } from '../wire/requests.ts'
 import { type Asked, type Attached, Connection, type Shared, type Socket } from './connection.ts'
 import { answerWord, type ServerFacts } from './four-letter-words.ts'
 import { type Forwarded, isForwarded, serve, type Sources } from './local.ts'
@@ -310,11 +310,7 @@ export class ZooKeeperFront implements Front {
       this.#lose({ connection, asked })
       return true
     }
-    const { reply, why, closes } = serve(
-      request as Exclude<Request, Forwarded>,
-      connection,
-      this.#sources,
-    )
+    const { reply, why, closes } = serve(request, connection, this.#sources)
     const zxid = request.type === 'auth' ? noZxid : replica.applied.zxid
     connection.reply(asked, reply, { zxid, now, isTxn: false })
     if (why !== undefined) this.#warn(connection, why)
@@ -408,7 +404,10 @@ export class ZooKeeperFront implements Front {
     const waiting = this.#waiting.take(request)
     if (waiting === undefined) return undefined
     const { connection, asked, plan } = waiting
-    if (!this.#connections.has(connection)) return void asked.show?.('ConnectionLoss')
+    if (!this.#connections.has(connection)) {
+      asked.show?.('ConnectionLoss')
+      return undefined
+    }
     if (plan === undefined) connection.isBarred = false
     this.#resumed.add(connection)
     return waiting

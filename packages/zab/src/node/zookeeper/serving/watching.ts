@@ -97,10 +97,10 @@ export class Watching {
   /** The connections that watch the znode of an event and may read it. */
   fire({ event, acl }: GuardedEvent): Iterable<Connection> {
     if (this.#size === 0) return []
-    const mayHear = ({ credentials }: Connection): boolean => allows(acl, credentials.who, 'read')
-    const hearing = this.#watches.fire(event, mayHear)
-    for (const connection of hearing) this.#count(connection)
-    return hearing
+    const watchers = [...this.#watches.fire(event)]
+    for (const connection of watchers) this.#count(connection)
+    // As in ZooKeeper, an event that a client may not hear still ends its watch.
+    return watchers.filter(({ credentials }) => allows(acl, credentials.who, 'read'))
   }
 
   forget(connection: Connection): void {

@@ -99,7 +99,9 @@ export interface Numbered {
 /** ZooKeeper answers every ping with this number. */
 const pingXid = -2
 
-const opNames = new Map(Object.entries(opCodes).map(([name, code]) => [+code, name as OpName]))
+const opNames = new Map<number, OpName>(
+  Object.entries(opCodes).map(([name, code]) => [code, name as OpName]),
+)
 
 /** @throws {MalformedError} */
 export function connectOf(frame: Buffer): Connect {
