@@ -88,6 +88,7 @@ export const benches: Readonly<Record<string, Bench>> = {
       measureMs: 550,
       // ZooKeeper needs its whole timeout to notice a leader that stands still.
       failOvers: { crash: 5, pause: 1 },
+      sameClient: [1, 64],
     })
   },
   'raft-core': async () => {

@@ -3,6 +3,7 @@ import { labNamed } from '@lockstep/playground/areas'
 import type { Port } from '@lockstep/process'
 import { inTurn } from '@lockstep/process/replication'
 import { orThrow, TreeClient, treeShapes } from '@lockstep/zab'
+import { startClientPorts } from './client-port.ts'
 import { EtcdStore } from './etcd-store.ts'
 import { type LiveProgram, LiveStore } from './live-store.ts'
 import type { Lane } from './load.ts'
@@ -77,6 +78,7 @@ export const stores = {
   raft: () => LiveStore.start(raftProgram()),
   etcd: () => EtcdStore.start(),
   zab: () => LiveStore.start(treeProgram()),
+  'client-port': () => startClientPorts(),
   zookeeper: () => ZooKeeperStore.start(),
 } as const satisfies Readonly<Record<string, () => Promise<Store>>>
 

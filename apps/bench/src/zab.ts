@@ -10,11 +10,14 @@ import {
   type StoreRow,
 } from './store-loads.ts'
 import { treeProgram } from './stores.ts'
+import { benchStarts } from './zookeeper-start.ts'
 import { ZooKeeperStore } from './zookeeper-store.ts'
 
 export interface ZabBenchOptions extends LoadsOptions {
   /** How often the leader is killed, and how often it stands still. */
   readonly failOvers: { readonly crash: number; readonly pause: number }
+  /** The operations in flight when both sides have ZooKeeper's client. */
+  readonly sameClient: readonly number[]
 }
 
 /** What happens to the leader, for each side. */
@@ -26,7 +29,7 @@ const failures = [
 /**
  * Compares three of our processes with three ZooKeepers on this machine: puts (sets), reads from
  * one server, creates, the memory of a node, and the time from the loss of the leader to the next write. Both
- * sides sync before they acknowledge.
+ * sides sync before they acknowledge. Then the same client of ZooKeeper drives both sides.
  */
 export async function benchZab(
   options: ZabBenchOptions,
@@ -34,11 +37,13 @@ export async function benchZab(
   // These nodes fill the compile cache. The later ones then run without Node's parser of TypeScript
   // in their memory, as those of an installed package do.
   const failOvers = await benchFailOvers(options)
-  const loads = await benchLoads('zab', 'zookeeper', options, {
-    shapes: ['pipelined'],
-    growing: ['create'],
-  })
-  return rowsOf([...loads, ...failOvers], 'zookeeper')
+  const plan = { shapes: ['pipelined'], growing: ['create'] } as const
+  const loads = await benchLoads('zab', 'zookeeper', options, plan)
+  const starts = await benchStarts(options.rounds)
+  const same = { ...options, outstanding: options.sameClient }
+  const outside = [...(await benchLoads('client-port', 'zookeeper', same, plan)), ...starts]
+  const named = outside.map((row) => ({ ...row, figure: `same client: ${row.figure}` }))
+  return rowsOf([...loads, ...failOvers, ...named], 'zookeeper')
 }
 
 async function benchFailOvers(options: ZabBenchOptions): Promise<readonly Compared[]> {

@@ -6,13 +6,49 @@ import type { Lane } from './load.ts'
 /** The pause between two attempts. By default the client waits up to a second, which is not ZooKeeper's time. */
 const probeMs = 5
 
+/** Clients of `node-zookeeper-client`, for any servers that speak its protocol. */
+export class ZooKeeperClients {
+  readonly #addresses: readonly string[]
+  readonly #clients: Client[] = []
+
+  constructor(addresses: readonly string[]) {
+    this.#addresses = addresses
+  }
+
+  /** Opens connections to the servers in turn, and lanes that share them. */
+  async open(connections: number, lanes: number): Promise<readonly Lane[]> {
+    const clients: Client[] = []
+    for (let number = 0; number < connections; number++) {
+      clients.push(await this.connect(this.#addresses[number % this.#addresses.length] as string))
+    }
+    return Array.from({ length: lanes }, (_, number) =>
+      laneOf(clients[number % connections] as Client),
+    )
+  }
+
+  async connect(address: string): Promise<Client> {
+    const client = createClient(address, { sessionTimeout: 40_000, spinDelay: probeMs })
+    this.#clients.push(client)
+    await new Promise<void>((resolve) => {
+      client.once('connected', resolve)
+      client.connect()
+    })
+    return client
+  }
+
+  close(): void {
+    for (const client of this.#clients.splice(0)) client.close()
+  }
+}
+
 /** Three members of the ZooKeeper that is installed, and lanes that share connections to them. */
 export class ZooKeeperStore {
   readonly #members: readonly RunningServer[]
-  readonly #clients: Client[] = []
+  readonly #clients: ZooKeeperClients
 
   private constructor(members: readonly RunningServer[]) {
     this.#members = members
+    this.#clients = new ZooKeeperClients(members.map(({ url }) => url))
   }
 
   /** The members have the timeouts of ZooKeeper's own example, and the Java of its own start script. */
@@ -21,17 +57,8 @@ export class ZooKeeperStore {
     return new ZooKeeperStore(await startZooKeepers(3, { settings }))
   }
 
-  /** Opens connections to the members in turn, and lanes that share them. */
-  async open(connections: number, lanes: number): Promise<readonly Lane[]> {
-    const clients: Client[] = []
-    for (let number = 0; number < connections; number++) {
-      const member = this.#members[number % this.#members.length] as RunningServer
-      clients.push(await connected(member.url))
-    }
-    this.#clients.push(...clients)
-    return Array.from({ length: lanes }, (_, number) =>
-      laneOf(clients[number % connections] as Client),
-    )
+  open(connections: number, lanes: number): Promise<readonly Lane[]> {
+    return this.#clients.open(connections, lanes)
   }
 
   /** Stops the leader by a signal. Resolves with the time until another member acknowledged a write. */
@@ -39,7 +66,9 @@ export class ZooKeeperStore {
     const leader = await zooKeeperLeader(this.#members)
     if (leader === undefined) throw new Error('no ZooKeeper leads')
     const others = this.#members.filter((member) => member !== leader)
-    const lanes = await Promise.all(others.map(async ({ url }) => laneOf(await this.#connect(url))))
+    const lanes = await Promise.all(
+      others.map(async ({ url }) => laneOf(await this.#clients.connect(url))),
+    )
     const began = performance.now()
     process.kill(leader.pid, signal)
     const writing = lanes.map(putAtLast)
@@ -49,8 +78,8 @@ export class ZooKeeperStore {
     else await leader.restart()
     await Promise.all(writing)
     // The next trial begins with three members that agree on their leader.
-    await putAtLast(laneOf(await this.#connect(leader.url)))
-    for (const client of this.#clients.splice(0)) client.close()
+    await putAtLast(laneOf(await this.#clients.connect(leader.url)))
+    this.#clients.close()
     return took
   }
 
@@ -59,14 +88,8 @@ export class ZooKeeperStore {
   }
 
   async stop(): Promise<void> {
-    for (const client of this.#clients) client.close()
+    this.#clients.close()
     await Promise.all(this.#members.map((member) => member.stop()))
-  }
-
-  async #connect(url: string): Promise<Client> {
-    const client = await connected(url)
-    this.#clients.push(client)
-    return client
   }
 }
 
@@ -78,15 +101,6 @@ async function putAtLast(lane: Lane): Promise<void> {
       await sleep(probeMs)
     }
   }
-}
-
-async function connected(url: string): Promise<Client> {
-  const client = createClient(url, { sessionTimeout: 40_000, spinDelay: probeMs })
-  await new Promise<void>((resolve) => {
-    client.once('connected', resolve)
-    client.connect()
-  })
-  return client
 }
 
 function laneOf(client: Client): Lane {

@@ -12,17 +12,29 @@ test('the bench of the tree measures every figure of both sides in one run', {
     keys: 20,
     ...span,
     failOvers: { crash: 1, pause: 1 },
+    sameClient: [4],
   })
-  const timed = rows.filter(({ figure }) => !figure.startsWith('processor'))
-  expect(timed.map(({ figure }) => figure)).toEqual([
+  const timed = rows.filter(({ figure }) => !figure.includes('processor'))
+  const loads = [
     ...['put', 'get', 'create'].flatMap((name) => [
       `${name}s a second`,
       `${name} p50, ms`,
       `${name} p99, ms`,
     ]),
     ...['largest', 'middle', 'smallest'].map((size) => `memory of the ${size} node, MB`),
+  ]
+  const starts = [
+    'the first startZooKeeper() of a process',
+    'startZooKeeper()',
+    'lockstep zookeeper',
+  ]
+  expect(timed.map(({ figure }) => figure)).toEqual([
+    ...loads,
     ...['kill -9', 'SIGSTOP'].map(
       (how) => `${how} of the leader to next put, each with its defaults, ms`,
+    ),
+    ...[...loads, ...starts.map((how) => `${how} to its first write, ms`)].map(
+      (name) => `same client: ${name}`,
     ),
   ])
   for (const side of hasServer('zookeeper')

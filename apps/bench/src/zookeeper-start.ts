@@ -1,0 +1,60 @@
+import { freePorts, inDirectory, isInstalled, startServer } from '@lockstep/servers'
+import { startZooKeeper } from '@lockstep/zab/zookeeper'
+import { launchZooKeeper } from './client-port.ts'
+import { median } from './rounds.ts'
+import { type Compared, compared } from './store-loads.ts'
+import { ZooKeeperClients } from './zookeeper-store.ts'
+
+/** Starts a single server on an empty disk, and lets it live while `use` lasts. */
+type Start = (use: (address: string) => Promise<void>) => Promise<void>
+
+const inProcess: Start = async (use) => {
+  await using server = await startZooKeeper()
+  await use(server.connectionString)
+}
+
+const asCommand: Start = (use) =>
+  inDirectory(async (directory) => {
+    const [port] = await freePorts(1)
+    const server = launchZooKeeper('--port', String(port), '--dir', directory)
+    try {
+      await use(`127.0.0.1:${port}`)
+    } finally {
+      await server.kill()
+    }
+  })
+
+/** With the options of Java that start it fastest. */
+const apache: Start = async (use) => {
+  const server = await startServer('zookeeper')
+  try {
+    await use(server.url)
+  } finally {
+    await server.stop()
+  }
+}
+
+/** Measures the time from the start of a single server to its first acknowledged write. The sides take turns. */
+export async function benchStarts(rounds: number): Promise<readonly Compared[]> {
+  const starts = [inProcess, asCommand, ...(isInstalled('zookeeper') ? [apache] : [])]
+  const times = starts.map((): number[] => [])
+  for (let round = 0; round < rounds; round++) {
+    for (const [at, start] of starts.entries()) {
+      const began = performance.now()
+      await start(async (address) => {
+        const clients = new ZooKeeperClients([address])
+        const [lane] = await clients.open(1, 1)
+        await lane?.create?.('first', 'write')
+        times[at]?.push(performance.now() - began)
+        clients.close()
+      })
+    }
+  }
+  const [own = [], command = [], other] = times
+  const theirs = other && median(other)
+  return [
+    compared('the first startZooKeeper() of a process to its first write, ms', own[0] ?? 0, theirs),
+    compared('startZooKeeper() to its first write, ms', median(own), theirs),
+    compared('lockstep zookeeper to its first write, ms', median(command), theirs),
+  ]
+}
