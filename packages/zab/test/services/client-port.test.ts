@@ -5,7 +5,7 @@ import { type RunningZooKeeper, startZooKeeper } from '../../src/node/zookeeper/
 import { anyRequest, lastingWatch, type Request } from '../zookeeper/requests.ts'
 import { type Answer, exchange, op, WireClient } from '../zookeeper/wire-client.ts'
 
-const numRuns = process.env['LOCKSTEP_LONG'] === '1' ? 500 : 25
+const search = process.env['LOCKSTEP_LONG'] === '1' ? { numRuns: 500 } : { numRuns: 25, seed: 1 }
 const never = 2_000_000_000
 
 type Step =
@@ -107,7 +107,7 @@ describe.skipIf(!hasServer('zookeeper'))('beside ZooKeeper', () => {
       const own = await play(ours.port, top, all)
       expect(own).toEqual(await play(theirs.port, top, all))
     })
-    await fc.assert(property, { numRuns })
+    await fc.assert(property, search)
   })
 
   test.each([

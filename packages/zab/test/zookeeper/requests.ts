@@ -22,7 +22,7 @@ const version = fc.constantFrom(-1, -1, -1, -1, 0, 1, -2)
 const who = fc.constantFrom<readonly [string, string | null]>(
   ['world', 'anyone'],
   ['world', 'anyone'],
-  ['auth', null],
+  ['auth', ''],
   ['digest', 'u:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ='],
   ['digest', 'u:zz'],
   ['ip', '127.0.0.0/8'],
@@ -41,8 +41,10 @@ const entry = fc
   .tuple(fc.constantFrom(31, 31, 0, 1, 6, 15, 16), weighted([8, who], [1, nobody]))
   .map(([perms, [scheme, id]]): AclEntry => [perms, scheme, id])
 const acl = weighted<readonly AclEntry[]>(
-  [3, fc.constant(open)],
-  [1, fc.array(entry, { maxLength: 3 })],
+  [6, fc.constant(open)],
+  [2, fc.array(entry, { maxLength: 3 })],
+  // ZooKeeper cannot compare two entries if an id is null.
+  [1, fc.constant([[31, 'auth', null]])],
 )
 
 /** Prints as the request that it makes, so that a counterexample can be read. */

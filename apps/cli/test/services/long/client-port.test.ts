@@ -78,7 +78,7 @@ async function startPatroni(name: string, hosts: readonly string[]) {
   const user = process.getuid?.() === 0 ? { uid: idOf('-u'), gid: idOf('-g') } : undefined
   if (user !== undefined) await chown(directory.path, user.uid, user.gid)
   const [api, sql] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`)
-  const bin = String(execFileSync('pg_config', ['--bindir'])).trim()
+  const bin = String(execFileSync('/usr/bin/pg_config', ['--bindir'])).trim()
   const data = join(directory.path, 'data')
   const settings = {
     scope: 'test',
