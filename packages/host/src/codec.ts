@@ -4,6 +4,7 @@
 import type { Shapes } from '@lockstep/process'
 import { addExtension, Packr, RESERVE_START_SPACE } from 'msgpackr/pack'
 import * as v from 'valibot'
+import { keepingMarks } from './byte-order-mark.ts'
 import { HostError } from './host-error.ts'
 
 /**
@@ -100,7 +101,7 @@ export class Codec {
    * @throws `Error` if the bytes are not msgpack.
    */
   decode(bytes: Uint8Array): unknown {
-    return this.#packr.unpack(bytes)
+    return this.#packr.unpack(keepingMarks(bytes))
   }
 }
 

@@ -32,6 +32,12 @@ describe('the encoding of the wire and the log', () => {
     fc.assert(property)
   })
 
+  it('keeps a byte order mark at the beginning of a text of any length, and of bytes', () => {
+    const texts = [0, 61, 62, 100, 300, 70_000].map((length) => `\ufeff${'x'.repeat(length)}`)
+    const value = [texts, `\ufeff${texts[3]}`, texts.map((text) => Buffer.from(text))]
+    expect(JSON.stringify(plain.decode(plain.encode(value))) === JSON.stringify(value)).toBe(true)
+  })
+
   it('does so with shapes too, after any earlier documents', () => {
     const codec = new Codec(shapes)
     const property = fc.property(fc.array(nested, { maxLength: 6 }), (values) => {
