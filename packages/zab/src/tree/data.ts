@@ -6,7 +6,7 @@ import { textBytes } from '@lockstep/process/validation'
  *
  * | encoding | `data` |
  * |---|---|
- * | `base64` | bytes that are not UTF-8, or begin with a byte order mark, in Base64 with padding |
+ * | `base64` | bytes that are not UTF-8, in Base64 with padding |
  * | `null` | empty |
  */
 export type Encoding = 'base64' | 'null'

@@ -205,9 +205,7 @@ function createOf(type: Create['type'], from: JuteReader): Create {
 function contentOf(from: JuteReader): Content {
   const bytes = from.buffer()
   if (bytes === null) return { data: '', encoding: 'null' }
-  const data = isUtf8(bytes) ? bytes.toString() : undefined
-  // The codec of links and disks drops a byte order mark at the start of a long text.
-  if (data !== undefined && !data.startsWith('\ufeff')) return { data }
+  if (isUtf8(bytes)) return { data: bytes.toString() }
   return { data: bytes.toString('base64'), encoding: 'base64' }
 }
 
