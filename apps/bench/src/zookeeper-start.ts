@@ -20,7 +20,8 @@ const asCommand: Start = (use) =>
     try {
       await use(`127.0.0.1:${port}`)
     } finally {
-      await server.kill()
+      // Only a process that ends by itself fills the compile cache, which the next starts use.
+      await server.end('SIGTERM', 10_000)
     }
   })
 
