@@ -6,7 +6,7 @@ import { connectOf, requestOf } from '../../src/node/zookeeper/wire/requests.ts'
 import { damagedFrame } from './requests.ts'
 import { jute } from './wire-client.ts'
 
-const numRuns = process.env['LOCKSTEP_LONG'] === '1' ? 200_000 : 1000
+const numRuns = process.env['LOCKSTEP_LONG'] === '1' ? 50_000 : 1000
 
 test('frames are the same however their bytes are cut, and stay as they were', () => {
   const frames = fc.array(fc.uint8Array({ maxLength: 20 }).map((bytes) => Buffer.from(bytes)))

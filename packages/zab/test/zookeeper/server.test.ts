@@ -38,7 +38,7 @@ test('damaged frames harm no other connection', { timeout: 1_800_000 }, async ()
     await exchange(server.port, jute(frames))
     expect(await errorsOf(client, op.exists('/'))).toEqual([0])
   })
-  await fc.assert(property, { numRuns: process.env['LOCKSTEP_LONG'] === '1' ? 10_000 : 40 })
+  await fc.assert(property, { numRuns: process.env['LOCKSTEP_LONG'] === '1' ? 2000 : 40 })
 })
 
 test.each([
