@@ -3,9 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freePorts, ServerProcess, temporaryDirectory } from '@lockstep/servers'
-import type { Lane } from './load.ts'
-import type { Store } from './stores.ts'
-import { ZooKeeperClients } from './zookeeper-store.ts'
+import { ZooKeeperClients, type ZooKeeperStore } from './zookeeper-store.ts'
 
 const command = fileURLToPath(new URL('../../cli/bin/lockstep.js', import.meta.url))
 
@@ -18,7 +16,7 @@ export function launchZooKeeper(...words: readonly string[]): ServerProcess {
 }
 
 /** Three processes of `lockstep zookeeper`, with the timeouts of ZooKeeper's own example. */
-export async function startClientPorts(): Promise<Store> {
+export async function startClientPorts(): Promise<Pick<ZooKeeperStore, 'pids' | 'open' | 'stop'>> {
   const directory = await temporaryDirectory('lockstep-bench-')
   const ports = await freePorts(6)
   const members = [0, 1, 2].map((at) => `server.${at}=127.0.0.1:${ports[3 + at]}:0;${ports[at]}`)
@@ -34,7 +32,7 @@ export async function startClientPorts(): Promise<Store> {
   const clients = new ZooKeeperClients(ports.slice(0, 3).map((port) => `127.0.0.1:${port}`))
   return {
     pids: servers.map(({ pid }) => pid),
-    open: (connections, lanes): Promise<readonly Lane[]> => clients.open(connections, lanes),
+    open: (connections, lanes) => clients.open(connections, lanes),
     stop: async () => {
       clients.close()
       await Promise.all(servers.map((server) => server.end('SIGTERM', 10_000)))

@@ -88,8 +88,13 @@ export const benches: Readonly<Record<string, Bench>> = {
       measureMs: 550,
       // ZooKeeper needs its whole timeout to notice a leader that stands still.
       failOvers: { crash: 5, pause: 1 },
-      sameClient: [1, 64],
+      sameClient: [64],
     })
+  },
+  'zab-same-client': async () => {
+    const { benchSameClient } = await import('./zab.ts')
+    const span = { rounds: 5, warmUpMs: 150, measureMs: 550 }
+    return benchSameClient({ outstanding: [64], connections: 4, keys: 10_000, ...span })
   },
   'raft-core': async () => {
     const { benchRaftCore } = await import('./raft-core.ts')

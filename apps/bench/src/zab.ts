@@ -20,6 +20,8 @@ export interface ZabBenchOptions extends LoadsOptions {
   readonly sameClient: readonly number[]
 }
 
+const plan = { shapes: ['pipelined'], growing: ['create'] } as const
+
 /** What happens to the leader, for each side. */
 const failures = [
   { figure: 'kill -9 of the leader', ours: 'crash', theirs: 'SIGKILL' },
@@ -37,13 +39,22 @@ export async function benchZab(
   // These nodes fill the compile cache. The later ones then run without Node's parser of TypeScript
   // in their memory, as those of an installed package do.
   const failOvers = await benchFailOvers(options)
-  const plan = { shapes: ['pipelined'], growing: ['create'] } as const
   const loads = await benchLoads('zab', 'zookeeper', options, plan)
+  const same = await benchSameClient({ ...options, outstanding: options.sameClient })
+  return [...rowsOf([...loads, ...failOvers], 'zookeeper'), ...same]
+}
+
+/** Compares `lockstep zookeeper` with ZooKeeper, both driven by `node-zookeeper-client`. */
+export async function benchSameClient(
+  options: LoadsOptions,
+): Promise<readonly StoreRow<'zookeeper'>[]> {
+  // These starts fill the compile cache.
   const starts = await benchStarts(options.rounds)
-  const same = { ...options, outstanding: options.sameClient }
-  const outside = [...(await benchLoads('client-port', 'zookeeper', same, plan)), ...starts]
-  const named = outside.map((row) => ({ ...row, figure: `same client: ${row.figure}` }))
-  return rowsOf([...loads, ...failOvers, ...named], 'zookeeper')
+  const rows = [...(await benchLoads('client-port', 'zookeeper', options, plan)), ...starts]
+  return rowsOf(
+    rows.map((row) => ({ ...row, figure: `same client: ${row.figure}` })),
+    'zookeeper',
+  )
 }
 
 async function benchFailOvers(options: ZabBenchOptions): Promise<readonly Compared[]> {

@@ -53,6 +53,8 @@ test('other voters go on from a backup: with the whole tree, higher zxids and no
     for (const created of await Promise.all(large)) orThrow(created)
     orThrow(await ann.delete('/q/n-0000000019'))
     orThrow(await ann.create('/q/held', '', { mode: 'ephemeral' }))
+    const bytes = { data: '/w==', encoding: 'base64' } as const
+    orThrow(await ann.multi([{ type: 'set', path: '/', version: null, ...bytes }]))
     const own = orThrow(await ann.get('/own'))
     await saveTree(old.connect(), old.cluster, file)
     const lost = orThrow(await old.connect().create('/lost')).stat?.czxid
@@ -64,6 +66,7 @@ test('other voters go on from a backup: with the whole tree, higher zxids and no
     const { connect } = await startEnsemble(join(directory, 'new'), members)
     const tree = connect({ credentials })
     expect(orThrow(await tree.get('/own'))).toEqual(own)
+    expect(orThrow(await tree.get('/'))).toMatchObject(bytes)
     expect(await connect().get('/own')).toMatchObject({ code: 'no-auth' })
     expect(orThrow(await tree.children('/'))).toEqual(['own', 'q'])
     await expect

@@ -132,6 +132,7 @@ test('a session moves without its identity and its watches, and a wrong password
   expect(await errorsOf(client, secret, op.auth('u:p'), secret, op.get('/secret', true))).toEqual([
     -114, 0, 0, 0,
   ])
+  expect(await errorsOf(client, op.create('/secret/child'))).toEqual([0])
   const thief = await open({ ...client.session, password: Buffer.alloc(16) })
   expect(thief.session).toMatchObject({ id: 0n, timeoutMs: 0 })
   expect(await errorsOf(client, [17, '/secret', 2], [17, '/secret', 1])).toEqual([0, -121])
