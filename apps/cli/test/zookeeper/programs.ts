@@ -68,10 +68,24 @@ for word in "$@"; do [[ $word == -D* ]] && defined+=("$word"); done
 exec '${process.execPath}' '${lockstep}' zookeeper "\${defined[@]}" "\${@: -1}"
 `
 
+/** A plugin for pytest. The first test would wait only 15 seconds for servers on a busy machine. */
+const patience = `
+def pytest_collection_finish():
+    from kazoo.client import KazooClient
+    from kazoo.testing.harness import get_global_cluster
+    cluster = get_global_cluster()
+    cluster.start()
+    client = KazooClient(cluster[0].address)
+    client.start(90)
+    client.stop()
+    client.close()
+`
+
 /** Runs modules of kazoo's own tests, unchanged. `chosen` is an expression for pytest's `-k`. */
 export function kazoo(modules: readonly string[], chosen: string) {
   return inDirectory(async (directory) => {
     await writeFile(join(directory, 'java'), standIn, { mode: 0o755 })
+    await writeFile(join(directory, 'patience.py'), patience)
     const environment = {
       PATH: `${directory}${delimiter}${process.env['PATH']}`,
       TMPDIR: directory,
@@ -82,7 +96,7 @@ export function kazoo(modules: readonly string[], chosen: string) {
     return outputOf('env', [
       `--chdir=${directory}`,
       ...Object.entries(environment).map(([name, value]) => `${name}=${value}`),
-      ...'/usr/bin/python3 -B -m pytest -q -p no:cacheprovider --tb=short --show-capture=no --disable-warnings --pyargs'.split(
+      ...'/usr/bin/python3 -B -m pytest -q -p patience -p no:cacheprovider --tb=short --show-capture=no --disable-warnings --pyargs'.split(
         ' ',
       ),
       ...modules.map((name) => `kazoo.tests.test_${name}`),
