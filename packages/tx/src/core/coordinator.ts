@@ -12,8 +12,8 @@
  *
  * In between, the databases keep their locks: nobody else can know the decision.
  *
- * Left out: transactions that span several coordinators, and snapshots across databases. A reader
- * can see the change of one database before the change of the other.
+ * Left out: snapshots across databases. A reader can see the change of one database before the change of
+ * the other.
  *
  * Source: Mohan, Lindsay and Obermarck, 'Transaction management in the R* distributed database
  * management system', 1986.
@@ -35,6 +35,7 @@ import {
   type RecoveryReport,
   type RunOptions,
 } from './coordinator-options.ts'
+import { asCurrent } from './current.ts'
 import { DecidedTransactions } from './decided.ts'
 import type { DecidedBranch, Decision, Remembered } from './decision-log.ts'
 import {
@@ -212,7 +213,10 @@ export class Coordinator<All extends Resources> {
     let value: Value
     let ballot: Ballot
     try {
-      value = await orAborted(work(participants), deadline)
+      value = await orAborted(
+        asCurrent(participants, () => work(participants)),
+        deadline,
+      )
       ballot = await traced(tracer, 'prepare', {}, () =>
         orAborted(participants.vote(this.#rules), deadline),
       )

@@ -50,13 +50,18 @@ interface Enlisted {
   readonly id: string
   readonly branch: Branch
   readonly kind: ResourceKind
+  readonly isComposite: boolean
 }
+
+type VotingRules = Pick<TxRules, 'decide' | 'mayCommitAlone'>
 
 interface ParticipantsOptions<In extends Mode> {
   readonly mode: In
   readonly timeoutMs: Milliseconds
   /** Ends the transaction early. */
   readonly deadline: Deadline
+  /** Set in a service, whose parts have names of their own. */
+  readonly joined?: { readonly hops: number; nameOf(resource: string): string }
 }
 
 /** The parts of one transaction, until all of them have voted. */
@@ -64,11 +69,13 @@ export class Participants<All extends Resources, In extends Mode>
   implements GlobalTransaction<All, In>
 {
   readonly id: string
+  readonly mode: In
   readonly #resources: All
-  readonly #mode: In
   readonly #timeoutMs: Milliseconds
   readonly #deadline: Deadline
   readonly #enlisted = new Map<string, Promise<Enlisted>>()
+  readonly #joined: ParticipantsOptions<In>['joined']
+  #veto: TxError | undefined
   #voters: readonly Enlisted[] = []
   /** Only these steps exist: work → votes → commit, and from work or votes → rollback. */
   #phase: 'work' | 'votes' | 'commit' | 'rollback' = 'work'
@@ -76,9 +83,10 @@ export class Participants<All extends Resources, In extends Mode>
   constructor(id: string, resources: All, options: ParticipantsOptions<In>) {
     this.id = id
     this.#resources = resources
-    this.#mode = options.mode
+    this.mode = options.mode
     this.#timeoutMs = options.timeoutMs
     this.#deadline = options.deadline
+    this.#joined = options.joined
   }
 
   get signal(): AbortSignal {
@@ -90,25 +98,38 @@ export class Participants<All extends Resources, In extends Mode>
     if (this.#phase !== 'work')
       throw new TxError('transaction-over', `${this.id} has ended already`)
     const enlisted =
-      this.#enlisted.get(name) ?? this.#enlist(resourceIn(this.#resources, name, this.#mode))
+      this.#enlisted.get(name) ?? this.#enlist(resourceIn(this.#resources, name, this.mode))
     this.#enlisted.set(name, enlisted)
     const { branch } = await orAborted(enlisted, this.#deadline)
     return branch.session as SessionOf<All[Name], In>
   }
 
+  /** Whether the work may still use the transaction. */
+  get isOpen(): boolean {
+    return this.#phase === 'work'
+  }
+
+  /** Lets the transaction roll back, even if its work returns. */
+  veto(reason: TxError): void {
+    this.#veto ??= reason
+  }
+
   async #enlist({ name, resource }: NamedResource): Promise<Enlisted> {
-    const id = branchText(this.id, name)
+    const id = branchText(this.id, this.#joined?.nameOf(name) ?? name)
     const deadline = this.#deadline
     const branch = await resource.begin({
       id,
       timeoutMs: this.#timeoutMs,
       lifetime: deadline,
+      isDetached: this.#joined !== undefined,
+      passedOn: { mode: this.mode, hops: this.#joined?.hops ?? 0, deadline },
       // Few resources read the signal, and it is made on demand.
       get signal() {
         return deadline.signal
       },
     })
-    return { resource: name, id, branch, kind: resource.kind ?? 'xa' }
+    const { kind = 'xa', isComposite = false } = resource
+    return { resource: name, id, branch, kind, isComposite }
   }
 
   /**
@@ -116,22 +137,21 @@ export class Participants<All extends Resources, In extends Mode>
    *
    * Parts that only read end at once. They need no second phase.
    */
-  async vote(rules: Pick<TxRules, 'decide'>): Promise<Ballot> {
+  async vote(rules: VotingRules): Promise<Ballot> {
     assert(this.#phase === 'work', 'a transaction votes once, and never after its rollback')
     this.#phase = 'votes'
+    if (this.#veto !== undefined) throw this.#veto
     const enlisted = await Promise.all(this.#enlisted.values())
     this.#voters = enlisted
     const quick = enlisted.map(quickVoteOf).filter((vote) => vote !== undefined)
-    if (quick.length < Math.max(2, enlisted.length)) return await this.#voteInSteps(enlisted, rules)
+    const needsLog = enlisted.length > 1 || enlisted.some((one) => !rules.mayCommitAlone(one))
+    if (!needsLog || quick.length < enlisted.length) return await this.#voteInSteps(enlisted, rules)
     const promises = quick.map((vote) => vote())
     return { is: 'prepared', branches: await counted(promises, rules), last: undefined }
   }
 
   /** First asks who has changed anything, and then asks those for their promise. */
-  async #voteInSteps(
-    enlisted: readonly Enlisted[],
-    rules: Pick<TxRules, 'decide'>,
-  ): Promise<Ballot> {
+  async #voteInSteps(enlisted: readonly Enlisted[], rules: VotingRules): Promise<Ballot> {
     const parts = await Promise.all(
       enlisted.map(async ({ id, ...part }) => {
         const evidence = await answerOf(part.resource, part.branch.changes())
@@ -143,7 +163,10 @@ export class Participants<All extends Resources, In extends Mode>
     const written = parts.flatMap(({ resource, kind, branch, key }) =>
       key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
     )
-    const [last, rival] = written.filter(({ key }) => key.kind === 'last' || written.length === 1)
+    const isAlone =
+      written.length === 1 &&
+      parts.every((one) => one.key === undefined || rules.mayCommitAlone(one))
+    const [last, rival] = written.filter(({ key }) => key.kind === 'last' || isAlone)
     if (last !== undefined && rival !== undefined) {
       const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${rival.key.resource}'`
       throw new TxError('invalid-option', text)

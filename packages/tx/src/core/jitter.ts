@@ -1,7 +1,19 @@
 import type { Clock, Random } from '@lockstep/process'
 
-/** A draw for `backoffMs`. The clock of a simulated process is its port, which draws from the seed. */
-export function jitterOf(clock: Clock & Partial<Random>): number {
+/** A number from 0 up to 1. The clock of a simulated process is its port, which draws from the seed. */
+export function drawOf(clock: Clock & Partial<Random>, label: string): number {
   // oxlint-disable-next-line no-restricted-properties -- only a clock outside of a simulation gets here
-  return clock.random?.('tx backoff') ?? Math.random()
+  return clock.random?.(label) ?? Math.random()
+}
+
+/** A draw for `backoffMs`. */
+export function jitterOf(clock: Clock & Partial<Random>): number {
+  return drawOf(clock, 'tx backoff')
+}
+
+/** Ten letters and digits that no other draw has. They are no secret. */
+export function uniqueText(clock: Clock & Partial<Random>): string {
+  return Math.floor(drawOf(clock, 'tx name') * 36 ** 10)
+    .toString(36)
+    .padStart(10, '0')
 }

@@ -1,5 +1,6 @@
 import type { DecidedTransactions } from './decided.ts'
 import type { TxObserver } from './observer.ts'
+import { parsePart } from './part-name.ts'
 import type { BranchEnd, BranchKey, Resource } from './resource.ts'
 import type { Knowledge, TxRules } from './rules.ts'
 import { traced, type Tracer } from './tracing.ts'
@@ -68,10 +69,12 @@ export async function recoverOnce(
     if (end === 'rolled-back' || end === 'unknown') observer.damaged(branch.transaction, name, end)
     await decided.ended(branch.transaction, name, end)
   })
+  // Another resource or a service in the same database ends its own parts, in its own way.
+  const isOfAnother = (owner: string): boolean =>
+    owner !== name && (names.has(owner) || parsePart(owner) !== undefined)
   const left = found.flatMap((id): readonly FoundBranch[] => {
     const parsed = parseBranch(id)
-    // Another resource of the same database ends its own parts, in its own way.
-    if (parsed === undefined || (parsed.resource !== name && names.has(parsed.resource))) return []
+    if (parsed === undefined || isOfAnother(parsed.resource)) return []
     if (!rules.mayRollBack(parsed.transaction, parsed.id, known)) return []
     return [{ id, evidence: '', transaction: parsed.transaction }]
   })

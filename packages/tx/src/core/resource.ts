@@ -20,6 +20,14 @@ export interface BranchKey {
   readonly evidence: string
 }
 
+/** What travels with a transaction from one service to the next. */
+export interface PassedOn {
+  readonly mode: Mode
+  /** The number of services between the coordinator and this process, with this one. */
+  readonly hops: number
+  readonly deadline: { readonly leftMs: Milliseconds }
+}
+
 /** What a new part of a transaction is told. */
 export interface BranchOptions {
   /** The name to use when the part is prepared. Letters, digits and `-._/` only. */
@@ -28,6 +36,17 @@ export interface BranchOptions {
   readonly timeoutMs: Milliseconds
   /** The signal of the transaction. A coordinator always gives one. */
   readonly signal?: AbortSignal
+  /**
+   * True for the part of a service. Its decision may come to another process, so the prepared part must not
+   * stay tied to a connection of this one.
+   */
+  readonly isDetached?: boolean
+  /**
+   * What a call of a service tells it about the transaction.
+   *
+   * @internal
+   */
+  readonly passedOn?: PassedOn
   /**
    * Is aborted like `signal`, and is the same object for all parts of one transaction.
    *
@@ -79,6 +98,8 @@ export interface Branch<Session = unknown> {
 export interface Resource<Session = unknown> {
   /** Default: `xa`. The log notes the kind, because only a resource of the same kind can end a part. */
   readonly kind?: ResourceKind
+  /** True if one part can stand for several, as that of a service does. It never commits in one phase. */
+  readonly isComposite?: boolean
   /**
    * Looks at the setup of the database when a coordinator opens. A `LockstepError` of the kind `invalid`
    * stops the coordinator from opening. Other errors are ignored, because the database may be away.

@@ -27,6 +27,16 @@ export interface TxRules {
   /** A transaction commits only if every participant voted yes (section 2). */
   decide(votes: readonly Vote[]): 'commit' | 'rollback'
   /**
+   * Whether the only participant that has written may commit in one phase, without a record in the log.
+   *
+   * A service may not, because its commit is not one step:
+   *
+   * 1. The service has prepared in two databases, and is told to commit.
+   * 2. It commits in the first one, and crashes.
+   * 3. Recovery finds the second part, and no decision. It rolls that part back.
+   */
+  mayCommitAlone(writer: { readonly isComposite: boolean }): boolean
+  /**
    * Whether recovery may roll back a prepared part that it found.
    *
    * No record means rollback: this is presumed abort (section 3). It holds only for a transaction
@@ -43,6 +53,7 @@ export interface TxRules {
 /** The correct rules. */
 export const soundRules: TxRules = {
   decide: (votes) => (votes.every((vote) => vote === 'yes') ? 'commit' : 'rollback'),
+  mayCommitAlone: ({ isComposite }) => !isComposite,
   mayRollBack: (transaction, { coordinator, life, number }, known) =>
     coordinator === known.coordinator &&
     known.lives.has(life) &&

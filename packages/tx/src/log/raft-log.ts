@@ -1,6 +1,7 @@
-import { systemClock } from '@lockstep/process'
+import { type Clock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import type { Decision, DecisionLog, LeaseState, Remembered } from '../core/decision-log.ts'
+import { drawOf } from '../core/jitter.ts'
 import { checkTxOptions } from '../core/options.ts'
 import { Lease } from './lease.ts'
 import { readDecision, readSnapshot } from './log-record.ts'
@@ -50,6 +51,8 @@ export interface RaftLogOptions extends SharedLogOptions {
 
 /** The log remembers so many earlier lives. */
 const livesMax = 1_000
+/** A life with a lower number was counted from 1, by an earlier release. */
+const drawnMin = 2 ** 32
 
 /**
  * A decision log in a store that Raft replicates. It survives the loss of a minority of its nodes, with
@@ -88,7 +91,7 @@ export class RaftLog implements DecisionLog {
     const store = this.#options.store.try
     const known = valueOf(await store.keyValue(this.#livesKey))
     const lives = readLives(known?.value)
-    const life = `r${1 + Number(lives.at(-1)?.slice(1) ?? 0)}`
+    const life = lifeAfter(lives.at(-1), this.#options.clock ?? systemClock)
     const value = JSON.stringify([...lives, life].slice(-livesMax))
     // Each new life writes the lease. So an unchanged lease means unchanged lives.
     const written = valueOf(
@@ -158,6 +161,16 @@ export class RaftLog implements DecisionLog {
       success: [{ type: 'put', key, value }],
     })
   }
+}
+
+/**
+ * Lives count upwards from a random number. Otherwise two applications with one coordinator name would give
+ * their transactions the same names, and roll back each other's parts in a service that they share.
+ */
+function lifeAfter(last: string | undefined, clock: Clock): string {
+  const number = Number(last?.slice(1) ?? 0)
+  if (number >= drawnMin) return `r${number + 1}`
+  return `r${drawnMin + Math.floor(drawOf(clock, 'life') * 2 ** 42)}`
 }
 
 function valueOf<Value>(outcome: Outcome<Value>): Value {

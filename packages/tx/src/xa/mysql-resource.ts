@@ -1,4 +1,5 @@
 import { type SqlConnection, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
+import { type Milliseconds, systemClock } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { answered, answerMs } from '../sql/answered.ts'
 import { connectionTo, driverOf, within } from '../sql/drivers.ts'
@@ -6,6 +7,9 @@ import { interrupt } from '../sql/interrupt.ts'
 import { MysqlBranch, xidOf } from './mysql-branch.ts'
 import type { MysqlConnection, MysqlSession, MysqlSource } from '../sql/mysql/mysql-session.ts'
 import { Orphans, ownerLock, preparedIn } from './mysql-orphans.ts'
+
+/** The prepared part of a service keeps its connection for this time. */
+const ownedMs: Milliseconds = 2_000
 
 /**
  * A MariaDB or MySQL database, by its `XA` statements. MariaDB needs version 10.5 or later: earlier versions forget a
@@ -51,7 +55,10 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
       throw error
     }
     return new MysqlBranch(connection, id, {
-      prepared: () => this.#owners.set(id, connection),
+      prepared: () => {
+        this.#owners.set(id, connection)
+        if (options.isDetached === true) void this.#disownLater(id)
+      },
       rollback: () => this.finish({ id, evidence: '' }, 'rollback'),
       interrupt: () => interrupt(this.#driver, connection),
     })
@@ -98,6 +105,13 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
 
   async endOf({ id }: BranchKey): Promise<BranchEnd> {
     return (await this.prepared(id)).includes(id) ? 'open' : 'unknown'
+  }
+
+  /** A load balancer may send every decision to another replica, which cannot end the part before this. */
+  async #disownLater(id: string): Promise<void> {
+    await systemClock.sleep(ownedMs, { background: true })
+    this.#owners.get(id)?.release(true)
+    this.#owners.delete(id)
   }
 
   #connect(): Promise<SqlConnection> {

@@ -21,6 +21,7 @@ interface Home {
   readonly kept: KeptConnections
   /** Whether a pooler such as PgBouncer stands before the database. */
   readonly isPooled: boolean
+  readonly isDetached: boolean
 }
 
 /**
@@ -43,7 +44,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   }
 
   async begin(options: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
-    const { id, timeoutMs } = options
+    const { id, timeoutMs, isDetached = false } = options
     await this.#driver.require('XA', withEvidence)
     return await within(options, async (deadline) => {
       const isPooled = await hasPooler(this.#driver, deadline)
@@ -52,7 +53,8 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
         timeoutMs,
         branch: options,
       })
-      return new PostgresBranch(local, id, { resource: this, kept: this.#kept, isPooled })
+      const home = { resource: this, kept: this.#kept, isPooled, isDetached }
+      return new PostgresBranch(local, id, home)
     })
   }
 
@@ -132,10 +134,10 @@ class PostgresBranch<Connection extends PostgresConnection>
   }
 
   async #prepareAfter(sql: string, wish: 'keep' | 'release'): Promise<string> {
-    const { isPooled, kept } = this.#home
+    const { isPooled, isDetached, kept } = this.#home
     const wanted = isPooled ? 'pin' : wish
     // Without a spare connection, the log might find all of them kept.
-    const then = this.#local.leavesSpare ? wanted : 'release'
+    const then = this.#local.leavesSpare && !isDetached ? wanted : 'release'
     const prepare = `${sql}prepare transaction ${postgresLiteral(this.#id)}`
     const xid = await this.#local.end(prepare, 'PREPARE', then)
     if (then !== 'release') kept.set(this.#id, this.#local)
