@@ -1,0 +1,56 @@
+import { ServiceError } from './service-error.ts'
+import { bodyLengthMax } from './wire.ts'
+
+/** The body of an order, and of its answer. */
+export interface OrderBody {
+  readonly token: string
+}
+
+const tooLarge = (): ServiceError =>
+  new ServiceError('too-large', `an order or its answer may have ${bodyLengthMax} bytes`)
+
+/**
+ * Finds the token in a body: parsed JSON, its text, or a stream of its bytes.
+ *
+ * @throws {ServiceError} `malformed` or `too-large`.
+ */
+export async function tokenIn(body: unknown): Promise<string> {
+  const isStream = Symbol.asyncIterator in Object(body)
+  const read = isStream ? await textOf(body as AsyncIterable<Uint8Array | string>) : body
+  const { token } = Object(typeof read === 'string' ? parsed(read) : read) as Partial<OrderBody>
+  if (typeof token === 'string') return token
+  throw new ServiceError('malformed', 'the body must be a JSON object with a token')
+}
+
+/**
+ * Reads ASCII. A stream that is too long is left as it is: to end a request's stream would close the connection
+ * before the refusal is sent.
+ */
+async function textOf(stream: AsyncIterable<Uint8Array | string>): Promise<string> {
+  const chunks = stream[Symbol.asyncIterator]()
+  let text = ''
+  for (let next = await chunks.next(); next.done !== true; next = await chunks.next()) {
+    if (text.length + next.value.length > bodyLengthMax) throw tooLarge()
+    text += typeof next.value === 'string' ? next.value : asText(next.value)
+  }
+  return text
+}
+
+interface Platform {
+  readonly TextDecoder: new () => { decode(bytes: Uint8Array): string }
+}
+
+const decoder = new (globalThis as unknown as Platform).TextDecoder()
+
+export function asText(bytes: Uint8Array): string {
+  return decoder.decode(bytes)
+}
+
+function parsed(text: string): unknown {
+  if (text.length > bodyLengthMax) throw tooLarge()
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}

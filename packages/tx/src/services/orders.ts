@@ -1,0 +1,140 @@
+/** Carries out the orders of coordinators. A service keeps no state for this, so any replica can. */
+import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
+import { messageOf, withDeadline } from '@lockstep/process/async'
+import { parsePart } from '../core/part-name.ts'
+import type { BranchEnd, BranchKey, Resource } from '../core/resource.ts'
+import { branchText, parseBranch, prefixOf } from '../core/transaction-id.ts'
+import { TxError } from '../core/tx-error.ts'
+import type { ServiceRules } from './rules.ts'
+import { type Scan, ServiceResource } from './service-resource.ts'
+import { type End, type Ending, itemsMax, type Listed, pageMax, reasonMax } from './wire.ts'
+
+/** What the orders of one service work with. */
+export interface OrdersOptions {
+  readonly name: string
+  readonly resources: ReadonlyMap<string, Resource>
+  readonly clock: InterruptibleClock
+  readonly rules: ServiceRules
+  readonly failed: (resource: string, error: unknown) => void
+}
+
+export class Orders {
+  readonly #options: OrdersOptions
+
+  constructor(options: OrdersOptions) {
+    this.#options = options
+  }
+
+  /** Ends the named parts, and no others. Those of one resource end in turn, and a rollback begins with the latest. */
+  async end({ tx, decision, parts }: Ending, ms: Milliseconds): Promise<End> {
+    const byResource = new Map<string, BranchKey[]>()
+    for (const [name, evidence] of decision === 'commit' ? parts : parts.toReversed()) {
+      const part = parsePart(name)
+      if (part?.service !== this.#options.name)
+        return { failed: `${name} is not a part of this service` }
+      const keys = byResource.get(part.resource) ?? []
+      const text = typeof evidence === 'string' ? evidence : JSON.stringify(evidence)
+      byResource.set(part.resource, [...keys, { id: branchText(tx, name), evidence: text }])
+    }
+    const ends = Array.from(byResource, ([name, keys]) =>
+      this.#ask(name, ms, (resource) => finishInTurn(resource, keys, decision)),
+    )
+    return together(await Promise.all(ends))
+  }
+
+  /** A resource that does not answer must not hide the others, or one dead service would stop all recovery. */
+  async list(coordinator: string, after: string, scan: Scan): Promise<Listed> {
+    const further = this.#further(scan)
+    const answers = await this.#askAll(further, scan.ms, async (resource, name) =>
+      resource instanceof ServiceResource
+        ? await resource.list(coordinator, after, further)
+        : { parts: await this.#ownIn(resource, name, prefixOf(coordinator)), silent: [] },
+    )
+    const parts = new Set(answers.flatMap((one) => ('failed' in one ? [] : one.parts)))
+    const silent = new Set(answers.flatMap((one) => ('failed' in one ? [one.failed] : one.silent)))
+    const page = [...parts].filter((part) => part > after).sort()
+    return { parts: page.slice(0, pageMax), silent: [...silent].slice(0, itemsMax) }
+  }
+
+  /** Rolls back whatever a transaction has left here and further on. */
+  async sweep(tx: string, scan: Scan): Promise<End> {
+    const further = this.#further(scan)
+    const ends = await this.#askAll(further, scan.ms, async (resource, name) => {
+      if (resource instanceof ServiceResource) return await resource.sweep(tx, further)
+      // The names of one resource differ first in their time.
+      const latestFirst = (await this.#ownIn(resource, name, `${tx}/`)).toSorted().toReversed()
+      const keys = latestFirst.map((id) => ({ id, evidence: '' }))
+      return await finishInTurn(resource, keys, 'rollback')
+    })
+    return ends.find(isUnfinished) ?? 'rolled-back'
+  }
+
+  #further({ via, ms }: Scan): Scan {
+    return { via: [...via, this.#options.name], ms }
+  }
+
+  /** Other services, and other resources of this one, may have parts in the same database. */
+  async #ownIn(resource: Resource, name: string, prefix: string): Promise<readonly string[]> {
+    const { name: service, resources } = this.#options
+    return (await resource.prepared(prefix)).filter((id) => {
+      const part = parsePart(parseBranch(id)?.resource ?? '')
+      return part?.service === service && (part.resource === name || !resources.has(part.resource))
+    })
+  }
+
+  #askAll<Answer>(
+    { via }: Scan,
+    ms: Milliseconds,
+    ask: (resource: Resource, name: string) => Promise<Answer>,
+  ): Promise<readonly (Answer | { readonly failed: string })[]> {
+    const { resources, rules } = this.#options
+    const asked = [...resources].filter(
+      ([, one]) => !(one instanceof ServiceResource) || rules.passesOn(one.name, via),
+    )
+    return Promise.all(asked.map(([name]) => this.#ask(name, ms, (one) => ask(one, name))))
+  }
+
+  async #ask<Answer>(
+    name: string,
+    timeoutMs: Milliseconds,
+    ask: (resource: Resource) => Promise<Answer>,
+  ): Promise<Answer | { readonly failed: string }> {
+    const { name: service, resources, clock, failed } = this.#options
+    const late = (): TxError => new TxError('outcome-unknown', `no answer within ${timeoutMs} ms`)
+    try {
+      const resource = resources.get(name)
+      if (resource === undefined)
+        throw new TxError('invalid-option', 'a prepared part needs this resource: add it again')
+      return await withDeadline(ask(resource), { timeoutMs, clock, late, background: true })
+    } catch (error) {
+      failed(name, error)
+      return failure(`${service}.${name}: ${messageOf(error)}`)
+    }
+  }
+}
+
+/** A reason that fits into an answer. */
+export function failure(reason: string): { readonly failed: string } {
+  return { failed: reason.replace(/[^ -~]|["\\]/g, "'").slice(0, reasonMax) }
+}
+
+async function finishInTurn(
+  resource: Resource,
+  keys: readonly BranchKey[],
+  decision: Ending['decision'],
+): Promise<End> {
+  const ends: BranchEnd[] = []
+  for (const key of keys) ends.push(await resource.finish(key, decision))
+  return together(ends)
+}
+
+function isUnfinished(end: End): boolean {
+  return typeof end !== 'string' || end === 'open'
+}
+
+/** Parts that ended in different ways are `unknown`, which the coordinator reports as damage. */
+function together(ends: readonly End[]): End {
+  const [first = 'unknown'] = ends
+  const unfinished = ends.includes('open') ? 'open' : ends.find(isUnfinished)
+  return unfinished ?? (ends.every((end) => end === first) ? first : 'unknown')
+}

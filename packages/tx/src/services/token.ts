@@ -1,0 +1,81 @@
+/**
+ * A token is `base64url(JSON).base64url(HMAC-SHA256)`.
+ *
+ * The MAC also covers the name of the service and the use of the token, so no token can serve as another one.
+ * That of an answer covers the MAC of its question.
+ */
+import { hmac } from '@noble/hashes/hmac.js'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { utf8ToBytes } from '@noble/hashes/utils.js'
+import * as v from 'valibot'
+import { asciiJson } from '../core/stored-value.ts'
+import { ServiceError } from './service-error.ts'
+
+/** What a token is good for. */
+export type Use = 'join' | 'order' | { readonly answers: string }
+
+interface Platform {
+  btoa(bytes: string): string
+  atob(text: string): string
+}
+
+const platform = globalThis as unknown as Platform
+const tokenPattern = /^[\w-]+\.[\w-]{43}$/
+
+/** One secret of one service. */
+export class Key {
+  readonly #service: string
+  readonly #keyed: ReturnType<typeof hmac.create>
+
+  constructor(service: string, secret: string) {
+    this.#service = service
+    this.#keyed = hmac.create(sha256, utf8ToBytes(secret))
+  }
+
+  sign(use: Use, message: unknown): string {
+    const payload = base64url(asciiJson(message))
+    return `${payload}.${this.#macOf(use, payload)}`
+  }
+
+  /** Takes the same time wherever the MAC is wrong. */
+  hasSigned(use: Use, token: string): boolean {
+    if (!tokenPattern.test(token)) return false
+    const [payload = '', given = ''] = token.split('.')
+    const right = this.#macOf(use, payload)
+    let difference = 0
+    for (let at = 0; at < right.length; at++)
+      difference |= right.charCodeAt(at) ^ given.charCodeAt(at)
+    return difference === 0
+  }
+
+  #macOf(use: Use, payload: string): string {
+    const purpose = typeof use === 'string' ? use : `answer ${use.answers.slice(-43)}`
+    const text = `lockstep 1\n${this.#service}\n${purpose}\n${payload}`
+    return base64url(String.fromCharCode(...this.#keyed.clone().update(utf8ToBytes(text)).digest()))
+  }
+}
+
+/**
+ * Reads a token whose MAC was checked.
+ *
+ * @throws {ServiceError} `malformed`.
+ */
+export function messageIn<Message>(token: string, schema: v.GenericSchema<Message>): Message {
+  const result = v.safeParse(schema, jsonIn(token), { abortEarly: true })
+  if (result.success) return result.output
+  const field = (v.getDotPath(result.issues[0]) ?? 'content').replace(/[^\w.]/g, '?').slice(0, 60)
+  throw new ServiceError('malformed', `this version cannot read the ${field} of the message`)
+}
+
+function jsonIn(token: string): unknown {
+  const payload = token.slice(0, token.indexOf('.'))
+  try {
+    return JSON.parse(platform.atob(payload.replaceAll('-', '+').replaceAll('_', '/')))
+  } catch {
+    return undefined
+  }
+}
+
+function base64url(bytes: string): string {
+  return platform.btoa(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+}

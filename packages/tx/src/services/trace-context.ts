@@ -1,0 +1,40 @@
+import { option, type OptionRule } from '@lockstep/process/async'
+import { allHeadersOf, type IncomingRequest } from './headers.ts'
+
+/** What this package uses of `@opentelemetry/api`. Pass the module, or `{ context, propagation }`. */
+export interface TraceContext {
+  readonly context: {
+    active(): unknown
+    with<Value>(context: never, work: () => Value): Value
+  }
+  readonly propagation: {
+    inject(context: never, headers: Record<string, string>): void
+    extract(context: never, headers: object): unknown
+  }
+}
+
+export const aTraceContext: OptionRule = (value) => {
+  if (value === undefined) return undefined
+  const { context = null, propagation = null } = Object(value) as Partial<TraceContext>
+  const mistake = option.having('active')(context) ?? option.having('inject')(propagation)
+  return mistake && 'the context and the propagation of @opentelemetry/api'
+}
+
+/** The headers that continue the active trace, such as `traceparent`. */
+export function traceHeaders(trace: TraceContext | undefined): Readonly<Record<string, string>> {
+  const headers: Record<string, string> = {}
+  trace?.propagation.inject(trace.context.active() as never, headers)
+  return headers
+}
+
+/** Runs work in the trace that a request belongs to. */
+export function inTraceOf<Value>(
+  trace: TraceContext | undefined,
+  request: IncomingRequest,
+  work: () => Value,
+): Value {
+  if (trace === undefined) return work()
+  const { context, propagation } = trace
+  const callers = propagation.extract(context.active() as never, allHeadersOf(request))
+  return context.with(callers as never, work)
+}
