@@ -6,7 +6,25 @@ export interface CurrentTransaction {
   readonly id: string
   readonly isOpen: boolean
   on(resource: never): Promise<unknown>
-  veto(reason: TxError): void
+  veto(reason: string): () => void
+}
+
+/** The reasons for which a transaction must not commit. */
+export class Vetoes {
+  readonly #standing = new Set<{ readonly reason: string }>()
+
+  /** Returns what withdraws the veto. */
+  add(reason: string): () => void {
+    const veto = { reason }
+    this.#standing.add(veto)
+    return () => void this.#standing.delete(veto)
+  }
+
+  /** @throws {TxError} `rolled-back`. */
+  throwIfAny(): void {
+    for (const { reason } of this.#standing)
+      throw new TxError('rolled-back', `${reason}, so everything was rolled back`)
+  }
 }
 
 /** An `AsyncLocalStorage`. */

@@ -6,6 +6,7 @@ import {
   throwIfAborted,
 } from '@lockstep/process'
 import { type Deadline, messageOf } from '@lockstep/process/async'
+import { Vetoes } from './current.ts'
 import type { DecidedBranch } from './decision-log.ts'
 import { type NamedResource, resourceIn } from './participants-by-mode.ts'
 import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resource.ts'
@@ -75,7 +76,7 @@ export class Participants<All extends Resources, In extends Mode>
   readonly #deadline: Deadline
   readonly #enlisted = new Map<string, Promise<Enlisted>>()
   readonly #joined: ParticipantsOptions<In>['joined']
-  #veto: TxError | undefined
+  readonly #vetoes = new Vetoes()
   #voters: readonly Enlisted[] = []
   /** Only these steps exist: work → votes → commit, and from work or votes → rollback. */
   #phase: 'work' | 'votes' | 'commit' | 'rollback' = 'work'
@@ -109,9 +110,9 @@ export class Participants<All extends Resources, In extends Mode>
     return this.#phase === 'work'
   }
 
-  /** Lets the transaction roll back, even if its work returns. */
-  veto(reason: TxError): void {
-    this.#veto ??= reason
+  /** Lets the transaction roll back, even if its work returns. Returns what withdraws this. */
+  veto(reason: string): () => void {
+    return this.#vetoes.add(reason)
   }
 
   async #enlist({ name, resource }: NamedResource): Promise<Enlisted> {
@@ -140,7 +141,7 @@ export class Participants<All extends Resources, In extends Mode>
   async vote(rules: VotingRules): Promise<Ballot> {
     assert(this.#phase === 'work', 'a transaction votes once, and never after its rollback')
     this.#phase = 'votes'
-    if (this.#veto !== undefined) throw this.#veto
+    this.#vetoes.throwIfAny()
     const enlisted = await Promise.all(this.#enlisted.values())
     this.#voters = enlisted
     const quick = enlisted.map(quickVoteOf).filter((vote) => vote !== undefined)

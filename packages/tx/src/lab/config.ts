@@ -14,6 +14,18 @@ import * as v from 'valibot'
 export const modes = ['xa', 'at', 'tcc', 'saga'] as const
 export type LabMode = (typeof modes)[number]
 
+/**
+ * Who calls whom, if a service stands before each bank.
+ *
+ * | layout | calls |
+ * |---|---|
+ * | `direct` | the coordinator calls each service |
+ * | `chain` | coordinator → east → west → north |
+ * | `tree` | coordinator → north, which calls east and west |
+ */
+export const layouts = ['direct', 'chain', 'tree'] as const
+export type Layout = (typeof layouts)[number]
+
 /** Settings of the lab. */
 export interface TxLabConfig {
   /** With `all`, n1 to n4 have one mode each, and each bank has a book of accounts for each mode. */
@@ -23,6 +35,8 @@ export interface TxLabConfig {
    * others stand by. Sagas, and runs of all modes, keep their logs on disk.
    */
   readonly log: 'disk' | 'raft'
+  /** With a layout, only its own service reaches a bank. Sagas, and runs of all modes, have no services. */
+  readonly services: Layout | 'none'
   /** A transaction without a decision is rolled back after this time. */
   readonly timeoutMs: Milliseconds
   /** The time between two searches of a node for what was left behind. */
@@ -37,6 +51,7 @@ export interface TxLabConfig {
 export const txLabConfig: TxLabConfig = {
   mode: 'xa',
   log: 'disk',
+  services: 'none',
   timeoutMs: 400,
   recoverEveryMs: 150,
   leaseMs: 450,
@@ -49,6 +64,7 @@ const ms = v.pipe(v.number(), v.minValue(1), v.maxValue(60_000))
 export const configSchema: v.GenericSchema = v.strictObject({
   mode: v.optional(v.picklist([...modes, 'all'])),
   log: v.optional(v.picklist(['disk', 'raft'])),
+  services: v.optional(v.picklist([...layouts, 'none'])),
   timeoutMs: v.optional(ms),
   recoverEveryMs: v.optional(ms),
   leaseMs: v.optional(ms),

@@ -2,6 +2,7 @@ import { atExperiments } from './experiments/at.ts'
 import { coordinatorExperiments } from './experiments/coordinators.ts'
 import { isolationExperiments } from './experiments/isolation.ts'
 import { sagaExperiments } from './experiments/saga.ts'
+import { serviceExperiments } from './experiments/services.ts'
 import type { TxExperiment } from './experiments/steady.ts'
 import { tccExperiments } from './experiments/tcc.ts'
 import { xaExperiments } from './experiments/xa.ts'
@@ -12,6 +13,7 @@ export const experiments: readonly TxExperiment[] = [
   ...atExperiments,
   ...tccExperiments,
   ...sagaExperiments,
+  ...serviceExperiments,
   ...coordinatorExperiments,
   ...isolationExperiments,
 ]

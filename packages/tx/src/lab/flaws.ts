@@ -2,10 +2,11 @@ import type { Flaw, ScriptedOperation } from '@lockstep/sim'
 import { resolvingRules, soundAtRules } from '../at/rules.ts'
 import { soundRules, type TxRules } from '../core/rules.ts'
 import { type SagaRules, soundSagaRules } from '../saga/rules.ts'
+import { type ServiceRules, soundServiceRules } from '../services/rules.ts'
 import { soundTccRules, type TccRules } from '../tcc/rules.ts'
 import { soundXidRules, type XidRules } from '../sql/xid-rules.ts'
 import { type BankRules, soundBank } from './bank.ts'
-import type { LabMode } from './config.ts'
+import type { LabMode, TxLabConfig } from './config.ts'
 import type { NotingRules } from './at-bank.ts'
 import type { TxOp } from './work.ts'
 
@@ -17,12 +18,15 @@ export interface ProgramRules {
   nameOf(node: string, incarnation: number): string
   /** Whether a shared log refuses the decisions of a coordinator that was replaced. */
   readonly isFenced: boolean
+  /** Whether a service waits until its bank has prepared, before it answers. */
+  readonly awaitsPrepare: boolean
 }
 
 const soundProgram: ProgramRules = {
   whenToCommit: 'synced',
   nameOf: (node) => node,
   isFenced: true,
+  awaitsPrepare: true,
 }
 
 interface LabFlaw extends Flaw {
@@ -33,14 +37,18 @@ interface LabFlaw extends Flaw {
   readonly tcc?: Partial<TccRules>
   readonly at?: Partial<NotingRules>
   readonly saga?: Partial<SagaRules>
+  readonly service?: Partial<ServiceRules>
 }
 
 /** Decisions that replace the sound ones. */
 export type ReplacedRules = Pick<LabFlaw, 'coordinator' | 'tcc' | 'at' | 'saga'>
 
 /** The flaw shows only if the banks take part in this way. */
-const only = (mode: LabMode): Pick<NonNullable<Flaw['where']>, 'config'> => ({
-  config: { mode, log: 'disk' },
+const only = (
+  mode: LabMode,
+  services: TxLabConfig['services'] = 'none',
+): Pick<NonNullable<Flaw['where']>, 'config'> => ({
+  config: { mode, log: 'disk', services },
 })
 
 /** A transfer that changes only one bank, so it commits in one phase. */
@@ -103,7 +111,7 @@ export const flaws: readonly LabFlaw[] = [
     name: 'log-without-fence',
     text: 'The shared log accepts a decision from a coordinator that was replaced.',
     where: {
-      config: { mode: 'xa', log: 'raft', timeoutMs: 2_000, leaseMs: 60 },
+      config: { mode: 'xa', log: 'raft', services: 'none', timeoutMs: 2_000, leaseMs: 60 },
       work: { clients: 8, operations: 240, thinkMs: 60, timeoutMs: 1_200 },
       faults: { everyMs: 250, kinds: { isolate: 1 }, settings: false },
     },
@@ -194,6 +202,32 @@ export const flaws: readonly LabFlaw[] = [
     bank: { showsUncommitted: () => true },
     where: only('xa'),
   },
+  {
+    name: 'service-in-one-phase',
+    text: 'A coordinator commits its only participant in one phase, although that is a service.',
+    where: only('xa', 'tree'),
+    coordinator: { mayCommitAlone: () => true },
+  },
+  {
+    name: 'missing-vote-ignored',
+    text: 'A transaction commits although a call of a service came back without a vote.',
+    where: only('xa', 'direct'),
+    service: {
+      afterCall: (end) => (end.vote === 'missing' ? 'discard' : soundServiceRules.afterCall(end)),
+    },
+  },
+  {
+    name: 'answer-before-prepare',
+    text: 'A service answers before its database has prepared.',
+    where: only('xa', 'direct'),
+    program: { awaitsPrepare: false },
+  },
+  {
+    name: 'scan-not-passed-on',
+    text: 'A service does not pass the recovery scan on to the services that it calls.',
+    where: only('xa', 'chain'),
+    service: { passesOn: () => false },
+  },
 ]
 
 /** The rules of the coordinators, with some of them broken. */
@@ -225,6 +259,12 @@ export function notingRules(broken: readonly string[]): NotingRules {
 /** The rules of sagas, with some of them broken. */
 export function sagaRules(broken: readonly string[]): SagaRules {
   return Object.assign({}, soundSagaRules, ...chosen(broken).map((flaw) => flaw.saga)) as SagaRules
+}
+
+/** The rules of services and their callers, with some of them broken. */
+export function serviceRules(broken: readonly string[]): ServiceRules {
+  const flawed = chosen(broken).map((flaw) => flaw.service)
+  return Object.assign({}, soundServiceRules, ...flawed) as ServiceRules
 }
 
 /** The rules of the programs, with some of them broken. */

@@ -1,5 +1,5 @@
 import { defineLab, type Lab, withServers } from '@lockstep/sim'
-import { configSchema, modes, type TxLabConfig, txLabConfig } from './config.ts'
+import { configSchema, layouts, modes, type TxLabConfig, txLabConfig } from './config.ts'
 import { experiments } from './experiments.ts'
 import { flaws, type ReplacedRules } from './flaws.ts'
 import { judges } from './judges.ts'
@@ -53,7 +53,7 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   live: { config: { timeoutMs: 3_000, recoverEveryMs: 500, leaseMs: 3_000, idleMs: 5_000 } },
 })
 
-/** Programs that move money between banks. A swarm tries every mode, and both logs. */
+/** Programs that move money between banks. A swarm tries every mode, both logs, and services. */
 export const txLab: Lab<TxLabConfig, TxOp, TxValue> = {
   ...lab,
   settings: (draw) => ({
@@ -61,6 +61,7 @@ export const txLab: Lab<TxLabConfig, TxOp, TxValue> = {
     config: {
       mode: modes[Math.floor(draw('mode') * modes.length)] ?? 'xa',
       log: draw('log') < 0.15 ? 'raft' : 'disk',
+      services: layouts[Math.floor(draw('services') * 3 * layouts.length)] ?? 'none',
     },
   }),
 }

@@ -187,6 +187,48 @@ export interface Audit {
   readonly prepared: readonly string[]
 }
 
+/** A change of one account. */
+export interface Posting {
+  readonly bank: NodeId
+  readonly account: number
+  readonly amount: number
+}
+
+/** A request to a service, with the token of its transaction. */
+export interface Call extends Question {
+  readonly type: 'Call'
+  readonly token: string
+  readonly postings: readonly Posting[]
+}
+
+/** The answer of a service, with its vote. */
+export interface Answered extends Reply {
+  readonly type: 'Answered'
+  readonly vote: string
+  readonly refusal: string | null
+  /** The number of parts in the vote, for the pictures. */
+  readonly parts: number
+}
+
+/** What the token of an order asks for, for the pictures. */
+export type OrderKind = 'commit' | 'rollback' | 'list' | 'sweep'
+
+/** An order to a service. */
+export interface Order extends Question {
+  readonly type: 'Order'
+  readonly token: string
+  readonly kind: OrderKind
+}
+
+/** The answer to an order. */
+export interface Obeyed extends Reply {
+  readonly type: 'Obeyed'
+  readonly token: string
+  readonly kind: OrderKind
+}
+
+/** What passes between a service and its caller. */
+export type ServiceMessage = Call | Answered | Order | Obeyed
 /** What a bank is asked that locks accounts, or undoes changes. */
 export type BankRequest = Change | Deposit | BranchRequest | EndOf | FindPrepared | Read | Count
 /** What a bank is asked that reserves money. */
@@ -194,4 +236,11 @@ export type FencedRequest = Move | MoveBack | Try | EndTries | EndOf | FindPrepa
 /** What a bank answers. */
 export type BankReply = Done | Refused | Ended | Found | Statement | Counted
 /** Every message of this lab. */
-export type LabMessage = Transfer | Transferred | Doubtful | BankRequest | FencedRequest | BankReply
+export type LabMessage =
+  | Transfer
+  | Transferred
+  | Doubtful
+  | BankRequest
+  | FencedRequest
+  | BankReply
+  | ServiceMessage

@@ -4,6 +4,7 @@ import {
   coordinatorPortrait,
   logNodePortrait,
   orchestratorPortrait,
+  servicePortrait,
 } from './portraits/coordinators.ts'
 import { fourModesPortrait } from './portraits/four-modes.ts'
 import type { View } from './views.ts'
@@ -13,6 +14,7 @@ export function portrait(any: unknown): Portrait {
   const view = any as View
   if (view.is === 'node') return coordinatorPortrait(view)
   if (view.is === 'saga node') return orchestratorPortrait(view)
+  if (view.is === 'service') return servicePortrait(view)
   if (view.is === 'bank') return lockingBankPortrait(view)
   if (view.is === 'fenced bank') return fencedBankPortrait(view)
   return view.is === 'four books' ? fourModesPortrait(view) : logNodePortrait(view)

@@ -24,6 +24,7 @@ const codes: ReadonlyMap<string, string> = new Map([
   ['deposited', 'takes-deposit'],
   ['took the lease', 'takes-lease'],
   ['became leader', 'leads-log'],
+  ['voted', 'service-votes'],
   ['decided', 'decides'],
   ['committed a part after a failure', 'recovery-commits'],
   ['rolled back a part after a failure', 'recovery-rolls-back'],

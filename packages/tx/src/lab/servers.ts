@@ -14,6 +14,7 @@ import {
   programRules,
   type ReplacedRules,
   sagaRules,
+  serviceRules,
   tccRules,
   xidRules,
 } from './flaws.ts'
@@ -23,17 +24,20 @@ import { NotingBank } from './at-bank.ts'
 import { RemoteBank } from './remote-bank.ts'
 import { RemoteFencedBank } from './remote-fenced-bank.ts'
 import { SagaNode } from './saga-node.ts'
+import { ServiceNode, type ServiceNodeOptions } from './service-node.ts'
+import { bankOf, layoutOf } from './services.ts'
 import { logNodes } from './shared-log.ts'
 import { TxNode } from './tx-node.ts'
 import { banks, type TxOp } from './work.ts'
 
-/** Programs that run transactions, the banks that take part, and the nodes of a shared log. */
+/** Programs that run transactions, the banks and services that take part, and the nodes of a shared log. */
 export function servers(
   { nodes, config, flaws }: ResolvedScenario<TxLabConfig, TxOp>,
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
   const { mode, idleMs, timeoutMs } = config
   const isShared = config.log === 'raft' && mode !== 'saga' && mode !== 'all'
+  const layout = layoutOf(config)
   const options = {
     banks,
     resource: (port: Port, bank: NodeId) =>
@@ -43,6 +47,7 @@ export function servers(
     config,
     rules: { ...coordinatorRules(flaws), ...replaced.coordinator },
     program: programRules(flaws),
+    serviceRules: serviceRules(flaws),
     isShared,
   }
   const node: Build<Message, LogRecord, LogSnapshot> = (context) => new TxNode(context, options)
@@ -63,6 +68,12 @@ export function servers(
   return [
     ...nodeIds(nodes).map((id) => ({ id, build: modeOf(id, mode) === 'saga' ? sagaNode : node })),
     ...banks.map((id) => ({ id, is: 'service', build: bank }) as const),
+    ...(layout === undefined ? [] : servicesOf({ ...options, layout })),
     ...(isShared ? logNodes : []).map((id) => ({ id, is: 'service', build: log }) as const),
   ]
+}
+
+function servicesOf(options: ServiceNodeOptions): readonly ServerDefinition[] {
+  const build: Build = (context) => new ServiceNode(context, options)
+  return Array.from(bankOf.keys(), (id) => ({ id, is: 'service', build }))
 }

@@ -16,12 +16,14 @@ import { RecordedDecisions } from '../log/recorded-decisions.ts'
 import type { Resource } from '../core/resource.ts'
 import type { TxRules } from '../core/rules.ts'
 import { TxError } from '../core/tx-error.ts'
+import type { ServiceRules } from '../services/rules.ts'
 import { type LabMode, modeOf, type TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
 import type { ProgramRules } from './flaws.ts'
 import type { Doubtful, Transfer, Transferred } from './messages.ts'
 import { type Phase, PhasePort } from './phase-port.ts'
 import type { BankSession } from './remote-bank.ts'
+import { Callees, layoutOf } from './services.ts'
 import { sharedLog, sharedName } from './shared-log.ts'
 
 /** What a node of this lab needs besides its world. */
@@ -32,6 +34,7 @@ export interface TxNodeOptions {
   readonly config: TxLabConfig
   readonly rules: TxRules
   readonly program: ProgramRules
+  readonly serviceRules: ServiceRules
   /** Whether all nodes share one log in a cluster of Raft. */
   readonly isShared: boolean
 }
@@ -44,10 +47,12 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   readonly #context: NodeContext
   readonly #options: TxNodeOptions
   readonly #port: PhasePort
+  /** Set if the banks stand behind services. */
+  readonly #callees: Callees | undefined
   /** The decisions on disk, until the coordinator has opened its log. */
   #saved: readonly string[] = []
   #opening: Promise<void> | undefined
-  #coordinator: Coordinator<Readonly<Record<NodeId, Resource<BankSession>>>> | undefined
+  #coordinator: Coordinator<Readonly<Record<NodeId, Resource>>> | undefined
   #committed = 0
   #rolledBack = 0
 
@@ -55,6 +60,8 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     this.#context = context
     this.#options = options
     this.#port = new PhasePort(context)
+    const layout = layoutOf(options.config)
+    this.#callees = layout && new Callees(this.#port, options.config, layout, options.serviceRules)
   }
 
   start(saved: RecoveredState<LogRecord, LogSnapshot>): void {
@@ -86,6 +93,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
       is: 'node',
       mode: modeOf(this.#context.id, config.mode),
       isShared,
+      callsServices: this.#callees !== undefined,
       isStandby: isShared && this.#coordinator === undefined,
       active: active.map((id) => ({ id, phase: this.#port.phaseOf(id) })),
       unfinished: unfinished?.map(({ transaction }) => transaction) ?? this.#saved,
@@ -116,7 +124,9 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     const { banks, resource, config, rules } = this.#options
     this.#coordinator = await Coordinator.open({
       name,
-      resources: Object.fromEntries(banks.map((bank) => [bank, resource(this.#port, bank)])),
+      resources:
+        this.#callees?.resources ??
+        Object.fromEntries(banks.map((bank) => [bank, resource(this.#port, bank)])),
       log,
       clock: this.#port,
       recoverEveryMs: config.recoverEveryMs,
@@ -153,8 +163,14 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
       await coordinator.run(
         async (global) => {
           transaction = global.id
-          await (await global.on(from)).change(account, -amount)
-          await (await global.on(to)).change(account, amount)
+          const postings = [
+            { bank: from, account, amount: -amount },
+            { bank: to, account, amount },
+          ]
+          if (this.#callees !== undefined)
+            return await this.#callees.post((service) => global.on(service), postings)
+          for (const { bank, amount: signed } of postings)
+            await ((await global.on(bank)) as BankSession).change(account, signed)
         },
         { timeoutMs: this.#options.config.timeoutMs },
       )
@@ -192,6 +208,7 @@ export interface TxNodeView {
   readonly mode: LabMode
   /** Whether its decision log is in the Raft cluster. */
   readonly isShared: boolean
+  readonly callsServices: boolean
   readonly isStandby: boolean
   /** The transactions that it works on. */
   readonly active: readonly { readonly id: string; readonly phase: Phase }[]

@@ -3,6 +3,7 @@ import type { BankView } from './bank.ts'
 import type { FencedBankView } from './fenced-bank.ts'
 import type { FourBooksView } from './four-mode-bank.ts'
 import type { SagaNodeView } from './saga-node.ts'
+import type { ServiceNodeView } from './service-node.ts'
 import type { TxNodeView } from './tx-node.ts'
 
 /** A Raft node of the shared decision log. */
@@ -12,6 +13,7 @@ export type LogNodeView = RaftView<StoreOp> & { readonly is?: undefined }
 export type View =
   | TxNodeView
   | SagaNodeView
+  | ServiceNodeView
   | BankView
   | FencedBankView
   | FourBooksView

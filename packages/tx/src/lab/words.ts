@@ -5,6 +5,7 @@ import * as termsEn from './words/en/glossary.ts'
 import * as isolationEn from './words/en/isolation.ts'
 import * as sagaEn from './words/en/saga.ts'
 import { sentences as sentencesEn } from './words/en/sentences.ts'
+import * as servicesEn from './words/en/services.ts'
 import * as tccEn from './words/en/tcc.ts'
 import * as xaEn from './words/en/xa.ts'
 import * as atZh from './words/zh/at.ts'
@@ -14,6 +15,7 @@ import { phrases } from './words/zh/phrases.ts'
 import * as isolationZh from './words/zh/isolation.ts'
 import * as sagaZh from './words/zh/saga.ts'
 import { sentences as sentencesZh } from './words/zh/sentences.ts'
+import * as servicesZh from './words/zh/services.ts'
 import * as tccZh from './words/zh/tcc.ts'
 import * as xaZh from './words/zh/xa.ts'
 
@@ -25,6 +27,7 @@ export const words: Words = {
       ...atEn.lessons,
       ...tccEn.lessons,
       ...sagaEn.lessons,
+      ...servicesEn.lessons,
       ...coordinatorsEn.lessons,
       ...isolationEn.lessons,
     },
@@ -38,6 +41,7 @@ export const words: Words = {
       ...atZh.lessons,
       ...tccZh.lessons,
       ...sagaZh.lessons,
+      ...servicesZh.lessons,
       ...coordinatorsZh.lessons,
       ...isolationZh.lessons,
     },

@@ -13,6 +13,7 @@ export class RequestBallot {
   readonly #sign: (vote: Vote) => string
   #parts: readonly Part[] = []
   #working = 0
+  #hasFailed = false
 
   constructor(response: OutgoingResponse, sign: (vote: Vote) => string) {
     this.#response = response
@@ -28,7 +29,7 @@ export class RequestBallot {
   /** Throws if the caller cannot hear of these parts. */
   cast(more: readonly Part[]): void {
     const parts = [...this.#parts, ...more]
-    const vote = this.#sign(parts)
+    const vote = this.#sign({ parts, hasFailed: this.#hasFailed })
     if (vote.length > headerLengthMax)
       throw new TxError(
         'invalid-option',
@@ -40,6 +41,7 @@ export class RequestBallot {
   }
 
   abstain(): void {
+    this.#hasFailed = true
     try {
       this.cast([])
     } catch {

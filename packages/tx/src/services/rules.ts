@@ -4,8 +4,8 @@ import { hopsMax } from './wire.ts'
 export interface CallEnd {
   /** Whether the service answered with success. */
   readonly isOk: boolean
-  /** Whether the answer has a vote that was signed for this call. */
-  readonly hasVote: boolean
+  /** `missing` unless the answer has a vote that was signed for this call. */
+  readonly vote: 'yes' | 'failed' | 'missing'
 }
 
 /** The decisions on which a transaction across services rests. A flaw of the lab replaces one of them. */
@@ -16,7 +16,8 @@ export interface ServiceRules {
    * - `count`: they end as the transaction does.
    * - `discard`: they are rolled back, and the transaction may go on, because the program sees the failure.
    * - `doom`: the whole transaction rolls back. Without a vote nobody knows what the service has done, and
-   *   parts that no vote has named never commit.
+   *   parts that no vote has named never commit. A success whose work has failed would look like a whole
+   *   commit to the program.
    */
   afterCall(end: CallEnd): 'count' | 'discard' | 'doom'
   /**
@@ -28,9 +29,9 @@ export interface ServiceRules {
 
 /** The correct rules. */
 export const soundServiceRules: ServiceRules = {
-  afterCall: ({ isOk, hasVote }) => {
-    if (!hasVote) return 'doom'
-    return isOk ? 'count' : 'discard'
+  afterCall: ({ isOk, vote }) => {
+    if (isOk) return vote === 'yes' ? 'count' : 'doom'
+    return vote === 'missing' ? 'doom' : 'discard'
   },
   passesOn: (next, via) => !via.includes(next) && via.length < hopsMax,
 }

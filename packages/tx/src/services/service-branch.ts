@@ -136,24 +136,29 @@ export class ServiceBranch<Session> implements Branch<Session> {
     }
   }
 
-  async #take(vote: Vote, isOk: boolean): Promise<void> {
-    const counts = this.#home.rules.afterCall({ isOk, hasVote: true }) === 'count'
-    const wasOpen = this.#isOpen
-    if (counts && wasOpen) this.#parts.push(...vote)
-    else await this.#discard(vote)
-    if (!wasOpen) throw this.#over()
-    if (JSON.stringify(this.#parts).length <= partsLengthMax) return
-    const text = `the transaction has too many parts in '${this.#home.name}'. Do more work in each call`
-    const doom = new TxError('invalid-option', text)
-    this.#doom ??= doom
-    await this.#discard(this.#parts.splice(this.#parts.length - vote.length))
-    throw doom
+  async #take({ parts, hasFailed }: Vote, isOk: boolean): Promise<void> {
+    const { name, rules } = this.#home
+    const fate = rules.afterCall({ isOk, vote: hasFailed ? 'failed' : 'yes' })
+    let refusal = this.#isOpen ? undefined : this.#over()
+    if (fate === 'doom')
+      refusal ??= new TxError(
+        'rolled-back',
+        `'${name}' answered with success, but its work has failed`,
+      )
+    if (fate === 'count' && JSON.stringify([...this.#parts, ...parts]).length > partsLengthMax) {
+      const text = `the transaction has too many parts in '${name}'. Do more work in each call`
+      refusal ??= new TxError('invalid-option', text)
+    }
+    this.#doom ??= refusal
+    if (fate === 'count' && refusal === undefined) this.#parts.push(...parts)
+    else await this.#discard(parts)
+    if (refusal !== undefined) throw refusal
   }
 
   #withoutVote(isOk: boolean, what: string, cause?: unknown): TxError {
     const warning = isOk ? '. If its handler did not join, its changes have committed alone' : ''
     const failure = new TxError('rolled-back', `'${this.#home.name}' ${what}${warning}`, { cause })
-    if (this.#home.rules.afterCall({ isOk, hasVote: false }) === 'doom') this.#doom ??= failure
+    if (this.#home.rules.afterCall({ isOk, vote: 'missing' }) === 'doom') this.#doom ??= failure
     return failure
   }
 

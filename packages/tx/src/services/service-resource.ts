@@ -18,7 +18,7 @@ import {
   type Order,
   pageMax,
   partsLengthMax,
-  voteSchema,
+  partsSchema,
 } from './wire.ts'
 
 /** Carries messages to one service. */
@@ -114,7 +114,7 @@ export class ServiceResource<Session> implements Resource<Session> {
     const tx = id.slice(0, id.lastIndexOf('/'))
     if (evidence === '' && decision === 'rollback')
       return await this.sweep(tx, { via: [], ms: this.#ms })
-    const parts = readStored('the decision log', voteSchema, JSON.parse(evidence))
+    const parts = readStored('the decision log', partsSchema, JSON.parse(evidence))
     return await this.#end({ tx, decision, parts })
   }
 

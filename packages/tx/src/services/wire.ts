@@ -44,8 +44,13 @@ export interface Join {
   readonly call: string
 }
 
-/** What a request has prepared. It is empty if the work only read, or failed. */
-export type Vote = readonly Part[]
+/** The answer to a `Join`. */
+export interface Vote {
+  /** What the request has prepared. Work that only read, or failed, has no parts. */
+  readonly parts: readonly Part[]
+  /** Whether any work of the request failed, and was rolled back. */
+  readonly hasFailed: boolean
+}
 
 /** The decision on the parts that some votes have named. */
 export interface Ending {
@@ -98,7 +103,12 @@ function partsOf(depth: number): v.GenericSchema<readonly Part[]> {
   return v.array(v.strictTuple([name(64), evidence])) as v.GenericSchema<readonly Part[]>
 }
 
-export const voteSchema: v.GenericSchema<Vote> = partsOf(hopsMax)
+export const partsSchema: v.GenericSchema<readonly Part[]> = partsOf(hopsMax)
+
+export const voteSchema: v.GenericSchema<Vote> = v.strictObject({
+  parts: partsSchema,
+  hasFailed: v.boolean(),
+})
 
 export const joinSchema: v.GenericSchema<Join> = v.strictObject({
   tx,
@@ -111,7 +121,7 @@ export const joinSchema: v.GenericSchema<Join> = v.strictObject({
 const ending: v.GenericSchema<Ending> = v.strictObject({
   tx,
   decision: v.picklist(['commit', 'rollback']),
-  parts: voteSchema,
+  parts: partsSchema,
 })
 
 export const orderSchema: v.GenericSchema<Order> = v.variant('do', [

@@ -2,18 +2,22 @@ import type { Box, BoxRow, Portrait, Span } from '@lockstep/sim'
 import type { LabMode } from '../config.ts'
 import type { Phase } from '../phase-port.ts'
 import type { SagaNodeView } from '../saga-node.ts'
+import type { ServiceNodeView } from '../service-node.ts'
 import { shortName } from '../transaction-text.ts'
 import type { TxNodeView } from '../tx-node.ts'
 import { colours, type LogNodeView, shownMax } from '../views.ts'
 
 /** Where a mode has its own word for a phase. */
-const phaseWords: Readonly<Partial<Record<LabMode, Partial<Record<Phase, string>>>>> = {
-  at: { prepare: 'local-commit' },
-  tcc: { work: 'try', commit: 'confirm', rollback: 'cancel' },
-}
+const phaseWords: Readonly<Partial<Record<LabMode | 'services', Partial<Record<Phase, string>>>>> =
+  {
+    services: { work: 'calls' },
+    at: { prepare: 'local-commit' },
+    tcc: { work: 'try', commit: 'confirm', rollback: 'cancel' },
+  }
 
-function phaseSpan(id: string, phase: Phase, mode: LabMode): Span {
-  const isFirst = phase === 'prepare' || (phase === 'work' && mode === 'tcc')
+function phaseSpan(id: string, phase: Phase, mode: LabMode | 'services'): Span {
+  const isFirst =
+    phase === 'prepare' || (phase === 'work' && (mode === 'tcc' || mode === 'services'))
   return {
     key: `${id} ${phase}`,
     label: { say: `phase-${phaseWords[mode]?.[phase] ?? phase}` },
@@ -35,7 +39,9 @@ export function coordinatorPortrait(view: TxNodeView): Portrait {
   const undecided = active.filter(({ id }) => !unfinished.includes(id))
   const spans = [
     ...unfinished.map((id) => phaseSpan(id, 'commit', mode)),
-    ...undecided.map(({ id, phase }) => phaseSpan(id, phase, mode)),
+    ...undecided.map(({ id, phase }) =>
+      phaseSpan(id, phase, view.callsServices ? 'services' : mode),
+    ),
   ].slice(0, shownMax)
   if (!view.isShared)
     return {
@@ -74,6 +80,12 @@ export function orchestratorPortrait(view: SagaNodeView): Portrait {
     spans: sagas.map(({ id, label, colour }) => ({ key: `${id} ${label.say}`, label, colour })),
     boxes: [{ title: { say: 'saga-log' }, rows, isDurable: true }],
   }
+}
+
+/** The requests that a service works on. It keeps nothing else. */
+export function servicePortrait({ working }: ServiceNodeView): Portrait {
+  const label = { say: 'handles-request' }
+  return { spans: working.slice(0, shownMax).map((key) => ({ key, label, colour: colours.work })) }
 }
 
 /** The newest decisions in a Raft node's log. */

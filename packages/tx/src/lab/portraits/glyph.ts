@@ -1,7 +1,7 @@
 import type { Message } from '@lockstep/process'
 import type { Glyph, GlyphShape, Label } from '@lockstep/sim'
 import type { BranchEnd } from '../../core/resource.ts'
-import type { LabMessage } from '../messages.ts'
+import type { LabMessage, ServiceMessage } from '../messages.ts'
 import { signed } from '../transaction-text.ts'
 import { colours } from '../views.ts'
 
@@ -21,6 +21,26 @@ const ends: Readonly<Record<BranchEnd, Label>> = {
 /** How a message is drawn. */
 export function glyph(any: Message): Glyph {
   const message = any as LabMessage
+  const { type } = message
+  const isOfService =
+    type === 'Call' || type === 'Answered' || type === 'Order' || type === 'Obeyed'
+  return isOfService ? serviceGlyph(message) : bankGlyph(message)
+}
+
+function serviceGlyph(message: ServiceMessage): Glyph {
+  if (message.type === 'Call') return drawn('square', { say: 'ask-service' }, first)
+  if (message.type === 'Answered') {
+    if (message.refusal !== null) return drawn('disc', { say: 'refusal' })
+    return drawn('triangle', message.parts > 0 ? 'YES' : 'OK', first)
+  }
+  const isOrder = message.type === 'Order'
+  if (message.kind === 'list')
+    return { ...drawn('dot', { say: isOrder ? 'recovery-scan' : 'scan-result' }), isQuiet: true }
+  const decision = message.kind === 'commit' ? 'COMMIT' : 'ROLLBACK'
+  return drawn('diamond', isOrder ? decision : 'ACK', second)
+}
+
+function bankGlyph(message: Exclude<LabMessage, ServiceMessage>): Glyph {
   switch (message.type) {
     case 'Transfer':
       return drawn('chevron', { say: 'ask-transfer' })

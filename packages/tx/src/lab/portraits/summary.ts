@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import type { Label, Legend, ResolvedScenario, Summary } from '@lockstep/sim'
 import { modeOf, type TxLabConfig } from '../config.ts'
+import { bankOf } from '../services.ts'
 import { logNodes } from '../shared-log.ts'
 import { banks } from '../work.ts'
 import { modeNames } from './four-modes.ts'
@@ -12,12 +13,12 @@ export const legend: Legend = {
   epoch: 'phase',
   shapes: {
     circle: 'coordinator or saga orchestrator, with its log',
-    square: 'Raft node, with a replica of the shared decision log',
+    square: 'service, or Raft node with a replica of the shared decision log',
     drum: 'participant: a bank with accounts',
   },
   glyphs: {
     chevron: 'request of a client, or its result',
-    square: 'update, Try or saga step, or its reply',
+    square: 'update, Try, saga step or call of a service, or its reply',
     triangle: 'PREPARE, or a vote',
     diamond: 'decision or compensation, or its acknowledgement',
     dot: 'read, recovery scan, audit, or Raft message',
@@ -28,6 +29,7 @@ export const legend: Legend = {
 /** The telling name of a server. Coordinators have numbers only if there are several. */
 export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label | undefined {
   if (banks.some((bank) => bank === id)) return { say: `bank-${id}` }
+  if (bankOf.has(id)) return { say: `service-${bankOf.get(id)}` }
   const number = Number(id.slice(1))
   if (logNodes.includes(id)) return { say: 'log-node', number }
   if (!/^n\d+$/.test(id)) return undefined
@@ -50,6 +52,8 @@ function standingOf(view: View): Omit<Summary, 'epoch'> {
   }
   if (view.is === 'saga node')
     return { shape: 'circle', role: 'orchestrator', note: `${view.done} completed` }
+  if (view.is === 'service')
+    return { shape: 'square', role: 'service', note: `${view.working.length} in flight` }
   if (view.is === 'bank') {
     const locked = view.accounts.filter(({ lockedBy }) => lockedBy !== null)
     return { ...bank, note: `${locked.length} locked` }

@@ -6,6 +6,7 @@ export const chapters: Readonly<Record<string, string>> = {
   at: 'AT mode',
   tcc: 'TCC',
   saga: 'Saga',
+  services: 'Across services',
   beyond: 'Comparison and high availability',
   isolation: 'Isolation: what readers see',
 }

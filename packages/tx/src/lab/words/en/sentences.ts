@@ -10,10 +10,15 @@ export const sentences: Sentences = {
   'bank-east': 'East bank',
   'bank-west': 'West bank',
   'bank-north': 'North bank',
+  'service-east': 'East service',
+  'service-west': 'West service',
+  'service-north': 'North service',
   'log-node': 'Log node {number}',
 
   // Messages.
   'ask-transfer': 'transfer',
+  'ask-service': 'call',
+  'scan-result': 'scan result',
   'ask-deposit': 'deposit',
   'is-committed': 'COMMITTED',
   'is-rolled-back': 'ROLLED BACK',
@@ -31,6 +36,8 @@ export const sentences: Sentences = {
 
   // Spans.
   'phase-work': 'SQL',
+  'phase-calls': '1: call',
+  'handles-request': 'request',
   'phase-prepare': '1: prepare',
   'phase-local-commit': '1: local commit',
   'phase-try': '1: try',
@@ -103,6 +110,7 @@ export const sentences: Sentences = {
   'takes-deposit': '{@node} takes a deposit outside of any global transaction',
   'takes-lease': '{@node} acquires the lease, and becomes the active coordinator',
   'leads-log': '{@node} becomes the Raft leader of the decision log',
+  'service-votes': '{@node} answers, and names its prepared branches of {transaction}',
   decides: '{@node} has logged the decision to commit {transaction}',
   'recovery-commits':
     'The recovery of {@node} has completed the commit of {transaction} at {@bank}',

@@ -6,6 +6,7 @@ export const chapters: Readonly<Record<string, string>> = {
   at: 'AT 模式',
   tcc: 'TCC 模式',
   saga: 'Saga 模式',
+  services: '跨服务事务',
   beyond: '对比与高可用',
   isolation: '隔离性：读者看到什么',
 }

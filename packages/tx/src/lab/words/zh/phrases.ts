@@ -63,6 +63,19 @@ const flaws: Phrases = [
     'A saga starts to compensate before that decision is on disk.',
     'Saga 在补偿决议落盘之前就开始补偿。',
   ],
+  [
+    'A coordinator commits its only participant in one phase, although that is a service.',
+    '唯一的参与者是一个服务，协调者却对它使用一阶段提交。',
+  ],
+  [
+    'A transaction commits although a call of a service came back without a vote.',
+    '对服务的一次调用没有带回投票，事务却仍然提交。',
+  ],
+  ['A service answers before its database has prepared.', '服务在数据库完成准备之前就返回应答。'],
+  [
+    'A service does not pass the recovery scan on to the services that it calls.',
+    '服务不把恢复扫描传给它所调用的服务。',
+  ],
 ]
 
 const pictures: Phrases = [
@@ -70,10 +83,16 @@ const pictures: Phrases = [
   ['phase', '阶段'],
   ['phase {#n}', '第 {n} 阶段'],
   ['coordinator or saga orchestrator, with its log', '协调者或 Saga 编排器，带有自己的日志'],
-  ['Raft node, with a replica of the shared decision log', 'Raft 节点，保存共享决议日志的一个副本'],
+  [
+    'service, or Raft node with a replica of the shared decision log',
+    '服务，或保存共享决议日志副本的 Raft 节点',
+  ],
   ['participant: a bank with accounts', '参与者：保存账户的银行'],
   ['request of a client, or its result', '客户端的请求或结果'],
-  ['update, Try or saga step, or its reply', '更新、Try、Saga 步骤，或它们的应答'],
+  [
+    'update, Try, saga step or call of a service, or its reply',
+    '更新、Try、Saga 步骤、服务调用，或它们的应答',
+  ],
   ['PREPARE, or a vote', 'PREPARE 或投票'],
   ['decision or compensation, or its acknowledgement', '决议、补偿，或它们的确认'],
   ['read, recovery scan, audit, or Raft message', '读取、恢复扫描、对账，或 Raft 消息'],
@@ -84,6 +103,8 @@ const pictures: Phrases = [
   ['decision log', '决议日志'],
   ['leader', 'Leader'],
   ['replica', '副本'],
+  ['service', '服务'],
+  ['{#n} in flight', '在途 {n} 个'],
   ['standby', '备用'],
   ['{#n} committed', '已提交 {n} 个'],
   ['{#n} completed', '已完成 {n} 个'],

@@ -10,10 +10,15 @@ export const sentences: Sentences = {
   'bank-east': '东区银行',
   'bank-west': '西区银行',
   'bank-north': '北区银行',
+  'service-east': '东区服务',
+  'service-west': '西区服务',
+  'service-north': '北区服务',
   'log-node': '日志节点 {number}',
 
   // Messages.
   'ask-transfer': '转账',
+  'ask-service': '调用',
+  'scan-result': '扫描结果',
   'ask-deposit': '存款',
   'is-committed': '“已提交”',
   'is-rolled-back': '“已回滚”',
@@ -31,6 +36,8 @@ export const sentences: Sentences = {
 
   // Spans.
   'phase-work': 'SQL',
+  'phase-calls': '一阶段：调用',
+  'handles-request': '处理请求',
   'phase-prepare': '一阶段：准备',
   'phase-local-commit': '一阶段：本地提交',
   'phase-try': '一阶段：Try',
@@ -103,6 +110,7 @@ export const sentences: Sentences = {
   'takes-deposit': '{@node} 在全局事务之外收到一笔存款',
   'takes-lease': '{@node} 取得租约，成为主协调者',
   'leads-log': '{@node} 成为决议日志的 Raft Leader',
+  'service-votes': '{@node} 返回应答，并列出 {transaction} 已准备的分支',
   decides: '{@node} 已把提交 {transaction} 的决议写入日志',
   'recovery-commits': '{@node} 的恢复程序完成了 {transaction} 在 {@bank} 的提交',
   'recovery-rolls-back': '{@node} 没有 {transaction} 的决议，恢复程序回滚了 {@bank} 的分支',

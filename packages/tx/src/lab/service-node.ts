@@ -1,0 +1,117 @@
+import {
+  type Context,
+  type Message,
+  type NodeId,
+  type Port,
+  type Process,
+  ProcessPort,
+} from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
+import { labRules } from '../core/lab-rules.ts'
+import type { Resource } from '../core/resource.ts'
+import type { ServiceRules } from '../services/rules.ts'
+import { Service } from '../services/service.ts'
+import { messageIn } from '../services/token.ts'
+import { transactionHeader, voteSchema } from '../services/wire.ts'
+import type { Layout, TxLabConfig } from './config.ts'
+import type { ProgramRules } from './flaws.ts'
+import type { Answered, Call, Obeyed, Order } from './messages.ts'
+import type { BankSession } from './remote-bank.ts'
+import { bankOf, Callees, labSecret } from './services.ts'
+
+/** What a service of this lab needs besides its world. */
+export interface ServiceNodeOptions {
+  readonly resource: (port: Port, bank: NodeId) => Resource<BankSession>
+  readonly config: TxLabConfig
+  readonly layout: Layout
+  readonly serviceRules: ServiceRules
+  readonly program: ProgramRules
+}
+
+/** How a service stands, for people. */
+export interface ServiceNodeView {
+  readonly is: 'service'
+  /** The transactions of the requests that it works on. */
+  readonly working: readonly string[]
+}
+
+/** A service with one bank as its database. It has no disk, so a restart is like a change of the replica. */
+export class ServiceNode implements Process {
+  readonly leavesPromises = true
+  readonly #context: Context
+  readonly #port: ProcessPort
+  readonly #bank: NodeId
+  readonly #callees: Callees
+  readonly #service: Service<Readonly<Record<string, Resource>>>
+  readonly #working = new Map<Call, string>()
+
+  constructor(context: Context, options: ServiceNodeOptions) {
+    const { resource, config, layout, serviceRules, program } = options
+    this.#context = context
+    this.#port = new ProcessPort(context)
+    this.#bank = bankOf.get(context.id) ?? ''
+    this.#callees = new Callees(this.#port, config, layout, serviceRules)
+    const bank = resource(this.#port, this.#bank)
+    this.#service = new Service({
+      name: context.id,
+      resources: { db: program.awaitsPrepare ? bank : hasty(bank), ...this.#callees.resources },
+      secrets: { '*': labSecret },
+      clock: this.#port,
+      [labRules]: serviceRules,
+    })
+  }
+
+  start(): void {}
+
+  receive(from: NodeId, message: Message): void {
+    if (this.#port.received(from, message)) return
+    if (message.type === 'Call') void this.#work(from, message as Call)
+    if (message.type === 'Order') void this.#obey(from, message as Order)
+  }
+
+  timeout(timer: string): void {
+    this.#port.timedOut(timer)
+  }
+
+  view(): ServiceNodeView {
+    return { is: 'service', working: [...new Set(this.#working.values())] }
+  }
+
+  async #work(from: NodeId, call: Call): Promise<void> {
+    let vote = ''
+    const request = { headers: { [transactionHeader]: call.token } }
+    const response = { setHeader: (_: string, value: string) => (vote = value) }
+    const refusal = await this.#service
+      .join(request, response, async (transaction) => {
+        this.#working.set(call, transaction.id)
+        for (const { bank, account, amount } of call.postings)
+          if (bank === this.#bank)
+            await ((await transaction.on('db')) as BankSession).change(account, amount)
+        await this.#callees.post((service) => transaction.on(service), call.postings)
+      })
+      .then(() => null, messageOf)
+    const parts = messageIn(vote, voteSchema).parts.length
+    if (parts > 0) this.#context.mark('voted', { transaction: this.#working.get(call) })
+    this.#working.delete(call)
+    const answer: Answered = { type: 'Answered', re: call.id, vote, refusal, parts }
+    this.#context.send(from, answer)
+  }
+
+  async #obey(from: NodeId, { id: re, token, kind }: Order): Promise<void> {
+    const answer: Obeyed = { type: 'Obeyed', re, kind, ...(await this.#service.answer({ token })) }
+    this.#context.send(from, answer)
+  }
+}
+
+/** A bank whose vote nobody waits for. */
+function hasty(bank: Resource): Resource {
+  return {
+    begin: async (options) => {
+      const branch = await bank.begin(options)
+      return { ...branch, prepare: async () => void branch.prepare().catch(() => undefined) }
+    },
+    prepared: (prefix) => bank.prepared(prefix),
+    finish: (key, decision) => bank.finish(key, decision),
+    endOf: (key) => bank.endOf(key),
+  }
+}

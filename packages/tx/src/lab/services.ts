@@ -1,0 +1,105 @@
+/** The services of the lab. Each stands before one bank, and runs the `Service` of this package. */
+import type { NodeId, ProcessPort } from '@lockstep/process'
+import { labRules } from '../core/lab-rules.ts'
+import type { Resource } from '../core/resource.ts'
+import { TxError } from '../core/tx-error.ts'
+import type { ServiceRules } from '../services/rules.ts'
+import { type Link, ServiceResource } from '../services/service-resource.ts'
+import type { Order } from '../services/wire.ts'
+import type { Layout, TxLabConfig } from './config.ts'
+import type { Answered, Obeyed, OrderKind, Posting } from './messages.ts'
+
+/** The bank of each service. */
+export const bankOf: ReadonlyMap<NodeId, NodeId> = new Map([
+  ['s1', 'east'],
+  ['s2', 'west'],
+  ['s3', 'north'],
+])
+
+export const labSecret = 'known to everybody in the lab'
+
+/** The services that each one calls. A coordinator is the `root`. */
+const callees: Readonly<Record<Layout, Readonly<Record<string, readonly NodeId[]>>>> = {
+  direct: { root: ['s1', 's2', 's3'] },
+  chain: { root: ['s1'], s1: ['s2'], s2: ['s3'] },
+  tree: { root: ['s3'], s3: ['s1', 's2'] },
+}
+
+/** How the services of a run call each other, if it has any. Sagas call their banks directly. */
+export function layoutOf({ services, mode }: TxLabConfig): Layout | undefined {
+  return services === 'none' || mode === 'saga' || mode === 'all' ? undefined : services
+}
+
+/** What a transaction does in a service. */
+export interface ServiceSession {
+  /** Rejects if the service refuses. */
+  post(postings: readonly Posting[]): Promise<void>
+}
+
+/** The services that one participant calls, as its resources. */
+export class Callees {
+  readonly resources: Readonly<Record<NodeId, Resource<ServiceSession>>>
+  readonly #layout: Layout
+
+  constructor(port: ProcessPort, config: TxLabConfig, layout: Layout, rules: ServiceRules) {
+    const names = callees[layout][bankOf.has(port.id) ? port.id : 'root'] ?? []
+    const options = { secret: labSecret, clock: port, orderTimeoutMs: config.timeoutMs }
+    this.#layout = layout
+    this.resources = Object.fromEntries(
+      names.map((name) => [
+        name,
+        new ServiceResource(linkTo(port, name, config), { ...options, name, [labRules]: rules }),
+      ]),
+    )
+  }
+
+  /** Hands each posting to the service that leads to its bank. */
+  async post(
+    on: (service: NodeId) => Promise<unknown>,
+    postings: readonly Posting[],
+  ): Promise<void> {
+    for (const service of Object.keys(this.resources)) {
+      const own = postings.filter(({ bank }) => this.#leadsTo(service, bank))
+      if (own.length > 0) await ((await on(service)) as ServiceSession).post(own)
+    }
+  }
+
+  #leadsTo(service: NodeId, bank: NodeId): boolean {
+    const further = callees[this.#layout][service] ?? []
+    return bankOf.get(service) === bank || further.some((next) => this.#leadsTo(next, bank))
+  }
+}
+
+function linkTo(port: ProcessPort, to: NodeId, { timeoutMs }: TxLabConfig): Link<ServiceSession> {
+  const ask = async <Answer>(request: { readonly type: string }, ms: number): Promise<Answer> => {
+    const reply = await port.call(to, request, ms)
+    if (reply === undefined) throw new Error('no answer')
+    return reply as Answer
+  }
+  return {
+    sessionOf: (call) => ({
+      post: async (postings) => {
+        const refusal = await call(async (token) => {
+          const request = { type: 'Call', token, postings }
+          const { vote, refusal: value } = await ask<Answered>(request, timeoutMs * 0.75)
+          return { isOk: value === null, vote, value, describe: async () => 'no answer' }
+        }).catch(ignoringSilence)
+        if (refusal !== null) throw new Error(`${to} refuses: ${refusal}`)
+      },
+    }),
+    deliver: async (token, order) => {
+      const request = { type: 'Order', token, kind: kindOf(order) }
+      return (await ask<Obeyed>(request, order.ms)).token
+    },
+  }
+}
+
+/** The programs of the lab are careless, and go on after a call without an answer. That must do no harm. */
+function ignoringSilence(error: unknown): null {
+  if (error instanceof TxError && error.code === 'rolled-back') return null
+  throw error
+}
+
+function kindOf(order: Order): OrderKind {
+  return order.do === 'end' ? (order.branches[0]?.decision ?? 'commit') : order.do
+}
