@@ -1,5 +1,6 @@
 import { option } from '@lockstep/process/async'
 import type { Coordinator } from './core/coordinator.ts'
+import { asCurrent, type CurrentTransaction } from './core/current.ts'
 import type { RunOptions } from './core/coordinator-options.ts'
 import type { GlobalTransaction } from './core/global-transaction.ts'
 import { checkTxOptions } from './core/options.ts'
@@ -62,11 +63,47 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
     await this.#takeEnd(transaction)(false).catch(() => undefined)
   }
 
+  /** Lets the pools of `@lockstep/tx/orm` follow the framework's current transaction. */
+  around<Value>(
+    transaction: GlobalTransaction<All, In> | undefined,
+    work: () => Promise<Value>,
+  ): Promise<Value> {
+    return asCurrent(transaction as CurrentTransaction | undefined, work)
+  }
+
   #takeEnd(transaction: GlobalTransaction<All, In>): End {
     const end = this.#ends.get(transaction)
     if (end === undefined)
       throw new TxError('transaction-over', `${transaction.id} has ended already`)
     this.#ends.delete(transaction)
     return end
+  }
+}
+
+/** The `TransactionManager` of a service that has no coordinator. It works only in the transactions of callers. */
+export class JoiningTransactionManager<All extends Resources, In extends Mode = 'xa'> {
+  /** @throws {TxError} `invalid-option`. */
+  begin(): Promise<GlobalTransaction<All, In>> {
+    const text =
+      "this work needs a caller's transaction. To begin one here, use a GlobalTransactionManager"
+    return Promise.reject(new TxError('invalid-option', text))
+  }
+
+  /** Is never called, because no transaction begins here. */
+  commit(): Promise<void> {
+    return Promise.resolve()
+  }
+
+  /** Is never called, because no transaction begins here. */
+  rollback(): Promise<void> {
+    return Promise.resolve()
+  }
+
+  /** Lets the pools of `@lockstep/tx/orm` follow the framework's current transaction. */
+  around<Value>(
+    transaction: GlobalTransaction<All, In> | undefined,
+    work: () => Promise<Value>,
+  ): Promise<Value> {
+    return asCurrent(transaction as CurrentTransaction | undefined, work)
   }
 }

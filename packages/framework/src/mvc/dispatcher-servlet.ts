@@ -141,7 +141,9 @@ export class DispatcherServlet {
         exchange,
         this.strategies.converters,
       )
-    const result = await adapter.handle(exchange, chain.handler)
+    const result = await chain.applyAroundHandle(exchange, () =>
+      adapter.handle(exchange, chain.handler),
+    )
     if ('body' in result) adopt(exchange, result.body)
     await chain.applyPostHandle(exchange, result)
     return result

@@ -11,6 +11,8 @@ export interface HandlerInterceptor {
    * entity ends it with that.
    */
   preHandle?(exchange: Exchange, handler: Handler): Decision | Promise<Decision>
+  /** Surrounds the handler, the first interceptor outermost. It must call `proceed` at most once. */
+  aroundHandle?<Result>(exchange: Exchange, proceed: () => Promise<Result>): Promise<Result>
   /** Runs after the handler if it has not failed, the last interceptor first. It may change a model. */
   postHandle?(exchange: Exchange, result: ModelAndView | WebAnswer): void | Promise<void>
   /**
@@ -49,6 +51,13 @@ export class HandlerExecutionChain {
       this.#passed++
     }
     return true
+  }
+
+  applyAroundHandle<Result>(exchange: Exchange, handle: () => Promise<Result>): Promise<Result> {
+    return this.#interceptors.reduceRight(
+      (proceed, one) => () => one.aroundHandle?.(exchange, proceed) ?? proceed(),
+      handle,
+    )()
   }
 
   async applyPostHandle(exchange: Exchange, result: ModelAndView | WebAnswer): Promise<void> {

@@ -67,6 +67,8 @@ export interface TransactionManager<T> {
   rollback(transaction: T): Promise<unknown>
   /** Marks the present state, for `nested` work. Returns what undoes all later changes. */
   savepoint?(transaction: T): Promise<() => Promise<unknown>>
+  /** Surrounds the work of each transaction, and work that leaves one, for a manager with a context of its own. */
+  around?<R>(transaction: T | undefined, work: () => Promise<R>): Promise<R>
 }
 
 /** Runs work in transactions. The work finds its transaction by `current`, also after an `await`. */
@@ -105,7 +107,8 @@ export class Transactions<T> {
   /**
    * Runs a hook once the current transaction has committed, outside of it. After a rollback it never runs.
    *
-   * @throws {TransactionError} `no-transaction`, or `rolled-back` if the code belongs to work that was undone.
+   * @throws {TransactionError} `no-transaction`, `unwanted-transaction` under `runIn`, or `rolled-back` if the
+   *   code belongs to work that was undone.
    */
   afterCommit(hook: () => unknown): void {
     const unit = this.#unit()
@@ -116,6 +119,11 @@ export class Transactions<T> {
       )
     }
     if (unit.state === 'undone') throw tooLate(unit)
+    if (unit.isForeign) {
+      const message =
+        'this transaction commits in another process, so no hook could run after it; use an outbox'
+      throw new TransactionError('unwanted-transaction', message)
+    }
     unit.afterCommit.push(hook)
   }
 
@@ -151,12 +159,32 @@ export class Transactions<T> {
       case 'nest':
         return outer.including(outer.nesting.run(() => this.#nest(outer, work, undoes)))
       case 'leave':
-        return this.#units.run(undefined, work)
+        return this.#in(undefined, work)
       case 'refuse':
         break
     }
     const message = 'this work must not run in a transaction; call it before or after'
     throw new TransactionError('unwanted-transaction', message)
+  }
+
+  /**
+   * Runs work in a transaction that somebody else has begun and will end, such as the caller of a service.
+   * Rejects if any part of the work has failed, even if that error was caught.
+   *
+   * @throws {TransactionError} `rolled-back`, and the errors of the work.
+   */
+  runIn<R>(transaction: T, work: () => R | Promise<R>): Promise<R> {
+    const unit = new Unit(transaction, undefined)
+    unit.isForeign = true
+    const nothing = (): Promise<void> => Promise.resolve()
+    return this.#unitOfWork(unit, work, () => true, { keep: nothing, undo: nothing })
+  }
+
+  #in<R>(unit: Unit<T> | undefined, work: () => R | Promise<R>): R | Promise<R> {
+    return this.#units.run(
+      unit,
+      () => this.#manager.around?.(unit?.transaction, async () => await work()) ?? work(),
+    )
   }
 
   /** Work may outlive its unit. If the unit was kept, the work belongs to the one around it, or to none. */
@@ -182,7 +210,7 @@ export class Transactions<T> {
     return this.#unitOfWork(unit, work, undoes, {
       keep: async () => {
         await this.#manager.commit(transaction)
-        if (unit.afterCommit.length > 0) await this.#units.run(undefined, () => runHooks(unit))
+        if (unit.afterCommit.length > 0) await this.#in(undefined, () => runHooks(unit))
       },
       undo: () => this.#manager.rollback(transaction),
     })
@@ -223,7 +251,7 @@ export class Transactions<T> {
   ): Promise<R> {
     let result: R
     try {
-      result = await this.#units.run(unit, () => joined(unit, work, undoes))
+      result = await this.#in(unit, () => joined(unit, work, undoes))
     } catch (error) {
       if ((await unit.end()) === 'kept') await end.keep()
       // The error of the work explains more than one of the end.

@@ -19,6 +19,8 @@ export class Unit<T> {
   readonly nesting: Semaphore = new Semaphore()
   /** How often the unit's own work has asked for the transaction. */
   uses = 0
+  /** Whether another process decides the end. */
+  isForeign: boolean
   state: 'open' | 'kept' | 'undone' = 'open'
   readonly #parts = new Set<Promise<unknown>>()
   readonly #begunIn: Creation | undefined = runningCreation.getStore()
@@ -27,6 +29,7 @@ export class Unit<T> {
     this.transaction = transaction
     this.isolation = isolation
     this.outer = outer
+    this.isForeign = outer?.isForeign ?? false
   }
 
   /**
