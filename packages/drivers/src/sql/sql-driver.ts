@@ -37,6 +37,10 @@ export function sqlDriver(client: SqlClient): SqlDriver {
     has('query', 'exec') || has('query', 'escapeLiteral') || has('query', 'connect')
   if (isPostgres) return postgresDriver(client as PostgresClient)
   if (has('prepare')) return sqliteDriver(client as SqliteClient)
+  if (has('reserve', 'unsafe') || has('$transaction')) {
+    const text = `${has('reserve') ? 'postgres.js' : 'Prisma'} cannot lend its connections to Lockstep. Give a Pool of pg or mysql2 for the same database. Statements of the other client then take no part in Lockstep's transactions`
+    throw new DriverError('unsupported-client', text)
+  }
   const text =
     'this is not a database that Lockstep knows. Give a Pool or Client of pg, a pool or connection of mysql2, a DatabaseSync of node:sqlite, a PGlite, or an object with dialect and query()'
   throw new DriverError('unsupported-client', text)

@@ -6,10 +6,14 @@
  * `idempotentConsumer`.
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
+import type { Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type Database, type SessionIn, transactionsOf } from '../sql/database.ts'
 import { createTable, type SqlDatabase } from '../sql/sql-database.ts'
+import type { Fences } from '../tcc/fence.ts'
+import { TccResource } from '../tcc/tcc-resource.ts'
 import { publishBatch } from './batch.ts'
+import { insertsOf } from './literal-inserts.ts'
 import { messageOf, type OutgoingMessage, type Publish, rowOf, type Send } from './message.ts'
 import { relayFrom, type RelayOptions, usualPublishTimeoutMs } from './relay.ts'
 import { sendingIn, storeMessage } from './sending.ts'
@@ -49,6 +53,40 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
     work: (session: Session, send: Send) => Promise<Value>,
   ): Promise<Value> {
     return sendingIn(this.#database, timeoutMs, work)
+  }
+
+  /**
+   * Adds a message to a transaction that somebody else runs, such as that of an ORM. `execute` runs a statement
+   * in that transaction. The statements have no parameters, and no `?`, `$` or `:`.
+   *
+   * Call this after the changes of rows, so that messages leave in the order of the commits.
+   *
+   * @throws {TxError} `invalid-option`, or `cannot-undo` in AT mode, where `resource` serves.
+   */
+  async sendBy(
+    execute: (sql: string) => PromiseLike<unknown>,
+    message: OutgoingMessage,
+  ): Promise<void> {
+    for (const sql of insertsOf(this.#database, message)) await execute(sql)
+  }
+
+  /**
+   * The outbox as a participant of global transactions, in every mode. A message waits in the table
+   * `lockstep_fence` until the decision, and enters the outbox only with the commit.
+   *
+   * `fences` must be those of the outbox's own database.
+   */
+  resource(fences: Fences<Session>): Resource<{ readonly send: Send }> {
+    const send = {
+      try: async (_: Session, message: OutgoingMessage) => void insertsOf(this.#database, message),
+      confirm: (session: Session, message: OutgoingMessage) =>
+        this.sendBy(
+          (sql) => (session as { query(sql: string): Promise<unknown> }).query(sql),
+          message,
+        ),
+      cancel: () => Promise.resolve(),
+    }
+    return new TccResource(fences, { send })
   }
 
   /**

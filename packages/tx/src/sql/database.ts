@@ -5,9 +5,9 @@ import {
   type SqlClient,
   type SqlDialect,
   type SqlDriver,
-  sqlDriver,
   type SqliteClient,
 } from '@lockstep/drivers'
+import { ownDriverOf } from './drivers.ts'
 import type { MysqlConnection, MysqlSession } from './mysql/mysql-session.ts'
 import { MysqlTransactions } from './mysql/mysql-transactions.ts'
 import type { PostgresConnection, PostgresSession } from './postgres/postgres-client.ts'
@@ -69,6 +69,6 @@ export function transactionsOf<Session>(
   // The dialect of a driver is a name.
   if (typeof Reflect.get(Object(database), 'dialect') === 'object')
     return database as SqlDatabase<Session>
-  const driver = sqlDriver(database as SqlClient)
+  const driver = ownDriverOf(database as SqlClient)
   return new transactionsBy[driver.dialect](driver) as SqlDatabase<Session>
 }

@@ -12,12 +12,22 @@ import { TxError } from '../core/tx-error.ts'
 import { permitFor } from './branch-permits.ts'
 
 /**
+ * The driver of a client whose connections belong to this package.
+ *
+ * @throws {TxError} `invalid-option` for the pool of an ORM, which would lend a branch its own connection.
+ */
+export function ownDriverOf(client: SqlClient): SqlDriver {
+  if (!('inSession' in Object(client))) return sqlDriver(client)
+  throw new TxError('invalid-option', 'this pool is for the ORM. Give Lockstep the real pool')
+}
+
+/**
  * The driver of a client that must be of one dialect.
  *
  * @throws {TxError} `invalid-option`.
  */
 export function driverOf<Client>(client: SqlClient, dialect: SqlDialect): SqlDriver<Client> {
-  const driver = sqlDriver(client) as SqlDriver<Client>
+  const driver = ownDriverOf(client) as SqlDriver<Client>
   if (driver.dialect !== dialect)
     throw new TxError('invalid-option', `this needs a ${dialect} database, not ${driver.dialect}`)
   // Only closing a connection resets its variables and frees its prepared branch.

@@ -4,6 +4,7 @@ import type { SqlDatabase, Statement } from '../../sql/sql-database.ts'
 import { StatementGuard } from '../../sql/statement-guard.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
+import { refuseOutbox } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { type Engine, type Execute, quoted, type Table } from './engine.ts'
 import { type LockingRead, lockingReadIn } from './locking-read.ts'
@@ -56,6 +57,7 @@ export class AutocommitStatements<Session> {
       const { engine, database } = this.#options
       if (typeof sql !== 'string')
         throw new TxError('invalid-option', 'a session with undo records takes a text and values')
+      refuseOutbox(sql)
       const read = lockingReadIn(sql, values, engine.quotes)
       await this.#checkReach(sql)
       if (read === undefined) return await this.#commit((session) => send(session, sql, values))

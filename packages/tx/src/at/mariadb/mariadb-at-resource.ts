@@ -33,7 +33,13 @@ export function mariadbAtResource<Connection extends MysqlConnection>(
 function sessionOf<Connection extends MysqlConnection>(
   execute: Execute<MysqlSession<Connection>>,
 ): MysqlSession<Connection> {
-  return mysqlSession<Connection>((method, sql, values) =>
-    execute(sql, values, (local, ...sent) => local[method](...sent)),
-  )
+  return mysqlSession<Connection>((method, statement: unknown, given) => {
+    if (typeof statement !== 'object' || statement === null)
+      return execute(statement, given, (local, ...sent) => local[method](...sent))
+    // ORMs give options such as `rowsAsArray` with the text.
+    const { sql, values, ...options } = statement as Readonly<Record<string, unknown>>
+    return execute(sql, given ?? values, (local, text, sent) =>
+      local[method]({ ...options, sql: text } as never, sent),
+    )
+  })
 }

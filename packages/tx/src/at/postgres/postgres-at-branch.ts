@@ -9,6 +9,7 @@ import { withForms } from '../../sql/query-forms.ts'
 import type { Branch } from '../../core/resource.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
+import { refuseOutbox } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { checkedReading, checkForm, textOfStatement } from './checked-reading.ts'
 import { sqlStates } from './schema.ts'
@@ -164,6 +165,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   #admit(sql: string): void {
     const refusal = this.#local.refusalOf(sql)
     if (refusal !== undefined) throw refusal
+    refuseOutbox(sql)
     const word = this.#local.findStatement(sql, definition)
     if (word === undefined) return
     const text = `${word.toUpperCase()} cannot be undone. Change the schema outside of the transaction`
