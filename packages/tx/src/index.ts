@@ -60,9 +60,11 @@ export {
   Saga,
   type SagaCall,
   type SagaStep,
+  type SignalStep,
+  type SleepStep,
 } from './saga/definition.ts'
 export type { SagaObserver } from './saga/observer.ts'
-export type { PlannedStep, StepCall } from './saga/planned-step.ts'
+export type { PlannedStep, StepCall, Waits } from './saga/planned-step.ts'
 export type { SagaRecord, SagaStore, UnfinishedSaga } from './saga/saga-log.ts'
 export { type SagaAction, type SagaActions, SagaResource } from './saga/saga-resource.ts'
 export { type Finished, type SagaOptions, Sagas, type SagasOptions } from './saga/sagas.ts'

@@ -1,9 +1,9 @@
-import type { AbortSignal } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { atLeast, checkTxOptions } from '../core/options.ts'
+import { anyWait, atLeast, checkTxOptions } from '../core/options.ts'
 import { TxError } from '../core/tx-error.ts'
 import { diagramOf } from './diagram.ts'
-import type { PlannedStep, StepCall } from './planned-step.ts'
+import type { PlannedStep, StepCall, Waits } from './planned-step.ts'
 
 /** What a step gets. */
 export interface SagaCall<Input, Results> {
@@ -40,6 +40,23 @@ export interface PartOptions<Input, Results, PartInput, After extends string> {
   readonly after?: readonly After[]
   /** Makes the input of the part. It must always give the same answer. */
   input(call: { readonly input: Input; readonly results: Results }): PartInput
+}
+
+/** A step that waits for a time. */
+export interface SleepStep<Input, Results, After extends string> {
+  /** The steps that must be done before. Default: all steps that were added so far. */
+  readonly after?: readonly After[]
+  readonly ms: Milliseconds | ((call: SagaCall<Input, Results>) => Milliseconds)
+}
+
+/** A step that waits for `SqlSagas.signal` with its name. The signal may come before the step is reached. */
+export interface SignalStep<Result, After extends string> {
+  /** The steps that must be done before. Default: all steps that were added so far. */
+  readonly after?: readonly After[]
+  /** The saga compensates if no signal has come after this time. Default: no limit. */
+  readonly timeoutMs?: Milliseconds
+  /** Makes the step's result of the signal's value. If it throws, the saga compensates. */
+  read?(value: unknown): Result
 }
 
 /** A step or a part, as later steps see it. */
@@ -113,6 +130,48 @@ export class Saga<Input, Results extends object = object> {
     }
     const member = { name, steps: [name], resultIn: (results) => results[name] } satisfies Member
     return new Saga(this.name, [...this.steps, planned], [...this.#members, member])
+  }
+
+  /** Adds a step that sleeps. Only `SqlSagas` runs such a saga, and no process needs to stay up meanwhile. */
+  sleep<Name extends string, After extends Names<Results> = Names<Results>>(
+    name: Name,
+    step: SleepStep<Input, Pick<Results, After>, After>,
+  ): Saga<Input, Results & Readonly<Record<Name, null>>> {
+    const { ms } = step
+    const aTime = option.required(option.number({ min: 0, max: 2 ** 48 }))
+    checkTxOptions(step, { after: option.any, ms: typeof ms === 'function' ? option.any : aTime })
+    return this.#waiting('time', name, step.after, async (waits, call) => {
+      const time = { ms: typeof ms === 'function' ? ms(call) : ms }
+      checkTxOptions(time, { ms: aTime })
+      await waits.sleep(time.ms)
+      return null
+    })
+  }
+
+  /** Adds a step that waits for a signal. Only `SqlSagas` runs such a saga. */
+  waitFor<Name extends string, Result = unknown, After extends Names<Results> = Names<Results>>(
+    name: Name,
+    step: SignalStep<Result, After> = {},
+  ): Saga<Input, Results & Readonly<Record<Name, Result>>> {
+    checkTxOptions(step, { after: option.any, timeoutMs: anyWait, read: option.callback })
+    return this.#waiting('signal', name, step.after, async (waits) => {
+      const value = await waits.signal(step.timeoutMs ?? Number.POSITIVE_INFINITY)
+      return step.read === undefined ? (value as Result) : step.read(value)
+    })
+  }
+
+  #waiting<Name extends string, Result, After extends Names<Results>>(
+    waitsFor: 'time' | 'signal',
+    name: Name,
+    after: readonly After[] | undefined,
+    wait: (waits: Waits, call: SagaCall<Input, Pick<Results, After>>) => Promise<Result>,
+  ): Saga<Input, Results & Readonly<Record<Name, Result>>> {
+    const added = this.step<Name, Result, After>(name, {
+      ...(after && { after }),
+      run: (call) => wait((call as typeof call & { readonly waits: Waits }).waits, call),
+    })
+    const steps = added.steps.map((step) => (step.name === name ? { ...step, waitsFor } : step))
+    return new Saga(this.name, steps, added.#members)
   }
 
   /** Adds all steps of another saga, as one part. They are undone together with the others. */

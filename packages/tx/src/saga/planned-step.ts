@@ -1,4 +1,11 @@
-import type { AbortSignal } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
+
+/** How a step waits durably. Each time counts from the step's first call, across restarts. */
+export interface Waits {
+  sleep(ms: Milliseconds): Promise<void>
+  /** Resolves with the value of the signal that has the step's name. */
+  signal(timeoutMs: Milliseconds): Promise<unknown>
+}
 
 /** What a step gets, with the results of all steps that are done. */
 export interface StepCall {
@@ -6,6 +13,8 @@ export interface StepCall {
   readonly input: unknown
   readonly results: Readonly<Record<string, unknown>>
   readonly signal: AbortSignal
+  /** Only a step that `waitsFor` something gets this. */
+  readonly waits?: Waits
 }
 
 /** A step of a saga as it is carried out. The steps of a part have its name in front: `ship/pack`. */
@@ -14,6 +23,7 @@ export interface PlannedStep {
   /** The steps that must be done before. They come earlier in the list of all steps. */
   readonly after: readonly string[]
   readonly attempts: number
+  readonly waitsFor?: 'time' | 'signal'
   readonly run: (call: StepCall) => Promise<unknown>
   readonly undo?: (call: StepCall, result: unknown) => Promise<unknown>
 }

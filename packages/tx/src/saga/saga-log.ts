@@ -198,7 +198,8 @@ function assertFollows(saga: UnfinishedSaga | undefined, one: SagaRecord): void 
     )
 }
 
-function changed(
+/** A saga after one more record. */
+export function changed(
   saga: LoggedSaga,
   one: Exclude<SagaRecord, { type: 'begun' | 'ended' }>,
 ): LoggedSaga {

@@ -17,7 +17,7 @@ import type { SagaLog } from './saga-log.ts'
 
 /** What all sagas of an engine share. */
 export interface SagaWorld {
-  readonly log: SagaLog
+  readonly log: Pick<SagaLog, 'saga' | 'write'>
   readonly clock: InterruptibleClock
   readonly rules: SagaRules
   readonly observer: Required<SagaObserver>

@@ -83,7 +83,7 @@ interface Start {
 export class Sagas {
   readonly #options: SagasOptions
   readonly #clock: InterruptibleClock
-  readonly #world: SagaWorld
+  readonly #world: SagaWorld & { readonly log: SagaLog }
   readonly #life: string
   readonly #closing = new Cancellation()
   /** Everything that `close` waits for. */
@@ -109,6 +109,9 @@ export class Sagas {
       tracer: option.having('startActiveSpan'),
     })
     checkCoordinatorName(options.name)
+    const waiting = options.sagas.find(({ steps }) => steps.some((step) => step.waitsFor))
+    if (waiting !== undefined)
+      throw new TxError('invalid-option', `'${waiting.name}' sleeps or waits, which needs SqlSagas`)
     const { clock = systemClock, store, tracer } = options
     const observer = guardedObserver(options.observer, ['failed', 'undoing', 'ended'])
     const rules = options[labRules] ?? soundSagaRules

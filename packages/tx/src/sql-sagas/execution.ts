@@ -1,0 +1,248 @@
+import { Cancellation, type InterruptibleClock, type Milliseconds } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
+import { traced, type Tracer } from '../core/tracing.ts'
+import { TxError } from '../core/tx-error.ts'
+import type { SagaObserver } from '../saga/observer.ts'
+import type { PlannedStep, StepCall } from '../saga/planned-step.ts'
+import { soundSagaRules } from '../saga/rules.ts'
+import { changed, type LoggedSaga, type SagaRecord } from '../saga/saga-log.ts'
+import { SagaRun, type SagaWorld } from '../saga/saga-run.ts'
+import { Bell } from './bell.ts'
+import { OwnedRow, type RowHome } from './owned-row.ts'
+import type { Plan } from './plan.ts'
+import type { Progress, SagaFailure, SagaRow, Standing } from './row.ts'
+
+/** What a running saga needs of its engine. */
+export interface ExecutionHome extends RowHome {
+  readonly observer: Required<SagaObserver>
+  readonly tracer: Tracer | undefined
+  /** A saga that waits for longer leaves the memory. */
+  readonly pollMs: Milliseconds
+}
+
+/** The time of a wait without a limit. */
+const never: Milliseconds = Number.MAX_SAFE_INTEGER
+/** The most characters that are stored of an error's message. */
+const messageMax = 1_000
+
+/** One saga in this process, until it ends, falls asleep or is taken over. `SagaRun` orders its steps. */
+export class Execution {
+  readonly owned: OwnedRow
+  readonly #plan: Plan
+  readonly #home: ExecutionHome
+  /** Is aborted by a cancellation, and by the timeout. */
+  readonly #over = new Cancellation()
+  /** Rings for the steps that wait. */
+  readonly #signals: Bell
+  /** Rings for the steps that pause after a failure. */
+  readonly #retries: Bell
+  readonly #wakes: Map<string, Milliseconds>
+  readonly #waiting = new Set<string>()
+  /** The waits that were ended from outside. */
+  readonly #interrupted = new Set<string>()
+  #saga: LoggedSaga
+  #failure: SagaFailure | undefined
+
+  constructor(row: SagaRow, plan: Plan, home: ExecutionHome) {
+    const { wakes, failure, startedAt: _, ...saga } = row.progress
+    const { clock } = home
+    this.owned = new OwnedRow(row, home, (before) => this.#poked(before))
+    this.#plan = plan
+    this.#home = home
+    this.#signals = new Bell(clock)
+    this.#retries = new Bell(clock)
+    this.#wakes = new Map(wakes)
+    this.#saga = { ...saga, id: row.run, saga: row.origin.saga, input: row.origin.input }
+    this.#failure = failure
+    this.checkDeadline()
+    this.#poked(row)
+  }
+
+  /** Resolves when this process is finished with the saga. The row says how it stands then. */
+  async run(): Promise<void> {
+    const { id, run: transaction, origin } = this.owned.row
+    const { tracer, observer, stalled } = this.#home
+    try {
+      const about = { transaction, saga: origin.saga }
+      observer.ended(id, await traced(tracer, 'saga', about, () => this.#carryOut()))
+    } catch (error) {
+      if (!this.owned.stopping.aborted) stalled(error)
+    }
+  }
+
+  /** The engine calls this regularly. No timer lasts as long as a saga may. */
+  checkDeadline(): void {
+    if (this.#home.clock.wall() < this.#deadline) return
+    const text = `the saga took longer than ${this.owned.row.origin.timeoutMs} ms`
+    this.#over.cancel(new TxError('timed-out', text))
+  }
+
+  get #deadline(): Milliseconds {
+    const { origin, progress } = this.owned.row
+    return origin.timeoutMs === undefined ? never : progress.startedAt + origin.timeoutMs
+  }
+
+  async #carryOut(): Promise<'done' | 'undone'> {
+    const { definition } = this.#plan
+    const steps = definition.steps.map((step) => this.#withWaits(step))
+    const run = new SagaRun(this.#saga.id, steps, this.#saga.inFlight ?? [], this.#world())
+    let cause: unknown
+    if (this.#saga.undoing === undefined) {
+      const forward = await run.forward(this.#over)
+      const done = (): Standing | undefined => {
+        if (this.owned.row.inbox.isCancelled) return undefined
+        const results = definition.resultsOf(this.#saga.results) as Progress['results']
+        return {
+          state: 'done',
+          due: this.#home.clock.wall(),
+          progress: { ...this.#progress(), results },
+        }
+      }
+      if (forward.isDone && (await this.owned.save(done))) return 'done'
+      cause = forward.isDone ? this.#over.reason : forward.error
+    }
+    await run.backward(cause)
+    await this.owned.save(() => ({
+      state: 'undone',
+      due: this.#home.clock.wall(),
+      progress: this.#progress(),
+    }))
+    return 'undone'
+  }
+
+  #world(): SagaWorld {
+    const { clock, observer, tracer } = this.#home
+    const { id } = this.owned.row
+    const pausing: InterruptibleClock = {
+      wall: () => clock.wall(),
+      elapsed: () => clock.elapsed(),
+      sleep: (ms, options) => this.#retries.sleep(ms, options?.signal),
+    }
+    return {
+      log: { saga: () => this.#saga, write: (record) => this.#write(record) },
+      clock: pausing,
+      rules: soundSagaRules,
+      observer: {
+        failed: (_, step, error) => this.#failed(step, error),
+        undoing: (_, error) => observer.undoing(id, error),
+        ended: () => undefined,
+      },
+      tracer,
+      closing: this.owned.stopping,
+    }
+  }
+
+  async #write(record: SagaRecord): Promise<void> {
+    if (record.type === 'begun' || record.type === 'ended') return
+    const short =
+      record.type === 'undoing' ? { ...record, why: record.why.slice(0, messageMax) } : record
+    this.#saga = changed(this.#saga, short)
+    // The last result is stored together with the end.
+    const isLast =
+      record.type === 'done' && Object.keys(this.#saga.results).length === this.#plan.steps.length
+    if (isLast && !this.owned.stopping.aborted) return
+    await this.#save()
+    await this.#suspendIfIdle()
+  }
+
+  #save(): Promise<boolean> {
+    return this.owned.save(() => ({
+      state: this.#saga.undoing === undefined ? 'running' : 'compensating',
+      due: 0,
+      progress: this.#progress(),
+    }))
+  }
+
+  #progress(): Progress {
+    const { results, inFlight = [], undoing } = this.#saga
+    const { startedAt } = this.owned.row.progress
+    const failure = this.#failure
+    return {
+      startedAt,
+      results,
+      inFlight,
+      wakes: [...this.#wakes],
+      ...(undoing && { undoing }),
+      ...(failure && { failure }),
+    }
+  }
+
+  #failed(step: string, error: unknown): void {
+    // A step that was only told to stop has not failed.
+    if (this.owned.stopping.aborted || this.#interrupted.has(step)) return
+    const attempts = this.#failure?.step === step ? this.#failure.attempts + 1 : 1
+    this.#failure = { step, error: messageOf(error).slice(0, messageMax), attempts }
+    this.#home.observer.failed(this.owned.row.id, step, error)
+    this.#save().catch(() => undefined)
+  }
+
+  #poked(before: SagaRow): void {
+    const { inbox } = this.owned.row
+    if (inbox.isCancelled) this.#over.cancel(new TxError('rolled-back', 'the saga was cancelled'))
+    if (inbox.retries !== before.inbox.retries) this.#retries.ring()
+    this.#signals.ring()
+  }
+
+  #withWaits(step: PlannedStep): PlannedStep {
+    if (step.waitsFor === undefined) return step
+    const { name } = step
+    const run = (call: StepCall): Promise<unknown> => {
+      const sleep = async (ms: Milliseconds): Promise<void> =>
+        void (await this.#wait(name, ms, call))
+      const signal = async (timeoutMs: Milliseconds): Promise<unknown> => {
+        const [, value] = (await this.#wait(name, timeoutMs, call)) ?? []
+        if (value !== undefined) return value
+        throw new TxError('timed-out', `no signal '${name}' came within ${timeoutMs} ms`)
+      }
+      return step.run({ ...call, waits: { sleep, signal } })
+    }
+    return { ...step, run }
+  }
+
+  #signalFor(step: string): readonly [string, unknown] | undefined {
+    return this.owned.row.inbox.signals.find(([name]) => name === step)
+  }
+
+  /** Waits for the step's signal, or until its time has come. */
+  async #wait(
+    step: string,
+    ms: Milliseconds,
+    { signal }: StepCall,
+  ): Promise<readonly [string, unknown] | undefined> {
+    const { clock, pollMs } = this.#home
+    if (!this.#wakes.has(step) && this.#signalFor(step) === undefined) {
+      this.#wakes.set(step, Math.min(clock.wall() + ms, never))
+      await this.#save()
+    }
+    this.#waiting.add(step)
+    try {
+      while (this.#signalFor(step) === undefined && clock.wall() < (this.#wakes.get(step) ?? 0)) {
+        await this.#suspendIfIdle()
+        const leftMs = (this.#wakes.get(step) ?? 0) - clock.wall()
+        if (this.#signalFor(step) === undefined)
+          await this.#signals.sleep(Math.min(leftMs, pollMs), signal)
+      }
+      return this.#signalFor(step)
+    } catch (error) {
+      this.#interrupted.add(step)
+      throw error
+    } finally {
+      this.#waiting.delete(step)
+    }
+  }
+
+  /** Gives the saga up to the database, if all its steps in flight wait for a long time. */
+  async #suspendIfIdle(): Promise<void> {
+    if (this.#waiting.size === 0) return
+    const { clock, pollMs } = this.#home
+    const asleep = (): Standing | undefined => {
+      const { inFlight = [], undoing } = this.#saga
+      const isIdle = inFlight.every((step) => this.#waiting.has(step) && !this.#signalFor(step))
+      const due = Math.min(this.#deadline, ...inFlight.map((step) => this.#wakes.get(step) ?? 0))
+      const isOver = undoing !== undefined || this.#over.aborted || this.owned.stopping.aborted
+      if (!isIdle || isOver || due <= clock.wall() + pollMs) return undefined
+      return { state: 'waiting', due, progress: this.#progress() }
+    }
+    await this.owned.save(asleep)
+  }
+}

@@ -1,0 +1,64 @@
+import type { SqlClient } from '@lockstep/drivers'
+import type { InterruptibleClock, Milliseconds, Signal } from '@lockstep/process'
+import { option, type OptionRules } from '@lockstep/process/async'
+import { aClock, anyWait, atLeast } from '../core/options.ts'
+import type { Tracer } from '../core/tracing.ts'
+import type { SagaObserver } from '../saga/observer.ts'
+import type { Definition } from './plan.ts'
+
+/** Hears what the sagas of one process do. It knows each saga by its id. Its errors are ignored. */
+export interface SqlSagaObserver extends SagaObserver {
+  /** No running process has the definition with which this saga began. */
+  parked?(saga: string): void
+  /** The database failed, or holds a saga that cannot be read. The engine tries again. */
+  stalled?(error: unknown): void
+}
+
+/** Says what an engine works with. */
+export interface SqlSagasOptions {
+  /** The name of the application. All processes with this name share their sagas. */
+  readonly name: string
+  /** The sagas that this process can start and run. Two versions may have the same name. */
+  readonly sagas: readonly Definition[]
+  /** A client of PostgreSQL, MariaDB, MySQL or SQLite, or the path of a SQLite file. Default: `NAME.sagas.db`. */
+  readonly database?: SqlClient | string
+  /** Others take over the sagas of a process that has been silent for this time. Default: 10 s. */
+  readonly leaseMs?: Milliseconds
+  /** The time between two looks for work, for signals and for results of other processes. Default: 500 ms. */
+  readonly pollMs?: Milliseconds
+  /** How long an ended saga keeps its id and its result. Default: 7 days. */
+  readonly keepMs?: Milliseconds
+  /** The most sagas that run in this process. Further ones wait in the database. Default: 1,000. */
+  readonly runningMax?: number
+  readonly clock?: InterruptibleClock
+  readonly observer?: SqlSagaObserver
+  /** A tracer of OpenTelemetry. Each stretch of a saga in this process gets a span, and each call a child. */
+  readonly tracer?: Tracer
+}
+
+export const sqlSagasRules: OptionRules<SqlSagasOptions> = {
+  name: option.required(option.text),
+  sagas: option.required(option.having('find')),
+  database: (value) => (value === '' || value === null ? 'a client or a path' : undefined),
+  leaseMs: option.duration(),
+  pollMs: option.duration(),
+  keepMs: anyWait,
+  runningMax: atLeast(0),
+  clock: aClock,
+  observer: option.any,
+  tracer: option.having('startActiveSpan'),
+}
+
+/** Options of one saga. */
+export interface StartOptions {
+  /** Such as `order 17`. A second start with the same id and input joins the first one. Default: a new id. */
+  readonly id?: string
+  /** The saga compensates unless its steps are done after this time, across restarts. Default: no limit. */
+  readonly timeoutMs?: Milliseconds
+}
+
+/** Options of a wait for a result. */
+export interface WaitOptions {
+  /** Ends the wait. The saga goes on; `cancel` would stop it. */
+  readonly signal?: Signal
+}

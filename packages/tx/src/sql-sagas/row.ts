@@ -1,0 +1,148 @@
+/** One saga as its table holds it. */
+import type { TextRow } from '@lockstep/drivers'
+import type { Milliseconds } from '@lockstep/process'
+import * as v from 'valibot'
+import { readStored } from '../core/stored-value.ts'
+import { TxError } from '../core/tx-error.ts'
+
+/** A `waiting` saga has no owner, and is taken up when it is due. */
+export const storedStates = ['running', 'waiting', 'compensating', 'done', 'undone'] as const
+export type StoredState = (typeof storedStates)[number]
+
+/** What never changes. */
+export interface Origin {
+  readonly saga: string
+  readonly steps: readonly string[]
+  readonly signals: readonly string[]
+  readonly input: unknown
+  readonly timeoutMs?: Milliseconds
+}
+
+/** The latest failure of a step, or of its compensation. */
+export interface SagaFailure {
+  readonly step: string
+  /** The message of the error. */
+  readonly error: string
+  /** How often in a row this has failed. */
+  readonly attempts: number
+}
+
+/** What only the owner writes. Times are those of the wall clock. */
+export interface Progress {
+  readonly startedAt: Milliseconds
+  /** By step. Once the saga is done, as its caller gets them. */
+  readonly results: Readonly<Record<string, unknown>>
+  readonly inFlight: readonly string[]
+  readonly undoing?: { readonly why: string; readonly left: readonly string[] }
+  /** When each step that sleeps or waits is due. */
+  readonly wakes: readonly (readonly [step: string, at: Milliseconds])[]
+  readonly failure?: SagaFailure
+}
+
+/** What everybody else writes. */
+export interface Inbox {
+  readonly signals: readonly (readonly [step: string, value: unknown])[]
+  readonly isCancelled: boolean
+  /** Counts the requests to try a failing step at once. */
+  readonly retries: number
+}
+
+export const emptyInbox: Inbox = { signals: [], isCancelled: false, retries: 0 }
+
+/** What a write of the owner changes. */
+export interface Standing {
+  readonly state: StoredState
+  /** When a waiting saga wakes, or when an ended one ended. */
+  readonly due: Milliseconds
+  readonly progress: Progress
+}
+
+export interface SagaRow extends Standing {
+  readonly id: string
+  /** The beginning of the keys of its steps. No other saga has it, even under the same id. */
+  readonly run: string
+  readonly plan: string
+  readonly origin: Origin
+  /** The life of the process that runs it, or empty. */
+  readonly owner: string
+  /** Grows with each change of the owner or the progress. */
+  readonly version: number
+  readonly inbox: Inbox
+  /** Grows with each change of the inbox. */
+  readonly pokes: number
+}
+
+export function hasEnded({ state }: Pick<Standing, 'state'>): boolean {
+  return state === 'done' || state === 'undone'
+}
+
+const idMax = 191
+
+/**
+ * An id in characters that every database compares exactly.
+ *
+ * @throws {TxError} `invalid-option`.
+ */
+export function storedId(id: string): string {
+  const escape = (unit: string): string => `%${unit.charCodeAt(0).toString(16).padStart(4, '0')}`
+  const stored = typeof id === 'string' ? id.replace(/[^ -$&-~]| $/g, escape) : ''
+  if (stored !== '' && stored.length <= idMax) return stored
+  const text = `the id of a saga is a text with 1 to ${idMax} characters of ASCII. Each other character counts as 5`
+  throw new TxError('invalid-option', text)
+}
+
+export function idOf(stored: string): string {
+  return stored.replace(/%([\da-f]{4})/g, (_, hex: string) =>
+    String.fromCharCode(Number.parseInt(hex, 16)),
+  )
+}
+
+const names = v.array(v.string())
+const count = v.pipe(v.string(), v.transform(Number), v.number())
+const json = <Value>(schema: v.GenericSchema<Value>) => v.pipe(v.string(), v.parseJson(), schema)
+
+const origin: v.GenericSchema<Origin> = v.strictObject({
+  saga: v.string(),
+  steps: names,
+  signals: names,
+  input: v.unknown(),
+  timeoutMs: v.exactOptional(v.number()),
+})
+const progress: v.GenericSchema<Progress> = v.strictObject({
+  startedAt: v.number(),
+  // `v.record` would drop the result of a step called 'prototype'.
+  results: v.custom<Progress['results']>((one) => typeof one === 'object' && one !== null),
+  inFlight: names,
+  undoing: v.exactOptional(v.strictObject({ why: v.string(), left: names })),
+  wakes: v.array(v.strictTuple([v.string(), v.number()])),
+  failure: v.exactOptional(
+    v.strictObject({ step: v.string(), error: v.string(), attempts: v.number() }),
+  ),
+})
+const inbox: v.GenericSchema<Inbox> = v.strictObject({
+  signals: v.array(v.strictTuple([v.string(), v.unknown()])),
+  isCancelled: v.boolean(),
+  retries: v.number(),
+})
+const row = v.object({
+  id: v.pipe(v.string(), v.transform(idOf)),
+  run: v.string(),
+  plan: v.string(),
+  origin: json(origin),
+  state: v.picklist(storedStates),
+  due: count,
+  progress: json(progress),
+  owner: v.string(),
+  version: count,
+  inbox: json(inbox),
+  pokes: count,
+})
+
+/** @throws {TxError} `log-unreadable`. */
+export function readRow(found: TextRow): SagaRow {
+  return readStored(
+    `the saga '${found['id']}'`,
+    row as v.GenericSchema as v.GenericSchema<SagaRow>,
+    found,
+  )
+}

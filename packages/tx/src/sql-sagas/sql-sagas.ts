@@ -1,0 +1,432 @@
+/**
+ * Sagas that live in a SQL database, so that they outlive any one process.
+ *
+ * Each saga is one row, with one owner. The owner writes the progress after each step, and the row refuses
+ * the writes of a former owner. Everybody else only reads the row, or writes its inbox. A saga that sleeps or
+ * waits has no owner, and costs no memory.
+ *
+ * After a takeover, the steps in flight are called again with the same keys. The former owner may still be in
+ * the middle of them.
+ *
+ * Left out: replay of code, queues with priorities, and schedules.
+ */
+import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
+import { guardedObserver, messageOf, option } from '@lockstep/process/async'
+import { uniqueText } from '../core/jitter.ts'
+import { checkTxOptions } from '../core/options.ts'
+import { asStored } from '../core/stored-value.ts'
+import { checkCoordinatorName, transactionIn, transactionText } from '../core/transaction-id.ts'
+import { TxError } from '../core/tx-error.ts'
+import type { Saga } from '../saga/definition.ts'
+import { soundSagaRules } from '../saga/rules.ts'
+import type { Finished } from '../saga/sagas.ts'
+import { Bell } from './bell.ts'
+import { type Opened, openDatabase } from './embedded.ts'
+import { Engines } from './engines.ts'
+import {
+  type SqlSagasOptions,
+  sqlSagasRules,
+  type StartOptions,
+  type WaitOptions,
+} from './options.ts'
+import { type Plan, plansOf } from './plan.ts'
+import {
+  emptyInbox,
+  hasEnded,
+  type Inbox,
+  type Origin,
+  type SagaRow,
+  storedId,
+  storedStates,
+} from './row.ts'
+import { SagaTable } from './saga-table.ts'
+import { isSameJson } from './same-json.ts'
+import { Statements } from './statements.ts'
+import { type ListOptions, type SagaStatus, statusOf } from './status.ts'
+import { Worker } from './worker.ts'
+
+/** Those who wait for the end of one saga. */
+interface Watch {
+  readonly bell: Bell
+  waiters: number
+  /** Set when the saga has ended in this process. */
+  ended?: SagaRow
+}
+
+/** A change that keeps meeting other changes is given up after so many attempts. */
+const attemptsMax = 100
+const dayMs: Milliseconds = 86_400_000
+
+/** Runs sagas from a database that several processes share. It keeps the program running until `close`. */
+export class SqlSagas {
+  readonly #name: string
+  readonly #life: string
+  readonly #clock: InterruptibleClock
+  readonly #pollMs: Milliseconds
+  readonly #plans: ReadonlyMap<string, Plan>
+  readonly #table: SagaTable
+  readonly #engines: Engines
+  readonly #worker: Worker
+  readonly #database: Opened
+  readonly #stalled: (error: unknown) => void
+  readonly #watches = new Map<string, Watch>()
+  #next = 1
+  #closed: Promise<void> | undefined
+
+  /**
+   * Creates the tables if they are missing, and begins to take up sagas that have no owner.
+   *
+   * @throws {TxError} `invalid-option`, and the errors of the database.
+   */
+  static async open(options: SqlSagasOptions): Promise<SqlSagas> {
+    checkTxOptions(options, sqlSagasRules)
+    checkCoordinatorName(options.name)
+    const plans = plansOf(options.sagas)
+    const database = await openDatabase(options.database ?? `${options.name}.sagas.db`)
+    try {
+      const sql = new Statements(database.driver)
+      await sql.create()
+      const sagas = new SqlSagas(options, plans, database, sql)
+      await sagas.#worker.start()
+      return sagas
+    } catch (error) {
+      database.close()
+      throw error
+    }
+  }
+
+  private constructor(
+    options: SqlSagasOptions,
+    plans: ReadonlyMap<string, Plan>,
+    database: Opened,
+    sql: Statements,
+  ) {
+    const { name, clock = systemClock, pollMs = 500, tracer } = options
+    const { leaseMs = 10_000, keepMs = 7 * dayMs, runningMax = 1_000 } = options
+    const observer = guardedObserver(options.observer, [
+      'failed',
+      'undoing',
+      'ended',
+      'parked',
+      'stalled',
+    ])
+    const life = uniqueText(clock)
+    this.#name = name
+    this.#life = life
+    this.#clock = clock
+    this.#pollMs = pollMs
+    this.#plans = plans
+    this.#database = database
+    this.#stalled = (error) => observer.stalled(error)
+    this.#table = new SagaTable(sql, name, life, clock)
+    this.#engines = new Engines(sql, name)
+    this.#worker = new Worker({
+      table: this.#table,
+      engines: this.#engines,
+      stalled: this.#stalled,
+      parked: (id) => observer.parked(id),
+      left: (row) => this.#left(row),
+      life,
+      plans,
+      clock,
+      observer,
+      tracer,
+      pollMs,
+      leaseMs,
+      keepMs,
+      runningMax,
+    })
+  }
+
+  /**
+   * Starts a saga and waits for its end.
+   *
+   * @throws {TxError} as `start` and `result` do.
+   */
+  async run<Input, Results extends object>(
+    saga: Saga<Input, Results>,
+    input: Input,
+    options: StartOptions & WaitOptions = {},
+  ): Promise<Finished<Results>> {
+    const row = this.#newRow(saga, input, options)
+    return await this.#watching(row.id, async (watch) => {
+      await this.#insert(row)
+      return await this.#result<Results>(row.id, watch, options).catch((cause: unknown) => {
+        if (!this.#worker.closing.aborted || cause !== this.#worker.closing.reason) throw cause
+        const text = `the engine was closed. Another one brings the saga '${row.id}' to its end`
+        throw new TxError('outcome-unknown', text, { cause, transaction: row.id })
+      })
+    })
+  }
+
+  /**
+   * Resolves with the id once the saga is durable. From then on it ends, whatever becomes of this process.
+   *
+   * @throws {TxError} `invalid-option` if the id belongs to another saga or input. After `outcome-unknown`, start
+   *   it again with the same id, which is the error's `transaction`.
+   */
+  async start<Input>(saga: Saga<Input>, input: Input, options: StartOptions = {}): Promise<string> {
+    const row = this.#newRow(saga, input, options)
+    await this.#insert(row)
+    return row.id
+  }
+
+  /**
+   * Waits for the end of a saga, whichever process runs it.
+   *
+   * @throws {TxError} `rolled-back` if it was compensated, `no-such-transaction` or `closed`.
+   */
+  result<Results = SagaStatus['results']>(
+    id: string,
+    options: WaitOptions = {},
+  ): Promise<Finished<Results>> {
+    return this.#watching(id, (watch) => this.#result<Results>(id, watch, options))
+  }
+
+  /** How a saga stands. `undefined` if there is none, or if it ended more than `keepMs` ago. */
+  async status(id: string): Promise<SagaStatus | undefined> {
+    this.#throwIfClosed()
+    const row = await this.#table.read(id)
+    return row && statusOf(row, await this.#engines.plans())
+  }
+
+  /** One page of sagas, in the order of their ids. */
+  async list(options: ListOptions = {}): Promise<readonly SagaStatus[]> {
+    this.#throwIfClosed()
+    checkTxOptions(options, {
+      state: option.oneOf(...storedStates, 'parked'),
+      after: option.text,
+      limit: option.count({ min: 1, max: 1_000 }),
+    })
+    const { state, after, limit = 100 } = options
+    const list = await this.#engines.plans()
+    const isParked = state === 'parked'
+    const states = storedStates.filter((one) =>
+      isParked ? !hasEnded({ state: one }) : one === (state ?? one),
+    )
+    const anyPlan = state === undefined || state === 'done' || state === 'undone'
+    const plans = anyPlan ? {} : ({ plans: { are: isParked ? 'not in' : 'in', list } } as const)
+    const rows = await this.#table.list({ states, after, limit, ...plans })
+    return rows.map((row) => statusOf(row, list))
+  }
+
+  /**
+   * Gives a value to the step `waitFor(name)` of a saga, now or when it is reached. Returns false if the saga has
+   * ended, or has this signal already: the first value counts.
+   *
+   * @throws {TxError} `no-such-transaction`, or `invalid-option` if the saga has no such step.
+   */
+  async signal(id: string, name: string, value?: unknown): Promise<boolean> {
+    const stored = asStored(value)
+    return await this.#poke(id, ({ inbox, origin }) => {
+      if (!origin.signals.includes(name)) {
+        const text = `'${origin.saga}' waits for no signal '${name}'; it has: ${origin.signals.join(', ') || 'none'}`
+        throw new TxError('invalid-option', text)
+      }
+      if (inbox.signals.some(([step]) => step === name)) return undefined
+      return { ...inbox, signals: [...inbox.signals, [name, stored]] }
+    })
+  }
+
+  /**
+   * Lets a saga compensate. If this returns true, the saga will never be done. It returns false after its end.
+   *
+   * @throws {TxError} `no-such-transaction`.
+   */
+  cancel(id: string): Promise<boolean> {
+    return this.#poke(id, ({ inbox }) => ({ ...inbox, isCancelled: true }))
+  }
+
+  /**
+   * Runs a compensated saga again from its first step, with new keys. In a saga that has not ended, a failing step
+   * or compensation is tried at once. Returns false if the saga is done.
+   *
+   * @throws {TxError} `no-such-transaction`.
+   */
+  retry(id: string): Promise<boolean> {
+    return this.#change(id, async (row) => {
+      if (row.state === 'done') return false
+      const { inbox, origin, plan } = row
+      const isWritten = hasEnded(row)
+        ? await this.#table.replace(row, this.#unowned(id, plan, origin))
+        : await this.#table.poke(row, { ...inbox, retries: inbox.retries + 1 })
+      return isWritten || undefined
+    })
+  }
+
+  /**
+   * Removes a saga that has ended or is parked, and frees its id. The steps of a parked one are not compensated.
+   *
+   * @throws {TxError} `no-such-transaction`, or `invalid-option` in any other state.
+   */
+  async forget(id: string): Promise<void> {
+    await this.#change(id, async (row) => {
+      const { state } = statusOf(row, await this.#engines.plans())
+      if (state === 'parked' || hasEnded(row)) return (await this.#table.remove(row)) || undefined
+      throw new TxError('invalid-option', `the saga '${id}' is ${state}. Cancel it first`)
+    })
+  }
+
+  /** Whether the key of a step belongs to a saga of this application that has ended. `SqlFences` asks this. */
+  async hasEnded(key: string): Promise<boolean> {
+    this.#throwIfClosed()
+    const run = transactionIn(key, this.#name)
+    return run !== undefined && !(await this.#table.isOpen(run))
+  }
+
+  /** Waits for the steps that are running. Other processes then take over at once. */
+  close(): Promise<void> {
+    const reason = new TxError('closed', 'the engine of the sagas is closed')
+    return (this.#closed ??= this.#worker.close(reason).finally(this.#database.close))
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
+  #newRow<Input>(saga: Saga<Input>, input: Input, options: StartOptions): SagaRow {
+    this.#throwIfClosed()
+    checkTxOptions(options, { id: option.any, timeoutMs: option.number({ min: 1, max: 2 ** 48 }) })
+    const plan = [...this.#plans.values()].find(({ definition }) => definition.steps === saga.steps)
+    if (plan === undefined)
+      throw new TxError('invalid-option', `'${saga.name}' is not among the sagas of this engine`)
+    const { id, timeoutMs } = options
+    if (id !== undefined) storedId(id)
+    const { steps, signals, hash } = plan
+    const origin = {
+      saga: saga.name,
+      steps,
+      signals,
+      input: asStored(input),
+      ...(timeoutMs && { timeoutMs }),
+    }
+    return this.#unowned(id, hash, origin)
+  }
+
+  #unowned(id: string | undefined, plan: string, origin: Origin): SagaRow {
+    const run = transactionText({ coordinator: this.#name, life: this.#life, number: this.#next++ })
+    const startedAt = this.#clock.wall()
+    const progress = { startedAt, results: {}, inFlight: [], wakes: [] }
+    const standing = { state: 'waiting', due: 0, progress } as const
+    return {
+      id: id ?? run,
+      run,
+      plan,
+      origin,
+      ...standing,
+      owner: '',
+      version: 1,
+      inbox: emptyInbox,
+      pokes: 0,
+    }
+  }
+
+  async #insert(row: SagaRow): Promise<void> {
+    const { id, origin, progress } = row
+    const insert = async (wanted: SagaRow): Promise<SagaRow | undefined> => {
+      const found = await this.#table.insert(wanted).catch((cause: unknown) => {
+        const text = `it is unknown whether the saga '${id}' has started: ${messageOf(cause)}`
+        throw new TxError('outcome-unknown', text, { cause, transaction: id })
+      })
+      if (found === undefined)
+        throw new TxError('overloaded', `an old saga '${id}' was just removed. Start it again`)
+      if (
+        found.origin.saga === origin.saga &&
+        (found === wanted || isSameJson(found.origin.input, origin.input))
+      )
+        return found.run === wanted.run && found.owner === this.#life ? found : undefined
+      const text = `the id '${id}' belongs to a saga '${found.origin.saga}' with another input or name`
+      throw new TxError('invalid-option', text, { transaction: id })
+    }
+    if (!this.#worker.hasRoomFor(id)) return void (await insert(row))
+    const inFlight = soundSagaRules.ready(
+      this.#plans.get(row.plan)?.definition.steps ?? [],
+      new Set(),
+    )
+    const owned = {
+      ...row,
+      state: 'running',
+      owner: this.#life,
+      progress: { ...progress, inFlight },
+    } as const
+    await this.#worker.admit(id, () => insert(owned))
+  }
+
+  async #result<Results>(
+    id: string,
+    watch: Watch,
+    { signal }: WaitOptions,
+  ): Promise<Finished<Results>> {
+    for (;;) {
+      const row = watch.ended ?? (await this.#look(id))
+      if (row?.state === 'done') return { id, results: row.progress.results as Results }
+      if (row?.state === 'undone')
+        throw new TxError('rolled-back', `every step was undone: ${row.progress.undoing?.why}`, {
+          transaction: id,
+        })
+      if (watch.ended === undefined)
+        await watch.bell.sleep(this.#pollMs, signal, this.#worker.closing)
+    }
+  }
+
+  /** Reads a saga that does not run here. A wait for its end outlasts an outage of the database. */
+  async #look(id: string): Promise<SagaRow | undefined> {
+    this.#throwIfClosed()
+    if (this.#worker.runs(id)) return undefined
+    return await this.#existing(id).catch((error: unknown) => {
+      if (error instanceof TxError && error.kind !== 'unavailable') throw error
+      return void this.#stalled(error)
+    })
+  }
+
+  async #watching<Value>(id: string, wait: (watch: Watch) => Promise<Value>): Promise<Value> {
+    const watch = this.#watches.get(id) ?? { bell: new Bell(this.#clock), waiters: 0 }
+    this.#watches.set(id, watch)
+    watch.waiters++
+    try {
+      return await wait(watch)
+    } finally {
+      if (--watch.waiters === 0 && this.#watches.get(id) === watch) this.#watches.delete(id)
+    }
+  }
+
+  #left(row: SagaRow): void {
+    const watch = this.#watches.get(row.id)
+    if (watch === undefined || !hasEnded(row)) return
+    this.#watches.delete(row.id)
+    watch.ended = row
+    watch.bell.ring()
+  }
+
+  #poke(id: string, change: (row: SagaRow) => Inbox | undefined): Promise<boolean> {
+    return this.#change(id, async (row) => {
+      const inbox = change(row)
+      if (inbox === undefined || hasEnded(row)) return false
+      return (await this.#table.poke(row, inbox)) || undefined
+    })
+  }
+
+  /** Reads a saga and changes it. `attempt` returns `undefined` if somebody else came in between. */
+  async #change(
+    id: string,
+    attempt: (row: SagaRow) => Promise<boolean | undefined>,
+  ): Promise<boolean> {
+    for (let attempts = 0; attempts < attemptsMax; attempts++) {
+      this.#throwIfClosed()
+      const isChanged = await attempt(await this.#existing(id))
+      if (isChanged === true) this.#worker.ask()
+      if (isChanged !== undefined) return isChanged
+    }
+    throw new TxError('overloaded', `others keep changing the saga '${id}'. Try again`)
+  }
+
+  async #existing(id: string): Promise<SagaRow> {
+    const row = await this.#table.read(id)
+    if (row !== undefined) return row
+    throw new TxError('no-such-transaction', `there is no saga '${id}'`, { transaction: id })
+  }
+
+  #throwIfClosed(): void {
+    if (this.#worker.closing.aborted) throw this.#worker.closing.reason
+  }
+}

@@ -1,0 +1,178 @@
+import { Cancellation, type Milliseconds } from '@lockstep/process'
+import { asCurrent } from '../core/current.ts'
+import { Bell } from './bell.ts'
+import type { Engines } from './engines.ts'
+import { Execution, type ExecutionHome } from './execution.ts'
+import type { Plan } from './plan.ts'
+import { idOf, readRow, type SagaRow } from './row.ts'
+
+/** What the sagas of one process work with. */
+export interface WorkerOptions extends ExecutionHome {
+  readonly engines: Engines
+  readonly life: string
+  readonly plans: ReadonlyMap<string, Plan>
+  readonly leaseMs: Milliseconds
+  readonly keepMs: Milliseconds
+  readonly runningMax: number
+  readonly parked: (id: string) => void
+  /** Hears that a saga has left this process. */
+  readonly left: (row: SagaRow) => void
+}
+
+/** The most sagas that one statement looks for. */
+const pageMax = 100
+
+/** Runs sagas in this process, and takes up those that are due or have lost their owner. */
+export class Worker {
+  readonly closing: Cancellation = new Cancellation()
+  readonly #options: WorkerOptions
+  readonly #hashes: readonly string[]
+  /** A saga is here from before this life can own its row. So no saga is taken up twice. */
+  readonly #present = new Map<string, Execution | 'arriving'>()
+  readonly #tasks = new Set<Promise<unknown>>()
+  readonly #bell: Bell
+  #isAsked = false
+  #parked: ReadonlySet<string> = new Set()
+
+  constructor(options: WorkerOptions) {
+    this.#options = options
+    this.#hashes = options.runningMax < 1 ? [] : [...options.plans.keys()]
+    this.#bell = new Bell(options.clock)
+  }
+
+  /** Takes the lease, and begins to look for work. */
+  async start(): Promise<void> {
+    const { engines, life, leaseMs, pollMs, clock } = this.#options
+    const renew = (): Promise<void> => engines.renew(life, this.#hashes, leaseMs)
+    await renew()
+    const pause = (ms: Milliseconds) => () => clock.sleep(ms, { signal: this.closing })
+    this.#repeat(renew, pause(leaseMs / 3))
+    this.#repeat(() => this.#tidy(), pause(leaseMs))
+    if (this.#hashes.length === 0) return
+    this.#isAsked = true
+    const untilAsked = async (): Promise<void> => {
+      if (!this.#isAsked) await this.#bell.sleep(pollMs, this.closing)
+      this.#isAsked = false
+    }
+    this.#repeat(() => this.#poll(), untilAsked)
+  }
+
+  /** Looks for work at once. */
+  ask(): void {
+    this.#isAsked = true
+    this.#bell.ring()
+  }
+
+  runs(id: string): boolean {
+    return this.#present.get(id) instanceof Execution
+  }
+
+  /** Whether `admit` would take this saga. */
+  hasRoomFor(id: string): boolean {
+    const hasRoom = this.#present.size + 1 <= this.#options.runningMax
+    return hasRoom && !this.#present.has(id) && !this.closing.aborted
+  }
+
+  /** Runs the saga that `own` makes this life's, if it returns one. Resolves as soon as that is known. */
+  async admit(id: string, own: () => Promise<SagaRow | undefined>): Promise<void> {
+    this.#present.set(id, 'arriving')
+    let execution: Execution | undefined
+    try {
+      const row = await this.#task(own())
+      const plan = this.#options.plans.get(row?.plan ?? '')
+      if (row && plan && !this.closing.aborted) execution = new Execution(row, plan, this.#options)
+    } finally {
+      if (execution === undefined) this.#present.delete(id)
+      else void this.#task(this.#run(id, execution))
+    }
+  }
+
+  /** Waits for the steps that are running, and gives up the lease so that others take over at once. */
+  async close(reason: unknown): Promise<void> {
+    const { engines, life, stalled } = this.#options
+    this.closing.cancel(reason)
+    for (const one of this.#present.values())
+      if (one !== 'arriving') one.owned.stopping.cancel(reason)
+    while (this.#tasks.size > 0) await Promise.allSettled(this.#tasks)
+    await engines.leave(life).catch(stalled)
+  }
+
+  async #run(id: string, execution: Execution): Promise<void> {
+    this.#present.set(id, execution)
+    // A saga outlives the global transaction of whoever has started it.
+    await asCurrent(undefined, () => execution.run())
+    this.#present.delete(id)
+    this.#options.left(execution.owned.row)
+  }
+
+  async #poll(): Promise<void> {
+    const { table, clock, runningMax, stalled, life } = this.#options
+    const before = new Map(this.#present)
+    for (const one of before.values()) if (one !== 'arriving') one.checkDeadline()
+    const owned = await table.owned()
+    for (const [id, one] of before)
+      if (
+        one !== 'arriving' &&
+        this.#present.get(id) === one &&
+        owned.get(id) !== one.owned.row.pokes
+      )
+        this.#task(one.owned.refresh()).catch(stalled)
+    // The answer to an insert or a claim of this life was lost.
+    const forgotten = [...owned.keys()].filter((id) => !before.has(id))
+    for (const id of forgotten)
+      await this.#claim(id, async () => {
+        const row = await table.read(id)
+        return row?.owner === life && ['running', 'compensating'].includes(row.state)
+          ? row
+          : undefined
+      })
+    const room = Math.min(pageMax, Math.floor(runningMax - this.#present.size))
+    if (room <= 0) return
+    let claimed = 0
+    for (const found of await table.free(this.#hashes, clock.wall(), room))
+      if (await this.#claim(idOf(String(found['id'])), async () => readRow(found))) claimed++
+    if (claimed === room) this.ask()
+  }
+
+  /** One saga that cannot be read or claimed must not hold up the others. */
+  async #claim(id: string, read: () => Promise<SagaRow | undefined>): Promise<boolean> {
+    if (!this.hasRoomFor(id)) return false
+    let claimed: SagaRow | undefined
+    await this.admit(id, async () => {
+      const row = await read()
+      return (claimed = row && (await this.#options.table.claim(row)))
+    }).catch(this.#options.stalled)
+    return claimed !== undefined
+  }
+
+  async #tidy(): Promise<void> {
+    const { table, engines, clock, keepMs, parked } = this.#options
+    await engines.removeExpired()
+    const plans = { are: 'not in', list: await engines.plans() } as const
+    const states = ['running', 'waiting', 'compensating'] as const
+    const ids = (await table.list({ states, plans, after: undefined, limit: pageMax })).map(
+      ({ id }) => id,
+    )
+    for (const id of ids) if (!this.#parked.has(id)) parked(id)
+    this.#parked = new Set(ids)
+    const before = Math.max(0, clock.wall() - keepMs)
+    while (!this.closing.aborted && (await table.removeEnded(before)));
+  }
+
+  #repeat(work: () => Promise<void>, pause: () => Promise<void>): void {
+    const loop = async (): Promise<void> => {
+      while (!this.closing.aborted) {
+        await pause().catch(() => undefined)
+        if (!this.closing.aborted) await work().catch(this.#options.stalled)
+      }
+    }
+    void this.#task(loop())
+  }
+
+  #task<Value>(task: Promise<Value>): Promise<Value> {
+    this.#tasks.add(task)
+    const forget = (): void => void this.#tasks.delete(task)
+    task.then(forget, forget)
+    return task
+  }
+}
