@@ -14,13 +14,13 @@ import {
 } from '@lockstep/tx'
 
 /** Somebody buys articles. */
-interface Purchase {
+export interface Purchase {
   readonly id: string
   readonly count: number
   readonly price: number
 }
 
-interface Session {
+export interface Session {
   query(sql: string, values?: unknown[]): Promise<unknown>
 }
 
@@ -34,7 +34,7 @@ const tables = {
 }
 type Name = keyof typeof tables
 
-const take = (table: string) => `update ${table} set free = free - $1 where id = 1`
+export const take = (table: string): string => `update ${table} set free = free - $1 where id = 1`
 const giveBack = (table: string) => `update ${table} set free = free + $1 where id = 1`
 
 /** Takes from a stock or an account in two steps. */
@@ -57,7 +57,7 @@ const undoing = (table: string) => ({
   undo: (session: Session, amount: number) => session.query(giveBack(table), [amount]),
 })
 
-const place = (session: Session, id: string, state: string): Promise<unknown> =>
+export const place = (session: Session, id: string, state: string): Promise<unknown> =>
   session.query('insert into placed values ($1, $2)', [id, state])
 const remove = (session: Session, id: string): Promise<unknown> =>
   session.query('delete from placed where id = $1', [id])
@@ -125,7 +125,7 @@ export async function openShop(pools: Readonly<Record<Name, PostgresSource>>) {
   }
 }
 
-type Shop = Awaited<ReturnType<typeof openShop>>['resources']
+export type Shop = Awaited<ReturnType<typeof openShop>>['resources']
 
 /** Buys in one of the four modes. */
 export function buy(
