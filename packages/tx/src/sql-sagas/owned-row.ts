@@ -71,7 +71,7 @@ export class OwnedRow {
           found?.run === next.run && found.version === next.version && found.owner === next.owner
         if (isWritten) this.#row = next
         if (isWritten && (hasEnded(next) || next.state === 'waiting'))
-          this.#leave(new TxError('transaction-over', `the saga '${next.id}' is ${next.state}`))
+          this.#leave(`the saga '${next.id}' is ${next.state}`)
         else this.#take(found)
         return isWritten
       } catch (error) {
@@ -87,7 +87,7 @@ export class OwnedRow {
     }
   }
 
-  #leave(reason: TxError): void {
+  #leave(reason: unknown): void {
     this.#isOver = true
     this.stopping.cancel(reason)
   }

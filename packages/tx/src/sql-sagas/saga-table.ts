@@ -26,10 +26,11 @@ const isOwned = "state in ('running', 'compensating')"
 const insertAll = `insert into lockstep_saga (app, ${columns})
   select ?, ${columns} from json_populate_recordset(null::lockstep_saga, ?::json)
   on conflict (app, id) do nothing returning run`
+/** The list of `run`s tells the planner how few rows there are. It would guess a hundred, and read the table. */
 const saveAll = `update lockstep_saga old
   set state = new.state, due = new.due, progress = new.progress, owner = new.owner, version = new.version
   from json_populate_recordset(null::lockstep_saga, ?::json) new
-  where old.app = ? and old.id = new.id and old.run = new.run and old.owner = ?
+  where old.run = any(string_to_array(?, ' ')) and old.run = new.run and old.owner = ?
     and old.version < new.version and old.pokes = new.pokes
   returning old.run`
 const saveOne = `update lockstep_saga set state = ?, due = ?, progress = ?, owner = ?, version = ?
@@ -45,11 +46,15 @@ export class SagaTable {
 
   constructor(sql: Statements, app: string, life: string, clock: InterruptibleClock) {
     const batches = (
-      run: (all: string) => ReturnType<Statements['run']>,
+      run: (all: string, runs: string) => ReturnType<Statements['run']>,
     ): Batches<Values, boolean> =>
       new Batches({
         send: async (items) => {
-          const written = new Set((await run(JSON.stringify(items))).rows.map((row) => row['run']))
+          const written = new Set(
+            (await run(JSON.stringify(items), items.map((item) => item.run).join(' '))).rows.map(
+              (row) => row['run'],
+            ),
+          )
           return items.map((item) => written.has(item.run))
         },
         sizeOf: ({ origin = '', progress }) => 4_096 + `${origin}`.length + `${progress}`.length,
@@ -63,7 +68,7 @@ export class SagaTable {
     this.#shared = sql.isPostgres
       ? {
           insert: batches((all) => sql.run(insertAll, [app, all])),
-          save: batches((all) => sql.run(saveAll, [all, app, life])),
+          save: batches((all, runs) => sql.run(saveAll, [all, runs, life])),
         }
       : undefined
   }

@@ -40,6 +40,7 @@ export class Statements {
     }
     const { name, text } = this.dialect
     const database = transactionsOf(this.#driver)
+    // No index begins with `app`. Until it has statistics, PostgreSQL would read all sagas by that one.
     const sagas = `
       app ${name} not null,
       id ${name} not null,
@@ -53,8 +54,8 @@ export class Statements {
       version bigint not null,
       inbox ${text} not null,
       pokes bigint not null,
-      primary key (app, id),
-      unique (app, state, due, id)`
+      primary key (id, app),
+      unique (state, app, due, id)`
     await createTable(database, 'lockstep_saga', sagas)
     const engines = `life ${name} primary key, app ${name} not null, plans ${text} not null, expires bigint not null`
     await createTable(database, 'lockstep_saga_engine', engines)
