@@ -20,6 +20,29 @@ export function spentBy(pids: readonly number[]): Spent {
   return { own, all: spentByAll(), at: performance.now() * 1000 }
 }
 
+/** The processor time of this process, of the named ones and of their children, in microseconds. */
+export function spentByFamilies(pids: readonly number[]): number {
+  const { user, system } = process.cpuUsage()
+  return pids.reduce((sum, pid) => sum + spentByFamily(pid), user + system)
+}
+
+/** The time of children that have ended is in the fields 16 and 17 of their parent's `stat`. */
+function spentByFamily(pid: number): number {
+  try {
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
+    const line = readFileSync(`/proc/${pid}/stat`, 'utf8')
+    const ticks = line
+      .slice(line.lastIndexOf(')') + 2)
+      .split(' ')
+      .slice(11, 15)
+    const own = ticks.reduce((sum, one) => sum + Number(one) * tickUs, 0)
+    return children.reduce((sum, child) => sum + spentByFamily(Number(child)), own)
+  } catch {
+    // A child has ended just now.
+    return 0
+  }
+}
+
 /** How many processors other processes used between two readings. */
 export function foreignCores(before: Spent, after: Spent): number {
   const foreign = after.all - before.all - (after.own - before.own)

@@ -1,35 +1,19 @@
 /** Measures transactions over two PostgreSQL servers, beside the same statements by hand. */
-import { inDirectory, type RunningServer, startServer } from '@lockstep/servers'
+import { inDirectory } from '@lockstep/servers'
 import { Coordinator, type DecisionLog, PostgresAtResource, PostgresResource } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
-import { Pool, type PoolClient } from 'pg'
+import type { PoolClient } from 'pg'
 import { median, medianRatio } from '../rounds.ts'
+import { type Banks, change, preparedByHand, type Transfer, undoableByHand } from './by-hand.ts'
 import {
-  type Banks,
-  change,
-  preparedByHand,
-  type Transfer,
-  undoableByHand,
-  undoTable,
-} from './by-hand.ts'
-
-/** One figure. */
-export interface TransactionRow {
-  readonly figure: string
-  /** How many transactions are under way at a time. */
-  readonly outstanding: number
-  readonly value: number
-}
-
-export interface TransactionBenchOptions {
-  readonly outstanding: readonly number[]
-  readonly rounds: number
-  readonly roundMs: number
-  /** How many transactions recovery must find and end. */
-  readonly inDoubt: number
-}
-
-const accounts = 10_000
+  loaded,
+  row,
+  type TransactionBenchOptions,
+  type TransactionRow,
+  withBanks,
+} from './measuring.ts'
+import { sagaRates } from './sagas.ts'
+import { serviceRates } from './services.ts'
 
 /** Measures with a server for each database, both of which sync their disks. */
 export async function benchTransactions(
@@ -38,39 +22,14 @@ export async function benchTransactions(
   const rows: TransactionRow[] = []
   // Room for the transactions in doubt makes the table of locks large, and each look at it slow. So the
   // rates have servers with the usual room: one prepared transaction for each connection.
-  await withBanks(100, async (banks) => {
+  await withBanks(100, async (banks, servers) => {
     for (const outstanding of options.outstanding)
       rows.push(...(await rates(banks, outstanding, options)))
+    const most = Math.max(...options.outstanding)
+    rows.push(...(await serviceRates(servers, most, options)))
+    for (const server of servers.slice(0, 1)) rows.push(...(await sagaRates(server, most, options)))
   })
   return [...rows, await withBanks(options.inDoubt, (banks) => recovery(banks, options.inDoubt))]
-}
-
-async function withBanks<Value>(
-  preparedMax: number,
-  work: (banks: Banks) => Promise<Value>,
-): Promise<Value> {
-  const settings = { max_prepared_transactions: String(preparedMax), max_connections: '100' }
-  const servers: RunningServer[] = []
-  const pools: Pool[] = []
-  try {
-    for (let side = 0; side < 2; side++) {
-      const server = await startServer('postgres', { settings })
-      servers.push(server)
-      const pool = new Pool({ connectionString: server.url, max: 40 })
-      // An idle connection reports here that its server has stopped.
-      pool.on('error', () => undefined)
-      pools.push(pool)
-      await pool.query('create table account (id int primary key, balance bigint not null)')
-      await pool.query(`insert into account select n, 0 from generate_series(0, ${accounts}) n`)
-      await pool.query(undoTable)
-      await PostgresAtResource.enable(pool, ['account'])
-    }
-    const [east, west] = pools as [Pool, Pool]
-    return await work({ east, west })
-  } finally {
-    await Promise.all(pools.map((pool) => pool.end()))
-    await Promise.all(servers.map((server) => server.stop()))
-  }
 }
 
 /** Two contenders each: ours, and the same by hand. */
@@ -136,25 +95,6 @@ function rates(
       ]
     })
   })
-}
-
-/** Keeps so many transfers under way for the time of a round. */
-async function loaded(
-  transfer: Transfer,
-  outstanding: number,
-  { roundMs }: TransactionBenchOptions,
-): Promise<{ readonly count: number; readonly tookMs: number }> {
-  const began = performance.now()
-  let count = 0
-  const lane = async (own: number): Promise<void> => {
-    // Each lane has accounts of its own, so nobody waits for a lock.
-    for (let next = own; performance.now() - began < roundMs; next += outstanding) {
-      await transfer(next % accounts)
-      count++
-    }
-  }
-  await Promise.all(Array.from({ length: outstanding }, (_, own) => lane(own)))
-  return { count, tookMs: performance.now() - began }
 }
 
 /** Counts the syncs of a log. Decisions that become durable together have shared one. */
@@ -226,8 +166,4 @@ class Deaf extends PostgresResource<PoolClient> {
   override finish(): Promise<never> {
     return Promise.reject(new Error('nobody hears this'))
   }
-}
-
-function row(figure: string, outstanding: number, value: number): TransactionRow {
-  return { figure, outstanding, value: Number(value.toPrecision(3)) }
 }

@@ -4,7 +4,7 @@ import { benchTransactions } from '../../../src/transactions/transactions.ts'
 
 test.skipIf(!hasServer('postgres'))('the bench of transactions measures every figure', async () => {
   const rows = await benchTransactions({ outstanding: [1, 4], rounds: 1, roundMs: 50, inDoubt: 25 })
-  expect(rows).toHaveLength(15)
+  expect(rows).toHaveLength(27)
   expect(rows.filter(({ value }) => !(value > 0))).toEqual([])
   expect(rows.at(-1)?.figure).toBe('seconds until 25 in doubt have ended')
 })
