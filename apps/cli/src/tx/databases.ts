@@ -11,7 +11,9 @@ import {
   sqliteAtResource,
 } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
+import { type PartInDoubt, partsInDoubt } from '@lockstep/tx/services'
 import { UsageError } from '../terminal/usage.ts'
+import { serviceOf } from './services.ts'
 
 /** Databases that take part in transactions, by the names that the program gives them. */
 export interface Databases {
@@ -23,36 +25,47 @@ const connections = 4
 /** `pg` would wait for ever for a server that does not answer. */
 const connectMs = 10_000
 
-/** A prepared part of a transaction, and the database that holds it. */
-export interface Waiting {
-  readonly database: string
-  readonly coordinator: string
-  readonly transaction: string
+/** The participants that the flags name. */
+export interface Participants {
+  readonly database?: readonly string[]
+  readonly service?: readonly string[]
 }
 
-/** Lists what waits for a decision in all databases: of one coordinator, or of all. */
+/** A prepared part of a transaction, and the participant through which it was found. */
+export interface Waiting extends PartInDoubt {
+  readonly database: string
+}
+
+/** Lists what waits for a decision in all participants: of one coordinator, or of all. */
 export async function waitingIn(
   { resources }: Databases,
   coordinator?: string,
-): Promise<readonly Waiting[]> {
-  const prefix = coordinator === undefined ? 'lockstep/' : `lockstep/${coordinator}/`
+): Promise<{ readonly waiting: readonly Waiting[]; readonly silent: readonly string[] }> {
   // The parts of a last resource have committed, and wait for nobody.
   const promising = Object.entries(resources).filter(([, { kind }]) => kind !== 'last')
   const found = await Promise.all(
-    promising.map(async ([database, resource]) =>
-      (await resource.prepared(prefix)).map((id) => ({
-        database,
-        coordinator: id.split('/')[1] ?? '',
-        transaction: id.slice(0, id.lastIndexOf('/')),
-      })),
-    ),
+    promising.map(async ([database, resource]) => {
+      const { parts, silent } = await partsInDoubt(resource, coordinator)
+      return { waiting: parts.map((part) => ({ database, ...part })), silent }
+    }),
   )
-  return found.flat()
+  return {
+    waiting: found.flatMap(({ waiting }) => waiting),
+    silent: found.flatMap(({ silent }) => silent),
+  }
 }
 
-/** Opens databases that are given as `name=url` or `name=kind:url`. */
-export async function openDatabases(texts: readonly string[]): Promise<Databases> {
+/** Opens databases that are given as `name=url` or `name=kind:url`, and services. */
+export async function openDatabases({
+  database: texts = [],
+  service = [],
+}: Participants): Promise<Databases> {
+  if (texts.length + service.length === 0) throw new UsageError('Give a --database or a --service.')
   const resources = new Map<string, Resource>()
+  for (const [name, resource] of service.map(serviceOf)) {
+    if (resources.has(name)) throw new UsageError(`Two services have the name '${name}'.`)
+    resources.set(name, resource)
+  }
   const ends: (() => Promise<void>)[] = []
   for (const text of texts) {
     const [, name, kind = 'xa', url] =

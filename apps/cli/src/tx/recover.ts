@@ -2,12 +2,18 @@ import { messageOf } from '@lockstep/process/async'
 import { Coordinator, type Decision, TxError } from '@lockstep/tx'
 import { document, note, say, table } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
-import { type Databases, openDatabases, openLog, type Waiting, waitingIn } from './databases.ts'
+import {
+  type Databases,
+  openDatabases,
+  openLog,
+  type Participants,
+  type Waiting,
+  waitingIn,
+} from './databases.ts'
 
-interface RecoverOptions {
+interface RecoverOptions extends Participants {
   readonly name: string
   readonly log: string
-  readonly database: readonly string[]
   readonly json?: boolean
 }
 
@@ -31,7 +37,7 @@ interface Result {
 
 /** Ends what a coordinator left behind, and says what could not be ended. */
 export async function recover(options: RecoverOptions): Promise<void> {
-  const databases = await openDatabases(options.database)
+  const databases = await openDatabases(options)
   try {
     const result = await recovered(options, databases)
     if (options.json === true) document(result)
@@ -67,8 +73,9 @@ async function recovered({ name, log }: RecoverOptions, databases: Databases): P
       if ('error' in result) failed[database] = String(result.error)
     const { unfinished } = coordinator.status
     const isReachable = Object.keys(failed).length === 0
-    const unknown = isReachable ? await waitingIn(databases, name) : []
-    return { ended, unfinished, unknown, failed }
+    const left = isReachable ? await waitingIn(databases, name) : { waiting: [], silent: [] }
+    if (left.silent.length > 0) failed['behind a service'] = left.silent.join('; ')
+    return { ended, unfinished, unknown: left.waiting, failed }
   } finally {
     await coordinator.close()
   }
@@ -86,8 +93,12 @@ function tell({ ended, unfinished, unknown, failed }: Result): void {
     const parts = branches.map(({ resource }) => `${resource}: ${ends[resource] ?? 'no answer'}`)
     say(`${transaction} must commit, but not all databases have (${parts.join(', ')}).`)
   }
-  for (const { transaction, database } of unknown)
-    say(`${database} still holds ${transaction}, because the log does not know its decision.`)
+  for (const { transaction, database, service } of unknown) {
+    const hint = service === undefined ? '' : `, or no --service leads to '${service}'`
+    say(
+      `${database} still holds ${transaction}, because the log does not know its decision${hint}.`,
+    )
+  }
   for (const [database, reason] of Object.entries(failed)) note(`${database}: ${reason}`)
   const problems = unfinished.length + unknown.length + Object.keys(failed).length
   if (rows.length + problems === 0) say('No transaction is in doubt.')

@@ -1,21 +1,48 @@
-import { document, say, table } from '../terminal/output.ts'
-import { openDatabases, waitingIn } from './databases.ts'
+import { document, note, say, table } from '../terminal/output.ts'
+import { exit, UsageError } from '../terminal/usage.ts'
+import { openDatabases, type Participants, type Waiting, waitingIn } from './databases.ts'
 
-interface StatusOptions {
-  readonly database: readonly string[]
+interface StatusOptions extends Participants {
+  readonly name?: string
   readonly json?: boolean
 }
 
-/** Lists what waits for a decision, in all databases. */
-export async function status({ database, json }: StatusOptions): Promise<void> {
-  const databases = await openDatabases(database)
+/** Lists what waits for a decision, in all participants. */
+export async function status(options: StatusOptions): Promise<void> {
+  if (options.service !== undefined && options.name === undefined)
+    throw new UsageError('A service answers for one coordinator. Give its --name.')
+  const databases = await openDatabases(options)
   try {
-    const waiting = await waitingIn(databases)
-    if (json === true) return document({ waiting })
-    if (waiting.length === 0) return say('Nothing waits for a decision.')
-    const rows = waiting.map((one) => [one.database, one.coordinator, one.transaction])
-    for (const line of table([['database', 'coordinator', 'transaction'], ...rows])) say(line)
+    const { waiting, silent } = await waitingIn(databases, options.name)
+    for (const reason of silent) note(`No answer from ${reason}`)
+    if (silent.length > 0) process.exitCode = exit.unexpected
+    if (options.json === true) return document({ waiting })
+    if (waiting.length + silent.length === 0) return say('Nothing waits for a decision.')
+    const head = ['database', 'coordinator', 'transaction', 'age', 'service']
+    for (const line of table([head, ...waiting.map(cellsOf)])) say(line)
   } finally {
     await databases.close()
   }
+}
+
+function cellsOf({
+  database,
+  coordinator,
+  transaction,
+  ageMs,
+  service = '',
+}: Waiting): readonly string[] {
+  return [
+    database,
+    coordinator,
+    transaction,
+    ageMs === undefined ? 'unknown' : ageText(ageMs),
+    service,
+  ]
+}
+
+function ageText(ms: number): string {
+  const seconds = Math.floor(ms / 1_000)
+  if (seconds < 120) return `${seconds} s`
+  return seconds < 7_200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3_600)} h`
 }

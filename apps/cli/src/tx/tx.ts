@@ -9,6 +9,11 @@ const database = [
   'a participant, under its name in the program; prefix the url with at: for AT, or last: for a last resource; may be given more than once',
   repeated,
 ] as const
+const service = [
+  '--service <name=url>',
+  'a service, with the url that takes its orders; its secret is in LOCKSTEP_SECRET_<NAME>; may be given more than once',
+  repeated,
+] as const
 const name = ['--name <coordinator>', 'the name of the coordinator'] as const
 const log = ['--log <place>', 'its decision log: a directory, or postgres://…'] as const
 const json = ['--json', 'print one JSON document'] as const
@@ -21,9 +26,11 @@ export function addTx(program: Command): void {
     .addHelpText('after', '\nExample:\n  lockstep tx status --database east=postgres://app@db/east')
   tx.command('status')
     .description(
-      'Lists the prepared branches that await a decision. Reservations (TCC) and sagas are not listed.',
+      'Lists the prepared branches that await a decision, with their age. Reservations (TCC) and sagas are listed only by a --service.',
     )
-    .requiredOption(...database)
+    .option(...database)
+    .option(...service)
+    .option(...name)
     .option(...json)
     .addHelpText('after', '\nExample:\n  lockstep tx status --database east=postgres://app@db/east')
     .action(status)
@@ -31,7 +38,8 @@ export function addTx(program: Command): void {
     .description('Resolves the in-doubt transactions of a coordinator. Stop its program first.')
     .requiredOption(...name)
     .requiredOption(...log)
-    .requiredOption(...database)
+    .option(...database)
+    .option(...service)
     .option(...json)
     .addHelpText(
       'after',

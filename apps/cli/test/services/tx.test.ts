@@ -1,11 +1,14 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
 import { DatabaseSync } from 'node:sqlite'
 import { hasServer, inDirectory, startServer } from '@lockstep/servers'
-import { sqliteAtResource } from '@lockstep/tx'
+import { Coordinator, sqliteAtResource } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
+import { remoteService, Service } from '@lockstep/tx/services'
 import { Client } from 'pg'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { openDatabases } from '../../src/tx/databases.ts'
-import { lockstep } from '../command.ts'
+import { lockstep, startLockstep } from '../command.ts'
 
 test.skipIf(!hasServer('postgres'))(
   'transactions of a program that is gone are shown, ended and forgotten',
@@ -44,6 +47,7 @@ test.skipIf(!hasServer('postgres'))(
             database: 'east',
             coordinator: 'web-1',
             transaction: nameOf(number),
+            ageMs: expect.any(Number) as number,
           })),
         })
         const recovered = await lockstep(['tx', 'recover', ...coordinator, ...database])
@@ -131,5 +135,47 @@ test.each([
     "Two databases have the name 'a'",
   ],
 ])('the databases %j are refused', async (texts, reason) => {
-  await expect(openDatabases(texts)).rejects.toThrow(reason)
+  await expect(openDatabases({ database: texts })).rejects.toThrow(reason)
 })
+
+test('the parts of a service are shown with their age, and are ended through the service', () =>
+  inDirectory(async (directory) => {
+    const secret = 'a secret that only tests know'
+    const client = new DatabaseSync(':memory:')
+    client.exec('create table note (number int primary key)')
+    const db = sqliteAtResource(client)
+    await db.enable()
+    const service = new Service({ name: 'stock', resources: { db }, secrets: { 'web-*': secret } })
+    let takesOrders = false
+    const server = createServer((request, response) => {
+      const insert = async (joined) => (await joined.on('db')).query('insert into note values (1)')
+      if (request.url !== '/lockstep')
+        void service.join(request, response, insert).then(() => response.end())
+      else if (takesOrders)
+        void service.answer(request).then((body) => response.end(JSON.stringify(body)))
+      else response.writeHead(503).end()
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => void server.close().closeAllConnections())
+    const url = `http://127.0.0.1:${server.address().port}`
+    const resources = { shelf: remoteService({ name: 'stock', url, secret }) }
+    const coordinator = await Coordinator.open({
+      name: 'web-1',
+      resources,
+      log: await openFileLog(directory),
+    })
+    const { transaction } = await coordinator.run(async (one) => (await one.on('shelf')).fetch('/'))
+    await coordinator.close()
+    takesOrders = true
+
+    const flags = ['--name', 'web-1', '--service', `shelf=stock:${url}/lockstep`]
+    const env = { ...process.env, LOCKSTEP_SECRET_STOCK: secret }
+    const { stdout } = await startLockstep(['tx', 'status', ...flags], { env }).finished
+    expect(stdout).toMatch(new RegExp(`shelf +web-1 +${transaction} +\\d+ s +stock`))
+    const recovered = await startLockstep(['tx', 'recover', ...flags, '--log', directory], { env })
+      .finished
+    expect(recovered).toMatchObject({ code: 0, stdout: expect.stringContaining('committed') })
+    await expect(openDatabases({ service: [`stock=${url}`] })).rejects.toThrow(
+      'LOCKSTEP_SECRET_STOCK',
+    )
+  }))

@@ -108,6 +108,8 @@ export interface Resource<Session = unknown> {
   begin(options: BranchOptions): Promise<Branch<Session>>
   /** The names of all prepared parts that begin with the prefix. */
   prepared(prefix: string): Promise<readonly string[]>
+  /** How long each of these parts has waited, by its name, if the database notes that. */
+  ages?(prefix: string): Promise<ReadonlyMap<string, Milliseconds>>
   /** Ends a prepared part, and says how it truly ended. */
   finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd>
   /** How a part ended. */

@@ -1,6 +1,7 @@
 /** Transactions that span services, each with its own database. */
 export type { OrderBody } from './body.ts'
 export type { IncomingRequest, OutgoingResponse } from './headers.ts'
+export { type Doubts, type PartInDoubt, partsInDoubt } from './in-doubt.ts'
 export {
   type Fetch,
   type RemoteService,

@@ -94,6 +94,9 @@ export function remoteService(options: RemoteServiceOptions): RemoteService {
   return new ServiceResource(new HttpLink(options), options)
 }
 
+/** Without a window, `fetch` also keeps no copy of the body for a second request. */
+const noRedirects = { redirect: 'error', window: null }
+
 class HttpLink implements Link<ServiceSession> {
   readonly #options: RemoteServiceOptions
   /** Ends with a slash. */
@@ -107,7 +110,7 @@ class HttpLink implements Link<ServiceSession> {
     this.#base = new platform.URL(url).href.replace(/\/?$/, '/')
     this.#orderUrl = this.#urlOf(orderPath)
     this.#send = (to, init) =>
-      ((fetch as Send | undefined) ?? platform.fetch)(to, { ...init, redirect: 'manual' })
+      ((fetch as Send | undefined) ?? platform.fetch)(to, { ...init, ...noRedirects })
   }
 
   sessionOf(call: Call): ServiceSession {

@@ -54,6 +54,14 @@ export class Markers {
     return rows.map(({ branch }) => String(branch))
   }
 
+  /** How long each of these parts has been open, to the second. */
+  async ages(prefix: string): Promise<ReadonlyMap<string, Milliseconds>> {
+    const sql = `select branch, ${this.#database.dialect.now} - changed as age from ${this.#table}
+      where state = 'open' and substr(branch, 1, ?) = ?`
+    const rows = await this.transaction((run) => run(sql, [prefix.length, prefix]))
+    return new Map(rows.map(({ branch, age }) => [String(branch), Number(age) * 1_000]))
+  }
+
   /**
    * Adds the marker to the local transaction of a part.
    *

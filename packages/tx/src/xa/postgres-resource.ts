@@ -1,4 +1,5 @@
 import { postgresLiteral, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
+import type { Milliseconds } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { answered } from '../sql/answered.ts'
 import { driverOf, within } from '../sql/drivers.ts'
@@ -67,6 +68,13 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
       ),
     )
     return rows.map(({ gid }) => String(gid))
+  }
+
+  async ages(prefix: string): Promise<ReadonlyMap<string, Milliseconds>> {
+    const sql = `select gid, round(extract(epoch from now() - prepared) * 1000)::text as age
+      from pg_prepared_xacts where database = current_database() and starts_with(gid, $1)`
+    const { rows } = await answered(this.#driver.query(sql, [prefix]))
+    return new Map(rows.map(({ gid, age }) => [String(gid), Number(age)]))
   }
 
   async finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {

@@ -110,6 +110,10 @@ export class AutocommitResource<Session> implements Resource<Session> {
     return await this.#markers.search(prefix)
   }
 
+  ages(prefix: string): Promise<ReadonlyMap<string, Milliseconds>> {
+    return this.#markers.ages(prefix)
+  }
+
   finish({ id }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
     return decision === 'commit' ? this.#keep(id) : this.#undo(id, soundAtRules)
   }
