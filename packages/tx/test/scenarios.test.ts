@@ -9,8 +9,8 @@ function numbersIn(files: string, pattern: RegExp): ReadonlySet<number> {
   return new Set(text.match(pattern)?.map(Number))
 }
 
-test('each of the thirty failures of the document has a test with its number', () => {
+test('each failure of the document has a test with its number', () => {
   const listed = numbersIn('../../../docs/transaction-failures.md', /(?<=^\| )\d+/gm)
-  expect(listed.size).toBe(30)
+  expect(listed.size).toBe(47)
   expect(numbersIn('**/*.ts', /(?<='scenario )\d+(?=:)/g)).toEqual(listed)
 })

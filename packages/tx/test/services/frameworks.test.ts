@@ -172,7 +172,7 @@ test('a redirect is not followed, and dooms the transaction', async () => {
     paths.push(`${request.url}`)
     response.writeHead(307, { location: '/elsewhere' }).end()
   })
-  await expect(transactions.run(buy)).rejects.toThrow('status 307')
+  await expect(transactions.run(buy)).rejects.toThrow('redirect')
   expect(paths).not.toContain('/elsewhere')
 })
 

@@ -1,0 +1,120 @@
+/** Services, ORMs and durable sagas share one server of each kind, because a server takes seconds to start. */
+import { sqlDriver } from '@lockstep/drivers'
+import { hasServer, usesMysql } from '@lockstep/servers'
+import type { Pool as MysqlPool } from 'mysql2/promise'
+import type { Pool } from 'pg'
+import { beforeAll, describe, expect, test } from 'vitest'
+import {
+  mariadbAtResource,
+  MysqlResource,
+  PostgresAtResource,
+  PostgresResource,
+} from '../../src/index.ts'
+import { type Following, mysqlOrmPool, postgresOrmPool } from '../../src/orm/index.ts'
+import { sqlSagasHold } from '../sql-sagas/cases.ts'
+import { failuresHold, replicasHold, smallPoolsHold, type Stage } from './across-cases.ts'
+import { ormsHold } from './orm-cases.ts'
+import { sequelizeOn } from './orms.ts'
+import { sharedServer } from './shared-servers.ts'
+
+const accounts = Array.from({ length: 20 }, (_, at) => `(${at + 1}, 0)`).join()
+
+async function chainIn<One extends Pool | MysqlPool>(create: (name: string) => Promise<One>) {
+  const pools = { root: await create('root'), b: await create('b'), c: await create('c') }
+  for (const pool of Object.values(pools)) {
+    await sqlDriver(pool).query('create table account (id int primary key, balance int not null)')
+    await sqlDriver(pool).query(`insert into account values ${accounts}`)
+  }
+  return pools
+}
+
+const items = 'create table item (id int primary key, amount int not null)'
+const lockWait = { lockWaitMs: 30_000 }
+
+/** Sequelize's own settings of a connection cannot reach a branch. */
+function sequelizeSettingsHold(
+  dialect: 'postgres' | 'mysql',
+  pool: () => Following,
+  sql: string,
+  row: object,
+): void {
+  test('Sequelize keeps its parsers, and is refused with another time zone than the pool', async () => {
+    const [same, other] = [sequelizeOn(dialect, pool()), sequelizeOn(dialect, pool(), '+08:00')]
+    expect(await same.query(sql, { plain: true })).toEqual(row)
+    await expect(other.authenticate()).rejects.toThrow("the pool's connections have another one")
+    await Promise.all([same.close(), other.close()])
+  })
+}
+
+describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
+  const create = sharedServer('postgres')
+  let pools: Stage['pools']
+  let pool: Pool
+  beforeAll(async () => {
+    pools = await chainIn(create)
+    for (const one of Object.values(pools))
+      await PostgresAtResource.enable(one as Pool, ['account'])
+    pool = await create('orm', 30)
+    await pool.query(items)
+    await PostgresAtResource.enable(pool, ['item'])
+  })
+
+  describe.each([
+    ['xa', (one: Pool, _?: object) => new PostgresResource(one)],
+    ['at', (one: Pool, wait = { lockWaitMs: 50 }) => new PostgresAtResource(one, wait)],
+  ] as const)('in %s', (mode, resourceOf) => {
+    replicasHold(() => ({ pools, resourceOf }))
+    failuresHold(() => ({ pools, resourceOf }))
+    describe('ORMs', () =>
+      ormsHold('postgres', mode, () => ({
+        pool,
+        ormPool: postgresOrmPool(pool, 'db'),
+        resource: resourceOf(pool, lockWait),
+      })))
+  })
+
+  const days = "select date '2026-01-02' as day, array[date '2026-01-02'] as days"
+  sequelizeSettingsHold('postgres', () => postgresOrmPool(pool, 'db'), days, {
+    day: '2026-01-02',
+    days: ['2026-01-02'],
+  })
+  describe('durable sagas', () => sqlSagasHold(() => pool, 5))
+})
+
+describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
+  const create = sharedServer('mariadb')
+  let pools: Stage['pools']
+  let pool: MysqlPool
+  beforeAll(async () => {
+    pools = await chainIn((name) => create(name, 4))
+    pool = await create('orm', 30)
+    await pool.query(items)
+    if (!usesMysql) await mariadbAtResource(pool).enable()
+  })
+
+  describe('in xa', () => {
+    const stage = (): Stage => ({ pools, resourceOf: (one: MysqlPool) => new MysqlResource(one) })
+    replicasHold(stage)
+    smallPoolsHold(stage, 4)
+  })
+
+  const modes = [
+    ['xa', () => new MysqlResource(pool)],
+    ['at', () => mariadbAtResource(pool, lockWait)],
+  ] as const
+  describe.each(modes.slice(0, usesMysql ? 1 : 2))('ORMs in %s', (mode, resourceOf) =>
+    ormsHold('mysql', mode, () => ({
+      pool,
+      ormPool: mysqlOrmPool(pool, 'db'),
+      resource: resourceOf(),
+    })),
+  )
+
+  sequelizeSettingsHold(
+    'mysql',
+    () => mysqlOrmPool(pool, 'db'),
+    "select date '2026-01-02' as day",
+    { day: '2026-01-02' },
+  )
+  describe('durable sagas', () => sqlSagasHold(() => pool, 5))
+})
