@@ -101,6 +101,9 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
       await expect(promised(at, 'delete from `east` . transfer')).rejects.toThrow(
         'another database',
       )
+      const joined = 'update parent, east.account o set o.balance = 0'
+      await expect(promised(at, joined)).rejects.toThrow('another database')
+      await undo(at, await promised(at, 'update parent, east.account o set name = o.id'))
       await undo(at, await promised(at, "update own.parent set name = 'b'"))
       expect([await rows('select name from parent'), await rows('select * from loose')]).toEqual([
         [{ name: 'a' }],

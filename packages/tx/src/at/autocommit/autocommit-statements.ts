@@ -7,6 +7,7 @@ import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
 import { refuseOutbox } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { type Engine, type Execute, quoted, type Table } from './engine.ts'
+import { joinedTargetsOf } from './joined-targets.ts'
 import { type LockingRead, lockingReadIn } from './locking-read.ts'
 import { checkWatched, targetOf } from './statement-reach.ts'
 import { type Catalog, typedRefusal } from './triggers.ts'
@@ -73,10 +74,16 @@ export class AutocommitStatements<Session> {
   async #checkReach(sql: string): Promise<void> {
     const { engine, markers, freshCatalog } = this.#options
     const target = targetOf(sql, engine.quotes)
-    if (target?.database !== undefined) {
+    const qualified = [target ?? [], joinedTargetsOf(sql, engine.quotes, this.#catalog.tables)]
+      .flat()
+      .filter(({ database }) => database !== undefined)
+    if (qualified.length > 0) {
       const [own] = await markers.transaction((run) => run(`select ${engine.database} as name`))
-      if (String(own?.['name']).toLowerCase() !== target.database.toLowerCase()) {
-        const text = `${target.database}.${target.table} is in another database, which needs a resource of its own`
+      const other = qualified.find(
+        ({ database }) => database?.toLowerCase() !== String(own?.['name']).toLowerCase(),
+      )
+      if (other !== undefined) {
+        const text = `${other.database}.${other.table} is in another database, which needs a resource of its own`
         throw new TxError('cannot-undo', text)
       }
     }

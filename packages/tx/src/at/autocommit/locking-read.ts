@@ -81,7 +81,8 @@ function partsOf(sql: string, bare: string, values: unknown): LockingRead | unde
   }
 }
 
-function withoutBrackets(bare: string): string {
+/** The same text, with spaces for whatever stands in brackets. */
+export function withoutBrackets(bare: string): string {
   let depth = 0
   return bare.replace(/[()]|[^()]+/g, (part) => {
     if (part === '(') depth++

@@ -9,7 +9,7 @@ export interface Target {
   readonly table: string
 }
 
-const name = '[\\p{L}\\p{N}_$]+|"+'
+export const name = '[\\p{L}\\p{N}_$]+|"+'
 const modifier = 'low_priority|high_priority|delayed|quick|ignore|into|from|or\\s+\\w+'
 const target = new RegExp(
   `^\\s*(?:insert|replace|update|delete)\\b(?:\\s+(?:${modifier})\\b)*\\s*(${name})(?:\\s*\\.\\s*(${name}))?`,
@@ -26,7 +26,7 @@ export function targetOf(sql: string, quotes: RegExp): Target | undefined {
     : { database: first, table: second }
 }
 
-function unquoted(text: string): string {
+export function unquoted(text: string): string {
   const [quote = ''] = text
   return /["'`[]/.test(quote) ? text.slice(1, -1).replaceAll(quote + quote, quote) : text
 }

@@ -1,0 +1,75 @@
+/** Finds what an UPDATE or a DELETE of several tables changes. A table that it only reads may be anywhere. */
+import type { Table } from './engine.ts'
+import { bareOf, withoutBrackets } from './locking-read.ts'
+import { name, type Target, unquoted } from './statement-reach.ts'
+
+/** A name with its qualifiers, and what a table of this name would be called in the statement. */
+interface Path {
+  readonly names: readonly string[]
+  readonly alias: string | undefined
+}
+
+type Span = readonly [start: number, end: number]
+
+const dot = '\\s*\\.\\s*'
+const path = `(${name})(?:${dot}(${name}))?(?:${dot}(${name}))?`
+const clause =
+  'join|inner|cross|left|right|natural|straight_join|on|using|use|ignore|force|for|set|where'
+const alias = `(?:\\s+partition\\s*\\([^)]*\\))?(?:\\s*(?:\\bas\\b\\s*)?(?!(?:${clause})\\b)(${name}))?`
+const tablePath = new RegExp(`(?<=^|[,(]|\\bjoin|\\bstraight_join)\\s*${path}${alias}`, 'dgiu')
+const listedPath = new RegExp(`(?<=^|,)\\s*${path}`, 'dgiu')
+
+const end = '(?=\\b(?:where|returning)\\b|$)'
+const modifiers = '(?:\\s+(?:low_priority|quick|ignore)\\b)*'
+const forms = [
+  `^\\s*update${modifiers}(?<tables>.*?)\\bset\\b(?<columns>.*?)${end}`,
+  `^\\s*delete${modifiers}\\s+from\\b(?<deleted>.*?)\\busing\\b(?<tables>.*?)${end}`,
+  `^\\s*delete${modifiers}(?<deleted>.*?)\\bfrom\\b(?<tables>.*?)${end}`,
+].map((form) => new RegExp(form, 'dis'))
+
+/** The changed tables that the statement names with a database. `own` are the tables of the pool's database. */
+export function joinedTargetsOf(
+  sql: string,
+  quotes: RegExp,
+  own: readonly Table[],
+): readonly Target[] {
+  const bare = bareOf(sql, quotes)
+  const outer = withoutBrackets(bare)
+  const spans = forms.map((form) => form.exec(outer)?.indices?.groups).find(Boolean)
+  if (spans === undefined) return []
+  const pathsIn = (text: string, pattern: RegExp, [start, stop]: Span = [0, 0]): readonly Path[] =>
+    Array.from(text.slice(start, stop).matchAll(pattern), ({ indices = [] }) => {
+      const [first, second, third, called] = [1, 2, 3, 4].map((group) => {
+        const [from, to] = indices[group] ?? []
+        return from === undefined ? undefined : unquoted(sql.slice(start + from, start + (to ?? 0)))
+      })
+      return { names: [first, second, third].filter((one) => one !== undefined), alias: called }
+    })
+  const tables = pathsIn(bare, tablePath, spans['tables'])
+  const qualified = tables.filter(({ names }) => names.length === 2)
+  const isOwnColumn = (column: string): boolean =>
+    own.some(
+      (table) =>
+        tables.some(({ names }) => isSame(names.at(-1), table.name)) &&
+        table.columns.some((one) => isSame(one.name, column)),
+    )
+  // A column without its table belongs to the only table that has it.
+  const changed = [
+    ...pathsIn(outer, listedPath, spans['deleted']).map(({ names }) => names),
+    ...pathsIn(outer, listedPath, spans['columns']).flatMap(({ names }) => {
+      if (names.length > 1) return [names.slice(0, -1)]
+      return isOwnColumn(names[0] ?? '') ? [] : qualified.map((table) => table.names)
+    }),
+  ]
+  return changed
+    .flatMap((names) => {
+      if (names.length > 1) return [names]
+      const meant = qualified.filter((table) => isSame(table.alias ?? table.names[1], names[0]))
+      return meant.map((table) => table.names)
+    })
+    .map(([database, table = '']) => ({ database, table }))
+}
+
+function isSame(one: string | undefined, other: string | undefined): boolean {
+  return one?.toLowerCase() === other?.toLowerCase()
+}
