@@ -190,6 +190,30 @@ function strangers(pools: Pools): void {
       )
     },
   )
+
+  test.each([
+    ['revoke all on b from app', 'cascade', 'keep', [[1, 2], [7]]],
+    ['alter table b enable row level security', 'set null', 'restore', [[], [7]]],
+  ] as const)(
+    'so is a child that the role cannot see after: %s',
+    async (hiding, action, choice, left) => {
+      await define(
+        `create table a (id int primary key, v int);
+      create table b (id int primary key, a int references a on delete ${action})`,
+        ['a', 'b'],
+      )
+      await pools().owner.query(hiding)
+      await undo(await prepared('insert into a values (9)'))
+      const id = await prepared('insert into a values (1), (2)')
+      await pools().owner.query('insert into b values (7, 2)')
+      await expect(undo(id)).rejects.toMatchObject({ code: 'dirty-write' })
+      expect(await rows('b')).toEqual([{ id: 7, a: 2 }])
+      await resource().resolve(id, choice)
+      expect([await rows('a'), await rows('b')].map((all) => all.map((row) => row.id))).toEqual(
+        left,
+      )
+    },
+  )
 }
 
 /** The rows that the work and the rollback read, by the server's counters for one connection. */

@@ -32,7 +32,7 @@ interface Cascade {
   readonly key: readonly string[]
 }
 
-/** Children that this role cannot read in full are left out. */
+/** Children that this role cannot read in full are left to `hidden-children.ts`. */
 const cascadesOf = `
 select case when c.relkind = 'p' then '' else 'only ' end || lockstep.full_name(conrelid) as source,
   lockstep.key_of(conrelid) as key, (

@@ -15,6 +15,7 @@ import { TxError } from '../../core/tx-error.ts'
 import { type Image, type RowChange, rowOf } from '../row-change.ts'
 import type { AtRules } from '../rules.ts'
 import { dirtyWrite, undoWithChildren } from '../undo.ts'
+import { hiddenChildrenOf, touched } from './hidden-children.ts'
 import { PostgresRows, type RowWrite, type UndoRecord } from './postgres-rows.ts'
 
 /** The most passes over the rows. Each pass settles at least one level of a chain of foreign keys. */
@@ -53,10 +54,38 @@ export class PostgresUndo {
       [branch],
     )
     const records = rows as readonly (TextRow & UndoRecord)[]
+    const inserted = netChanges(records).filter(
+      ({ before, after }) => before === null && after !== null,
+    )
+    const parents = [...new Set(inserted.map(({ table }) => table))]
+    const hidden = await hiddenChildrenOf(this.#connection, parents)
+    if (hidden.length === 0) return await this.#undoRecords(records, rules, new Set())
+    await this.#connection.query('savepoint lockstep_hidden')
+    await this.#undoRecords(records, rules, new Set())
+    // Nobody can tell which new row the children refer to, so all those of their parent table share the verdict.
+    const staying = touched(hidden, await hiddenChildrenOf(this.#connection, parents)).flatMap(
+      ({ parent, table }) =>
+        inserted.filter(
+          (change) =>
+            change.table === parent &&
+            undoWithChildren(change, { table, key: '(hidden from this role)' }, rules) === 'keep',
+        ),
+    )
+    if (staying.length === 0) return
+    await this.#connection.query('rollback to savepoint lockstep_hidden')
+    await this.#undoRecords(records, rules, new Set(staying.map(rowOf)))
+  }
+
+  /** The rows of `staying` are left as they are. */
+  async #undoRecords(
+    records: readonly UndoRecord[],
+    rules: AtRules,
+    staying: ReadonlySet<string>,
+  ): Promise<void> {
     const images = new Map(await this.#rows.lock(netChanges(records)))
     const kept = new Set<string>()
     for (const [change, now] of images) {
-      const todo = rules.undo(change, now)
+      const todo = staying.has(rowOf(change)) ? 'keep' : rules.undo(change, now)
       if (todo === 'refuse') throw dirtyWrite(change)
       if (todo === 'restore' || now === change.before) continue
       kept.add(rowOf(change))
