@@ -54,7 +54,7 @@ export { idempotentConsumer } from './outbox/idempotent-consumer.ts'
 export type { OutgoingMessage, Publish, Send } from './outbox/message.ts'
 export { type DeadLetter, Outbox } from './outbox/outbox.ts'
 export type { RelayOptions } from './outbox/relay.ts'
-export { Barrier } from './saga/barrier.ts'
+export { Barrier, type BarrierOptions } from './saga/barrier.ts'
 export {
   type PartOptions,
   Saga,

@@ -1,10 +1,17 @@
 import type { Milliseconds } from '@lockstep/process'
 import { asStored } from '../core/stored-value.ts'
 import type { Fences } from '../tcc/fence.ts'
+import { isSagaKey } from '../tcc/saga-keys.ts'
 import { TxError } from '../core/tx-error.ts'
 
 /** The longest time of a step or of its undoing in the database. */
 const timeoutMs: Milliseconds = 60_000
+
+/** Options of one step. */
+export interface BarrierOptions {
+  /** The `key` that the step was given, if the barrier's key is derived from it. A cleanup asks by this one. */
+  readonly sagaKey?: string
+}
 
 /**
  * Lets the steps of sagas change a business database exactly once, whatever comes twice or late. A note
@@ -22,16 +29,24 @@ export class Barrier<Session> {
   /**
    * Carries out a step. If the same key comes again, this returns the first result and runs nothing.
    *
-   * @throws {TxError} `suspended` if the step was undone before it came.
+   * @throws {TxError} `suspended` if the step was undone before it came, or `invalid-option`.
    */
-  run<Result>(key: string, work: (session: Session) => Promise<Result>): Promise<Result> {
+  run<Result>(
+    key: string,
+    work: (session: Session) => Promise<Result>,
+    { sagaKey }: BarrierOptions = {},
+  ): Promise<Result> {
+    if (sagaKey !== undefined && !isSagaKey(sagaKey))
+      return Promise.reject(
+        new TxError('invalid-option', 'sagaKey must be the key that the step was given'),
+      )
     return this.#fences.change(key, timeoutMs, async (session, { state, calls }) => {
       if (state === 'cancelled')
         throw new TxError('suspended', `${key} was compensated before it arrived (suspension)`)
       const [done] = calls
       if (done !== undefined) return { value: done.result as Result }
       const result = asStored(await work(session))
-      const call = { action: 'step', input: null, result }
+      const call = { action: 'step', input: sagaKey ?? null, result }
       return { value: result as Result, fence: { state: 'confirmed', calls: [call] } }
     })
   }

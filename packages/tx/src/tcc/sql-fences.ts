@@ -9,6 +9,7 @@ import { type Database, type SessionIn, transactionsOf } from '../sql/database.t
 import { createTable, type SqlDatabase, type Statement } from '../sql/sql-database.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { Fence, FenceChange, Fences } from './fence.ts'
+import { headLength, sagaKeyOf } from './saga-keys.ts'
 
 /** The longest time of a statement that changes no business data. */
 const quickMs: Milliseconds = 10_000
@@ -17,10 +18,6 @@ const quickMs: Milliseconds = 10_000
 const ageMsMax: Milliseconds = 2 ** 40
 /** The most fences that one transaction of a cleanup looks at. */
 const pageRows = 500
-
-/** A `Barrier` has run a step under a key of a saga. The key of a consumer begins with a bracket. */
-const isSagaStep = `state = 'confirmed' and branch like '%lockstep/%' and branch not like '[%'
-  and calls like '[{"action":"step","input":null,%'`
 
 /** Says which fences a cleanup may remove. */
 export interface CleanupOptions {
@@ -75,18 +72,19 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
     )
     const seconds = Math.ceil(Math.min(ageMs, ageMsMax) / 1_000)
     const isOld = `state <> 'trying' and changed < ${this.#database.dialect.now} - (${seconds})`
-    const kind = `case when ${isSagaStep} then 'step' else 'other' end as kind`
+    const head = `case when state = 'confirmed' then substr(calls, 1, ${headLength}) else '' end as head`
     let last: string | undefined
     do {
       // One `delete` of everything could outlast its timeout each time, and would lock every row in MySQL.
-      const sql = `select branch, ${kind} from lockstep_fence
+      const sql = `select branch, ${head} from lockstep_fence
         where branch ${last === undefined ? '>=' : '>'} ? and ${isOld} order by branch limit ${pageRows}`
       const values = [last ?? '']
       const page = await this.#quickly((run) => run(sql, values))
       const ended: string[] = []
       for (const row of page) {
         const branch = String(row['branch'])
-        if (row['kind'] !== 'step' || (await options.hasEnded?.(branch)) === true)
+        const sagaKey = sagaKeyOf(branch, String(row['head']))
+        if (sagaKey === undefined || (await options.hasEnded?.(sagaKey)) === true)
           ended.push(branch)
       }
       const remove = `delete from lockstep_fence where branch in (${ended.map(() => '?').join()}) and ${isOld}`

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { beforeEach, expect, test } from 'vitest'
 import { Barrier, type Database, idempotentConsumer, Outbox, SqlFences } from '../../src/index.ts'
 import { transactionsOf } from '../../src/sql/database.ts'
@@ -120,6 +121,21 @@ function fencesHold(fences: () => SqlFences<unknown>, run): void {
     await expect(fences().removeOlderThan(Number.NaN)).rejects.toMatchObject({
       code: 'invalid-option',
     })
+  })
+
+  test('a cleanup keeps the fence of a step whose key is hashed, until its saga has ended', async () => {
+    const barrier = new Barrier(fences())
+    const sagaKey = 'lockstep/web/life/1/debit'
+    const digest = createHash('sha256').update(sagaKey).digest('hex')
+    await barrier.run(digest, async () => 1)
+    await barrier.run('short', async () => 1, { sagaKey })
+    await barrier.run('1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed', async () => 1)
+    await age(2)
+    await fences().removeOlderThan(dayMs)
+    expect(await left()).toEqual([digest, 'short'])
+    await fences().removeOlderThan(dayMs, { hasEnded: (key) => key === sagaKey })
+    expect(await left()).toEqual([digest])
+    await expect(barrier.run('a', async () => 1, { sagaKey: digest })).rejects.toThrow('sagaKey')
   })
 
   test('a cleanup goes on past whole pages of fences that stay', async () => {
