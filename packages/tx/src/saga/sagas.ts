@@ -17,6 +17,7 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/process/async'
+import { asCurrent } from '../core/current.ts'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { aClock, anyWait, atLeast, checkTxOptions } from '../core/options.ts'
 import { asStored } from '../core/stored-value.ts'
@@ -213,7 +214,10 @@ export class Sagas {
   ): Promise<UnfinishedSaga['results']> {
     const { log, tracer } = this.#world
     const about = { transaction: id, saga: log.saga(id).saga }
-    return traced(tracer, 'saga', about, () => this.#forwardOrBackward(id, steps, start))
+    // A saga outlives the global transaction of whoever has started it.
+    return asCurrent(undefined, () =>
+      traced(tracer, 'saga', about, () => this.#forwardOrBackward(id, steps, start)),
+    )
   }
 
   async #forwardOrBackward(
