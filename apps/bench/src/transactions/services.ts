@@ -2,7 +2,6 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { extname } from 'node:path'
 import { inDirectory, type RunningServer } from '@lockstep/servers'
 import { Coordinator } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
@@ -17,7 +16,7 @@ import {
   type TransactionRow,
 } from './measuring.ts'
 
-const program = new URL(`./bank-service${extname(import.meta.filename)}`, import.meta.url)
+const program = new URL('./bank-service.ts', import.meta.url)
 
 /** How a service commits by itself. */
 const baselines = [

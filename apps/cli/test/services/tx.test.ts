@@ -156,7 +156,7 @@ test('the parts of a service are shown with their age, and are ended through the
       else response.writeHead(503).end()
     })
     await once(server.listen(0, '127.0.0.1'), 'listening')
-    onTestFinished(() => void server.close().closeAllConnections())
+    onTestFinished(() => server.close().closeAllConnections())
     const url = `http://127.0.0.1:${server.address().port}`
     const resources = { shelf: remoteService({ name: 'stock', url, secret }) }
     const coordinator = await Coordinator.open({

@@ -14,14 +14,14 @@ import {
 import { place, type Purchase, type Shop, take } from '../shop.ts'
 
 /** Answers the orders of coordinators at `/lockstep`, and does the work for every other request. */
-function serverOf<All extends Resources, Body>(
+function serverOf<All extends Resources>(
   service: Service<All>,
-  work: (transaction: JoinedTransaction<All>, body: Body) => Promise<unknown>,
+  work: (transaction: JoinedTransaction<All>, body: never) => Promise<unknown>,
 ): Server {
   const handle = async (request: IncomingMessage, response: ServerResponse): Promise<object> => {
     if (request.url === '/lockstep') return await service.answer(request)
     await service.join(request, response, async (joined) =>
-      work(joined, (await json(request)) as Body),
+      work(joined, (await json(request)) as never),
     )
     return {}
   }

@@ -21,7 +21,7 @@ export interface BranchKey {
 }
 
 /** What travels with a transaction from one service to the next. */
-export interface PassedOn {
+interface PassedOn {
   readonly mode: Mode
   /** The number of services between the coordinator and this process, with this one. */
   readonly hops: number

@@ -95,11 +95,11 @@ type Callback = (error: unknown, ...results: readonly unknown[]) => void
 /** Hands a result to the callback if there is one. Otherwise returns the promise. */
 export function replied<Value>(
   result: Promise<Value>,
-  callback: Callback | undefined,
+  reply: Callback | undefined,
   more: (value: Value) => readonly unknown[] = () => [],
 ): Promise<Value> | undefined {
-  if (callback === undefined) return result
-  result.then((value) => callback(null, value, ...more(value)), callback)
+  if (reply === undefined) return result
+  result.then((value) => reply(null, value, ...more(value)), reply)
   return undefined
 }
 

@@ -102,7 +102,7 @@ function optionsIn(settings: Options): Options {
 }
 
 function configured(sql: unknown, options: Options): unknown {
-  return { ...options, ...(typeof sql === 'string' ? { sql } : (sql as object)) }
+  return Object.assign({}, options, typeof sql === 'string' ? { sql } : sql)
 }
 
 /** A connection of the real pool whose statements have the options of an ORM. */
@@ -158,12 +158,12 @@ class CallbackConnection extends Quiet {
   destroy(): void {}
 
   #send(method: Method, [sql, ...rest]: readonly unknown[]): Quiet {
-    const callback = rest.pop()
-    if (typeof callback !== 'function')
+    const reply = rest.pop()
+    if (typeof reply !== 'function')
       throw new TxError('invalid-option', 'this connection cannot stream rows. Read them in pages')
     this.#run(method, [configured(sql, this.#options), ...rest]).then(
-      (answer) => (callback as Callback)(null, ...(answer as readonly unknown[])),
-      callback as Callback,
+      (answer) => (reply as Callback)(null, ...(answer as readonly unknown[])),
+      reply as Callback,
     )
     return new Quiet()
   }

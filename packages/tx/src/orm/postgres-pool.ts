@@ -32,8 +32,8 @@ export function postgresOrmPool<Pool extends PostgresPool>(
   const members = {
     query: (...statement: readonly unknown[]): unknown => {
       const borrower = follower.borrow()
-      const { query } = borrower === undefined ? pool : new BorrowedClient(borrower)
-      return (query as Query).apply(pool, [...statement])
+      const target = borrower === undefined ? pool : new BorrowedClient(borrower)
+      return (target as { readonly query: Query }).query(...statement)
     },
     connect: (callback?: Callback): unknown => {
       const borrower = follower.borrow()

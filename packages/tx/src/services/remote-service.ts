@@ -128,7 +128,8 @@ class HttpLink implements Link<ServiceSession> {
         return { isOk: reply.ok, vote, value: reply, describe: () => described(reply) }
       })
     }
-    return { fetch: fetch as Fetch }
+    const session: unknown = { fetch }
+    return session as ServiceSession
   }
 
   async deliver(token: string, { ms: timeoutMs }: Order): Promise<string> {

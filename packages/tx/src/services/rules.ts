@@ -1,7 +1,7 @@
 import { hopsMax } from './wire.ts'
 
 /** What a caller knows of one call when it has ended. */
-export interface CallEnd {
+interface CallEnd {
   /** Whether the service answered with success. */
   readonly isOk: boolean
   /** `missing` unless the answer has a vote that was signed for this call. */

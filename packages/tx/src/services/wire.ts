@@ -100,7 +100,7 @@ const via = upTo(name(64), hopsMax)
 
 function partsOf(depth: number): v.GenericSchema<readonly Part[]> {
   const evidence = depth === 1 ? v.string() : v.union([v.string(), partsOf(depth - 1)])
-  return v.array(v.strictTuple([name(64), evidence])) as v.GenericSchema<readonly Part[]>
+  return v.array(v.strictTuple([name(64), evidence]))
 }
 
 export const partsSchema: v.GenericSchema<readonly Part[]> = partsOf(hopsMax)

@@ -375,7 +375,8 @@ export class SqlSagas {
     if (this.#worker.runs(id)) return undefined
     return await this.#existing(id).catch((error: unknown) => {
       if (error instanceof TxError && error.kind !== 'unavailable') throw error
-      return void this.#stalled(error)
+      this.#stalled(error)
+      return undefined
     })
   }
 

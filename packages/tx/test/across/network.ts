@@ -52,16 +52,16 @@ export const isCall = (request: Request, service: string): boolean =>
   request.url.startsWith(`http://${service}/`) && !isOrder(request, service)
 
 /** Answers orders, and does the work for every other request. */
-export function handlerOf<All extends Resources, Body>(
+export function handlerOf<All extends Resources>(
   service: Service<All>,
-  work: (transaction: JoinedTransaction<All>, body: Body) => Promise<unknown>,
+  work: (transaction: JoinedTransaction<All>, body: never) => Promise<unknown>,
 ): Handler {
   return async (request) => {
     const headers = new Headers()
     try {
       if (request.url.endsWith('/lockstep'))
         return Response.json(await service.answer(request.body))
-      const body = JSON.parse((await request.text()) || '{}') as Body
+      const body = JSON.parse((await request.text()) || '{}') as never
       const response = { setHeader: (name: string, value: string) => headers.set(name, value) }
       const value = await service.join(request, response, (transaction) => work(transaction, body))
       return Response.json(value ?? null, { headers })

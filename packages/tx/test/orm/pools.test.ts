@@ -54,7 +54,7 @@ async function opened() {
 test('a lazy query builder that the work returns runs in the transaction', async () => {
   const { places, pool, coordinator } = await opened()
   // oxlint-disable-next-line unicorn/no-thenable -- as the builders of Knex and Drizzle
-  const builder = { then: (done: () => void) => pool.query('select').then(done) }
+  const builder = { then: (resolve: () => void) => pool.query('select').then(resolve) }
   await coordinator.run(() => builder as Promise<void>)
   expect(places).toEqual(['in 1'])
 })

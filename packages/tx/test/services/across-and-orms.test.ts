@@ -60,17 +60,18 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
   })
 
   describe.each([
-    ['xa', (one: Pool, _?: object) => new PostgresResource(one)],
+    ['xa', (one: Pool) => new PostgresResource(one)],
     ['at', (one: Pool, wait = { lockWaitMs: 50 }) => new PostgresAtResource(one, wait)],
   ] as const)('in %s', (mode, resourceOf) => {
     replicasHold(() => ({ pools, resourceOf }))
     failuresHold(() => ({ pools, resourceOf }))
-    describe('ORMs', () =>
+    describe('ORMs', () => {
       ormsHold('postgres', mode, () => ({
         pool,
         ormPool: postgresOrmPool(pool, 'db'),
         resource: resourceOf(pool, lockWait),
-      })))
+      }))
+    })
   })
 
   const days = "select date '2026-01-02' as day, array[date '2026-01-02'] as days"
@@ -78,7 +79,9 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     day: '2026-01-02',
     days: ['2026-01-02'],
   })
-  describe('durable sagas', () => sqlSagasHold(() => pool, 5))
+  describe('durable sagas', () => {
+    sqlSagasHold(() => pool, 5)
+  })
 })
 
 describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
@@ -102,13 +105,13 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
     ['xa', () => new MysqlResource(pool)],
     ['at', () => mariadbAtResource(pool, lockWait)],
   ] as const
-  describe.each(modes.slice(0, usesMysql ? 1 : 2))('ORMs in %s', (mode, resourceOf) =>
+  describe.each(modes.slice(0, usesMysql ? 1 : 2))('ORMs in %s', (mode, resourceOf) => {
     ormsHold('mysql', mode, () => ({
       pool,
       ormPool: mysqlOrmPool(pool, 'db'),
       resource: resourceOf(),
-    })),
-  )
+    }))
+  })
 
   sequelizeSettingsHold(
     'mysql',
@@ -116,5 +119,7 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
     "select date '2026-01-02' as day",
     { day: '2026-01-02' },
   )
-  describe('durable sagas', () => sqlSagasHold(() => pool, 5))
+  describe('durable sagas', () => {
+    sqlSagasHold(() => pool, 5)
+  })
 })

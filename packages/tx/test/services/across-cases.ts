@@ -14,7 +14,7 @@ import {
 } from '../across/network.ts'
 import { MemoryLog } from '../memory-resource.ts'
 
-export interface Session {
+interface Session {
   query(sql: string): Promise<unknown>
 }
 

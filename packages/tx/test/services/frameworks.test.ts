@@ -51,9 +51,11 @@ const listeners: Readonly<
   },
   Express: (stock, sell) => {
     const app = express().set('env', 'test')
+    // oxlint-disable-next-line oxc/no-async-endpoint-handlers -- Express 5 awaits them
     app.post('/lockstep', express.json(), async (req, res) =>
       res.json(await stock.answer(req.body)),
     )
+    // oxlint-disable-next-line oxc/no-async-endpoint-handlers -- Express 5 awaits them
     app.post('/sell', async (req, res) => res.json(await stock.join(req, res, sell)))
     return app
   },
@@ -99,7 +101,7 @@ const listeners: Readonly<
 async function listening(listener: RequestListener): Promise<string> {
   const server = createServer(listener)
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => void server.close().closeAllConnections())
+  onTestFinished(() => server.close().closeAllConnections())
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 

@@ -1,3 +1,4 @@
+import { DatabaseSync } from 'node:sqlite'
 import { setImmediate } from 'node:timers/promises'
 import { libraryCases } from '@lockstep/process/testing'
 import { describe, test } from 'vitest'
@@ -13,6 +14,9 @@ import {
   TccParticipant,
   TccResource,
 } from '../../src/index.ts'
+import { Service } from '../../src/services/index.ts'
+import { SqlSagas } from '../../src/sql-sagas/index.ts'
+import { handlerOf, Network, secret } from '../across/network.ts'
 
 /** A store of records that keeps nothing. */
 const forgetful = () => ({
@@ -260,7 +264,74 @@ const atResource = {
   },
 }
 
+const sqlSagas = {
+  hasSignals: true,
+  numbers: ['leaseMs', 'pollMs', 'keepMs', 'runningMax'],
+  isObserved: true,
+  async open({ clock, options, observe }) {
+    const { ask, outage } = server()
+    const database = new DatabaseSync(':memory:')
+    const query = async (sql, values = []) => {
+      await ask()
+      const rows = database.prepare(sql).all(...values)
+      return { rows, insertId: '', changed: database.prepare('select changes() as n').get().n }
+    }
+    const signals = []
+    const trip = Saga.named('trip').step('hotel', {
+      run: async ({ signal }) => void (signals[0] = signal),
+    })
+    const closable = await SqlSagas.open({
+      name: 'shop',
+      sagas: [trip],
+      database: { dialect: 'sqlite', query },
+      clock,
+      observer: { ended: observe },
+      ...options,
+    })
+    const operate = () => closable.run(trip, null)
+    return { closable, operate, outage, signals: () => operate().then(() => signals) }
+  },
+}
+
+const service = {
+  hasSignals: true,
+  numbers: ['timeoutMs', 'orderTimeoutMs'],
+  async open({ clock, options }) {
+    const { ask, outage } = server()
+    const signals = []
+    const db = new TccResource(
+      openFences(ask),
+      selling((signal) => (signals[0] = signal)),
+    )
+    const [own, callers] = Object.keys(options).some((name) => name.startsWith('order'))
+      ? [{}, options]
+      : [options, {}]
+    const stock = new Service({
+      name: 'stock',
+      resources: { db },
+      secrets: { shop: secret },
+      clock,
+      ...own,
+    })
+    const network = new Network()
+    network.add(
+      'stock',
+      handlerOf(stock, async (joined) => (await joined.on('db')).sell(1)),
+    )
+    const resources = { stock: network.remote('stock', { clock, ...callers }) }
+    const log = new RecordedDecisions(forgetful())
+    const closable = await Coordinator.open({ name: 'shop', resources, log, clock })
+    const operate = () =>
+      closable.run(async (shop) => (await (await shop.on('stock')).fetch('/')).text())
+    return { closable, operate, outage, signals: () => operate().then(() => signals) }
+  },
+}
+
+const isLong = process.env['LOCKSTEP_LONG'] === '1'
+
 describe.for([
+  ['SqlSagas', sqlSagas, isLong ? 20_000 : 500],
+  ['a service and its caller', service, isLong ? 20_000 : 300],
   ['Coordinator', coordinator, 100_000],
   ['Sagas', sagas, 100_000],
   ["an outbox's relay", relay, 100_000],

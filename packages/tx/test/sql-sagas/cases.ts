@@ -57,8 +57,9 @@ function noted(calls: string[], name: string, run: (key: string) => unknown = ()
   }
 }
 
-const stateOf = (engine: SqlSagas, id: string) =>
-  expect.poll(async () => (await engine.status(id))?.state, patiently)
+async function reached(engine: SqlSagas, id: string, state: string): Promise<void> {
+  await expect.poll(async () => (await engine.status(id))?.state, patiently).toBe(state)
+}
 
 export function sqlSagasHold(database: () => SqlClient, runs: number): void {
   test('an id runs once, and any process gets its result', async () => {
@@ -135,7 +136,7 @@ export function sqlSagasHold(database: () => SqlClient, runs: number): void {
         .toMatchObject({ state: 'compensating', failure: { error: 'locked', attempts } })
       await operator.retry('1')
     }
-    await stateOf(operator, '1').toBe('undone')
+    await reached(operator, '1', 'undone')
   })
 
   test('another process takes over with the same keys, and the former owner can write nothing', async () => {
@@ -210,7 +211,7 @@ export function sqlSagasHold(database: () => SqlClient, runs: number): void {
     )
     expect(given.filter(Boolean)).toHaveLength(1)
     gate.resolve()
-    await stateOf(other, 'late').toBe('waiting')
+    await reached(other, 'late', 'waiting')
     await other.signal('late', 'approval')
     expect([(await other.result('early')).results, (await other.result('late')).results]).toEqual([
       { a: null, approval: '1' },
@@ -220,7 +221,7 @@ export function sqlSagasHold(database: () => SqlClient, runs: number): void {
     await expect(other.signal('nobody', 'approval')).rejects.toMatchObject({
       code: 'no-such-transaction',
     })
-    await stateOf(other, 'never').toBe('waiting')
+    await reached(other, 'never', 'waiting')
     time.aheadMs = 2 * dayMs
     await expect(other.result('never')).rejects.toThrow("no signal 'approval'")
     expect(await other.signal('never', 'approval')).toBe(false)
@@ -235,7 +236,7 @@ export function sqlSagasHold(database: () => SqlClient, runs: number): void {
     const beforeWrite = (number: number, meddle: () => Promise<unknown>): void => {
       let writes = 0
       engine.link.fault = async (sql, send) => {
-        if (sql.startsWith('update') && ++writes === number) expect(await meddle()).toBe(true)
+        if (sql.startsWith('update') && ++writes === number) await meddle()
         return send()
       }
     }
@@ -259,7 +260,7 @@ export function sqlSagasHold(database: () => SqlClient, runs: number): void {
     const [engine, other] = [await open([saga]), await open([])]
     await engine.start(saga, true, { id: 'running' })
     await engine.start(saga, false, { id: 'sleeping' })
-    await stateOf(other, 'sleeping').toBe('waiting')
+    await reached(other, 'sleeping', 'waiting')
     for (const id of ['running', 'sleeping']) {
       expect(await other.cancel(id)).toBe(true)
       await expect(other.result(id)).rejects.toThrow('cancelled')

@@ -6,7 +6,9 @@ import { Saga, Sagas } from '../../src/index.ts'
 import { SqlSagas } from '../../src/sql-sagas/index.ts'
 import { sqlSagasHold } from './cases.ts'
 
-describe('in SQLite', () => sqlSagasHold(() => new DatabaseSync(':memory:'), 10))
+describe('in SQLite', () => {
+  sqlSagasHold(() => new DatabaseSync(':memory:'), 10)
+})
 
 test('a path opens a file, which the next engine goes on with', async () => {
   const directory = await temporaryDirectory('sagas')
