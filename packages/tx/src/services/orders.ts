@@ -20,6 +20,8 @@ export interface OrdersOptions {
 
 export class Orders {
   readonly #options: OrdersOptions
+  /** What the resources are working on, by task. */
+  readonly #inFlight = new Map<string, Promise<unknown>>()
 
   constructor(options: OrdersOptions) {
     this.#options = options
@@ -37,7 +39,7 @@ export class Orders {
       byResource.set(part.resource, [...keys, { id: branchText(tx, name), evidence: text }])
     }
     const ends = Array.from(byResource, ([name, keys]) =>
-      this.#ask(name, ms, (resource) => finishInTurn(resource, keys, decision)),
+      this.#ask(name, ms, (resource) => this.#finish(resource, keys, decision)),
     )
     return together(await Promise.all(ends))
   }
@@ -64,9 +66,33 @@ export class Orders {
       // The names of one resource differ first in their time.
       const latestFirst = (await this.#ownIn(resource, name, `${tx}/`)).toSorted().toReversed()
       const keys = latestFirst.map((id) => ({ id, evidence: '' }))
-      return await finishInTurn(resource, keys, 'rollback')
+      return await this.#finish(resource, keys, 'rollback')
     })
     return ends.find(isUnfinished) ?? 'rolled-back'
+  }
+
+  async #finish(
+    resource: Resource,
+    keys: readonly BranchKey[],
+    decision: Ending['decision'],
+  ): Promise<End> {
+    const ends: BranchEnd[] = []
+    for (const key of keys)
+      ends.push(await this.#shared(`${decision} ${key.id}`, () => resource.finish(key, decision)))
+    return together(ends)
+  }
+
+  /**
+   * A repeated order waits for the work of the one before. Else they would pile up:
+   *
+   * 1. A confirm waits for a row that a prepared part has locked. Its order times out, and comes again.
+   * 2. Each repetition takes one more connection, until the pool has none left.
+   * 3. The decision for the prepared part finds no connection.
+   */
+  #shared<Value>(task: string, work: () => Promise<Value>): Promise<Value> {
+    const running = this.#inFlight.get(task) ?? work().finally(() => this.#inFlight.delete(task))
+    this.#inFlight.set(task, running)
+    return running as Promise<Value>
   }
 
   #further({ via, ms }: Scan): Scan {
@@ -76,7 +102,8 @@ export class Orders {
   /** Other services, and other resources of this one, may have parts in the same database. */
   async #ownIn(resource: Resource, name: string, prefix: string): Promise<readonly string[]> {
     const { name: service, resources } = this.#options
-    return (await resource.prepared(prefix)).filter((id) => {
+    const found = await this.#shared(`list ${name} ${prefix}`, () => resource.prepared(prefix))
+    return found.filter((id) => {
       const part = parsePart(parseBranch(id)?.resource ?? '')
       return part?.service === service && (part.resource === name || !resources.has(part.resource))
     })
@@ -116,16 +143,6 @@ export class Orders {
 /** A reason that fits into an answer. */
 export function failure(reason: string): { readonly failed: string } {
   return { failed: reason.replace(/[^ -~]|["\\]/g, "'").slice(0, reasonMax) }
-}
-
-async function finishInTurn(
-  resource: Resource,
-  keys: readonly BranchKey[],
-  decision: Ending['decision'],
-): Promise<End> {
-  const ends: BranchEnd[] = []
-  for (const key of keys) ends.push(await resource.finish(key, decision))
-  return together(ends)
 }
 
 function isUnfinished(end: End): boolean {

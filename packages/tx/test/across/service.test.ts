@@ -314,3 +314,19 @@ test('transactions that decide at the same time share their orders', async () =>
   expect([ends.every(({ isComplete }) => isComplete), db.ends.size]).toEqual([true, 100])
   expect(orders).toBeLessThan(5)
 })
+
+test('repeated orders wait for a database that is stuck, and take no further connection', async () => {
+  const stuck = Promise.withResolvers<void>()
+  const asked: string[] = []
+  const db = new MemoryResource({ before: (request) => (asked.push(request), stuck.promise) })
+  const service = new Service({ name: 'stock', resources: { db }, secrets: { shop: secret } })
+  const branches = [{ tx, decision: 'commit', parts: [['stock.db.00000000-0000000000', '']] }]
+  const orders = [
+    { do: 'end', branches, ms: 1 },
+    { do: 'list', coordinator: 'shop', after: '', via: [], ms: 1 },
+  ]
+  for (const order of [...orders, ...orders])
+    await service.answer({ token: key.sign('order', order) })
+  stuck.resolve()
+  expect(asked).toEqual(['finish with commit', 'prepared'])
+})
