@@ -37,8 +37,8 @@ interface Transfer extends Omit<Booking, 'amount'> {
 
 async function pass(next: ServiceSession, transfer: Transfer): Promise<void> {
   const response = await next.fetch('/transfer', { method: 'POST', body: JSON.stringify(transfer) })
-  await response.text()
-  if (!response.ok) throw new Error(`status ${response.status}`)
+  const text = await response.text()
+  if (!response.ok) throw new Error(text)
 }
 
 function serve({ name, port, database, next }: Extract<Role, { is: 'service' }>): void {
@@ -63,7 +63,7 @@ function serve({ name, port, database, next }: Extract<Role, { is: 'service' }>)
       })
     ;(request.url === '/lockstep' ? service.answer(request) : transfer()).then(
       (body) => response.end(JSON.stringify(body)),
-      () => response.writeHead(500).end(),
+      (error: unknown) => response.writeHead(500).end(`${name}: ${String(error)}`),
     )
   })
   server.listen(port, '127.0.0.1')
@@ -99,14 +99,14 @@ async function coordinate({
       }
       note(`${id} begun ${mode}`)
       const end = await coordinator
-        .run(async (one) => pass(await one.on('next'), transfer), { mode, timeoutMs: 2_000 })
+        .run(async (one) => pass(await one.on('next'), transfer), { mode, timeoutMs: 4_000 })
         .then(
-          () => 'committed',
+          () => `committed ${mode}`,
           (error: unknown) =>
-            error instanceof TxError && error.maybeApplied ? 'unknown' : 'rolled-back',
+            `${error instanceof TxError && error.maybeApplied ? 'unknown' : 'rolled-back'} ${mode} ${JSON.stringify(String(error))}`,
         )
-      note(`${id} ${end} ${mode}`)
-      if (end !== 'committed') await new Promise((done) => setTimeout(done, 100))
+      note(`${id} ${end}`)
+      if (!end.startsWith('committed')) await new Promise((done) => setTimeout(done, 100))
     }
   }
   await Promise.all(Array.from({ length: lanes }, lane))

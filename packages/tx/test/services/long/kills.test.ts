@@ -1,5 +1,6 @@
 /**
- * Random transfers in all four modes through root → s1 → s2 → s3, while processes and databases are killed.
+ * Random transfers in all four modes through root → s1 → s2 → s3, while processes and databases are killed,
+ * up to five at a time.
  * Each service has two replicas behind a load balancer. `LOCKSTEP_KILLS` says how many kills there are.
  */
 import { randomInt } from 'node:crypto'
@@ -11,7 +12,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { sqlDriver } from '@lockstep/drivers'
 import { freePorts, ServerProcess, startServer, temporaryDirectory } from '@lockstep/servers'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFailed, onTestFinished, test } from 'vitest'
 import { bankOf, foundBank, modes, poolOf } from './chain-bank.ts'
 import type { Role } from './chain-child.ts'
 
@@ -83,8 +84,12 @@ async function childOf(
 
 test(`${kills} kills leave every transfer whole, every outcome true, and nothing prepared`, async () => {
   const directory = await temporaryDirectory('lockstep-kills-')
-  onTestFinished(() => directory.remove())
   const [output, journal] = [join(directory.path, 'output'), join(directory.path, 'journal')]
+  let last = ''
+  onTestFinished(() => {
+    last = [journal, output].map((file) => readFileSync(file, 'utf8').slice(-6_000)).join('\n')
+    return directory.remove()
+  })
   const victims: Victim[] = []
   const pools: ReturnType<typeof poolOf>[] = []
   let next: { name: string; url: string } | undefined
@@ -134,6 +139,9 @@ test(`${kills} kills leave every transfer whole, every outcome true, and nothing
 
   const told = (end: string): string[][] => lines().filter(([, own]) => own === end)
   const killed: string[] = []
+  onTestFailed(() =>
+    console.log(`after ${killed.length} kills (${killed.slice(-9).join()}):\n${last}`),
+  )
   while (killed.length < kills) {
     // Each kill meets a chain that works.
     const commits = told('committed').length
@@ -141,17 +149,11 @@ test(`${kills} kills leave every transfer whole, every outcome true, and nothing
       .poll(() => told('committed').length, { timeout: 120_000, interval: 100 })
       .toBeGreaterThan(commits)
     await pause(randomInt(400))
-    // Now and then two die together.
-    const chosen = [
-      ...new Set(
-        Array.from(
-          { length: randomInt(4) === 0 && killed.length + 1 < kills ? 2 : 1 },
-          () => victims[randomInt(victims.length)] as Victim,
-        ),
-      ),
-    ]
-    await Promise.all(chosen.map((victim) => victim.kill().then(() => victim.restart())))
-    killed.push(...chosen.map(({ kind }) => kind))
+    const count = Math.min(randomInt(1, 6), kills - killed.length)
+    const chosen = new Set<Victim>()
+    while (chosen.size < count) chosen.add(victims[randomInt(victims.length)] as Victim)
+    await Promise.all([...chosen].map((victim) => victim.kill().then(() => victim.restart())))
+    killed.push(...[...chosen].map(({ kind }) => kind))
   }
   await root.kill()
   lanes = 0
