@@ -46,7 +46,7 @@ function missingFiles(text: string): readonly string[] {
   return named.filter((name) => !all.some((path) => path.includes(`/${name}/`.replace('//', '/'))))
 }
 
-/** Scripts that `package.json` does not have. */
+/** Scripts that `package.json` does not have. Those of a workspace are left out. */
 function missingScripts(text: string): readonly string[] {
   const { scripts } = JSON.parse(read('package.json')) as { readonly scripts: object }
   const known = [
@@ -59,7 +59,7 @@ function missingScripts(text: string): readonly string[] {
     'uninstall',
     ...Object.keys(scripts),
   ]
-  return found(text, /npm (?:run )?(?:--silent )?([a-z][\w:]*)/g).filter(
+  return found(text, /npm (?:run )?(?:--silent )?([a-z][\w:]*)(?![\w:]| --workspace)/g).filter(
     (name) => !known.includes(name),
   )
 }

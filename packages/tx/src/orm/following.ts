@@ -103,29 +103,16 @@ export function replied<Value>(
   return undefined
 }
 
+function itself(this: unknown): unknown {
+  return this
+}
+
 /** The methods of an emitter that never emits. A borrowed connection reports errors by its statements. */
-export class Quiet {
-  on(): this {
-    return this
-  }
-
-  once(): this {
-    return this
-  }
-
-  off(): this {
-    return this
-  }
-
-  removeListener(): this {
-    return this
-  }
-
-  setMaxListeners(): this {
-    return this
-  }
-
-  listeners(): readonly unknown[] {
-    return []
-  }
+export const quiet: object = {
+  on: itself,
+  once: itself,
+  off: itself,
+  removeListener: itself,
+  setMaxListeners: itself,
+  listeners: () => [],
 }

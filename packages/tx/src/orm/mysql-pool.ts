@@ -3,7 +3,7 @@ import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
 import { textIn } from '../sql/query-forms.ts'
 import type { Borrower, Method } from './borrower.ts'
-import { Follower, type Following, inPlaceOf, Quiet, replied } from './following.ts'
+import { Follower, type Following, inPlaceOf, quiet, replied } from './following.ts'
 import { RoutedClient } from './routed-client.ts'
 
 type Callback = (error: unknown, ...results: readonly unknown[]) => void
@@ -53,14 +53,14 @@ export function mysqlOrmPool<Core extends object>(
     module: {
       createPool: (settings: Options) => withCallbacks(core, follower, optionsIn(settings)),
       createConnection: (settings: Options) =>
-        new SequelizeConnection(driver, follower, optionsIn(settings)),
+        sequelizeConnection(driver, follower, optionsIn(settings)),
     },
   })
 }
 
 function withCallbacks(core: RealPool, follower: Follower, options: Options): object {
-  const borrowed = (borrower: Borrower): CallbackConnection =>
-    new CallbackConnection((...sent) => borrower.run(...sent), options)
+  const borrowed = (borrower: Borrower): Record<Method, Send> =>
+    connectionOn((...sent) => borrower.run(...sent), options)
   const sender =
     (method: Method): Send =>
     (...statement) => {
@@ -90,7 +90,7 @@ function withPromises(pool: RealPool, follower: Follower): object {
     getConnection: async (): Promise<unknown> => {
       const borrower = follower.borrow()
       if (borrower === undefined) return await pool.getConnection()
-      return new CallbackConnection((...sent) => borrower.run(...sent), {}).promise()
+      return connectionOn((...sent) => borrower.run(...sent), {}).promise()
     },
     end: () => Promise.resolve(),
   }
@@ -122,76 +122,57 @@ function withOptions(real: Record<Method, Send>, options: Options): object {
 }
 
 /** A connection with callbacks, on top of a function that returns a promise. */
-class CallbackConnection extends Quiet {
-  readonly #run: Run
-  readonly #options: Options
-
-  constructor(run: Run, options: Options) {
-    super()
-    this.#run = run
-    this.#options = options
-  }
-
-  query(...statement: readonly unknown[]): Quiet {
-    return this.#send('query', statement)
-  }
-
-  execute(...statement: readonly unknown[]): Quiet {
-    return this.#send('execute', statement)
-  }
-
-  promise(): object {
-    const sender =
-      (method: Method): Send =>
-      (sql, ...rest) =>
-        this.#run(method, [configured(sql, this.#options), ...rest])
-    return {
-      query: sender('query'),
-      execute: sender('execute'),
-      release: () => undefined,
-      connection: this,
+function connectionOn(run: Run, options: Options): Record<Method, Send> & { promise(): object } {
+  const promising =
+    (method: Method) =>
+    (sql: unknown, ...rest: readonly unknown[]): Promise<unknown> =>
+      run(method, [configured(sql, options), ...rest])
+  const replying =
+    (method: Method): Send =>
+    (sql, ...rest) => {
+      const reply = rest.at(-1)
+      if (typeof reply !== 'function')
+        throw new TxError(
+          'invalid-option',
+          'this connection cannot stream rows. Read them in pages',
+        )
+      promising(method)(sql, ...rest.slice(0, -1)).then(
+        (answer) => (reply as Callback)(null, ...(answer as readonly unknown[])),
+        reply as Callback,
+      )
+      return quiet
     }
+  const release = (): void => undefined
+  const connection = {
+    ...quiet,
+    query: replying('query'),
+    execute: replying('execute'),
+    release,
+    destroy: release,
+    promise: (): object => ({
+      query: promising('query'),
+      execute: promising('execute'),
+      release,
+      connection,
+    }),
   }
-
-  release(): void {}
-
-  destroy(): void {}
-
-  #send(method: Method, [sql, ...rest]: readonly unknown[]): Quiet {
-    const reply = rest.pop()
-    if (typeof reply !== 'function')
-      throw new TxError('invalid-option', 'this connection cannot stream rows. Read them in pages')
-    this.#run(method, [configured(sql, this.#options), ...rest]).then(
-      (answer) => (reply as Callback)(null, ...(answer as readonly unknown[])),
-      reply as Callback,
-    )
-    return new Quiet()
-  }
+  return connection
 }
 
-class SequelizeConnection extends CallbackConnection {
-  readonly stream = { destroyed: false }
-  readonly #client: RoutedClient
-
-  constructor(driver: SqlDriver, follower: Follower, options: Options) {
-    const client = new RoutedClient(driver, follower)
-    let isNew = true
-    const run: Run = (method, statement) => {
-      const [, zone] = (isNew ? /^SET time_zone = '([^']*)'$/.exec(textIn(statement)) : null) ?? []
-      isNew = false
-      return zone === undefined ? client.run(method, statement) : checkZone(driver, zone)
-    }
-    super(run, options)
-    this.#client = client
+function sequelizeConnection(driver: SqlDriver, follower: Follower, options: Options): object {
+  const client = new RoutedClient(driver, follower)
+  let isNew = true
+  const run: Run = (method, statement) => {
+    const [, zone] = (isNew ? /^SET time_zone = '([^']*)'$/.exec(textIn(statement)) : null) ?? []
+    isNew = false
+    return zone === undefined ? client.run(method, statement) : checkZone(driver, zone)
   }
-
-  override once(event?: string, listener?: Callback): this {
-    if (event === 'connect') void replied(Promise.resolve(), listener)
-    return this
-  }
-
-  end(callback: Callback): void {
-    void replied(this.#client.end(), callback)
+  return {
+    ...connectionOn(run, options),
+    stream: { destroyed: false },
+    once: (event: string, listener: Callback) =>
+      event === 'connect' && replied(Promise.resolve(), listener),
+    end: (callback: Callback) => replied(client.end(), callback),
   }
 }
 

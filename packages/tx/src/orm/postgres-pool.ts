@@ -3,7 +3,7 @@ import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
 import { textIn, withForms } from '../sql/query-forms.ts'
 import type { Borrower } from './borrower.ts'
-import { Follower, type Following, inPlaceOf, Quiet, replied } from './following.ts'
+import { Follower, type Following, inPlaceOf, quiet, replied } from './following.ts'
 import { RoutedClient } from './routed-client.ts'
 
 type Callback = (error: unknown, ...results: readonly unknown[]) => void
@@ -32,13 +32,13 @@ export function postgresOrmPool<Pool extends PostgresPool>(
   const members = {
     query: (...statement: readonly unknown[]): unknown => {
       const borrower = follower.borrow()
-      const target = borrower === undefined ? pool : new BorrowedClient(borrower)
+      const target = borrower === undefined ? pool : borrowedClient(borrower)
       return (target as { readonly query: Query }).query(...statement)
     },
     connect: (callback?: Callback): unknown => {
       const borrower = follower.borrow()
       const client: Promise<{ release(isBroken?: boolean): void }> =
-        borrower === undefined ? pool.connect() : Promise.resolve(new BorrowedClient(borrower))
+        borrower === undefined ? pool.connect() : Promise.resolve(borrowedClient(borrower))
       return replied(client, callback, (lent) => [(isBroken?: boolean) => lent.release(isBroken)])
     },
     end: (callback?: Callback): unknown => replied(Promise.resolve(), callback),
@@ -48,7 +48,7 @@ export function postgresOrmPool<Pool extends PostgresPool>(
         return following
       },
       Client: function (settings: { readonly types?: unknown }) {
-        return new SequelizeClient(driver, follower, settings.types)
+        return sequelizeClient(driver, follower, settings.types)
       },
       types: typesOf(pool),
     },
@@ -57,15 +57,9 @@ export function postgresOrmPool<Pool extends PostgresPool>(
   return following
 }
 
-class BorrowedClient extends Quiet {
-  readonly query: Query
-
-  constructor(borrower: Borrower) {
-    super()
-    this.query = withForms((...statement) => borrower.run('query', statement))
-  }
-
-  release(): void {}
+function borrowedClient(borrower: Borrower): { readonly query: Query; release(): void } {
+  const query = withForms((...statement) => borrower.run('query', statement))
+  return { ...quiet, query, release: () => undefined }
 }
 
 /** Sequelize builds its parsers on those of the library, which a client knows without being connected. */
@@ -93,30 +87,21 @@ function mapDeep(value: unknown, read: (item: string) => unknown): unknown {
 const setup =
   /^(?:SET standard_conforming_strings=on;)(?:SET client_min_messages TO \w+;)?(?:SET (TIME ZONE [^;]+);)?$/
 
-class SequelizeClient extends Quiet {
-  readonly connection: Quiet = new Quiet()
-  readonly query: Query
-  readonly #client: RoutedClient
-
-  constructor(driver: SqlDriver, follower: Follower, types: unknown) {
-    super()
-    this.#client = new RoutedClient(driver, follower)
-    let isNew = true
-    this.query = withForms((...statement) => {
+function sequelizeClient(driver: SqlDriver, follower: Follower, types: unknown): object {
+  const client = new RoutedClient(driver, follower)
+  let isNew = true
+  return {
+    ...quiet,
+    connection: quiet,
+    query: withForms((...statement) => {
       const text = textIn(statement)
       const [settings, zone] = (isNew ? setup.exec(text) : null) ?? []
       isNew = false
       if (settings !== undefined) return checkSettings(driver, zone)
-      return this.#client.run('query', [{ text, types }, ...statement.slice(1)])
-    })
-  }
-
-  connect(callback: Callback): void {
-    void replied(Promise.resolve(), callback)
-  }
-
-  end(callback: Callback): void {
-    void replied(this.#client.end(), callback)
+      return client.run('query', [{ text, types }, ...statement.slice(1)])
+    }),
+    connect: (callback: Callback) => replied(Promise.resolve(), callback),
+    end: (callback: Callback) => replied(client.end(), callback),
   }
 }
 
