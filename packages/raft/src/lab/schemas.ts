@@ -62,6 +62,7 @@ export const configSchema: v.GenericSchema = v.pipe(
       sessionWindow: limit,
       sessionBytesMax: limit,
       historyRevisions: limit,
+      quotaBytes: limit,
       watchesMax: limit,
       watchBytesMax: limit,
       leaseTtlMinMs: span,

@@ -50,7 +50,7 @@ export function startRaft(
 export async function startRaft(
   options: StartRaftOptions & { readonly machine?: StateMachine },
 ): Promise<RunningRaft> {
-  checkEmbedded(options, rules, { ...raftDefaults, ...storeDefaults })
+  checkEmbedded(options, rules, { ...raftDefaults, ...storeDefaults, quotaBytes: undefined })
   const { machine, peers } = options
   const config = { ...options.config, nodes: options.join === true ? [] : Object.keys(peers) }
   const { entryBytesMax = raftDefaults.entryBytesMax, sessionWindow = raftDefaults.sessionWindow } =

@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import { checkOptions, option } from '@lockstep/process/async'
 import { completeConfig, type RaftConfig, type RaftOptions } from '../core/config.ts'
 import type { Limits } from '../core/limits.ts'
 
@@ -26,8 +27,16 @@ export interface WorkLimits {
  * nodes apply those. So the settings may differ between nodes, and change at a restart.
  */
 export interface StoreLimits extends WorkLimits {
-  /** How many revisions before the newest one can be read and watched. Older ones are compacted. */
+  /**
+   * How many revisions before the newest one can be read and watched. Older ones are compacted. With
+   * `Infinity` the store compacts only when a client asks for it, and should have a quota.
+   */
   readonly historyRevisions: number
+  /**
+   * About the most bytes of keys, history and leases. Beyond them, writes are refused as `no-space`
+   * until an `alarm` operation allows them again. There is no quota if not given.
+   */
+  readonly quotaBytes?: number
   /** The shortest lease. A new leader must have time to be elected meanwhile. */
   readonly leaseTtlMinMs: Milliseconds
 }
@@ -60,7 +69,9 @@ export function storeLimitsOf(given: Partial<StoreLimits>): StoreLimits & Limits
     ...storeDefaults,
     ...given,
   }
-  return { historyRevisions, leaseTtlMinMs, readKeysMax, removedKeysMax, answerBytesMax }
+  const limits = { historyRevisions, leaseTtlMinMs, readKeysMax, removedKeysMax, answerBytesMax }
+  const { quotaBytes } = given
+  return quotaBytes === undefined ? limits : { ...limits, quotaBytes }
 }
 
 /**
@@ -69,5 +80,6 @@ export function storeLimitsOf(given: Partial<StoreLimits>): StoreLimits & Limits
  * @throws {InvalidOptionError} when the settings cannot work, with a sentence that says why.
  */
 export function completeStoreConfig(options: StoreOptions): RaftConfig & StoreConfig & RaftOptions {
+  checkOptions<Pick<StoreLimits, 'quotaBytes'>>(options, { quotaBytes: option.number() })
   return completeConfig(options, storeDefaults)
 }

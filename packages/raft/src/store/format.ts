@@ -1,19 +1,29 @@
 import { type Milliseconds, unreachable } from '@lockstep/process'
-import { count, oneOfTypes, optional, passes, positive } from '@lockstep/process/validation'
+import {
+  count,
+  flag,
+  listOf,
+  oneOfTypes,
+  optional,
+  passes,
+  positive,
+} from '@lockstep/process/validation'
 import type { Format, Pieces } from '../core/format.ts'
 import { pairsOf } from '../core/tree.ts'
 import { changesOf, History, type SavedHistory } from './history.ts'
 import type { Change, KeyValue, Revision } from './key-value.ts'
 import { Keys, type KeyTable, kvsOf } from './keys.ts'
 import { type Lease, Leases, type LeaseTable } from './leases.ts'
+import type { MemberUrls } from './members.ts'
 import { type ReadOp, readIn, type StoreOp, type StoreValue } from './operation.ts'
-import { changeBytes, kvBytes, opBytes, valueBytes } from './size.ts'
+import { changeBytes, commandBytes, kvBytes, memberBytes, valueBytes } from './size.ts'
 import {
   isOperation,
   isStoreValue,
   keyChange,
   keyValue,
   leaseState,
+  memberUrls,
   operation,
 } from './well-formed.ts'
 
@@ -26,11 +36,15 @@ export interface StoreState {
   readonly keys: KeyTable
   readonly history: SavedHistory
   readonly leases: LeaseTable
+  /** Missing until a member has published its URLs. */
+  readonly members?: readonly MemberUrls[]
+  /** Missing unless the alarm is raised. */
+  readonly noSpace?: boolean
 }
 
 /** The smallest piece of a store on its way to a follower. */
 export type Item =
-  /** The counters of a store, the number of its first change, and when its leases were renewed. */
+  /** The small fields of a store, the number of its first change, and when its leases were renewed. */
   | ({
       readonly type: 'store'
       readonly first: number
@@ -40,7 +54,7 @@ export type Item =
   | { readonly type: 'change'; readonly change: Change }
   | { readonly type: 'lease'; readonly lease: Lease }
 
-type Counters = Pick<StoreState, 'revision' | 'compacted' | 'now'>
+type Counters = Pick<StoreState, 'revision' | 'compacted' | 'now' | 'members' | 'noSpace'>
 
 const storeItem = oneOfTypes({
   store: {
@@ -49,6 +63,8 @@ const storeItem = oneOfTypes({
     now: count,
     first: count,
     renewedAt: optional(count),
+    members: optional(listOf(memberUrls)),
+    noSpace: optional(flag),
   },
   key: { kv: keyValue },
   change: { change: keyChange },
@@ -73,7 +89,7 @@ export const storeFormat: Format<StoreOp, StoreValue, StoreState, ReadOp> = {
   explain: (value) => operation(value) ?? ' must only read',
   queryIn: readIn,
   isUrgent: ({ type }) => type === 'keep-alive',
-  commandBytes: opBytes,
+  commandBytes,
   resultBytes: valueBytes,
   pieces,
 }
@@ -83,10 +99,10 @@ export const storeFormat: Format<StoreOp, StoreValue, StoreState, ReadOp> = {
  * items.
  */
 export function* itemsOf(state: StoreState, skip = 0): Generator<Item> {
-  const { revision, compacted, now, keys, history, leases } = state
+  const { keys, history, leases, ...counters } = state
   const { renewedAt = 0 } = leases
   if (skip === 0) {
-    yield { type: 'store', revision, compacted, now, first: history.first, renewedAt }
+    yield { type: 'store', ...counters, first: history.first, renewedAt }
   }
   let left = Math.max(0, skip - 1)
   for (const kv of kvsOf(keys, left)) yield { type: 'key', kv }
@@ -106,10 +122,10 @@ class StoreAssembly {
   add(item: Item): void {
     switch (item.type) {
       case 'store': {
-        const { revision, compacted, now, first, renewedAt = 0 } = item
+        const { type: _, first, renewedAt = 0, ...counters } = item
         this.#history.beginAt(first)
         this.#leases.renewAll(renewedAt)
-        this.#counters = { revision, compacted, now }
+        this.#counters = counters
         return
       }
       case 'key':
@@ -137,6 +153,7 @@ function itemBytes(item: Item): number {
     case 'change':
       return changeBytes(item.change)
     case 'store':
+      return (item.members ?? []).reduce((sum, member) => sum + memberBytes(member), 64)
     case 'lease':
       return 64
     default:

@@ -137,3 +137,13 @@ export class Keys {
 export function* kvsOf({ order, values }: KeyTable, skip = 0): Generator<KeyValue> {
   for (const [, place] of pairsOf(order, skip)) yield valueAt(values, place)
 }
+
+/** The first keys in their order with their values, at most so many. */
+export function firstKvs(keys: KeyTable, keysMax: number): readonly KeyValue[] {
+  const kvs: KeyValue[] = []
+  for (const kv of kvsOf(keys)) {
+    if (kvs.length >= keysMax) break
+    kvs.push(kv)
+  }
+  return kvs
+}

@@ -4,7 +4,7 @@
  * anything is done.
  */
 import { unreachable } from '@lockstep/process'
-import type { WorkLimits } from './config.ts'
+import type { StoreLimits, WorkLimits } from './config.ts'
 import type { History } from './history.ts'
 import type { Revision } from './key-value.ts'
 import type { KeyTable } from './keys.ts'
@@ -14,7 +14,8 @@ import { countIn, keysIn, readRange } from './read-range.ts'
 import { kvBytes, opBytes } from './size.ts'
 
 /** The limit that a refusal names. */
-export function limitBehind(code: RefusalCode, limits: WorkLimits): number | undefined {
+export function limitBehind(code: RefusalCode, limits: StoreLimits): number | undefined {
+  if (code === 'no-space') return limits.quotaBytes
   if (code === 'too-many-keys') return limits.readKeysMax
   if (code === 'too-many-removals' || code === 'lease-full') return limits.removedKeysMax
   return code === 'too-large' ? limits.answerBytesMax : undefined

@@ -23,6 +23,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly node: RaftNode
   readonly #context: StoreContext
   readonly #watches: Watches
+  #observer: (() => void) | undefined
 
   constructor(
     context: StoreContext,
@@ -74,6 +75,18 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
   flush(): void {
     this.node.flush()
     this.#watches.flush()
+    this.#observer?.()
+  }
+
+  /**
+   * Calls a gateway after each turn and before each compaction, so that it sees every change in the
+   * history. The observer must not throw. It replaces the one before.
+   *
+   * @internal
+   */
+  observe(observer: (() => void) | undefined): void {
+    this.#observer = observer
+    this.store.onCompacting = observer
   }
 
   stop(finished: () => void): void {

@@ -1,5 +1,6 @@
 import { type Milliseconds, unreachable } from '@lockstep/process'
 import type { KeyValue, Revision } from './key-value.ts'
+import type { MemberUrls } from './members.ts'
 import type { KeyRange } from './range.ts'
 
 /** An operation on one key. Keys and values are strings; `null` means a missing key. */
@@ -119,6 +120,10 @@ export type StoreOp =
   | { readonly type: 'keep-alive'; readonly lease: number }
   | { readonly type: 'time-to-live'; readonly lease: number; readonly keys?: boolean }
   | { readonly type: 'leases' }
+  /** Raises or clears the alarm that refuses all writes which take space. */
+  | { readonly type: 'alarm'; readonly noSpace: boolean }
+  /** Tells all nodes where a member is reached. */
+  | { readonly type: 'publish'; readonly member: MemberUrls }
 
 /** The answer to a range. */
 export interface RangeResult {
@@ -196,6 +201,8 @@ export type RefusalCode =
   | 'not-a-counter'
   /** The answer would be too large. */
   | 'too-large'
+  /** The store has reached its quota, and the alarm is not cleared yet. */
+  | 'no-space'
 
 /** A refusal, with the store's revision and how far it is compacted. */
 export interface Refused {
@@ -244,6 +251,8 @@ export interface AnswerTo {
   'keep-alive': ValueOf<'keep-alive'>
   'time-to-live': TimeToLive
   leases: ValueOf<'leases'>
+  alarm: ValueOf<'done'>
+  publish: ValueOf<'done'>
 }
 
 /** Whether a value can answer an operation of this type. */
@@ -259,6 +268,8 @@ const simpleAnswers: Readonly<Partial<Record<StoreOp['type'], StoreValue['type']
   put: 'done',
   delete: 'deleted',
   cas: 'swapped',
+  alarm: 'done',
+  publish: 'done',
 }
 
 /** An operation that may be one that only reads. */
@@ -285,6 +296,8 @@ export function readIn(op: StoreOp): ReadOp | undefined {
     case 'grant':
     case 'revoke':
     case 'keep-alive':
+    case 'alarm':
+    case 'publish':
       return undefined
     default:
       return unreachable(op)

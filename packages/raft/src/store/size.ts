@@ -1,15 +1,33 @@
 import { unreachable } from '@lockstep/process'
 import { textBytes } from '@lockstep/process/validation'
 import type { Change, KeyValue } from './key-value.ts'
+import type { MemberUrls } from './members.ts'
 import type { Compare, StoreOp, StoreValue, TxnOp, TxnStep, TxnStepResult } from './operation.ts'
 
-/** About how many bytes an operation takes on the wire. */
-export function opBytes(op: StoreOp | TxnStep): number {
+/**
+ * What a command counts towards the limit of an entry. Bytes are stored as Latin-1 characters, which
+ * count as one each, although those from 128 on take two on the wire.
+ */
+export function commandBytes(op: StoreOp): number {
+  return opBytes(op, storedBytes)
+}
+
+function storedBytes(text: string): number {
+  let bytes = textBytes(text)
+  if (bytes === text.length) return bytes
+  for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) >> 7 === 1) bytes--
+  return bytes
+}
+
+type Measure = (text: string) => number
+
+/** About how many bytes an operation takes on the wire, or with another measure of its values. */
+export function opBytes(op: StoreOp | TxnStep, measure: Measure = textBytes): number {
   switch (op.type) {
     case 'put':
-      return textBytes(op.key) + textBytes(op.value ?? '')
+      return textBytes(op.key) + measure(op.value ?? '')
     case 'cas':
-      return textBytes(op.key) + textBytes(op.from ?? '') + textBytes(op.to)
+      return textBytes(op.key) + measure(op.from ?? '') + measure(op.to)
     case 'increment':
       return 16 + textBytes(op.key)
     case 'get':
@@ -19,14 +37,17 @@ export function opBytes(op: StoreOp | TxnStep): number {
     case 'delete-range':
       return 64 + textBytes(op.key) + textBytes(op.end ?? '')
     case 'txn':
-      return txnBytes(op)
+      return txnBytes(op, measure)
     case 'compact':
     case 'grant':
     case 'revoke':
     case 'keep-alive':
     case 'time-to-live':
     case 'leases':
+    case 'alarm':
       return 16
+    case 'publish':
+      return memberBytes(op.member)
     default:
       return unreachable(op)
   }
@@ -74,6 +95,11 @@ export function changeBytes({ before, after }: Change): number {
   return 24 + kvBytes(before) + kvBytes(after)
 }
 
+/** About how many bytes the URLs of a member take in a message. */
+export function memberBytes(member: MemberUrls): number {
+  return textBytes(JSON.stringify(member))
+}
+
 /** The most bytes that the id of a lease takes in a message. */
 export const leaseIdBytesMax = 9
 
@@ -90,16 +116,14 @@ export function heldChangeBytes({ before, after }: Change): number {
   return 24 + heldKvBytes(before) + heldKvBytes(after)
 }
 
-function txnBytes({ compare, success, failure }: TxnOp): number {
+function txnBytes({ compare, success, failure }: TxnOp, measure: Measure): number {
   let bytes = 32
-  for (const one of compare) bytes += compareBytes(one)
-  for (const step of success) bytes += 32 + opBytes(step)
-  for (const step of failure) bytes += 32 + opBytes(step)
+  for (const one of compare) bytes += compareBytes(one, measure)
+  for (const step of success) bytes += 32 + opBytes(step, measure)
+  for (const step of failure) bytes += 32 + opBytes(step, measure)
   return bytes
 }
 
-function compareBytes({ key, end, than }: Compare): number {
-  return (
-    48 + textBytes(key) + textBytes(end ?? '') + (typeof than === 'string' ? textBytes(than) : 8)
-  )
+function compareBytes({ key, end, than }: Compare, measure: Measure): number {
+  return 48 + textBytes(key) + textBytes(end ?? '') + (typeof than === 'string' ? measure(than) : 8)
 }

@@ -7,10 +7,12 @@ import { type StoreLimits, storeLimitsOf } from './config.ts'
 import { storeFormat, type StoreState } from './format.ts'
 import { History, type SavedHistory } from './history.ts'
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
-import { Keys, type KeyTable, kvsOf } from './keys.ts'
+import { Keys, firstKvs, type KeyTable, kvsOf } from './keys.ts'
+import { leaseAnswer } from './lease-answers.ts'
 import { type Lease, Leases, type LeaseTable } from './leases.ts'
+import { type MemberUrls, withMember } from './members.ts'
+import { missedBy, wrongRevision } from './missing.ts'
 import type {
-  Compare,
   DeleteRangeStep,
   KvValue,
   PutStep,
@@ -20,16 +22,16 @@ import type {
   Refused,
   StoreOp,
   StoreValue,
-  TimeToLive,
   TxnOp,
   TxnResult,
   TxnStep,
   TxnStepResult,
 } from './operation.ts'
 import { excessOfConditions, excessOfSteps, limitBehind } from './limits.ts'
+import { growthOf, leaseBytes } from './quota.ts'
 import { keysIn, readRange } from './read-range.ts'
-import { heldKvBytes, leaseIdBytesMax, valueBytes } from './size.ts'
-import { holds, stepsTaken, wrongWith, wrongWithStep } from './txn.ts'
+import { heldKvBytes } from './size.ts'
+import { decided, holds, stepsTaken, wrongWith, wrongWithStep } from './txn.ts'
 
 /** The longest lease: nine billion seconds. */
 const ttlMaxMs = 9e12
@@ -63,6 +65,8 @@ export interface StoreBytes {
 export class Store implements StateMachine<StoreOp, StoreValue, StoreState, ReadOp> {
   readonly format: typeof storeFormat = storeFormat
   readonly limits: Limits
+  /** Called before a compaction, so that watchers can take the changes that it removes. */
+  onCompacting: (() => void) | undefined
   readonly #keys: Keys = new Keys()
   readonly #history: History = new History()
   readonly #leases: Leases = new Leases()
@@ -70,6 +74,8 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #revision: Revision = 1
   #compacted: Revision = 0
   #now: Milliseconds = 0
+  #members: readonly MemberUrls[] = []
+  #noSpace = false
   /** Whether the next revision has begun: something was written under it. */
   #isWriting = false
   /** `undefined` after `restore`, until somebody asks. */
@@ -100,6 +106,22 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
       for (const kv of kvsOf(this.#keys.table)) this.#keyBytes += heldKvBytes(kv)
     }
     return { keys: this.#keyBytes, history: this.#history.bytes }
+  }
+
+  /** The bytes that count towards the quota. */
+  get usedBytes(): number {
+    const { keys, history } = this.bytes
+    return keys + history + leaseBytes * this.#leases.size
+  }
+
+  /** Whether the alarm is raised that refuses all writes which take space. */
+  get noSpace(): boolean {
+    return this.#noSpace
+  }
+
+  /** The members that have published their URLs, also removed ones. */
+  get members(): readonly MemberUrls[] {
+    return this.#members
   }
 
   /** The revision of the newest change. */
@@ -134,12 +156,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
 
   /** The first keys in their order with their values, at most so many. */
   first(keysMax: number): Readonly<Record<string, string>> {
-    const some: (readonly [string, string])[] = []
-    for (const { key, value } of kvsOf(this.#keys.table)) {
-      if (some.length >= keysMax) break
-      some.push([key, value])
-    }
-    return Object.fromEntries(some)
+    return Object.fromEntries(firstKvs(this.#keys.table, keysMax).map((kv) => [kv.key, kv.value]))
   }
 
   /** The state as it is now, to look at. Later changes show in it. */
@@ -153,7 +170,9 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /** Goes on from a state that was saved. */
-  restore({ revision, compacted, now, keys, history, leases }: StoreState): void {
+  restore({ revision, compacted, now, keys, history, leases, members, noSpace }: StoreState): void {
+    this.#members = members ?? []
+    this.#noSpace = noSpace === true
     this.#revision = revision
     this.#compacted = compacted
     this.#now = now
@@ -210,6 +229,10 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
    * it never falls.
    */
   apply(op: StoreOp, id: number): StoreValue {
+    if (!this.#hasSpaceFor(op)) {
+      this.#noSpace = true
+      return this.#refused('no-space')
+    }
     switch (op.type) {
       case 'put':
         this.#put(op.key, op.value, 0)
@@ -232,6 +255,12 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
         return this.#revoke(op.lease)
       case 'keep-alive':
         return this.#keepAlive(op.lease)
+      case 'alarm':
+        this.#noSpace = op.noSpace
+        return done
+      case 'publish':
+        this.#members = withMember(this.#members, op.member)
+        return done
       case 'get':
       case 'range':
       case 'time-to-live':
@@ -253,23 +282,32 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
         return held === undefined ? missing : { type: 'value', value: held.value }
       }
       case 'range': {
-        const wrong = wrongWithStep(op) ?? this.#wrongRevision(op)
+        const wrong = wrongWithStep(op) ?? wrongRevision(op, this)
         return wrong === undefined ? this.#range(op) : this.#refused(wrong)
       }
       case 'txn':
         return this.#txn(op)
       case 'time-to-live':
-        return this.#timeToLive(op.lease, op.keys === true, now)
-      case 'leases':
-        return this.#leaseList()
+      case 'leases': {
+        const ground = { leases: this.#leases, revision: this.#revision, now }
+        return leaseAnswer(op, ground, this.#limits.answerBytesMax) ?? this.#refused('too-large')
+      }
       default:
         return unreachable(op)
     }
   }
 
   #stateOf(keys: KeyTable, history: SavedHistory, leases: LeaseTable): StoreState {
-    const { revision, compacted, now } = this
-    return { revision, compacted, now, keys, history, leases }
+    const { revision, compacted, now, members, noSpace } = this
+    const rare = { ...(members.length > 0 && { members }), ...(noSpace && { noSpace }) }
+    return { revision, compacted, now, keys, history, leases, ...rare }
+  }
+
+  #hasSpaceFor(op: StoreOp): boolean {
+    const { quotaBytes } = this.#limits
+    if (quotaBytes === undefined) return !this.#noSpace || growthOf(op) === 0
+    const growth = growthOf(op)
+    return growth === 0 || (!this.#noSpace && this.usedBytes + growth <= quotaBytes)
   }
 
   /** Ends the revision if something was written under it. */
@@ -333,10 +371,12 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     const crowded = excessOfConditions(op, this.#keys.table, this.#limits)
     if (crowded !== undefined) return this.#refused(crowded)
     // All conditions see the state before the transaction, so they are decided before it begins.
-    const succeeds = this.#decided(op)
+    const succeeds = decided(op, (txn) => this.succeeds(txn))
     const steps = [...stepsTaken([op], succeeds)]
+    const { removedKeysMax } = this.#limits
+    const held = { revisions: this, keys: this.#keys, leases: this.#leases, removedKeysMax }
     for (const step of steps) {
-      const missed = this.#missedBy(step)
+      const missed = missedBy(step, held)
       if (missed !== undefined) return this.#refused(missed)
     }
     const ground = { keys: this.#keys.table, history: this.#history, revision: this.#revision }
@@ -345,24 +385,9 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     return this.#committed(this.#take(op, succeeds))
   }
 
-  /** Decides the conditions of a transaction, and of those within it. */
-  #decided(op: TxnOp): (txn: TxnOp) => boolean {
-    const decided = new Map<TxnOp, boolean>()
-    const decide = (txn: TxnOp): void => {
-      decided.set(txn, this.succeeds(txn))
-      for (const step of [...txn.success, ...txn.failure]) if (step.type === 'txn') decide(step)
-    }
-    decide(op)
-    return (txn) => decided.get(txn) === true
-  }
-
   /** Whether all conditions of a transaction hold now. */
   succeeds(txn: TxnOp): boolean {
-    return txn.compare.every((compare) => this.#holds(compare))
-  }
-
-  #holds(compare: Compare): boolean {
-    return holds(compare, keysIn(this.#keys.table, compare))
+    return txn.compare.every((compare) => holds(compare, keysIn(this.#keys.table, compare)))
   }
 
   #take(op: TxnOp, succeeds: (txn: TxnOp) => boolean): TxnResult {
@@ -409,7 +434,10 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #compact(revision: Revision): StoreValue {
     if (revision <= this.#compacted) return this.#refused('compacted')
     if (revision > this.#revision) return this.#refused('future-revision')
+    this.onCompacting?.()
     this.#compacted = revision
+    // A full store takes no writes, so it cannot wait for them to remove the changes bit by bit.
+    if (this.#limits.quotaBytes !== undefined) this.#history.forget(revision, Infinity)
     return { type: 'compact', revision: this.#revision }
   }
 
@@ -438,52 +466,12 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     return { type: 'keep-alive', revision, ttlMs: lease.ttlMs }
   }
 
-  #timeToLive(id: number, withKeys: boolean, now: Milliseconds): TimeToLive | Refused {
-    const lease = this.#leases.get(id)
-    const { revision } = this
-    if (lease === undefined) return { type: 'time-to-live', revision, ttlMs: -1, grantedMs: 0 }
-    const ttlMs = Math.max(0, this.#leases.expiryOf(lease) - now)
-    const answer = { type: 'time-to-live', revision, ttlMs, grantedMs: lease.ttlMs } as const
-    if (!withKeys) return answer
-    const full = { ...answer, keys: this.#leases.keysOf(id) }
-    return this.#isTooLarge(valueBytes(full)) ?? full
-  }
-
-  #leaseList(): StoreValue {
-    const excess = this.#isTooLarge(leaseIdBytesMax * this.#leases.size)
-    return excess ?? { type: 'leases', revision: this.#revision, leases: this.#leases.ids }
-  }
-
-  /** The refusal of a read whose answer has so many bytes; `undefined` if it may have them. */
-  #isTooLarge(bytes: number): Refused | undefined {
-    return bytes > this.#limits.answerBytesMax ? this.#refused('too-large') : undefined
-  }
-
   /** Removes the keys of a lease, in one revision, and the lease. Returns how many keys it had. */
   #end(lease: Lease): number {
     const keys = this.#leases.keysOf(lease.id)
     for (const key of keys) this.#remove(key)
     this.#leases.delete(lease)
     return this.#committed(keys.length)
-  }
-
-  #wrongRevision({ revision = 0 }: RangeOp): RefusalCode | undefined {
-    if (revision === 0) return undefined
-    if (revision > this.#revision) return 'future-revision'
-    return revision < this.#compacted ? 'compacted' : undefined
-  }
-
-  /** The refusal of a step whose revision, key or lease is missing. */
-  #missedBy(step: Exclude<TxnStep, TxnOp>): RefusalCode | undefined {
-    if (step.type === 'range') return this.#wrongRevision(step)
-    if (step.type === 'delete-range') return undefined
-    const { key, lease = 0, ignoreValue, ignoreLease } = step
-    const held = this.#keys.get(key)
-    const mustExist = ignoreValue === true || ignoreLease === true
-    if (mustExist && held === undefined) return 'key-not-found'
-    if (lease === 0 || held?.lease === lease) return undefined
-    if (this.#leases.get(lease) === undefined) return 'lease-not-found'
-    return this.#leases.keyCount(lease) < this.#limits.removedKeysMax ? undefined : 'lease-full'
   }
 
   #refused(code: RefusalCode): Refused {

@@ -30,6 +30,10 @@ export function askedText(op: StoreOp): string {
       return `time to live of lease ${op.lease}`
     case 'leases':
       return 'list leases'
+    case 'alarm':
+      return op.noSpace ? 'raise the NOSPACE alarm' : 'clear the NOSPACE alarm'
+    case 'publish':
+      return `publish the URLs of ${op.member.id}`
     default:
       return unreachable(op)
   }

@@ -89,6 +89,17 @@ function holdsFor({ is, than }: Compare, found: string | number): boolean {
   }
 }
 
+/** Decides the conditions of a transaction, and of those within it, and remembers the decisions. */
+export function decided(op: TxnOp, succeeds: (txn: TxnOp) => boolean): (txn: TxnOp) => boolean {
+  const decisions = new Map<TxnOp, boolean>()
+  const decide = (txn: TxnOp): void => {
+    decisions.set(txn, succeeds(txn))
+    for (const step of [...txn.success, ...txn.failure]) if (step.type === 'txn') decide(step)
+  }
+  decide(op)
+  return (txn) => decisions.get(txn) === true
+}
+
 /** A transaction whose conditions were decided before. */
 export function settledTxn(txn: TxnOp, succeeds: boolean): TxnOp {
   const never: Compare = { key: '\0', target: 'version', is: 'less', than: 0 }

@@ -1,8 +1,7 @@
 import type { Snapshot } from '../core/snapshot.ts'
 import type { RaftView } from '../core/view.ts'
 import type { StoreState } from './format.ts'
-import type { KeyValue } from './key-value.ts'
-import { kvsOf } from './keys.ts'
+import { firstKvs } from './keys.ts'
 import type { StoreOp } from './operation.ts'
 import type { Store, StoreBytes } from './store.ts'
 
@@ -47,17 +46,11 @@ function savedOf(
   { term, state }: Snapshot<StoreState>,
   store: Store,
 ): NonNullable<StoreView['saved']> {
-  const live = firstOf(store.state)
-  const kvs = firstOf(state.machine).map((kv) => ({
+  const live = firstKvs(store.state.keys, savedKeysMax)
+  const kvs = firstKvs(state.machine.keys, savedKeysMax).map((kv) => ({
     key: kv.key,
     value: kv.value,
     isShared: live.includes(kv),
   }))
   return { term, kvs }
-}
-
-function firstOf({ keys }: StoreState): readonly KeyValue[] {
-  const kvs: KeyValue[] = []
-  for (const kv of kvsOf(keys)) if (kvs.push(kv) === savedKeysMax) break
-  return kvs
 }

@@ -83,6 +83,16 @@ function txnOf(levels: number): KnownFields {
 
 const lease: KnownFields = { lease: count }
 
+const short: Check = (value) =>
+  isText(value) && value.length <= 256 ? undefined : ' must be a text of at most 256 characters'
+
+/** The URLs of a member. */
+export const memberUrls: Check = record({
+  id: short,
+  peerUrls: listOf(short, 8),
+  clientUrls: listOf(short, 8),
+})
+
 /** An operation of the store. */
 export const operation: Check = oneOfTypes({
   get: { key: text },
@@ -98,6 +108,8 @@ export const operation: Check = oneOfTypes({
   'keep-alive': lease,
   'time-to-live': { ...lease, keys: optional(flag) },
   leases: {},
+  alarm: { noSpace: flag },
+  publish: { member: memberUrls },
 })
 
 /** Whether a value of unknown origin is an operation of the store, possible in itself. */

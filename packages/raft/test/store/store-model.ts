@@ -94,6 +94,9 @@ export class StoreModel {
       case 'keep-alive':
       case 'time-to-live':
         return this.#lease(op, id)
+      case 'alarm':
+      case 'publish':
+        return { type: 'done' }
       default:
         return unreachable(op)
     }

@@ -11,6 +11,7 @@ const kinds: Readonly<Record<string, ErrorKind>> = {
   'unreachable-quorum': 'unavailable',
   overloaded: 'exhausted',
   'lease-full': 'exhausted',
+  'no-space': 'exhausted',
   'change-under-way': 'conflict',
   'not-caught-up': 'conflict',
   'already-a-member': 'conflict',

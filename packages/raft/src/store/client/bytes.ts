@@ -6,7 +6,7 @@ const chunkBytes = 8192
 
 /**
  * The text that stands for bytes in the store: one character for each byte (Latin-1). Such texts
- * compare and sort as their bytes do. A byte from 128 on counts as two towards the limits of size.
+ * compare and sort as their bytes do. Each byte counts as one towards `entryBytesMax`.
  */
 export function textOfBytes(bytes: Uint8Array): string {
   let text = ''

@@ -27,6 +27,7 @@ const texts: Readonly<Record<RefusalCode, string>> = {
   'lease-full': 'the lease has too many keys: spread them over several leases',
   'not-a-counter': 'a counter holds a whole number in decimal digits, between -2^52 and 2^52',
   'too-large': 'the answer would be too large: ask for less at once',
+  'no-space': 'the store is full: compact its history or remove keys, and then clear the alarm',
 }
 
 /** How an operation of the store ended. */
@@ -61,6 +62,6 @@ export function refusedOutcome(refused: Refused): StoreOutcome<never> {
       ? `; revisions ${Math.max(1, compacted)} to ${revision} can be read`
       : max === undefined
         ? ''
-        : `; the most is ${max}${code === 'too-large' ? ' bytes' : ''}`
+        : `; the most is ${max}${code === 'too-large' || code === 'no-space' ? ' bytes' : ''}`
   return { type: 'failed', code, text: `nothing was done: ${texts[code]}${where}` }
 }

@@ -1,0 +1,41 @@
+import type { Revision } from './key-value.ts'
+import type { Keys } from './keys.ts'
+import type { Leases } from './leases.ts'
+import type { RangeOp, RefusalCode, TxnOp, TxnStep } from './operation.ts'
+
+/** The oldest and the newest revision that can be read. */
+interface Revisions {
+  readonly compacted: Revision
+  readonly revision: Revision
+}
+
+/** What a step may name, and the most keys of a lease. */
+interface Held {
+  readonly revisions: Revisions
+  readonly keys: Keys
+  readonly leases: Leases
+  readonly removedKeysMax: number
+}
+
+/** The refusal of a range whose revision is missing. */
+export function wrongRevision({ revision = 0 }: RangeOp, held: Revisions): RefusalCode | undefined {
+  if (revision === 0) return undefined
+  if (revision > held.revision) return 'future-revision'
+  return revision < held.compacted ? 'compacted' : undefined
+}
+
+/** The refusal of a step whose revision, key or lease is missing. */
+export function missedBy(
+  step: Exclude<TxnStep, TxnOp>,
+  { revisions, keys, leases, removedKeysMax }: Held,
+): RefusalCode | undefined {
+  if (step.type === 'range') return wrongRevision(step, revisions)
+  if (step.type === 'delete-range') return undefined
+  const { key, lease = 0, ignoreValue, ignoreLease } = step
+  const held = keys.get(key)
+  const mustExist = ignoreValue === true || ignoreLease === true
+  if (mustExist && held === undefined) return 'key-not-found'
+  if (lease === 0 || held?.lease === lease) return undefined
+  if (leases.get(lease) === undefined) return 'lease-not-found'
+  return leases.keyCount(lease) < removedKeysMax ? undefined : 'lease-full'
+}

@@ -1,0 +1,81 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { replicatedStore, storeDefaults, textOfBytes } from '../../src/index.ts'
+import { itemsOf, type StoreState, storeFormat } from '../../src/store/format.ts'
+import type { StoreOp } from '../../src/store/operation.ts'
+import { Store } from '../../src/store/store.ts'
+import { mutant } from '../mutant.ts'
+import { operation } from './operations.ts'
+
+const limits = { ...storeDefaults, historyRevisions: Infinity, quotaBytes: 900 }
+const put: StoreOp = { type: 'put', key: 'a', value: 'x'.repeat(100) }
+const url = fc.array(fc.constantFrom('http://a', 'http://b'), { maxLength: 2 })
+const upkeep: fc.Arbitrary<StoreOp> = fc.oneof(
+  fc.record({ type: fc.constant('alarm'), noSpace: fc.boolean() }),
+  fc.record({
+    type: fc.constant('publish'),
+    member: fc.record({ id: fc.constantFrom('n1', 'n2'), peerUrls: url, clientUrls: url }),
+  }),
+)
+const operations = fc.array(fc.oneof({ weight: 5, arbitrary: operation }, upkeep), {
+  size: 'medium',
+})
+
+function sent(state: StoreState): StoreState {
+  const assembly = storeFormat.pieces.assemble()
+  for (const item of structuredClone([...itemsOf(state)])) {
+    expect(storeFormat.pieces.isPiece(item)).toBe(true)
+    assembly.add(item)
+  }
+  return assembly.build()
+}
+
+function goesOnAlike(copy: (state: StoreState) => StoreState) {
+  return fc.property(operations, operations, (before, after) => {
+    const [leader, follower] = [new Store(limits), new Store(limits)]
+    for (const [at, op] of before.entries()) leader.apply(op, at + 1)
+    follower.restore(copy(leader.save()))
+    for (const op of after) expect(follower.apply(op, 500)).toEqual(leader.apply(op, 500))
+    expect([follower.usedBytes, follower.members]).toEqual([leader.usedBytes, leader.members])
+  })
+}
+
+test('a node that got a snapshot refuses the same writes, and knows the same members', () => {
+  fc.assert(goesOnAlike(sent), { numRuns: 50 })
+})
+
+test('a node that forgets the alarm does not', () => {
+  const forgetful = goesOnAlike((state) => ({ ...state, noSpace: false }))
+  expect(fc.check(forgetful, mutant).failed).toBe(true)
+})
+
+test('a full store takes writes again after a compaction, once its alarm is cleared', () => {
+  const store = new Store(limits)
+  const answers = Array.from({ length: 5 }, () => store.apply(put, 1))
+  expect(answers.at(-1)).toMatchObject({ code: 'no-space', max: 900 })
+  expect(store.apply({ type: 'grant', lease: 0, ttlMs: 1 }, 1)).toMatchObject({ code: 'no-space' })
+  expect(store.apply({ type: 'delete', key: 'a' }, 1)).toMatchObject({ existed: true })
+  store.apply({ type: 'compact', revision: store.revision }, 1)
+  expect(store.usedBytes).toBeLessThan(200)
+  expect(store.apply(put, 1)).toMatchObject({ code: 'no-space' })
+  store.apply({ type: 'alarm', noSpace: false }, 1)
+  expect(store.apply(put, 1)).toEqual({ type: 'done' })
+})
+
+test('without a quota, limits and snapshots have no field that an earlier release lacks', () => {
+  const store = new Store(storeDefaults)
+  expect(store.limits).not.toHaveProperty('quotaBytes')
+  expect([...itemsOf(store.save())]).toStrictEqual([
+    { type: 'store', revision: 1, compacted: 0, now: 0, first: 0, renewedAt: 0 },
+  ])
+  expect(() => replicatedStore({ nodes: ['n1'], quotaBytes: Number.NaN })).toThrow('quotaBytes')
+})
+
+test('every byte of a value counts once', () => {
+  fc.assert(
+    fc.property(fc.uint8Array(), (bytes) => {
+      const value = textOfBytes(bytes)
+      expect(storeFormat.commandBytes({ type: 'put', key: 'k', value })).toBe(1 + bytes.length)
+    }),
+  )
+})
