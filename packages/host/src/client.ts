@@ -1,4 +1,5 @@
 import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
+import type { SecureContextOptions } from 'node:tls'
 import {
   type Message,
   type Milliseconds,
@@ -19,7 +20,10 @@ import { linkUrls, tryLinkUrl } from './links/address.ts'
 import { Link, type LinkEvents } from './links/link.ts'
 import { limitRules, limitsOf } from './links/limits.ts'
 import { secretKey } from './links/secret.ts'
+import { credentialsOf, type TlsOptions, tlsRule } from './links/tls.ts'
 import { isUnanswered, type NumberedMessage, wireVersion } from './links/wire.ts'
+import type { RunningNode } from './node.ts'
+import type { Attachment } from './router.ts'
 import { Turn } from './turn.ts'
 
 /** Says who connects, and to which nodes. */
@@ -37,6 +41,14 @@ export interface ClientOptions {
    * messages.
    */
   readonly secret?: string
+  /** Encrypts all links, whatever the scheme of their addresses. `{}` trusts the public authorities. */
+  readonly tls?: TlsOptions | undefined
+  /**
+   * A node in this process, which is called without a socket. Never call it within one of its steps.
+   *
+   * @internal
+   */
+  readonly beside?: RunningNode
   /** The shapes of the most frequent requests. */
   readonly shapes?: Shapes
   /** Called each time a node refuses this client. `text` says how to fix the cause. */
@@ -64,6 +76,8 @@ const rules: OptionRules<ClientOptions> = {
   cluster: option.required(option.text),
   nodes: option.required(option.any),
   secret: option.text,
+  tls: tlsRule,
+  beside: option.having('attach'),
   shapes: option.any,
   onRefused: option.callback,
   idleMs: option.duration(),
@@ -82,7 +96,7 @@ export interface LiveClient extends Port, AsyncDisposable {
  * Makes a client that dials each node and gets the replies on the same links. The links connect in
  * the background.
  *
- * @throws `HostError` with code `bad-address`, `bad-limit`, `bad-secret` or `bad-shapes` if an
+ * @throws `HostError` with code `bad-address`, `bad-limit`, `bad-secret`, `bad-tls` or `bad-shapes` if an
  * option is not valid.
  */
 export function connectClient(options: ClientOptions): LiveClient {
@@ -107,6 +121,8 @@ class Client implements LiveClient {
   readonly #options: ClientOptions
   readonly #onRefused: ClientOptions['onRefused']
   readonly #secret: KeyObject | undefined
+  readonly #credentials: SecureContextOptions | undefined
+  readonly #attachment: Attachment | undefined
   readonly #clock = new HostClock()
   readonly #draws: Draws
   readonly #links = new Map<NodeId, Link>()
@@ -133,9 +149,11 @@ class Client implements LiveClient {
     this.#options = options
     this.#onRefused = options.onRefused && guarded('onRefused', options.onRefused)
     this.#secret = secretKey(options.secret)
+    this.#credentials = options.tls && credentialsOf(options.tls)
     codecOf(options.shapes)
     this.#draws = new Draws(options.seed ?? randomInt(2 ** 32), this.id)
     this.setNodes(options.nodes)
+    this.#attachment = options.beside?.attach(this.id, (reply) => this.#receive([[0, reply]]))
     const { idleMs } = options
     this.#sweeping =
       idleMs === undefined ? undefined : setInterval(() => this.#sweep(), idleMs).unref()
@@ -167,6 +185,7 @@ class Client implements LiveClient {
       const message = { ...request, id }
       // The request must not wait for the next attempt: the caller takes it for never sent.
       if (this.#refusals.has(to)) this.#dropped(message)
+      else if (to === this.#options.beside?.id) this.#attachment?.send(++this.#sent, message)
       else this.#links.get(to)?.send(++this.#sent, message)
     })
   }
@@ -213,7 +232,8 @@ class Client implements LiveClient {
 
   #dial(): void {
     const isWanted = (node: NodeId): boolean =>
-      this.#options.idleMs === undefined || this.#used.has(node)
+      node !== this.#options.beside?.id &&
+      (this.#options.idleMs === undefined || this.#used.has(node))
     const nodes = new Map([...this.#given, ...this.#located].filter(([node]) => isWanted(node)))
     const { cluster, shapes } = this.#options
     const limits = limitsOf(this.#options)
@@ -234,7 +254,7 @@ class Client implements LiveClient {
         to,
         ...(shapes === undefined ? {} : { shapes }),
       } as const
-      const introduction = { hello, secret: this.#secret }
+      const introduction = { hello, secret: this.#secret, credentials: this.#credentials }
       this.#links.set(to, new Link(url, introduction, limits, turn, this.#eventsOf(to)))
     }
   }
@@ -263,6 +283,7 @@ class Client implements LiveClient {
   close(): Promise<void> {
     this.#closed = true
     clearInterval(this.#sweeping)
+    this.#attachment?.close()
     for (const link of this.#links.values()) link.close()
     this.#links.clear()
     for (const id of this.#calls.keys()) this.#settle(id, undefined)

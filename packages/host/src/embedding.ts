@@ -8,7 +8,8 @@ import {
   type OptionRules,
 } from '@lockstep/process/async'
 import { connectClient, type LiveClient } from './client.ts'
-import { endpointOf } from './links/address.ts'
+import { endpointOf, tryLinkUrl } from './links/address.ts'
+import { type TlsOptions, tlsRule } from './links/tls.ts'
 import { type NodeOptions, type RunningNode, startNode } from './node.ts'
 
 /** Says where a cluster is. */
@@ -17,8 +18,10 @@ export interface PeerOptions {
   readonly peers: Readonly<Record<NodeId, string>>
   /** The name of the cluster, the same for all nodes and clients. Default: the protocol's name. */
   readonly cluster?: string
-  /** The secret of the cluster. A node needs one to listen beyond its own machine. */
+  /** The secret of the cluster. A node needs one, or `tls` with a `ca`, to listen beyond its own machine. */
   readonly secret?: string | undefined
+  /** Encrypts all links. With a `ca`, nodes admit only the certificates that it has signed. */
+  readonly tls?: TlsOptions | undefined
 }
 
 /** Says which node of a cluster to run. */
@@ -49,6 +52,8 @@ export interface Protocol {
  */
 export interface Embedding<Running = unknown> {
   readonly host: RunningNode
+  /** The node's address in `peers`, with the port on which it listens if that was 0. */
+  readonly url: string
   readonly process: Running
   readonly port: LiveClient
   readonly peers: readonly NodeId[]
@@ -66,6 +71,7 @@ export const peerRules: OptionRules<PeerOptions> = {
       : 'the addresses of at least one node, by id',
   cluster: option.text,
   secret: option.text,
+  tls: tlsRule,
 }
 
 const rules: OptionRules<EmbeddedOptions> = {
@@ -123,8 +129,12 @@ export async function embed<Running extends ReturnType<Build>>(
     build: (context) => (process = build(context)),
   })
   assert(process !== undefined, 'a host that has started has built its process')
-  const port = connectPeers({ ...options, peers: { ...peers, [id]: host.url } }, protocol)
-  return { host, process, port, peers: Object.keys(peers) }
+  const url = new URL(tryLinkUrl(peers[id] ?? '') ?? host.url)
+  if (url.port === '0') url.port = String(host.port)
+  // A certificate names the address that the others dial, and not one such as 0.0.0.0.
+  const own = options.tls === undefined ? host.url : url.href
+  const port = connectPeers({ ...options, peers: { ...peers, [id]: own } }, protocol)
+  return { host, url: url.href, process, port, peers: Object.keys(peers) }
 }
 
 /**
@@ -139,7 +149,7 @@ export function connectPeers(options: PeerOptions, protocol: Protocol): LiveClie
 function linkOptionsOf(
   options: PeerOptions,
   { name, shapes }: Protocol,
-): Pick<NodeOptions, 'cluster' | 'secret' | 'shapes'> {
-  const { cluster = name, secret } = options
-  return secret === undefined ? { cluster, shapes } : { cluster, secret, shapes }
+): Pick<NodeOptions, 'cluster' | 'secret' | 'shapes' | 'tls'> {
+  const { cluster = name, secret, tls } = options
+  return secret === undefined ? { cluster, shapes, tls } : { cluster, secret, shapes, tls }
 }

@@ -1,4 +1,5 @@
 /** How a node serves the clients of another system, such as ZooKeeper's or etcd's, in their own protocol. */
+import type { TlsOptions } from './links/tls.ts'
 import type { RunningNode } from './node.ts'
 
 /** Opens a port for outside clients beside a node. `runNode` of `@lockstep/cluster` takes one. */
@@ -19,6 +20,8 @@ export interface GatewayNode {
   /** The name and the secret of the cluster, for a gateway that connects to other nodes. */
   readonly cluster: string
   readonly secret: string | undefined
+  /** The certificates of the links between nodes, if they use TLS. */
+  readonly tls?: TlsOptions | undefined
   /** Where the gateway listens. Port 0 takes any free one. */
   readonly listen: { readonly host: string; readonly port: number }
   /** Shows a new connection to people. Left out if nobody looks, so that it costs nothing then. */

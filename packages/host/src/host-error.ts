@@ -21,7 +21,9 @@ export type HostErrorCode =
   | 'bad-address'
   /** The given secret is not valid. */
   | 'bad-secret'
-  /** The node would listen beyond this machine, and has no secret. */
+  /** The given certificates cannot be used. */
+  | 'bad-tls'
+  /** The node would listen beyond this machine, and asks for neither a secret nor a certificate. */
   | 'no-secret'
   /** A limit or another option is out of range, of the wrong type, or misspelt. */
   | 'bad-limit'
@@ -45,6 +47,7 @@ const kinds: Readonly<Record<HostErrorCode, ErrorKind>> = {
   'port-taken': 'conflict',
   'bad-address': 'invalid',
   'bad-secret': 'invalid',
+  'bad-tls': 'invalid',
   'no-secret': 'invalid',
   'bad-limit': 'invalid',
   'bad-shapes': 'invalid',

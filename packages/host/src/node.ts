@@ -1,6 +1,6 @@
 import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
 import { mkdir } from 'node:fs/promises'
-import type { Build, Milliseconds, NodeId, Shapes } from '@lockstep/process'
+import type { Build, Message, Milliseconds, NodeId, Shapes } from '@lockstep/process'
 import {
   checkOptions,
   endsWithin,
@@ -23,10 +23,17 @@ import { limitRules, limitsOf } from './links/limits.ts'
 import type { LinkLimits } from './links/link.ts'
 import { secretKey } from './links/secret.ts'
 import { LinkServer } from './links/server.ts'
+import {
+  asksForCertificates,
+  credentialsOf,
+  listeningOptions,
+  type TlsOptions,
+  tlsRule,
+} from './links/tls.ts'
 import { linkPath } from './links/wire.ts'
 import { isLoopback } from './loopback.ts'
 import type { NodeFault } from './node-fault.ts'
-import { Router } from './router.ts'
+import { type Attachment, Router } from './router.ts'
 import { Stall } from './stall.ts'
 import { type NodeEvent, Tracer } from './tracer.ts'
 import { Turn } from './turn.ts'
@@ -46,12 +53,17 @@ export interface NodeOptions {
    * The secret that all peers, clients and control links must know.
    *
    * A link without a proof is closed after a while, and a peer without one gets no messages. The
-   * proof only says who is at the other end. Nothing is encrypted.
+   * proof only says who is at the other end. Only `tls` encrypts.
    */
   readonly secret?: string
+  /**
+   * Encrypts all links, whatever the scheme of their addresses. With a `ca`, the node admits only peers,
+   * clients and control links whose certificates that authority has signed.
+   */
+  readonly tls?: TlsOptions | undefined
   /** The directory for the log and the snapshots of this node alone. Created if missing. */
   readonly directory: string
-  /** The address to listen on. Default: `127.0.0.1`. Any other machine's address needs a secret. */
+  /** The address to listen on. Default: `127.0.0.1`. Any other needs a secret, or `tls` with a `ca`. */
   readonly host?: string
   /** The port to listen on. Default: 0, which takes any free port. */
   readonly port?: number
@@ -105,6 +117,7 @@ const rules: OptionRules<NodeOptions> = {
   id: option.required(option.text),
   cluster: option.required(option.text),
   secret: option.text,
+  tls: tlsRule,
   directory: option.required(option.text),
   host: option.text,
   port: option.count({ min: 0, max: 65_535 }),
@@ -141,6 +154,12 @@ export interface RunningNode extends AsyncDisposable {
    * its requests. Never call it within another step. Work that throws ends the node.
    */
   step(work: () => void): void
+  /**
+   * Links a client in this process. `onReply` is called within a step.
+   *
+   * @internal
+   */
+  attach(client: NodeId, onReply: (reply: Message) => void): Attachment
   /** Returns the process's own view of its state. */
   view(): unknown
   /** Returns the state of the whole node, as a control link gets it. */
@@ -162,7 +181,7 @@ export interface RunningNode extends AsyncDisposable {
  * If the disk fails later, the node ends. It must not answer for data that it cannot keep.
  *
  * @throws `HostError` with one of these codes:
- * - `bad-address`, `bad-limit`, `bad-secret`, `no-secret`, `bad-shapes`: an option is not valid
+ * - `bad-address`, `bad-limit`, `bad-secret`, `bad-tls`, `no-secret`, `bad-shapes`: an option is not valid
  * - `directory-locked`, `port-taken`: another process uses the directory or the port
  * - `disk-full`, `disk-failed`, `wal-corrupt`, `wal-format`: the disk cannot be used
  * - `step-failed`: the process threw in its first step
@@ -170,8 +189,11 @@ export interface RunningNode extends AsyncDisposable {
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
   checkOptions(options, rules, badLimit)
   const secret = secretKey(options.secret)
-  const { host = '127.0.0.1' } = options
-  if (secret === undefined && !isLoopback(host)) throw openToAll(options.id, host)
+  const { host = '127.0.0.1', tls } = options
+  // Bad certificates must be refused before the directory is locked.
+  if (tls !== undefined) listeningOptions(tls)
+  const isGuarded = secret !== undefined || asksForCertificates(tls)
+  if (!isGuarded && !isLoopback(host)) throw openToAll(options.id, host)
   const codec = codecOf(options.shapes)
   const limits = limitsOf(options)
   const lock = await ownedDirectory(options.directory)
@@ -253,6 +275,7 @@ class HostNode implements RunningNode {
       bootId,
       cluster: options.cluster,
       secret,
+      credentials: options.tls && credentialsOf(options.tls),
       limits,
       tracer: this.#tracer,
       turn: this.#turn,
@@ -266,6 +289,7 @@ class HostNode implements RunningNode {
       id: options.id,
       cluster: options.cluster,
       secret,
+      tls: options.tls,
       host: options.host ?? '127.0.0.1',
       port: options.port ?? 0,
       limits,
@@ -290,7 +314,8 @@ class HostNode implements RunningNode {
 
   get url(): string {
     const host = this.#options.host ?? '127.0.0.1'
-    return `ws://${host.includes(':') ? `[${host}]` : host}:${this.port}${linkPath}`
+    const scheme = this.#options.tls === undefined ? 'ws' : 'wss'
+    return `${scheme}://${host.includes(':') ? `[${host}]` : host}:${this.port}${linkPath}`
   }
 
   async start(): Promise<void> {
@@ -343,6 +368,10 @@ class HostNode implements RunningNode {
 
   step(work: () => void): void {
     this.#current?.step(work)
+  }
+
+  attach(client: NodeId, onReply: (reply: Message) => void): Attachment {
+    return this.#router.attach(client, onReply)
   }
 
   view(): unknown {

@@ -1,4 +1,5 @@
 import type { KeyObject } from 'node:crypto'
+import type { SecureContextOptions } from 'node:tls'
 import { type DropReason, dropReasons, type Message, type NodeId } from '@lockstep/process'
 import type { Bundles } from './bundles.ts'
 import { type Codec, codecOf, plain } from './codec.ts'
@@ -22,6 +23,8 @@ export interface RouterOptions {
   readonly bootId: string
   /** The secret that peers must know, if there is one. */
   readonly secret: KeyObject | undefined
+  /** The certificates with which peers are dialled, if the links use TLS. */
+  readonly credentials: SecureContextOptions | undefined
   readonly limits: LinkLimits
   readonly tracer: Tracer
   readonly turn: Turn
@@ -35,9 +38,15 @@ export interface RouterOptions {
   hungUp(peer: NodeId): void
 }
 
+/** The link of a client to a node in its own process. Messages pass by reference, and at once. */
+export interface Attachment {
+  send(number: number, request: Message): void
+  close(): void
+}
+
 interface Client {
   readonly address: string | undefined
-  readonly outbox: Outbox
+  readonly outbox: Pick<Outbox, 'push'>
 }
 
 /**
@@ -135,7 +144,7 @@ export class Router {
 
   #dial(): void {
     if (this.#over) return
-    const { id, cluster, bootId, secret, limits, bundles, codec } = this.#options
+    const { id, cluster, bootId, secret, credentials, limits, bundles, codec } = this.#options
     const { urls: wanted, own } = this.#addresses
     for (const [peer, link] of this.#links) {
       if (wanted.get(peer) === link.url) continue
@@ -158,7 +167,7 @@ export class Router {
         ...(own === undefined ? {} : { address: own }),
         ...(codec === plain ? {} : { shapes: codec.shapes }),
       } as const
-      const link = new Link(url, { hello, secret }, limits, this.#options.turn, {
+      const link = new Link(url, { hello, secret, credentials }, limits, this.#options.turn, {
         onMessages: () => undefined,
         prepared: (messages) => bundles.wrapped(messages),
         onSent: (messages, bytes) => traffic.sent(messages, bytes),
@@ -212,6 +221,15 @@ export class Router {
         this.#tracer.note('slow', { ...link, value: after.slowMs * 1000 })
       if (after.lossShare !== was.lossShare)
         this.#tracer.note('lose', { ...link, value: after.lossShare })
+    }
+  }
+
+  /** Takes a client in this process. */
+  attach(id: NodeId, onReply: (reply: Message) => void): Attachment {
+    this.#clients.set(id, { address: undefined, outbox: { push: (_, reply) => onReply(reply) } })
+    return {
+      send: (number, request) => this.#deliver(id, number, request),
+      close: () => void this.#clients.delete(id),
     }
   }
 

@@ -9,6 +9,15 @@ import { hangUp } from '../links/hang-up.ts'
 import { limitRules, limitsOf } from '../links/limits.ts'
 import { DiallerHandshake, secretKey, unprovenWelcome } from '../links/secret.ts'
 import {
+  credentialsOf,
+  dialledUrl,
+  type TlsOptions,
+  tlsFailureOf,
+  tlsRule,
+  uncertified,
+  uncertifiedStatus,
+} from '../links/tls.ts'
+import {
   controlPath,
   type Hello,
   RefusedSchema,
@@ -55,19 +64,21 @@ interface Waiting {
  * secret of the cluster, if it has one. The connection closes after `silenceMs` without a sign of
  * life, 8,000 by default.
  *
- * @throws `HostError` with code `refused`, `unreachable` or `bad-limit`.
+ * @throws `HostError` with code `refused`, `unreachable`, `bad-limit` or `bad-tls`.
  */
 export async function connectControl(
   url: string,
   cluster: string,
   secret?: string,
-  options: { readonly silenceMs?: Milliseconds } = {},
+  options: { readonly silenceMs?: Milliseconds; readonly tls?: TlsOptions | undefined } = {},
 ): Promise<Control> {
-  checkOptions(options, { silenceMs: limitRules.silenceMs }, badLimit)
+  checkOptions(options, { silenceMs: limitRules.silenceMs, tls: tlsRule }, badLimit)
   const { silenceMs } = limitsOf(options)
   const greeting: Hello = { type: 'hello', version: wireVersion, role: 'control', cluster }
   const shaking = new DiallerHandshake(greeting, secretKey(secret))
-  const socket = new WebSocket(new URL(controlPath, url), socketOptions)
+  const credentials = options.tls && credentialsOf(options.tls)
+  const dialled = dialledUrl(new URL(controlPath, url), credentials)
+  const socket = new WebSocket(dialled, { ...socketOptions, ...credentials })
   // A paused process accepts connections but never answers.
   const patience = setTimeout(() => socket.terminate(), patienceMs)
   return new Promise<Control>((resolve, reject) => {
@@ -92,10 +103,18 @@ export async function connectControl(
     })
     socket.on('open', () => connection.send(plain.encode(shaking.hello)))
     socket.on('error', (error) => {
-      const text = `no node answers at ${url}: ${error.message}`
-      reject(new HostError('unreachable', text, { cause: error }))
+      reject(failureOf(url, error))
     })
   }).finally(() => clearTimeout(patience))
+}
+
+function failureOf(url: string, cause: Error): HostError {
+  const why = cause.message.endsWith(`response: ${uncertifiedStatus}`)
+    ? uncertified
+    : tlsFailureOf(cause)
+  if (why !== undefined)
+    return new HostError('refused', `${url} refused the connection: ${why}`, { cause })
+  return new HostError('unreachable', `no node answers at ${url}: ${cause.message}`, { cause })
 }
 
 function whyNot(frame: unknown): string {

@@ -1,4 +1,5 @@
 import type { KeyObject } from 'node:crypto'
+import type { SecureContextOptions } from 'node:tls'
 import type { Message, Milliseconds } from '@lockstep/process'
 import { backoffMs, type BackoffOptions } from '@lockstep/process/async'
 import * as v from 'valibot'
@@ -9,6 +10,7 @@ import { Connection, type ConnectionEnd, socketOptions } from './connection.ts'
 import { hangUp } from './hang-up.ts'
 import { type OnDropped, Outbox, type OutboxLimits } from './outbox.ts'
 import { DiallerHandshake, unprovenWelcome } from './secret.ts'
+import { dialledUrl, tlsFailureOf, uncertified, uncertifiedStatus } from './tls.ts'
 import {
   type Hello,
   type NumberedMessage,
@@ -27,6 +29,8 @@ export interface Introduction {
   readonly hello: Hello
   /** The secret that the other side must know, if there is one. */
   readonly secret: KeyObject | undefined
+  /** The certificates, if the link uses TLS. */
+  readonly credentials?: SecureContextOptions | undefined
 }
 
 /** The limits of a link. */
@@ -158,8 +162,10 @@ export class Link {
     clearTimeout(this.#retry)
     clearTimeout(this.#handshake)
     const { handshakeMs, messageBytesMax } = this.#limits
-    const socket = new WebSocket(this.url, {
+    const { hello, secret, credentials } = this.#introduction
+    const socket = new WebSocket(dialledUrl(this.url, credentials), {
       ...socketOptions,
+      ...credentials,
       maxPayload: messageBytesMax,
       handshakeTimeout: handshakeMs,
     })
@@ -174,16 +180,21 @@ export class Link {
       },
     })
     this.#connection = connection
-    const { hello, secret } = this.#introduction
     const shaking = new DiallerHandshake(hello, secret)
     this.#shaking = shaking
     // ws limits the time for the WebSocket handshake. This timer limits the time for the welcome
     // after it.
     this.#handshake = setTimeout(() => socket.terminate(), 2 * handshakeMs)
     socket.on('open', () => connection.send(plain.encode(shaking.hello)))
+    socket.on('error', (error) => {
+      const text = tlsFailureOf(error)
+      if (text !== undefined) this.#events.onRefused('bad-tls', text)
+    })
     socket.on('unexpected-response', (_, { statusCode = 0 }) => {
       // A proxy answers from 500 on while the node behind it is down.
-      if (statusCode < 500) {
+      if (statusCode === uncertifiedStatus && credentials !== undefined) {
+        this.#events.onRefused('bad-tls', uncertified)
+      } else if (statusCode < 500) {
         const text = `the address answers with HTTP status ${statusCode}: see that its port and its path are right`
         this.#events.onRefused('not-a-node', text)
       }

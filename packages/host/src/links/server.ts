@@ -1,7 +1,8 @@
 import type { KeyObject } from 'node:crypto'
-import type { IncomingMessage, Server } from 'node:http'
+import type { IncomingMessage, RequestListener, Server } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
+import type { TLSSocket } from 'node:tls'
 import type { Milliseconds, NodeId, Shapes } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import * as v from 'valibot'
@@ -14,6 +15,7 @@ import type { LinkLimits } from './link.ts'
 import { Lobby } from './lobby.ts'
 import { Quotas } from './quotas.ts'
 import { ListenerHandshake, secretTexts } from './secret.ts'
+import { isAdmitted, listeningOptions, type TlsOptions, uncertifiedStatus } from './tls.ts'
 import {
   controlPath,
   goodbyeCode,
@@ -63,13 +65,14 @@ export interface ServerOptions {
   readonly shapes?: Shapes
   /** The secret that the other side must know, if there is one. */
   readonly secret: KeyObject | undefined
+  readonly tls?: TlsOptions | undefined
   /**
    * Takes a connection with a valid hello. Returns the handler of its frames, or refuses the
    * connection and returns `undefined`.
    */
   accept(accepted: AcceptedLink): Handler | undefined
   /** A connection was refused. */
-  onRefused(code: RefusalCode, text: string, hello: Hello | undefined): void
+  readonly onRefused: (code: RefusalCode, text: string, hello: Hello | undefined) => void
   /** An accepted link was closed because it fell silent. */
   onSilent(hello: Hello): void
 }
@@ -110,6 +113,8 @@ export class LinkServer {
   readonly #sockets: WebSocketServer
   readonly #lobby: Lobby
   readonly #quotas: Quotas
+  /** The TCP connections by their two ends. With TLS, a request has another socket, which wraps one of them. */
+  readonly #transports = new Map<string, Socket>()
   #incarnation = 0
 
   constructor(options: ServerOptions) {
@@ -122,9 +127,7 @@ export class LinkServer {
       maxPayload: options.limits.messageBytesMax,
       clientTracking: true,
     })
-    const { handshakeMs } = options.limits
-    const timeouts = { headersTimeout: handshakeMs, connectionsCheckingInterval: handshakeMs }
-    this.#http = createServer(timeouts, (_, response) => {
+    this.#http = httpServerOf(options, (_, response) => {
       response.writeHead(426, { 'content-type': 'text/plain' })
       response.end('This is a Lockstep node. It speaks WebSocket.\n')
     })
@@ -164,7 +167,7 @@ export class LinkServer {
     if (patienceMs > 0) await this.#sayGoodbye(patienceMs)
     for (const connection of this.established) connection.heal()
     for (const socket of this.#sockets.clients) socket.terminate()
-    this.#http.closeAllConnections()
+    for (const transport of this.#transports.values()) transport.destroy()
     await new Promise<void>((resolve) => this.#http.close(() => resolve()))
   }
 
@@ -181,7 +184,12 @@ export class LinkServer {
   }
 
   #enter(transport: Socket): void {
-    transport.once('close', () => this.#lobby.leave(transport))
+    const ends = endsOf(transport)
+    this.#transports.set(ends, transport)
+    transport.once('close', () => {
+      if (this.#transports.get(ends) === transport) this.#transports.delete(ends)
+      this.#lobby.leave(transport)
+    })
     const evicted = this.#lobby.enter(transport)
     if (evicted === undefined) return
     const text = `too many connections have not introduced themselves, so the oldest one from ${evicted.remoteAddress} was closed`
@@ -192,6 +200,13 @@ export class LinkServer {
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     socket.on('error', () => undefined)
     const path = request.url
+    const { tls } = this.#options
+    const secure = request.socket as TLSSocket
+    if (tls !== undefined && !isAdmitted(secure, tls)) {
+      const text = `${secure.remoteAddress} has no certificate that the ca has signed (${secure.authorizationError})`
+      this.#options.onRefused('bad-tls', text, undefined)
+      return turnAway(socket, `${uncertifiedStatus} Unauthorized`)
+    }
     if (request.headers.origin !== undefined) return turnAway(socket, '403 Forbidden')
     if (path !== linkPath && path !== controlPath) return turnAway(socket, '404 Not Found')
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) =>
@@ -247,7 +262,7 @@ export class LinkServer {
     const address = transport.remoteAddress
     caller.handler = this.#options.accept({ hello, connection, address, refuse })
     if (caller.handler === undefined) return
-    this.#lobby.leave(transport)
+    this.#lobby.leave(this.#transports.get(endsOf(transport)) ?? transport)
     if (hello.role !== 'control') caller.codec = codecOf(hello.shapes)
     const welcome: Welcome = {
       type: 'welcome',
@@ -313,6 +328,22 @@ export class LinkServer {
     }
     return hello
   }
+}
+
+function httpServerOf({ limits, tls, onRefused }: ServerOptions, answer: RequestListener): Server {
+  const { handshakeMs } = limits
+  const timeouts = { headersTimeout: handshakeMs, connectionsCheckingInterval: handshakeMs }
+  if (tls === undefined) return createServer(timeouts, answer)
+  const options = { ...timeouts, ...listeningOptions(tls), handshakeTimeout: handshakeMs }
+  const server = process.getBuiltinModule('node:https').createServer(options, answer)
+  return server.on('tlsClientError', ({ code }: NodeJS.ErrnoException) => {
+    if (code !== 'ERR_SSL_HTTP_REQUEST') return
+    onRefused('bad-tls', 'a node or a client tried to connect without TLS', undefined)
+  })
+}
+
+function endsOf({ localAddress, remoteAddress, remotePort }: Socket): string {
+  return `${localAddress} ${remoteAddress} ${remotePort}`
 }
 
 function turnAway(socket: Duplex, status: string): void {

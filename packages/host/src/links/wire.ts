@@ -153,6 +153,7 @@ export type RefusalCode =
   | 'no-secret'
   | 'wrong-secret'
   | 'unproven'
+  | 'bad-tls'
 
 /** The last frame before a refused link is closed. `text` says how to fix the cause. */
 export interface Refused {

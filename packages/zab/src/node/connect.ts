@@ -1,5 +1,5 @@
 import { randomInt, randomUUID } from 'node:crypto'
-import { connectClient, peerRules } from '@lockstep/host'
+import { connectClient, peerRules, type TlsOptions } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
 import { inTurn } from '@lockstep/process/replication'
@@ -19,6 +19,8 @@ export interface ConnectTreeOptions extends Omit<TreeClientOptions, 'nodes' | 's
   readonly nodes: Readonly<Record<NodeId, string>>
   /** The secret of the cluster, if it has one. */
   readonly secret?: string
+  /** The certificates, if the servers use TLS. */
+  readonly tls?: TlsOptions | undefined
 }
 
 /**
@@ -35,14 +37,16 @@ export async function connectTree(given: ConnectTreeOptions): Promise<TreeClient
     cluster: option.required(option.text),
     nodes: peerRules.peers,
     secret: option.text,
+    tls: peerRules.tls,
   })
-  const { cluster, nodes, secret, ...options } = given
+  const { cluster, nodes, secret, tls, ...options } = given
   const port = connectClient({
     id: randomUUID(),
     cluster,
     nodes,
     shapes: treeShapes,
     idleMs,
+    tls,
     ...(secret !== undefined && { secret }),
   })
   let client: TreeClient | undefined
