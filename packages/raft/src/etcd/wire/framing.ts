@@ -1,0 +1,145 @@
+/** Cuts the body of a request into its messages, however it arrives in chunks. */
+import { invalid, StatusError } from './status.ts'
+
+/** Takes the chunks of one body. */
+export interface Splitter {
+  /** How many bytes of an incomplete message it holds. */
+  readonly heldBytes: number
+  /**
+   * Returns the messages that a chunk completes.
+   *
+   * @throws {StatusError} as soon as a message is known to be malformed or too large.
+   */
+  push(chunk: Buffer): Buffer[]
+}
+
+const prefixBytes = 5
+
+/** A message of gRPC: a flag for compression, its length in four bytes, and its bytes. */
+export function framed(message: Uint8Array): Buffer {
+  const frame = Buffer.allocUnsafe(prefixBytes + message.length)
+  frame[0] = 0
+  frame.writeUInt32BE(message.length, 1)
+  frame.set(message, prefixBytes)
+  return frame
+}
+
+function tooLarge(bytes: number, bytesMax: number): StatusError {
+  const text = `grpc: received message larger than max (${bytes} vs. ${bytesMax})`
+  return new StatusError('resourceExhausted', text)
+}
+
+/** Chunks as one buffer. It doubles when it is full, so tiny chunks cost no more than large ones. */
+class Pending {
+  #buffer: Buffer = Buffer.alloc(0)
+  #length = 0
+
+  get bytes(): Buffer {
+    return this.#buffer.subarray(0, this.#length)
+  }
+
+  get length(): number {
+    return this.#length
+  }
+
+  add(chunk: Buffer): void {
+    const length = this.#length + chunk.length
+    if (this.#length === 0) this.#buffer = chunk
+    else {
+      if (length > this.#buffer.length) this.#buffer = Buffer.concat([this.bytes], 2 * length)
+      chunk.copy(this.#buffer, this.#length)
+    }
+    this.#length = length
+  }
+
+  take(bytes: number): Buffer {
+    const taken = this.#buffer.subarray(0, bytes)
+    this.#length -= bytes
+    this.#buffer = this.#length === 0 ? nothing : this.#buffer.subarray(bytes)
+    return taken
+  }
+}
+
+const nothing = Buffer.alloc(0)
+
+/** Splits a body of gRPC. */
+export class FrameSplitter implements Splitter {
+  readonly #pending = new Pending()
+  readonly #bytesMax: number
+
+  constructor(bytesMax: number) {
+    this.#bytesMax = bytesMax
+  }
+
+  get heldBytes(): number {
+    return this.#pending.length
+  }
+
+  push(chunk: Buffer): Buffer[] {
+    const messages: Buffer[] = []
+    for (this.#pending.add(chunk); this.#pending.length >= prefixBytes; ) {
+      const { bytes } = this.#pending
+      if (bytes[0] !== 0)
+        throw new StatusError('unimplemented', 'lockstep: compressed messages are not supported')
+      const length = bytes.readUInt32BE(1)
+      if (length > this.#bytesMax) throw tooLarge(length, this.#bytesMax)
+      if (bytes.length < prefixBytes + length) break
+      messages.push(this.#pending.take(prefixBytes + length).subarray(prefixBytes))
+    }
+    return messages
+  }
+}
+
+const [quote, backslash, open, close] = Buffer.from('"\\{}')
+const blanks = new Set(Buffer.from(' \t\r\n'))
+
+/** Splits a body of JSON objects, which may follow each other with or without white space. */
+export class JsonSplitter implements Splitter {
+  readonly #pending = new Pending()
+  readonly #bytesMax: number
+  #depth = 0
+  #within: 'structure' | 'text' | 'escape' = 'structure'
+
+  constructor(bytesMax: number) {
+    this.#bytesMax = bytesMax
+  }
+
+  get heldBytes(): number {
+    return this.#pending.length
+  }
+
+  push(chunk: Buffer): Buffer[] {
+    const documents: Buffer[] = []
+    let from = 0
+    for (let at = 0; at < chunk.length; at++) {
+      const byte = chunk[at] as number
+      if (this.#depth === 0 && blanks.has(byte)) from = at + 1
+      else if (this.#ends(byte)) {
+        this.#add(chunk.subarray(from, at + 1))
+        documents.push(this.#pending.take(this.#pending.length))
+        from = at + 1
+      }
+    }
+    this.#add(chunk.subarray(from))
+    return documents
+  }
+
+  #add(part: Buffer): void {
+    const bytes = this.#pending.length + part.length
+    if (bytes > this.#bytesMax) throw tooLarge(bytes, this.#bytesMax)
+    this.#pending.add(part)
+  }
+
+  /** Reads a byte, and returns whether it ends a document. */
+  #ends(byte: number): boolean {
+    if (this.#depth === 0 && byte !== open) throw invalid('the body must consist of JSON objects')
+    if (this.#within === 'escape') this.#within = 'text'
+    else if (this.#within === 'text') {
+      if (byte === backslash) this.#within = 'escape'
+      else if (byte === quote) this.#within = 'structure'
+    } else if (byte === quote) this.#within = 'text'
+    else if (byte === open) this.#depth++
+    else if (byte === close) this.#depth--
+    return this.#depth === 0
+  }
+}
