@@ -6,4 +6,5 @@ import type { LoadGateway } from '@lockstep/cluster'
  */
 export const gateways: ReadonlyMap<string, LoadGateway> = new Map<string, LoadGateway>([
   ['zk', async () => (await import('@lockstep/zab/zookeeper')).zooKeeperGateway],
+  ['raft', async () => (await import('@lockstep/raft/etcd')).etcdGateway],
 ])

@@ -21,6 +21,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly id: NodeId
   readonly store: Store
   readonly node: RaftNode
+  readonly config: RaftConfig & StoreConfig & RaftOptions
   readonly #context: StoreContext
   readonly #watches: Watches
   #observer: (() => void) | undefined
@@ -31,6 +32,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
     rules: Rules = paper,
   ) {
     this.id = context.id
+    this.config = config
     this.#context = context
     this.store = new Store(config)
     this.node = new RaftNode(context, config, rules, this.store)

@@ -74,7 +74,7 @@ export function answerText(value: StoreValue): string {
 }
 
 /** The keys of a range in a few words. */
-function rangeText(range: KeyRange): string {
+export function rangeText(range: KeyRange): string {
   const { key, end } = range
   if (end === undefined) return key
   if (key === everyKey.key && end === noEnd) return 'all keys'

@@ -1,0 +1,198 @@
+import type { Readable, Writable } from 'node:stream'
+import type { GatewayNode } from '@lockstep/host'
+import type { Milliseconds } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
+import type { Channel, Handler } from '../service/channel.ts'
+import type { Method, Service } from '../service/methods.ts'
+import type { Splitter } from '../wire/framing.ts'
+import { etcdError, invalid, StatusError } from '../wire/status.ts'
+import type { Connection } from './connection.ts'
+import { requestText } from './request-text.ts'
+
+/** How one call travels: as gRPC, or as JSON. */
+export interface Transport {
+  readonly input: Readable
+  readonly output: Writable
+  readonly splitter: Splitter
+  /** The request that an empty body stands for, if there is one. */
+  readonly implied?: Buffer
+  /** The client's own timeout. */
+  readonly timeoutMs: Milliseconds | undefined
+  /** Whether the client wants an error from a member without a leader, so that it turns to another. */
+  readonly requiresLeader: boolean
+  decode(message: Buffer): object
+  write(response: object): void
+  end(error: StatusError | undefined): void
+  /** Ends the call, and drops what the client has not read. */
+  abort(): void
+}
+
+/** What the calls of one gateway share. */
+export interface Site extends Service {
+  readonly calls: Set<Call>
+  /** The most bytes of one request in protobuf. */
+  readonly messageBytesMax: number
+  readonly warn: GatewayNode['warn']
+}
+
+/** One call from its first byte to its end. It reads requests only as fast as the client reads responses. */
+export class Call implements Channel {
+  readonly method: Method
+  readonly timeoutMs: Milliseconds
+  readonly requiresLeader: boolean
+  readonly #site: Site
+  readonly #connection: Connection
+  readonly #transport: Transport
+  readonly #handler: Handler
+  /** The messages that wait for the handler, the next one last. */
+  #waiting: Buffer[] = []
+  #requestBytes = 0
+  #heldBytes = 0
+  #input: 'empty' | 'open' | 'ended' | 'finished' = 'empty'
+  #hasEnded = false
+  #tell: ((outcome: string) => void) | undefined
+
+  constructor(site: Site, connection: Connection, method: Method, transport: Transport) {
+    this.method = method
+    this.timeoutMs = Math.min(
+      site.member.timeoutMs,
+      transport.timeoutMs ?? Number.POSITIVE_INFINITY,
+    )
+    this.requiresLeader = transport.requiresLeader
+    this.#site = site
+    this.#connection = connection
+    this.#transport = transport
+    this.#handler = method.open(site, this)
+  }
+
+  start(): void {
+    const { input, output } = this.#transport
+    this.#site.calls.add(this)
+    input.on('data', (chunk: Buffer) => this.#guarded(() => this.#take(chunk)))
+    input.on('end', () => this.#guarded(() => this.#inputEnded()))
+    output.on('close', () => this.#closed())
+    if (this.method.isStream) {
+      this.#connection.handlers.add(this.#handler)
+      output.on('drain', () => this.#guarded(() => this.#drained()))
+    }
+    if (this.requiresLeader && !this.#site.member.hasLeader) this.end(etcdError('not-leader'))
+  }
+
+  get isCongested(): boolean {
+    return this.#transport.output.writableNeedDrain
+  }
+
+  send(response: object): void {
+    this.#guarded(() => {
+      if (this.#connection.isFull) return this.#abort()
+      this.#transport.write(response)
+      this.#account()
+    })
+  }
+
+  end(error?: unknown): void {
+    if (this.#hasEnded) return
+    const status = error === undefined ? undefined : this.#statusOf(error)
+    this.#finish(status?.message ?? 'OK')
+    this.#transport.end(status)
+  }
+
+  resume(): void {
+    this.#guarded(() => this.#proceed())
+  }
+
+  #take(chunk: Buffer): void {
+    if (this.#connection.isFull) throw etcdError('overloaded')
+    const messages = this.#transport.splitter.push(chunk)
+    for (const message of messages) this.#requestBytes += message.length
+    if (messages.length > 0) {
+      this.#input = 'open'
+      this.#waiting = messages.reverse().concat(this.#waiting)
+    }
+    this.#proceed()
+  }
+
+  #inputEnded(): void {
+    const { splitter, implied } = this.#transport
+    if (splitter.heldBytes > 0) throw invalid('the body ends within a message')
+    if (this.#input === 'empty' && implied !== undefined) this.#take(implied)
+    this.#input = 'ended'
+    this.#proceed()
+  }
+
+  #drained(): void {
+    this.#handler.drained?.()
+    this.#proceed()
+  }
+
+  #proceed(): void {
+    while (this.#waiting.length > 0 && !this.isCongested && this.#handler.isBusy !== true) {
+      this.#receive(this.#waiting.pop() as Buffer)
+    }
+    this.#account()
+    if (this.#waiting.length > 0) return void this.#transport.input.pause()
+    this.#transport.input.resume()
+    if (this.#input !== 'ended') return
+    this.#input = 'finished'
+    this.#handler.finished?.()
+  }
+
+  #receive(message: Buffer): void {
+    const { name, isStream } = this.method
+    const request = this.#transport.decode(message)
+    const tell = this.#connection.shown?.asked(requestText(name, request))
+    if (isStream) {
+      this.#requestBytes -= message.length
+      tell?.('OK')
+    } else this.#tell = tell
+    this.#handler.receive(request as never)
+  }
+
+  #account(): void {
+    const { splitter, output } = this.#transport
+    this.#hold(splitter.heldBytes + this.#requestBytes + output.writableLength)
+  }
+
+  #hold(bytes: number): void {
+    this.#connection.heldBytes += bytes - this.#heldBytes
+    this.#heldBytes = bytes
+  }
+
+  /** A status would wait behind the responses that the client does not read. */
+  #abort(): void {
+    this.#site.warn('ended a call of a client that does not read its responses', {
+      method: this.method.name,
+    })
+    this.#finish('not read')
+    this.#transport.abort()
+  }
+
+  #closed(): void {
+    if (!this.#hasEnded) this.#finish('canceled')
+    this.#hold(0)
+  }
+
+  #finish(outcome: string): void {
+    this.#hasEnded = true
+    this.#waiting = []
+    this.#site.calls.delete(this)
+    this.#connection.handlers.delete(this.#handler)
+    this.#handler.closed?.()
+    this.#tell?.(outcome)
+  }
+
+  /** Whatever goes wrong ends this call alone. */
+  #guarded(work: () => void): void {
+    try {
+      if (!this.#hasEnded) work()
+    } catch (error) {
+      this.end(error)
+    }
+  }
+
+  #statusOf(error: unknown): StatusError {
+    if (error instanceof StatusError) return error
+    this.#site.warn('failed to serve a call', { method: this.method.name, why: messageOf(error) })
+    return new StatusError('internal', `lockstep: ${messageOf(error)}`)
+  }
+}

@@ -1,0 +1,29 @@
+import type { Socket } from 'node:net'
+import type { GatewayNode, ShownClient } from '@lockstep/host'
+import type { Handler } from '../service/channel.ts'
+
+/** The most bytes of requests and of unread responses that one connection makes the gateway hold. */
+export const heldBytesMax: number = 128 * 1024 * 1024
+
+/** What the calls of one connection share. */
+export class Connection {
+  readonly shown: ShownClient | undefined
+  /** The open streams. */
+  readonly handlers: Set<Handler> = new Set()
+  heldBytes = 0
+
+  constructor(socket: Socket, show: GatewayNode['show']) {
+    const shown = show?.(`${socket.remoteAddress}:${socket.remotePort}`)
+    this.shown = shown
+    shown?.holds(() => ({ sessions: this.#all('leases'), watches: this.#all('watches') }))
+    socket.once('close', () => shown?.left())
+  }
+
+  get isFull(): boolean {
+    return this.heldBytes > heldBytesMax
+  }
+
+  *#all(what: 'leases' | 'watches'): Iterable<string> {
+    for (const handler of this.handlers) yield* handler[what]?.() ?? []
+  }
+}

@@ -1,0 +1,126 @@
+/** etcd's JSON gateway, `/version` and `/health`, over HTTP/1.1 or HTTP/2. */
+import type { IncomingHttpHeaders } from 'node:http'
+import type { Readable, Writable } from 'node:stream'
+import { messageOf } from '@lockstep/process/async'
+import type { Member } from '../service/member.ts'
+import { jsonMethod, type Method } from '../service/methods.ts'
+import { etcdVersion } from '../service/unary.ts'
+import { JsonSplitter } from '../wire/framing.ts'
+import { decodeJson } from '../wire/json.ts'
+import { type CodeName, codes, StatusError } from '../wire/status.ts'
+import { Call, type Site, type Transport } from './call.ts'
+import type { Connection } from './connection.ts'
+
+/** A request and its response, in either version of HTTP. */
+export interface Exchange {
+  readonly method: string
+  readonly url: string
+  readonly headers: IncomingHttpHeaders
+  readonly input: Readable
+  readonly output: Writable
+  /** Sends the status and the headers. */
+  readonly begin: (status: number, headers: Readonly<Record<string, string>>) => void
+}
+
+const json = { 'content-type': 'application/json' }
+const statuses: Readonly<Record<CodeName, number>> = {
+  invalidArgument: 400,
+  notFound: 404,
+  permissionDenied: 403,
+  resourceExhausted: 429,
+  failedPrecondition: 412,
+  outOfRange: 400,
+  unimplemented: 501,
+  internal: 500,
+  unavailable: 503,
+}
+const healthTimeoutMs = 1000
+
+export function serveHttp(site: Site, connection: Connection, exchange: Exchange): void {
+  const [path = '', query] = exchange.url.split('?')
+  // Otherwise any web site could write to a port on the loopback address through its visitors.
+  if (exchange.headers.origin !== undefined) {
+    return refuse(
+      exchange,
+      new StatusError('permissionDenied', 'lockstep: requests of web pages are refused'),
+    )
+  }
+  if (path === '/version')
+    return answer(exchange, 200, { etcdserver: etcdVersion, etcdcluster: '3.5.0' })
+  if (path === '/health') return void serveHealth(site.member, exchange, new URLSearchParams(query))
+  const method = jsonMethod(path)
+  if (method instanceof StatusError) return refuse(exchange, method)
+  if (exchange.method !== 'POST') {
+    return refuse(exchange, new StatusError('unimplemented', 'Method Not Allowed'), 405)
+  }
+  new Call(site, connection, method, transportOf(site, method, exchange)).start()
+}
+
+async function serveHealth(
+  member: Member,
+  exchange: Exchange,
+  query: URLSearchParams,
+): Promise<void> {
+  const reason = await illnessOf(member, query)
+  answer(exchange, reason === '' ? 200 : 503, { health: String(reason === ''), reason })
+}
+
+async function illnessOf(member: Member, query: URLSearchParams): Promise<string> {
+  if (member.node.store.noSpace && !query.getAll('exclude').includes('NOSPACE'))
+    return 'ALARM NOSPACE'
+  if (query.get('serializable') === 'true') return ''
+  if (!member.hasLeader) return 'RAFT NO LEADER'
+  return member.reads.catchUp(healthTimeoutMs).then(
+    () => '',
+    (error: unknown) => `RANGE ERROR:${messageOf(error)}`,
+  )
+}
+
+function transportOf(site: Site, method: Method, exchange: Exchange): Transport {
+  const { input, output, headers } = exchange
+  let hasBegun = false
+  const writeLine = (document: object): void => {
+    if (!hasBegun) exchange.begin(200, json)
+    hasBegun = true
+    output.write(`${JSON.stringify(document)}\n`)
+  }
+  return {
+    input,
+    output,
+    // base64 takes four characters for three bytes.
+    splitter: new JsonSplitter(Math.ceil((site.messageBytesMax * 4) / 3)),
+    ...(!method.isStream && { implied: Buffer.from('{}') }),
+    timeoutMs: undefined,
+    requiresLeader: headers['grpc-metadata-hasleader'] === 'true',
+    decode: (message) => decodeJson(method.request, message),
+    write: (response) => {
+      const result = method.response.json(response)
+      writeLine(method.isStream ? { result } : result)
+    },
+    end: (error) => {
+      if (error !== undefined && !hasBegun) return refuse(exchange, error)
+      if (error !== undefined) {
+        const { code, message } = error
+        writeLine({ error: { grpc_code: codes[code], http_code: statuses[code], message } })
+      } else if (!hasBegun) exchange.begin(200, json)
+      output.end()
+      input.resume()
+    },
+    abort: () => output.destroy(),
+  }
+}
+
+function refuse(
+  exchange: Exchange,
+  { code, message }: StatusError,
+  status: number = statuses[code],
+): void {
+  answer(exchange, status, { error: message, message, code: codes[code] })
+}
+
+function answer({ input, output, begin }: Exchange, status: number, document: object): void {
+  if (output.destroyed) return
+  begin(status, json)
+  output.end(JSON.stringify(document))
+  input.resume()
+}

@@ -1,0 +1,18 @@
+const keyBytesMax = 120
+
+/** A request in a few words for people: its method, and the first key or lease that it names. */
+export function requestText(method: string, request: object): string {
+  const subject = subjectOf(request)
+  return subject === undefined ? method : `${method} ${subject}`
+}
+
+function subjectOf(value: unknown): string | undefined {
+  if (typeof value !== 'object' || value === null) return undefined
+  for (const [name, field] of Object.entries(value)) {
+    if (name === 'key' && Buffer.isBuffer(field)) return field.toString('utf8', 0, keyBytesMax)
+    if (name === 'ID') return BigInt(String(field)).toString(16)
+    const subject = ArrayBuffer.isView(field) ? undefined : subjectOf(field)
+    if (subject !== undefined) return subject
+  }
+  return undefined
+}

@@ -1,0 +1,31 @@
+import type { Milliseconds } from '@lockstep/process'
+
+/** The way back to the client of one call, over gRPC or JSON. */
+export interface Channel {
+  /** How long one request may take. */
+  readonly timeoutMs: Milliseconds
+  /** Whether the client has yet to read what was sent. No request arrives meanwhile. */
+  readonly isCongested: boolean
+  /** Does nothing once the call has ended. */
+  send(response: object): void
+  /** Ends the call, with an error or in success. */
+  end(error?: unknown): void
+  /** The handler is not busy any more. */
+  resume(): void
+}
+
+/** Takes the requests of one call. A method may throw a `StatusError`, which ends the call. */
+export interface Handler<Request = never> {
+  /** While this is true, no further request arrives. */
+  readonly isBusy?: boolean
+  receive(request: Request): void
+  /** The client sends no more requests. */
+  finished?(): void
+  /** The client has read all that was sent. */
+  drained?(): void
+  /** The call has ended. */
+  closed?(): void
+  /** The leases that the call keeps alive and the keys that it watches, for people. */
+  leases?(): Iterable<string>
+  watches?(): Iterable<string>
+}

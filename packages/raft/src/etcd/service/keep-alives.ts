@@ -1,0 +1,48 @@
+import type { LeaseRequest } from '../wire/requests.ts'
+import type { Channel, Handler } from './channel.ts'
+import type { Member } from './member.ts'
+import { leaseOf } from './operations.ts'
+import { keepAlive } from './unary.ts'
+
+/** A client renews all its leases on one stream, and so many renewals may share a commit. */
+const openMax = 256
+
+/** A stream that renews leases. The responses come in the order of the requests. */
+export class KeepAlives implements Handler<LeaseRequest> {
+  readonly #member: Member
+  readonly #channel: Channel
+  #answered: Promise<void> = Promise.resolve()
+  #open = 0
+  #latest: number | undefined
+
+  constructor(member: Member, channel: Channel) {
+    this.#member = member
+    this.#channel = channel
+  }
+
+  get isBusy(): boolean {
+    return this.#open >= openMax
+  }
+
+  receive(request: LeaseRequest): void {
+    this.#open++
+    this.#latest = leaseOf(request.ID)
+    const renewed = keepAlive(this.#member, request, this.#member.timeoutMs)
+    this.#answered = Promise.all([renewed, this.#answered]).then(
+      ([response]) => {
+        this.#open--
+        this.#channel.send(response)
+        this.#channel.resume()
+      },
+      (error: unknown) => this.#channel.end(error),
+    )
+  }
+
+  finished(): void {
+    void this.#answered.then(() => this.#channel.end())
+  }
+
+  leases(): Iterable<string> {
+    return this.#latest === undefined ? [] : [`lease ${this.#latest.toString(16)}`]
+  }
+}

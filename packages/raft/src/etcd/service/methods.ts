@@ -1,0 +1,119 @@
+/** The calls that the gateway serves, by their paths in gRPC and in JSON. */
+import { Codec } from '../wire/codec.ts'
+import { etcdError, invalid, StatusError } from '../wire/status.ts'
+import type { Channel, Handler } from './channel.ts'
+import { KeepAlives } from './keep-alives.ts'
+import type { Member } from './member.ts'
+import * as unary from './unary.ts'
+import { WatchStream } from './watch-stream.ts'
+import type { Watching } from './watching.ts'
+
+/** What the calls of one gateway share. */
+export interface Service {
+  readonly member: Member
+  readonly watching: Watching
+}
+
+/** A call of etcd's API. */
+export interface Method {
+  /** Such as `Put`. */
+  readonly name: string
+  readonly request: Codec
+  readonly response: Codec
+  readonly isStream: boolean
+  open(service: Service, channel: Channel): Handler
+}
+
+type Serving = Pick<Method, 'isStream' | 'open'>
+
+function once(answer: unary.Unary<never>): Serving {
+  const open: Method['open'] = ({ member }, channel) => {
+    const requests: never[] = []
+    const respond = async (): Promise<void> => {
+      channel.send(await answer(member, requests[0] as never, channel.timeoutMs))
+      channel.end()
+    }
+    return {
+      receive: (request) => {
+        if (requests.push(request) > 1) throw invalid('the call takes one request, and got more')
+      },
+      finished: () => {
+        if (requests.length === 0) throw invalid('the call takes one request, and got none')
+        respond().catch((error: unknown) => channel.end(error))
+      },
+    }
+  }
+  return { isStream: false, open }
+}
+
+const watch: Serving = {
+  isStream: true,
+  open: ({ member, watching }, channel) => new WatchStream(member, watching, channel),
+}
+const keepAlive: Serving = {
+  isStream: true,
+  open: ({ member }, channel) => new KeepAlives(member, channel),
+}
+
+/** The service and name in gRPC, the stem of the messages' names, the serving, and the paths in JSON. */
+const table: readonly (readonly [string, string, Serving, ...string[]])[] = [
+  ['KV/Range', 'Range', once(unary.range), 'kv/range'],
+  ['KV/Put', 'Put', once(unary.put), 'kv/put'],
+  ['KV/DeleteRange', 'DeleteRange', once(unary.deleteRange), 'kv/deleterange'],
+  ['KV/Txn', 'Txn', once(unary.txn), 'kv/txn'],
+  ['KV/Compact', 'Compaction', once(unary.compact), 'kv/compaction'],
+  ['Watch/Watch', 'Watch', watch, 'watch'],
+  ['Lease/LeaseGrant', 'LeaseGrant', once(unary.grant), 'lease/grant'],
+  ['Lease/LeaseRevoke', 'LeaseRevoke', once(unary.revoke), 'lease/revoke', 'kv/lease/revoke'],
+  ['Lease/LeaseKeepAlive', 'LeaseKeepAlive', keepAlive, 'lease/keepalive'],
+  [
+    'Lease/LeaseTimeToLive',
+    'LeaseTimeToLive',
+    once(unary.timeToLive),
+    'lease/timetolive',
+    'kv/lease/timetolive',
+  ],
+  ['Lease/LeaseLeases', 'LeaseLeases', once(unary.leases), 'lease/leases', 'kv/lease/leases'],
+  ['Cluster/MemberList', 'MemberList', once(unary.memberList), 'cluster/member/list'],
+  ['Maintenance/Status', 'Status', once(unary.status), 'maintenance/status'],
+  ['Maintenance/Alarm', 'Alarm', once(unary.alarm), 'maintenance/alarm'],
+]
+
+const byGrpcPath = new Map<string, Method>()
+const byJsonPath = new Map<string, Method>()
+for (const [path, stem, serving, ...jsonPaths] of table) {
+  const [request, response] = [new Codec(`${stem}Request`), new Codec(`${stem}Response`)]
+  const method = { name: path.slice(path.indexOf('/') + 1), request, response, ...serving }
+  byGrpcPath.set(`/etcdserverpb.${path}`, method)
+  for (const one of jsonPaths) byJsonPath.set(`/v3/${one}`, method).set(`/v3beta/${one}`, method)
+}
+
+/** The method at a path of gRPC, or the error that says what to do instead. */
+export function grpcMethod(path: string): Method | StatusError {
+  return byGrpcPath.get(path) ?? unimplemented(path)
+}
+
+/** The method at a path of the JSON gateway, or the error that says what to do instead. */
+export function jsonMethod(path: string): Method | StatusError {
+  const method = byJsonPath.get(path)
+  if (method !== undefined || /^\/v3(beta)?\//.test(path)) return method ?? unimplemented(path)
+  return new StatusError('notFound', 'Not Found')
+}
+
+const remedies: readonly (readonly [RegExp, string])[] = [
+  [/auth/i, 'there are no users and roles, so admit clients by their certificates'],
+  [/snapshot/i, "use 'lockstep kv snapshot save'"],
+  [/member/i, "use 'lockstep kv member'"],
+  [/MoveLeader|transfer-leadership/, "use 'lockstep kv transfer'"],
+  [/defragment/i, 'a compaction frees the space at once'],
+  [/hash/i, "'lockstep kv status' shows how far each member has got"],
+  [/lock|election/i, "use your client's own locks and elections, or 'lockstep lock'"],
+]
+
+function unimplemented(path: string): StatusError {
+  // After this error, a client with a password goes on without it.
+  if (/\/authenticate$/i.test(path)) return etcdError('no-auth')
+  const remedy = remedies.find(([pattern]) => pattern.test(path))?.[1]
+  const text = `lockstep: ${path.slice(0, 100)} is not implemented`
+  return new StatusError('unimplemented', remedy === undefined ? text : `${text}: ${remedy}`)
+}

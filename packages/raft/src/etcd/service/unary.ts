@@ -1,0 +1,182 @@
+/** The calls that have one request and one response. */
+import type { Milliseconds } from '@lockstep/process'
+import { wrongIn } from '@lockstep/process/validation'
+import { readIn, type TxnStep, type TxnStepResult } from '../../store/operation.ts'
+import { wrongWithStep } from '../../store/txn.ts'
+import { operation } from '../../store/well-formed.ts'
+import type {
+  AlarmRequest,
+  DeleteRangeRequest,
+  Int64,
+  LeaseRequest,
+  PutRequest,
+  RangeRequest,
+  TxnRequest,
+} from '../wire/requests.ts'
+import { etcdError, invalid, StatusError } from '../wire/status.ts'
+import { etcdBytesOfText } from '../wire/text.ts'
+import type { Member } from './member.ts'
+import {
+  beyond,
+  countOf,
+  deleteOf,
+  isSerializable,
+  leaseOf,
+  putOf,
+  rangeOf,
+  txnOf,
+} from './operations.ts'
+import { valueOf } from './outcomes.ts'
+import { responseOf } from './responses.ts'
+
+/** The version of etcd that the gateway claims. From this one on, Kubernetes relies on progress requests. */
+export const etcdVersion = '3.5.13'
+
+/** The shortest lease of etcd with its default timeouts, and one second more than its longest. */
+const ttlMinSeconds = 2
+const ttlBeyondSeconds = 9e9 + 1
+
+const noSpace = 1
+
+/** Answers a request, or throws a `StatusError`. */
+export type Unary<Request> = (
+  member: Member,
+  request: Request,
+  timeoutMs: Milliseconds,
+) => Promise<object>
+
+export const range: Unary<RangeRequest> = async (member, request, timeoutMs) => {
+  const op = rangeOf(request)
+  if (wrongWithStep(op) !== undefined) throw etcdError('empty-key')
+  if (!request.serializable) await member.reads.catchUp(timeoutMs)
+  const result = valueOf(await member.reads.range(op))
+  return responseOf(result, member.header(result.revision))
+}
+
+export const put: Unary<PutRequest> = (member, request, timeoutMs) =>
+  write(member, putOf(request), timeoutMs)
+
+export const deleteRange: Unary<DeleteRangeRequest> = (member, request, timeoutMs) =>
+  write(member, deleteOf(request), timeoutMs)
+
+async function write(member: Member, step: TxnStep, timeoutMs: Milliseconds): Promise<object> {
+  const op = { type: 'txn', compare: [], success: [step], failure: [] } as const
+  const { revision, results } = await member.propose(op, timeoutMs)
+  return responseOf(results[0] as TxnStepResult, member.header(revision))
+}
+
+export const txn: Unary<TxnRequest> = async (member, request, timeoutMs) => {
+  const op = txnOf(request)
+  const onlyReads = readIn(op) !== undefined
+  const wrong = onlyReads ? operation(op) : undefined
+  if (wrong !== undefined) throw invalid(wrongIn('the transaction', wrong))
+  if (onlyReads && !isSerializable(request)) await member.reads.catchUp(timeoutMs)
+  const result = onlyReads
+    ? valueOf(await member.reads.query(op))
+    : await member.propose(op, timeoutMs)
+  return responseOf(result, member.header(result.revision))
+}
+
+export const compact: Unary<{ readonly revision: Int64 }> = async (member, request, timeoutMs) => {
+  const op = { type: 'compact', revision: countOf(request.revision) } as const
+  return { header: member.header((await member.propose(op, timeoutMs)).revision) }
+}
+
+export const grant: Unary<LeaseRequest & { readonly TTL: Int64 }> = async (
+  member,
+  { ID, TTL },
+  timeoutMs,
+) => {
+  const lease = leaseOf(ID)
+  if (lease === beyond)
+    throw invalid(`the id of a lease must be from 0 to ${beyond - 1}; 0 lets the server choose`)
+  const ttlMs = 1000 * Math.min(Math.max(ttlMinSeconds, Number(TTL)), ttlBeyondSeconds)
+  const granted = await member.propose({ type: 'grant', lease, ttlMs }, timeoutMs)
+  return {
+    header: member.header(granted.revision),
+    ID: granted.lease,
+    TTL: secondsOf(granted.ttlMs),
+  }
+}
+
+export const revoke: Unary<LeaseRequest> = async (member, { ID }, timeoutMs) => {
+  const { revision } = await member.propose({ type: 'revoke', lease: leaseOf(ID) }, timeoutMs)
+  return { header: member.header(revision) }
+}
+
+export const keepAlive: Unary<LeaseRequest> = async (member, { ID }, timeoutMs) => {
+  const kept = await member.propose({ type: 'keep-alive', lease: leaseOf(ID) }, timeoutMs)
+  // A TTL of 0 says that the lease is gone, and `StoreClient` can grant less than a second.
+  return { header: member.header(kept.revision), ID, TTL: Math.ceil(kept.ttlMs / 1000) }
+}
+
+/** Only the leader knows the time of the log. */
+export const timeToLive: Unary<LeaseRequest & { readonly keys: boolean }> = async (
+  member,
+  { ID, keys },
+  timeoutMs,
+) => {
+  const left = await member.propose({ type: 'time-to-live', lease: leaseOf(ID), keys }, timeoutMs)
+  return {
+    header: member.header(left.revision),
+    ID,
+    TTL: secondsOf(left.ttlMs),
+    grantedTTL: secondsOf(left.grantedMs),
+    keys: left.keys?.map(etcdBytesOfText),
+  }
+}
+
+function secondsOf(ms: Milliseconds): number {
+  return Math.floor(ms / 1000)
+}
+
+export const leases: Unary<object> = async (member, _, timeoutMs) => {
+  await member.reads.catchUp(timeoutMs)
+  const list = valueOf(await member.reads.query({ type: 'leases' }))
+  return { header: member.header(list.revision), leases: list.leases.map((ID) => ({ ID })) }
+}
+
+export const memberList: Unary<{ readonly linearizable: boolean }> = async (
+  member,
+  request,
+  timeoutMs,
+) => {
+  if (request.linearizable) await member.reads.catchUp(timeoutMs)
+  return { header: member.header(0), members: member.members }
+}
+
+export const status: Unary<object> = async (member) => {
+  const { raft, store, id } = member.node
+  return {
+    header: member.header(),
+    version: etcdVersion,
+    dbSize: store.usedBytes,
+    dbSizeInUse: store.usedBytes,
+    leader: raft.leader === undefined ? 0 : member.idOf(raft.leader),
+    raftIndex: raft.commit,
+    raftTerm: raft.term,
+    raftAppliedIndex: raft.applied,
+    errors: [
+      ...(member.hasLeader ? [] : [etcdError('not-leader').message]),
+      ...(store.noSpace ? [`memberID:${member.id} alarm:NOSPACE `] : []),
+    ],
+    isLearner: raft.log.configuration.learners.includes(id),
+  }
+}
+
+/** All members hold the same bytes, so there is one alarm, which each member reports as its own. */
+export const alarm: Unary<AlarmRequest> = async (member, request, timeoutMs) => {
+  const action = (['get', 'raise', 'clear'] as const)[request.action]
+  if (action === undefined) throw invalid('the action on an alarm is unknown')
+  const isMeant = request.alarm === noSpace || (action === 'get' && request.alarm === 0)
+  if (action === 'raise' && !isMeant) {
+    throw new StatusError('unimplemented', 'lockstep: the only alarm is NOSPACE')
+  }
+  await member.reads.catchUp(timeoutMs)
+  const isListed = isMeant && (action === 'raise' || member.node.store.noSpace)
+  if (isMeant && action !== 'get') {
+    await member.propose({ type: 'alarm', noSpace: action === 'raise' }, timeoutMs)
+  }
+  const memberID = action === 'get' ? member.id : request.memberID
+  return { header: member.header(), alarms: isListed ? [{ memberID, alarm: noSpace }] : [] }
+}

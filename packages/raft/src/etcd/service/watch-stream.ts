@@ -1,0 +1,188 @@
+import { noEnd } from '../../store/range.ts'
+import { rangeText } from '../../store/text.ts'
+import type { WatchEvent } from '../../store/watch-event.ts'
+import type { WatchCreateRequest, WatchRequest } from '../wire/requests.ts'
+import type { Channel, Handler } from './channel.ts'
+import type { Member } from './member.ts'
+import { eventResponseOf } from './responses.ts'
+import { type Batch, eventBytes, Watcher } from './watcher.ts'
+import type { Watching } from './watching.ts'
+
+/** The id of a response that belongs to no watch. */
+const noWatch = -1
+const watchersMax = 10_000
+const fragmentBytes = 1024 * 1024
+
+/** A stream with any number of watches. */
+export class WatchStream implements Handler<WatchRequest> {
+  readonly #member: Member
+  readonly #watching: Watching
+  readonly #channel: Channel
+  readonly #watchers = new Map<string, Watcher>()
+  /** The watchers that may have events to send, in the order of their turns. */
+  readonly #behind = new Set<Watcher>()
+  #nextId = 0
+  #owesProgress = false
+
+  constructor(member: Member, watching: Watching, channel: Channel) {
+    this.#member = member
+    this.#watching = watching
+    this.#channel = channel
+    watching.streams.add(this)
+  }
+
+  receive({
+    create_request: create,
+    cancel_request: cancel,
+    progress_request: progress,
+  }: WatchRequest): void {
+    this.#watching.look()
+    if (create !== null) this.#create(create)
+    if (cancel !== null) this.#cancel(String(cancel.watch_id))
+    if (progress !== null) this.#owesProgress = true
+    this.#watching.serve(this)
+  }
+
+  drained(): void {
+    this.#watching.serve(this)
+  }
+
+  closed(): void {
+    for (const watcher of this.#watchers.values()) this.#remove(watcher)
+    this.#owesProgress = false
+    this.#watching.streams.delete(this)
+    this.#watching.awaiting.delete(this)
+  }
+
+  *watches(): Iterable<string> {
+    for (const { range } of this.#watchers.values()) yield rangeText(range)
+  }
+
+  /** Sends one response, if the client reads. Returns whether there may be another one to send now. */
+  sendNext(): boolean {
+    if (this.#channel.isCongested) return false
+    const [watcher] = this.#behind
+    if (watcher === undefined) {
+      if (this.#owesProgress) this.#answerProgress()
+      return false
+    }
+    this.#behind.delete(watcher)
+    const { store } = this.#member.node
+    const batch = watcher.take(store)
+    if (batch === undefined) {
+      this.#remove(watcher)
+      // Clients take a compaction at 0 for none.
+      this.#send({ watch_id: watcher.id, canceled: true, compact_revision: store.compacted || -1 })
+      return true
+    }
+    if (watcher.next !== undefined) this.#behind.add(watcher)
+    if (batch.events.length > 0) this.#sendEvents(watcher, batch)
+    return true
+  }
+
+  /** Tells the quiet watchers that asked for it how far they have got. Called periodically. */
+  notifyProgress(): void {
+    for (const watcher of this.#watchers.values()) {
+      const isDue = watcher.wantsProgress && watcher.isQuiet && !this.#channel.isCongested
+      if (isDue && this.#isCurrent(watcher)) this.#send({ watch_id: watcher.id })
+      watcher.isQuiet = true
+    }
+  }
+
+  #create(request: WatchCreateRequest): void {
+    const wanted = String(request.watch_id)
+    const reason = this.#refusalOf(request, wanted)
+    if (reason !== undefined) {
+      return this.#send({ watch_id: noWatch, created: true, canceled: true, cancel_reason: reason })
+    }
+    const { index } = this.#watching
+    const watcher = new Watcher(
+      wanted === '0' ? this.#freeId() : wanted,
+      request,
+      index.seen,
+      this.#onBehind,
+    )
+    this.#watchers.set(watcher.id, watcher)
+    index.add(watcher)
+    this.#send({ watch_id: watcher.id, created: true })
+    if (watcher.start <= index.seen) watcher.wake(watcher.start)
+  }
+
+  #refusalOf({ key, range_end: end }: WatchCreateRequest, id: string): string | undefined {
+    const hasEnd = end.length > 0 && Buffer.compare(end, Buffer.from(noEnd)) !== 0
+    if (hasEnd && key.length > 0 && Buffer.compare(key, end) >= 0)
+      return 'mvcc: watcher range is empty'
+    if (id !== '0' && this.#watchers.has(id))
+      return 'mvcc: duplicate watch ID provided on the WatchStream'
+    if (this.#watchers.size >= watchersMax)
+      return `lockstep: a stream has at most ${watchersMax} watches`
+    return this.#watching.refusalOf(key.length + end.length)
+  }
+
+  #freeId(): string {
+    while (this.#watchers.has(String(this.#nextId))) this.#nextId++
+    return String(this.#nextId++)
+  }
+
+  readonly #onBehind = (watcher: Watcher): void => {
+    this.#behind.add(watcher)
+    this.#watching.due.add(this)
+  }
+
+  #cancel(id: string): void {
+    const watcher = this.#watchers.get(id)
+    if (watcher === undefined) return
+    this.#remove(watcher)
+    this.#send({ watch_id: id, canceled: true })
+  }
+
+  #remove(watcher: Watcher): void {
+    this.#watchers.delete(watcher.id)
+    this.#behind.delete(watcher)
+    this.#watching.index.delete(watcher)
+  }
+
+  /** A client resumes behind the revision of a notification, so that must not lie before a watch's start. */
+  #isCurrent({ next, start }: Watcher): boolean {
+    return next === undefined && start <= this.#watching.index.seen + 1
+  }
+
+  #answerProgress(): void {
+    this.#owesProgress = ![...this.#watchers.values()].every((watcher) => this.#isCurrent(watcher))
+    if (this.#owesProgress) this.#watching.awaiting.add(this)
+    else this.#send({ watch_id: noWatch })
+  }
+
+  #sendEvents(watcher: Watcher, { events, revision }: Batch): void {
+    watcher.isQuiet = false
+    const header = this.#member.header(revision)
+    const parts = watcher.takesFragments ? fragmentsOf(events) : [events]
+    for (const part of parts) {
+      const fragment = part !== parts.at(-1)
+      this.#channel.send({
+        header,
+        watch_id: watcher.id,
+        events: part.map(eventResponseOf),
+        fragment,
+      })
+    }
+  }
+
+  #send(response: object): void {
+    this.#channel.send({ header: this.#member.header(this.#watching.index.seen), ...response })
+  }
+}
+
+function fragmentsOf(events: readonly WatchEvent[]): readonly (readonly WatchEvent[])[] {
+  const parts: WatchEvent[][] = []
+  let bytes = Number.POSITIVE_INFINITY
+  for (const event of events) {
+    if (bytes + eventBytes(event) > fragmentBytes) {
+      parts.push([])
+      bytes = 0
+    }
+    parts.at(-1)?.push(event)
+    bytes += eventBytes(event)
+  }
+  return parts
+}

@@ -1,0 +1,95 @@
+import type { Revision } from '../../store/key-value.ts'
+import { everyKey, type KeyRange } from '../../store/range.ts'
+import { heldKvBytes } from '../../store/size.ts'
+import type { Store } from '../../store/store.ts'
+import { eventOf, type WatchEvent, type WatchFilter } from '../../store/watch-event.ts'
+import type { WatchCreateRequest } from '../wire/requests.ts'
+import { countOf, keyRangeOf } from './operations.ts'
+import type { Indexed } from './watchers.ts'
+
+/** A response ends after the revision in which it reaches so many bytes, or has looked at so many changes. */
+const batchBytes = 256 * 1024
+const batchChanges = 10_000
+
+/** The next events of a watcher, in whole revisions. */
+export interface Batch {
+  readonly events: readonly WatchEvent[]
+  /** All events up to this revision are among them. */
+  readonly revision: Revision
+}
+
+/** About how many bytes an event takes in a response. */
+export function eventBytes(event: WatchEvent): number {
+  const own = event.type === 'put' ? heldKvBytes(event.kv) : event.key.length
+  return own + heldKvBytes(event.prevKv ?? null)
+}
+
+/**
+ * One watch of a stream. It has no buffer, only its place in the history of the store. So a client that
+ * stops reading costs nothing, and loses its watch only if that place is compacted.
+ */
+export class Watcher implements Indexed {
+  /** In decimal digits, because a client may choose any 64 bits. */
+  readonly id: string
+  readonly range: KeyRange
+  /** The first revision that it wants. */
+  readonly start: Revision
+  readonly takesFragments: boolean
+  readonly wantsProgress: boolean
+  /** Whether it got no events since the last periodic notification. */
+  isQuiet = true
+  /** The first revision that may have events which were not sent; `undefined` if all are sent. */
+  next: Revision | undefined
+  readonly #filter: WatchFilter
+  readonly #onBehind: (watcher: Watcher) => void
+
+  /** `revision` is the newest one of the store. */
+  constructor(
+    id: string,
+    request: WatchCreateRequest,
+    revision: Revision,
+    onBehind: (watcher: Watcher) => void,
+  ) {
+    const range = keyRangeOf(request)
+    const { filters, start_revision: start } = request
+    this.id = id
+    this.range = range.key === '' ? { ...range, key: everyKey.key } : range
+    this.start = Number(start) < 0 ? -1 : countOf(start) || revision + 1
+    this.takesFragments = request.fragment
+    this.wantsProgress = request.progress_notify
+    this.#filter = {
+      noPut: filters.includes(0),
+      noDelete: filters.includes(1),
+      prevKv: request.prev_kv,
+    }
+    this.#onBehind = onBehind
+  }
+
+  wake(from: Revision): void {
+    if (this.next !== undefined) return
+    this.next = Math.max(from, this.start)
+    this.#onBehind(this)
+  }
+
+  /** Takes the next events from the history; `undefined` if they were compacted. */
+  take({ history, revision: newest, compacted }: Store): Batch | undefined {
+    const { next = newest + 1 } = this
+    if (next < compacted) return undefined
+    const events: WatchEvent[] = []
+    let [bytes, looked, revision] = [0, 0, next]
+    for (const change of history.since(next)) {
+      if (change.revision > revision && (bytes >= batchBytes || looked >= batchChanges)) {
+        this.next = change.revision
+        return { events, revision }
+      }
+      revision = change.revision
+      looked++
+      const event = eventOf(change, this.range, this.#filter)
+      if (event === undefined) continue
+      events.push(event)
+      bytes += eventBytes(event)
+    }
+    this.next = undefined
+    return { events, revision: newest }
+  }
+}

@@ -1,0 +1,83 @@
+import { type Change, keyOf, type Revision } from '../../store/key-value.ts'
+import { isIn, type KeyRange } from '../../store/range.ts'
+import type { Store } from '../../store/store.ts'
+
+/** What the index knows of a watcher. */
+export interface Indexed {
+  readonly range: KeyRange
+  /** Its keys may have changed from this revision on. */
+  wake(from: Revision): void
+}
+
+/** All watchers of a gateway, by their keys. A change costs little for those that it does not concern. */
+export class Watchers {
+  readonly #store: Store
+  readonly #ofKeys = new Map<string, Set<Indexed>>()
+  readonly #ofRanges = new Set<Indexed>()
+  #size = 0
+  #seen: Revision
+
+  constructor(store: Store) {
+    this.#store = store
+    this.#seen = store.revision
+  }
+
+  get size(): number {
+    return this.#size
+  }
+
+  /** Every watcher was woken for its changes up to this revision. */
+  get seen(): Revision {
+    return this.#seen
+  }
+
+  add(watcher: Indexed): void {
+    const { key, end } = watcher.range
+    if (end === undefined) this.#ofKeys.set(key, (this.#ofKeys.get(key) ?? new Set()).add(watcher))
+    else this.#ofRanges.add(watcher)
+    this.#size++
+  }
+
+  delete(watcher: Indexed): void {
+    const { key, end } = watcher.range
+    const watchers = end === undefined ? this.#ofKeys.get(key) : this.#ofRanges
+    if (watchers?.delete(watcher) === true) this.#size--
+    if (end === undefined && watchers?.size === 0) this.#ofKeys.delete(key)
+  }
+
+  /** Wakes the watchers whose keys have changed since the last call. Returns whether the store has changed. */
+  look(): boolean {
+    const { revision, compacted, history } = this.#store
+    const from = this.#seen + 1
+    if (revision < from) return false
+    this.#seen = revision
+    if (this.#size === 0) return true
+    if (from >= compacted) this.#wakeFor([...history.since(from)], from)
+    else {
+      // The node got a snapshot, whose history lacks some of the changes.
+      for (const watchers of [this.#ofRanges, ...this.#ofKeys.values()])
+        for (const watcher of watchers) watcher.wake(from)
+    }
+    return true
+  }
+
+  #wakeFor(changes: readonly Change[], from: Revision): void {
+    const keys = [...new Set(changes.map(keyOf))]
+    for (const key of keys) for (const watcher of this.#ofKeys.get(key) ?? []) watcher.wake(from)
+    if (this.#ofRanges.size === 0) return
+    keys.sort()
+    for (const watcher of this.#ofRanges) if (hasAny(watcher.range, keys)) watcher.wake(from)
+  }
+}
+
+function hasAny(range: KeyRange, sorted: readonly string[]): boolean {
+  let low = 0
+  let high = sorted.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((sorted[middle] as string) < range.key) low = middle + 1
+    else high = middle
+  }
+  const first = sorted[low]
+  return first !== undefined && isIn(first, range)
+}

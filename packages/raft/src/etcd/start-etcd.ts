@@ -1,0 +1,197 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import {
+  checkEmbedded,
+  embed,
+  type Embedding,
+  type GatewayNode,
+  type TlsOptions,
+  tlsRule,
+} from '@lockstep/host'
+import type { Milliseconds } from '@lockstep/process'
+import { guarded, InvalidOptionError, option } from '@lockstep/process/async'
+import { electionTimer } from '../core/elections.ts'
+import {
+  raftDefaults,
+  replicatedStore,
+  StoreClient,
+  storeDefaults,
+  type StoreNode,
+} from '../index.ts'
+import { clientOptionsOf, storeProtocol } from '../node/connect-raft.ts'
+import { RunningRaft } from '../node/running-raft.ts'
+import type { StartRaftOptions } from '../node/start-raft.ts'
+import { type ClientPort, EtcdServer } from './gateway.ts'
+
+/** Says which member to run. Without options it is alone, on free ports, in a temporary directory. */
+export interface StartEtcdOptions extends Partial<StartRaftOptions> {
+  /** Where clients are served. Default: `['http://127.0.0.1:0']`, which takes any free port. */
+  readonly clientUrls?: readonly string[]
+  /** The URLs that the list of members shows for this one. Default: those on which it listens. */
+  readonly advertiseClientUrls?: readonly string[]
+  /** The certificates of the `https` URLs among `clientUrls`. `tls` is for the links between nodes. */
+  readonly clientTls?: TlsOptions | undefined
+  /** The time between two notifications to a quiet watch that asks for them. Default: ten minutes. */
+  readonly progressNotifyMs?: Milliseconds
+  /** Hears of refused clients and other trouble. */
+  readonly onWarning?: GatewayNode['warn']
+}
+
+/** The settings in which a member of etcd differs from `raftDefaults` and `storeDefaults`. */
+export const etcdDefaults: NonNullable<StartRaftOptions['config']> = {
+  electionTimeoutMinMs: 1000,
+  electionTimeoutMaxMs: 2000,
+  heartbeatMs: 100,
+  historyRevisions: Number.POSITIVE_INFINITY,
+  quotaBytes: 256 * 1024 * 1024,
+  readKeysMax: 100_000,
+  removedKeysMax: 100_000,
+  // The largest value takes twice its bytes between nodes, if none of them is ASCII.
+  answerBytesMax: 3.5 * 1024 * 1024,
+}
+
+/** A node of the store in this process that serves etcd's clients. */
+export class RunningEtcd extends RunningRaft {
+  /** The URLs on which clients are served. */
+  readonly endpoints: readonly string[]
+  /** The first of the `endpoints`. */
+  readonly endpoint: string
+  /** A client of the same keys. */
+  readonly store: StoreClient
+  override readonly ended: Promise<Error | undefined>
+  readonly #server: EtcdServer
+
+  /** @internal */
+  constructor(started: Embedding<StoreNode>, { server, endpoints, store, cleanUp }: Serving) {
+    super({ ...started, process: started.process.node })
+    this.endpoints = endpoints
+    this.endpoint = endpoints[0] as string
+    this.store = store
+    this.#server = server
+    this.ended = started.host.ended.then(async (failure) => {
+      await server.close()
+      await cleanUp()
+      return failure
+    })
+  }
+
+  /** Lets the calls in flight finish, and ends the node. A leader first transfers its leadership. */
+  override async stop(): Promise<void> {
+    await this.#server.close()
+    await super.stop()
+    await this.ended
+  }
+}
+
+interface Serving {
+  readonly server: EtcdServer
+  readonly endpoints: readonly string[]
+  readonly store: StoreClient
+  readonly cleanUp: () => Promise<void>
+}
+
+const urls: ReturnType<typeof option.count> = (given) => {
+  const isUrl = (url: unknown): boolean =>
+    typeof url === 'string' &&
+    url.length <= 256 &&
+    /^https?:\/\/[^/@?#]+\/?$/.test(url) &&
+    URL.canParse(url)
+  const isValid =
+    Array.isArray(given) && given.length >= 1 && given.length <= 8 && given.every(isUrl)
+  return given === undefined || isValid
+    ? undefined
+    : 'one to eight URLs such as http://127.0.0.1:2379'
+}
+
+const rules = {
+  join: option.flag,
+  client: option.any,
+  clientUrls: urls,
+  advertiseClientUrls: urls,
+  clientTls: tlsRule,
+  progressNotifyMs: option.duration(),
+  onWarning: option.callback,
+}
+
+/**
+ * Runs a node of the store in this process, and serves etcd's clients. A member that is alone is ready when
+ * this resolves. For one of several, `ready` waits for the others.
+ *
+ * @throws `InvalidOptionError` if the options cannot work, and the `HostError`s of `startNode`.
+ */
+export async function startEtcd(given: StartEtcdOptions = {}): Promise<RunningEtcd> {
+  const { id = 'default', peers = { [id]: '127.0.0.1:0' }, directory = '' } = given
+  const options = { ...given, id, peers, directory }
+  checkEmbedded(options, rules, { ...raftDefaults, ...storeDefaults, ...etcdDefaults })
+  const ports = portsOf(given)
+  if (given.directory !== undefined) return start(options, ports, () => Promise.resolve())
+  const temporary = await mkdtemp(join(tmpdir(), 'lockstep-etcd-'))
+  const cleanUp = (): Promise<void> => rm(temporary, { recursive: true, force: true })
+  return start({ ...options, directory: temporary }, ports, cleanUp).catch(
+    async (error: unknown) => {
+      await cleanUp()
+      throw error
+    },
+  )
+}
+
+function portsOf({
+  clientUrls = ['http://127.0.0.1:0'],
+  clientTls,
+}: StartEtcdOptions): readonly ClientPort[] {
+  if (clientUrls.some((url) => url.startsWith('https:')) !== (clientTls !== undefined)) {
+    throw new InvalidOptionError(
+      'a client URL with https and a certificate for clients need each other',
+    )
+  }
+  return clientUrls.map((url) => {
+    const { protocol, hostname, port } = new URL(url)
+    const tls = protocol === 'https:' ? clientTls : undefined
+    const usual = tls === undefined ? 80 : 443
+    return { host: hostname.replace(/^\[|\]$/g, ''), port: port === '' ? usual : Number(port), tls }
+  })
+}
+
+async function start(
+  options: StartEtcdOptions & StartRaftOptions,
+  ports: readonly ClientPort[],
+  cleanUp: Serving['cleanUp'],
+): Promise<RunningEtcd> {
+  const { peers, cluster = storeProtocol.name, secret, tls, onWarning = () => undefined } = options
+  const nodes = options.join === true ? [] : Object.keys(peers)
+  const asking = clientOptionsOf(options)
+  const started = await embed(
+    options,
+    storeProtocol,
+    replicatedStore({ ...etcdDefaults, ...options.config, nodes }),
+  )
+  const { host, process: node, port } = started
+  const warn = guarded('onWarning', onWarning)
+  const server = new EtcdServer(
+    { host, process: node, cluster, secret, tls, warn },
+    options.progressNotifyMs,
+  )
+  try {
+    const endpoints: string[] = []
+    for (const one of ports) endpoints.push(await server.listen(one))
+    server.advertise(options.advertiseClientUrls ?? endpoints, started.url)
+    const { entryBytesMax, sessionWindow: pipelineMax } = node.config
+    const store = new StoreClient(port, { entryBytesMax, pipelineMax, ...asking })
+    const running = new RunningEtcd(started, { server, endpoints, store, cleanUp })
+    if (isAlone(node)) {
+      // There is nobody to wait for.
+      host.step(() => node.timeout(electionTimer))
+      await running.ready()
+    }
+    return running
+  } catch (error) {
+    await Promise.all([server.close(), host.stop(0), port.close()])
+    throw error
+  }
+}
+
+function isAlone({ id, raft }: StoreNode): boolean {
+  const { voters, outgoing } = raft.log.configuration
+  return voters.length === 1 && voters[0] === id && outgoing.length === 0
+}
