@@ -7,13 +7,14 @@ import { type Command, InvalidArgumentError } from 'commander'
 import { port, wholeNumber } from './terminal/arguments.ts'
 import { type LiveChoices, withLiveChoices } from './terminal/live-options.ts'
 import { type Peers, peersOption } from './terminal/peers.ts'
+import { type TlsFiles, tlsOf, withTlsFiles } from './terminal/tls-files.ts'
 
 interface Address {
   readonly host: string
   readonly port: number
 }
 
-interface NodeCommandOptions extends LiveChoices {
+interface NodeCommandOptions extends LiveChoices, TlsFiles {
   readonly id: NodeId
   readonly dir: string
   readonly listen?: Address
@@ -51,7 +52,7 @@ export function addNode(program: Command): void {
       'also serve outside clients there, if the lab can; they need no secret',
       address,
     )
-  withLiveChoices(node)
+  withTlsFiles(withLiveChoices(node))
     .option(
       '--metrics-port <number>',
       'serves /metrics, /health and /ready; port 0 takes any free one',
@@ -85,6 +86,7 @@ async function nodeCommand(source: string, options: NodeCommandOptions): Promise
     listen: listen ?? (own === undefined ? undefined : endpointOf(own)),
     peers,
     secretFile,
+    tls: tlsOf(options),
     flaws,
     settings,
     metricsPort,

@@ -17,6 +17,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   cluster: async () => (await import('./cluster.ts')).addCluster,
   node: async () => (await import('./node.ts')).addNode,
   kv: async () => (await import('./raft/kv.ts')).addKv,
+  etcd: async () => (await import('./raft/etcd.ts')).addEtcd,
   zk: async () => (await import('./zk/zk.ts')).addZk,
   zookeeper: async () => (await import('./zookeeper/zookeeper.ts')).addZooKeeper,
   id: async () => (await import('./idgen/id.ts')).addId,

@@ -48,6 +48,7 @@ const rules: OptionRules<LiveNodeOptions> = {
     typeof (listen ?? {}) === 'object' ? undefined : 'an object with host and port',
   peers: option.any,
   secretFile: option.text,
+  tls: option.any,
   flaws: option.any,
   settings: option.any,
   metricsPort: option.count({ min: 0, max: 65_535 }),
@@ -176,6 +177,7 @@ async function run(
         process: built,
         cluster: options.cluster,
         secret,
+        tls: options.tls,
         warn: log.warn,
       }
       gateway = await openGateway(await load(), beside, options.gateway, operator.onReport)
@@ -258,6 +260,7 @@ async function start(
       id,
       cluster,
       ...(secret === undefined ? {} : { secret: secret.text }),
+      tls: options.tls,
       directory: resolve(directory),
       ...listen,
       peers,

@@ -1,4 +1,5 @@
 /** What a supervisor and the processes of its nodes tell each other. */
+import type { TlsOptions } from '@lockstep/host'
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import * as v from 'valibot'
 import { type LogLevel, logLevels } from './log/log-line.ts'
@@ -39,6 +40,8 @@ export interface LiveNodeOptions {
   readonly peers?: Readonly<Record<NodeId, string>> | undefined
   /** The file with the secret that everybody who connects must know. */
   readonly secretFile?: string | undefined
+  /** The certificates of a node that a person starts. The nodes of a `Cluster` stay on one machine, without TLS. */
+  readonly tls?: TlsOptions | undefined
   /** Rules that the node breaks on purpose, by the names that the lab gives them. */
   readonly flaws?: readonly string[] | undefined
   /** Settings of the lab, by name. */

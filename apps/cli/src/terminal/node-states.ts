@@ -37,12 +37,12 @@ export class NodeStates<View> {
   }
 
   async #look(id: NodeId, url: string): Promise<Asked<View>['state']> {
-    const { name, secret } = this.#cluster
+    const { name, secret, tls } = this.#cluster
     let overdue: NodeJS.Timeout | undefined
     const late = new Promise<undefined>((done) => {
       overdue = setTimeout(() => done(undefined), this.#timeoutMs)
     })
-    const looked = connectControl(url, name, secret).then(async (opened) => {
+    const looked = connectControl(url, name, secret, { tls }).then(async (opened) => {
       await using control = opened
       return await control.look()
     })

@@ -1,16 +1,17 @@
 /** How a command finds a running cluster, and connects to it. */
 import { resolve } from 'node:path'
 import { BreakablePort, isRunning, readClusterFile, readSecret } from '@lockstep/cluster'
-import { connectClient } from '@lockstep/host'
+import { connectClient, type TlsOptions } from '@lockstep/host'
 import type { NodeId, Shapes } from '@lockstep/process'
 import type { Command } from 'commander'
 import { wholeNumber } from './arguments.ts'
 import { secretFileOption } from './live-options.ts'
 import { type Peers, withPeers } from './peers.ts'
+import { type TlsFiles, tlsOf, withTlsFiles } from './tls-files.ts'
 import { UsageError } from './usage.ts'
 
 /** Which running cluster a command uses. */
-export interface ClusterOptions {
+export interface ClusterOptions extends TlsFiles {
   /** The directory of a cluster that `lockstep cluster` runs. It counts only without `peers`. */
   readonly cluster: string
   readonly peers?: Peers | undefined
@@ -22,10 +23,11 @@ export interface ClusterOptions {
 /** Adds the options that reach a cluster of a lab. */
 export function withClusterOptions(command: Command, lab: string): Command {
   command.option('--cluster <directory>', "the directory of 'lockstep cluster'", `.lockstep/${lab}`)
-  return withPeers(command, 'the addresses of a deployed cluster', 'cluster')
+  withPeers(command, 'the addresses of a deployed cluster', 'cluster')
     .option('--cluster-name <name>', `with --peers: the name of the cluster (default: "${lab}")`)
     .option('--timeout <ms>', 'how long to keep retrying', wholeNumber(1, 600_000), 10_000)
     .addOption(secretFileOption())
+  return withTlsFiles(command)
 }
 
 /** A cluster, and what it takes to talk to it. */
@@ -36,6 +38,8 @@ export interface RunningCluster {
   /** The process IDs of the nodes, which only `lockstep cluster` tells. */
   readonly pids: ReadonlyMap<NodeId, number>
   readonly secret: string | undefined
+  /** Only a deployed cluster has TLS. */
+  readonly tls?: TlsOptions | undefined
 }
 
 /** Finds a cluster by its peers or in its directory. Throws a `UsageError` if there is none. */
@@ -46,7 +50,14 @@ export async function runningCluster(
   const { peers, clusterName } = options
   const secret = (await readSecret(options.secretFile))?.text
   if (peers !== undefined) {
-    return { name: clusterName ?? lab, lab, urls: peers, pids: new Map(), secret }
+    return {
+      name: clusterName ?? lab,
+      lab,
+      urls: peers,
+      pids: new Map(),
+      secret,
+      tls: tlsOf(options),
+    }
   }
   if (clusterName !== undefined) throw new UsageError('--cluster-name needs --peers.')
   const directory = resolve(options.cluster)
@@ -76,6 +87,7 @@ const lasting: ReadonlyMap<string, string> = new Map([
   ['no-secret', ''],
   ['wrong-secret', ''],
   ['unproven', ''],
+  ['bad-tls', ' Check --tls-ca, --tls-cert and --tls-key.'],
   ['wrong-cluster', ' Name that cluster with --cluster-name.'],
   ['wrong-node', ' Correct --peers.'],
 ])
@@ -108,6 +120,7 @@ export async function withCluster<Value>(
     cluster: cluster.name,
     nodes: cluster.urls,
     shapes,
+    tls: cluster.tls,
     ...(cluster.secret === undefined ? {} : { secret: cluster.secret }),
     onRefused: (node, code, text) => {
       const remedy = lasting.get(code)

@@ -24,7 +24,12 @@ const flags: Readonly<Record<string, string>> = { flaws: 'flaw', settings: 'set'
 /** Says in a sentence what was wrong with the call of a command; `undefined` for any other error. */
 export function misuseOf(error: unknown): string | undefined {
   if (error instanceof UsageError) return error.message
-  if (error instanceof Error && 'code' in error && error.code === 'bad-lab') return error.message
+  if (
+    error instanceof Error &&
+    'code' in error &&
+    (error.code === 'bad-lab' || error.code === 'bad-tls')
+  )
+    return error.message
   // This is an `OptionError`. Its code tells, because loading its package would slow every command.
   if (!(error instanceof Error && 'code' in error && error.code === 'bad-option')) return undefined
   const option = 'option' in error ? String(error.option) : ''

@@ -12,13 +12,13 @@ import { place, treeFormat, type TreeHead } from './format.ts'
  */
 export async function saveTree(
   tree: TreeClient,
-  { name, urls, secret }: Pick<RunningCluster, 'name' | 'urls' | 'secret'>,
+  { name, urls, secret, tls }: Pick<RunningCluster, 'name' | 'urls' | 'secret' | 'tls'>,
   path: string,
 ): Promise<void> {
   const opened = await tree.exists('/')
   if (opened.type !== 'ok') throw new BackupError(`There is no backup: ${opened.text}.`)
   try {
-    await using control = await connectControl(urls[tree.server ?? ''] ?? '', name, secret)
+    await using control = await connectControl(urls[tree.server ?? ''] ?? '', name, secret, { tls })
     await writeBackup(path, treeFormat, linesOf(control.backup(), name))
   } catch (error) {
     if (!(error instanceof HostError)) throw error

@@ -1,0 +1,80 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { NodeLog, readSecret } from '@lockstep/cluster'
+import { endingSignal } from '@lockstep/cluster/signals'
+import { HostError } from '@lockstep/host'
+import { InvalidOptionError } from '@lockstep/process/async'
+import { type RunningEtcd, startEtcd, type StartEtcdOptions } from '@lockstep/raft/etcd'
+import { raftLab } from '@lockstep/raft/lab'
+import type { Command } from 'commander'
+import { note, say } from '../terminal/output.ts'
+import { UsageError } from '../terminal/usage.ts'
+import { type EtcdFlags, etcdFlags, etcdOptionsOf } from './etcd-flags.ts'
+
+export function addEtcd(program: Command): void {
+  const etcd = program
+    .command('etcd')
+    .description("Runs one node of the Raft store for etcd's clients, with etcd's flags.")
+  for (const flag of etcdFlags()) etcd.addOption(flag)
+  etcd
+    .addHelpText(
+      'after',
+      '\nExample:\n  lockstep etcd --data-dir data --listen-client-urls http://127.0.0.1:2379',
+    )
+    .action(etcdCommand)
+}
+
+async function etcdCommand(flags: EtcdFlags): Promise<void> {
+  const options = etcdOptionsOf(flags)
+  if (existsSync(join(options.directory, 'member', 'wal'))) {
+    throw new UsageError(
+      `${options.directory} holds the data of a real etcd, which Lockstep cannot read. Choose another --data-dir, and copy the keys with 'etcdctl make-mirror'.`,
+    )
+  }
+  const { name: id, logLevel: level } = flags
+  const log = new NodeLog({ id, level, journal: raftLab.views.journal, write: note })
+  const secret = (await readSecret(flags.secretFile))?.text
+  const ending = endingSignal()
+  const member = await started({ ...options, secret, onEvent: log.onEvent, onWarning: log.warn })
+  warnOfMistakes(member, options, log)
+  say(`${id} is at ${member.address}`)
+  say(`${id} serves etcd clients at ${member.endpoints.join(',')}`)
+  void ending.then(() => member.stop())
+  const failure = await member.ended
+  if (failure !== undefined) throw failure
+}
+
+async function started(options: StartEtcdOptions): Promise<RunningEtcd> {
+  try {
+    return await startEtcd(options)
+  } catch (error) {
+    if (error instanceof HostError && error.code === 'no-secret') {
+      throw new UsageError(
+        'Other machines could reach the peer URL, and change the cluster. Give all members --peer-cert-file, --peer-key-file and --peer-trusted-ca-file, or the same --secret-file.',
+      )
+    }
+    const isMisuse =
+      error instanceof InvalidOptionError ||
+      (error instanceof HostError && error.code === 'port-taken')
+    throw isMisuse ? new UsageError(error.message) : error
+  }
+}
+
+function warnOfMistakes(member: RunningEtcd, options: StartEtcdOptions, log: NodeLog): void {
+  const { clientTls, peers = {}, advertiseClientUrls = member.endpoints } = options
+  const asksForCertificates = clientTls?.clientCertAuth ?? clientTls?.ca !== undefined
+  for (const url of member.endpoints) {
+    const isLocal = /\/\/(localhost|127\.[\d.]+|\[::1\]):/.test(url)
+    if (isLocal || (asksForCertificates && url.startsWith('https'))) continue
+    log.warn('gives full access to everybody who reaches it', { url })
+  }
+  for (const url of advertiseClientUrls.filter((one) => /\/\/(0\.0\.0\.0|\[::\]):/.test(one))) {
+    log.warn('advertises a URL that clients cannot dial: give --advertise-client-urls', { url })
+  }
+  const { voters, addresses } = member.view()
+  const lost = voters.filter(
+    (id) => !Object.hasOwn(peers, id) && !addresses.some((one) => one.id === id),
+  )
+  if (lost.length > 0)
+    log.warn('cannot reach the members that --initial-cluster leaves out', { lost })
+}
