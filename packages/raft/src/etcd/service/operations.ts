@@ -9,6 +9,7 @@ import type {
   TxnStep,
 } from '../../store/operation.ts'
 import type { KeyRange } from '../../store/range.ts'
+import { wrongWithStep } from '../../store/txn.ts'
 import type {
   CompareRequest,
   DeleteRangeRequest,
@@ -19,7 +20,7 @@ import type {
   RequestOp,
   TxnRequest,
 } from '../wire/requests.ts'
-import { etcdError, invalid } from '../wire/status.ts'
+import { errorOf, etcdError, invalid } from '../wire/status.ts'
 import { textOfEnd, textOfEtcdBytes } from '../wire/text.ts'
 
 /** The greatest number that the store takes. No revision reaches it, and no lease has it as its id. */
@@ -117,10 +118,17 @@ export function isSerializable({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every((step) => step.request_range?.serializable === true)
 }
 
+/** Refuses a step that no state could accept. Of several mistakes, etcd names such a one first. */
+export function checked<Step extends Exclude<TxnStep, TxnOp>>(step: Step): Step {
+  const code = wrongWithStep(step)
+  if (code !== undefined) throw errorOf({ code, text: code })
+  return step
+}
+
 function stepOf(step: RequestOp, max: number): TxnStep {
-  if (step.request_range !== null) return rangeOf(step.request_range)
-  if (step.request_put !== null) return putOf(step.request_put)
-  if (step.request_delete_range !== null) return deleteOf(step.request_delete_range)
+  if (step.request_range !== null) return checked(rangeOf(step.request_range))
+  if (step.request_put !== null) return checked(putOf(step.request_put))
+  if (step.request_delete_range !== null) return checked(deleteOf(step.request_delete_range))
   if (step.request_txn !== null) return txnOf(step.request_txn, max)
   throw etcdError('key-not-found')
 }
@@ -139,6 +147,7 @@ function compareOf(request: CompareRequest): Compare {
   const names = targets[request.target]
   if (is === undefined || names === undefined)
     throw invalid('a comparison has an unknown result or target')
+  if (request.key.length === 0) throw etcdError('empty-key')
   const range = keyRangeOf(request)
   if (names[0] === 'value') {
     return {

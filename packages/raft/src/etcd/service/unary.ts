@@ -2,7 +2,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import { wrongIn } from '@lockstep/process/validation'
 import { readIn, type TxnStep, type TxnStepResult } from '../../store/operation.ts'
-import { wrongWithStep } from '../../store/txn.ts'
 import { operation } from '../../store/well-formed.ts'
 import type {
   AlarmRequest,
@@ -18,6 +17,7 @@ import { etcdBytesOfText } from '../wire/text.ts'
 import type { Member } from './member.ts'
 import {
   beyond,
+  checked,
   countOf,
   deleteOf,
   isSerializable,
@@ -46,8 +46,7 @@ export type Unary<Request> = (
 ) => Promise<object>
 
 export const range: Unary<RangeRequest> = async (member, request, timeoutMs) => {
-  const op = rangeOf(request)
-  if (wrongWithStep(op) !== undefined) throw etcdError('empty-key')
+  const op = checked(rangeOf(request))
   if (!request.serializable) await member.reads.catchUp(timeoutMs)
   const result = valueOf(await member.reads.range(op))
   return responseOf(result, member.header(result.revision))

@@ -1,0 +1,16 @@
+import { onTestFinished } from 'vitest'
+import { type StartEtcdOptions, startEtcd } from '../../src/etcd/index.ts'
+import { GrpcClient } from './client.ts'
+
+/** A member with a client. Both end with the test. */
+export async function started(options: StartEtcdOptions = {}) {
+  const warnings: string[] = []
+  const etcd = await startEtcd({ onWarning: (text) => warnings.push(text), ...options })
+  const connect = (): GrpcClient => {
+    const client = new GrpcClient(etcd.endpoint, options.clientTls as object)
+    onTestFinished(() => client.close())
+    return client
+  }
+  onTestFinished(() => etcd.stop())
+  return { etcd, client: connect(), connect, warnings }
+}
