@@ -49,6 +49,14 @@ export function readRange(
   return { ...head, kvs: shown(kvs, op), count, more: true, next }
 }
 
+/** What `readRange` answers for the newest state of one key, without its walks down the tree. */
+export function readKey(kv: KeyValue | undefined, revision: Revision, op: RangeOp): RangeResult {
+  const count = kv === undefined ? 0 : 1
+  if (op.countOnly === true) return { type: 'range', revision, kvs: [], count, more: false }
+  const kvs = kv !== undefined && passes(kv, op) ? shown([kv], op) : []
+  return { type: 'range', revision, kvs, more: false, count }
+}
+
 /** Sorts the keys of a whole range, and cuts them off at the limit. */
 export function arranged(
   kvs: KeyValue[],

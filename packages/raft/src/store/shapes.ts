@@ -1,7 +1,7 @@
 import type { Shapes } from '@lockstep/process'
 import type { Command, Entry, Session } from '../core/command.ts'
 import type { KeyValue } from './key-value.ts'
-import type { KvValue, StoreOp } from './operation.ts'
+import type { KvValue, PutResult, StoreOp, TxnOp, TxnResult } from './operation.ts'
 import type { Item } from './format.ts'
 import type {
   AppendEntries,
@@ -20,7 +20,7 @@ import type {
 type KeyOf<T> = T extends unknown ? keyof T : never
 type Keys<T> = readonly KeyOf<T>[]
 
-/** The objects in puts, reads and snapshots, with their keys in the order of the code. */
+/** The objects in puts, reads, transactions and snapshots, with their keys in the order of the code. */
 export const storeShapes: Shapes = [
   ['type', 'session', 'op', 'founding', 'id'] satisfies Keys<ClientRequest>,
   ['client', 'seq', 'received'] satisfies Keys<Session>,
@@ -52,4 +52,7 @@ export const storeShapes: Shapes = [
   ['type', 'term', 'incarnation', 'batch', 'index'] satisfies Keys<ReadIndexResult>,
   ['type', 'kv'] satisfies Keys<Item>,
   ['key', 'value', 'createRevision', 'modRevision', 'version', 'lease'] satisfies Keys<KeyValue>,
+  ['type', 'compare', 'success', 'failure'] satisfies Keys<TxnOp>,
+  ['type', 'revision', 'succeeded', 'results'] satisfies Keys<TxnResult>,
+  ['type', 'revision'] satisfies Keys<PutResult>,
 ]

@@ -29,7 +29,7 @@ import type {
 } from './operation.ts'
 import { excessOfConditions, excessOfSteps, limitBehind } from './limits.ts'
 import { growthOf, leaseBytes } from './quota.ts'
-import { keysIn, readRange } from './read-range.ts'
+import { keysIn, readKey, readRange } from './read-range.ts'
 import { heldKvBytes } from './size.ts'
 import { decided, holds, stepsTaken, wrongWith, wrongWithStep } from './txn.ts'
 
@@ -362,6 +362,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
 
   #range(op: RangeOp): TxnStepResult & { type: 'range' } {
     const revision = this.#revision + (this.#isWriting ? 1 : 0)
+    if (op.end === undefined && !op.revision) return readKey(this.#keys.get(op.key), revision, op)
     return readRange(this.#keys.table, this.#history, revision, op, this.#limits)
   }
 

@@ -37,9 +37,12 @@ function wrongWithin(txn: TxnOp): RefusalCode | undefined {
     const wrong = step.type === 'txn' ? wrongWithin(step) : wrongWithStep(step)
     if (wrong !== undefined) return wrong
   }
-  return writesOf(success) === undefined || writesOf(failure) === undefined
-    ? 'duplicate-key'
-    : undefined
+  return hasDuplicate(success) || hasDuplicate(failure) ? 'duplicate-key' : undefined
+}
+
+/** A single step cannot collide with another, and every put of an etcd client is one. */
+function hasDuplicate(steps: readonly TxnStep[]): boolean {
+  return steps.length > 1 && writesOf(steps) === undefined
 }
 
 /** Why no state could accept an operation on keys; `undefined` if some state could. */

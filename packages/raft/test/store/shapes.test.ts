@@ -42,9 +42,9 @@ describe('the shapes that Raft’s messages are encoded by', () => {
     expect(sum(known)).toBeGreaterThan(0.97 * sum(counts.keys()))
   })
 
-  it('are all sent, those of keys to a follower that needs a snapshot', async () => {
+  it('are all sent, those of keys to a follower that needs a snapshot, and those of transactions with a lease', async () => {
     const behind = raftLab.experiments.flatMap(({ id, scenario }) =>
-      id === 'raft-slow-follower' ? [scenario] : [],
+      ['raft-slow-follower', 'raft-lease-outlives-leader'].includes(id) ? [scenario] : [],
     )
     const counts = await shapesSent([...quiet, ...behind])
     expect(known.filter((shape) => !counts.has(shape))).toEqual([])

@@ -8,6 +8,7 @@ import { Call, type Site, type Transport } from './call.ts'
 import type { Connection } from './connection.ts'
 
 const head = { ':status': 200, 'content-type': 'application/grpc' }
+const beforeTrailers = { waitForTrailers: true, sendDate: false }
 const success = { 'grpc-status': '0' }
 const unitsMs: Readonly<Record<string, Milliseconds>> = {
   H: 3_600_000,
@@ -54,7 +55,7 @@ class GrpcTransport implements Transport {
     const stream = this.output
     if (stream.closed || stream.destroyed) return
     const frame = framed(this.#method.response.encode(response))
-    if (!stream.headersSent) stream.respond(head, { waitForTrailers: true })
+    if (!stream.headersSent) stream.respond(head, beforeTrailers)
     stream.write(frame)
   }
 

@@ -1,13 +1,13 @@
 /** etcd's JSON gateway, `/version` and `/health`, over HTTP/1.1 or HTTP/2. */
 import type { IncomingHttpHeaders } from 'node:http'
 import type { Readable, Writable } from 'node:stream'
-import { messageOf } from '@lockstep/process/async'
+import { messageOf, withDeadline } from '@lockstep/process/async'
 import type { Member } from '../service/member.ts'
 import { jsonMethod, type Method } from '../service/methods.ts'
 import { etcdVersion } from '../service/unary.ts'
 import { JsonSplitter } from '../wire/framing.ts'
 import { decodeJson } from '../wire/json.ts'
-import { type CodeName, codes, StatusError } from '../wire/status.ts'
+import { type CodeName, codes, etcdError, StatusError } from '../wire/status.ts'
 import { Call, type Site, type Transport } from './call.ts'
 import type { Connection } from './connection.ts'
 
@@ -70,7 +70,8 @@ async function illnessOf(member: Member, query: URLSearchParams): Promise<string
     return 'ALARM NOSPACE'
   if (query.get('serializable') === 'true') return ''
   if (!member.hasLeader) return 'RAFT NO LEADER'
-  return member.reads.catchUp(healthTimeoutMs).then(
+  const late = () => etcdError('timeout')
+  return withDeadline(member.barrier.pass(), { timeoutMs: healthTimeoutMs, late }).then(
     () => '',
     (error: unknown) => `RANGE ERROR:${messageOf(error)}`,
   )

@@ -12,6 +12,7 @@ import type { AnswerTo, ReadOp, StoreOp, StoreValue } from '../../store/operatio
 import { etcdError } from '../wire/status.ts'
 import { answerIn, valueOf } from './outcomes.ts'
 import { OwnPort } from './own-port.ts'
+import { ReadBarrier } from './read-barrier.ts'
 import { Reads } from './reads.ts'
 
 /** The most writes of all clients that wait for their commit. */
@@ -24,6 +25,7 @@ const publishAgainMs: Milliseconds = 2_000
  */
 export class Member {
   readonly node: StoreNode
+  readonly barrier: ReadBarrier
   readonly reads: Reads
   readonly id: number
   /** How long a request may take. etcd allows as much. */
@@ -39,11 +41,12 @@ export class Member {
   constructor(beside: Omit<GatewayNode, 'listen'>, node: StoreNode) {
     const { electionTimeoutMinMs, entryBytesMax, sessionWindow } = node.config
     this.node = node
-    this.reads = new Reads(beside.host, node)
+    this.reads = new Reads(node.store)
     this.#cluster = beside.cluster
     this.#warn = beside.warn
     this.id = this.idOf(node.id)
     this.timeoutMs = 5_000 + 2 * electionTimeoutMinMs
+    this.barrier = new ReadBarrier(beside.host, node, this.timeoutMs)
     this.#port = new OwnPort(beside)
     const options = {
       nodes: [...new Set([node.id, ...node.config.nodes, ...Object.keys(beside.host.peers())])],
@@ -121,7 +124,7 @@ export class Member {
   }
 
   close(): Promise<void> {
-    this.reads.close()
+    this.barrier.close()
     return this.#port.port.close()
   }
 

@@ -28,12 +28,12 @@ export const beyond: number = 2 ** 52 - 1
 
 /** A revision or a limit. etcd reads a negative one as 0. */
 export function countOf(given: Int64): number {
-  return Math.min(Math.max(0, Number(given)), beyond)
+  return Math.min(Math.max(0, given.toNumber()), beyond)
 }
 
 /** The id of a lease. One that the store cannot hold becomes one that it does not find. */
 export function leaseOf(given: Int64): number {
-  const id = Number(given)
+  const id = given.toNumber()
   return id < 0 ? beyond : Math.min(id, beyond)
 }
 
@@ -67,7 +67,7 @@ export function rangeOf(request: RangeRequest): RangeOp {
 
 /** No key passes a negative maximum, and none has revision 1. */
 function maximumOf(given: Int64): number {
-  const maximum = Number(given)
+  const maximum = given.toNumber()
   return maximum < 0 ? 1 : Math.min(maximum, beyond)
 }
 
@@ -158,7 +158,7 @@ function compareOf(request: CompareRequest): Compare {
     }
   }
   const [target, field] = names
-  const than = Number(request[field] ?? 0)
+  const than = request[field]?.toNumber() ?? 0
   if (than >= 0) return { ...range, is, target, than: Math.min(than, beyond) }
   // All numbers of a key are greater than a negative one, and less than `beyond`.
   const isTrue = is === 'greater' || is === 'not-equal'

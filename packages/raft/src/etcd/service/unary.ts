@@ -45,9 +45,9 @@ export type Unary<Request> = (
   timeoutMs: Milliseconds,
 ) => Promise<object>
 
-export const range: Unary<RangeRequest> = async (member, request, timeoutMs) => {
+export const range: Unary<RangeRequest> = async (member, request) => {
   const op = checked(rangeOf(request))
-  if (!request.serializable) await member.reads.catchUp(timeoutMs)
+  if (!request.serializable) await member.barrier.pass()
   const result = valueOf(await member.reads.range(op))
   return responseOf(result, member.header(result.revision))
 }
@@ -69,7 +69,7 @@ export const txn: Unary<TxnRequest> = async (member, request, timeoutMs) => {
   const onlyReads = readIn(op) !== undefined
   const wrong = onlyReads ? operation(op) : undefined
   if (wrong !== undefined) throw invalid(wrongIn('the transaction', wrong))
-  if (onlyReads && !isSerializable(request)) await member.reads.catchUp(timeoutMs)
+  if (onlyReads && !isSerializable(request)) await member.barrier.pass()
   const result = onlyReads
     ? valueOf(await member.reads.query(op))
     : await member.propose(op, timeoutMs)
@@ -89,7 +89,7 @@ export const grant: Unary<LeaseRequest & { readonly TTL: Int64 }> = async (
   const lease = leaseOf(ID)
   if (lease === beyond)
     throw invalid(`the id of a lease must be from 0 to ${beyond - 1}; 0 lets the server choose`)
-  const ttlMs = 1000 * Math.min(Math.max(ttlMinSeconds, Number(TTL)), ttlBeyondSeconds)
+  const ttlMs = 1000 * Math.min(Math.max(ttlMinSeconds, TTL.toNumber()), ttlBeyondSeconds)
   const granted = await member.propose({ type: 'grant', lease, ttlMs }, timeoutMs)
   return {
     header: member.header(granted.revision),
@@ -129,18 +129,14 @@ function secondsOf(ms: Milliseconds): number {
   return Math.floor(ms / 1000)
 }
 
-export const leases: Unary<object> = async (member, _, timeoutMs) => {
-  await member.reads.catchUp(timeoutMs)
+export const leases: Unary<object> = async (member) => {
+  await member.barrier.pass()
   const list = valueOf(await member.reads.query({ type: 'leases' }))
   return { header: member.header(list.revision), leases: list.leases.map((ID) => ({ ID })) }
 }
 
-export const memberList: Unary<{ readonly linearizable: boolean }> = async (
-  member,
-  request,
-  timeoutMs,
-) => {
-  if (request.linearizable) await member.reads.catchUp(timeoutMs)
+export const memberList: Unary<{ readonly linearizable: boolean }> = async (member, request) => {
+  if (request.linearizable) await member.barrier.pass()
   return { header: member.header(0), members: member.members }
 }
 
@@ -171,7 +167,7 @@ export const alarm: Unary<AlarmRequest> = async (member, request, timeoutMs) => 
   if (action === 'raise' && !isMeant) {
     throw new StatusError('unimplemented', 'lockstep: the only alarm is NOSPACE')
   }
-  await member.reads.catchUp(timeoutMs)
+  await member.barrier.pass()
   const isListed = isMeant && (action === 'raise' || member.node.store.noSpace)
   if (isMeant && action !== 'get') {
     await member.propose({ type: 'alarm', noSpace: action === 'raise' }, timeoutMs)

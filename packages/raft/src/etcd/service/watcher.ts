@@ -54,7 +54,7 @@ export class Watcher implements Indexed {
     const { filters, start_revision: start } = request
     this.id = id
     this.range = range.key === '' ? { ...range, key: everyKey.key } : range
-    this.start = Number(start) < 0 ? -1 : countOf(start) || revision + 1
+    this.start = start.toNumber() < 0 ? -1 : countOf(start) || revision + 1
     this.takesFragments = request.fragment
     this.wantsProgress = request.progress_notify
     this.#filter = {

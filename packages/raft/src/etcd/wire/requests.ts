@@ -1,7 +1,10 @@
 /** The requests as the codec decodes them. A field that was not sent has its default, and an enum is a number. */
 
-/** A number of 64 bits. `Number` gives its nearest value, and `String` its exact one. */
+/** A number of 64 bits. */
 export interface Int64 {
+  /** The nearest number. */
+  toNumber(): number
+  /** The exact digits. */
   toString(): string
 }
 

@@ -16,6 +16,8 @@
 import { isUtf8 } from 'node:buffer'
 
 const escape = '\uffff'
+/** Sorts behind all of Latin-1. */
+const behind = '\u0100'
 
 /** The text in the store that stands for the bytes of an etcd client. For UTF-8 it is the usual one. */
 export function textOfEtcdBytes(given: Uint8Array): string {
@@ -26,34 +28,32 @@ export function textOfEtcdBytes(given: Uint8Array): string {
   let at = 0
   for (let length = lengthAt(bytes, 0); length > 0; length = lengthAt(bytes, at)) at += length
   const rest = bytes.subarray(at)
-  return bytes.toString('utf8', 0, at) + anchorOf(rest) + escape + rest.toString('latin1')
+  return bytes.toString('utf8', 0, at) + headOf(rest) + rest.toString('latin1')
 }
 
 /** The bytes that an etcd client gets for a text in the store. This undoes `textOfEtcdBytes`. */
 export function etcdBytesOfText(text: string): Buffer {
   const at = text.indexOf(escape)
   if (at < 0) return Buffer.from(text)
-  const tail = text.slice(at + 1)
+  const from = text[at + 1] === behind ? at + 2 : at + 1
+  const tail = text.slice(from)
   const rest = Buffer.from(tail, 'latin1')
-  const anchor = anchorOf(rest)
-  const isEscaped =
-    rest.length > 0 &&
-    lengthAt(rest, 0) === 0 &&
-    text.endsWith(anchor, at) &&
-    !/[\u0100-\uffff]/.test(tail)
-  if (!isEscaped) return Buffer.from(text)
-  return Buffer.concat([Buffer.from(text.slice(0, at - anchor.length)), rest])
+  const head = headOf(rest)
+  const isMalformed = rest.length > 0 && lengthAt(rest, 0) === 0 && !/[\u0100-\uffff]/.test(tail)
+  if (!isMalformed || !text.endsWith(head, from)) return Buffer.from(text)
+  return Buffer.concat([Buffer.from(text.slice(0, from - head.length)), rest])
 }
 
 /**
  * The text for the end of a range. Clients end a prefix by raising its last byte, and the result may sort
- * far from the prefix. So a malformed end is placed just behind all that begins with the prefix.
+ * far from the prefix. So unless both are texts, the end is placed just behind all that begins with it.
  */
 export function textOfEnd(end: Uint8Array): string {
   const text = textOfEtcdBytes(end)
   const last = end.at(-1) ?? 0
-  if (last === 0 || !text.includes(escape)) return text
-  return `${textOfEtcdBytes(Buffer.concat([end.subarray(0, -1), Buffer.of(last - 1, 0xff)]))}\u0100`
+  const endsText = last !== 0x80 && !text.includes(escape)
+  if (last === 0 || endsText) return text
+  return `${textOfEtcdBytes(Buffer.concat([end.subarray(0, -1), Buffer.of(last - 1, 0xff)]))}${behind}`
 }
 
 /** The length of the character at a place; 0 at the end, for a malformed one, and for U+FFFF. */
@@ -76,6 +76,13 @@ function follows(byte: number): boolean {
 function beginsAstral(first: number, second: number, third: number): boolean {
   const plane = ((first - 0xf0) << 2) | ((second & 0x3f) >> 4)
   return follows(second) && follows(third) && plane >= 1 && plane <= 16
+}
+
+/** The anchor and the escape that stand before some malformed bytes. */
+function headOf(rest: Buffer): string {
+  const anchor = anchorOf(rest)
+  // These begin like U+E000, so they follow the characters above U+FFFF, and the bytes anchored there.
+  return anchor === '\ud7ff' && rest[0] === 0xee ? `\u{10ffff}${escape}${behind}` : anchor + escape
 }
 
 /** The greatest character whose UTF-8 is less than some malformed bytes. */

@@ -1,0 +1,92 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { RunningNode } from '@lockstep/host'
+import type { Milliseconds } from '@lockstep/process'
+import { Gathering } from '../../core/gathering.ts'
+import type { StoreNode } from '../../store/node.ts'
+import { etcdError } from '../wire/status.ts'
+
+const askAgainMs: Milliseconds = 20
+
+/** Takes the confirmation that serves a read. */
+type Waiter = (confirmed: Promise<void>) => void
+
+/**
+ * Makes reads of this node's own store linearizable (thesis §6.4). Reads that arrive together share one
+ * confirmation by the leader, which is asked for after all of them have arrived.
+ */
+export class ReadBarrier {
+  readonly #host: RunningNode
+  readonly #node: StoreNode
+  readonly #timeoutMs: Milliseconds
+  readonly #gathering: Gathering<Waiter>
+  #linger: NodeJS.Timeout | undefined
+  #turn: NodeJS.Immediate | undefined
+  #isClosed = false
+
+  constructor(host: RunningNode, node: StoreNode, timeoutMs: Milliseconds) {
+    this.#host = host
+    this.#node = node
+    this.#timeoutMs = timeoutMs
+    const timers = {
+      elapsed: () => performance.now(),
+      clearTimer: () => clearTimeout(this.#linger),
+      setTimer: (_: string, afterMs: Milliseconds) => {
+        clearTimeout(this.#linger)
+        this.#linger = setTimeout(() => {
+          this.#gathering.timedOut()
+          this.#askSoon()
+        }, afterMs)
+      },
+    }
+    this.#gathering = new Gathering(timers, 'linger', node.config.lingerMs)
+  }
+
+  /** Resolves once this node has applied all that is committed now. Rejects with etcd's error. */
+  pass(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#gathering.add(resolve)
+      this.#askSoon()
+    })
+  }
+
+  close(): void {
+    this.#isClosed = true
+  }
+
+  #askSoon(): void {
+    this.#turn ??= setImmediate(() => {
+      this.#turn = undefined
+      const waiters = this.#gathering.take()
+      if (waiters.length === 0) return
+      const confirmed = this.#confirm()
+      for (const waiter of waiters) waiter(confirmed)
+    })
+  }
+
+  async #confirm(): Promise<void> {
+    const deadline = performance.now() + this.#timeoutMs
+    try {
+      while (!(await this.#attempt(deadline - performance.now()))) {
+        if (this.#isClosed) throw etcdError('closed')
+        if (performance.now() + askAgainMs >= deadline) throw etcdError('timeout')
+        await sleep(askAgainMs)
+      }
+    } finally {
+      this.#gathering.done()
+      this.#askSoon()
+    }
+  }
+
+  #attempt(timeoutMs: Milliseconds): Promise<boolean> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, Math.max(0, timeoutMs), false).unref()
+      const reader = (mayRead: boolean): void => {
+        clearTimeout(timer)
+        resolve(mayRead)
+      }
+      this.#host.step(() => {
+        if (!this.#node.raft.read(reader)) reader(false)
+      })
+    })
+  }
+}
