@@ -1,3 +1,4 @@
+export { findProgram } from './find-program.ts'
 export { freePorts } from './free-ports.ts'
 export { isAvailable } from './need.ts'
 export { usesMysql } from './programs/mysql.ts'

@@ -1,0 +1,63 @@
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import fc from 'fast-check'
+import protobuf from 'protobufjs'
+import { expect, test } from 'vitest'
+import { grpcMethod, type Method } from '../../src/etcd/service/methods.ts'
+import { FrameSplitter, framed, JsonSplitter, type Splitter } from '../../src/etcd/wire/framing.ts'
+import { decodeJson } from '../../src/etcd/wire/json.ts'
+import { enums, messages } from '../../src/etcd/wire/table.ts'
+import { anyCall, placed } from './requests.ts'
+
+test("the table has the fields of etcd's own definitions, as the package etcd3 ships them", () => {
+  const root = new protobuf.Root()
+  for (const file of ['kv', 'rpc']) {
+    const path = createRequire(import.meta.url).resolve(`etcd3/proto/${file}.proto`)
+    protobuf.parse(readFileSync(path, 'utf8'), root, { keepCase: true })
+  }
+  for (const [name, fields] of Object.entries(messages)) {
+    const theirs = root
+      .lookupType(name)
+      .fieldsArray.map(({ name: field, id, type, repeated, partOf }) => {
+        const kind = repeated ? ['repeated'] : partOf ? ['oneof'] : []
+        return [field, [id, type.split('.').at(-1), ...kind]]
+      })
+    expect(fields, name).toEqual(Object.fromEntries(theirs))
+  }
+  for (const [name, values] of Object.entries(enums)) {
+    const theirs = Object.values(root.lookupEnum(name).valuesById).map((one) => one.toUpperCase())
+    expect(values.map((one) => one.replace('_', ''))).toEqual(theirs)
+  }
+})
+
+function split(splitter: Splitter, body: Buffer, cuts: readonly number[]): string[] {
+  const places = [0, ...cuts.map((cut) => cut % (body.length + 1)).toSorted((a, b) => a - b)]
+  const found = places.flatMap((from, at) => splitter.push(body.subarray(from, places[at + 1])))
+  expect(splitter.heldBytes).toBe(0)
+  return found.map((message) => message.toString())
+}
+
+test('messages are the same however the body is cut into chunks', () => {
+  const documents = fc.array(
+    fc.dictionary(fc.string(), fc.jsonValue({ maxDepth: 2 }), { maxKeys: 3 }),
+    { maxLength: 4 },
+  )
+  fc.assert(
+    fc.property(documents, fc.array(fc.nat()), fc.constantFrom('', ' \r\n'), (given, cuts, gap) => {
+      const texts = given.map((one) => JSON.stringify(one))
+      const frames = Buffer.concat(texts.map((text) => framed(Buffer.from(text))))
+      expect(split(new FrameSplitter(1e6), frames, cuts)).toEqual(texts)
+      expect(split(new JsonSplitter(1e6), Buffer.from(texts.join(gap) + gap), cuts)).toEqual(texts)
+    }),
+  )
+})
+
+test('a request means the same in JSON as in protobuf', () => {
+  fc.assert(
+    fc.property(anyCall, ([name, given]) => {
+      const codec = (grpcMethod(`/etcdserverpb.${name}`) as Method).request
+      const json = codec.json(placed(given, 1))
+      expect(codec.json(decodeJson(codec, Buffer.from(JSON.stringify(json))))).toEqual(json)
+    }),
+  )
+})
