@@ -1,5 +1,5 @@
 /**
- * Three members of the etcd that is installed, and lanes that share HTTP/2 connections to it.
+ * Three members of the etcd that is installed or of `lockstep etcd`, and lanes that share HTTP/2 connections to it.
  *
  * The bench has its own client for the four calls that it needs. The published clients for Node
  * spend more time on a call than etcd does, so the bench would measure them.
@@ -7,7 +7,9 @@
 import { type ClientHttp2Session, connect, constants } from 'node:http2'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
 import {
+  type Command,
   freePorts,
   ServerProcess,
   type TemporaryDirectory,
@@ -19,9 +21,25 @@ import { bytesField, type Fields, fieldsOf, grpcFrame } from './grpc.ts'
 const startWithinMs = 30_000
 const probeMs = 5
 
+/** The programs that take etcd's flags. */
+const programs = {
+  etcd: { file: 'etcd', arguments: ['--logger', 'zap'] },
+  lockstep: {
+    file: process.execPath,
+    arguments: [
+      '--conditions=@lockstep/source',
+      fileURLToPath(new URL('../../cli/src/main.ts', import.meta.url)),
+      'etcd',
+    ],
+  },
+} as const
+
+/** etcd's default. Neither side compacts during the bench. */
+const quotaBytes = String(2 ** 31)
+
 interface EtcdMember {
   readonly name: string
-  readonly arguments: readonly string[]
+  readonly command: Command
   readonly clientUrl: string
   process: ServerProcess
 }
@@ -37,7 +55,7 @@ export class EtcdStore {
     this.#directory = directory
   }
 
-  static async start(): Promise<EtcdStore> {
+  static async start(program: keyof typeof programs = 'etcd'): Promise<EtcdStore> {
     const directory = await temporaryDirectory('lockstep-bench-etcd-')
     const ports = await freePorts(6)
     const names = ['e1', 'e2', 'e3']
@@ -46,12 +64,14 @@ export class EtcdStore {
     const members = names.map((name, index) => {
       const clientUrl = `http://127.0.0.1:${ports[index + 3]}`
       const args = [
+        programs[program].arguments,
         ['--name', name, '--data-dir', join(directory.path, name)],
         ['--listen-peer-urls', peerUrl(index), '--initial-advertise-peer-urls', peerUrl(index)],
         ['--listen-client-urls', clientUrl, '--advertise-client-urls', clientUrl],
-        ['--initial-cluster', cluster, '--logger', 'zap', '--log-level', 'error'],
+        ['--initial-cluster', cluster, '--quota-backend-bytes', quotaBytes, '--log-level', 'error'],
       ].flat()
-      return { name, arguments: args, clientUrl, process: launched(args) }
+      const command = { file: programs[program].file, arguments: args }
+      return { name, command, clientUrl, process: ServerProcess.launch(command) }
     })
     const store = new EtcdStore(members, directory)
     try {
@@ -96,7 +116,7 @@ export class EtcdStore {
     await killed
     const took = await firstAnswer(probes, began)
     for (const probe of probes) probe.destroy()
-    leader.process = launched(leader.arguments)
+    leader.process = ServerProcess.launch(leader.command)
     await this.#answering()
     return took
   }
@@ -136,10 +156,6 @@ export class EtcdStore {
 }
 
 const empty = Buffer.alloc(0)
-
-function launched(args: readonly string[]): ServerProcess {
-  return ServerProcess.launch({ file: 'etcd', arguments: args })
-}
 
 async function answers(session: ClientHttp2Session): Promise<boolean> {
   const request = Buffer.concat([bytesField(1, 'probe'), bytesField(2, 'x')])

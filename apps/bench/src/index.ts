@@ -75,6 +75,7 @@ export const benches: Readonly<Record<string, Bench>> = {
       warmUpMs: 300,
       measureMs: 800,
       failOvers: 10,
+      gatewayOutstanding: 64,
     })
   },
   zab: async () => {

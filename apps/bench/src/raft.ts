@@ -1,9 +1,18 @@
 import { benchFailOvers } from './fail-over.ts'
 import { median } from './rounds.ts'
-import { benchLoads, compared, type LoadsOptions, rowsOf, type StoreRow } from './store-loads.ts'
+import {
+  benchLoads,
+  compared,
+  type Compared,
+  type LoadsOptions,
+  rowsOf,
+  type StoreRow,
+} from './store-loads.ts'
 
 export interface RaftBenchOptions extends LoadsOptions {
   readonly failOvers: number
+  /** How many operations are in flight when both sides get the same client of etcd. */
+  readonly gatewayOutstanding: number
 }
 
 /**
@@ -13,6 +22,7 @@ export interface RaftBenchOptions extends LoadsOptions {
  */
 export async function benchRaft(options: RaftBenchOptions): Promise<readonly StoreRow<'etcd'>[]> {
   const loads = await benchLoads('raft', 'etcd', options)
+  const gateway = await benchGateway(options)
   const { withDefaults, withEtcdsTimeouts, etcd } = await benchFailOvers(options.failOvers)
   const failing = (name: string, times: readonly number[]) =>
     compared(
@@ -22,8 +32,16 @@ export async function benchRaft(options: RaftBenchOptions): Promise<readonly Sto
     )
   const rows = [
     ...loads,
+    ...gateway,
     failing('each with its defaults', withDefaults),
     failing('both with the timeouts of etcd', withEtcdsTimeouts),
   ]
   return rowsOf(rows, 'etcd')
+}
+
+/** Compares `lockstep etcd` with etcd, through the same client. */
+async function benchGateway(options: RaftBenchOptions): Promise<readonly Compared[]> {
+  const loads = { ...options, outstanding: [options.gatewayOutstanding] }
+  const rows = await benchLoads('gateway', 'etcd', loads, { shapes: ['pipelined'], growing: [] })
+  return rows.map((row) => ({ ...row, figure: `gateway: ${row.figure}` }))
 }

@@ -77,6 +77,7 @@ export interface Store {
 export const stores = {
   raft: () => LiveStore.start(raftProgram()),
   etcd: () => EtcdStore.start(),
+  gateway: () => EtcdStore.start('lockstep'),
   zab: () => LiveStore.start(treeProgram()),
   'client-port': () => startClientPorts(),
   zookeeper: () => ZooKeeperStore.start(),

@@ -14,6 +14,7 @@ describe('the bench of the live cluster', () => {
       warmUpMs: 50,
       measureMs: 200,
       failOvers: 1,
+      gatewayOutstanding: 4,
     }
     const rows = await benchRaft(options)
     const shapes = ['1 over 1', '4 over 2', '4 over 4']
@@ -31,6 +32,13 @@ describe('the bench of the live cluster', () => {
         ]),
       ),
       ...['largest', 'middle', 'smallest'].map((size) => `memory of the ${size} node, MB`),
+      ...['put', 'get'].flatMap((operation) => [
+        `gateway: ${operation}s a second: 4 over 2`,
+        `gateway: ${operation} p50, ms: 4 over 2`,
+        `gateway: ${operation} p99, ms: 4 over 2`,
+        `gateway: processor time of a ${operation}, us: 4 over 2`,
+      ]),
+      ...['largest', 'middle', 'smallest'].map((size) => `gateway: memory of the ${size} node, MB`),
       'kill -9 to next put, each with its defaults, ms',
       'kill -9 to next put, both with the timeouts of etcd, ms',
     ])
