@@ -53,7 +53,7 @@ jobs:
       - run: npm ci
       - run: npm run release -- --dry-run
       - run: npm run test:long
-      - run: sudo apt-get update && sudo apt-get install --yes redis-server postgresql mariadb-server zookeeper etcd-server
+      - run: sudo apt-get update && sudo apt-get install --yes redis-server postgresql mariadb-server zookeeper etcd-server etcd-client
       - run: npm run test:services -- services/long services/new-area services/campaign postgres-foreign-keys
         env:
           LOCKSTEP_LONG: 1
