@@ -125,6 +125,6 @@ export class Commitment {
 
   /** Until the log has limits, a restart with other settings must not change what its entries did. */
   #keepSettings(): void {
-    if (this.#replica.isOfOlderVersion) this.#persistent.keep(this.#replica.settings)
+    if (this.#replica.isOfOlderVersion) this.#persistent.keep(this.#replica.assumed)
   }
 }

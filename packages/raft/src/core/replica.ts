@@ -53,6 +53,11 @@ export class Replica {
     return this.#olderVersion !== undefined
   }
 
+  /** The settings under which entries of an older version are applied. */
+  get assumed(): ReplicaLimits {
+    return this.#assumed
+  }
+
   /** The entries of an older version were applied under these settings, and will be again. */
   assume(settings: ReplicaLimits): void {
     this.#assumed = settings

@@ -12,16 +12,20 @@ import {
 import type { Milliseconds } from '@lockstep/process'
 import { guarded, InvalidOptionError, option } from '@lockstep/process/async'
 import { electionTimer } from '../core/elections.ts'
+import { limitsOf } from '../core/limits.ts'
 import {
   raftDefaults,
   replicatedStore,
   StoreClient,
   storeDefaults,
+  type StoreContext,
   type StoreNode,
+  type StoreOptions,
 } from '../index.ts'
 import { clientOptionsOf, storeProtocol } from '../node/connect-raft.ts'
 import { RunningRaft } from '../node/running-raft.ts'
 import type { StartRaftOptions } from '../node/start-raft.ts'
+import { completeStoreConfig, storeLimitsOf } from '../store/config.ts'
 import { type ClientPort, EtcdServer } from './gateway.ts'
 
 /** Says which member to run. Without options it is alone, on free ports, in a temporary directory. */
@@ -161,11 +165,7 @@ async function start(
   const { peers, cluster = storeProtocol.name, secret, tls, onWarning = () => undefined } = options
   const nodes = options.join === true ? [] : Object.keys(peers)
   const asking = clientOptionsOf(options)
-  const started = await embed(
-    options,
-    storeProtocol,
-    replicatedStore({ ...etcdDefaults, ...options.config, nodes }),
-  )
+  const started = await embed(options, storeProtocol, builder({ ...options.config, nodes }))
   const { host, process: node, port } = started
   const warn = guarded('onWarning', onWarning)
   const server = new EtcdServer(
@@ -188,6 +188,25 @@ async function start(
   } catch (error) {
     await Promise.all([server.close(), host.stop(0), port.close()])
     throw error
+  }
+}
+
+/**
+ * The logs of earlier releases do not name their limits. Their entries were applied under the store's own
+ * defaults, and under `etcdDefaults` an operation that was refused would now take effect.
+ */
+function builder(given: StoreOptions): (context: StoreContext) => StoreNode {
+  const chosen = Object.entries(given).filter(([, value]) => value !== undefined)
+  const build = replicatedStore({
+    ...etcdDefaults,
+    ...Object.fromEntries(chosen),
+    nodes: given.nodes,
+  })
+  const { quotaBytes: _, ...earlier } = completeStoreConfig(given)
+  return (context) => {
+    const built = build(context)
+    built.node.replica.assume(limitsOf(earlier, storeLimitsOf(earlier)))
+    return built
   }
 }
 

@@ -62,6 +62,11 @@ export class Member {
     return this.node.raft.leader !== undefined
   }
 
+  /** Whether every node can apply `publish` and `alarm`. Limits enter the log only once all are upgraded. */
+  get isUpgraded(): boolean {
+    return this.node.node.replica.limits !== undefined
+  }
+
   /** The id of a member follows from the names, so that all nodes agree on it. JavaScript can hold it. */
   idOf(node: NodeId): number {
     const digest = createHash('sha256')
@@ -118,7 +123,8 @@ export class Member {
   tick(): void {
     this.#port.follow()
     const member = this.#urls
-    if (member === undefined || !this.hasLeader || performance.now() < this.#publishAt) return
+    if (member === undefined || !this.hasLeader || !this.isUpgraded) return
+    if (performance.now() < this.#publishAt) return
     if (this.node.store.members.some((one) => isDeepStrictEqual(one, member))) return
     void this.#publish(member)
   }

@@ -169,7 +169,8 @@ export const alarm: Unary<AlarmRequest> = async (member, request, timeoutMs) => 
   }
   await member.barrier.pass()
   const isListed = isMeant && (action === 'raise' || member.node.store.noSpace)
-  if (isMeant && action !== 'get') {
+  if (isListed && action !== 'get') {
+    if (!member.isUpgraded) throw invalid('alarms need all members to be upgraded')
     await member.propose({ type: 'alarm', noSpace: action === 'raise' }, timeoutMs)
   }
   const memberID = action === 'get' ? member.id : request.memberID
