@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { NodeLog, readSecret } from '@lockstep/cluster'
+import { readSecret } from '@lockstep/cluster'
+import { NodeLog } from '@lockstep/cluster/log'
 import { endingSignal } from '@lockstep/cluster/signals'
 import { HostError } from '@lockstep/host'
 import { InvalidOptionError } from '@lockstep/process/async'
