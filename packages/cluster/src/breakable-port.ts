@@ -49,6 +49,10 @@ export class BreakablePort implements Port {
     return this.#awaited(this.#port.call(to, request, timeout / this.#rate))
   }
 
+  locate(node: NodeId, address: string): void {
+    this.#port.locate?.(node, address)
+  }
+
   /** Whether the client stands still. */
   get isPaused(): boolean {
     return this.#paused !== undefined
