@@ -2,7 +2,7 @@ import type { Label } from '@lockstep/sim'
 import type { Command } from '../core/command.ts'
 import type { ClientMessage } from '../core/messages.ts'
 import type { Watch } from '../store/messages.ts'
-import type { StoreOp } from '../store/operation.ts'
+import type { PutStep, StoreOp } from '../store/operation.ts'
 
 /** An operation as the console spells it. Those with many arguments go by their names. */
 function operationLabel(op: StoreOp): string {
@@ -17,7 +17,17 @@ export function commandLabel(command: Command<StoreOp>): Label {
   }
   if (command.type !== 'operate') return { say: `entry-${command.type}` }
   const { op } = command
-  return op.type === 'put' ? `${op.key}=${op.value}` : operationLabel(op)
+  const put = op.type === 'put' ? op : plainPutIn(op)
+  return put === undefined ? operationLabel(op) : `${put.key}=${put.value}`
+}
+
+/** The put of an etcd client is a transaction of one step, because it answers with its revision. */
+function plainPutIn(op: StoreOp): PutStep | undefined {
+  if (op.type !== 'txn' || op.compare.length > 0 || op.success.length !== 1) return undefined
+  const [step] = op.success
+  return step?.type === 'put' && step.value !== undefined && step.lease === undefined
+    ? step
+    : undefined
 }
 
 const requests = {
