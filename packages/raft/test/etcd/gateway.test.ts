@@ -112,6 +112,18 @@ test('what is not there is refused with what to do instead', async () => {
   })
 })
 
+test('a connection outlasts many evictions of its authority from the table of headers', async () => {
+  const { client } = await started()
+  const headersOf = (at: number) => ({
+    ':authority': `${'host'.repeat(at % 40)}:1`,
+    filler: `${at}`.repeat(100),
+  })
+  const answers = await Promise.all(
+    Array.from({ length: 200 }, (_, at) => client.call('Maintenance/Status', {}, headersOf(at))),
+  )
+  expect(answers.filter(({ version }) => version === undefined)).toEqual([])
+})
+
 test('a web page cannot write through its visitor', async () => {
   const { etcd } = await started()
   const sent = request(`${etcd.endpoint}/v3/kv/put`, {

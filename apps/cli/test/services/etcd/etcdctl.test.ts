@@ -50,6 +50,7 @@ describe.runIf(hasEtcdctl() && hasOpenssl())('etcdctl', () => {
     await expect
       .poll(watched, patiently)
       .toBe('PUT 果/1 apple PUT 果/1 pear PUT 果/2 plum DELETE 果/2')
+    expect(await say('endpoint status')).toMatch(/^http:\S+ \w+, 3\.5\.13, .* true/)
     expect(await say('compaction 3')).toBe('compacted revision 3')
     expect(await say('get 果/1 --rev 2')).toContain('required revision has been compacted')
 

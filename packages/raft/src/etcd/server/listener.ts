@@ -18,6 +18,7 @@ import {
 import type { Milliseconds } from '@lockstep/process'
 import type { Site } from './call.ts'
 import { Connection, heldBytesMax } from './connection.ts'
+import { filtered } from './filtered.ts'
 import { serveGrpc } from './grpc.ts'
 import { serveHttp } from './http.ts'
 
@@ -138,7 +139,7 @@ export class Listener {
   }
 
   #serveHttp2(socket: Socket, connection: Connection): void {
-    const session = performServerHandshake(socket, http2Options)
+    const session = performServerHandshake(filtered(socket), http2Options)
     this.#sessions.add(session)
     session.on('error', () => undefined).once('close', () => this.#sessions.delete(session))
     session.once('connect', () => session.destroyed || session.setLocalWindowSize(4 * windowBytes))
