@@ -68,13 +68,11 @@ export class Call implements Channel {
   start(): void {
     const { input, output } = this.#transport
     this.#site.calls.add(this)
+    this.#connection.calls.set(this, this.#handler)
     input.on('data', (chunk: Buffer) => this.#guarded(() => this.#take(chunk)))
     input.on('end', () => this.#guarded(() => this.#inputEnded()))
     output.on('close', () => this.#closed())
-    if (this.method.isStream) {
-      this.#connection.handlers.add(this.#handler)
-      output.on('drain', () => this.#guarded(() => this.#drained()))
-    }
+    if (this.method.isStream) output.on('drain', () => this.#guarded(() => this.#drained()))
     if (this.requiresLeader && !this.#site.member.hasLeader) this.end(etcdError('not-leader'))
   }
 
@@ -176,7 +174,7 @@ export class Call implements Channel {
     this.#hasEnded = true
     this.#waiting = []
     this.#site.calls.delete(this)
-    this.#connection.handlers.delete(this.#handler)
+    this.#connection.calls.delete(this)
     this.#handler.closed?.()
     this.#tell?.(outcome)
   }

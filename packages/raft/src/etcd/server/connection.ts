@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net'
 import type { GatewayNode, ShownClient } from '@lockstep/host'
-import type { Handler } from '../service/channel.ts'
+import type { Channel, Handler } from '../service/channel.ts'
+import { StatusError } from '../wire/status.ts'
 
 /** The most bytes of requests and of unread responses that one connection makes the gateway hold. */
 export const heldBytesMax: number = 128 * 1024 * 1024
@@ -8,15 +9,19 @@ export const heldBytesMax: number = 128 * 1024 * 1024
 /** What the calls of one connection share. */
 export class Connection {
   readonly shown: ShownClient | undefined
-  /** The open streams. */
-  readonly handlers: Set<Handler> = new Set()
+  /** The open calls. */
+  readonly calls: Map<Channel, Handler> = new Map()
   heldBytes = 0
 
   constructor(socket: Socket, show: GatewayNode['show']) {
     const shown = show?.(`${socket.remoteAddress}:${socket.remotePort}`)
     this.shown = shown
     shown?.holds(() => ({ sessions: this.#all('leases'), watches: this.#all('watches') }))
-    socket.once('close', () => shown?.left())
+    socket.once('close', () => {
+      // The response to a pipelined request of HTTP/1.1 does not hear of this.
+      for (const call of this.calls.keys()) call.end(new StatusError('unavailable', 'canceled'))
+      shown?.left()
+    })
   }
 
   get isFull(): boolean {
@@ -24,6 +29,6 @@ export class Connection {
   }
 
   *#all(what: 'leases' | 'watches'): Iterable<string> {
-    for (const handler of this.handlers) yield* handler[what]?.() ?? []
+    for (const handler of this.calls.values()) yield* handler[what]?.() ?? []
   }
 }

@@ -81,6 +81,7 @@ function transportOf(site: Site, method: Method, exchange: Exchange): Transport 
   const { input, output, headers } = exchange
   let hasBegun = false
   const writeLine = (document: object): void => {
+    if (output.destroyed) return
     if (!hasBegun) exchange.begin(200, json)
     hasBegun = true
     output.write(`${JSON.stringify(document)}\n`)

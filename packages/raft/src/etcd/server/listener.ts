@@ -29,6 +29,9 @@ const greetingMs: Milliseconds = 10_000
 const probeAfterMs: Milliseconds = 30_000
 const windowBytes = 1024 * 1024
 
+/** As in etcd, an idle connection stays, and the body of a stream may take any time. */
+const http1Options = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: greetingMs }
+
 const http2Options = {
   settings: { maxConcurrentStreams: 4096, initialWindowSize: windowBytes },
   // In megabytes. Node's own limit must not end streams before ours does.
@@ -45,7 +48,7 @@ export class Listener {
   readonly #site: Site
   readonly #show: GatewayNode['show']
   readonly #server: Server
-  readonly #http1 = createHttp1()
+  readonly #http1 = createHttp1(http1Options)
   readonly #sockets = new Set<Socket>()
   readonly #sessions = new Set<Http2Session>()
   readonly #connections = new WeakMap<Socket, Connection>()
@@ -88,6 +91,8 @@ export class Listener {
     this.#server.on('error', ({ message }) =>
       this.#site.warn('could not accept a client', { why: message }),
     )
+    // Only this starts the timer that enforces `headersTimeout`.
+    this.#http1.emit('listening')
     return (this.#server.address() as AddressInfo).port
   }
 
@@ -99,6 +104,7 @@ export class Listener {
 
   /** Breaks all connections. */
   cut(): void {
+    this.#http1.close()
     for (const session of this.#sessions) session.destroy()
     for (const socket of this.#sockets) socket.destroy()
   }
