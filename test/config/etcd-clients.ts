@@ -1,6 +1,6 @@
 import { configOf } from './base.ts'
 
-/** etcd's real clients against the gateway: `npm run test:etcd-clients`. A missing client is a failure. */
+/** etcd's real clients against the gateway: `npm run test:etcd`. A missing client is a failure. */
 export default configOf({
   include: [
     'packages/raft/test/services/etcd/etcd3.test.ts',

@@ -5,8 +5,8 @@ import {
   type OutgoingHttpHeaders,
   type SecureClientSessionOptions,
 } from 'node:http2'
-import { grpcMethod, type Method } from '../../src/etcd/service/methods.ts'
-import { FrameSplitter, framed } from '../../src/etcd/wire/framing.ts'
+import { grpcMethod, type Method } from '../../src/node/etcd/service/methods.ts'
+import { FrameSplitter, framed } from '../../src/node/etcd/wire/framing.ts'
 
 /** How a call ended. The code is -1 if it broke without a status. */
 export interface Status {
@@ -15,7 +15,7 @@ export interface Status {
 }
 
 /** A response as the JSON gateway would show it, or the status of a call that failed. */
-export type Response = Record<string, any>
+export type Response = Record<string, ReturnType<typeof JSON.parse>>
 
 /** One call of gRPC. */
 export class Stream {

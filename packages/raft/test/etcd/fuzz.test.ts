@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { grpcMethod, type Method } from '../../src/etcd/service/methods.ts'
-import { framed } from '../../src/etcd/wire/framing.ts'
+import { grpcMethod, type Method } from '../../src/node/etcd/service/methods.ts'
+import { framed } from '../../src/node/etcd/wire/framing.ts'
 import { runsOf } from '../depth.ts'
 import { post } from './client.ts'
 import { started } from './member.ts'
@@ -42,9 +42,8 @@ test(
         const stream = client.open(name)
         stream.raw.end(where === 0 ? edited(framed(message), all) : framed(edited(message, all)))
         // A watch stays open, so only its effect on the others is seen.
-        if (name === 'Watch/Watch')
-          return void (await client.get('a').finally(() => stream.raw.close()))
-        const { code } = await stream.status
+        const { code = 0 } = await (name === 'Watch/Watch' ? client.get('a') : stream.status)
+        stream.raw.close()
         seen.add(code)
         expect([0, ...refusals]).toContain(code)
       }),

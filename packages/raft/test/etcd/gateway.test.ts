@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { request } from 'node:http'
 import { inDirectory } from '@lockstep/servers'
 import { expect, test } from 'vitest'
-import { startEtcd } from '../../src/etcd/index.ts'
+import { startEtcd } from '../../src/node/etcd/index.ts'
 import { post } from './client.ts'
 import { started } from './member.ts'
 

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest'
-import { type StartEtcdOptions, startEtcd } from '../../src/etcd/index.ts'
+import { type StartEtcdOptions, startEtcd } from '../../src/node/etcd/index.ts'
 import { GrpcClient } from './client.ts'
 
 /** A member with a client. Both end with the test. */

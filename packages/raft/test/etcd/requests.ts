@@ -1,5 +1,6 @@
 /** Random requests of etcd's API on a few keys. A revision is `{ offset }` from the beginning of a run. */
 import fc from 'fast-check'
+import type { Response } from './client.ts'
 
 const bytesFrom = (...texts: readonly string[]) =>
   fc.constantFrom(...texts).map((text) => Buffer.from(text, 'latin1'))
@@ -118,9 +119,11 @@ export const anyWatch = fc.record({
 })
 
 /** A request with the revisions of a run that began at `base`. */
-export function placed(request: unknown, base: number): any {
-  if (typeof request !== 'object' || request === null || Buffer.isBuffer(request)) return request
-  if (Array.isArray(request)) return request.map((one) => placed(one, base))
-  if ('offset' in request) return base + Number(request.offset)
-  return Object.fromEntries(Object.entries(request).map(([name, one]) => [name, placed(one, base)]))
+export function placed(request: object, base: number): Response {
+  const within = (given: unknown): unknown => {
+    if (typeof given !== 'object' || given === null || Buffer.isBuffer(given)) return given
+    if (Array.isArray(given)) return given.map(within)
+    return 'offset' in given ? base + Number(given.offset) : placed(given, base)
+  }
+  return Object.fromEntries(Object.entries(request).map(([name, given]) => [name, within(given)]))
 }

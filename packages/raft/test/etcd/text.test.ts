@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { etcdBytesOfText, textOfEnd, textOfEtcdBytes } from '../../src/etcd/wire/text.ts'
+import { etcdBytesOfText, textOfEnd, textOfEtcdBytes } from '../../src/node/etcd/wire/text.ts'
 import { textOfBytes } from '../../src/index.ts'
 import { runsOf } from '../depth.ts'
 import { mutant } from '../mutant.ts'
@@ -9,7 +9,9 @@ import { mutant } from '../mutant.ts'
 const piece = fc.oneof(
   fc
     .constantFrom(
-      ...'a\0\x7f\x80¿À\u07ff\u0800中\ud7ff\ue000\ufeff\ufffe\uffff\u{10000}😿\u{10ffff}',
+      ...Array.from(
+        'a\0\x7f\x80¿À\u07ff\u0800中\ud7ff\ue000\ufeff\ufffe\uffff\u{10000}😿\u{10ffff}',
+      ),
     )
     .map((one) => Buffer.from(one)),
   fc

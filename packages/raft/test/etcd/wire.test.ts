@@ -3,11 +3,16 @@ import { createRequire } from 'node:module'
 import fc from 'fast-check'
 import protobuf from 'protobufjs'
 import { expect, test } from 'vitest'
-import { grpcMethod, type Method } from '../../src/etcd/service/methods.ts'
-import { AuthorityFilter } from '../../src/etcd/wire/authority.ts'
-import { FrameSplitter, framed, JsonSplitter, type Splitter } from '../../src/etcd/wire/framing.ts'
-import { decodeJson } from '../../src/etcd/wire/json.ts'
-import { enums, messages } from '../../src/etcd/wire/table.ts'
+import { grpcMethod, type Method } from '../../src/node/etcd/service/methods.ts'
+import { AuthorityFilter } from '../../src/node/etcd/wire/authority.ts'
+import {
+  FrameSplitter,
+  framed,
+  JsonSplitter,
+  type Splitter,
+} from '../../src/node/etcd/wire/framing.ts'
+import { decodeJson } from '../../src/node/etcd/wire/json.ts'
+import { enums, messages } from '../../src/node/etcd/wire/table.ts'
 import { anyCall, placed } from './requests.ts'
 
 test("the table has the fields of etcd's own definitions, as the package etcd3 ships them", () => {
@@ -23,7 +28,7 @@ test("the table has the fields of etcd's own definitions, as the package etcd3 s
         const kind = repeated ? ['repeated'] : partOf ? ['oneof'] : []
         return [field, [id, type.split('.').at(-1), ...kind]]
       })
-    expect(fields, name).toEqual(Object.fromEntries(theirs))
+    expect([name, fields]).toEqual([name, Object.fromEntries(theirs)])
   }
   for (const [name, values] of Object.entries(enums)) {
     const theirs = Object.values(root.lookupEnum(name).valuesById).map((one) => one.toUpperCase())

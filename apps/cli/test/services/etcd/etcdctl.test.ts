@@ -43,7 +43,8 @@ describe.runIf(hasEtcdctl() && hasOpenssl())('etcdctl', () => {
       ['lock stock echo locked', 'locked'],
       ['alarm list', ''],
     ] as const
-    for (const [command, output] of transcript) expect(await say(command), command).toBe(output)
+    for (const [command, output] of transcript)
+      expect([command, await say(command)]).toEqual([command, output])
     expect(await say('txn', 'mod("果/1") = "2"\n\ndel 果/1\n\nget 果/1\n\n')).toBe(
       'FAILURE 果/1 pear',
     )

@@ -138,8 +138,9 @@ test('a history through kills and partitions is linearizable, and all members re
       if (answer === undefined) await sleep(100)
     }
   }
-  const progress = () =>
-    expect.poll(() => recorder.answered, patiently).toBeGreaterThan(recorder.answered + 200)
+  const progress = async () => {
+    await expect.poll(() => recorder.answered, patiently).toBeGreaterThan(recorder.answered + 200)
+  }
   const working = nodes.flatMap((node) => [work(node, 0), work(node, 1)])
   try {
     for (let round = 0; round < rounds; round++) {
@@ -178,8 +179,11 @@ test('a history through kills and partitions is linearizable, and all members re
 
 test('a member that is cut off ends the watches that ask for a leader, and its serializable reads are stale', async () => {
   const recorder = new Recorder()
-  const put = (value: string) =>
-    expect.poll(() => recorder.ask('n2', { type: 'put', key: 's', value }), patiently).toBeDefined()
+  const put = async (value: string) => {
+    await expect
+      .poll(() => recorder.ask('n2', { type: 'put', key: 's', value }), patiently)
+      .toBeDefined()
+  }
   await put('old')
   await expect.poll(() => recorder.ask('n1', { type: 'get', key: 's' }), patiently).toBeDefined()
   const demanding = await clientOf('n1').watch('s', {}, { hasleader: 'true' })

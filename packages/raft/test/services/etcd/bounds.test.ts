@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { framed } from '../../../src/etcd/wire/framing.ts'
+import { framed } from '../../../src/node/etcd/wire/framing.ts'
 import { started } from '../../etcd/member.ts'
 
 const patiently = { timeout: 100_000 }

@@ -18,7 +18,7 @@ describe('the npm package etcd3', () => {
     const watcher = await client.watch().prefix('a').withPreviousKV().create()
     const seen: string[] = []
     watcher.on('put', ({ value }) => seen.push(String(value)))
-    watcher.on('delete', (_, before) => seen.push(`was ${before?.value}`))
+    watcher.on('delete', (_, before) => seen.push(`was ${String(before?.value)}`))
     await client.put('a1').value('é')
     await client.put('a2').value('二')
     expect(await client.getAll().prefix('a').strings()).toEqual({ a1: 'é', a2: '二' })

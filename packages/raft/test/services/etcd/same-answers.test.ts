@@ -1,7 +1,7 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type RunningEtcd, startEtcd } from '../../../src/etcd/index.ts'
+import { type RunningEtcd, startEtcd } from '../../../src/node/etcd/index.ts'
 import { runsOf } from '../../depth.ts'
 import { GrpcClient, post, type Response } from '../../etcd/client.ts'
 import { anyCall, anyWatch, placed } from '../../etcd/requests.ts'

@@ -27,7 +27,7 @@ const hasKubernetes = isAvailable(
   "Put conda-forge's kubernetes-server and kubernetes-client on the PATH.",
 )
 
-function launch(file: string, flags: Readonly<Record<string, unknown>>): void {
+function launch(file: string, flags: Readonly<Record<string, string | number | undefined>>): void {
   const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`)
   const server = ServerProcess.launch({ file, arguments: args })
   onTestFinished(() => server.kill())

@@ -1,6 +1,6 @@
-import { type Change, keyOf, type Revision } from '../../store/key-value.ts'
-import { isIn, type KeyRange } from '../../store/range.ts'
-import type { Store } from '../../store/store.ts'
+import { type Change, keyOf, type Revision } from '../../../store/key-value.ts'
+import { isIn, type KeyRange } from '../../../store/range.ts'
+import type { Store } from '../../../store/store.ts'
 
 /** What the index knows of a watcher. */
 export interface Indexed {

@@ -105,7 +105,7 @@ export class Call implements Channel {
     for (const message of messages) this.#requestBytes += message.length
     if (messages.length > 0) {
       this.#input = 'open'
-      this.#waiting = messages.reverse().concat(this.#waiting)
+      this.#waiting = messages.toReversed().concat(this.#waiting)
     }
     this.#proceed()
   }

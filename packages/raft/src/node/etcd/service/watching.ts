@@ -1,5 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
-import type { Store } from '../../store/store.ts'
+import type { Store } from '../../../store/store.ts'
 import { Watchers } from './watchers.ts'
 
 /** Watches may take so much of one turn of the event loop. Raft's heartbeats need the loop too. */
@@ -23,7 +23,7 @@ export class Watching {
   readonly due: Set<Served> = new Set()
   /** The streams that have something to send once the store reaches a later revision. */
   readonly awaiting: Set<Served> = new Set()
-  #nextTurn: NodeJS.Immediate | undefined
+  #isScheduled = false
 
   constructor(store: Store) {
     this.index = new Watchers(store)
@@ -58,8 +58,10 @@ export class Watching {
   }
 
   #workLater(): void {
-    this.#nextTurn ??= setImmediate(() => {
-      this.#nextTurn = undefined
+    if (this.#isScheduled) return
+    this.#isScheduled = true
+    setImmediate(() => {
+      this.#isScheduled = false
       this.look()
       this.#work()
     })

@@ -1,8 +1,8 @@
 /** The calls that have one request and one response. */
 import type { Milliseconds } from '@lockstep/process'
 import { wrongIn } from '@lockstep/process/validation'
-import { readIn, type TxnStep, type TxnStepResult } from '../../store/operation.ts'
-import { operation } from '../../store/well-formed.ts'
+import { readIn, type TxnStep, type TxnStepResult } from '../../../store/operation.ts'
+import { operation } from '../../../store/well-formed.ts'
 import type {
   AlarmRequest,
   DeleteRangeRequest,

@@ -1,6 +1,6 @@
-import { failed, type Outcome } from '../../core/client/outcome.ts'
-import { answerTo, type StoreOutcome } from '../../store/client/refused.ts'
-import type { AnswerTo, StoreOp, StoreValue } from '../../store/operation.ts'
+import { failed, type Outcome } from '../../../core/client/outcome.ts'
+import { answerTo, type StoreOutcome } from '../../../store/client/refused.ts'
+import type { AnswerTo, StoreOp, StoreValue } from '../../../store/operation.ts'
 import { errorOf, etcdError } from '../wire/status.ts'
 
 /** The answer of the store to an operation, or its refusal as a failure. */

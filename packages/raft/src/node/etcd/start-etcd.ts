@@ -10,9 +10,9 @@ import {
   tlsRule,
 } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
-import { guarded, InvalidOptionError, option } from '@lockstep/process/async'
-import { electionTimer } from '../core/elections.ts'
-import { limitsOf } from '../core/limits.ts'
+import { guarded, InvalidOptionError, option, type OptionRule } from '@lockstep/process/async'
+import { electionTimer } from '../../core/elections.ts'
+import { limitsOf } from '../../core/limits.ts'
 import {
   raftDefaults,
   replicatedStore,
@@ -21,11 +21,11 @@ import {
   type StoreContext,
   type StoreNode,
   type StoreOptions,
-} from '../index.ts'
-import { clientOptionsOf, storeProtocol } from '../node/connect-raft.ts'
-import { RunningRaft } from '../node/running-raft.ts'
-import type { StartRaftOptions } from '../node/start-raft.ts'
-import { completeStoreConfig, storeLimitsOf } from '../store/config.ts'
+} from '../../index.ts'
+import { clientOptionsOf, storeProtocol } from '../connect-raft.ts'
+import { RunningRaft } from '../running-raft.ts'
+import type { StartRaftOptions } from '../start-raft.ts'
+import { completeStoreConfig, storeLimitsOf } from '../../store/config.ts'
 import { type ClientPort, EtcdServer } from './gateway.ts'
 
 /** Says which member to run. Without options it is alone, on free ports, in a temporary directory. */
@@ -56,36 +56,13 @@ export const etcdDefaults: NonNullable<StartRaftOptions['config']> = {
 }
 
 /** A node of the store in this process that serves etcd's clients. */
-export class RunningEtcd extends RunningRaft {
+export type RunningEtcd = RunningRaft & {
   /** The URLs on which clients are served. */
   readonly endpoints: readonly string[]
   /** The first of the `endpoints`. */
   readonly endpoint: string
   /** A client of the same keys. */
   readonly store: StoreClient
-  override readonly ended: Promise<Error | undefined>
-  readonly #server: EtcdServer
-
-  /** @internal */
-  constructor(started: Embedding<StoreNode>, { server, endpoints, store, cleanUp }: Serving) {
-    super({ ...started, process: started.process.node })
-    this.endpoints = endpoints
-    this.endpoint = endpoints[0] as string
-    this.store = store
-    this.#server = server
-    this.ended = started.host.ended.then(async (failure) => {
-      await server.close()
-      await cleanUp()
-      return failure
-    })
-  }
-
-  /** Lets the calls in flight finish, and ends the node. A leader first transfers its leadership. */
-  override async stop(): Promise<void> {
-    await this.#server.close()
-    await super.stop()
-    await this.ended
-  }
 }
 
 interface Serving {
@@ -95,7 +72,7 @@ interface Serving {
   readonly cleanUp: () => Promise<void>
 }
 
-const urls: ReturnType<typeof option.count> = (given) => {
+const urls: OptionRule = (given) => {
   const isUrl = (url: unknown): boolean =>
     typeof url === 'string' &&
     url.length <= 256 &&
@@ -178,7 +155,7 @@ async function start(
     server.advertise(options.advertiseClientUrls ?? endpoints, started.url)
     const { entryBytesMax, sessionWindow: pipelineMax } = node.config
     const store = new StoreClient(port, { entryBytesMax, pipelineMax, ...asking })
-    const running = new RunningEtcd(started, { server, endpoints, store, cleanUp })
+    const running = runningOf(started, { server, endpoints, store, cleanUp })
     if (isAlone(node)) {
       // There is nobody to wait for.
       host.step(() => node.timeout(electionTimer))
@@ -213,4 +190,24 @@ function builder(given: StoreOptions): (context: StoreContext) => StoreNode {
 function isAlone({ id, raft }: StoreNode): boolean {
   const { voters, outgoing } = raft.log.configuration
   return voters.length === 1 && voters[0] === id && outgoing.length === 0
+}
+
+/** The gateway closes before a node that stops, so that the calls in flight can finish. */
+function runningOf(
+  started: Embedding<StoreNode>,
+  { server, endpoints, store, cleanUp }: Serving,
+): RunningEtcd {
+  const node = new RunningRaft({ ...started, process: started.process.node })
+  const stopNode = node.stop.bind(node)
+  const ended = node.ended.then(async (failure) => {
+    await server.close()
+    await cleanUp()
+    return failure
+  })
+  const stop = async (): Promise<void> => {
+    await server.close()
+    await stopNode()
+    await ended
+  }
+  return Object.assign(node, { endpoints, endpoint: endpoints[0] as string, store, ended, stop })
 }

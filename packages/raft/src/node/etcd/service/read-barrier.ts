@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { RunningNode } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
-import { Gathering } from '../../core/gathering.ts'
-import type { StoreNode } from '../../store/node.ts'
+import { Gathering } from '../../../core/gathering.ts'
+import type { StoreNode } from '../../../store/node.ts'
 import { etcdError } from '../wire/status.ts'
 
 const askAgainMs: Milliseconds = 20
@@ -20,7 +20,7 @@ export class ReadBarrier {
   readonly #timeoutMs: Milliseconds
   readonly #gathering: Gathering<Waiter>
   #linger: NodeJS.Timeout | undefined
-  #turn: NodeJS.Immediate | undefined
+  #isScheduled = false
   #isClosed = false
 
   constructor(host: RunningNode, node: StoreNode, timeoutMs: Milliseconds) {
@@ -54,8 +54,10 @@ export class ReadBarrier {
   }
 
   #askSoon(): void {
-    this.#turn ??= setImmediate(() => {
-      this.#turn = undefined
+    if (this.#isScheduled) return
+    this.#isScheduled = true
+    setImmediate(() => {
+      this.#isScheduled = false
       const waiters = this.#gathering.take()
       if (waiters.length === 0) return
       const confirmed = this.#confirm()

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { connectClient, type GatewayNode, type LiveClient } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
-import { storeShapes } from '../../store/shapes.ts'
+import { storeShapes } from '../../../store/shapes.ts'
 
 /** A gateway calls only the leader, so its other links need not stay. */
 const idleMs: Milliseconds = 30_000

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Gateway, GatewayNode, TlsOptions } from '@lockstep/host'
 import { assert, type Milliseconds } from '@lockstep/process'
-import { StoreNode } from '../store/node.ts'
+import { StoreNode } from '../../store/node.ts'
 import type { Site } from './server/call.ts'
 import { Listener } from './server/listener.ts'
 import { Member } from './service/member.ts'

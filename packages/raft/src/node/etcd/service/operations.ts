@@ -7,9 +7,9 @@ import type {
   Sort,
   TxnOp,
   TxnStep,
-} from '../../store/operation.ts'
-import type { KeyRange } from '../../store/range.ts'
-import { wrongWithStep } from '../../store/txn.ts'
+} from '../../../store/operation.ts'
+import type { KeyRange } from '../../../store/range.ts'
+import { wrongWithStep } from '../../../store/txn.ts'
 import type {
   CompareRequest,
   DeleteRangeRequest,

@@ -1,8 +1,8 @@
 /** Turns the answers of the store into etcd's responses. */
 import { unreachable } from '@lockstep/process'
-import type { KeyValue } from '../../store/key-value.ts'
-import type { TxnStepResult } from '../../store/operation.ts'
-import type { WatchEvent } from '../../store/watch-event.ts'
+import type { KeyValue } from '../../../store/key-value.ts'
+import type { TxnStepResult } from '../../../store/operation.ts'
+import type { WatchEvent } from '../../../store/watch-event.ts'
 import { etcdBytesOfText } from '../wire/text.ts'
 
 function kvOf(kv: KeyValue): object {

@@ -70,7 +70,8 @@ function replaced(frame: Buffer): Buffer | undefined {
     at += length
     return length
   }
-  while (at < end) {
+  for (;;) {
+    if (!(at < end)) return undefined
     const first = frame[at] as number
     // An indexed field, or a new size of the table.
     if (first >= 0x80 || first >> 5 === 1) integer(first >= 0x80 ? 7 : 5)
@@ -84,5 +85,4 @@ function replaced(frame: Buffer): Buffer | undefined {
       return whole
     }
   }
-  return undefined
 }
