@@ -18,7 +18,7 @@ import {
 import type { Lane } from './load.ts'
 import { bytesField, type Fields, fieldsOf, grpcFrame } from './grpc.ts'
 
-const startWithinMs = 30_000
+const startWithinMs = 120_000
 const probeMs = 5
 
 /** The programs that take etcd's flags. */

@@ -51,7 +51,10 @@ describe('the npm package etcd3', () => {
   })
 
   test('elects one candidate after the other', async () => {
-    const election = clientOf((await started()).etcd.endpoint).election('chief')
+    const client = clientOf((await started()).etcd.endpoint)
+    // When its last watch ends, the client closes its channel, and may fail its own next call.
+    await client.watch().key('kept').create()
+    const election = client.election('chief')
     const observer = await election.observe()
     const first = await election.campaign('a').wait()
     const second = election.campaign('b')
