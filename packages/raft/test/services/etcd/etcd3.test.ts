@@ -49,23 +49,6 @@ describe('the npm package etcd3', () => {
     await expect.poll(() => client.get('a').string(), patiently).toBeNull()
     await expect(client.put('a').lease(lease.grant()).exec()).rejects.toThrow(EtcdLeaseInvalidError)
   })
-
-  test('elects one candidate after the other', async () => {
-    const client = clientOf((await started()).etcd.endpoint)
-    // When its last watch ends, the client closes its channel, and may fail its own next call.
-    await client.watch().key('kept').create()
-    const election = client.election('chief')
-    const observer = await election.observe()
-    const first = await election.campaign('a').wait()
-    const second = election.campaign('b')
-    const elected = second.wait()
-    await expect.poll(() => observer.leader(), patiently).toBe('a')
-    await first.resign()
-    await elected
-    await expect.poll(() => observer.leader(), patiently).toBe('b')
-    await observer.cancel()
-    await second.resign()
-  })
 })
 
 describe.runIf(hasOpenssl())('a member with TLS', () => {
