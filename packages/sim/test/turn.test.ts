@@ -21,7 +21,7 @@ describe('one turn', () => {
     ['setImmediate', { setImmediate }],
     ['a message channel', { MessageChannel: NodeChannel }],
   ] as const)('by %s lets every settled promise run its course', async ([, platform]) => {
-    const turn = platformTurn(platform as Parameters<typeof platformTurn>[0])
+    const turn = platformTurn(platform)
     for (const links of [1, 10, 1000]) {
       let done = false
       void after(links, () => {
@@ -42,7 +42,10 @@ test('where microtasks run between the listeners of an event, turns share a mess
   /** A browser's channel. Each listener gets an immediate, after which Node also runs the microtasks. */
   class Channel {
     listeners: (() => void)[] = []
-    port1 = { onmessage() {}, addEventListener: (_, listener) => this.listeners.push(listener) }
+    port1 = {
+      onmessage: () => {},
+      addEventListener: (_, listener) => this.listeners.push(listener),
+    }
     port2 = {
       postMessage: () => {
         messages++

@@ -3,6 +3,7 @@ import type { Relation } from '@lockstep/patterns/lab'
 import { challenge } from './challenge.ts'
 import { kinds } from './kinds.ts'
 import { numbersIn } from './numbers.ts'
+import { outside } from './outside.ts'
 import { pictures } from './pictures.ts'
 import { reader } from './reader.ts'
 
@@ -276,21 +277,7 @@ export const en = {
     openFirst: 'Pick an experiment first.',
   },
 
-  outside: {
-    title: (protocol: string) => `${protocol} clients`,
-    connected: (open: number) => `${open} connected`,
-    copy: 'Copy the command',
-    copied: 'Copied the command.',
-    copyFailed: 'The browser refused to copy. Select the command, and copy it yourself.',
-    empty:
-      'Run this in a terminal, or give the addresses to any client. The checkers see only the page’s own clients, so do not write where those do.',
-    at: (id: string) => `at ${id}`,
-    left: (id: string) => `has left ${id}`,
-    sessions: 'Sessions',
-    watches: 'Watches',
-    requests: 'Requests',
-    showMoment: 'Pause at the moment when this request arrived',
-  },
+  outside,
 
   members: {
     label: 'Members',

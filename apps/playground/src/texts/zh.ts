@@ -3,6 +3,7 @@ import type { Texts } from './en.ts'
 import { numbersIn } from './numbers.ts'
 import { challengeZh } from './zh-challenge.ts'
 import { kindsZh } from './zh-kinds.ts'
+import { outsideZh } from './zh-outside.ts'
 import { picturesZh } from './zh-pictures.ts'
 import { readerZh } from './zh-reader.ts'
 
@@ -271,21 +272,7 @@ export const zh: Texts = {
     openFirst: '请先选择一个实验。',
   },
 
-  outside: {
-    title: (protocol) => `${protocol} 客户端`,
-    connected: (open) => `${open} 个连接`,
-    copy: '复制命令',
-    copied: '命令已复制。',
-    copyFailed: '浏览器拒绝了复制。请选中命令，手动复制。',
-    empty:
-      '在终端里运行这条命令，或者把这些地址交给任意客户端。检查器只能看到页面自己的客户端，所以请不要写入它们使用的数据。',
-    at: (id) => `连接到 ${id}`,
-    left: (id) => `已离开 ${id}`,
-    sessions: '会话',
-    watches: '监听',
-    requests: '请求',
-    showMoment: '暂停在这个请求到达的时刻',
-  },
+  outside: outsideZh,
 
   members: {
     label: '成员',

@@ -145,8 +145,12 @@ test('shortcuts that outlive a change of the factory are found', async () => {
 })
 
 test('a post-processor that ignores the prototypes of a definition sees only the first of them', () => {
-  class Part {}
-  class Other {}
+  class Part {
+    size = 1
+  }
+  class Other {
+    size = 2
+  }
   const seen: string[] = []
   const factory = new DefaultBeanFactory()
   factory.register(...[Part, Other].map((type) => component(type, [], { scope: 'prototype' })))
