@@ -102,7 +102,7 @@ export class EtcdServer {
   }
 }
 
-/** etcd's protocol beside a node of the store, for `runNode` of `@lockstep/cluster`. */
+/** Serves etcd's protocol beside a node of the store, for `runNode` of `@lockstep/cluster`. */
 export const etcdGateway: Gateway = {
   protocol: 'etcd',
   command: 'etcdctl --endpoints=ENDPOINTS put greeting hello',
