@@ -16,6 +16,19 @@ export function compile(source: string): string {
   return withProbes(withoutTypes(source))
 }
 
+/**
+ * The first line with a name that has punctuation in it, such as the full-width brackets of an input method.
+ * Both parsers take these for letters, and the engine refuses them without naming a line.
+ */
+export function lineOfStrayCharacter(code: string): number | undefined {
+  for (const cursor = parser.parse(code).cursor(); cursor.next(); ) {
+    const isName = /^(Variable|Property)(Name|Definition)$/.test(cursor.name)
+    if (isName && /[^\p{ID_Continue}$]/u.test(code.slice(cursor.from, cursor.to)))
+      return code.slice(0, cursor.from).split('\n').length
+  }
+  return undefined
+}
+
 function withoutTypes(source: string): string {
   try {
     return transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true })

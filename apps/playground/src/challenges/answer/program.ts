@@ -1,7 +1,7 @@
 import type { Fact, NodeId } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import { codeLengthMax } from '../card.ts'
-import { compile, probes } from './compile.ts'
+import { compile, lineOfStrayCharacter, probes } from './compile.ts'
 import { Mistake } from './mistake.ts'
 import { scopeOf } from './scope.ts'
 import { clipped, shown } from './shown.ts'
@@ -108,7 +108,7 @@ export class Program {
         `(${names.join()})=>function(){${body}\n}\n//# sourceURL=${fileName}`,
       ) as Factory
     } catch (error) {
-      throw new Mistake({ say: 'syntax', message: messageOf(error) })
+      throw new Mistake({ say: 'syntax', message: messageOf(error) }, lineOfStrayCharacter(body))
     }
   }
 
