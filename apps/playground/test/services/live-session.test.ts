@@ -16,6 +16,9 @@ import { Page } from '../session/page.ts'
 
 const timeout = 240_000
 
+/** A gateway calls the leader as any outside client does, so its sends are in no trace. */
+const isGateway = (peer?: string) => peer?.startsWith('etcd-') === true
+
 describe('a live session', { timeout }, () => {
   /** The folder for temporary files of this test alone. */
   let own = ''
@@ -85,7 +88,7 @@ describe('a live session', { timeout }, () => {
       expect(at).toBeGreaterThanOrEqual(page.rows[row - 1]?.at ?? 0)
       if (kind !== 'deliver') continue
       // Nobody heard of the last moment of a killed process.
-      if (cause < 0 && peer === crash?.node) continue
+      if (cause < 0 && (peer === crash?.node || isGateway(peer))) continue
       expect(page.rows[cause]).toMatchObject({ kind: 'send', node: peer, peer: node })
     }
     expect(made).toHaveLength(1)
@@ -164,7 +167,12 @@ describe('a live session', { timeout }, () => {
         text: expect.stringContaining('n2 would be missing'),
       })
       for (const { kind, cause, node, peer } of page.rows) {
-        if (kind !== 'deliver' || (cause < 0 && (peer === 'n2' || peer === 'n4'))) continue
+        if (
+          kind !== 'deliver' ||
+          isGateway(peer) ||
+          (cause < 0 && (peer === 'n2' || peer === 'n4'))
+        )
+          continue
         expect(page.rows[cause]).toMatchObject({ kind: 'send', node: peer, peer: node })
       }
     } finally {
