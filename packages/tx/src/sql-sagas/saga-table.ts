@@ -23,9 +23,10 @@ type Values = Readonly<Record<string, string | number>> & { readonly run: string
 const columns = 'id, run, plan, origin, state, due, progress, owner, version, inbox, pokes'
 const isOwned = "state in ('running', 'compensating')"
 
+/** The conflict names no index: a rival insert of the same id may collide in any unique one first. */
 const insertAll = `insert into lockstep_saga (app, ${columns})
   select ?, ${columns} from json_populate_recordset(null::lockstep_saga, ?::json)
-  on conflict (app, id) do nothing returning run`
+  on conflict do nothing returning run`
 /** The list of `run`s tells the planner how few rows there are. It would guess a hundred, and read the table. */
 const saveAll = `update lockstep_saga old
   set state = new.state, due = new.due, progress = new.progress, owner = new.owner, version = new.version
