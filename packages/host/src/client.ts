@@ -23,7 +23,7 @@ import { secretKey } from './links/secret.ts'
 import { credentialsOf, type TlsOptions, tlsRule } from './links/tls.ts'
 import { isUnanswered, type NumberedMessage, wireVersion } from './links/wire.ts'
 import type { RunningNode } from './node.ts'
-import type { Attachment } from './router.ts'
+import type { Attachment } from './attachment.ts'
 import { Turn } from './turn.ts'
 
 /** Says who connects, and to which nodes. */

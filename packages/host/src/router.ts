@@ -1,6 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import type { SecureContextOptions } from 'node:tls'
 import { type DropReason, dropReasons, type Message, type NodeId } from '@lockstep/process'
+import type { Attachment } from './attachment.ts'
 import type { Bundles } from './bundles.ts'
 import { type Codec, codecOf, plain } from './codec.ts'
 import { Draws } from './draws.ts'
@@ -36,12 +37,6 @@ export interface RouterOptions {
   deliver(from: NodeId, number: number, message: Message): void
   /** The connection from a peer closed. */
   hungUp(peer: NodeId): void
-}
-
-/** The link of a client to a node in its own process. Messages pass by reference, and at once. */
-export interface Attachment {
-  send(number: number, request: Message): void
-  close(): void
 }
 
 interface Client {
