@@ -1,3 +1,4 @@
+// Over 450 lines: every order of a supervisor changes the same table of places.
 /**
  * A cluster of OS processes on this machine. It starts the nodes, tells them each other's
  * addresses, breaks and mends them, and notices when a process dies by another hand.

@@ -1,6 +1,6 @@
 /** The process of one node, from its start to its end. */
 import { resolve } from 'node:path'
-import { HostError, type NodeOptions, type RunningNode, startNode } from '@lockstep/host'
+import { HostError, type NodeOptions, type HostedNode, startNode } from '@lockstep/host'
 import type { Build, NodeId } from '@lockstep/process'
 import { checkOptions, messageOf, option, type OptionRules } from '@lockstep/process/async'
 import type { Lab, ResolvedScenario } from '@lockstep/sim'
@@ -210,7 +210,7 @@ async function run(
 type Listeners = Required<Pick<NodeOptions, 'onEvent' | 'onSync'>>
 
 interface Started {
-  readonly node: RunningNode
+  readonly node: HostedNode
   readonly process: unknown
   readonly secret: string | undefined
 }

@@ -22,7 +22,7 @@ import { limitRules, limitsOf } from './links/limits.ts'
 import { secretKey } from './links/secret.ts'
 import { credentialsOf, type TlsOptions, tlsRule } from './links/tls.ts'
 import { isUnanswered, type NumberedMessage, wireVersion } from './links/wire.ts'
-import type { RunningNode } from './node.ts'
+import type { HostedNode } from './node.ts'
 import type { Attachment } from './attachment.ts'
 import { Turn } from './turn.ts'
 
@@ -48,7 +48,7 @@ export interface ClientOptions {
    *
    * @internal
    */
-  readonly beside?: RunningNode
+  readonly beside?: HostedNode
   /** The shapes of the most frequent requests. */
   readonly shapes?: Shapes
   /** Called each time a node refuses this client. `text` says how to fix the cause. */

@@ -10,7 +10,7 @@ import {
 import { connectClient, type LiveClient } from './client.ts'
 import { endpointOf, tryLinkUrl } from './links/address.ts'
 import { type TlsOptions, tlsRule } from './links/tls.ts'
-import { type NodeOptions, type RunningNode, startNode } from './node.ts'
+import { type NodeOptions, type HostedNode, startNode } from './node.ts'
 
 /** Says where a cluster is. */
 export interface PeerOptions {
@@ -51,7 +51,7 @@ export interface Protocol {
  * @internal
  */
 export interface Embedding<Running = unknown> {
-  readonly host: RunningNode
+  readonly host: HostedNode
   /** The node's address in `peers`, with the port on which it listens if that was 0. */
   readonly url: string
   readonly process: Running

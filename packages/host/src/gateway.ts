@@ -1,6 +1,6 @@
 /** How a node serves the clients of another system, such as ZooKeeper's or etcd's, in their own protocol. */
 import type { TlsOptions } from './links/tls.ts'
-import type { RunningNode } from './node.ts'
+import type { HostedNode } from './node.ts'
 
 /** Opens a port for outside clients beside a node. `runNode` of `@lockstep/cluster` takes one. */
 export interface Gateway {
@@ -14,7 +14,7 @@ export interface Gateway {
 
 /** The node beside which a gateway runs. */
 export interface GatewayNode {
-  readonly host: RunningNode
+  readonly host: HostedNode
   /** What the node's `build` returned. Read it at any time, and change it only within `host.step`. */
   readonly process: unknown
   /** The name and the secret of the cluster, for a gateway that connects to other nodes. */

@@ -1,3 +1,4 @@
+// Over 450 lines: the options of a node, and the one class that starts and ends its parts in order.
 import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
 import { mkdir } from 'node:fs/promises'
 import type { Build, Message, Milliseconds, NodeId, Shapes } from '@lockstep/process'
@@ -148,19 +149,6 @@ export interface RunningNode extends AsyncDisposable {
    */
   readonly ended: Promise<Error | undefined>
   setPeers(peers: Readonly<Record<NodeId, string>>): void
-  /** Returns the URLs of the other nodes, as far as this one knows them now. */
-  peers(): Readonly<Record<NodeId, string>>
-  /**
-   * Runs `work` at once as a step of the process, so that a flush follows. This is how a gateway hands over
-   * its requests. Never call it within another step. Work that throws ends the node.
-   */
-  step(work: () => void): void
-  /**
-   * Links a client in this process. `onReply` is called within a step.
-   *
-   * @internal
-   */
-  attach(client: NodeId, onReply: (reply: Message) => void): Attachment
   /** Returns the process's own view of its state. */
   view(): unknown
   /** Returns the state of the whole node, as a control link gets it. */
@@ -175,6 +163,23 @@ export interface RunningNode extends AsyncDisposable {
   stop(patienceMs?: Milliseconds): Promise<void>
 }
 
+/** A running node, with what a gateway beside it needs. */
+export interface HostedNode extends RunningNode {
+  /** Returns the URLs of the other nodes, as far as this one knows them now. */
+  peers(): Readonly<Record<NodeId, string>>
+  /**
+   * Runs `work` at once as a step of the process, so that a flush follows. This is how a gateway hands over
+   * its requests. Never call it within another step. Work that throws ends the node.
+   */
+  step(work: () => void): void
+  /**
+   * Links a client in this process. `onReply` is called within a step.
+   *
+   * @internal
+   */
+  attach(client: NodeId, onReply: (reply: Message) => void): Attachment
+}
+
 /**
  * Runs one process with a real disk and real sockets. Resolves when the process has started and the
  * node listens.
@@ -187,7 +192,7 @@ export interface RunningNode extends AsyncDisposable {
  * - `disk-full`, `disk-failed`, `wal-corrupt`, `wal-format`: the disk cannot be used
  * - `step-failed`: the process threw in its first step
  */
-export async function startNode(options: NodeOptions): Promise<RunningNode> {
+export async function startNode(options: NodeOptions): Promise<HostedNode> {
   checkOptions(options, rules, badLimit)
   const secret = secretKey(options.secret)
   const { host = '127.0.0.1', tls } = options
@@ -226,7 +231,7 @@ async function ownedDirectory(directory: string): Promise<DirectoryLock> {
   }
 }
 
-class HostNode implements RunningNode {
+class HostNode implements HostedNode {
   readonly id: NodeId
   readonly ended: Promise<Error | undefined>
   port = 0

@@ -7,7 +7,7 @@ import {
   type GatewayNode,
   HostError,
   type OpenGateway,
-  type RunningNode,
+  type HostedNode,
 } from '@lockstep/host'
 import { assert, type Milliseconds } from '@lockstep/process'
 import { InvalidOptionError, messageOf } from '@lockstep/process/async'
@@ -72,7 +72,7 @@ async function listening(server: Server, { host, port }: GatewayNode['listen']):
   }
 }
 
-function attend(socket: NetSocket, front: ZooKeeperFront, host: RunningNode): void {
+function attend(socket: NetSocket, front: ZooKeeperFront, host: HostedNode): void {
   let connection: Connection | undefined
   const inStep = (work: (open: Connection) => void): void =>
     host.step(() => {

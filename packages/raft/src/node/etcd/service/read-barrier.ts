@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { RunningNode } from '@lockstep/host'
+import type { HostedNode } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
 import { Gathering } from '../../../core/gathering.ts'
 import type { StoreNode } from '../../../store/node.ts'
@@ -15,7 +15,7 @@ type Waiter = (confirmed: Promise<void>) => void
  * confirmation by the leader, which is asked for after all of them have arrived.
  */
 export class ReadBarrier {
-  readonly #host: RunningNode
+  readonly #host: HostedNode
   readonly #node: StoreNode
   readonly #timeoutMs: Milliseconds
   readonly #gathering: Gathering<Waiter>
@@ -23,7 +23,7 @@ export class ReadBarrier {
   #isScheduled = false
   #isClosed = false
 
-  constructor(host: RunningNode, node: StoreNode, timeoutMs: Milliseconds) {
+  constructor(host: HostedNode, node: StoreNode, timeoutMs: Milliseconds) {
     this.#host = host
     this.#node = node
     this.#timeoutMs = timeoutMs

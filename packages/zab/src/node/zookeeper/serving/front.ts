@@ -1,3 +1,4 @@
+// Over 450 lines: the order of a connection's replies rests on all of these steps together.
 /**
  * What one server does for ZooKeeper's clients. It does no I/O: bytes come in by `received`, and go out
  * through the `Socket` of each connection.
