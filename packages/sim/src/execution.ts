@@ -261,7 +261,10 @@ export class Execution<Config, Op, Value> {
       forged: (name, from, to) =>
         lab.strangers?.find((one) => one.name === name)?.message(from, to),
       foreign: this.#foreign,
-      areSpare: (disks) => lab.areSpare?.(disks, viewsOf(world)) ?? true,
+      areSpare: (disks) => {
+        const down = this.#nodes.filter((id) => !world.processes.has(id))
+        return lab.areSpare?.(disks, viewsOf(world), down) ?? true
+      },
     })
     world.at(0, () => this.#phase('faults'))
     planned.plan(faults)

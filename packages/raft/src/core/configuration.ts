@@ -51,7 +51,7 @@ export interface MembershipChange {
   readonly steps: readonly MembershipStep[]
   /**
    * `simple` changes at most one voter, `joint` any number. `auto`, the default, takes the simplest
-   * mode that works.
+   * mode that is safe.
    */
   readonly mode?: 'auto' | 'simple' | 'joint'
   /**
@@ -144,6 +144,12 @@ export function leave(joint: Configuration): Configuration {
 /**
  * The configuration that a change leads to, joint if it must be; a refusal if the change makes no
  * sense.
+ *
+ * Beyond the thesis: a third voter comes by a joint configuration too, so that both others know of it.
+ * One of two voters may lead with the vote of a blank disk (see `isElected` in `rules.ts`). Otherwise:
+ *
+ * 1. n1 and n2 vote, and n1 stops. n2 and n3 commit that n3 votes too, and more entries.
+ * 2. n2 loses its disk. n1 returns, knows nothing of n3, and leads with the vote of n2.
  */
 export function changed(
   from: Configuration,
@@ -169,7 +175,8 @@ export function changed(
     const text = 'a simple change takes one voter; make the change joint, or one after another'
     return refusal('several-voters', text)
   }
-  const isDirect = mode === 'simple' || (mode === 'auto' && isSimple)
+  const isThirdVoter = from.voters.length === 2 && to.voters.length === 3
+  const isDirect = mode === 'simple' || (mode === 'auto' && isSimple && !isThirdVoter)
   return known(isDirect ? to : { ...to, outgoing: from.voters })
 }
 

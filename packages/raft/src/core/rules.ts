@@ -39,6 +39,17 @@ export interface Rules {
    * blank disks, these may have committed entries that no other node has. Then no leader is better than
    * one that lacks them.
    *
+   * Half of an even group is too many as well. It is a majority of the next configuration, which the
+   * candidate may never have heard of:
+   *
+   * ```
+   * n1 n2 n3 n4   the voters that n4 knows
+   * n1 n2 n3      n1 and n2 commit this and more without n3 and n4, and lose their disks
+   * ```
+   *
+   * Two voters are the exception: a single node that gets a second one could otherwise never lead again
+   * after a restart. So it is the change that takes care there (see `changed` in `configuration.ts`).
+   *
    * The founders of a cluster have no log. So all of them must agree to found it, and two that lost
    * their disks cannot found another cluster beside the third.
    */
@@ -227,8 +238,11 @@ export const paper: Rules = {
   isElected(groups, disks) {
     if (hasQuorum(groups, (id) => disks.get(id) === 'log')) return true
     const isUnanimous = groups.every((group) => group.every((id) => disks.get(id) !== undefined))
-    const areLost = hasQuorum(groups, (id) => disks.get(id) === 'blank')
-    return groups.length > 0 && isUnanimous && !areLost
+    const isBlank = (id: NodeId): boolean => disks.get(id) === 'blank'
+    const [voters = [], outgoing] = groups
+    const isEvenSplit = voters.filter(isBlank).length * 2 === voters.length
+    if (outgoing === undefined && voters.length > 2 && isEvenSplit) return false
+    return groups.length > 0 && isUnanimous && !hasQuorum(groups, isBlank)
   },
   isSameCluster: (own, other) => own === undefined || other === undefined || own === other,
   mayLeap: (ahead, sinceMs) => ahead <= 2 ** 28 && sinceMs >= 1000,

@@ -201,6 +201,20 @@ describe('the votes that elect', () => {
     fc.assert(losesNothing(paper))
   })
 
+  it('leave out none that a configuration with one voter more or less committed, if more than two vote', () => {
+    const hidden = fc.property(disks, fc.nat(5), fc.nat(63), (held, changing, chosen) => {
+      const group = ids.slice(0, held.length)
+      const votes = new Map(group.flatMap((id, i) => (held[i] ? [[id, held[i]] as const] : [])))
+      if (group.length === 2 || !paper.isElected([group], votes)) return
+      const next = changing < group.length ? group.toSpliced(changing, 1) : [...group, 'new']
+      const committed = next.filter((_, i) => (chosen & (1 << i)) !== 0)
+      const isPossible = committed.every((id) => votes.get(id) !== 'founder')
+      if (!isPossible || committed.length * 2 <= next.length) return
+      expect(committed.some((id) => votes.get(id) === 'log')).toBe(true)
+    })
+    fc.assert(hidden, { examples: [[['blank', 'blank', 'log', 'log'], 3, 0b11]] })
+  })
+
   it('do if a lost disk counts like any other', () => {
     expect(fc.check(losesNothing(figure2Rules)).failed).toBe(true)
   })

@@ -36,3 +36,8 @@ test.each<[why: string, disks: string[], views: Record<string, Seen>, areThey: b
 ])('the lab knows whether a cluster can do without %s', (_, disks, views, areThey) => {
   expect(areSpare(new Set(disks), new Map(Object.entries(views)))).toBe(areThey)
 })
+
+test('no disk is spare while a former voter is down, which may know other voters', () => {
+  const views = new Map(Object.entries({ n1: alone, n2: alone }))
+  expect([[], ['n3']].map((down) => areSpare(new Set(['n2']), views, down))).toEqual([true, false])
+})

@@ -157,9 +157,14 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   role(name: string, views: ReadonlyMap<NodeId, unknown>): NodeId | undefined
   /**
    * Whether the cluster survives the loss of all of these disks, by what `process.view()` returned of each
-   * that is up. A drawn fault takes no other disks. Without this, it may take those of any minority.
+   * that is up, and by the nodes that are down. A drawn fault takes no other disks. Without this, it may
+   * take those of any minority.
    */
-  readonly areSpare?: (disks: ReadonlySet<NodeId>, views: ReadonlyMap<NodeId, unknown>) => boolean
+  readonly areSpare?: (
+    disks: ReadonlySet<NodeId>,
+    views: ReadonlyMap<NodeId, unknown>,
+    down?: readonly NodeId[],
+  ) => boolean
   invariants(scenario: ResolvedScenario<Config, Op>): Invariants
   /** The strangers that a fault can let in. */
   readonly strangers?: readonly Stranger[]

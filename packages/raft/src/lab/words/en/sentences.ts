@@ -67,7 +67,7 @@ const marks: Sentences = {
   'needs-all-votes':
     '{@node} needs the votes of all, because some voters have no log; it waits for {@missing}',
   'majority-is-blank':
-    '{@node} cannot lead, because the disks of a majority are blank; bring their disks back',
+    '{@node} cannot lead, because half of the disks or more are blank; bring their disks back',
   'ran-out-of-votes-in-time': '{@node} got no majority in term {term} in time',
   'refused-a-stale-log': '{@node} refused to vote for {@candidate}, whose log is not up to date',
   'refused-a-second-vote':

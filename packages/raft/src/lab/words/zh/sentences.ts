@@ -64,7 +64,7 @@ const marks: Sentences = {
   'stepped-down': '{@node} 退位，成为任期 {term} 的跟随者',
   'lost-an-election': '{@node} 在任期 {term} 的选举中落选',
   'needs-all-votes': '有的投票成员没有日志，所以 {@node} 需要全票；它在等 {@missing}',
-  'majority-is-blank': '多数节点的磁盘是空的，{@node} 无法成为领导者；请恢复这些磁盘',
+  'majority-is-blank': '至少一半节点的磁盘是空的，{@node} 无法成为领导者；请恢复这些磁盘',
   'ran-out-of-votes-in-time': '{@node} 在任期 {term} 没有及时得到多数票',
   'refused-a-stale-log': '{@candidate} 的日志不够新，{@node} 拒绝投票给它',
   'refused-a-second-vote': '{@node} 在任期 {term} 已经投过票，拒绝投票给 {@candidate}',
