@@ -65,16 +65,23 @@ class Copy {
     }
     if (value instanceof Date) return new Date(value)
     if (Array.isArray(value) || value instanceof Set) {
-      return Array.from(value as Iterable<unknown>, (item) => this.of(item, depth))
+      const items: unknown[] = []
+      for (const item of value as Iterable<unknown>) items.push(this.of(item, depth))
+      return items
     }
-    const entries = value instanceof Map ? [...value] : Object.entries(value)
     const copy: Record<string, unknown> = {}
-    for (const [key, item] of entries) {
-      const name = this.#text(String(key))
-      // The codec renames this key, so that nobody can give an object another prototype.
-      copy[name === '__proto__' ? '__proto_' : name] = this.of(item, depth)
+    if (value instanceof Map) {
+      for (const [key, item] of value) copy[this.#key(String(key))] = this.of(item, depth)
+    } else {
+      const fields = value as Readonly<Record<string, unknown>>
+      for (const key of Object.keys(fields)) copy[this.#key(key)] = this.of(fields[key], depth)
     }
     return copy
+  }
+
+  #key(key: string): string {
+    // The codec renames this key, so that nobody can give an object another prototype.
+    return this.#text(key === '__proto__' ? '__proto_' : key)
   }
 
   #text(text: string): string {

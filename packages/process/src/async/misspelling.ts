@@ -1,29 +1,41 @@
 /** Whether a name differs from a known one only by case, word order, a unit or one slip of the finger. */
 export function isMisspelling(name: string, known: string): boolean {
   if (name.length > 2 * known.length + 8) return false
-  const [given, meant] = [wordsOf(name), wordsOf(known)]
-  const stemOf = (words: readonly string[]): string =>
-    words
-      .filter((word) => !units.has(word))
-      .toSorted()
-      .join('')
-  if (stemOf(given) === stemOf(meant)) return true
-  const [a, b] = [given.join(''), meant.join('')]
+  const { letters: a, stem } = spellingOf(name)
+  const { letters: b, stem: meant } = spellingOf(known)
+  if (stem === meant) return true
   // Among short names, one letter often makes another word: `host` and `post`, `lock` and `clock`.
   return a === b || (Math.min(a.length, b.length) >= 5 && isOneEditApart(a, b))
 }
 
 const units: ReadonlySet<string> = new Set(['ms', 'millis', 'milliseconds', 's', 'sec', 'seconds'])
 
-function wordsOf(name: string): readonly string[] {
-  return name
+interface Spelling {
+  readonly letters: string
+  /** The words in alphabetical order, without units. */
+  readonly stem: string
+}
+
+/** Shared settings bring the same foreign names to every check, and each is compared with all known ones. */
+const spellings = new Map<string, Spelling>()
+
+function spellingOf(name: string): Spelling {
+  let spelling = spellings.get(name)
+  if (spelling !== undefined) return spelling
+  const words = name
     .replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, '_')
     .toLowerCase()
     .split(/[_-]/)
+  const stem = words.filter((word) => !units.has(word)).toSorted()
+  spelling = { letters: words.join(''), stem: stem.join('') }
+  if (spellings.size === 1000) spellings.clear()
+  spellings.set(name, spelling)
+  return spelling
 }
 
 /** An edit inserts, removes or replaces a letter, or swaps two neighbours. */
 function isOneEditApart(a: string, b: string): boolean {
+  if (Math.abs(a.length - b.length) > 1) return false
   let same = 0
   while (same < a.length && a[same] === b[same]) same++
   const [x, y] = [a.slice(same), b.slice(same)]

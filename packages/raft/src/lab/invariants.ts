@@ -24,15 +24,12 @@
 import type { Fact, NodeId, Process, RecoveredState } from '@lockstep/process'
 import type { GivenDisk, InvariantViolation, Invariants } from '@lockstep/sim'
 import type { Entry } from '../core/command.ts'
-import { changesOf, noHistory } from '../store/history.ts'
-import { itemsOf, type StoreState } from '../store/format.ts'
 import { StoreNode } from '../store/node.ts'
 import type { WalEntry } from '../core/persistent-state.ts'
 import type { Raft } from '../core/raft.ts'
-import type { SessionTable } from '../core/sessions.ts'
-import { pairsOf } from '../core/tree.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from '../core/term.ts'
 import { stated } from './english-fact.ts'
+import { digestOf } from './state-digest.ts'
 
 /** The state of a node at the last check. */
 interface Glance {
@@ -66,13 +63,12 @@ interface Committed {
 }
 
 /**
- * A state is compared as text, which costs more than a step. So it is compared after each of the
+ * A state is compared by a digest, which costs more than a step. So it is compared after each of the
  * first entries, and later after every `STATES_EVERY` entries. Most runs have no more than
  * `STATES_MAX` entries.
  */
 const STATES_MAX = 256
 const STATES_EVERY = 64
-const HISTORY_MAX = 4
 
 /** Checks the processes of one run. Each invariant is reported once. */
 export class RaftInvariants implements Invariants {
@@ -84,8 +80,8 @@ export class RaftInvariants implements Invariants {
   /** Entries of other terms at the same indexes, by index and term. */
   readonly #others = new Map<string, Known>()
   readonly #applied: Entry[] = []
-  /** By index: the state after that entry, as text. */
-  readonly #states: string[] = []
+  /** By index: the digest of the state after that entry. */
+  readonly #states: number[] = []
   readonly #diskTerms = new Map<NodeId, Term>()
   /** The nodes that have other disks than their own. */
   readonly #swapped = new Map<NodeId, GivenDisk>()
@@ -304,7 +300,7 @@ export class RaftInvariants implements Invariants {
     const { applied } = raft
     if (applied === glance.looked || applied === noIndex) return undefined
     if (applied > STATES_MAX && applied % STATES_EVERY !== 0) return undefined
-    const state = textOf(store.state, node.replica.sessions.table)
+    const state = digestOf(store.state, node.replica.sessions.table)
     const first = (this.#states[applied] ??= state)
     if (first === state) return undefined
     return broken('equal states', { say: 'state-differs', node: id, index: applied })
@@ -315,17 +311,6 @@ export class RaftInvariants implements Invariants {
     this.#reported.add(found.invariant)
     return found
   }
-}
-
-/**
- * A state as text. It has only the last changes of the history, because the earlier ones were
- * compared before.
- */
-function textOf(store: StoreState, { uses }: SessionTable): string {
-  const { history } = store
-  const last = changesOf(history, Math.max(0, history.size - HISTORY_MAX))
-  const others = itemsOf({ ...store, history: noHistory })
-  return JSON.stringify([history.size, ...last, ...others, ...pairsOf(uses)])
 }
 
 function lacks(raft: Raft, { index, entryTerm }: Committed): boolean {

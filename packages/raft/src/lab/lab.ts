@@ -46,10 +46,10 @@ const nodesMax = 25
 
 /** The leader of the latest term, according to the nodes themselves. */
 function leaderOf(views: ReadonlyMap<NodeId, unknown>): NodeId | undefined {
-  const leaders = Array.from(views, ([id, view]) => ({ id, ...(view as RaftView) }))
-    .filter(({ role }) => role === 'leader')
-    .toSorted((a, b) => b.term - a.term)
-  return leaders[0]?.id
+  const leaders = [...(views as ReadonlyMap<NodeId, RaftView>)]
+    .filter(([, { role }]) => role === 'leader')
+    .toSorted(([, a], [, b]) => b.term - a.term)
+  return leaders[0]?.[0]
 }
 
 /** Raft and its store as a lab, which every world can run, break, judge and show. */
