@@ -4,6 +4,7 @@ import type { Lab } from '@lockstep/sim'
 import { measureChallenges } from './challenges.ts'
 import { measureFrames } from './frames.ts'
 import { measureLoad } from './load.ts'
+import { measureSwarms } from './swarms.ts'
 
 /** A figure of the page, and the most that it should be. */
 export interface PageRow {
@@ -13,7 +14,7 @@ export interface PageRow {
 }
 
 /** Measures the built page in Chromium: how much a lesson of each area loads, how long its scripts take a frame,
- * and how long people wait for the grading of a challenge. */
+ * how fast a worker runs a swarm, and how long people wait for the grading of a challenge. */
 export async function benchPage(
   lab: Lab,
   { measureMs }: { readonly measureMs: number },
@@ -32,6 +33,7 @@ export async function benchPage(
       )
     }
     const { inFlight, sortedMs } = await measureFrames(playground, lab, measureMs)
+    const swarms = await measureSwarms(playground, Math.ceil(measureMs / 200))
     const waits = await measureChallenges(playground, measureMs)
     const quantile = (share: number): number =>
       sortedMs[Math.ceil(sortedMs.length * share) - 1] ?? Number.NaN
@@ -41,6 +43,8 @@ export async function benchPage(
       row('frames', sortedMs.length),
       row('scripts of a frame p50, ms', quantile(0.5)),
       row('scripts of a frame p95, ms', quantile(0.95), 8),
+      row('swarm of raft, runs/s', swarms.batched),
+      row('the same with a message for each turn, runs/s', swarms.plain),
       ...waits.flatMap(({ outcome, medianMs, slowest, slowestMs }) => [
         row(`${outcome} of a challenge, median ms`, medianMs),
         row(
