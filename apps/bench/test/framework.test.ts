@@ -8,8 +8,8 @@ test('the bench of the framework holds every contest', async () => {
     ...Array.from({ length: 4 }, () => peers.map((peer) => `ioc ${peer}`)).flat(),
     'aop a direct call',
     'aop a direct call',
-    'mvc express',
     'mvc fastify',
+    'mvc express',
   ])
   expect(rows.filter(({ ratio }) => !(ratio > 0))).toEqual([])
 })

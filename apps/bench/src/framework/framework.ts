@@ -13,7 +13,12 @@ export async function benchFramework(options: RoundOptions): Promise<readonly Co
   for (const contest of await callContests()) rows.push(...(await hold(contest, options)))
   const { contest, close } = await requestContest()
   try {
-    return [...rows, ...(await hold(contest, options))]
+    // Of three contenders, one would always follow Express, and pay for collecting its garbage.
+    for (const peer of contest.peers) {
+      const pair = { ...contest, peers: [peer] }
+      rows.push(...(await hold(pair, { ...options, rounds: 4 * options.rounds })))
+    }
+    return rows
   } finally {
     await close()
   }

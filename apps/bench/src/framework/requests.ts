@@ -50,6 +50,16 @@ const servers: Readonly<Record<string, () => Promise<Opened>>> = {
     await context.refresh()
     return listening(createServer(requestListener(context.getBean(DispatcherServlet))))
   },
+  fastify: async () => {
+    const items = new Items()
+    const app = fastify({ keepAliveTimeout: 0 })
+    app.get('/items/:id', async ({ params }) => {
+      return items.find(Number((params as { readonly id: string }).id))
+    })
+    await app.listen({ port: 0, host: '127.0.0.1' })
+    return { port: (app.server.address() as AddressInfo).port, close: () => app.close() }
+  },
+  // Express runs last, so that the prototypes which it gives to requests cannot slow Node's code for others.
   express: () => {
     const items = new Items()
     const app = express()
@@ -59,15 +69,6 @@ const servers: Readonly<Record<string, () => Promise<Opened>>> = {
       response.json(items.find(Number(params['id'])))
     })
     return listening(createServer(app))
-  },
-  fastify: async () => {
-    const items = new Items()
-    const app = fastify({ keepAliveTimeout: 0 })
-    app.get('/items/:id', async ({ params }) => {
-      return items.find(Number((params as { readonly id: string }).id))
-    })
-    await app.listen({ port: 0, host: '127.0.0.1' })
-    return { port: (app.server.address() as AddressInfo).port, close: () => app.close() }
   },
 }
 
