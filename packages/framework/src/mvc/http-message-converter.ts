@@ -31,9 +31,25 @@ function jsonOf(value: unknown): string {
 }
 
 /** Real clients write `q=.2`, and name UTF-8 for types that have no charset. RFC 9110 allows neither. */
-function tolerated(accept: string | undefined): string | undefined {
-  if (accept?.includes(';') !== true) return accept
+function tolerated(accept: string): string {
+  if (!accept.includes(';')) return accept
   return accept.replaceAll(/\bq=\./gi, 'q=0.').replaceAll(/; ?charset="?utf-?8"?/gi, '')
+}
+
+/** Clients send the same few `Accept` headers again and again, and parsing one costs more than routing. */
+const choices = new Map<string, number>()
+const choicesMax = 100
+
+/** The place of the offer that a client prefers, or -1. */
+function placeOfBest(accept: string, offers: readonly string[]): number {
+  const key = `${offers.join()}\n${accept}`
+  let place = choices.get(key)
+  if (place === undefined) {
+    place = offers.indexOf(negotiate(tolerated(accept), offers) ?? '')
+    if (choices.size === choicesMax) choices.clear()
+    choices.set(key, place)
+  }
+  return place
 }
 
 /** Texts, bytes, server-sent events and JSON, in this order. */
@@ -74,10 +90,13 @@ export function written(
 ): Pick<WebAnswer, 'headers' | 'body'> {
   if (value === undefined) return { headers: {} }
   const able = converters.filter((converter) => converter.canWrite(value))
-  const offers = able.map(({ mediaType }) => mediaType)
-  const chosen = able[offers.indexOf(negotiate(tolerated(accept), offers) ?? '')]
+  const chosen = able[accept === undefined ? 0 : placeOfBest(accept, offersOf(able))]
   if (chosen !== undefined) {
     return { headers: { 'content-type': chosen.mediaType }, body: chosen.write(value) }
   }
-  throw new ResponseStatusError(406, `the answer can be ${offers.join(' or ')}`)
+  throw new ResponseStatusError(406, `the answer can be ${offersOf(able).join(' or ')}`)
+}
+
+function offersOf(converters: readonly HttpMessageConverter[]): readonly string[] {
+  return converters.map(({ mediaType }) => mediaType)
 }
