@@ -19,7 +19,8 @@ export function readStrictly<V, T>(value: V, read: (value: V) => T): T | number 
   const text = value.trim()
   if ((read as unknown) === Boolean) return yes.test(text) || (no.test(text) ? false : Number.NaN)
   if ((read as unknown) !== Number) return read(value)
-  return decimal.test(text) && Number.isFinite(Number(text)) ? Number(text) : Number.NaN
+  const number = Number(text)
+  return decimal.test(text) && Number.isFinite(number) ? number : Number.NaN
 }
 
 /** What a reader wants, for the message after it has returned `NaN`. */

@@ -28,10 +28,8 @@ export type Read<T> = (text: string) => T
 export function pathVariable(name: string): Argument<string>
 export function pathVariable<T>(name: string, read: Read<T>): Argument<T>
 export function pathVariable(name: string, read: Read<unknown> = String): Argument<unknown> {
-  return new Argument(
-    ({ pathVariables }) => valueOf(`'${name}' in the path`, pathVariables[name], read, []),
-    name,
-  )
+  const what = `'${name}' in the path`
+  return new Argument(({ pathVariables }) => valueOf(what, pathVariables[name], read, []), name)
 }
 
 /** A parameter of the query, and the first one if there are several. */
@@ -47,9 +45,8 @@ export function requestParam(
   read: Read<unknown> = String,
   ...fallback: readonly unknown[]
 ): Argument<unknown> {
-  return new Argument(({ request }) =>
-    valueOf(`the parameter '${name}'`, request.query.get(name)?.[0], read, fallback),
-  )
+  const what = `the parameter '${name}'`
+  return new Argument(({ request }) => valueOf(what, request.query.get(name)?.[0], read, fallback))
 }
 
 /** A header. Its name may have any letters. */
@@ -65,9 +62,8 @@ export function requestHeader(
   read: Read<unknown> = String,
   ...fallback: readonly unknown[]
 ): Argument<unknown> {
-  return new Argument(({ request }) =>
-    valueOf(`the header '${name}'`, request.headers[name.toLowerCase()], read, fallback),
-  )
+  const [what, key] = [`the header '${name}'`, name.toLowerCase()]
+  return new Argument(({ request }) => valueOf(what, request.headers[key], read, fallback))
 }
 
 /** What any library of schemas offers that follows https://standardschema.dev. */

@@ -77,7 +77,7 @@ export class DispatcherServlet {
    */
   async service(request: WebRequest): Promise<WebAnswer> {
     const exchange = new Exchange(request, this.strategies.converters)
-    if (exchangeKey in request) Reflect.set(request, exchangeKey, exchange)
+    if (exchangeKey in request) request[exchangeKey] = exchange
     let answer: WebAnswer | undefined
     try {
       answer = await this.doDispatch(exchange)
@@ -92,7 +92,11 @@ export class DispatcherServlet {
     let outcome: Outcome
     try {
       chain = this.getHandlerExecutionChain(this.#getHandler(exchange))
-      outcome = { result: await this.#handle(exchange, chain) }
+      const adapter = this.getHandlerAdapter(chain.handler)
+      const handling = chain.isEmpty
+        ? adapter.handle(exchange, chain.handler)
+        : this.#intercepted(exchange, chain, adapter)
+      outcome = { result: await handling }
     } catch (error) {
       outcome = { error }
     }
@@ -128,12 +132,11 @@ export class DispatcherServlet {
     return adapter
   }
 
-  async #handle(
+  async #intercepted(
     exchange: Exchange,
     chain: HandlerExecutionChain,
+    adapter: HandlerAdapter,
   ): Promise<ModelAndView | WebAnswer> {
-    const adapter = this.getHandlerAdapter(chain.handler)
-    if (chain.isEmpty) return await adapter.handle(exchange, chain.handler)
     const decision = await chain.applyPreHandle(exchange)
     if (decision !== true)
       return answerOf(

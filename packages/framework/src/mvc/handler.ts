@@ -81,29 +81,36 @@ export class HandlerMethodAdapter implements HandlerAdapter {
   async handle(exchange: Exchange, handler: Handler): Promise<ModelAndView | WebAnswer> {
     const returned = await this.invokeHandlerMethod(handler as HandlerMethod, exchange)
     adopt(exchange, returned)
-    return await this.handleReturnValue(returned, exchange)
+    return this.handleReturnValue(returned, exchange)
   }
 
-  protected async invokeHandlerMethod(
-    { parameters, invoke }: HandlerMethod,
-    exchange: Exchange,
-  ): Promise<unknown> {
-    const values: unknown[] = []
-    for (const parameter of parameters) {
-      const value = parameter.resolve(exchange)
-      values.push(isThenable(value) ? await value : value)
-    }
-    return await invoke(values)
+  /** Returns what the method returns, or a promise of it if an argument must be waited for. */
+  protected invokeHandlerMethod(method: HandlerMethod, exchange: Exchange): unknown {
+    return invoked(method, exchange, [])
   }
 
-  protected async handleReturnValue(
+  protected handleReturnValue(
     returned: unknown,
     exchange: Exchange,
-  ): Promise<ModelAndView | WebAnswer> {
+  ): ModelAndView | WebAnswer | Promise<ModelAndView | WebAnswer> {
     const own = this.#returnValueHandlers.find((one) => one.supports(returned))
-    const value = own === undefined ? returned : await own.handleReturnValue(returned, exchange)
-    return answerOf(value, exchange, this.#converters)
+    if (own === undefined) return answerOf(returned, exchange, this.#converters)
+    return Promise.resolve(own.handleReturnValue(returned, exchange)).then((value) =>
+      answerOf(value, exchange, this.#converters),
+    )
   }
+}
+
+/** Finds the arguments that follow `values`, each after the one before it is ready, and calls the method. */
+function invoked(method: HandlerMethod, exchange: Exchange, values: unknown[]): unknown {
+  const { parameters, invoke } = method
+  while (values.length < parameters.length) {
+    const value = parameters[values.length]?.resolve(exchange)
+    if (isThenable(value))
+      return Promise.resolve(value).then((ready) => invoked(method, exchange, [...values, ready]))
+    values.push(value)
+  }
+  return invoke(values)
 }
 
 /** Makes an answer of what a handler has returned. */

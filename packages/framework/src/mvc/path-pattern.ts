@@ -87,8 +87,16 @@ export class PathPattern {
  * @throws {ResponseStatusError} 400 if the path is malformed.
  */
 export function segmentsOf(path: string): readonly string[] {
+  // `split` calls into the engine's runtime, which takes several times as long as this loop.
+  const segments: string[] = []
+  let start = 0
+  for (let end = path.indexOf('/'); end !== -1; end = path.indexOf('/', start)) {
+    segments.push(path.slice(start, end))
+    start = end + 1
+  }
+  segments.push(path.slice(start))
   try {
-    return path.includes('%') ? path.split('/').map(decodeURIComponent) : path.split('/')
+    return path.includes('%') ? segments.map(decodeURIComponent) : segments
   } catch (cause) {
     throw new ResponseStatusError(400, 'the path is malformed', { cause })
   }

@@ -50,6 +50,7 @@ function collect(
     for (const place of branch.ending) found.push(place)
     return
   }
-  collect(branch.byText.get(text), path, at + 1, found)
+  // A look-up computes the hash of the text, even in an empty map.
+  if (branch.byText.size > 0) collect(branch.byText.get(text), path, at + 1, found)
   collect(branch.byWildcard, path, at + 1, found)
 }

@@ -165,8 +165,8 @@ function mappedOf({ name, bean, mappings }: Controller): readonly Mapped[] {
   return mappings.map(({ method, pattern, parameters, handle }) => ({
     method,
     pattern,
-    handler: new HandlerMethod(`${name}: ${method} ${pattern.text}`, parameters, async (values) =>
-      handle((await bean.getBeanAsync()) as never, ...(values as readonly never[])),
+    handler: new HandlerMethod(`${name}: ${method} ${pattern.text}`, parameters, (values) =>
+      bean.getBeanAsync().then((found) => handle(found as never, ...(values as readonly never[]))),
     ),
   }))
 }

@@ -6,8 +6,9 @@ import { isStreamed, type StreamedBody } from '../mvc/web-answer.ts'
 
 /** The streamed bodies of one request. They end when the answer is over, or when the client leaves. */
 export class Bodies {
-  readonly #held = new Set<StreamedBody>()
-  readonly #known = new Set<unknown>()
+  /** Both sets are made on first use, because most requests have no stream and no error. */
+  #held: Set<StreamedBody> | undefined
+  #known: Set<unknown> | undefined
   readonly #onError: (error: unknown) => void
   readonly #incoming: IncomingMessage
   readonly #outgoing: ServerResponse
@@ -32,16 +33,17 @@ export class Bodies {
 
   /** Takes charge of a body, if it is streamed. */
   hold(body: unknown): void {
-    if (!isStreamed(body) || this.#held.has(body)) return
-    if (this.#held.size === 0) this.#endWithClient()
-    this.#held.add(body)
+    if (!isStreamed(body) || this.#held?.has(body) === true) return
+    if (this.#held === undefined) this.#endWithClient()
+    this.#held = (this.#held ?? new Set<StreamedBody>()).add(body)
     body.on?.('error', (error) => this.failed(error))
   }
 
   end(): void {
     this.#isOver = true
+    if (this.#held === undefined) return
     for (const body of this.#held) discard(body).catch((error: unknown) => this.failed(error))
-    this.#held.clear()
+    this.#held = undefined
   }
 
   /** A stream that waits for its next part would never notice that nobody reads it any more. */
@@ -59,6 +61,7 @@ export class Bodies {
    * has left, a stream that is ended early, and a refusal with a status are no such errors.
    */
   failed(error: unknown): void {
+    this.#known ??= new Set()
     if (this.#known.has(error)) return
     this.#known.add(error)
     const isAbort = error instanceof Error && error.name === 'AbortError'

@@ -38,7 +38,7 @@ export const listenerRules: OptionRules<RequestListenerOptions> = {
 }
 
 type Work = () => Promise<WebAnswer>
-type Send = (answer: WebAnswer) => Promise<void>
+type Send = (answer: WebAnswer) => Promise<void> | undefined
 
 /**
  * Lets a dispatcher answer the requests of a server.
@@ -57,19 +57,17 @@ export function requestListener(
     const bodies = new Bodies(incoming, outgoing, onError)
     const request = requestOf(incoming, outgoing, bodyBytesMax)
     const reply: Send = (served) => send(served, incoming, outgoing, bodies)
-    const work: Work = async () => {
-      const served = await servlet.service(request)
-      bodies.hold(served.body)
-      return served
-    }
+    const work: Work = () => servlet.service(request)
     try {
-      if (around === undefined) await reply(await work())
-      else await inScopes((inner) => around(inner, request), work, reply, bodies)
+      const sending =
+        around === undefined
+          ? reply(await work())
+          : inScopes((inner) => around(inner, request), work, reply, bodies)
+      if (sending !== undefined) await sending
     } catch (error) {
       bodies.failed(error)
       if (outgoing.headersSent || bodies.hasClientLeft) outgoing.destroy()
-      // The headers of an interceptor may be what has failed.
-      else await reply(failureOf(error, request)).catch(() => reply({ status: 500, headers: {} }))
+      else await replyToFailure(error, request, reply)
     } finally {
       bodies.end()
     }
@@ -90,6 +88,7 @@ async function inScopes(
   const inner: Work = () =>
     postponing.run(undefined, async () => {
       const served = await work()
+      bodies.hold(served.body)
       if (isStreamed(served.body)) enter = AsyncLocalStorage.snapshot()
       return served
     })
@@ -103,8 +102,13 @@ async function inScopes(
 }
 
 /** A body can refuse the request with a status until it gives its first part. */
-function failureOf(error: unknown, request: ServedRequest): WebAnswer {
-  const answer =
-    error instanceof ResponseStatusError ? problem(error) : { status: 500, headers: {} }
-  return withHead(answer, joinedHead(headAfterFailure(request), answer))
+async function replyToFailure(error: unknown, request: ServedRequest, reply: Send): Promise<void> {
+  const bare = { status: 500, headers: {} }
+  const answer = error instanceof ResponseStatusError ? problem(error) : bare
+  try {
+    await reply(withHead(answer, joinedHead(headAfterFailure(request), answer)))
+  } catch {
+    // The headers of an interceptor may be what has failed.
+    await reply(bare)
+  }
 }

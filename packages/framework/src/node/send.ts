@@ -13,29 +13,44 @@ import type { Bodies } from './bodies.ts'
 /** Statuses whose answers have no body, and no length either. */
 const bare: readonly number[] = [204, 304]
 
-/** Writes an answer. Rejects before the head is written if the body fails before its first part. */
-export async function send(
+/**
+ * Writes an answer, and returns a promise only if it has to wait for the parts of a body. That promise
+ * rejects before the head is written if the body fails before its first part.
+ */
+export function send(
   answer: WebAnswer,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
   bodies: Bodies,
-): Promise<void> {
+): Promise<void> | undefined {
   const { status, body = '' } = answer
+  bodies.hold(body)
   const headers = headersOf(answer)
   // The reason is given each time, because Node keeps that of a head which it has refused.
   const writeHead = (): ServerResponse =>
     outgoing.writeHead(status, STATUS_CODES[status] ?? 'unknown', headers)
   const isHead = incoming.method === 'HEAD'
-  bodies.hold(body)
   if (bare.includes(status)) return void writeHead().end()
   if (typeof body === 'string' || body instanceof Uint8Array) {
     // A mapping of HEAD states the length of a body that it does not have.
     const stated = isHead && body.length === 0 ? headers['content-length'] : undefined
     headers['content-length'] = stated ?? Buffer.byteLength(body)
-    delete headers['transfer-encoding']
+    // `delete` is slow even if there is nothing to delete.
+    if ('transfer-encoding' in headers) delete headers['transfer-encoding']
     return void writeHead().end(body)
   }
   if (isHead || bodies.hasClientLeft) return void writeHead().end()
+  const isEvents = /^text\/event-stream/i.test(headers['content-type'] ?? '')
+  return stream(body, isEvents, writeHead, outgoing, bodies)
+}
+
+async function stream(
+  body: AsyncIterable<string | Uint8Array>,
+  isEvents: boolean,
+  writeHead: () => ServerResponse,
+  outgoing: ServerResponse,
+  bodies: Bodies,
+): Promise<void> {
   // The iterator of a web stream cannot be ended while it waits for a part.
   const source =
     body instanceof ReadableStream
@@ -48,7 +63,7 @@ export async function send(
   // A body of another length than its header says would become a part of the next response.
   outgoing.strictContentLength = true
   // The first event may be hours away. Any other body, such as a missing file, can still get a status.
-  if (/^text\/event-stream/i.test(headers['content-type'] ?? '')) writeHead().flushHeaders()
+  if (isEvents) writeHead().flushHeaders()
   else await begun(parts).then(writeHead)
   await pipeline(parts, outgoing)
 }

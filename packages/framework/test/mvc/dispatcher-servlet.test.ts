@@ -9,6 +9,7 @@ import {
   WorkScope,
 } from '../../src/ioc/index.ts'
 import {
+  Argument,
   controller,
   deleteMapping,
   DispatcherServlet,
@@ -281,4 +282,15 @@ test('a client that accepts no form of a resolved error gets status 406', async 
   expect(await dispatcher.service(request('GET /orders/0', { accept: 'image/png' }))).toMatchObject(
     { status: 406 },
   )
+})
+
+test('each argument is resolved once, after the one before it is ready', async () => {
+  let count = 0
+  const now = new Argument(() => ++count)
+  const later = new Argument(() => Promise.resolve().then(() => ++count))
+  const dispatcher = await servlet(
+    existing(Sold, new Sold()),
+    controller(Sold, [getMapping('/count', [now, later, now, later, now], (_, ...all) => all)]),
+  )
+  expect(await dispatcher.service(request('GET /count'))).toMatchObject({ body: '[1,2,3,4,5]' })
 })
