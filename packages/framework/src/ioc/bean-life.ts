@@ -63,18 +63,20 @@ export class BeanCreator {
   *createBean(creation: Creation): Steps<unknown> {
     const { definition } = creation
     const tools = this.#tools
-    const isWatched = tools.postProcessors.length > 0
+    const { postProcessors } = tools
     const substitute =
-      isWatched || definition.dependsOn.length > 0
+      definition.dependsOn.length > 0 ||
+      postProcessors.some((one) => one.postProcessBeforeInstantiation !== undefined)
         ? yield* beforeInstantiation(creation, tools)
         : undefined
     const bean = substitute ?? (yield* this.createBeanInstance(creation))
     if (definition.origin === 'existing') return bean
     if (substitute !== undefined || definition.origin === 'product')
       return yield* replaced(bean, 'postProcessAfterInitialization', definition, tools)
-    if (isWatched) yield* showMerged(definition, bean, tools)
+    if (postProcessors.some((one) => one.postProcessMergedBeanDefinition !== undefined))
+      yield* showMerged(definition, bean, tools)
     creation.addSingletonFactory(() => this.getEarlyBeanReference(definition, bean))
-    if (isWatched || definition.properties !== noProperties)
+    if (postProcessors.length > 0 || definition.properties !== noProperties)
       yield* this.populateBean(creation, bean)
     const finished = yield* this.initializeBean(definition, bean)
     if (creation.home === undefined) tools.notePrototype(definition, bean)
@@ -114,12 +116,13 @@ export class BeanCreator {
     const { definition } = creation
     const { postProcessors } = this.#tools
     for (const processor of postProcessors) {
-      const answer = yield* ready(processor.postProcessAfterInstantiation?.(bean, definition))
-      if (answer === false) return
+      const answer = processor.postProcessAfterInstantiation?.(bean, definition)
+      if ((isThenable(answer) ? yield answer : answer) === false) return
     }
     let { properties } = definition
     for (const processor of postProcessors) {
-      const others = yield* ready(processor.postProcessProperties?.(properties, bean, definition))
+      const answer = processor.postProcessProperties?.(properties, bean, definition)
+      const others = isThenable(answer) ? yield answer : answer
       properties = (others as BeanDefinition['properties'] | undefined) ?? properties
     }
     for (const [name, wanted] of Object.entries(properties)) {
@@ -191,8 +194,10 @@ function* replaced(
   { postProcessors }: Tools,
 ): Steps<unknown> {
   let current = bean
-  for (const processor of postProcessors)
-    current = (yield* ready(processor[step]?.(current, definition))) ?? current
+  for (const processor of postProcessors) {
+    const answer = processor[step]?.(current, definition)
+    current = (isThenable(answer) ? yield answer : answer) ?? current
+  }
   return current
 }
 
