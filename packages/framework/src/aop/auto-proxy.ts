@@ -12,7 +12,8 @@ import { all } from '../ioc/dependency.ts'
 import { Aspect } from './aspect.ts'
 import { InterceptorChain } from './chain.ts'
 import { introducing } from './introduction.ts'
-import { methodsOf } from './methods.ts'
+import { isObject, methodsOf } from './methods.ts'
+import { perClass } from './per-class.ts'
 import { choosesByClass } from './pointcut.ts'
 import { type Chains, interfaceStandIn, subclassStandIn } from './stand-ins.ts'
 
@@ -55,10 +56,19 @@ class AutoProxyCreator implements BeanPostProcessor {
   readonly #kind: ProxyKind
   /** Beans that got their proxy early, for a circle. */
   readonly #early = new WeakSet()
+  /** A pointcut of the program may choose by the state of each bean. */
+  readonly #choosesByClass: boolean
+  readonly #adviceOf: (target: object, definition: BeanDefinition) => readonly Advised[]
 
   constructor(aspects: readonly Aspect[], kind: ProxyKind) {
     this.#aspects = aspects
     this.#kind = kind
+    this.#choosesByClass = aspects.every(
+      ({ pointcut }) => pointcut === undefined || choosesByClass(pointcut),
+    )
+    const find = (target: object, definition: BeanDefinition): readonly Advised[] =>
+      adviceOf(aspects, target, definition)
+    this.#adviceOf = this.#choosesByClass ? perClass(find) : find
   }
 
   getEarlyBeanReference(bean: unknown, definition: BeanDefinition): unknown {
@@ -71,13 +81,10 @@ class AutoProxyCreator implements BeanPostProcessor {
     return !isObject(bean) || this.#early.has(bean) ? bean : this.wrapIfNecessary(bean, definition)
   }
 
-  /** A pointcut or an introduction of the program may choose by the state of each bean. */
+  /** An introduction, too, may choose by the state of each bean. */
   ignores(bean: unknown, definition: BeanDefinition): boolean {
-    const isSettled = this.#aspects.every(
-      (aspect) =>
-        aspect.introduce === undefined &&
-        (aspect.pointcut === undefined || choosesByClass(aspect.pointcut)),
-    )
+    const isSettled =
+      this.#choosesByClass && this.#aspects.every((aspect) => aspect.introduce === undefined)
     return isSettled && isObject(bean) && this.findEligibleAdvisors(bean, definition).size === 0
   }
 
@@ -95,11 +102,8 @@ class AutoProxyCreator implements BeanPostProcessor {
 
   protected findEligibleAdvisors(target: object, definition: BeanDefinition): Chains {
     const chains = new Map<string, InterceptorChain>()
-    for (const method of methodsOf(target)) {
-      const point = { definition, target, method }
-      const aspects = this.#aspects.filter(({ pointcut }) => pointcut?.(point) === true)
-      if (aspects.length > 0) chains.set(method, new InterceptorChain(point, aspects))
-    }
+    for (const { method, aspects } of this.#adviceOf(target, definition))
+      chains.set(method, new InterceptorChain({ definition, target, method }, aspects))
     return chains
   }
 
@@ -108,6 +112,20 @@ class AutoProxyCreator implements BeanPostProcessor {
   }
 }
 
-function isObject(bean: unknown): bean is object {
-  return typeof bean === 'object' && bean !== null
+/** A method, and the aspects that have chosen it. */
+interface Advised {
+  readonly method: string
+  readonly aspects: readonly Aspect[]
+}
+
+function adviceOf(
+  candidates: readonly Aspect[],
+  target: object,
+  definition: BeanDefinition,
+): readonly Advised[] {
+  return [...methodsOf(target)].flatMap((method) => {
+    const point = { definition, target, method }
+    const aspects = candidates.filter(({ pointcut }) => pointcut?.(point) === true)
+    return aspects.length === 0 ? [] : [{ method, aspects }]
+  })
 }

@@ -8,3 +8,8 @@ export function methodsOf(target: object): ReadonlySet<string> {
   }
   return names
 }
+
+/** Only a bean that is an object has methods to advise or to mark. */
+export function isObject(bean: unknown): bean is object {
+  return typeof bean === 'object' && bean !== null
+}

@@ -12,7 +12,7 @@ export interface JoinPoint {
   readonly method: string
 }
 
-/** Chooses methods. It is asked once for each method of each bean, and not at each call. */
+/** Chooses methods. It is asked at most once for each method of each bean, and not at each call. */
 export type Pointcut = (point: JoinPoint) => boolean
 
 const byClass = new WeakSet<Pointcut>()

@@ -1,7 +1,8 @@
 import { Annotation } from '../aop/annotation.ts'
-import { methodsOf } from '../aop/methods.ts'
+import { isObject, methodsOf } from '../aop/methods.ts'
+import { perClass } from '../aop/per-class.ts'
 import { BeanPostProcessor } from '../ioc/bean-post-processor.ts'
-import { type BeanDefinition, existing } from '../ioc/definition.ts'
+import { type BeanDefinition, existing, noProperties } from '../ioc/definition.ts'
 import type { Wanted } from '../ioc/dependency.ts'
 import { type MethodMark, markBy } from './method-mark.ts'
 
@@ -53,15 +54,21 @@ export const PreDestroy: MethodMark = markBy(preDestroy, true)
 
 /** Defines the post-processor that `Autowired`, `PostConstruct` and `PreDestroy` need. */
 export function annotationConfig(): BeanDefinition {
+  const firstOf = perClass((bean, { initMethod }) =>
+    markedOf(bean, postConstruct, ['afterPropertiesSet', initMethod]).toReversed().flat(),
+  )
+  const lastOf = perClass((bean, { destroyMethod }) =>
+    markedOf(bean, preDestroy, [destroyMethod]).flat(),
+  )
   const processor: BeanPostProcessor = {
-    postProcessProperties: (properties, bean) => ({ ...autowiredOf(bean), ...properties }),
-    postProcessBeforeInitialization: (bean, { initMethod }) =>
-      callInTurn(
-        bean,
-        markedOf(bean, postConstruct, ['afterPropertiesSet', initMethod]).toReversed().flat(),
-      ),
-    postProcessBeforeDestruction: (bean, { destroyMethod }) =>
-      callInTurn(bean, markedOf(bean, preDestroy, [destroyMethod]).flat()),
+    postProcessProperties: (properties, bean) => {
+      const autowired = autowiredOf(bean)
+      return autowired === noProperties ? properties : { ...autowired, ...properties }
+    },
+    postProcessBeforeInitialization: (bean, definition) =>
+      isObject(bean) ? callInTurn(bean, firstOf(bean, definition)) : undefined,
+    postProcessBeforeDestruction: (bean, definition) =>
+      isObject(bean) ? callInTurn(bean, lastOf(bean, definition)) : undefined,
     ignores: (bean) =>
       Object.keys(autowiredOf(bean)).length + markedOf(bean, postConstruct, []).length === 0,
   }
@@ -73,9 +80,11 @@ export function annotationConfig(): BeanDefinition {
 function autowiredOf(bean: unknown): BeanDefinition['properties'] {
   const found: (readonly [name: string, wanted: Wanted<unknown>])[] = []
   let at = typeof bean === 'object' ? bean : null
-  for (; at !== null; at = Object.getPrototypeOf(at) as object | null)
-    found.unshift(...(wantedBy.get(at) ?? []))
-  return Object.fromEntries(found)
+  for (; at !== null; at = Object.getPrototypeOf(at) as object | null) {
+    const wanted = wantedBy.get(at)
+    if (wanted !== undefined) found.unshift(...wanted)
+  }
+  return found.length === 0 ? noProperties : Object.fromEntries(found)
 }
 
 /**
@@ -87,7 +96,7 @@ function markedOf(
   annotation: Annotation<true>,
   others: readonly unknown[],
 ): readonly (readonly string[])[] {
-  if (typeof bean !== 'object' || bean === null) return []
+  if (!isObject(bean)) return []
   let marked = [...methodsOf(bean)].filter(
     (name) => annotation.of(bean, name) === true && !others.includes(name),
   )
