@@ -10,15 +10,15 @@ import type { Contest } from '../patterns/contest.ts'
 import { chainOf, graph, type PartClass, top } from './graph.ts'
 
 type Needs = ReadonlyMap<PartClass, readonly PartClass[]>
-/** Post-processors see a `watched` prototype. The peers have none, and make a plain prototype. */
-type Scope = 'singleton' | 'prototype' | 'watched'
+/** Post-processors see a `watched` prototype, and give an `advised` one a proxy. The peers make a plain one. */
+type Scope = 'singleton' | 'prototype' | 'watched' | 'advised'
 
 /** Makes a container with some classes. Returns the function that asks it for one of them. */
 type Build = (needs: Needs, scope: Scope) => (type: PartClass) => { count(): number }
 
-/** Adds the post-processors of a program with decorators and an aspect. Its advice is for other beans. */
-function watch(factory: DefaultBeanFactory): void {
-  const aspect = existing(Aspect, { pointcut: execution('*Service.*'), before: () => undefined })
+/** Adds the post-processors of a program with decorators and an aspect. */
+function watch(factory: DefaultBeanFactory, methods: string): void {
+  const aspect = existing(Aspect, { pointcut: execution(methods), before: () => undefined })
   const processors = [annotationConfig(), autoProxyCreator()]
   factory.register(aspect, ...processors)
   for (const { name } of processors)
@@ -28,7 +28,8 @@ function watch(factory: DefaultBeanFactory): void {
 const builds: Readonly<Record<string, Build>> = {
   Lockstep: (needs, scope) => {
     const factory = new DefaultBeanFactory()
-    if (scope === 'watched') watch(factory)
+    if (scope === 'watched') watch(factory, '*Service.*')
+    if (scope === 'advised') watch(factory, 'count')
     for (const [type, parts] of needs) {
       const definition = component(type as new (...parts: unknown[]) => object, [...parts], {
         scope: scope === 'singleton' ? scope : 'prototype',
@@ -100,6 +101,7 @@ export const containerContests: readonly Contest[] = [
   contestOf('give a singleton', asking('singleton')),
   contestOf('make a tree of seven prototypes', asking('prototype')),
   contestOf('make the tree, ours with post-processors', asking('watched')),
+  contestOf('make the tree, ours with advice', asking('advised')),
 ]
 
 /** New containers, each with all its beans. */
