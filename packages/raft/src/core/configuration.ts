@@ -145,11 +145,13 @@ export function leave(joint: Configuration): Configuration {
  * The configuration that a change leads to, joint if it must be; a refusal if the change makes no
  * sense.
  *
- * Beyond the thesis: a third voter comes by a joint configuration too, so that both others know of it.
- * One of two voters may lead with the vote of a blank disk (see `isElected` in `rules.ts`). Otherwise:
+ * Beyond the thesis: a third voter comes and goes by a joint configuration too. One of two voters may
+ * lead with the vote of a blank disk (see `isElected` in `rules.ts`), so no node may count two voters
+ * while others count three. Otherwise:
  *
- * 1. n1 and n2 vote, and n1 stops. n2 and n3 commit that n3 votes too, and more entries.
- * 2. n2 loses its disk. n1 returns, knows nothing of n3, and leads with the vote of n2.
+ * 1. n1 is cut off, and knows only n1 and n2: it missed that n3 came, or has itself just removed n3.
+ * 2. n2 and n3 commit entries, and n2 loses its disk.
+ * 3. n1 returns, and leads with the vote of n2.
  */
 export function changed(
   from: Configuration,
@@ -175,7 +177,9 @@ export function changed(
     const text = 'a simple change takes one voter; make the change joint, or one after another'
     return refusal('several-voters', text)
   }
-  const isThirdVoter = from.voters.length === 2 && to.voters.length === 3
+  const isThirdVoter =
+    [from, to].every(({ voters }) => voters.length === 2 || voters.length === 3) &&
+    from.voters.length !== to.voters.length
   const isDirect = mode === 'simple' || (mode === 'auto' && isSimple && !isThirdVoter)
   return known(isDirect ? to : { ...to, outgoing: from.voters })
 }

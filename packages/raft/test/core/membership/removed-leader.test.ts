@@ -53,7 +53,7 @@ describe('a leader that is removed', () => {
     change(cluster, 'd1')
     expect(roles(cluster)).toEqual(['follower 2', 'leader 2', 'follower 2'])
     cluster.propose('n2')
-    expect(commits(cluster)).toEqual([4, 4, 4])
+    expect(commits(cluster)).toEqual([5, 5, 5])
   })
 
   it('(47) gives up a transfer to a voter that leaves', () => {
@@ -62,6 +62,7 @@ describe('a leader that is removed', () => {
     cluster.ask('n1', 'admin', { type: 'TransferLeadership', id: 9, to: 'n3' } as Message)
     expect(cluster.at('n1').raft.transferTarget).toBe('n3')
     cluster.at('n1').raft.change({ steps: steps('r3') })
+    cluster.deliver()
     expect(cluster.at('n1').raft.transferTarget).toBeUndefined()
   })
 })
