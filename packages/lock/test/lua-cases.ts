@@ -15,8 +15,16 @@ export const luaCases: readonly (readonly [script: string, answer: readonly stri
     ['3', '1'],
   ],
   [
-    'local all = {} for i = 1, 3 do local function own() return i end all[i] = own if i == 2 then break end end return {all[1](), #all}',
-    ['1', '2'],
+    'local all = {} for i = 1, 3 do local own all[i] = own or i own = 9 if i == 2 then break end end return {all[2], #all}',
+    ['2', '2'],
+  ],
+  [
+    "local calls = 0 local function nested(n) calls = calls + 1 local own = n .. '' if n == 0 then return '' end for i = 1, 1 do own = nested(n - 1) .. own .. i end return own end return {nested(2), calls}",
+    ['1121', '3'],
+  ],
+  [
+    "local function first(t) if true then return t:match('%d') end return 'late' end local function rest(a, ...) return ... end return {first('a') or 0, rest(1, 2, 3)}",
+    ['0', '2', '3'],
   ],
   [
     "local t = 'ab 12' return {t:sub(-2), t:sub(1, 0), t:sub(-9, 1), t:byte(9) or 0}",
@@ -26,6 +34,7 @@ export const luaCases: readonly (readonly [script: string, answer: readonly stri
     "local t = 'ab 12' return {t:find('^%d', 1) or 0, t:find('^(%d)()', 4)}",
     ['0', '4', '4', '1', '5'],
   ],
+  ["local t = 'ab 12' return {t:match('()(%d+)')}", ['4', '12']],
   [
     "local function fails(...) return ... + 1 end return {pcall(fails, 'x') or 0, pcall(fails, 1)}",
     ['0', '1', '2'],

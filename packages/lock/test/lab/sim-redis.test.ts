@@ -57,6 +57,8 @@ describe('the simulated Redis', () => {
     ["return 1 < '2'", 'expected a number to compare'],
     ['repeat until true', 'a script failed'],
     ["local text = 'a' return text:match('%a')", 'does not know %a'],
+    ["local text = 'a' return text:match('a()b')", 'does not know ()'],
+    ['for i = 1, 2 do local function own() return i end end', 'no functions within loops'],
   ])('refuses %s', (script, text) => {
     expect(() => server.eval(script, [], [])).toThrow(text)
   })

@@ -1,26 +1,27 @@
 import { strings } from './library.ts'
-import type { Frame, Source } from './source.ts'
+import { type Operand, operators, unaryOperators, unaryPrecedence } from './operators.ts'
+import type { Source, Variable } from './source.ts'
 import {
-  call,
-  fieldOf,
-  listOf,
+  allOf,
+  firstOf,
+  functionOf,
+  itemsOf,
   numberOf,
-  operators,
-  unaryOperators,
-  unaryPrecedence,
+  type Results,
+  Table,
   type Value,
 } from './values.ts'
 
 /** A compiled expression. */
 export interface Expression {
-  readonly first: (frame: Frame) => Value
+  readonly first: Operand
+  /** The members of a library are looked up only once, while the script is compiled. */
+  readonly library?: ReadonlyMap<string, Value>
   /** Only a call and `...` can have another number of values than one. */
-  readonly all?: (frame: Frame) => readonly Value[]
+  readonly all?: () => Results
   /** Only a variable and a field can be assigned. */
-  readonly assign?: (frame: Frame, value: Value) => void
+  readonly assign?: (value: Value) => void
 }
-
-type Values = (frame: Frame) => readonly Value[]
 
 /** Compiles an expression whose operators bind more tightly than `precedence`. */
 export function expression(source: Source, precedence = 0): Expression {
@@ -29,34 +30,24 @@ export function expression(source: Source, precedence = 0): Expression {
     const operator = operators.get(source.peek())
     if (operator === undefined || operator.precedence <= precedence) return left
     source.next()
-    const { apply, needsRight } = operator
-    const [a, b] = [left.first, expression(source, operator.precedence).first]
-    left = {
-      first(frame) {
-        const value = a(frame)
-        return needsRight?.(value) === false ? value : apply(value, b(frame))
-      },
-    }
+    left = { first: operator.compile(left.first, expression(source, operator.precedence).first) }
   }
 }
 
-/** Compiles a list of expressions. The last one gives all its values, and each other one its first. */
-export function expressions(source: Source): Values {
-  return valuesOf(source.list(() => expression(source)))
+/** Compiles expressions with commas between them. */
+export function expressions(source: Source): readonly Expression[] {
+  return source.list(() => expression(source))
 }
 
-/** Most of a script's time goes into these lists, so the short ones are built without a loop. */
-function valuesOf(items: readonly Expression[]): Values {
+/** In a list of expressions, the last one gives all its values, and each other one its first. */
+export function valuesOf(items: readonly Expression[]): () => Value[] {
   const rest = items.at(-1)?.all
-  const firsts = items.slice(0, rest === undefined ? items.length : -1).map(({ first }) => first)
-  const [a, b, c] = firsts
-  if (a === undefined) return rest ?? (() => [])
-  if (rest === undefined && c === undefined)
-    return b === undefined ? (frame) => [a(frame)] : (frame) => [a(frame), b(frame)]
-  return (frame) => {
+  const firsts = (rest === undefined ? items : items.slice(0, -1)).map(({ first }) => first)
+  if (firsts.length === 0) return rest === undefined ? () => [] : () => allOf(rest())
+  return () => {
     const values: Value[] = []
-    for (const first of firsts) values.push(first(frame))
-    if (rest !== undefined) for (const value of rest(frame)) values.push(value)
+    for (const first of firsts) values.push(first())
+    if (rest !== undefined) for (const value of allOf(rest())) values.push(value)
     return values
   }
 }
@@ -64,82 +55,86 @@ function valuesOf(items: readonly Expression[]): Values {
 function operand(source: Source): Expression {
   const token = source.next()
   const unary = unaryOperators.get(token)
-  if (unary !== undefined) {
-    const { first } = expression(source, unaryPrecedence)
-    return { first: (frame) => unary(first(frame)) }
-  }
+  if (unary !== undefined) return { first: unary(expression(source, unaryPrecedence).first) }
   if (token.startsWith("'")) return constant(token.slice(1, -1).replaceAll('\\n', '\n'))
   if (/^\d/.test(token)) return constant(numberOf(token))
   if (token === 'true' || token === 'false') return constant(token === 'true')
   if (token === '{') {
-    const items = enclosed(source, '}')
-    return { first: (frame) => [...items(frame)] }
+    const items = valuesOf(enclosed(source, '}'))
+    return { first: () => new Table(items()) }
   }
   if (token === '(') {
     const { first } = expression(source)
     source.expect(')')
     return suffixed(source, { first })
   }
-  const named = variable(source.slotOf(token))
-  if (token === '...') return several((frame) => listOf(named.first(frame)))
-  return suffixed(source, named)
+  const variable = source.variable(token)
+  if (token === '...') return several(() => [...itemsOf(variable.value)])
+  return suffixed(source, named(variable))
 }
 
 /** Compiles the fields, calls and methods that follow an expression. */
 function suffixed(source: Source, base: Expression): Expression {
-  const { first } = base
-  if (source.skips('.')) return suffixed(source, field(base, constant(source.next())))
+  const { first, library } = base
+  if (source.skips('.')) {
+    if (library === undefined) throw source.error('expected a library')
+    return suffixed(source, constant(library.get(source.next())))
+  }
   if (source.skips('[')) {
     const key = expression(source)
     source.expect(']')
-    return suffixed(source, field(base, key))
+    return suffixed(source, field(first, key.first))
   }
-  if (source.skips('(')) {
-    const values = enclosed(source, ')')
-    return suffixed(
-      source,
-      several((frame) => call(first(frame), values(frame))),
-    )
-  }
+  if (source.skips('(')) return suffixed(source, several(call(first, enclosed(source, ')'))))
   if (!source.skips(':')) return base
-  const method = strings.get(source.next())
+  const method = constant(strings.get(source.next()))
   source.expect('(')
-  const values = enclosed(source, ')', [{ first }])
-  return suffixed(
-    source,
-    several((frame) => call(method, values(frame))),
-  )
+  return suffixed(source, several(call(method.first, [{ first }, ...enclosed(source, ')')])))
 }
 
-function enclosed(source: Source, end: string, before: readonly Expression[] = []): Values {
-  const items = source.peek() === end ? [] : source.list(() => expression(source))
+function enclosed(source: Source, end: string): readonly Expression[] {
+  const items = source.peek() === end ? [] : expressions(source)
   source.expect(end)
-  return valuesOf([...before, ...items])
+  return items
+}
+
+/** Much of a script's time goes into calls, so those with few values need no list. */
+function call(callee: Operand, items: readonly Expression[]): () => Results {
+  const [a, b, c, d] = items.map(({ first }) => first)
+  if (d !== undefined || items.at(-1)?.all !== undefined) {
+    const values = valuesOf(items)
+    return () => functionOf(callee())(...values())
+  }
+  if (a === undefined) return () => functionOf(callee())()
+  if (b === undefined) return () => functionOf(callee())(a())
+  if (c === undefined) return () => functionOf(callee())(a(), b())
+  return () => functionOf(callee())(a(), b(), c())
 }
 
 function constant(value: Value): Expression {
   return { first: () => value }
 }
 
-function several(all: Values): Expression {
-  return { first: (frame) => all(frame)[0], all }
+function several(all: () => Results): Expression {
+  return { first: () => firstOf(all()), all }
 }
 
-function variable(slot: number): Expression {
+function named(variable: Variable): Expression {
+  const { value: library } = variable
+  if (library instanceof Map) return { first: () => library, library }
   return {
-    first: (frame) => frame[slot]?.value,
-    assign(frame, value) {
-      const cell = frame[slot]
-      if (cell !== undefined) cell.value = value
+    first: () => variable.value,
+    assign(value) {
+      variable.value = value
     },
   }
 }
 
-function field(table: Expression, key: Expression): Expression {
+function field(table: Operand, key: Operand): Expression {
   return {
-    first: (frame) => fieldOf(table.first(frame), key.first(frame)),
-    assign(frame, value) {
-      listOf(table.first(frame))[numberOf(key.first(frame)) - 1] = value
+    first: () => itemsOf(table())[numberOf(key()) - 1],
+    assign(value) {
+      itemsOf(table())[numberOf(key()) - 1] = value
     },
   }
 }

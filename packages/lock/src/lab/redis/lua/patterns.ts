@@ -4,8 +4,8 @@ import type { Value } from './values.ts'
 /** Where a pattern has matched, counted from 0, and what it has captured. */
 export interface Match {
   readonly from: number
-  readonly to: number
-  readonly captures: readonly Value[]
+  readonly text: string
+  readonly captures: Value[]
 }
 
 const translations = new Map([
@@ -17,36 +17,37 @@ const translations = new Map([
   ['[^|]', '[^|]'],
 ])
 
-/** The patterns are constants of the scripts, so there are few. `positions` says which groups are `()`. */
-const compiled = new Map<
-  string,
-  { readonly expression: RegExp; readonly positions: readonly boolean[] }
->()
+/** A pattern as a regular expression. `()` captures a position, here only before or after all else. */
+interface Pattern {
+  readonly expression: RegExp
+  readonly capturesFrom: boolean
+  readonly capturesTo: boolean
+}
+
+/** The patterns are constants of the scripts, so there are few. */
+const compiled = new Map<string, Pattern>()
 
 /** Finds the first match that begins at `start` or later. With `^` it must begin at `start`. */
 export function match(text: string, pattern: string, start: number): Match | undefined {
-  const { expression, positions } = compiled.get(pattern) ?? compile(pattern)
+  const { expression, capturesFrom, capturesTo } = compiled.get(pattern) ?? compile(pattern)
   expression.lastIndex = start
   const found = expression.exec(text)
   if (found === null) return undefined
-  const captures = positions.map((isPosition, at) =>
-    isPosition ? (found.indices?.[at + 1]?.[0] ?? 0) + 1 : found[at + 1],
-  )
-  return { from: found.index, to: found.index + found[0].length, captures }
+  const captures: Value[] = capturesFrom ? [found.index + 1] : []
+  for (let group = 1; group < found.length; group++) captures.push(found[group])
+  if (capturesTo) captures.push(expression.lastIndex + 1)
+  return { from: found.index, text: found[0], captures }
 }
 
-function compile(pattern: string): NonNullable<ReturnType<typeof compiled.get>> {
-  const isAnchored = pattern.startsWith('^')
-  const text = pattern
-    .slice(Number(isAnchored))
-    .replaceAll(/%.|\[.*?\]|\$(?!$)|[^\w\s()*+:/$]/g, (item) => {
-      const translation = translations.get(item)
-      if (translation === undefined) throw new Error(`this Lua does not know ${item} in a pattern`)
-      return translation
-    })
-  const positions = (pattern.match(/\(\)?/g) ?? []).map((group) => group === '()')
-  const flags = (isAnchored ? 'y' : 'g') + (positions.includes(true) ? 'd' : '')
-  const result = { expression: new RegExp(text, flags), positions }
+function compile(pattern: string): Pattern {
+  const [, anchor, from, items = '', to] = /^(\^)?(\(\))?(.*?)(\(\))?$/s.exec(pattern) ?? []
+  const text = items.replaceAll(/%.|\(\)|\[.*?\]|\$(?!$)|[^\w\s()*+:/$]/g, (item) => {
+    const translation = translations.get(item)
+    if (translation === undefined) throw new Error(`this Lua does not know ${item} in a pattern`)
+    return translation
+  })
+  const expression = new RegExp(text, anchor === undefined ? 'g' : 'y')
+  const result = { expression, capturesFrom: from !== undefined, capturesTo: to !== undefined }
   compiled.set(pattern, result)
   return result
 }

@@ -7,9 +7,9 @@
  */
 import { messageOf } from '@lockstep/process/async'
 import { globals } from './library.ts'
-import { Source } from './source.ts'
-import { block, type Statement } from './statements.ts'
-import { type LuaFunction, textOf, type Value } from './values.ts'
+import { Source, type Variable } from './source.ts'
+import { block, resultsOf } from './statements.ts'
+import { firstOf, type LuaFunction, Table, textOf, type Value } from './values.ts'
 
 /** What a command of Redis answers. `null` is what a key holds that is not there. */
 export type RedisReply = string | number | null | readonly RedisReply[]
@@ -17,8 +17,11 @@ export type RedisReply = string | number | null | readonly RedisReply[]
 /** Carries out one command. Throws an `Error` that the script sees as an error of Redis. */
 export type RedisCall = (command: readonly string[]) => RedisReply
 
+/** A compiled script. Its variables are its own, so one run must end before the next begins. */
+type Script = (keys: readonly string[], values: readonly string[], redis: RedisCall) => Value
+
 /** The scripts and their flawed versions are few. */
-const compiled = new Map<string, Statement>()
+const compiled = new Map<string, Script>()
 
 /** Runs a script, which is compiled once. Throws an `Error` if the script has a mistake. */
 export function runScript(
@@ -27,36 +30,51 @@ export function runScript(
   values: readonly string[],
   redis: RedisCall,
 ): RedisReply {
-  const call: LuaFunction = (words) => [
-    valueOf(redis(words.map((word) => (typeof word === 'number' ? String(word) : textOf(word))))),
-  ]
-  const visible: Value[] = [[...keys], [...values], new Map([['call', call]]), ...globals.values()]
   try {
-    const outcome = (compiled.get(script) ?? compile(script))(visible.map((value) => ({ value })))
-    return typeof outcome === 'object' ? replyOf(outcome[0]) : null
+    return replyOf((compiled.get(script) ?? compile(script))(keys, values, redis))
   } catch (cause) {
     throw new Error(`a script failed: ${messageOf(cause)}`, { cause })
   }
 }
 
-function compile(script: string): Statement {
-  const source = new Source(script, ['KEYS', 'ARGV', 'redis', ...globals.keys()])
-  const statement = block(source)
+function compile(text: string): Script {
+  let server: RedisCall | undefined
+  const call: LuaFunction = (...words) => server && valueOf(server(words.map(wordOf)))
+  const keysGiven: Variable = { name: 'KEYS', value: undefined }
+  const valuesGiven: Variable = { name: 'ARGV', value: undefined }
+  const source = new Source(text, [
+    keysGiven,
+    valuesGiven,
+    { name: 'redis', value: new Map([['call', call]]) },
+    ...Array.from(globals, ([name, value]) => ({ name, value })),
+  ])
+  const body = block(source)
   source.expect('')
-  compiled.set(script, statement)
-  return statement
+  const script: Script = (keys, values, redis) => {
+    server = redis
+    keysGiven.value = new Table([...keys])
+    valuesGiven.value = new Table([...values])
+    return firstOf(resultsOf(body()))
+  }
+  compiled.set(text, script)
+  return script
+}
+
+/** Redis writes a number with all its digits. */
+function wordOf(value: Value): string {
+  return typeof value === 'number' ? String(value) : textOf(value)
 }
 
 /** Lua has no `null` in lists, so Redis gives `false` instead. */
 function valueOf(reply: RedisReply): Value {
   if (reply === null) return false
-  return typeof reply === 'object' ? reply.map(valueOf) : reply
+  return typeof reply === 'object' ? new Table(reply.map(valueOf)) : reply
 }
 
 /** Redis reads `true` as 1 and `false` as `null`, and cuts the fraction off a number. */
 function replyOf(value: Value): RedisReply {
   if (typeof value === 'string') return value
   if (typeof value === 'number') return Math.trunc(value)
-  if (Array.isArray(value)) return value.map(replyOf)
+  if (value instanceof Table) return value.items.map(replyOf)
   return value === true ? 1 : null
 }

@@ -1,19 +1,27 @@
 import type { Value } from './values.ts'
 
-/** The variables that code can see, outermost first. A function shares them with the code that made it. */
-export type Frame = { value: Value }[]
+/**
+ * A variable has one place, which the compiled code knows. So a script runs without frames and looks up no
+ * name. A function that calls itself sets its own variables aside.
+ */
+export interface Variable {
+  readonly name: string
+  value: Value
+}
 
 const token = /'[^'\n]*'|\w+|\.{2,3}|[=~<>]=|\S/g
 
 /** A script while it is compiled: its tokens, and the variables that are visible at the next one. */
 export class Source {
   readonly #tokens: readonly string[]
-  readonly #names: string[]
+  readonly #visible: Variable[]
+  /** The variables of the function or loop that is being compiled, if any. */
+  #repeated: Variable[] | undefined
   #at = 0
 
-  constructor(script: string, globals: readonly string[]) {
+  constructor(script: string, globals: readonly Variable[]) {
     this.#tokens = script.match(token) ?? []
-    this.#names = [...globals]
+    this.#visible = [...globals]
   }
 
   /** The next token, or an empty text at the end. */
@@ -43,23 +51,41 @@ export class Source {
     return items
   }
 
-  /** Makes a variable visible, and returns its place in the frame. */
-  declare(name: string): number {
-    return this.#names.push(name) - 1
+  /** Makes a new variable visible. */
+  declare(name: string): Variable {
+    const variable: Variable = { name, value: undefined }
+    this.#visible.push(variable)
+    this.#repeated?.push(variable)
+    return variable
   }
 
   /** As in Redis, a script can neither read an unknown global nor create one. */
-  slotOf(name: string): number {
-    const slot = this.#names.lastIndexOf(name)
-    if (slot < 0) throw this.error(`there is no variable '${name}'`)
-    return slot
+  variable(name: string): Variable {
+    const variable = this.#visible.findLast((one) => one.name === name)
+    if (variable === undefined) throw this.error(`there is no variable '${name}'`)
+    return variable
   }
 
   /** Compiles something whose variables end with it. */
   scoped<Code>(read: () => Code): Code {
-    const { length } = this.#names
+    const { length } = this.#visible
     const code = read()
-    this.#names.length = length
+    this.#visible.length = length
+    return code
+  }
+
+  /** Whether the code at the next token can run more than once in a script. */
+  get isRepeated(): boolean {
+    return this.#repeated !== undefined
+  }
+
+  /** Compiles a function or a loop. `own` gets all variables of the outermost one. */
+  repeated<Code>(read: (own: readonly Variable[]) => Code): Code {
+    const outer = this.#repeated
+    const own = outer ?? []
+    this.#repeated = own
+    const code = this.scoped(() => read(own))
+    this.#repeated = outer
     return code
   }
 

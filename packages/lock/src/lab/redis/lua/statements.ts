@@ -1,11 +1,21 @@
-import { expression, expressions } from './expressions.ts'
-import type { Frame, Source } from './source.ts'
-import { call, isTrue, numberOf, type Value } from './values.ts'
+import { expression, expressions, valuesOf } from './expressions.ts'
+import type { Source, Variable } from './source.ts'
+import {
+  allOf,
+  functionOf,
+  isTrue,
+  type LuaFunction,
+  numberOf,
+  type Results,
+  Table,
+  type Value,
+} from './values.ts'
 
-/** A compiled statement. It returns the values of a `return`, 'break', or `undefined` to go on. */
-export type Statement = (frame: Frame) => Outcome
-type Outcome = readonly Value[] | 'break' | undefined
+/** A compiled statement. It returns the results of a `return`, `broken`, or `undefined` to go on. */
+type Statement = () => Outcome
+type Outcome = Results | typeof broken
 
+const broken: unique symbol = Symbol('break')
 const blockEnds = new Set(['', 'end', 'else', 'elseif'])
 
 /** Compiles statements up to the word that ends their block. */
@@ -14,76 +24,99 @@ export function block(source: Source): Statement {
   source.scoped(() => {
     while (!blockEnds.has(source.peek())) statements.push(statement(source))
   })
-  return (frame) => {
+  const [only] = statements
+  if (only !== undefined && statements.length === 1) return only
+  return () => {
     for (const run of statements) {
-      const outcome = run(frame)
+      const outcome = run()
       if (outcome !== undefined) return outcome
     }
     return undefined
   }
 }
 
+/** What a function returns whose body has ended in this way. */
+export function resultsOf(outcome: Outcome): Results {
+  return outcome === undefined || outcome === broken ? [] : outcome
+}
+
 function statement(source: Source): Statement {
   if (source.skips('local'))
     return source.skips('function') ? localFunction(source) : locals(source)
   if (source.skips('if')) return conditional(source)
-  if (source.skips('while')) return whileLoop(source)
-  if (source.skips('for')) return forLoop(source)
-  if (source.skips('break')) return () => 'break'
-  if (source.skips('return')) return blockEnds.has(source.peek()) ? () => [] : expressions(source)
-  const targets = source.list(() => expression(source))
+  if (source.skips('while')) return source.repeated(() => whileLoop(source))
+  if (source.skips('for')) return source.repeated(() => forLoop(source))
+  if (source.skips('break')) return () => broken
+  if (source.skips('return')) return returning(source)
+  const targets = expressions(source)
   const called = targets[0]?.all
-  if (called !== undefined) return (frame) => void called(frame)
+  if (called !== undefined) return () => void called()
   if (targets.some(({ assign }) => assign === undefined)) throw source.error('expected a variable')
   source.expect('=')
-  const values = expressions(source)
-  return (frame) => {
-    const given = values(frame)
+  const items = expressions(source)
+  const [assign, first] = [targets[0]?.assign, items[0]?.first]
+  if (assign && first && targets.length === 1 && items.length === 1)
+    return () => void assign(first())
+  const values = valuesOf(items)
+  return () => {
+    const given = values()
     let at = 0
-    for (const { assign } of targets) assign?.(frame, given[at++])
+    for (const target of targets) target.assign?.(given[at++])
     return undefined
   }
 }
 
-/** Makes variables visible. The result gives them new cells, so that each turn of a loop has its own. */
-function declared(
-  source: Source,
-  names: readonly string[],
-): (frame: Frame, values: readonly Value[]) => undefined {
-  const slots = names.map((name) => source.declare(name))
-  const restAt = names.indexOf('...')
-  return (frame, values) => {
-    let at = 0
-    for (const slot of slots) {
-      frame[slot] = { value: at === restAt ? values.slice(at) : values[at] }
-      at++
-    }
-  }
+function returning(source: Source): Statement {
+  const items = blockEnds.has(source.peek()) ? [] : expressions(source)
+  const [only] = items
+  if (only === undefined || items.length > 1) return valuesOf(items)
+  const results = only.all ?? only.first
+  // A bare `undefined` would go on with the next statement.
+  return () => results() ?? [undefined]
+}
+
+function bind(variables: readonly Variable[], values: readonly Value[]): undefined {
+  let at = 0
+  for (const variable of variables) variable.value = values[at++]
 }
 
 function locals(source: Source): Statement {
   const names = source.list(() => source.next())
-  const values = source.skips('=') ? expressions(source) : () => []
-  const bind = declared(source, names)
-  return (frame) => bind(frame, values(frame))
+  const items = source.skips('=') ? expressions(source) : []
+  const variables = names.map((name) => source.declare(name))
+  const [variable, first] = [variables[0], items[0]?.first]
+  if (variable && first && variables.length === 1 && items.length === 1)
+    return () => void (variable.value = first())
+  const values = valuesOf(items)
+  return () => bind(variables, values())
 }
 
 function localFunction(source: Source): Statement {
-  const slot = source.declare(source.next())
+  // Each copy of such a function would need its own copy of the variables around it.
+  if (source.isRepeated) throw source.error('this Lua has no functions within loops or functions')
+  const variable = source.declare(source.next())
+  const value = source.repeated((own) => functionBody(source, own))
+  return () => void (variable.value = value)
+}
+
+function functionBody(source: Source, own: readonly Variable[]): LuaFunction {
   source.expect('(')
   const names = source.peek() === ')' ? [] : source.list(() => source.next())
   source.expect(')')
-  const [bind, body] = source.scoped(() => [declared(source, names), ended(source)] as const)
-  return (frame) => {
-    const visible = frame.slice(0, slot)
-    const value: Value = (values) => {
-      const own = visible.slice()
-      bind(own, values)
-      const outcome = body(own)
-      return typeof outcome === 'object' ? outcome : []
+  const parameters = names.map((name) => source.declare(name))
+  const rest = parameters.find(({ name }) => name === '...')
+  const body = ended(source)
+  let depth = 0
+  return (...values) => {
+    const setAside = depth++ > 0 ? own.map(({ value }) => value) : undefined
+    bind(parameters, values)
+    if (rest !== undefined) rest.value = new Table(values.slice(parameters.length - 1))
+    try {
+      return resultsOf(body())
+    } finally {
+      depth--
+      if (setAside !== undefined) bind(own, setAside)
     }
-    frame[slot] = visible[slot] = { value }
-    return undefined
   }
 }
 
@@ -91,17 +124,18 @@ function conditional(source: Source): Statement {
   const { first: condition } = expression(source)
   source.expect('then')
   const taken = block(source)
+  if (source.skips('end')) return () => (isTrue(condition()) ? taken() : undefined)
   const isChained = source.skips('elseif')
-  if (!isChained) source.skips('else')
+  if (!isChained) source.expect('else')
   const otherwise = isChained ? conditional(source) : ended(source)
-  return (frame) => (isTrue(condition(frame)) ? taken(frame) : otherwise(frame))
+  return () => (isTrue(condition()) ? taken() : otherwise())
 }
 
 function whileLoop(source: Source): Statement {
   const { first: condition } = expression(source)
   source.expect('do')
   const body = ended(source)
-  return (frame) => repeat(body, frame, () => isTrue(condition(frame)))
+  return () => repeat(body, () => isTrue(condition()))
 }
 
 /** Both kinds of `for` take the values of each turn from a function, which gives none at the end. */
@@ -109,29 +143,30 @@ function forLoop(source: Source): Statement {
   const names = source.list(() => source.next())
   const isCounting = source.skips('=')
   if (!isCounting) source.expect('in')
-  const header = expressions(source)
+  const header = valuesOf(expressions(source))
   source.expect('do')
-  const [bind, body] = source.scoped(() => [declared(source, names), ended(source)] as const)
-  return (frame) => {
-    const next = isCounting ? counter(header(frame)) : header(frame)[0]
-    return repeat(body, frame, () => {
-      const values = call(next, [])
-      bind(frame, values)
+  const variables = names.map((name) => source.declare(name))
+  const body = ended(source)
+  return () => {
+    const next = isCounting ? counter(header()) : functionOf(header()[0])
+    return repeat(body, () => {
+      const values = allOf(next())
+      bind(variables, values)
       return values[0] !== undefined
     })
   }
 }
 
-function counter([from, to, step]: readonly Value[]): Value {
+function counter([from, to, step]: readonly Value[]): LuaFunction {
   if (step !== undefined) throw new Error('this Lua counts only by 1')
   let at = numberOf(from)
-  return () => (at <= numberOf(to) ? [at++] : [])
+  return () => (at <= numberOf(to) ? at++ : undefined)
 }
 
-function repeat(body: Statement, frame: Frame, goesOn: () => boolean): Outcome {
+function repeat(body: Statement, goesOn: () => boolean): Outcome {
   while (goesOn()) {
-    const outcome = body(frame)
-    if (outcome !== undefined) return outcome === 'break' ? undefined : outcome
+    const outcome = body()
+    if (outcome !== undefined) return outcome === broken ? undefined : outcome
   }
   return undefined
 }
