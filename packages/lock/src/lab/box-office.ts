@@ -89,7 +89,7 @@ export class BoxOffice implements Process {
     return this.#held
   }
 
-  get attempts(): readonly Attempt[] {
+  get attempts(): Iterable<Attempt> {
     return this.#witness.attempts
   }
 
@@ -100,7 +100,7 @@ export class BoxOffice implements Process {
   receive(from: NodeId, message: Message): void {
     if (this.#port.received(from, message)) return
     this.#redis?.received(from, message)
-    if (v.is(book, message)) void this.#answer(from, message)
+    if (message.type === 'Book' && v.is(book, message)) void this.#answer(from, message)
   }
 
   timeout(timer: string): void {

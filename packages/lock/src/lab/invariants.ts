@@ -13,7 +13,7 @@ export class LockInvariants implements Invariants {
   readonly #isFair: boolean
   readonly #offices = new Map<NodeId, BoxOffice>()
   /** The waiters that stood in the queue when an attempt began. */
-  readonly #ahead = new WeakMap<Attempt, readonly (readonly [NodeId, Attempt])[]>()
+  readonly #ahead = new WeakMap<Attempt, readonly Attempt[]>()
   /** The waiters that the end of each entry has woken. */
   readonly #woken = new Map<string, NodeId>()
 
@@ -47,9 +47,9 @@ export class LockInvariants implements Invariants {
   #fairness(office: BoxOffice, id: NodeId): InvariantViolation | undefined {
     if (!this.#isFair) return undefined
     for (const attempt of office.attempts) {
-      const ahead = this.#ahead.get(attempt) ?? this.#queueOf(attempt.resource)
-      this.#ahead.set(attempt, ahead)
-      const [overtaken] = ahead.find(([, other]) => attempt.isGranted && other.hasPlace()) ?? []
+      const ahead = this.#ahead.get(attempt) ?? this.#noteAhead(attempt)
+      if (!attempt.isGranted) continue
+      const overtaken = ahead.find((other) => other.hasPlace())?.node
       if (overtaken === undefined) continue
       const fact = { say: 'overtaken', node: id, overtaken, show: attempt.resource }
       return { invariant: 'fairness', ...english.stated(fact) }
@@ -66,11 +66,14 @@ export class LockInvariants implements Invariants {
     return { invariant: 'no herd', ...english.stated({ say: 'herd', nodes: [first, id] }) }
   }
 
-  #queueOf(resource: string): readonly (readonly [NodeId, Attempt])[] {
-    return [...this.#offices].flatMap(([id, { attempts }]) =>
-      attempts
-        .filter((one) => one.resource === resource && one.hasPlace())
-        .map((one) => [id, one] as const),
-    )
+  #noteAhead(attempt: Attempt): readonly Attempt[] {
+    const ahead: Attempt[] = []
+    for (const { attempts } of this.#offices.values()) {
+      for (const one of attempts) {
+        if (one.resource === attempt.resource && one.hasPlace()) ahead.push(one)
+      }
+    }
+    this.#ahead.set(attempt, ahead)
+    return ahead
   }
 }

@@ -1,10 +1,11 @@
-import type { Context, Milliseconds } from '@lockstep/process'
+import type { Context, Milliseconds, NodeId } from '@lockstep/process'
 import type { LockAnswer, LockClaim, LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
 import { soundLock } from '../rules.ts'
 
 /** One call of `acquire`, as its store has answered it. */
 export interface Attempt {
+  readonly node: NodeId
   readonly resource: string
   isGranted: boolean
   /** Whether the attempt certainly stands in the queue, at the place that it got first. */
@@ -29,8 +30,8 @@ export class Witness implements LockStore {
     this.#context = context
   }
 
-  get attempts(): readonly Attempt[] {
-    return [...this.#attempts.values()]
+  get attempts(): Iterable<Attempt> {
+    return this.#attempts.values()
   }
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
@@ -77,6 +78,7 @@ export class Witness implements LockStore {
 
   #begin({ resource, holder }: LockClaim): OpenAttempt {
     const attempt: OpenAttempt = {
+      node: this.#context.id,
       resource,
       isGranted: false,
       placeUntilMs: undefined,
