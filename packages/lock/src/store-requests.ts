@@ -61,17 +61,14 @@ export class StoreRequests implements LockKeeper {
     throwIfAborted(this.closed)
     if (answer.is === 'taken') return answer
     const ttlMs = answer.session?.ttlMs ?? claim.ttlMs
-    const held = { ...claim, ttlMs }
-    let untilMs: Milliseconds | undefined = this.#rules.heldUntil(
-      askedAtMs,
-      this.clock.elapsed(),
-      ttlMs,
-    )
+    const held = answer.session === undefined ? claim : { ...claim, ttlMs }
+    let answeredAtMs = this.clock.elapsed()
+    let untilMs: Milliseconds | undefined = this.#rules.heldUntil(askedAtMs, answeredAtMs, ttlMs)
     // The answer of a session needs several questions, so the session can have more time left.
-    if (answer.session !== undefined && untilMs <= this.clock.elapsed()) {
+    if (answer.session !== undefined && untilMs <= answeredAtMs) {
       untilMs = await this.extend(held, signal)
+      answeredAtMs = this.clock.elapsed()
     }
-    const answeredAtMs = this.clock.elapsed()
     if (untilMs !== undefined && answeredAtMs < untilMs) {
       return new HeldLock(held, answer, untilMs, this)
     }

@@ -24,7 +24,7 @@ export const redisRequest: v.GenericSchema<Eval | Subscribe | Wait | Copied> = v
     id,
     script: v.picklist(['ask', 'extend', 'leave', 'stepBack']),
     keys: v.pipe(v.array(text), v.minLength(1), v.maxLength(3)),
-    values: v.pipe(v.array(text), v.minLength(5), v.maxLength(9)),
+    values: v.pipe(v.array(text), v.minLength(2), v.maxLength(9)),
   }),
   v.object({ type: v.literal('Subscribe'), id, channel: text }),
   v.object({ type: v.literal('Wait'), id }),

@@ -24,6 +24,8 @@ const replicasMs: Milliseconds = 500
 /** How often a lock is written if its connection keeps changing. */
 const writesMax = 3
 
+type Write = () => Promise<readonly string[]>
+
 /** Keeps locks in one Redis server, version 5 or later. */
 export class RedisLockStore implements LockStore {
   readonly #redis: RedisDriver
@@ -53,8 +55,8 @@ export class RedisLockStore implements LockStore {
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
     const had = this.#places.get(claim)
-    const values = waits ? [1, ...(had === undefined ? [] : [had])] : [0]
-    const [said, number, place = '', stamp = ''] = await this.#replicated('granted', () =>
+    const values = waits && had !== undefined ? [1, had] : [Number(waits)]
+    const [said, number, place = '', stamp = ''] = await this.#written('granted', () =>
       this.#scripts.run('ask', claim, values),
     )
     if (said === 'granted') return { is: 'granted', token: Number(number) }
@@ -65,7 +67,7 @@ export class RedisLockStore implements LockStore {
   }
 
   async extend(claim: LockClaim): Promise<boolean> {
-    const [isOurs] = await this.#replicated('1', () => this.#scripts.run('extend', claim))
+    const [isOurs] = await this.#written('1', () => this.#scripts.run('extend', claim))
     return isOurs === '1'
   }
 
@@ -87,6 +89,11 @@ export class RedisLockStore implements LockStore {
     return this.#scripts.close()
   }
 
+  /** Runs a script, and waits for the replicas if there must be any. */
+  #written(success: string, write: Write): ReturnType<Write> {
+    return this.#replicasMin === 0 ? write() : this.#replicated(success, write)
+  }
+
   /**
    * Runs a script. If it answers `success`, waits for the replicas: one that took over without the lock would
    * give it to somebody else.
@@ -94,14 +101,11 @@ export class RedisLockStore implements LockStore {
    * `WAIT` counts only the writes of its own connection. A client library sends it again on a new connection,
    * where it would pass at once. So the script runs again there.
    */
-  async #replicated(
-    success: string,
-    write: () => Promise<readonly string[]>,
-  ): Promise<readonly string[]> {
+  async #replicated(success: string, write: Write): ReturnType<Write> {
     for (let left = writesMax; left > 0; left--) {
       const connection = this.#redis.connection?.()
       const answer = await write()
-      if (this.#replicasMin === 0 || answer[0] !== success) return answer
+      if (answer[0] !== success) return answer
       const have = (await this.#redis.wait?.(this.#replicasMin, replicasMs)) ?? 0
       if (connection !== this.#redis.connection?.()) continue
       if (have >= this.#replicasMin) return answer

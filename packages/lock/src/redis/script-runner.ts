@@ -3,7 +3,7 @@ import { LockError } from '../lock-error.ts'
 import { type LockClaim, type LockStore } from '../lock-store.ts'
 import { textOf } from '../queue/names.ts'
 import { ServerCheck } from './server-check.ts'
-import { type LockScripts, soundScripts, wordsOf } from './scripts.ts'
+import { type LockScripts, soundScripts, usualValues, wordsOf } from './scripts.ts'
 import { subscribe, unsubscribe } from './subscriptions.ts'
 
 /** Where the scripts run, and how their keys are named. */
@@ -74,7 +74,7 @@ export class ScriptRunner {
 
   /**
    * Runs a script for a lock. Every script has the same first five values, and `values` are the
-   * others.
+   * others. The last ones are not sent if they are the usual ones.
    */
   async run(
     script: keyof LockScripts,
@@ -86,18 +86,11 @@ export class ScriptRunner {
     const key = `${this.#prefix}:{${resource}}`
     const checking = script === 'ask' ? this.#check.before(key) : undefined
     if (checking !== undefined) await checking
-    const common = [
-      encodeURI(holder),
-      ttlMs,
-      allows,
-      this.#channels,
-      Number(this.#check.evictsExpiring),
-    ]
-    const answer = await this.#redis.eval(
-      soundScripts[script],
-      [key, ...this.#moreKeys],
-      [...common, ...values].map(String),
-    )
+    const evicts = this.#check.evictsExpiring ? '1' : '0'
+    const sent = [encodeURI(holder), String(ttlMs), String(allows), this.#channels, evicts]
+    for (const value of values) sent.push(String(value))
+    while (sent.at(-1) === usualValues[sent.length - 1]) sent.pop()
+    const answer = await this.#redis.eval(soundScripts[script], [key, ...this.#moreKeys], sent)
     if (answer[0] !== 'full') return wordsOf(answer)
     throw new LockError(
       'unavailable',

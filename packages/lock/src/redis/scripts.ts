@@ -14,6 +14,7 @@
  *
  * Every script gets five values: the name of the asker, its time to live in milliseconds, the most holders
  * that it allows, the beginning of the name of each client's channel, and '1' if Redis evicts keys that expire.
+ * A request leaves out its last values if they are the `usualValues`.
  * Numbers become text by `%.0f`, because Lua would write large ones as `1.7e+15`.
  */
 
@@ -68,8 +69,23 @@ export const lockBytesMax: number = 160 * 1024
  */
 export const proposalAgeMsMax = 80
 
+const [usualAllowed, usualChannels] = ['1', 'lock:turn:']
+
+/**
+ * What the first six values are taken to be if they are missing. Each value that is sent costs Redis and its
+ * client time, and most requests need only the first two.
+ */
+export const usualValues: readonly (string | undefined)[] = [
+  undefined,
+  undefined,
+  usualAllowed,
+  usualChannels,
+  '0',
+  '1',
+]
+
 const get = `
-local asker, allowed = ARGV[1], ARGV[3]
+local asker, allowed = ARGV[1], ARGV[3] or '${usualAllowed}'
 local text = redis.call('GET', KEYS[1]) or '0|'`
 
 const micros = `
@@ -206,7 +222,7 @@ while mayServe and name and fits(allows) do
 end
 ${write}
 for _, call in ipairs(calls) do
-  pcall(redis.call, 'PUBLISH', ARGV[4] .. call:match('^(.*)/'), call)
+  pcall(redis.call, 'PUBLISH', (ARGV[4] or '${usualChannels}') .. call:match('^(.*)/'), call)
 end`
 
 /**
@@ -263,7 +279,7 @@ local place, at = 0
 if isGranted then
   takeOut(asker)
   grant(asker, untilMs, allowed, least)
-elseif ARGV[6] == '1' then
+elseif (ARGV[6] or '1') == '1' then
   place, at = ownPlace()
   queueUp(place, at)
 end
@@ -311,6 +327,6 @@ export const soundScripts: LockScripts = { ask, extend, leave, stepBack, look }
 
 /** The words of an answer. A grant comes as one text, because a list costs Redis and its client more time. */
 export function wordsOf(answer: readonly string[]): readonly string[] {
-  const [text] = answer
-  return text !== undefined && answer.length === 1 ? text.split(' ') : answer
+  const text = answer[0]
+  return text?.startsWith('granted ') === true ? ['granted', text.slice('granted '.length)] : answer
 }

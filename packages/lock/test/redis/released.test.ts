@@ -6,7 +6,7 @@ import { expect } from 'vitest'
 import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { RedlockStore } from '../../src/redis/redlock/redlock-store.ts'
-import { soundScripts } from '../../src/redis/scripts.ts'
+import { soundScripts, usualValues } from '../../src/redis/scripts.ts'
 import { VirtualBench } from '../virtual-bench.ts'
 import { ShakyMaster } from './shaky-master.ts'
 
@@ -15,10 +15,11 @@ const released = new Map(
   text.split(/^-- /m).map((part) => [part.split('\n', 1)[0], part.replace(/.*/, '')]),
 )
 
-/** Sends what that release sent: its scripts, at most two keys, and no word about eviction. */
+/** Sends what that release sent: its scripts, at most two keys, all values, and no word about eviction. */
 function asReleased(master: ShakyMaster): RedisDriver {
   return {
-    async eval(script, keys, values) {
+    async eval(script, keys, sent) {
+      const values = [...sent, ...usualValues.slice(sent.length).map(String)]
       const [name] = Object.entries(soundScripts).find(([, own]) => own === script) ?? []
       expect(keys[0]).toBe('lock:{r}')
       const ownValues = [...values.slice(0, 3), 'lock:turn:', ...values.slice(5)]
