@@ -6,7 +6,6 @@ import {
   type Process,
   ProcessPort,
 } from '@lockstep/process'
-import * as v from 'valibot'
 import { LockError } from '../lock-error.ts'
 import type { Lock } from '../locks.ts'
 import { QueueLockStore } from '../queue/queue-lock-store.ts'
@@ -27,7 +26,7 @@ import type {
 } from './messages.ts'
 import { databaseId } from './participants.ts'
 import { OfficeStore } from './redis/office-store.ts'
-import { book } from './request-schemas.ts'
+import { isBook } from './request-schemas.ts'
 import { type Attempt, Witness } from './witness.ts'
 
 /** A seat that this box office has sold. */
@@ -100,7 +99,7 @@ export class BoxOffice implements Process {
   receive(from: NodeId, message: Message): void {
     if (this.#port.received(from, message)) return
     this.#redis?.received(from, message)
-    if (message.type === 'Book' && v.is(book, message)) void this.#answer(from, message)
+    if (isBook(message)) void this.#answer(from, message)
   }
 
   timeout(timer: string): void {

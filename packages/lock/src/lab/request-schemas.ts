@@ -1,4 +1,5 @@
 /** How the servers of the lab read what others ask. They ignore everything else. */
+import type { Message } from '@lockstep/process'
 import * as v from 'valibot'
 import {
   type Book,
@@ -12,38 +13,64 @@ import {
   type Write,
 } from './messages.ts'
 
+type Guard<Known extends Message> = (message: Message) => message is Known
+type RedisRequest = Eval | Subscribe | Wait | Copied
+
+const textLengthMax = 1_000
 const id = v.number()
-const text = v.pipe(v.string(), v.maxLength(1_000))
+const text = v.pipe(v.string(), v.maxLength(textLengthMax))
 const show = v.picklist(shows)
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 
-/** What Redis understands. */
-export const redisRequest: v.GenericSchema<Eval | Subscribe | Wait | Copied> = v.variant('type', [
-  v.object({
-    type: v.literal('Eval'),
+/** Every script comes with two such lists, and a schema for each of their texts would be slow. */
+function texts(least: number, most: number): v.GenericSchema<readonly string[]> {
+  const isText = (one: unknown): boolean => typeof one === 'string' && one.length <= textLengthMax
+  return v.custom(
+    (list) =>
+      Array.isArray(list) && list.length >= least && list.length <= most && list.every(isText),
+  )
+}
+
+/** Checks the fields of a message by the schema of its type. `v.variant` would try the types one by one. */
+function oneOf<Known extends Message>(
+  schemas: {
+    readonly [One in Known as One['type']]: v.GenericSchema<Omit<One, 'type'>>
+  },
+): Guard<Known> {
+  const byType = new Map<string, v.GenericSchema>(Object.entries(schemas))
+  return (message): message is Known => {
+    const schema = byType.get(message.type)
+    return schema !== undefined && v.is(schema, message)
+  }
+}
+
+/** Whether Redis understands a message. */
+export const isRedisRequest: Guard<RedisRequest> = oneOf<RedisRequest>({
+  Eval: v.object({
     id,
     script: v.picklist(['ask', 'extend', 'leave', 'stepBack']),
-    keys: v.pipe(v.array(text), v.minLength(1), v.maxLength(3)),
-    values: v.pipe(v.array(text), v.minLength(2), v.maxLength(9)),
+    keys: texts(1, 3),
+    values: texts(2, 9),
   }),
-  v.object({ type: v.literal('Subscribe'), id, channel: text }),
-  v.object({ type: v.literal('Wait'), id }),
-  v.object({ type: v.literal('Copied'), run: whole, number: whole }),
-])
-
-/** What a replica understands. */
-export const copy: v.GenericSchema<Copy> = v.object({
-  type: v.literal('Copy'),
-  run: whole,
-  number: whole,
-  states: v.array(v.object({ key: text, text: v.string(), untilMs: v.nullable(v.number()) })),
+  Subscribe: v.object({ id, channel: text }),
+  Wait: v.object({ id }),
+  Copied: v.object({ run: whole, number: whole }),
 })
 
-/** What the database understands. */
-export const seatRequest: v.GenericSchema<Read | Write> = v.variant('type', [
-  v.object({ type: v.literal('Read'), id, show, token: whole }),
-  v.object({ type: v.literal('Write'), id, show, token: whole, sold: whole }),
-])
+/** Whether a replica understands a message. */
+export const isCopy: Guard<Copy> = oneOf<Copy>({
+  Copy: v.object({
+    run: whole,
+    number: whole,
+    states: v.array(v.object({ key: text, text: v.string(), untilMs: v.nullable(v.number()) })),
+  }),
+})
 
-/** What a box office understands of its clients. */
-export const book: v.GenericSchema<Book> = v.object({ type: v.literal('Book'), id, show })
+/** Whether the database understands a message. */
+export const isSeatRequest: Guard<Read | Write> = oneOf<Read | Write>({
+  Read: v.object({ id, show, token: whole }),
+  Write: v.object({ id, show, token: whole, sold: whole }),
+})
+
+/** Whether a box office understands a message of a client. */
+export const isBook: Guard<Book> = oneOf<Book>({ Book: v.object({ id, show }) })

@@ -1,8 +1,7 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
-import * as v from 'valibot'
 import { mayPass } from '../rules.ts'
 import type { Read, Show, Sold, TokenRefused, Write, Written } from './messages.ts'
-import { seatRequest } from './request-schemas.ts'
+import { isSeatRequest } from './request-schemas.ts'
 
 /** What the database knows of a show. */
 export interface SeatRow {
@@ -46,7 +45,7 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
   }
 
   receive(from: NodeId, message: Message): void {
-    if (!v.is(seatRequest, message)) return
+    if (!isSeatRequest(message)) return
     this.#context.sendOnceSynced(from, this.#answer(from, message))
   }
 

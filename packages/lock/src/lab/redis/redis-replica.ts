@@ -1,7 +1,6 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
-import * as v from 'valibot'
 import type { Copied, Copy } from '../messages.ts'
-import { copy } from '../request-schemas.ts'
+import { isCopy } from '../request-schemas.ts'
 import type { KeyState } from './redis-data.ts'
 import type { RedisView } from './redis-server.ts'
 import { shownLocks } from './shown-locks.ts'
@@ -26,7 +25,7 @@ export class RedisReplica implements Process<Message, States, States> {
   }
 
   receive(from: NodeId, message: Message): void {
-    if (!v.is(copy, message)) return
+    if (!isCopy(message)) return
     const { run, number, states } = message
     const { run: lastRun, number: last } = this.#newest
     if (run > lastRun || (run === lastRun && number > last)) {

@@ -6,10 +6,9 @@ import type {
   Process,
   RecoveredState,
 } from '@lockstep/process'
-import * as v from 'valibot'
 import type { LockScripts } from '../../redis/scripts.ts'
 import type { Copy, Eval, Evaled, Published, Subscribed, Waited } from '../messages.ts'
-import { redisRequest } from '../request-schemas.ts'
+import { isRedisRequest } from '../request-schemas.ts'
 import { Copies } from './copies.ts'
 import type { KeyState } from './redis-data.ts'
 import { type ShownLock, shownLocks } from './shown-locks.ts'
@@ -64,7 +63,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
   }
 
   receive(from: NodeId, message: Message): void {
-    if (!v.is(redisRequest, message)) return
+    if (!isRedisRequest(message)) return
     if (message.type === 'Eval') return this.#eval(from, message)
     if (message.type === 'Wait') this.#copies.wait(from, message.id)
     if (message.type === 'Copied' && message.run === this.#run) this.#copies.copied(message.number)
