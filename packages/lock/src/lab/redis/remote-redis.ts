@@ -13,6 +13,9 @@ import type { Evaled, Published, Subscribed } from '../messages.ts'
 /** How long an answer is waited for. */
 const answerMs: Milliseconds = 250
 
+/** Faults make this error common, and the stack of a new one takes longer than a request. */
+const silence = new Error(`no answer came within ${answerMs} ms`)
+
 /** A connection to a Redis of the lab over the network, as a client library has one. */
 export class RemoteRedis implements RedisDriver {
   readonly #port: Port
@@ -70,7 +73,7 @@ export class RemoteRedis implements RedisDriver {
 
   async #call(request: Message & Readonly<Record<string, unknown>>): Promise<Reply> {
     const reply = await this.#port.call(this.#server, request, answerMs)
-    if (reply === undefined) throw new Error(`no answer came within ${answerMs} ms`)
+    if (reply === undefined) throw silence
     return reply
   }
 }
