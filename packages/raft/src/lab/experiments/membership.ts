@@ -68,6 +68,12 @@ const learner: RaftExperiment = {
   marks: ['changed its configuration', 'promoted a learner'],
 }
 
+/** By default the third voter leaves by a joint configuration, which is the subject of the next lesson. */
+const removal: LabOp = {
+  type: 'change',
+  change: { steps: [{ type: 'remove', id: 'n1' }], mode: 'simple', force: true },
+}
+
 const removedLeader: RaftExperiment = {
   id: 'raft-removed-leader',
   chapter: 'membership',
@@ -90,7 +96,7 @@ const removedLeader: RaftExperiment = {
     ...steady,
     nodes: 3,
     config,
-    work: { script: used([2, 1003, change({ type: 'remove', id: 'n1' })]), timeoutMs: 2000 },
+    work: { script: used([2, 1003, removal]), timeoutMs: 2000 },
     faults: [],
     forced: { 'n1/election#0': 0, 'c3/first node#0': 0 },
     healMs: 2500,

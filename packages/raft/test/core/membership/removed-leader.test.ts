@@ -62,7 +62,7 @@ describe('a leader that is removed', () => {
     cluster.ask('n1', 'admin', { type: 'TransferLeadership', id: 9, to: 'n3' } as Message)
     expect(cluster.at('n1').raft.transferTarget).toBe('n3')
     cluster.at('n1').raft.change({ steps: steps('r3') })
-    cluster.deliver()
+    cluster.beat('n1')
     expect(cluster.at('n1').raft.transferTarget).toBeUndefined()
   })
 })
