@@ -21,9 +21,10 @@ export interface RaftBenchOptions extends LoadsOptions {
  * sides sync before they acknowledge.
  */
 export async function benchRaft(options: RaftBenchOptions): Promise<readonly StoreRow<'etcd'>[]> {
+  // These nodes fill the compile cache, as in `benchZab`.
+  const { withDefaults, withEtcdsTimeouts, etcd } = await benchFailOvers(options.failOvers)
   const loads = await benchLoads('raft', 'etcd', options)
   const gateway = await benchGateway(options)
-  const { withDefaults, withEtcdsTimeouts, etcd } = await benchFailOvers(options.failOvers)
   const failing = (name: string, times: readonly number[]) =>
     compared(
       `kill -9 to next put, ${name}, ms`,

@@ -57,17 +57,18 @@ export interface NodeProgram {
 /**
  * Options of V8 for a node. All figures were measured with the store of Raft.
  *
- * `--max-semi-space-size`: most messages and entries die with their batch. With a nursery of 16 MB
- * a node takes a seventh more puts than with 4 MB. A larger one gains nothing.
+ * `--max-semi-space-size`: most messages and entries die with their batch, so a small nursery is enough.
  *
  * `--heap-growing-percent`: what outlives a batch is mostly the content of the store. By default V8
- * lets the heap grow to four times that size before it collects. That costs a hundred megabytes and
- * gains nothing.
+ * lets the heap grow to four times that size before it collects.
+ *
+ * With 16 MB and 80 percent, a node takes a tenth more puts under full load, and a quarter more
+ * memory. Larger values gain nothing. A program's `nodeArgs` override these.
  *
  * `--v8-pool-size`: nodes share the machine, so each has one thread beside its main one for
  * compiling and collecting.
  */
-const nodeFlags = ['--max-semi-space-size=16', '--heap-growing-percent=80', '--v8-pool-size=1']
+const nodeFlags = ['--max-semi-space-size=8', '--heap-growing-percent=30', '--v8-pool-size=1']
 
 const startWithinMs = 60_000
 const stopWithinMs = 10_000

@@ -15,8 +15,8 @@ export function programAt(source: URL): { readonly file: string; readonly nodeAr
 /** The program that runs live nodes, by the name or the file of their lab. */
 export function nodeProgram(lab: string): NodeProgram {
   const { file, nodeArgs } = programAt(new URL('./main.ts', import.meta.url))
-  // The tree is about as quick with a smaller nursery and less growth, and takes less memory.
-  if (lab === 'zk') nodeArgs.push('--max-semi-space-size=8', '--heap-growing-percent=60')
+  // The tree's heap is small, so more room between collections costs it little memory.
+  if (lab === 'zk') nodeArgs.push('--heap-growing-percent=60')
   return { file, nodeArgs, args: [lab] }
 }
 
