@@ -20,7 +20,7 @@ export interface Expression {
   /** Only a call and `...` can have another number of values than one. */
   readonly all?: () => Results
   /** Only a variable and a field can be assigned. */
-  readonly assign?: (value: Value) => void
+  readonly assign?: (value: Value) => undefined
 }
 
 /** Compiles an expression whose operators bind more tightly than `precedence`. */

@@ -55,8 +55,7 @@ function statement(source: Source): Statement {
   source.expect('=')
   const items = expressions(source)
   const [assign, first] = [targets[0]?.assign, items[0]?.first]
-  if (assign && first && targets.length === 1 && items.length === 1)
-    return () => void assign(first())
+  if (assign && first && targets.length === 1 && items.length === 1) return () => assign(first())
   const values = valuesOf(items)
   return () => {
     const given = values()
