@@ -66,7 +66,7 @@ describe('a backup of a running cluster', () => {
       await store.grant(60_000, { id: 7 })
       await store.put('leased', '\u2028 中 \n', { lease: 7 })
       for (let i = 0; i < 30; i++) await store.put(`k${i}`, String(i))
-      await store.delete('k3')
+      await store.delete('k23')
       const saving = saveBackup(store.try, 'c', file)
       const during = Array.from({ length: 20 }, (_, i) => store.put(`k${i}`, 'later'))
       await Promise.all([saving, ...during])
