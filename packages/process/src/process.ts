@@ -22,6 +22,9 @@ export interface RecoveredState<Entry, Snapshot> {
  * The world calls one method at a time and never re-enters. Input from peers must never make a
  * method throw: the process refuses bad input and counts it. A method that throws has a bug, and
  * the world treats the error as a crash of this process.
+ *
+ * The exception is a `Refusal`. Any method may throw one to say that the process must not go on, for
+ * example because it belongs to the wrong cluster. The world ends the process, and reports the reason.
  */
 export interface Process<In extends Message = Message, Entry = unknown, Snapshot = unknown> {
   /**

@@ -12,7 +12,7 @@ import { messageOf } from '@lockstep/process/async'
 import { microseconds } from './clock.ts'
 import { Faults } from './faults.ts'
 import { type ClientRecorder, HistoryLog } from './history.ts'
-import type { Lab } from './lab/lab.ts'
+import type { Invariants, Lab } from './lab/lab.ts'
 import { finalReaderId, type PlannedOperation } from './lab/participant.ts'
 import type { LooseDisk, SimNode } from './node.ts'
 import type { GeneratedWork, ResolvedScenario, Scenario, ScriptedWork } from './scenario.ts'
@@ -73,6 +73,8 @@ export interface Run<Config = object, Op = unknown, Value = unknown> {
   readonly traceHash: string
   readonly steps: number
   readonly marks: ReadonlyMap<string, number>
+  /** The faults that were planned and not injected, by kind; `liveness` if progress was not judged. */
+  readonly skipped: ReadonlyMap<string, number>
   /** Messages that were sent, and operations that were invoked. */
   readonly messages: number
   readonly operations: number
@@ -101,6 +103,8 @@ export class Execution<Config, Op, Value> {
   readonly scenario: ResolvedScenario<Config, Op>
   readonly #lab: Lab<Config, Op, Value>
   readonly #world: SimWorld
+  readonly #faults: Faults
+  readonly #invariants: Invariants
   readonly #history: HistoryLog
   readonly #clients: RunningClient<Op>[] = []
   #nodes: readonly NodeId[] = []
@@ -130,6 +134,7 @@ export class Execution<Config, Op, Value> {
     this.#turn = options.turn ?? platformTurn()
     const { onStep, stepsMax = budget.stepsMax, rowsMax = budget.rowsMax } = options
     this.#budget = { stepsMax, rowsMax }
+    this.#invariants = lab.invariants(full)
     this.#world = new SimWorld({
       seed: full.seed,
       forced: full.forced,
@@ -140,13 +145,13 @@ export class Execution<Config, Op, Value> {
       clocks: full.clocks,
       keeping: { rows: 'columns', hash: 'rows', ...options.keeping },
       freeze: options.freeze ?? false,
-      ...(options.invariants === false ? {} : { invariants: lab.invariants(full) }),
+      ...(options.invariants === false ? {} : { invariants: this.#invariants }),
       ...(onStep === undefined
         ? {}
         : { onStep: (node, row) => node.process && onStep(node.id, node.process, row) }),
     })
     this.#history = new HistoryLog(this.#world)
-    this.#build()
+    this.#faults = this.#build()
     const reads = this.#clients.find(({ script }) => script.id === finalReaderId)?.operations ?? []
     this.#finalAt = microseconds(full.healMs + full.quietMs)
     this.#until = this.#finalAt + microseconds(full.work.timeoutMs * (reads.length + 2))
@@ -225,7 +230,12 @@ export class Execution<Config, Op, Value> {
     if (!this.#ended) throw new Error('the run has not ended yet')
     const world = this.#world
     const { history } = this
+    const hasLostQuorum =
+      !this.scenario.faults.some(isForcedLoss) && this.#invariants.hasLostQuorum?.() === true
+    const skipped = new Map(this.#faults.skipped)
+    if (hasLostQuorum) skipped.set('liveness', 1)
     const verdicts = judge(this.#lab, history, {
+      hasLostQuorum,
       scenario: this.scenario,
       messages: world.network.sent,
       violations: world.violations,
@@ -243,6 +253,7 @@ export class Execution<Config, Op, Value> {
       traceHash: world.trace.hash,
       steps: world.steps,
       marks: world.marks,
+      skipped,
       messages: world.network.sent,
       operations: this.#history.operations,
       end: world.now,
@@ -251,7 +262,7 @@ export class Execution<Config, Op, Value> {
     }
   }
 
-  #build(): void {
+  #build(): Faults {
     const world = this.#world
     const { scenario } = this
     const { faults, healMs, quietMs } = scenario
@@ -279,8 +290,9 @@ export class Execution<Config, Op, Value> {
     this.#nodes = participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
     for (const one of participants) {
       if (one.is === 'client') this.#enter(one.id, one.operations)
-      else world.add(one.id, one.build)
+      else world.add(one.id, one.build, one.replacement)
     }
+    return planned
   }
 
   /** Runs another cluster of this lab for as long as this one has faults, and takes its disks. */
@@ -397,6 +409,11 @@ function commonWork<Op>(work: GeneratedWork | ScriptedWork<Op>): GeneratedWork |
   if (!('clients' in work)) return work
   const { clients, operations, thinkMs, timeoutMs } = work
   return { clients, operations, thinkMs, timeoutMs }
+}
+
+/** Whether a fault takes a disk without asking the lab. */
+function isForcedLoss(fault: TimedFault): boolean {
+  return fault.do === 'lose-disk' ? fault.ifSpare !== true : fault.do === 'restart' && !!fault.wipe
 }
 
 function isForeignDisk(fault: TimedFault): boolean {

@@ -52,6 +52,8 @@ type Undo = () => void
  * it as it was. Several cuts of one link are counted: the link works again when the last one ends.
  */
 export class Faults {
+  /** How often each kind of fault was planned and not injected. */
+  readonly skipped: Map<string, number> = new Map()
   readonly #world: SimWorld
   readonly #around: Surroundings
   /** The nodes whose disks were taken. */
@@ -70,7 +72,7 @@ export class Faults {
   plan(faults: readonly TimedFault[]): void {
     for (const fault of faults) {
       this.#world.at(microseconds(fault.at), () => {
-        if (fault.ifSpare === true && !this.#isSpare(fault)) return
+        if (fault.ifSpare === true && !this.#isSpare(fault)) return this.skip(fault.do)
         const undo = this.apply(fault)
         if (fault.for === undefined || undo === undefined) return
         const heals = this.#heals
@@ -79,6 +81,11 @@ export class Faults {
         })
       })
     }
+  }
+
+  /** Counts a fault that was planned and not injected. */
+  skip(kind: string): void {
+    this.skipped.set(kind, (this.skipped.get(kind) ?? 0) + 1)
   }
 
   /** Does a fault now. Returns what undoes the fault; nothing where there is nothing to undo. */
@@ -158,8 +165,7 @@ export class Faults {
       case 'restart':
         if (fault.wipe === true && node.state === 'down') {
           this.#own.delete(node.id)
-          node.disk.hold(emptyDisk.kept)
-          node.incarnation = 0
+          world.mount(node, 'empty', emptyDisk)
         }
         world.start(node)
         return undefined

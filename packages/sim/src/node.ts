@@ -92,7 +92,9 @@ export class SimNode implements Endpoint {
   readonly id: NodeId
   readonly index: number
   readonly links: Map<NodeId, Link> = new Map()
-  readonly build: Build
+  build: Build
+  /** What runs on this node after it has lost its disk. */
+  replacement: Build
   readonly disk: SimDisk
   readonly clock: SimClock
   /** How long each sync takes. */
@@ -123,6 +125,7 @@ export class SimNode implements Endpoint {
     this.id = id
     this.index = index
     this.build = build
+    this.replacement = build
     this.disk = disk
     this.clock = clock
     this.syncs = world.draws.stream(`sync ${id}`)

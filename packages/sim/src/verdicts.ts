@@ -19,6 +19,8 @@ export interface Evidence {
   readonly limit: string | undefined
   /** Clients whose operations did not end in time. */
   readonly unfinished: readonly NodeId[]
+  /** Whether drawn faults left the cluster without a quorum, so that the final reads may fail. */
+  readonly hasLostQuorum?: boolean
 }
 
 /**
@@ -34,7 +36,7 @@ export function judge<Config, Op, Value>(
   return [
     ...judgeHistory(lab, history),
     ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
-    ofLiveness(history, evidence),
+    ...[ofLiveness(history, evidence) ?? []].flat(),
     ofInvariants(evidence),
   ]
 }
@@ -70,8 +72,11 @@ function ofInvariants({ violations, steps }: Evidence): Verdict {
   return { is: 'violated', by, text, ...(fact && { fact }), step }
 }
 
-/** After the heal every client must get an answer, the final one to each of its questions. */
-function ofLiveness(history: History, evidence: Evidence): Verdict {
+/**
+ * After the heal every client must get an answer, the final one to each of its questions. `undefined` if
+ * the cluster has lost its quorum, because no progress is promised then.
+ */
+function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
   const { escaped, limit, unfinished, steps } = evidence
   const by = 'liveness'
   if (limit !== undefined) {
@@ -92,6 +97,7 @@ function ofLiveness(history: History, evidence: Evidence): Verdict {
     if (waiting.length === 0) return { is: 'violated', by, ...said, step: steps - 1 }
     return { is: 'violated', by, ...said, operations: waiting.map(({ id }) => id) }
   }
+  if (evidence.hasLostQuorum === true) return undefined
   const reads = asked.filter(({ client }) => isOf(client, finalReaderId))
   const failed = reads.filter(({ id }) => ends.get(id) !== 'ok')
   if (failed.length > 0) {

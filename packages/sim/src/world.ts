@@ -116,11 +116,12 @@ export class SimWorld implements Machinery, Wires {
   }
 
   /** Adds a server; `start` brings it up. */
-  add(id: NodeId, build: Build): SimNode {
+  add(id: NodeId, build: Build, replacement: Build = build): SimNode {
     const { skewMs, drift } = this.#options.clocks
     const off = (label: string): number => this.draws.next(`clock ${id}/${label}`) * 2 - 1
     const clock = new SimClock(1 + drift * off('drift'), Math.round(skewMs * 1000 * off('skew')))
     const node = new SimNode(this, id, this.trace.join(id), build, new SimDisk(), clock)
+    node.replacement = replacement
     this.nodes.set(id, node)
     this.topology.join(node, () => true)
     return node
@@ -155,14 +156,7 @@ export class SimWorld implements Machinery, Wires {
     const running = new Incarnation(this, node, ++this.#incarnations)
     node.running = running
     this.#processes.set(node.id, running.process)
-    this.#guarded(node, running, () => {
-      try {
-        running.process.start(saved)
-      } catch (error) {
-        if (!(error instanceof Refusal)) throw error
-        running.fuse = -1
-      }
-    })
+    this.#guarded(node, running, () => running.process.start(saved))
   }
 
   /** Asks a process to finish. Its node ends once it has and all that it wrote is durable, or crashes when that takes too long. */
@@ -209,10 +203,16 @@ export class SimWorld implements Machinery, Wires {
     this.cause = this.trace.add(now, steps, rows.disk, node.index, whose, cause, name, 0)
     this.crash(node)
     const old = { kept: node.disk.saved(), incarnation: node.incarnation }
+    this.mount(node, name, disk)
+    return old
+  }
+
+  /** A node that is down has another disk from now on. */
+  mount(node: SimNode, name: GivenDisk, disk: LooseDisk): void {
     node.disk.hold(disk.kept)
     node.incarnation = disk.incarnation
+    if (name === 'empty') node.build = node.replacement
     this.#options.invariants?.given?.(node.id, name)
-    return old
   }
 
   /** A connection ends, because of that row. Whoever hears over it is told, where the network does that. */
@@ -458,7 +458,7 @@ export class SimWorld implements Machinery, Wires {
       if (running.fuse >= 0) running.process.flush?.()
     } catch (error) {
       const text = `${node.id} threw: ${messageOf(error)}`
-      this.violated(node, { invariant: 'no process throws', text })
+      if (!(error instanceof Refusal)) this.violated(node, { invariant: 'no process throws', text })
       this.crash(node)
       return
     }

@@ -70,6 +70,12 @@ export interface Invariants {
   starting?(state: RecoveredState<unknown, unknown>, id: NodeId): InvariantViolation | undefined
   /** A node that is down gets another disk. */
   given?(id: NodeId, disk: GivenDisk): void
+  /**
+   * Whether the disks that were lost leave the cluster without the quorum that it needs for progress.
+   * If the lab drew all of these losses itself, the final reads may fail, and the run counts `liveness`
+   * as skipped. Safety is always judged.
+   */
+  hasLostQuorum?(): boolean
 }
 
 /** A judge of what the clients saw. */

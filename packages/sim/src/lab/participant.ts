@@ -9,6 +9,11 @@ export interface Server {
   /** A node runs the protocol. A service stands beside the nodes, such as a database. */
   readonly is: 'node' | 'service'
   readonly build: Build
+  /**
+   * Runs in place of `build` once the server has lost its disk. An operator starts a replacement with
+   * other options than the first start, for example without bootstrapping.
+   */
+  readonly replacement?: Build
 }
 
 /** A participant that asks: asynchronous code without a disk. */
