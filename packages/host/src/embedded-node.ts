@@ -11,6 +11,8 @@ type NotReadyCode = 'timeout' | 'aborted' | 'closed' | 'refused'
 /** What the protocol decides about the wait for a node. */
 interface Readiness {
   isReady(): boolean
+  /** Why the node is not ready, with the remedy; `undefined` if the protocol knows no special reason. */
+  obstacle?(): string | undefined
   errorOf(code: NotReadyCode, message: string): Error
 }
 
@@ -50,10 +52,15 @@ export class EmbeddedNode {
       this.#readiness.errorOf(code, `${host.id} is not ready: ${reasons.join('; ')}`)
     while (this.hasEnded || !this.#readiness.isReady()) {
       const refusals = refusalsBy(peers, port)
-      if (this.hasEnded) throw notReady('closed', 'it has ended')
+      if (this.hasEnded) {
+        const failure = await this.ended
+        throw notReady('closed', failure === undefined ? 'it has ended' : failure.message)
+      }
       if (signal?.aborted === true) throw notReady('aborted', 'the wait was aborted')
       if (2 * refusals.length >= peers.length) throw notReady('refused', ...refusals)
-      if (port.elapsed() >= deadline) throw notReady('timeout', late, ...refusals)
+      if (port.elapsed() >= deadline) {
+        throw notReady('timeout', this.#readiness.obstacle?.() ?? late, ...refusals)
+      }
       await port.sleep(lookEveryMs)
     }
   }

@@ -1,5 +1,12 @@
 /** How a node runs inside a user's program, with a port to its own cluster. */
-import { assert, type Build, type Context, type NodeId, type Shapes } from '@lockstep/process'
+import {
+  assert,
+  type Build,
+  type Context,
+  type Milliseconds,
+  type NodeId,
+  type Shapes,
+} from '@lockstep/process'
 import {
   checkOptions,
   InvalidOptionError,
@@ -7,6 +14,7 @@ import {
   type OptionRule,
   type OptionRules,
 } from '@lockstep/process/async'
+import { reachedWithinMs } from './bootstrap.ts'
 import { connectClient, type LiveClient } from './client.ts'
 import { endpointOf, tryLinkUrl } from './links/address.ts'
 import { type TlsOptions, tlsRule } from './links/tls.ts'
@@ -32,6 +40,17 @@ export interface EmbeddedOptions extends PeerOptions, Pick<NodeOptions, 'onEvent
   readonly directory: string
   /** The address to listen on, such as `0.0.0.0:7101`. Default: this node's address in `peers`. */
   readonly listen?: string
+  /**
+   * Whether this node may help to bootstrap a new cluster if its directory is empty. Default: `true`.
+   * Pass `true` at the cluster's first start and `false` ever after: a node that lost its disk then waits
+   * for its cluster, and never starts a second one.
+   */
+  readonly bootstrap?: boolean | undefined
+  /**
+   * How long a node with an empty directory waits for an existing cluster to connect, before it bootstraps a
+   * new one. Default: 1,250, or 0 on port 0, where no cluster can know the node.
+   */
+  readonly bootstrapDelayMs?: Milliseconds | undefined
 }
 
 /**
@@ -79,6 +98,8 @@ const rules: OptionRules<EmbeddedOptions> = {
   id: option.required(option.text),
   directory: option.required(option.text),
   listen: option.text,
+  bootstrap: option.flag,
+  bootstrapDelayMs: option.duration({ min: 0 }),
   onEvent: option.callback,
   linksMax: option.count(),
 }
@@ -104,6 +125,20 @@ export function checkEmbedded(
   if (!nodes.includes(options.id)) {
     throw new InvalidOptionError(`${options.id} is not one of the peers: ${nodes.join(', ')}`)
   }
+}
+
+/**
+ * Fills in the defaults of the options that decide on a bootstrap.
+ *
+ * @internal
+ */
+export function bootstrapOf(options: EmbeddedOptions): {
+  readonly bootstrap: boolean
+  readonly bootstrapDelayMs: Milliseconds
+} {
+  const { id, peers, listen = peers[id] ?? '', bootstrap = true } = options
+  const { bootstrapDelayMs = reachedWithinMs(endpointOf(listen).port) } = options
+  return { bootstrap, bootstrapDelayMs }
 }
 
 /**

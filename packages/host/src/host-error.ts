@@ -1,3 +1,4 @@
+import { Refusal } from '@lockstep/process'
 import { type ErrorKind, LockstepError } from '@lockstep/process/async'
 
 /** The reason for a `HostError`, for programs. The message explains the error to people. */
@@ -13,7 +14,7 @@ export type HostErrorCode =
   | 'disk-failed'
   /**
    * The process threw in a step, or wrote something that is not plain data. This is a bug in its
-   * code.
+   * code, unless the `cause` is a `Refusal`: then the process refused to start.
    */
   | 'step-failed'
   | 'port-taken'
@@ -67,6 +68,15 @@ export class HostError extends LockstepError<HostErrorCode> {
     const { cause, maybeApplied = code === 'disk-full' || code === 'disk-failed' } = options
     super(code, message, { kind: kinds[code], maybeApplied, cause })
   }
+}
+
+/**
+ * The refusal with which a process ended its node, at its start or later; `undefined` for any other
+ * failure. A restart does not help after a refusal.
+ */
+export function refusalIn(failure: unknown): Refusal | undefined {
+  const thrown = failure instanceof HostError ? failure.cause : failure
+  return thrown instanceof Refusal ? thrown : undefined
 }
 
 /** Makes the error for an option that `checkOptions` refuses. */

@@ -1,11 +1,12 @@
-import type {
-  Build,
-  Context,
-  Message,
-  Milliseconds,
-  NodeId,
-  Process,
-  RecoveredState,
+import {
+  type Build,
+  type Context,
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Process,
+  type RecoveredState,
+  Refusal,
 } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import type { HostClock } from './clock.ts'
@@ -33,8 +34,8 @@ export interface IncarnationOptions {
   addressOf(client: NodeId): string | undefined
   /** The process has learnt other addresses of its peers. */
   locate(addresses: ReadonlyMap<NodeId, string>): void
-  /** The process threw. No more steps follow. */
-  onFailed(error: HostError): void
+  /** The process threw, or refused to go on. No more steps follow. */
+  onFailed(error: HostError | Refusal): void
 }
 
 /** A caller that waits until this many writes are durable. */
@@ -72,6 +73,7 @@ export class Incarnation implements Context {
   #cause = -1
   #addresses: Process['addresses']
   #flushes = false
+  #hasStarted = false
   #over = false
 
   constructor(options: IncarnationOptions) {
@@ -93,6 +95,7 @@ export class Incarnation implements Context {
     this.#step(this.#tracer.note('start', { value: this.incarnation, data: recovered }), () =>
       this.#process.start(saved),
     )
+    this.#hasStarted = true
   }
 
   deliver(from: NodeId, number: number, message: Message): void {
@@ -272,11 +275,16 @@ export class Incarnation implements Context {
     try {
       step()
     } catch (error) {
-      const text = messageOf(error)
       this.end()
-      this.#options.onFailed(
-        new HostError('step-failed', `the process of ${this.id} threw: ${text}`, { cause: error }),
-      )
+      this.#options.onFailed(this.#failureOf(error))
     }
+  }
+
+  /** A start always fails with a `HostError`. A refusal is its `cause` then. */
+  #failureOf(cause: unknown): HostError | Refusal {
+    const isRefusal = cause instanceof Refusal
+    if (isRefusal && this.#hasStarted) return cause
+    const what = isRefusal ? `${this.id} cannot start` : `the process of ${this.id} threw`
+    return new HostError('step-failed', `${what}: ${messageOf(cause)}`, { cause })
   }
 }

@@ -1,8 +1,10 @@
+export { emptyDisk, reachedWithinMs } from './bootstrap.ts'
 export { type ClientOptions, connectClient, type LiveClient } from './client.ts'
 export { type Control, connectControl } from './control/connect.ts'
 export type { NodeState } from './control/protocol.ts'
 export { EmbeddedNode, type ReadyOptions } from './embedded-node.ts'
 export {
+  bootstrapOf,
   checkEmbedded,
   connectPeers,
   embed,
@@ -13,7 +15,7 @@ export {
   type Protocol,
 } from './embedding.ts'
 export type { Gateway, GatewayNode, OpenGateway, ShownClient } from './gateway.ts'
-export { CorruptLogError, HostError, type HostErrorCode } from './host-error.ts'
+export { CorruptLogError, HostError, type HostErrorCode, refusalIn } from './host-error.ts'
 export { endpointOf, tryLinkUrl } from './links/address.ts'
 export { isAdmitted, listeningOptions, type TlsOptions, tlsRule } from './links/tls.ts'
 export type { Traffic } from './links/traffic.ts'

@@ -145,7 +145,7 @@ export interface RunningNode extends AsyncDisposable {
   readonly torn: TornTail | undefined
   /**
    * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that
-   * ended it.
+   * ended it. That is a `Refusal` if the process refused to go on.
    */
   readonly ended: Promise<Error | undefined>
   setPeers(peers: Readonly<Record<NodeId, string>>): void
@@ -190,7 +190,7 @@ export interface HostedNode extends RunningNode {
  * - `bad-address`, `bad-limit`, `bad-secret`, `bad-tls`, `no-secret`, `bad-shapes`: an option is not valid
  * - `directory-locked`, `port-taken`: another process uses the directory or the port
  * - `disk-full`, `disk-failed`, `wal-corrupt`, `wal-format`: the disk cannot be used
- * - `step-failed`: the process threw in its first step
+ * - `step-failed`: the process threw in its first step, or refused to start
  */
 export async function startNode(options: NodeOptions): Promise<HostedNode> {
   checkOptions(options, rules, badLimit)

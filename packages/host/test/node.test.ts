@@ -1,8 +1,8 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Build } from '@lockstep/process'
+import { type Build, Refusal } from '@lockstep/process'
 import { describe, expect, test, vi } from 'vitest'
-import { connectControl, type RunningNode, startNode } from '../src/index.ts'
+import { connectControl, HostError, refusalIn, type RunningNode, startNode } from '../src/index.ts'
 import { clientOf, echo, started, watched } from './cluster.ts'
 import { counter } from './counter.ts'
 import { temporaryDirectory } from './temporary.ts'
@@ -92,6 +92,26 @@ describe('a node that cannot go on ends with an error', () => {
     expect(await node.ended).toMatchObject({ code: 'step-failed', message: /n1 threw: a mistake/ })
     await expect(connectControl(node.url, 'test')).rejects.toMatchObject({ code: 'unreachable' })
     void calling
+  })
+
+  test('when its process refuses to go on, or to start', async () => {
+    const refusal = new Refusal('unwanted', 'it must leave')
+    const refuse = (): never => {
+      throw refusal
+    }
+    const idle = { start: () => {}, receive: () => {}, timeout: refuse, view: () => null }
+    const node = await started('n1', (context) => ({
+      ...idle,
+      start: () => context.setTimer('refuse', 0),
+    }))
+    expect(await node.ended).toBe(refusal)
+    const failure: unknown = await started('n1', () => ({ ...idle, start: refuse })).catch((e) => e)
+    expect(failure).toMatchObject({
+      code: 'step-failed',
+      message: 'n1 cannot start: it must leave',
+    })
+    const bug = new HostError('step-failed', 'a bug', { cause: new Error('a mistake') })
+    expect([refusal, failure, bug].map(refusalIn)).toEqual([refusal, refusal, undefined])
   })
 
   test('when its process throws in its first step', async () => {

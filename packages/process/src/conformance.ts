@@ -1,6 +1,7 @@
 import type { Context, NodeId } from './context.ts'
 import type { Message } from './message.ts'
 import type { Build, Process, RecoveredState } from './process.ts'
+import { Refusal } from './refusal.ts'
 
 /** Drives a world in the conformance cases. */
 export interface WorldUnderTest {
@@ -49,6 +50,7 @@ export const conformance: readonly ConformanceCase[] = [
     name: 'peers hear that the connection of an ended process closed',
     run: hangsUp,
   },
+  { name: 'a refusal ends the process, and its disk keeps what was synced', run: refuses },
   { name: 'clocks and draws give what they promise', run: clocks },
 ]
 
@@ -381,6 +383,23 @@ async function hangsUp(world: WorldUnderTest): Promise<void> {
   )
   await world.kill('n1')
   await world.until(() => n2.seen.includes('hang-up of n1'))
+}
+
+async function refuses(world: WorldUnderTest): Promise<void> {
+  const { n1, n2 } = await connected(world, ({ context }, event) => {
+    if (event === 'n2: Leave') context.append('left')
+    if (event !== 'synced') return
+    context.setTimer('after the refusal', 0)
+    throw new Refusal('unwanted', 'it was told to leave')
+  })
+  n2.step = (event) => {
+    if (event === 'n1: Hello') n2.context.send('n1', { type: 'Leave' })
+  }
+  await world.until(() => n2.seen.includes('hang-up of n1'))
+  same(n1.seen.at(-1), 'synced', 'the last step of n1')
+  await world.kill('n1')
+  const { saved } = await probe(world, 'n1')
+  same(saved[0]?.entries[0], 'left', 'what the disk kept')
 }
 
 async function clocks(world: WorldUnderTest): Promise<void> {

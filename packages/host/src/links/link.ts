@@ -65,7 +65,8 @@ export interface LinkEvents {
   onRefused(code: string, text: string): void
 }
 
-const redials: BackoffOptions = { firstMs: 10, longestMs: 1_000 }
+/** The pauses between the attempts to reach a peer. */
+export const redials: BackoffOptions = { firstMs: 10, longestMs: 1_000 }
 
 /**
  * A connection that this side dials, and dials again when it breaks or falls silent.
