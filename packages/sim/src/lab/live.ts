@@ -1,4 +1,4 @@
-import type { Build, NodeId, Port } from '@lockstep/process'
+import type { Build, Milliseconds, NodeId, Port } from '@lockstep/process'
 import type { ResolvedScenario } from '../scenario.ts'
 
 /** What an area's administration sees of a live cluster, and may do to its processes. */
@@ -40,6 +40,11 @@ export interface Administration {
 export interface LiveSupport<Config, Op> {
   /** Settings for real disks and networks, where they differ from the simulated ones. */
   readonly config: Partial<Config>
+  /**
+   * The settings of a node at a fixed address, where a cluster that exists already would reach it within
+   * `reachedWithinMs`. With an empty disk, the node should wait for that before it bootstraps a new one.
+   */
+  delayBootstrap?(config: Config, reachedWithinMs: Milliseconds): Config
   /** How nodes join and leave. Without it the nodes are fixed from the start. */
   readonly membership?: {
     /** The name of the next node that joins; `undefined` if there are as many as there can be. */

@@ -77,6 +77,13 @@ export interface ZabOptions extends Partial<ZabConfig> {
   readonly voters: readonly NodeId[]
   /** The servers that serve clients, and for which no majority waits. None by default. */
   readonly observers?: readonly NodeId[]
+  /** With `false`, this server never helps to bootstrap an ensemble, even with an empty disk. */
+  readonly bootstrap?: boolean
+  /**
+   * How long the first leader of an ensemble waits for observers that it has not heard. One of them may
+   * hold the history that all voters have lost. Default: 0; at most half of `initLimitMs` counts.
+   */
+  readonly bootstrapDelayMs?: Milliseconds
 }
 
 /** Whether a server belongs to the ensemble. */
@@ -123,6 +130,8 @@ export const zabDefaults: ZabConfig = {
 const rules: Partial<OptionRules<ZabOptions>> = {
   voters: option.required(option.list),
   observers: (ids) => (Array.isArray(ids ?? []) ? undefined : 'an array of names'),
+  bootstrap: option.flag,
+  bootstrapDelayMs: option.number({ min: 0 }),
   logSizeFactor: option.number({ min: 0 }),
   keepTxns: option.number({ min: 0 }),
   snapshotSizeFactor: option.number({ min: 0 }),

@@ -113,7 +113,7 @@ export class Election {
       this.#strangers.add(from)
       return undefined
     }
-    if (!voters.includes(leader)) return undefined
+    if (!voters.includes(leader) || !this.#maySupport(heard.vote)) return undefined
     if (heard.standing !== 'looking') return this.#onSettled(from, heard)
     this.#onVote(from, heard)
     return undefined
@@ -131,7 +131,12 @@ export class Election {
   }
 
   get #isAgreed(): boolean {
-    return this.supporters.length >= this.needed
+    return this.supporters.length >= this.needed && this.#maySupport(this.#vote)
+  }
+
+  /** A candidate without a cluster ID would bootstrap an ensemble. */
+  #maySupport(vote: Vote | null): boolean {
+    return this.#config.bootstrap !== false || vote?.founding !== null
   }
 
   #onVote(from: NodeId, { round, vote }: Notification): void {

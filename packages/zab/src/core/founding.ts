@@ -10,6 +10,7 @@
  * promised nothing that it still knows, and does not count. `Rules.remembers` and `Rules.mayFound`
  * decide this, and `Leading` brings such a server back.
  */
+import type { NodeId } from '@lockstep/process'
 
 /** What the disk of a server remembers. */
 export interface Memory {
@@ -24,4 +25,9 @@ export interface Memory {
 /** The ensemble that a server belongs to; `null` before its first epoch. */
 export function ensembleOf({ currentEpoch, founding }: Memory): number | null {
   return currentEpoch === 0 ? null : founding
+}
+
+/** Why a leader does not bootstrap an ensemble after an observer has shown a history. */
+export function onlyObserverHas(observer: NodeId): string {
+  return `the voters have empty disks, but the observer ${observer} has a history: recover from it with 'lockstep zk recover', or empty its directory to start anew`
 }

@@ -5,7 +5,7 @@ import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
 import { Feed } from './feed.ts'
 import { beginAnew, type Follower, type FollowerView, viewOfFollower } from './follower.ts'
-import { ensembleOf } from './founding.ts'
+import { ensembleOf, onlyObserverHas } from './founding.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import { Ordering } from './ordering.ts'
@@ -223,6 +223,7 @@ export class Leading {
       if (this.#isReady) this.#ordering.tick()
       return undefined
     }
+    if (this.#isFounder && this.#epoch === 0) this.#chooseEpoch()
     const busy = [...this.#followers.values()].filter(({ feed }) => feed !== undefined)
     const idle = busy.map(({ channel }) => channel.idle)
     const isLate = Math.min(this.#context.elapsed() - this.#movedAt, ...idle) > initLimitMs
@@ -301,8 +302,8 @@ export class Leading {
       return undefined
     }
     follower.memory = { acceptedEpoch, currentEpoch, founding }
-    if (this.#isFounder && this.#phase === 'discovery' && follower.isVoter && currentEpoch > 0) {
-      return `${follower.id} has a later history`
+    if (this.#isFounder && this.#phase === 'discovery' && currentEpoch > 0) {
+      return follower.isVoter ? `${follower.id} has a later history` : onlyObserverHas(follower.id)
     }
     if (this.#epoch === 0) return this.#chooseEpoch()
     // This server could never follow here. In the next epoch it can.
@@ -319,12 +320,20 @@ export class Leading {
     const founding = ensembleOf(this.#storage.memory)
     const isEnough =
       founding === null
-        ? this.#rules.mayFound(voters)
+        ? this.#rules.mayFound(voters) && !this.#awaitsObservers
         : heard.filter((one) => this.#rules.remembers(one, founding)).length >=
           majority(voters.length)
     if (!isEnough) return undefined
     this.#founding = founding ?? drawFounding(this.#context)
     return this.#proposeEpochAfter(heard.map(({ acceptedEpoch }) => acceptedEpoch))
+  }
+
+  /** Whether an observer may still come and show that the ensemble exists. */
+  get #awaitsObservers(): boolean {
+    const { observers = [], bootstrapDelayMs = 0, initLimitMs } = this.#config
+    const waitMs = Math.min(bootstrapDelayMs, initLimitMs / 2)
+    const isMissing = (id: NodeId): boolean => this.#followers.get(id)?.memory === undefined
+    return this.#context.elapsed() - this.#movedAt < waitMs && observers.some(isMissing)
   }
 
   /**

@@ -60,6 +60,7 @@ export class Zab {
   #channels: number
   #delivered: Delivered[] = []
   #isRetired = false
+  #gaveUp: Ending
 
   constructor(
     context: NodeContext,
@@ -94,6 +95,11 @@ export class Zab {
   /** The leader that this server follows. */
   get following(): NodeId | undefined {
     return this.#work instanceof Following ? this.#work.channel.peer : undefined
+  }
+
+  /** Why this server failed as a leader, if that is the last thing that it tried. */
+  get gaveUp(): Ending {
+    return this.#gaveUp
   }
 
   /** Whether clients may use this server: it has a leader, and the leader's history. */
@@ -256,6 +262,7 @@ export class Zab {
     const work = this.#work
     if (ending === undefined || work === undefined) return
     if (work instanceof Following) this.#needsSnapshot = work.needsSnapshot
+    this.#gaveUp = work instanceof Leading ? ending : undefined
     const name = work instanceof Leading ? 'stopped leading' : 'left its leader'
     this.#context.mark(name, { reason: ending })
     work.end()

@@ -39,8 +39,10 @@ function servers(
   const votersCount = Math.max(1, nodes - observers)
   const voters = ids.slice(0, votersCount)
   const members = { voters, observers: ids.slice(votersCount) }
-  const build = serversWith(broken, () => new LabStore(), { ...rest, ...members }, own)
-  return ids.map((id) => ({ id, build }))
+  const builder = (bootstrap: boolean) =>
+    serversWith(broken, () => new LabStore(), { ...rest, ...members, bootstrap }, own)
+  const builds = { build: builder(true), replacement: builder(false) }
+  return ids.map((id) => ({ id, ...builds }))
 }
 
 /** The established leader of the latest epoch, according to the servers themselves. */
@@ -95,7 +97,10 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   operation: operationText,
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
   // Real disks stall sometimes, and a busy machine answers late.
-  live: { config: { ...zabDefaults, attemptTimeoutMs: 2000 } },
+  live: {
+    config: { ...zabDefaults, attemptTimeoutMs: 2000 },
+    delayBootstrap: (config, bootstrapDelayMs) => ({ ...config, bootstrapDelayMs }),
+  },
   views: { ...serverViews, glyph, log: logRows, portrait },
 })
 

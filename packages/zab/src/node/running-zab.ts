@@ -1,4 +1,4 @@
-import { EmbeddedNode, type Embedding, type ReadyOptions } from '@lockstep/host'
+import { EmbeddedNode, type Embedding, emptyDisk, type ReadyOptions } from '@lockstep/host'
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import { type TreeClient, ZabError, type ZabNode, type ZabView } from '../index.ts'
@@ -31,6 +31,7 @@ export class RunningZab {
     this.#tree = tree
     this.#embedded = new EmbeddedNode(embedding, {
       isReady: () => node.zab.isServing,
+      obstacle: () => obstacleOf(node),
       errorOf: (code, text) => new ZabError(code, text),
     })
     this.ended = this.#embedded.ended
@@ -76,4 +77,9 @@ export class RunningZab {
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop()
   }
+}
+
+function obstacleOf({ zab }: ZabNode): string | undefined {
+  if (zab.gaveUp !== undefined) return `it cannot lead, because ${zab.gaveUp}`
+  return zab.storage.memory.founding === null ? emptyDisk : undefined
 }

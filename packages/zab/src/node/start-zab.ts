@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { checkEmbedded, embed, type EmbeddedOptions } from '@lockstep/host'
+import { bootstrapOf, checkEmbedded, embed, type EmbeddedOptions } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
 import { clientRules } from '../core/client.ts'
@@ -78,10 +78,12 @@ export async function startZab(
   return Object.assign(new RunningZab(started, tree), { tree })
 }
 
-export function membersOf({ peers, observers = [] }: StartZabOptions): ZabOptions {
+/** The members of the ensemble, and whether this server may bootstrap it. */
+export function membersOf(options: StartZabOptions): ZabOptions {
+  const { peers, observers = [] } = options
   const ids = Object.keys(peers)
   if (!Array.isArray(observers) || !observers.every((id: NodeId) => ids.includes(id))) {
     throw new InvalidOptionError(`observers must be among the peers: ${ids.join(', ')}`)
   }
-  return { voters: ids.filter((id) => !observers.includes(id)), observers }
+  return { voters: ids.filter((id) => !observers.includes(id)), observers, ...bootstrapOf(options) }
 }

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Notification } from '../../src/core/messages.ts'
 import { refoundEnsemble } from '../../src/core/refounding.ts'
 import type { DiskRecord } from '../../src/core/storage.ts'
@@ -49,4 +49,51 @@ test('a survivor that founds a new ensemble keeps its history, and ignores the o
   n1.receive('n2', voteOfN2(5, voters))
   expect(n1.node.view()).toMatchObject({ last: 3, vote: 'n1' })
   expect(refoundEnsemble(diskOf([]), source)).toBeUndefined()
+})
+
+test('a server that must not bootstrap supports only candidates of an existing ensemble', () => {
+  const n1 = new Driven({ bootstrap: false })
+  n1.elect()
+  n1.receive('n2', voteOfN2(null, voters))
+  n1.pass(100)
+  expect(n1.node.view()).toMatchObject({ standing: 'looking', vote: 'n1' })
+  n1.receive('n2', voteOfN2(5, voters))
+  n1.pass(100)
+  expect(n1.node.view()).toMatchObject({ standing: 'following', leader: 'n2' })
+})
+
+test('a single voter that must not bootstrap leads only from a used disk', () => {
+  const options = { voters: ['n1'], bootstrap: false }
+  const own = [{ ...used[0], voters: ['n1'] }, ...used.slice(1)]
+  const servers = [new Driven(options), new Driven(options, diskOf(own))]
+  for (const server of servers) server.pass(10_000)
+  expect(servers.map(({ node }) => node.view().isServing)).toEqual([false, true])
+})
+
+describe('a single voter with an empty disk and an observer', () => {
+  function waiting(): Driven {
+    const n1 = new Driven({ voters: ['n1'], observers: ['n2'], bootstrapDelayMs: 1000 })
+    n1.pass(900)
+    expect(n1.node.view().acceptedEpoch).toBe(0)
+    return n1
+  }
+
+  test('bootstraps after the delay, or as soon as the observer turns out to be empty', () => {
+    const [alone, met] = [waiting(), waiting()]
+    alone.pass(300)
+    met.say('n2', { type: 'FollowerInfo', acceptedEpoch: 0, currentEpoch: 0, founding: null })
+    expect([alone, met].map(({ node }) => node.view().isServing)).toEqual([true, true])
+  })
+
+  test('does not bootstrap while the observer shows a history', () => {
+    const n1 = waiting()
+    for (let attempt = 0; attempt < 5; attempt++) {
+      n1.say('n2', { type: 'FollowerInfo', acceptedEpoch: 1, currentEpoch: 1, founding: 5 })
+      n1.sent.length = 0
+      n1.forget('n2')
+      n1.pass(900)
+    }
+    expect(n1.node.view().acceptedEpoch).toBe(0)
+    expect(n1.node.zab.gaveUp).toContain('lockstep zk recover')
+  })
 })

@@ -74,3 +74,21 @@ test.each([
     message: expect.stringContaining(name),
   })
 })
+
+test('a voter that lost its disk does not bootstrap beside the history of its observer', async () => {
+  const start = await site(2)
+  const options = { observers: ['n2'], config: { initLimitMs: 100_000 }, bootstrapDelayMs: 50_000 }
+  const [voter, observer] = await Promise.all([start('n1', options), start('n2', options)])
+  orThrow(await observer.tree.create('/a'))
+  await voter.stop()
+  const empty = await temporaryDirectory('lockstep-start-zab-')
+  onTestFinished(() => empty.remove())
+  const wiped = await start('n1', { ...options, directory: empty.path })
+  const why = (): Promise<unknown> => wiped.ready({ timeoutMs: 1 }).catch(String)
+  await expect.poll(why, { timeout: 50_000 }).toContain('the observer n2 has a history')
+})
+
+test('a server that must not bootstrap says why it is not ready', async () => {
+  const node = await (await site(1))('n1', { bootstrap: false })
+  await expect(node.ready({ timeoutMs: 200 })).rejects.toThrow('its disk is empty')
+})

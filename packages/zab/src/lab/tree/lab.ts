@@ -31,8 +31,10 @@ function servers({ nodes, config, flaws: broken }: ResolvedScenario<TreeLabConfi
   const votersCount = Math.max(1, nodes - observers)
   const members = { voters: ids.slice(0, votersCount), observers: ids.slice(votersCount) }
   const tree = { sessionMinMs: Math.min(sessionTimeoutMs, 4000) }
-  const build = treeServersWith(broken, { ...rest, ...members }, tree)
-  return ids.map((id) => ({ id, build }))
+  const builder = (bootstrap: boolean) =>
+    treeServersWith(broken, { ...rest, ...members, bootstrap }, tree)
+  const builds = { build: builder(true), replacement: builder(false) }
+  return ids.map((id) => ({ id, ...builds }))
 }
 
 const { config, live, marks, roles } = zabLab
@@ -63,7 +65,10 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   words,
   operation: operationText,
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
-  live: { config: { ...live?.config, sessionTimeoutMs: 10_000 } },
+  live: {
+    config: { ...live?.config, sessionTimeoutMs: 10_000 },
+    delayBootstrap: (given, bootstrapDelayMs) => ({ ...given, bootstrapDelayMs }),
+  },
   views: {
     ...serverViews,
     glyph,

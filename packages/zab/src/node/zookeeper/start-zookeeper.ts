@@ -27,7 +27,8 @@ import { openClientPort } from './client-port.ts'
 import { clientPortDefaults, clientPortRules, type ClientPortSettings } from './settings.ts'
 
 /** The place of a server in its ensemble. The `peers` are addresses for the servers, and not for clients. */
-export interface EnsembleOptions extends Omit<EmbeddedOptions, 'directory' | 'onEvent'> {
+export interface EnsembleOptions
+  extends Omit<EmbeddedOptions, 'bootstrap' | 'directory' | 'onEvent'> {
   /** The `peers` that serve clients but do not vote. None by default. */
   readonly observers?: readonly NodeId[]
 }
@@ -35,7 +36,7 @@ export interface EnsembleOptions extends Omit<EmbeddedOptions, 'directory' | 'on
 /** Says which server to run. Without any option it is a single one on a free port, with an empty tree. */
 export interface StartZooKeeperOptions
   extends Partial<ClientPortSettings>,
-    Pick<StartZabOptions, 'config' | 'onEvent'> {
+    Pick<StartZabOptions, 'bootstrap' | 'config' | 'onEvent'> {
   /** The address for clients. Default: `127.0.0.1`. Whoever reaches it can use what no ACL protects. */
   readonly host?: string
   /** The port for clients. Default: 0, which takes any free one. */
@@ -70,6 +71,7 @@ const rules: OptionRules<StartZooKeeperOptions> = {
   directory: option.text,
   tickTime: option.count({ max: 100_000_000 }),
   ensemble: option.any,
+  bootstrap: option.flag,
   config: option.any,
   onEvent: option.callback,
   onWarning: option.callback,
@@ -119,7 +121,7 @@ async function startIn(
   const warn = guarded('onWarning', onWarning)
   let gateway: OpenGateway
   try {
-    if (ensemble === undefined) await node.ready()
+    if (ensemble === undefined) await readyAlone(node, options)
     gateway = await openClientPort(
       { ...started, listen: { host, port }, warn },
       settings,
@@ -148,15 +150,26 @@ async function startIn(
   }
 }
 
+/** Nobody can send a single server its tree, so it would wait for ever. */
+async function readyAlone(node: RunningZab, { bootstrap }: StartZooKeeperOptions): Promise<void> {
+  if (bootstrap === false && node.view().currentEpoch === 0) {
+    throw new InvalidOptionError(
+      'the directory is empty, and this single server must not bootstrap a new tree: restore its data, or allow the bootstrap for one start',
+    )
+  }
+  await node.ready()
+}
+
 function nodeOptionsOf(
   directory: string,
-  { ensemble, tickTime = 2000, config, onEvent }: StartZooKeeperOptions,
+  { ensemble, tickTime = 2000, bootstrap, config, onEvent }: StartZooKeeperOptions,
 ): StartZabOptions {
   // Nobody else needs the port for servers, and nobody else can have a better vote.
   const alone = { id: 'n1', peers: { n1: '127.0.0.1:0' }, secret: randomUUID() }
   return {
     ...(ensemble ?? alone),
     directory,
+    ...(bootstrap !== undefined && { bootstrap }),
     ...(onEvent && { onEvent }),
     config: {
       sessionMinMs: 2 * tickTime,
