@@ -272,7 +272,8 @@ export class Execution<Config, Op, Value> {
       forged: (name, from, to) =>
         lab.strangers?.find((one) => one.name === name)?.message(from, to),
       foreign: this.#foreign,
-      areSpare: (disks) => {
+      areSpare: (disks, fault) => {
+        if (this.#invariants.survives?.(fault) === false) return false
         const down = this.#nodes.filter((id) => !world.processes.has(id))
         return lab.areSpare?.(disks, viewsOf(world), down) ?? true
       },

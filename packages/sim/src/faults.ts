@@ -40,7 +40,7 @@ export interface Surroundings {
   /** The disks of another cluster, by node. */
   readonly foreign?: ReadonlyMap<NodeId, LooseDisk>
   /** Whether the cluster can do without all of these disks. */
-  readonly areSpare?: (disks: ReadonlySet<NodeId>) => boolean
+  readonly areSpare?: (disks: ReadonlySet<NodeId>, fault: Fault) => boolean
 }
 
 type Undo = () => void
@@ -275,7 +275,7 @@ export class Faults {
   #isSpare(fault: Fault): boolean {
     const id = 'node' in fault ? this.#id(fault.node) : undefined
     if (id === undefined) return false
-    return this.#around.areSpare?.(new Set([...this.#taken, id])) ?? true
+    return this.#around.areSpare?.(new Set([...this.#taken, id]), fault) ?? true
   }
 
   #id(name: string): NodeId | undefined {

@@ -19,7 +19,7 @@ export interface Evidence {
   readonly limit: string | undefined
   /** Clients whose operations did not end in time. */
   readonly unfinished: readonly NodeId[]
-  /** Whether drawn faults left the cluster without a quorum, so that the final reads may fail. */
+  /** Whether drawn faults left the cluster without a quorum, so that no progress is promised. */
   readonly hasLostQuorum?: boolean
 }
 
@@ -86,6 +86,7 @@ function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
     const text = `Client ${escaped} waits for something outside of the simulated world`
     return { is: 'unknown', by, text }
   }
+  if (evidence.hasLostQuorum === true) return undefined
   const ends = new Map(history.map(({ id, type }) => [id, type]))
   const asked = history.filter(({ type }) => type === 'invoke')
   if (unfinished.length > 0) {
@@ -97,7 +98,6 @@ function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
     if (waiting.length === 0) return { is: 'violated', by, ...said, step: steps - 1 }
     return { is: 'violated', by, ...said, operations: waiting.map(({ id }) => id) }
   }
-  if (evidence.hasLostQuorum === true) return undefined
   const reads = asked.filter(({ client }) => isOf(client, finalReaderId))
   const failed = reads.filter(({ id }) => ends.get(id) !== 'ok')
   if (failed.length > 0) {

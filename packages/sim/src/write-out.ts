@@ -27,7 +27,7 @@ export function writeOut<Config, Op, Value>(
     const knobs = { ...lab.knobs, ...work }
     resolved = {
       ...resolved,
-      work: lab.generate(knobs, nodes, (label) => draw(`work/${label}`)),
+      work: lab.generate(knobs, nodes, (label) => draw(`work/${label}`), resolved.config),
     }
   }
   if (!isProfile(faults)) return resolved

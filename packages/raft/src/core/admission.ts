@@ -1,6 +1,6 @@
 /**
- * Which messages of other nodes a node reads at all. What is refused here changes nothing, neither the term
- * nor a timer.
+ * Which messages of other nodes a node reads at all. What is refused here changes neither the term nor a
+ * timer.
  */
 import type { Context, NodeId } from '@lockstep/process'
 import { Leaps } from '@lockstep/process/replication'
@@ -9,9 +9,11 @@ import type { Founding } from './founding.ts'
 import type { Marking } from './marks.ts'
 import type { PeerMessage } from './messages.ts'
 import type { NodeState } from './node-state.ts'
+import type { PersistentState } from './persistent-state.ts'
 import type { Refusal } from './refusals.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
+import { SecondCluster } from './second-cluster.ts'
 import { isIntact } from './snapshot.ts'
 import { noIndex } from './term.ts'
 
@@ -40,11 +42,13 @@ export class Admission {
   /** The nodes of other clusters that were noted already. */
   readonly #noted = new Set<NodeId>()
   readonly #leaps: Leaps
+  readonly #secondCluster: SecondCluster
 
   constructor(
     context: Out,
     rules: Rules,
     parts: {
+      readonly persistent: PersistentState
       readonly founding: Founding
       readonly replication: Replication
       readonly state: NodeState
@@ -56,11 +60,18 @@ export class Admission {
     this.#replication = parts.replication
     this.#state = parts.state
     this.#leaps = new Leaps(context, rules)
+    this.#secondCluster = new SecondCluster(context, parts.persistent, parts.founding, parts.state)
+  }
+
+  /** @throws {Refusal} if the disk says that this node has bootstrapped a second cluster. */
+  checkCluster(): void {
+    this.#secondCluster.check()
   }
 
   /** Why a message is refused; `undefined` if it is not. */
   refusalOf(from: NodeId, message: PeerMessage): Refusal | undefined {
     if (this.#isUsual(from, message)) return undefined
+    this.#secondCluster.heard(from, message)
     if (!this.#mayHear(from, message)) return 'not a member'
     if (this.#isForeign(from, message)) return 'of another cluster'
     if (!this.#leaps.believes(message.term, this.#state.term)) return 'a leap in terms'

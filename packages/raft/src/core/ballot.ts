@@ -1,11 +1,10 @@
 import type { NodeId } from '@lockstep/process'
 import { type Groups, hasQuorum, majority } from '@lockstep/process/replication'
+import type { Rules } from './rules.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
-/** Decides whether votes elect a leader: the rule in `rules.ts`. */
-export interface Electing {
-  isElected(groups: Groups, disks: { get(voter: NodeId): VoterDisk | undefined }): boolean
-}
+/** Decides whether votes elect a leader. */
+export type Electing = Pick<Rules, 'isElected'>
 
 /**
  * The votes of one election. Each voter counts once in each of its groups. No other node counts.
@@ -16,8 +15,10 @@ export class Ballot {
   readonly refused: Set<NodeId> = new Set()
   readonly #groups: Groups
   readonly #rules: Electing
+  readonly #isIrreplaceable: boolean
 
-  constructor(groups: Groups, rules: Electing) {
+  constructor(groups: Groups, rules: Electing, isIrreplaceable: boolean = false) {
+    this.#isIrreplaceable = isIrreplaceable
     this.#groups = groups
     this.#rules = rules
   }
@@ -28,12 +29,17 @@ export class Ballot {
   }
 
   get isWon(): boolean {
-    return this.#rules.isElected(this.#groups, this.granted)
+    return this.#rules.isElected(this.#groups, this.granted, this.#isIrreplaceable)
   }
 
   /** Whether a majority granted its vote, and it does not count because of its disks. */
   get lacksDisks(): boolean {
     return !this.isWon && hasQuorum(this.#groups, (id) => this.granted.has(id))
+  }
+
+  /** Whether so many voters have blank disks that the others are no quorum. */
+  get hasLostQuorum(): boolean {
+    return !hasQuorum(this.#groups, (id) => this.granted.get(id) !== 'blank')
   }
 
   /** Whether too many voters refused: the others are no longer enough. */

@@ -79,7 +79,7 @@ export class Commitment {
     }
     this.#keepSettings()
     // The effect of older entries depends on settings, so no node may ever apply them again.
-    if (isUpgraded) this.#compaction.take(index, true)
+    if (isUpgraded || this.#compaction.isOfFormerCluster) this.#compaction.take(index, true)
     else if (this.#compaction.isDue) this.#compaction.take(this.#replication.baseBelow(index))
   }
 

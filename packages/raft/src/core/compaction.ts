@@ -80,6 +80,19 @@ export class Compaction {
   }
 
   /**
+   * Whether a newcomer would first get entries of the cluster from which this one was recovered. It would
+   * take them for its own cluster and refuse its leader, so a snapshot must replace them.
+   */
+  get isOfFormerCluster(): boolean {
+    const { log, applied } = this.#state
+    const first = log.base === noIndex ? log.at(asIndex(1))?.command : this.#snapshot
+    const oldest = first !== undefined && 'configuration' in first ? first.configuration : undefined
+    const { founding } = log.configuration
+    if (oldest?.founding === undefined || oldest.founding === founding) return false
+    return log.configurationAt(applied).founding === founding
+  }
+
+  /**
    * Takes a snapshot, and removes the log up to `base`. Writes the snapshot to the disk if enough
    * entries came since the last one, or if it `mustLast`.
    */

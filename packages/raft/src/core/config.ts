@@ -143,6 +143,15 @@ export interface RaftOptions extends Partial<RaftConfig> {
    * it.
    */
   readonly nodes: readonly NodeId[]
+  /**
+   * With `false`, this node never takes part in bootstrapping a cluster, even if its disk is empty. By
+   * default it does, so founders that all lost their disks can create a second cluster.
+   */
+  readonly bootstrap?: boolean
+  /**
+   * How long a node without a log waits for an existing cluster before it bootstraps one. 0 by default.
+   */
+  readonly bootstrapDelayMs?: Milliseconds
 }
 
 /** Defaults for a cluster in one place, with disks that sync in a few milliseconds. */
@@ -221,6 +230,8 @@ const fromZero = option.number({ min: 0 })
 /** All other settings are flags, or numbers of at least 1. */
 const rules: Partial<OptionRules<RaftOptions>> = {
   nodes: (nodes) => (Array.isArray(nodes) ? undefined : 'an array of names'),
+  bootstrap: option.flag,
+  bootstrapDelayMs: fromZero,
   reads: option.oneOf('index', 'lease', 'log'),
   electionTimeoutMinMs: fromZero,
   electionTimeoutMaxMs: fromZero,

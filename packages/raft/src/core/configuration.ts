@@ -56,7 +56,7 @@ export interface MembershipChange {
   readonly mode?: 'auto' | 'simple' | 'joint'
   /**
    * Also accepts voters that the leader does not hear, or that are far behind. The cluster may stop
-   * working.
+   * working. A change whose quorum needs a new node takes effect once that node has caught up.
    */
   readonly force?: boolean
 }
@@ -144,14 +144,6 @@ export function leave(joint: Configuration): Configuration {
 /**
  * The configuration that a change leads to, joint if it must be; a refusal if the change makes no
  * sense.
- *
- * Beyond the thesis: a third voter comes and goes by a joint configuration too. One of two voters may
- * lead with the vote of a blank disk (see `isElected` in `rules.ts`), so no node may count two voters
- * while others count three. Otherwise:
- *
- * 1. n1 is cut off, and knows only n1 and n2: it missed that n3 came, or has itself just removed n3.
- * 2. n2 and n3 commit entries, and n2 loses its disk.
- * 3. n1 returns, and leads with the vote of n2.
  */
 export function changed(
   from: Configuration,
@@ -177,10 +169,7 @@ export function changed(
     const text = 'a simple change takes one voter; make the change joint, or one after another'
     return refusal('several-voters', text)
   }
-  const isThirdVoter =
-    [from, to].every(({ voters }) => voters.length === 2 || voters.length === 3) &&
-    from.voters.length !== to.voters.length
-  const isDirect = mode === 'simple' || (mode === 'auto' && isSimple && !isThirdVoter)
+  const isDirect = isSimple && mode !== 'joint'
   return known(isDirect ? to : { ...to, outgoing: from.voters })
 }
 

@@ -11,6 +11,7 @@ import { type Groups, quorumIndex } from '@lockstep/process/replication'
 export class Contact {
   readonly #context: Pick<Context, 'id' | 'elapsed'>
   readonly #leastMs: Milliseconds
+  /** A start counts as a message of the leader, because the node may have heard one just before. */
   #leader: Milliseconds = 0
   readonly #answered = new Map<NodeId, Milliseconds>()
   /** When this leader first waited for each follower. */

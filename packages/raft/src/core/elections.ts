@@ -12,6 +12,8 @@ import type { RaftConfig } from './config.ts'
 import { isMember, isVoter, votersOf } from './configuration.ts'
 import type { Contact } from './contact.ts'
 import type { Founding } from './founding.ts'
+import type { LastLeader } from './last-leader.ts'
+import { markLostQuorum } from './lost-quorum.ts'
 import type { Marking } from './marks.ts'
 import type { PreVote, RequestPreVote, RequestVote, TimeoutNow, Vote } from './messages.ts'
 import type { NodeState } from './node-state.ts'
@@ -46,6 +48,7 @@ export class Elections {
   readonly #rules: Rules
   readonly #contact: Contact
   readonly #founding: Founding
+  readonly #lastLeader: LastLeader
   readonly #state: NodeState
   /** How long this node waits for a leader in its term; drawn anew for each term (§5.2). */
   #timeout: Milliseconds = 0
@@ -64,6 +67,7 @@ export class Elections {
     parts: {
       readonly contact: Contact
       readonly founding: Founding
+      readonly lastLeader: LastLeader
       readonly state: NodeState
     },
   ) {
@@ -72,6 +76,7 @@ export class Elections {
     this.#rules = rules
     this.#contact = parts.contact
     this.#founding = parts.founding
+    this.#lastLeader = parts.lastLeader
     this.#state = parts.state
   }
 
@@ -96,13 +101,15 @@ export class Elections {
   }
 
   /**
-   * Whether this node may ask for votes. A node without a vote may not, once that is settled.
+   * Whether this node may ask for votes. A blank disk may not. Nor may a node without a vote, once that is
+   * settled.
    *
    * Until then it may be the only node that can win: it has the entry that takes its vote away, and
    * nodes that vote by that entry may lack it (thesis §4.2.2).
    */
   get mayStand(): boolean {
     const { log, commit } = this.#state
+    if (this.#founding.ownDisk === 'blank') return false
     if (isVoter(log.configuration, this.#context.id)) return true
     const before = log.configurationIndex > commit ? log.configurationBefore : undefined
     return before !== undefined && isVoter(before, this.#context.id)
@@ -131,7 +138,7 @@ export class Elections {
    */
   askForPreVotes(isEarly: boolean): ElectionResult {
     this.#isEarly = isEarly
-    this.#ballot = new Ballot(this.#state.log.groups, this.#rules)
+    this.#ballot = this.#newBallot()
     const term = asTerm(this.#state.term + 1)
     this.#context.mark('asked for pre-votes', { term })
     const request: RequestPreVote = { type: 'RequestPreVote', term, ...this.#standing }
@@ -145,12 +152,16 @@ export class Elections {
    */
   askForVotes(votePosition: number, isTransfer: boolean): void {
     this.#votePosition = votePosition
-    this.#ballot = new Ballot(this.#state.log.groups, this.#rules)
+    this.#ballot = this.#newBallot()
     const { term } = this.#state
     this.#context.mark('started an election', { term })
     const asked: RequestVote = { type: 'RequestVote', term, ...this.#standing }
     const request = isTransfer || asked.lastIndex === noIndex ? { ...asked, isTransfer } : asked
     for (const id of this.#voters()) this.#context.sendOnceSynced(id, request)
+  }
+
+  #newBallot(): Ballot {
+    return new Ballot(this.#state.log.groups, this.#rules, this.#lastLeader.isIrreplaceable)
   }
 
   /** The votes did not come in time, or were not enough although they were a majority. */
@@ -159,8 +170,13 @@ export class Elections {
     if (role === 'candidate') this.#context.mark('ran out of votes in time', { term })
     const ballot = this.#ballot
     if (ballot?.lacksDisks !== true) return
-    const missing = votersOf(log.configuration).filter((id) => !ballot.granted.has(id))
-    this.#context.mark('needs all votes', { missing })
+    const voters = votersOf(log.configuration)
+    const lost = voters.filter((id) => ballot.granted.get(id) === 'blank')
+    if (ballot.hasLostQuorum && log.last > noIndex) return markLostQuorum(this.#context, lost)
+    // A bootstrap needs every voter, so a blank vote is missing there too.
+    const isMissing = (id: NodeId): boolean =>
+      !ballot.granted.has(id) || (log.last === noIndex && lost.includes(id))
+    this.#context.mark('needs all votes', { missing: voters.filter(isMissing) })
   }
 
   /** As a pre-candidate, counts an answer to the question that it asked in its term. */
@@ -177,7 +193,9 @@ export class Elections {
   ): ElectionResult {
     const ballot = this.#ballot
     if (ballot === undefined) return undefined
-    if (granted) ballot.granted.set(voter, disk ?? 'log')
+    // The first version names no disk. Whoever votes for a candidate without a log has none either.
+    if (granted)
+      ballot.granted.set(voter, disk ?? (this.#state.log.last > noIndex ? 'log' : 'founder'))
     else ballot.refused.add(voter)
     if (ballot.isWon) return 'won'
     if (!ballot.isLost) return undefined
@@ -208,6 +226,7 @@ export class Elections {
    * refuses rivals whose id sorts after its own. A pre-vote may be refused for any reason.
    */
   onRequestPreVote(from: NodeId, request: RequestPreVote): void {
+    if (this.#founding.defers(request)) return
     if (this.#hearsLeader()) return this.#context.mark('ignored a candidate', { candidate: from })
     const own = this.#state.term
     const isUpToDate = this.#isUpToDate(request)
@@ -262,7 +281,10 @@ export class Elections {
   votesFor(candidate: NodeId, request: RequestVote): boolean | undefined {
     const { term, votedFor } = this.#state
     const isNewTerm = request.term > term
-    const isUnwanted = isNewTerm && request.isTransfer !== true
+    if (this.#founding.defers(request)) return undefined
+    // A late response can raise the term of a node that has confirmed a lease.
+    const isUnwanted =
+      (isNewTerm || (this.#hasLeases && votedFor === undefined)) && request.isTransfer !== true
     if (isUnwanted && this.#keepsToLeader(candidate) && this.#hearsLeader()) {
       this.#context.mark('ignored a candidate', { candidate })
       return undefined
@@ -311,9 +333,18 @@ export class Elections {
     return this.#config.checkQuorum || !isMember(this.#state.log.configuration, candidate)
   }
 
+  /**
+   * Whether this node must assume that its leader is well. A lease holds even if the node has forgotten who
+   * leads, by a restart or a new term. A node without a log has confirmed none that its vote could break.
+   */
   #hearsLeader(): boolean {
-    const { role, leader } = this.#state
-    return role === 'leader' || (leader !== undefined && this.#contact.hearsLeader)
+    const { role, leader, log } = this.#state
+    const hasLeader = leader !== undefined || (this.#hasLeases && log.last > noIndex)
+    return role === 'leader' || (hasLeader && this.#contact.hearsLeader)
+  }
+
+  get #hasLeases(): boolean {
+    return !this.#rules.mayForgetLeader(this.#config.reads)
   }
 
   #isUpToDate({ lastTerm, lastIndex }: RequestVote | RequestPreVote): boolean {

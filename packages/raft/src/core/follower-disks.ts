@@ -1,10 +1,21 @@
+/**
+ * The leader's side of the rule for lost disks (`mayTeach` in `rules.ts`). The follower enforces the rule: a
+ * blank disk refuses every append until the leader admits it. So the leader replicates to all followers alike.
+ *
+ * ```
+ * leader                                  follower with an empty disk
+ * AppendEntries                       ->  refuses, and names its disk
+ * appends entry 8, which others commit
+ * AppendEntries, until 8, that disk   ->  takes the log, and votes again once it has entry 8
+ * ```
+ */
 import type { NodeId } from '@lockstep/process'
-import type { AppendResult } from './messages.ts'
-import type { LogIndex } from './term.ts'
+import type { AppendEntries, AppendResult } from './messages.ts'
+import { type LogIndex, noIndex } from './term.ts'
 
 /** What a leader heard of a follower that refuses its log. */
 export interface Refused {
-  /** Whether the follower says that it lost its disk, or is new, and this cannot be old news. */
+  /** Whether the follower has a blank disk that this leader has not seen before. */
   readonly isBlank: boolean
   /** Whether this leader added the follower, and has had no answer with entries since. */
   readonly isNew: boolean
@@ -12,64 +23,78 @@ export interface Refused {
   readonly denials: number
 }
 
-/** The followers whose disks lost entries, as far as their leader knows. */
+/** The fields of a message that admit a blank disk. */
+export type DiskAdmission = Pick<AppendEntries, 'until' | 'disk'>
+
+type Failure = AppendResult & { readonly success: false }
+
+/** The last blank disk that a follower reported. */
+interface BlankDisk {
+  /** `undefined` if the follower runs an older version, which has no disk ids. */
+  readonly id: number | undefined
+  /** The first entry that the leader appended after it saw this disk. */
+  readonly until: LogIndex
+  state: 'waiting' | 'admitted' | 'caught up'
+}
+
+const noAdmission: DiskAdmission = { until: undefined }
+
+/** The disks of a leader's followers, as far as the leader knows. */
 export class FollowerDisks {
   readonly #new = new Set<NodeId>()
-  /** The followers that get nothing yet, each with the first entry after the leader knew of the loss. */
-  readonly #lost = new Map<NodeId, LogIndex>()
-  /** The followers that learn again, each with the entry that they need before they are whole. */
-  readonly #learning = new Map<NodeId, LogIndex>()
+  readonly #blank = new Map<NodeId, BlankDisk>()
   /** The followers that refuse what they had acknowledged, since how many heartbeats. */
   readonly #denials = new Map<NodeId, number>()
   /** The followers whose refusal was counted since the last heartbeat. */
   readonly #counted = new Set<NodeId>()
 
-  /** Forgets everything: this node leads no more, or a follower begins anew. */
+  /** Forgets everything: this node no longer leads, or a follower is added. */
   forget(follower?: NodeId): void {
-    for (const notes of [this.#new, this.#lost, this.#learning, this.#denials, this.#counted]) {
+    for (const notes of [this.#new, this.#blank, this.#denials, this.#counted]) {
       if (follower === undefined) notes.clear()
       else notes.delete(follower)
     }
   }
 
-  /** This leader added a follower. An empty disk is no news there. */
+  /** This leader added a follower, so an empty disk is expected there. */
   added(follower: NodeId): void {
     this.#new.add(follower)
   }
 
-  /**
-   * A new follower has no log. It may have been a member before, so it is whole only with the entry
-   * `addedAt`, which added it. Otherwise:
-   *
-   * 1. n2 and n3 commit that n3 is the only voter. n1 is cut off, and still knows three voters.
-   * 2. n2 loses its disk, and n3 adds it again. n2 gets the first few entries.
-   * 3. n2 votes for n1, whose log is longer. n1 leads beside n3.
-   */
-  cameEmpty(follower: NodeId, addedAt: LogIndex): void {
-    if (!this.#learning.has(follower)) this.#learning.set(follower, addedAt)
+  /** A follower lost entries. If its disk is blank, it waits for `until`, which the leader appends now. */
+  lose(follower: NodeId, result: Failure, until: LogIndex): void {
+    this.#denials.delete(follower)
+    if (result.isBlank !== true) return
+    this.#blank.set(follower, { id: diskIn(result), until, state: 'waiting' })
   }
 
-  /** A follower lost entries. `next` is the entry that the leader appends now. */
-  lose(follower: NodeId, next: LogIndex): void {
-    this.forget(follower)
-    this.#lost.set(follower, next)
+  /** The entry whose commit a follower's blank disk waits for; `undefined` if it does not wait. */
+  awaitedBy(follower: NodeId): LogIndex | undefined {
+    const disk = this.#blank.get(follower)
+    return disk?.state === 'waiting' ? disk.until : undefined
   }
 
-  /** The first entry after the leader knew that the follower had lost entries; `undefined` if it has not. */
-  lostAt(follower: NodeId): LogIndex | undefined {
-    return this.#lost.size === 0 ? undefined : this.#lost.get(follower)
+  /** Whether a follower reported a blank disk, and has not caught up since. */
+  isCatchingUp(follower: NodeId): boolean {
+    return (this.#blank.get(follower)?.state ?? 'caught up') !== 'caught up'
   }
 
-  /** A follower learns the log again. It is whole once it has the entry `until`. */
-  teach(follower: NodeId, until: LogIndex): void {
-    this.forget(follower)
-    this.#new.add(follower)
-    this.#learning.set(follower, until)
+  /** Whether this leader added a follower, which has acknowledged no entry yet. */
+  isNew(follower: NodeId): boolean {
+    return this.#new.has(follower)
   }
 
-  /** The entry that a follower needs before it is whole again; `undefined` if it is. */
-  untilOf(follower: NodeId): LogIndex | undefined {
-    return this.#learning.size === 0 ? undefined : this.#learning.get(follower)
+  /** The disk that waits may take the log from now on. */
+  admit(follower: NodeId): void {
+    const disk = this.#blank.get(follower)
+    if (disk !== undefined) disk.state = 'admitted'
+  }
+
+  /** What messages to a follower say about its disk. Older versions refuse the field `disk`. */
+  admissionOf(follower: NodeId): DiskAdmission {
+    const disk = this.#blank.size === 0 ? undefined : this.#blank.get(follower)
+    if (disk?.state !== 'admitted') return noAdmission
+    return disk.id === undefined ? { until: disk.until } : { until: disk.until, disk: disk.id }
   }
 
   /** A heartbeat interval went by. */
@@ -81,24 +106,31 @@ export class FollowerDisks {
   acknowledged(follower: NodeId, match: LogIndex): void {
     if (this.#denials.size > 0) this.#denials.delete(follower)
     if (this.#new.size > 0 && match > 0) this.#new.delete(follower)
-    if (match >= (this.untilOf(follower) ?? Number.POSITIVE_INFINITY))
-      this.#learning.delete(follower)
+    const disk = this.#blank.size === 0 ? undefined : this.#blank.get(follower)
+    if (disk !== undefined && match >= disk.until) disk.state = 'caught up'
   }
 
   /** A follower refused an append. Copies of one refusal count once. */
-  refused(
-    follower: NodeId,
-    match: LogIndex,
-    { rejected, hintIndex, isBlank = false }: AppendResult & { readonly success: false },
-  ): Refused {
+  refused(follower: NodeId, match: LogIndex, result: Failure): Refused {
     let denials = this.#denials.get(follower) ?? 0
-    if (match > 0 && rejected <= match && !this.#counted.has(follower)) {
+    if (match > 0 && result.rejected <= match && !this.#counted.has(follower)) {
       this.#counted.add(follower)
       this.#denials.set(follower, ++denials)
     }
-    const isNew = this.#new.has(follower) || this.#learning.has(follower)
-    // A refusal from the time when the follower was learning may arrive after it has caught up.
-    const isNews = match === 0 || (hintIndex === 0 && rejected > match)
-    return { isBlank: isBlank && isNews, isNew, denials }
+    const isBlank = result.isBlank === true && this.#isUnseen(follower, match, result)
+    return { isBlank, isNew: this.#new.has(follower), denials }
   }
+
+  /** A refusal can arrive after its disk has caught up. Without an id, only its indexes tell. */
+  #isUnseen(follower: NodeId, match: LogIndex, result: Failure): boolean {
+    const id = diskIn(result)
+    if (id !== undefined) return id !== this.#blank.get(follower)?.id
+    if (match === noIndex) return !this.isCatchingUp(follower)
+    return result.hintIndex === noIndex && result.rejected > match
+  }
+}
+
+/** The id of the blank disk that refuses (see `hintTerm` in `messages.ts`). */
+function diskIn({ isBlank, hintIndex, hintTerm }: Failure): number | undefined {
+  return isBlank === true && hintIndex === noIndex && hintTerm > 0 ? hintTerm : undefined
 }

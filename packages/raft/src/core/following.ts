@@ -2,9 +2,9 @@
  * Following a leader: a follower checks entries (§5.3) and snapshots (§7) against its log before it
  * takes them. It answers once they are on its disk.
  */
-import { assert, type NodeId } from '@lockstep/process'
+import { assert, type Context, type NodeId } from '@lockstep/process'
 import type { Commitment } from './commitment.ts'
-import type { Founding } from './founding.ts'
+import { type Founding, unnumbered } from './founding.ts'
 import type { Marking } from './marks.ts'
 import type { Membership } from './membership.ts'
 import type {
@@ -18,20 +18,26 @@ import type {
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import type { Rules } from './rules.ts'
-import { asIndex, type LogIndex, noIndex, noTerm } from './term.ts'
+import { asIndex, asTerm, type LogIndex, noIndex, noTerm } from './term.ts'
+
+type Out = Pick<Context, 'random'> & Marking
+
+const diskIdMax = 2 ** 48
 
 /** The part of a follower that changes its log as the leader says. */
 export class Following {
-  readonly #context: Marking
+  readonly #context: Out
   readonly #rules: Rules
   readonly #persistent: PersistentState
   readonly #commitment: Commitment
   readonly #membership: Membership
   readonly #founding: Founding
   readonly #state: NodeState
+  /** The id of this blank disk. After a restart it has another one, and the leader admits it again. */
+  #diskId: number | undefined
 
   constructor(
-    context: Marking,
+    context: Out,
     rules: Rules,
     parts: {
       readonly persistent: PersistentState
@@ -58,13 +64,18 @@ export class Following {
     from: NodeId,
     sent: FromLeader,
   ): AppendResult | SnapshotResult | LeaderConfirmed | undefined {
-    if (sent.type !== 'ConfirmLeader' && sent.until !== undefined && sent.term === this.#state.term)
-      this.#persistent.learn(sent.until)
+    if (sent.type !== 'ConfirmLeader' && sent.term === this.#state.term) this.#takeAdmission(sent)
     if (sent.type === 'AppendEntries') return this.#onAppendEntries(from, sent)
     if (sent.type === 'InstallSnapshot') return this.#onInstallSnapshot(from, sent)
     const { term, log } = this.#state
     const confirms = this.#rules.mayConfirm(sent.term, term, log.last)
     return { type: 'LeaderConfirmed', term, round: confirms ? sent.round : 0 }
+  }
+
+  /** An admission counts only for the disk that it names. A leader of an older version names none. */
+  #takeAdmission({ until, disk }: AppendEntries | InstallSnapshot): void {
+    if (until === undefined || (disk !== undefined && disk !== this.#diskId)) return
+    this.#persistent.admit(until)
   }
 
   /**
@@ -73,8 +84,7 @@ export class Following {
   #onAppendEntries(from: NodeId, sent: AppendEntries): AppendResult | undefined {
     const { log, term, commit } = this.#state
     if (sent.term < term) return this.#rejects(sent)
-    if (sent.prevIndex === noIndex && !this.#mayTake(sent.founding, sent.until))
-      return this.#refusesAsBlank(noIndex)
+    if (!this.#mayTake(sent.founding, sent.prevIndex)) return this.#refusesAsBlank(sent.prevIndex)
     const end = asIndex(sent.prevIndex + sent.entries.length)
     if (end <= commit) return this.#matches(commit)
     const append = behind(log.base, sent)
@@ -94,8 +104,8 @@ export class Following {
     const { log, term, commit } = this.#state
     const { index, lastTerm } = chunk
     const isOld = chunk.term < term
-    if (!isOld && !this.#mayTake(chunk.configuration.founding, chunk.until))
-      return this.#refusesAsBlank(index)
+    const founding = chunk.configuration.founding ?? (chunk.limits && unnumbered)
+    if (!isOld && !this.#mayTake(founding, noIndex)) return this.#refusesAsBlank(index)
     const isInLog = log.termAt(index) === lastTerm
     if (isOld || this.#rules.needsSnapshot(index, commit, isInLog)) {
       const received = isOld ? 0 : this.#commitment.install(from, chunk)
@@ -104,17 +114,22 @@ export class Following {
     return this.#matches(this.#state.commit)
   }
 
-  /** Whether this node takes the beginning of a log. Without a founding, a founder looks like a lost disk. */
-  #mayTake(founding: number | undefined, until: LogIndex | undefined): boolean {
-    if (this.#state.log.last > noIndex || founding === undefined) return true
-    return this.#rules.mayBeginLog(
-      this.#founding.diskFor({ lastIndex: asIndex(1), founding }),
-      until,
-    )
+  /**
+   * Whether this node takes what follows `prevIndex`. A leader of the first version names no founding and
+   * admits nobody, so the start of its log is always taken.
+   */
+  #mayTake(founding: number | undefined, prevIndex: LogIndex): boolean {
+    if (this.#state.log.last > noIndex) return true
+    if (founding === undefined && prevIndex === noIndex) return true
+    const disk = this.#founding.diskFor({ lastIndex: asIndex(1), founding })
+    if (this.#rules.mayBeginLog(disk, this.#persistent.until)) return true
+    this.#persistent.join()
+    return false
   }
 
   #refusesAsBlank(rejected: LogIndex): AppendResult {
-    const hint = { rejected, hintIndex: noIndex, hintTerm: noTerm }
+    this.#diskId ??= 1 + Math.floor(diskIdMax * this.#context.random('disk'))
+    const hint = { rejected, hintIndex: noIndex, hintTerm: asTerm(this.#diskId) }
     return { type: 'AppendResult', term: this.#state.term, success: false, ...hint, isBlank: true }
   }
 
@@ -140,10 +155,7 @@ export class Following {
     const hintTerm = log.termAt(hintIndex) ?? noTerm
     const hint = { rejected: prevIndex, hintIndex, hintTerm }
     const result = { type: 'AppendResult', term, success: false, ...hint } as const
-    const disk = this.#founding.diskFor({ lastIndex: prevIndex, founding })
-    const isBlank = disk === 'blank'
-    const mustSay = isBlank || (hintIndex === noIndex && founding !== undefined)
-    return mustSay ? { ...result, isBlank } : result
+    return hintIndex === noIndex && founding !== undefined ? { ...result, isBlank: false } : result
   }
 
   /**

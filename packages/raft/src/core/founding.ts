@@ -5,37 +5,76 @@
  * number is a part of every configuration, so it is in each log and in each snapshot. Two clusters with
  * the same name and the same nodes have different numbers.
  */
-import type { Context } from '@lockstep/process'
+import type { Context, Milliseconds } from '@lockstep/process'
 import { drawFounding } from '@lockstep/process/replication'
 import type { Command } from './command.ts'
+import type { RaftOptions } from './config.ts'
 import type { ReplicaLimits } from './limits.ts'
-import type { Vote } from './messages.ts'
+import type { RequestVote, Vote } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import { type LogIndex, noIndex } from './term.ts'
 import { logVersion } from './versions.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
+/**
+ * What the leader of a cluster without a number sends in its place. The first version drew none, and never
+ * admits a disk. So followers wait for an admission only once that version is gone, and the log has limits.
+ */
+export const unnumbered = 1
+
+type Out = Pick<Context, 'id' | 'random' | 'elapsed'>
+
 /** The founding that one node belongs to, or would begin. */
 export class Founding {
-  readonly #context: Pick<Context, 'random'>
+  readonly #context: Out
+  readonly #options: RaftOptions
   readonly #state: NodeState
   readonly #persistent: PersistentState
   readonly #limits: ReplicaLimits
   #drawn: number | undefined
+  /** When a candidate of an existing cluster last asked this node, which has no log. */
+  #askedAt: Milliseconds = 0
   /** The oldest version of the log among the nodes that voted for this founding. */
   #version: number = logVersion
 
   constructor(
-    context: Pick<Context, 'random'>,
-    state: NodeState,
-    persistent: PersistentState,
-    limits: ReplicaLimits,
+    context: Out,
+    options: RaftOptions,
+    parts: {
+      readonly persistent: PersistentState
+      readonly limits: ReplicaLimits
+      readonly state: NodeState
+    },
   ) {
-    this.#limits = limits
     this.#context = context
-    this.#state = state
-    this.#persistent = persistent
+    this.#options = options
+    this.#limits = parts.limits
+    this.#state = parts.state
+    this.#persistent = parts.persistent
+  }
+
+  /** Whether this node would bootstrap a cluster if it started with an empty disk. */
+  get isFounder(): boolean {
+    const { bootstrap, nodes } = this.#options
+    return bootstrap !== false && nodes.includes(this.#context.id)
+  }
+
+  /** Whether this node has no log, and gives an existing cluster time to reach it before it bootstraps. */
+  get isDelayed(): boolean {
+    const { bootstrapDelayMs = 0 } = this.#options
+    const waitedMs = this.#context.elapsed() - this.#askedAt
+    return this.#state.log.last === noIndex && waitedMs < bootstrapDelayMs
+  }
+
+  /**
+   * Whether this node leaves a candidate's request to bootstrap unanswered for now. A candidate with a log
+   * makes it wait longer, because that cluster may soon have a leader.
+   */
+  defers({ lastIndex }: { readonly lastIndex: LogIndex }): boolean {
+    if (!this.isDelayed) return false
+    if (lastIndex > noIndex) this.#askedAt = this.#context.elapsed()
+    return lastIndex === noIndex
   }
 
   /** The cluster of this node; `undefined` before its first entry. */
@@ -67,6 +106,12 @@ export class Founding {
     }
   }
 
+  /** The founding that this node supports by its vote for a candidate; `undefined` if there is none. */
+  supportedBy(request: Pick<RequestVote, 'lastIndex' | 'founding'>): number | undefined {
+    const isFounding = request.lastIndex === noIndex && this.diskFor(request) === 'founder'
+    return isFounding ? request.founding : undefined
+  }
+
   /** What this node's disk holds when it votes for itself. */
   get ownDisk(): VoterDisk {
     const { last: lastIndex } = this.#state.log
@@ -83,7 +128,9 @@ export class Founding {
   }): VoterDisk {
     if (this.#persistent.isWhole) return 'log'
     if (this.#state.log.last > noIndex) return 'blank'
-    const isFounder = founding !== undefined && this.#persistent.foundings.includes(founding)
-    return lastIndex === noIndex || isFounder ? 'founder' : 'blank'
+    const { foundings, joins } = this.#persistent
+    if (lastIndex === noIndex)
+      return this.#options.bootstrap === false || joins ? 'blank' : 'founder'
+    return founding !== undefined && foundings.includes(founding) ? 'founder' : 'blank'
   }
 }

@@ -69,13 +69,19 @@ export class LeadershipTransfer {
     this.#movedAt = this.#context.elapsed()
   }
 
-  /** Begins a transfer, or turns to another follower. Returns `false` if there is no such voter. */
+  /**
+   * Begins a transfer, or turns to another follower. The leader's own name calls it off. Returns `false` if
+   * there is no such voter.
+   */
   begin(to: NodeId): boolean {
+    if (to === this.#context.id) this.close()
+    if (to === this.#context.id || to === this.#target) return true
     if (this.#replication.follower(to) === undefined) return false
     if (!isVoter(this.#state.log.configuration, to)) return false
     this.#target = to
     this.#context.setTimer(transferTimer, this.#config.electionTimeoutMaxMs)
     this.#context.mark('began a leadership transfer', { to })
+    this.advance(to)
     return true
   }
 
@@ -173,7 +179,10 @@ export class LeadershipTransfer {
   #successors(): readonly Progress[] {
     const { configuration } = this.#state.log
     return this.#replication.followers
-      .filter(({ id }) => isVoter(configuration, id) && this.#contact.hears(id))
+      .filter(
+        ({ id }) =>
+          isVoter(configuration, id) && this.#contact.hears(id) && !this.#replication.isBlank(id),
+      )
       .sort((a, b) => b.match - a.match)
   }
 }

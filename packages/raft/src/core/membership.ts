@@ -16,6 +16,10 @@
  * Leaders of different terms may not know each other's configurations, so this order may be broken
  * between terms. Therefore a leader first commits an entry of its own term, which ends every other
  * configuration (Ongaro's correction of 2015).
+ *
+ * A blank disk counts in no quorum. A configuration that needs one could commit nothing, and so never
+ * admit it. Therefore the leader holds a change back until a quorum of the future voters has caught up, and
+ * sends them the log meanwhile (thesis §4.2.1).
  */
 import type { Context, NodeId } from '@lockstep/process'
 import { hasQuorum } from '@lockstep/process/replication'
@@ -35,6 +39,7 @@ import {
   refusal,
 } from './configuration.ts'
 import type { Contact } from './contact.ts'
+import type { LastLeader } from './last-leader.ts'
 import type { Marking } from './marks.ts'
 import type { NodeState } from './node-state.ts'
 import type { Replication } from './replication.ts'
@@ -57,10 +62,12 @@ export class Membership {
   readonly #config: RaftConfig
   readonly #rules: Rules
   readonly #contact: Contact
+  readonly #lastLeader: LastLeader
   readonly #replication: Replication
   readonly #state: NodeState
   /** The newest configuration that this leader saw committed. */
   #settled: LogIndex | undefined
+  #planned: Configuration | undefined
 
   constructor(
     context: Out,
@@ -68,6 +75,7 @@ export class Membership {
     rules: Rules,
     parts: {
       readonly contact: Contact
+      readonly lastLeader: LastLeader
       readonly replication: Replication
       readonly state: NodeState
     },
@@ -77,17 +85,25 @@ export class Membership {
     this.#rules = rules
     this.#contact = parts.contact
     this.#replication = parts.replication
+    this.#lastLeader = parts.lastLeader
     this.#state = parts.state
   }
 
   /** This node leads from now on. */
   lead(): void {
     this.#settled = undefined
+    this.#planned = undefined
+  }
+
+  /** The configuration that this leader has accepted and not appended yet. */
+  get planned(): Configuration | undefined {
+    return this.#state.role === 'leader' ? this.#planned : undefined
   }
 
   /**
    * The nodes that get the log: the members, and until the newest configuration is committed also the
-   * members before it. So a removed node learns of its removal and starts no election.
+   * members before it. So a removed node learns of its removal and starts no election. The members of a
+   * planned configuration get it too.
    */
   get receivers(): readonly NodeId[] {
     const { log, commit } = this.#state
@@ -96,19 +112,43 @@ export class Membership {
     if (configurationBefore !== undefined && configurationIndex > commit) {
       for (const id of membersOf(configurationBefore)) members.add(id)
     }
+    if (this.#planned !== undefined) for (const id of membersOf(this.#planned)) members.add(id)
     members.delete(this.#context.id)
     return [...members]
   }
 
-  /** The configuration to append for a change, or the reason for a refusal. */
-  plan(change: MembershipChange): Configuration | ChangeRefusal {
+  /** Accepts a change in place of one that is held back, or returns the reason for a refusal. */
+  plan(change: MembershipChange): ChangeRefusal | undefined {
     const to = this.#plan(change)
-    if ('code' in to) this.#context.mark('refused a change', to)
-    else {
-      const promoted = change.steps.filter(({ type }) => type === 'promote').map(({ id }) => id)
-      if (promoted.length > 0) this.#context.mark('promoted a learner', { promoted })
+    if ('code' in to) {
+      this.#context.mark('refused a change', to)
+      return to
     }
+    this.#planned = to
+    const behind = this.#awaitedFor(to)
+    if (behind.length === 0) return undefined
+    this.#context.mark('held a change back', { behind })
+    this.#replication.setFollowers(this.receivers, true)
+    this.#replication.beat()
+    return undefined
+  }
+
+  /** The planned configuration, once it may be appended. */
+  takePlanned(): Configuration | undefined {
+    const to = this.planned
+    if (to === undefined || this.#awaitedFor(to).length > 0 || !this.#lastLeader.release())
+      return undefined
+    this.#planned = undefined
+    const promoted = this.#state.log.configuration.learners.filter((id) => to.voters.includes(id))
+    if (promoted.length > 0) this.#context.mark('promoted a learner', { promoted })
     return to
+  }
+
+  /** The future voters that have not caught up; none if the others are a quorum. */
+  #awaitedFor({ voters }: Configuration): readonly NodeId[] {
+    const counts = (id: NodeId): boolean =>
+      id === this.#context.id || this.#replication.hasCaughtUp(id)
+    return hasQuorum([voters], counts) ? [] : voters.filter((id) => !counts(id))
   }
 
   /**
@@ -125,8 +165,9 @@ export class Membership {
     }
   }
 
-  /** What the leader must do, if the newest configuration was committed since the last call. */
+  /** The leader committed entries. Returns what it must do if the newest configuration is among them. */
   settle(): Settled | undefined {
+    if (this.#planned === undefined) this.#lastLeader.committed()
     const { configuration, configurationIndex } = this.#state.log
     if (configurationIndex === this.#settled) return undefined
     if (!this.#rules.isSettled(configurationIndex, this.#state.commit)) return undefined
@@ -161,7 +202,7 @@ export class Membership {
    */
   #unheard(to: Configuration): ChangeRefusal | undefined {
     const isHeard = (id: NodeId): boolean =>
-      id === this.#context.id || (this.#contact.hears(id) && !this.#replication.hasLost(id))
+      id === this.#context.id || (this.#contact.hears(id) && !this.#replication.isBlank(id))
     if (hasQuorum(groupsOf(to), isHeard)) return undefined
     const silent = to.voters.filter((id) => !isHeard(id)).join(', ')
     const text = `too few of the voters would be heard: not ${silent}; start them, add new ones as learners first, or force it`

@@ -79,8 +79,10 @@ export interface AppendEntries {
   readonly commit: LogIndex
   /** The cluster of the leader. */
   readonly founding?: number | undefined
-  /** The follower lost its disk. Its vote counts as one without a log until it has this entry. */
+  /** Admits the follower's blank disk. It may take the log, and votes again once it has this entry. */
   readonly until?: LogIndex | undefined
+  /** The id of the disk that `until` admits. Older versions neither name nor read one. */
+  readonly disk?: number
 }
 
 /** The answer to `AppendEntries`, in the follower's term. */
@@ -102,10 +104,14 @@ export type AppendResult =
        * The follower's last entry that may match: at or before `rejected`, and of no later term.
        */
       readonly hintIndex: LogIndex
+      /**
+       * The term of that entry. A blank disk has no entry, and puts its id here: older versions refuse
+       * unknown fields, and ignore this one where `hintIndex` is 0.
+       */
       readonly hintTerm: Term
       /**
-       * The follower lost its disk and has not learned the log again, or the follower is new. It is
-       * always given where `hintIndex` is 0, except by older versions.
+       * The follower's disk is blank, and no leader has admitted it. It is always given where `hintIndex`
+       * is 0, except by the first version.
        */
       readonly isBlank?: boolean
     }
@@ -119,6 +125,7 @@ export interface InstallSnapshot extends Chunk {
   readonly term: Term
   /** As in `AppendEntries`. */
   readonly until?: LogIndex | undefined
+  readonly disk?: number
 }
 
 /**

@@ -25,8 +25,7 @@ import { type RaftView, viewOf } from './view.ts'
  * The world must guarantee, besides the contract of `Context`:
  * - `start` comes first, with what the disk kept: at least everything up to the last `synced`;
  * - `sendOnceSynced` holds a message back until everything appended before it is durable;
- * - a node whose disk was lost comes back with an empty one, and not with an old copy. A majority of the
- *   others has kept theirs.
+ * - a node whose disk was lost comes back with an empty one, and not with an old copy.
  */
 export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly id: NodeId
@@ -38,7 +37,11 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly #stopping: Stopping
   readonly #upgrade: Upgrade
   #located:
-    | { readonly by: Configuration; readonly addresses: ReadonlyMap<NodeId, string> }
+    | {
+        readonly by: Configuration
+        readonly before: Configuration | undefined
+        readonly addresses: ReadonlyMap<NodeId, string>
+      }
     | undefined
 
   constructor(
@@ -59,11 +62,13 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
 
   /** The addresses in the log. The members before the last change must still hear of that change. */
   get addresses(): ReadonlyMap<NodeId, string> {
-    const { log } = this.raft
-    if (this.#located?.by !== log.configuration) {
-      const all = [...(log.configurationBefore?.addresses ?? []), ...log.configuration.addresses]
+    const { log, planned } = this.raft
+    const by = planned ?? log.configuration
+    const before = planned === undefined ? log.configurationBefore : log.configuration
+    if (this.#located?.by !== by || this.#located.before !== before) {
+      const all = [...(before?.addresses ?? []), ...by.addresses]
       const addresses = new Map(all.map(({ id, address }) => [id, address]))
-      this.#located = { by: log.configuration, addresses }
+      this.#located = { by, before, addresses }
     }
     return this.#located.addresses
   }

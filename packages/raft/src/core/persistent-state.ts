@@ -17,8 +17,16 @@ export type WalEntry =
       readonly foundings?: readonly number[]
       /** The node whose disk this is. No other node may use it. */
       readonly node?: NodeId
-      /** This node lost its disk. Until it has this entry, it votes as a node without a log. */
+      /** A leader admitted this disk when it was blank. Its vote counts once it has this entry. */
       readonly until?: LogIndex
+      /** This node has no log, and has met the leader of an existing cluster. So it bootstraps none. */
+      readonly joins?: true
+      /** This node led two voters under a committed configuration, and has voted for no other node since. */
+      readonly wasLastLeader?: true
+      /** The leader of another cluster, which has this node as a member. This node must not serve. */
+      readonly rival?: NodeId
+      /** The cluster that an operator gave up, to recover from this disk. */
+      readonly former?: number
       /** The settings under which this node applies the entries of an older version. */
       readonly settings?: ReplicaLimits
     }
@@ -48,8 +56,14 @@ export class PersistentState {
   #votedFor: NodeId | undefined
   #foundings: readonly number[] = []
   #until: LogIndex = noIndex
+  #joins = false
+  #wasLastLeader = false
+  #rival: NodeId | undefined
+  #former: number | undefined
   #settings: ReplicaLimits | undefined
   #end = 0
+  /** The position of the last vote that is not on disk yet. */
+  #unsyncedVote: number | undefined
 
   constructor(context: DiskContext, log: Log) {
     this.#context = context
@@ -72,6 +86,36 @@ export class PersistentState {
   /** The settings under which this node first applied entries of an older version, if it ever did. */
   get settings(): ReplicaLimits | undefined {
     return this.#settings
+  }
+
+  /** The entry that this disk needs before its vote counts; `undefined` unless a leader has admitted it. */
+  get until(): LogIndex | undefined {
+    return this.#until === noIndex ? undefined : this.#until
+  }
+
+  /** Whether this node met an existing cluster while it had no log. */
+  get joins(): boolean {
+    return this.#joins || this.#until > noIndex
+  }
+
+  /** Whether this node led two voters under a committed configuration, and voted for no other node since. */
+  get wasLastLeader(): boolean {
+    return this.#wasLastLeader
+  }
+
+  /** Whether the last vote record is on disk. */
+  get isVoteSynced(): boolean {
+    return this.#unsyncedVote === undefined
+  }
+
+  /** The leader of another cluster that has this node as a member. */
+  get rival(): NodeId | undefined {
+    return this.#rival
+  }
+
+  /** The cluster that was given up when this disk was recovered. */
+  get former(): number | undefined {
+    return this.#former
   }
 
   /** Whether this node has a log, and lost no entry that it ever acknowledged. */
@@ -101,6 +145,10 @@ export class PersistentState {
         this.#votedFor = record.votedFor ?? undefined
         this.#foundings = record.foundings ?? []
         this.#until = record.until ?? noIndex
+        this.#joins = record.joins ?? false
+        this.#wasLastLeader = record.wasLastLeader ?? false
+        this.#rival = record.rival
+        this.#former = record.former
         this.#settings = record.settings
       } else if (!isKnownEntry(record)) throw this.#newer()
       else if (record.index > this.#log.base) {
@@ -113,6 +161,12 @@ export class PersistentState {
     this.#log.synced(this.#end - 1)
   }
 
+  /** Everything that was written up to `position` is on disk. */
+  synced(position: number): void {
+    this.#log.synced(position)
+    if (position >= (this.#unsyncedVote ?? 0)) this.#unsyncedVote = undefined
+  }
+
   /**
    * Writes a new term or vote down, and returns its position. A vote for a candidate without a log is a
    * vote for the founding of a cluster.
@@ -120,14 +174,42 @@ export class PersistentState {
   adopt(term: Term, votedFor: NodeId | undefined, founding?: number): number {
     this.#term = term
     this.#votedFor = votedFor
+    if (votedFor !== undefined && votedFor !== this.#context.id) this.#wasLastLeader = false
     if (founding !== undefined && !this.#foundings.includes(founding)) {
       this.#foundings = [...this.#foundings, founding].slice(-foundingsMax)
     }
     return this.writeVote()
   }
 
-  /** The leader says that this node lost its disk, and which entry it needs before it votes like others. */
-  learn(until: LogIndex): void {
+  /** This node has no log, and has met the leader of an existing cluster. */
+  join(): void {
+    if (this.#joins) return
+    this.#joins = true
+    this.writeVote()
+  }
+
+  setLastLeader(wasLastLeader: boolean): void {
+    if (wasLastLeader === this.#wasLastLeader) return
+    this.#wasLastLeader = wasLastLeader
+    this.writeVote()
+  }
+
+  /** The leader of another cluster has this node as a member. */
+  yieldTo(rival: NodeId): void {
+    this.#rival = rival
+    this.writeVote()
+  }
+
+  /** An operator gives a cluster up, and keeps this disk. The next vote writes that down. */
+  abandon(former: number | undefined): void {
+    this.#former = former
+    this.#rival = undefined
+    this.#wasLastLeader = false
+    this.#until = noIndex
+  }
+
+  /** A leader admits this blank disk, and names the entry that it needs before its vote counts. */
+  admit(until: LogIndex): void {
     if (until === this.#until) return
     this.#until = until
     this.writeVote()
@@ -145,12 +227,17 @@ export class PersistentState {
     const { id: node } = this.#context
     const vote = { type: 'vote', term: this.#term, votedFor: this.#votedFor ?? null, node } as const
     const foundings = this.#log.last === noIndex ? this.#foundings : []
-    return this.#write({
+    this.#unsyncedVote = this.#write({
       ...vote,
+      ...(this.#wasLastLeader && { wasLastLeader: true as const }),
       ...(foundings.length > 0 && { foundings }),
       ...(this.#log.last < this.#until && { until: this.#until }),
+      ...(this.#log.last === noIndex && this.#joins && { joins: true as const }),
+      ...(this.#rival !== undefined && { rival: this.#rival }),
+      ...(this.#former !== undefined && { former: this.#former }),
       ...(this.#settings !== undefined && { settings: this.#settings }),
     })
+    return this.#unsyncedVote
   }
 
   /**

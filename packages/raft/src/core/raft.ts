@@ -25,12 +25,18 @@ import { Admission } from './admission.ts'
 import type { Command } from './command.ts'
 import { type Applied, Commitment } from './commitment.ts'
 import type { RaftConfig, RaftOptions } from './config.ts'
-import { type ChangeRefusal, configurationOf, type MembershipChange } from './configuration.ts'
+import {
+  type ChangeRefusal,
+  type Configuration,
+  configurationOf,
+  type MembershipChange,
+} from './configuration.ts'
 import { Contact } from './contact.ts'
 import { earlyTimer, electionTimer, type ElectionResult, Elections } from './elections.ts'
 import { Following } from './following.ts'
 import { ForwardedReads, readIndexTimer } from './forwarded-reads.ts'
 import { Founding } from './founding.ts'
+import { LastLeader } from './last-leader.ts'
 import { LeadershipTransfer, transferTimer } from './leadership-transfer.ts'
 import { Log } from './log.ts'
 import { LogTime } from './log-time.ts'
@@ -85,36 +91,29 @@ export class Raft implements NodeState {
     this.#rules = rules
     this.#replica = replica
     this.refusals = new Refusals(context)
-    const { format } = replica
-    this.log = new Log(configurationOf(config.nodes), format, rules)
+    this.log = new Log(configurationOf(config.nodes), replica.format, rules)
     const persistent = new PersistentState(context, this.log)
     const contact = new Contact(context, config.electionTimeoutMinMs)
-    const replication = new Replication(context, config, rules, { contact, format, state: this })
+    const lastLeader = new LastLeader(context.id, rules, persistent, this)
+    const base = { persistent, contact, lastLeader, replica, state: this }
+    const replication = new Replication(context, config, rules, base)
+    const founding = new Founding(context, config, { ...base, limits: replica.settings })
+    const transfer = new LeadershipTransfer(context, config, contact, replication, this)
+    const parts = { ...base, replication, founding, transfer }
+    const commitment = new Commitment(context, config, parts)
+    const membership = new Membership(context, config, rules, parts)
     this.#persistent = persistent
-    this.#commitment = new Commitment(context, config, {
-      persistent,
-      replica,
-      replication,
-      state: this,
-    })
     this.#contact = contact
     this.#replication = replication
-    const founding = new Founding(context, this, persistent, replica.settings)
     this.#founding = founding
-    this.#admission = new Admission(context, rules, { founding, replication, state: this })
-    this.#elections = new Elections(context, config, rules, { contact, founding, state: this })
-    this.#forwarded = new ForwardedReads(context, rules, this, config.electionTimeoutMinMs)
-    const transfer = new LeadershipTransfer(context, config, contact, replication, this)
     this.#transfer = transfer
-    this.#reads = new Reads(context, config, rules, { contact, replication, transfer, state: this })
-    this.#membership = new Membership(context, config, rules, { contact, replication, state: this })
-    this.#following = new Following(context, rules, {
-      persistent,
-      commitment: this.#commitment,
-      membership: this.#membership,
-      founding,
-      state: this,
-    })
+    this.#commitment = commitment
+    this.#membership = membership
+    this.#admission = new Admission(context, rules, parts)
+    this.#elections = new Elections(context, config, rules, parts)
+    this.#forwarded = new ForwardedReads(context, rules, this, config.electionTimeoutMinMs)
+    this.#reads = new Reads(context, config, rules, parts)
+    this.#following = new Following(context, rules, { ...parts, commitment, membership })
   }
 
   get term(): Term {
@@ -163,10 +162,21 @@ export class Raft implements NodeState {
     return this.#transfer.target
   }
 
+  /** The configuration that this leader holds back until its voters have caught up. */
+  get planned(): Configuration | undefined {
+    return this.#membership.planned
+  }
+
+  /** Whether this node has a log, and every entry that it may have acknowledged before a lost disk. */
+  get hasCaughtUp(): boolean {
+    return this.#persistent.isWhole
+  }
+
   // Called by the world
 
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
     this.#commitment.start(saved)
+    this.#admission.checkCluster()
     this.#elections.drawTimeout()
     this.#elections.awaitLeader()
   }
@@ -223,9 +233,11 @@ export class Raft implements NodeState {
   }
 
   synced(position: number): void {
-    this.log.synced(position)
+    this.#persistent.synced(position)
+    this.#admission.checkCluster()
     if (this.#role === 'leader') this.#advanceCommit()
     else this.#counted(this.#elections.synced(position))
+    this.#appendPlanned()
   }
 
   /** Sends the proposals and questions since the last call, together. */
@@ -255,10 +267,9 @@ export class Raft implements NodeState {
 
   /** As the leader, begins to change the membership (thesis §4). Returns the reason if it refuses the change. */
   change(change: MembershipChange): ChangeRefusal | undefined {
-    const to = this.#membership.plan(change)
-    if ('code' in to) return to
-    this.#appendOwn({ type: 'configure', configuration: to })
-    return undefined
+    const refusal = this.#membership.plan(change)
+    this.#appendPlanned()
+    return refusal
   }
 
   /**
@@ -266,12 +277,7 @@ export class Raft implements NodeState {
    * longest log. If it names itself, it calls a transfer off. Returns `false` for an unknown voter.
    */
   transfer(to: NodeId | undefined = this.#transfer.best): boolean {
-    if (this.#role !== 'leader' || to === undefined) return false
-    if (to === this.#context.id) this.#transfer.close()
-    if (to === this.#context.id || to === this.#transfer.target) return true
-    if (!this.#transfer.begin(to)) return false
-    this.#transfer.advance(to)
-    return true
+    return this.#role === 'leader' && to !== undefined && this.#transfer.begin(to)
   }
 
   /**
@@ -298,6 +304,7 @@ export class Raft implements NodeState {
 
   #onElectionTimeout(): void {
     if (!this.#elections.mayStand) return this.#become('follower', undefined)
+    if (this.#founding.isDelayed) return this.#elections.awaitLeader()
     this.#elections.timedOut()
     if (this.#config.preVote) this.#askForPreVotes(false)
     else this.#stand(false)
@@ -334,8 +341,7 @@ export class Raft implements NodeState {
     if (granted === undefined) return
     const votedFor = granted ? from : undefined
     if (isNewTerm || (granted && this.votedFor !== from)) {
-      const founding = granted && request.lastIndex === noIndex ? request.founding : undefined
-      this.#adopt(request.term, votedFor, founding)
+      this.#adopt(request.term, votedFor, granted ? this.#founding.supportedBy(request) : undefined)
     }
     const isOver = isNewTerm || (granted && this.#role === 'pre-candidate')
     if (isOver) this.#become('follower', undefined)
@@ -354,7 +360,7 @@ export class Raft implements NodeState {
     this.#transfer.lead()
     this.#time.lead(this.log.at(this.log.last)?.time ?? this.#replica.time, this.#context.elapsed())
     this.#membership.lead()
-    this.#replication.lead(this.#membership.receivers, this.ballot?.granted ?? new Map())
+    this.#replication.lead(this.#membership.receivers)
     this.#appendOwn(
       this.log.configurationIndex === noIndex ? this.#founding.entry : { type: 'noop' },
     )
@@ -404,13 +410,14 @@ export class Raft implements NodeState {
   #onAppendResult(from: NodeId, result: m.AppendResult): void {
     const told = this.#replication.onAppendResult(from, result)
     if (told === 'late') return
-    if (told === 'lost') return void this.#appendOwn({ type: 'tick' })
+    if (told === 'blank') return void this.#appendOwn({ type: 'tick' })
     if (told === 'impossible') return this.refusals.refuse('answers a message that was never sent')
     if (told === 'more') this.#advanceCommit()
     // The committed entry may remove this leader.
     if (this.#role !== 'leader') return
     this.#replication.replicateTo(from)
     this.#transfer.advance(from)
+    this.#appendPlanned()
   }
 
   #beat(): void {
@@ -448,6 +455,11 @@ export class Raft implements NodeState {
       this.#transfer.leave()
       this.#become('follower', undefined)
     }
+  }
+
+  #appendPlanned(): void {
+    const to = this.#membership.takePlanned()
+    if (to !== undefined) this.#appendOwn({ type: 'configure', configuration: to })
   }
 
   /** As the leader, appends a command of its term, and sends it at the next `flush`. */

@@ -11,18 +11,21 @@ import { bundled, type Context, type NodeId } from '@lockstep/process'
 import { hasQuorum, quorumIndex } from '@lockstep/process/replication'
 import type { Entry } from './command.ts'
 import type { RaftConfig } from './config.ts'
+import { votersOf } from './configuration.ts'
 import type { Contact } from './contact.ts'
 import { FollowerDisks } from './follower-disks.ts'
-import type { Format } from './format.ts'
+import { unnumbered } from './founding.ts'
+import type { LastLeader } from './last-leader.ts'
+import { markLostQuorum } from './lost-quorum.ts'
 import type { Marking } from './marks.ts'
 import type { AppendEntries, AppendResult, InstallSnapshot, SnapshotResult } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import { Progress, type WindowLimits } from './progress.ts'
+import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import { questionOf, sizeOf, type Snapshot } from './snapshot.ts'
 import { SnapshotTransfer } from './snapshot-transfer.ts'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
-import type { VoterDisk } from './voter-disk.ts'
 
 type Out = Pick<
   Context<AppendEntries | InstallSnapshot>,
@@ -38,8 +41,8 @@ export type Acknowledgement =
   | 'no more'
   /** The answer is too old to matter. */
   | 'late'
-  /** The follower lost entries that it must have as a voter. */
-  | 'lost'
+  /** The follower has a blank disk, which waits for the commit of the next entry. */
+  | 'blank'
   /** The follower claims to have entries that were never sent. */
   | 'impossible'
 
@@ -55,10 +58,13 @@ export class Replication {
   readonly #rules: Rules
   readonly #limits: WindowLimits
   readonly #contact: Contact
-  readonly #format: Format
+  readonly #lastLeader: LastLeader
+  readonly #replica: Pick<Replica, 'format' | 'limits'>
   readonly #state: NodeState & { readonly snapshot: Snapshot | undefined }
   readonly #disks = new FollowerDisks()
   #followers: readonly Progress[] = []
+  /** The first entry of this leader's term. */
+  #first: LogIndex = noIndex
   /** The entries that were sent last. Another follower at the same place gets the same object. */
   #sent: { readonly next: LogIndex; readonly last: LogIndex; readonly entries: readonly Entry[] } =
     {
@@ -79,7 +85,8 @@ export class Replication {
     rules: Rules,
     parts: {
       readonly contact: Contact
-      readonly format: Format
+      readonly lastLeader: LastLeader
+      readonly replica: Pick<Replica, 'format' | 'limits'>
       readonly state: NodeState & { readonly snapshot: Snapshot | undefined }
     },
   ) {
@@ -91,7 +98,8 @@ export class Replication {
       bytesMax: config.inFlightBytesMax,
     }
     this.#contact = parts.contact
-    this.#format = parts.format
+    this.#replica = parts.replica
+    this.#lastLeader = parts.lastLeader
     this.#state = parts.state
   }
 
@@ -100,17 +108,12 @@ export class Replication {
     return this.#followers
   }
 
-  /**
-   * This node leads from now on. `disks` says what its voters had on disk. If too few of them had a log,
-   * all voters agreed, and nothing can be committed without the blank disks. So these learn at once.
-   */
-  lead(ids: readonly NodeId[], disks: ReadonlyMap<NodeId, VoterDisk>): void {
+  /** This node leads from now on. */
+  lead(ids: readonly NodeId[]): void {
     const { log, commit } = this.#state
-    const { last, groups } = log
-    this.#uncommittedBytes = log.bytesBetween(commit, last)
+    this.#first = asIndex(log.last + 1)
+    this.#uncommittedBytes = log.bytesBetween(commit, log.last)
     this.setFollowers(ids)
-    if (hasQuorum(groups, (id) => disks.get(id) === 'log')) return
-    for (const id of ids) if (disks.get(id) === 'blank') this.#disks.teach(id, last)
   }
 
   /**
@@ -132,9 +135,14 @@ export class Replication {
     return new Progress(id, asIndex(this.#state.log.last + 1), this.#limits)
   }
 
-  /** Whether a follower lost entries that it must have. It counts nowhere until it learns them again. */
-  hasLost(id: NodeId): boolean {
-    return this.#disks.lostAt(id) !== undefined
+  /** Whether a follower has a blank disk that is not admitted yet. */
+  isBlank(id: NodeId): boolean {
+    return this.#disks.awaitedBy(id) !== undefined
+  }
+
+  /** Whether a follower's vote is known to count. An earlier leader's `until` comes before this term. */
+  hasCaughtUp(id: NodeId): boolean {
+    return this.matchOf(id) >= this.#first && !this.#disks.isCatchingUp(id)
   }
 
   /** This node no longer leads. */
@@ -199,7 +207,10 @@ export class Replication {
 
   /** Sends every follower the entries that are new for it. */
   replicateAll(): void {
-    for (const follower of this.#followers) this.#replicate(follower)
+    for (const follower of this.#followers) {
+      this.#admit(follower)
+      this.#replicate(follower)
+    }
   }
 
   /** No append brought the commit index to the followers, so it is sent alone. */
@@ -224,8 +235,7 @@ export class Replication {
     const { log } = this.#state
     this.#disks.beat()
     for (const follower of this.#followers) {
-      if (!this.#mayTeach(follower)) this.#sendAppend(follower, log.last, none)
-      else if (follower.next <= log.base) this.#offerSnapshot(follower)
+      if (follower.next <= log.base) this.#offerSnapshot(follower)
       else if (follower.waited()) {
         this.#context.mark('sent an append again', { to: follower.id })
         this.#replicate(follower)
@@ -243,8 +253,10 @@ export class Replication {
   onAppendResult(from: NodeId, result: AppendResult): Acknowledgement {
     const { log } = this.#state
     const follower = this.follower(from)
-    if (follower === undefined || this.hasLost(from)) return 'late'
-    if (!result.success && this.#hasLostEntries(follower, result)) return 'lost'
+    if (follower === undefined) return 'late'
+    if (!result.success && this.#hasLostEntries(follower, result))
+      return result.isBlank === true ? 'blank' : 'no more'
+    if (!result.success && result.isBlank === true && this.isBlank(from)) return 'late'
     this.#contact.answered(from)
     if (!result.success) {
       const candidate = log.lastAtMost(result.hintTerm, result.hintIndex)
@@ -257,38 +269,42 @@ export class Replication {
     return hasMore ? 'more' : 'no more'
   }
 
-  /** Whether a refusal says that the follower lost entries. Then its progress begins anew. */
+  /** Whether a refusal says that the follower lost entries. Then its progress starts again. */
   #hasLostEntries(
     { id, match }: Progress,
     result: AppendResult & { readonly success: false },
   ): boolean {
     const refused = this.#disks.refused(id, match, result)
-    if (refused.isBlank && refused.isNew)
-      this.#disks.cameEmpty(id, this.#state.log.configurationIndex)
     if (!this.#rules.hasLostEntries(refused)) return false
     const next = asIndex(this.#state.log.last + 1)
-    this.#disks.lose(id, next)
-    this.#context.mark('found a lost disk', { follower: id })
+    this.#disks.lose(id, result, next)
+    if (!refused.isNew) this.#context.mark('found a lost disk', { follower: id })
     const anew = new Progress(id, next, this.#limits)
     this.#followers = this.#followers.map((follower) => (follower.id === id ? anew : follower))
+    const { groups, configuration } = this.#state.log
+    if (!this.#lastLeader.isIrreplaceable && !hasQuorum(groups, (voter) => !this.isBlank(voter))) {
+      const lost = votersOf(configuration).filter((voter) => this.isBlank(voter))
+      markLostQuorum(this.#context, lost)
+    }
     return true
   }
 
-  /** Whether a follower gets the log. One that lost its disk must wait for a commit without it. */
-  #mayTeach({ id }: Progress): boolean {
-    const lostAt = this.#disks.lostAt(id)
-    if (lostAt === undefined) return true
+  /** Admits a follower's blank disk if the rule allows it now, and tells the follower at once. */
+  #admit(follower: Progress): void {
+    const { id } = follower
+    const until = this.#disks.awaitedBy(id)
+    if (until === undefined) return
     const { log, commit } = this.#state
-    const canReplaceLeader = hasQuorum(log.groups, (voter) => voter !== this.#context.id)
-    if (!this.#rules.mayTeach(lostAt, commit, canReplaceLeader)) return false
-    this.#disks.teach(id, log.last)
-    this.#context.mark('taught a lost disk', { follower: id, until: log.last })
-    return true
+    if (!this.#rules.mayTeach(until, commit, !this.#lastLeader.isIrreplaceable)) return
+    this.#disks.admit(id)
+    const mark = this.#disks.isNew(id) ? 'admitted a newcomer' : 'taught a lost disk'
+    this.#context.mark(mark, { follower: id, until })
+    if (follower.flights > 0 && follower.next > log.base)
+      this.#sendAppend(follower, asIndex(follower.next - 1), none)
   }
 
   /** A follower named the part of a snapshot that it has. It gets the next part. */
   onSnapshotResult(from: NodeId, { index, received }: SnapshotResult): void {
-    if (this.hasLost(from)) return
     this.#contact.answered(from)
     const transfer = this.follower(from)?.transfer
     if (transfer?.snapshot.index !== index) return
@@ -298,8 +314,8 @@ export class Replication {
     if (is === 'first') this.#context.mark('sent a snapshot', { to: from, index })
     if (is === 'resumed') this.#context.mark('resumed a snapshot', { to: from, offset: received })
     const { term } = this.#state
-    const until = this.#disks.untilOf(from)
-    this.#context.send(from, { type: 'InstallSnapshot', term, until, ...chunk })
+    const admission = this.#disks.admissionOf(from)
+    this.#context.send(from, { type: 'InstallSnapshot', term, ...admission, ...chunk })
   }
 
   /**
@@ -312,7 +328,7 @@ export class Replication {
     for (const { transfer } of this.#followers) {
       if (transfer?.hasBegun !== true) continue
       const { index: sent, state } = transfer.snapshot
-      const pieces = Math.max(this.#config.snapshotEntries, sizeOf(state, this.#format))
+      const pieces = Math.max(this.#config.snapshotEntries, sizeOf(state, this.#replica.format))
       if (newest - sent <= 2 * pieces) kept = Math.min(kept, sent)
     }
     return asIndex(Math.max(kept, this.#state.log.base))
@@ -326,7 +342,6 @@ export class Replication {
 
   /** Sends a follower the entries that are new for it, as far as its window has room. */
   #replicate(follower: Progress): void {
-    if (this.hasLost(follower.id)) return
     const { log, commit } = this.#state
     if (follower.next <= log.base) {
       if (follower.transfer === undefined) this.#offerSnapshot(follower)
@@ -391,16 +406,18 @@ export class Replication {
     const { log, commit, term } = this.#state
     const useful = Math.min(commit, prevIndex + entries.length)
     follower.commitSent = asIndex(Math.max(follower.commitSent, useful))
-    this.#context.send(follower.id, {
+    const { until, disk } = this.#disks.admissionOf(follower.id)
+    const append: AppendEntries = {
       type: 'AppendEntries',
       term,
       prevIndex,
       prevTerm: log.termOf(prevIndex),
       entries,
       commit,
-      founding: log.configuration.founding,
-      until: this.#disks.untilOf(follower.id),
-    })
+      founding: log.configuration.founding ?? (this.#replica.limits && unnumbered),
+      until,
+    }
+    this.#context.send(follower.id, disk === undefined ? append : { ...append, disk })
   }
 
   /**
@@ -410,11 +427,11 @@ export class Replication {
     const { snapshot, term } = this.#state
     if (snapshot === undefined) return
     const begun = follower.transfer?.hasBegun === true ? follower.transfer : undefined
-    const transfer = begun ?? new SnapshotTransfer(snapshot, this.#format)
+    const transfer = begun ?? new SnapshotTransfer(snapshot, this.#replica.format)
     follower.transfer = transfer
     transfer.waited()
     const question = questionOf(transfer.snapshot)
-    const until = this.#disks.untilOf(follower.id)
-    this.#context.send(follower.id, { type: 'InstallSnapshot', term, until, ...question })
+    const admission = this.#disks.admissionOf(follower.id)
+    this.#context.send(follower.id, { type: 'InstallSnapshot', term, ...admission, ...question })
   }
 }

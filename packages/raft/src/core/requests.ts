@@ -52,6 +52,12 @@ export const readTimer = 'linger for reads'
  */
 const readShare = 0.25
 
+const superseded: ClientResult = {
+  type: 'change-refused',
+  code: 'change-under-way',
+  text: 'another change came while this one waited for its voters to catch up; ask again once that is done',
+}
+
 /** A change of the membership that was proposed. */
 interface Changing {
   client: NodeId
@@ -168,8 +174,13 @@ export class Requests {
         }
         const to = raft.transferTarget
         if (to !== undefined) return { type: 'transferring', to }
+        // The change before this one may have been committed earlier in this turn.
+        for (const one of raft.takeApplied()) this.#answer(one)
+        const isHeldBack = raft.planned !== undefined
         const refusal = raft.change(request.change)
         if (refusal !== undefined) return { type: 'change-refused', ...refusal }
+        if (isHeldBack && this.#changing !== undefined)
+          this.#reply(this.#changing.client, this.#changing.id, superseded)
         this.#changing = { client, id: request.id, text }
         return undefined
       }

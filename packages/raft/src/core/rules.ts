@@ -12,6 +12,17 @@ interface CommittingLeader {
   readonly log: { readonly groups: Groups; termOf(index: LogIndex): Term }
 }
 
+/** What a node knows when it asks whether another one can have replaced it. */
+export interface Leadership {
+  readonly isLeader: boolean
+  /** Whether it led two voters under a committed configuration, and has voted for no other node since. */
+  readonly wasLastLeader: boolean
+  /** Whether its newest configuration is committed. */
+  readonly isSettled: boolean
+  /** Whether the other voters of that configuration are a quorum. */
+  readonly haveOthersQuorum: boolean
+}
+
 /**
  * Every safety decision of the core, each a pure function with its place in the paper: Ongaro and
  * Ousterhout, 'In Search of an Understandable Consensus Algorithm (Extended Version)', 2014.
@@ -23,10 +34,8 @@ export interface Rules {
 
   /**
    * §5.2: a majority elects a leader. The paper assumes that no voter loses its disk. Beyond the paper:
-   * a voter without a log counts only if every voter grants its vote, and if less than a majority has
-   * a blank disk.
-   *
-   * A voter that lost its disk may have acknowledged entries that the candidate lacks:
+   * the vote of a blank disk does not count. That disk may have acknowledged entries that the candidate
+   * lacks:
    *
    * ```
    * index  1 2 3
@@ -35,25 +44,16 @@ export interface Rules {
    * n3     1 1      asks for votes: n2 and n3 are a majority, and would lose entry 3
    * ```
    *
-   * If n1 is asked too, it refuses, or no committed entry is missing. If majorities of all groups have
-   * blank disks, these may have committed entries that no other node has. Then no leader is better than
-   * one that lacks them.
+   * It does not help to ask all voters, because the candidate may have missed a change of the voters.
    *
-   * Half of an even group is too many as well. It is a majority of the next configuration, which the
-   * candidate may never have heard of:
-   *
-   * ```
-   * n1 n2 n3 n4   the voters that n4 knows
-   * n1 n2 n3      n1 and n2 commit this and more without n3 and n4, and lose their disks
-   * ```
-   *
-   * Two voters are the exception: a single node that gets a second one could otherwise never lead again
-   * after a restart. So it is the change that takes care there (see `changed` in `configuration.ts`).
-   *
-   * The founders of a cluster have no log. So all of them must agree to found it, and two that lost
-   * their disks cannot found another cluster beside the third.
+   * Only founders elect without a log, and all of them must agree. So two that lost their disks cannot
+   * found another cluster beside the third. See `isIrreplaceable` for the third argument.
    */
-  isElected(groups: Groups, disks: { get(voter: NodeId): VoterDisk | undefined }): boolean
+  isElected(
+    groups: Groups,
+    disks: { get(voter: NodeId): VoterDisk | undefined },
+    isIrreplaceable?: boolean,
+  ): boolean
 
   /**
    * Beyond the paper: whether this node may follow or elect a node of another founding. Two clusters can
@@ -127,14 +127,13 @@ export interface Rules {
   hasLostEntries(refused: Refused): boolean
 
   /**
-   * Beyond the paper: whether a follower that lost its disk may get the log again.
+   * Beyond the paper, the rule for lost disks: a blank disk counts in no election, commit or confirmation.
+   * The leader admits it once the others have committed `lostAt`, an entry that the leader appended after
+   * it saw this very disk. A newcomer is a blank disk too, because it may have been a member before.
    *
-   * The leader must know that it still leads, because the node may have voted for a later leader and
-   * forgotten it. So the others first commit an entry, `lostAt`, that this leader appended after it knew
-   * of the loss. Any later leader needs one of them, and therefore has all that they have.
-   *
-   * The leader also names the end of its log. Until the node has that entry, its vote counts as one
-   * without a log (see `isElected`). Otherwise a node with half of the log could elect a wrong leader:
+   * The commit proves that no later leader exists, whatever votes the node has forgotten. And every entry
+   * that the node may have acknowledged comes before `lostAt`. So it votes again once it has that entry.
+   * With half of the log it could elect a wrong leader:
    *
    * ```
    * index  1 2 3
@@ -143,13 +142,24 @@ export interface Rules {
    * n3     1 1      would lead without entry 3
    * ```
    *
-   * To refuse the node until a person replaces it would be as safe. But the person could only remove it
-   * and add it again, and another disk may fail meanwhile.
-   *
-   * In a cluster of two, nobody can replace the leader, and it can commit nothing alone. So it need not
-   * wait.
+   * This is the recovery of Viewstamped Replication, with the disk's id as its nonce (Liskov and Cowling,
+   * 2012; Michael et al., 'Recovering Shared Objects Without Stable Storage', 2017). A leader that cannot
+   * be replaced needs no such proof (see `isIrreplaceable`).
    */
   mayTeach(lostAt: LogIndex, commit: LogIndex, canReplaceLeader: boolean): boolean
+
+  /**
+   * Beyond the paper: whether this node knows, without asking, that nobody has led after it. It was the
+   * last leader, every quorum needs it, and it has voted for nobody since. That lets one of two voters
+   * heal the other. Each condition is needed:
+   *
+   * - The configuration is committed. Otherwise the others may go on under the one before.
+   * - The node committed an entry of its own term, which ends the changes that earlier leaders began.
+   * - It was the leader. A leader can remove its only follower, which may never hear of that.
+   *
+   * Without this rule, no node is irreplaceable.
+   */
+  isIrreplaceable?(node: Leadership): boolean
 
   /**
    * Beyond the paper: whether a follower without a log takes the first entries, or a snapshot. These fit
@@ -159,7 +169,8 @@ export interface Rules {
    * 2. n2 and n3 elect n2, and commit entry 2. Then n3 loses its disk.
    * 3. n1 sends entry 1 again. With n3 it has a majority, and commits another entry 2.
    *
-   * So a blank disk refuses until the leader shows, by naming `until`, that it knows of it.
+   * So a blank disk refuses until a leader has admitted it, and named its `until`. The admission of an
+   * earlier disk of this node is ignored, because its leader may have been replaced since.
    */
   mayBeginLog(disk: VoterDisk, until: LogIndex | undefined): boolean
 
@@ -200,7 +211,8 @@ export interface Rules {
 
   /**
    * Thesis §6.4.1: a follower of a leader with a lease votes for no other node for an election timeout.
-   * Without leases a follower may forget its leader at any time.
+   * That also holds after a restart, because the node may have confirmed a lease just before it. Without
+   * leases a follower may forget its leader at any time.
    */
   mayForgetLeader(reads: 'index' | 'lease' | 'log'): boolean
 
@@ -235,14 +247,14 @@ export interface Rules {
 /** The rules as the paper has them. */
 export const paper: Rules = {
   mayVoteFor: (candidate, votedFor) => votedFor === undefined || votedFor === candidate,
-  isElected(groups, disks) {
-    if (hasQuorum(groups, (id) => disks.get(id) === 'log')) return true
-    const isUnanimous = groups.every((group) => group.every((id) => disks.get(id) !== undefined))
-    const isBlank = (id: NodeId): boolean => disks.get(id) === 'blank'
-    const [voters = [], outgoing] = groups
-    const isEvenSplit = voters.filter(isBlank).length * 2 === voters.length
-    if (outgoing === undefined && voters.length > 2 && isEvenSplit) return false
-    return groups.length > 0 && isUnanimous && !hasQuorum(groups, isBlank)
+  isElected(groups, disks, isIrreplaceable = false) {
+    const voters = groups.flat()
+    const counts = (id: NodeId): boolean => {
+      const disk = disks.get(id)
+      return disk !== undefined && (disk !== 'blank' || isIrreplaceable)
+    }
+    const hasLog = voters.some((id) => disks.get(id) === 'log')
+    return hasQuorum(groups, counts) && (hasLog || voters.every(counts))
   },
   isSameCluster: (own, other) => own === undefined || other === undefined || own === other,
   mayLeap: (ahead, sinceMs) => ahead <= 2 ** 28 && sinceMs >= 1000,
@@ -252,8 +264,9 @@ export const paper: Rules = {
   survives: (_agreed, conflict, last) => (conflict === 0 ? last : asIndex(conflict - 1)),
   mayCommit: (entryTerm, currentTerm) => entryTerm === currentTerm,
   mustAgree: groupsOf,
-  hasLostEntries: ({ isBlank, isNew, denials }) => (isBlank && !isNew) || denials >= 3,
+  hasLostEntries: ({ isBlank, denials }) => isBlank || denials >= 3,
   mayTeach: (lostAt, commit, canReplaceLeader) => commit >= lostAt || !canReplaceLeader,
+  isIrreplaceable: ({ wasLastLeader }) => wasLastLeader,
   mayBeginLog: (disk, until) => disk !== 'blank' || until !== undefined,
   mayPromote: (match, configurationIndex, last, lagMax) =>
     match >= configurationIndex && last - match <= lagMax,

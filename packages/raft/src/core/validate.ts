@@ -147,6 +147,7 @@ const chunk = record({
   done: flag,
   checksum: count,
   until: optional(positive),
+  disk: optional(positive),
 })
 
 const success = record({ type: opaque, term: positive, success: oneOf(true), match: count })
@@ -315,15 +316,16 @@ function isSuccess(m: Fields): boolean {
 
 /** Written out, because every entry of every follower passes through here. */
 function isAppendEntries(m: Fields, format: Format): boolean {
-  const { term, prevIndex, prevTerm, entries, commit, founding, until } = m
+  const { term, prevIndex, prevTerm, entries, commit, founding, until, disk: admitted } = m
   if (founding !== undefined && !isPositive(founding)) return false
   if (until !== undefined && !isPositive(until)) return false
+  if (admitted !== undefined && !isPositive(admitted)) return false
   if (!isPositive(term) || !isCount(prevIndex) || !isCount(prevTerm) || !isCount(commit))
     return false
   if (
     prevTerm > term ||
     !Array.isArray(entries) ||
-    !hasFields(m, 6 + Number('founding' in m) + Number('until' in m))
+    !hasFields(m, 6 + Number('founding' in m) + Number('until' in m) + Number('disk' in m))
   )
     return false
   let index = prevIndex

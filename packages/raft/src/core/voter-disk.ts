@@ -10,5 +10,5 @@ export type VoterDisk =
   | 'log'
   /** No log yet. This node voted for the founding of the cluster, or votes for it now. */
   | 'founder'
-  /** Nothing, although the cluster has a log. The disk was lost, or the node was just added. */
+  /** Nothing, or only a part of the log. The disk was lost or the node is new, and it has not caught up. */
   | 'blank'

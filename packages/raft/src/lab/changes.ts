@@ -42,11 +42,12 @@ export function drawChanges(
 ): readonly ScriptedOperation<ChangeOp>[] {
   const { changes, changeShare, setShare, voters, clients, thinkMs } = work
   if (draw('changes') >= changeShare) return []
-  let expected = voters === 0 ? ids : ids.slice(0, voters)
+  let expected = ids.slice(0, voters)
+  const pauseMs = thinkMs * 6 * (draw('spread') < 0.5 ? 1 : 3)
   let learner: NodeId | undefined
   let at = 0
   return Array.from({ length: changes }, (): ScriptedOperation<ChangeOp> => {
-    at += thinkMs * 6 * draw('pause')
+    at += pauseMs * draw('pause')
     let steps: readonly MembershipStep[] = [drawStep(ids, draw)]
     if (learner !== undefined) {
       steps = [{ type: 'promote', id: learner }]
@@ -62,7 +63,9 @@ export function drawChanges(
       }
     }
     const isForced = draw('force') < 0.3
-    const op: ChangeOp = { type: 'change', change: isForced ? { steps, force: true } : { steps } }
+    const mode = modes[Math.floor(draw('mode') * modes.length)]
+    const change = { steps, ...(isForced && { force: true }), ...(mode !== undefined && { mode }) }
+    const op: ChangeOp = { type: 'change', change }
     return [clients, Math.round(at), op]
   })
 }
@@ -76,6 +79,8 @@ function between(from: readonly NodeId[], to: readonly NodeId[]): MembershipStep
     ...come.map((id): MembershipStep => ({ type: 'add-voter', id })),
   ]
 }
+
+const modes = [undefined, undefined, undefined, undefined, 'simple', 'joint'] as const
 
 const kinds: readonly MembershipStep['type'][] = [
   'remove',

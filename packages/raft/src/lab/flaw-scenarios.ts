@@ -1,5 +1,6 @@
 import type { Milliseconds, TimedFault } from '@lockstep/process'
 import { type Flaw, nodeIds, type ScriptedOperation } from '@lockstep/sim'
+import { diskPlaces } from './disk-flaw-scenarios.ts'
 import { figure2 as ofLessons } from './experiments/steady.ts'
 import type { LabOp } from './judges.ts'
 
@@ -220,6 +221,7 @@ const liar: Place = {
 
 /** Scenarios for the flaws that show very rarely in other scenarios, by the names of the flaws. */
 export const places: Readonly<Record<string, Place>> = {
+  ...diskPlaces,
   'count-lost-disks': lostDisks,
   'forget-lost-disk': lostDisks,
   'trust-any-cluster': foreignDisk,

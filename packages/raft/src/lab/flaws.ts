@@ -1,5 +1,4 @@
 import type { Message } from '@lockstep/process'
-import { hasQuorum } from '@lockstep/process/replication'
 import { brokenContext } from '@lockstep/sim'
 import type { ClientRequest, RaftMessage } from '../core/messages.ts'
 import { paper, type Rules } from '../core/rules.ts'
@@ -10,21 +9,9 @@ import { watchTimer } from '../store/watches.ts'
 import { type StoreContext, StoreNode } from '../store/node.ts'
 import { readIn, type StoreOp } from '../store/operation.ts'
 import { settledTxn } from '../store/txn.ts'
-
-/**
- * A deliberate mistake, which shows that the judges find such a mistake. A flaw replaces a rule of
- * the paper, or it breaks a promise on which the node relies. It breaks that promise from outside,
- * so no protocol code knows of flaws.
- */
-export interface RaftFlaw {
-  readonly name: string
-  /** One sentence: which rule is broken, and where that rule is written. */
-  readonly text: string
-  /** Replaces these decisions. All others stay. */
-  readonly rules?: Partial<Rules>
-  /** Breaks a node that was just built, or the world of that node. */
-  readonly spoils?: (node: StoreNode, world: StoreContext) => void
-}
+import { diskFlaws } from './disk-flaws.ts'
+import type { RaftFlaw } from './flaw.ts'
+import { replace } from './replace.ts'
 
 /** The flaws. Each of them is a mistake that real implementations have made. */
 export const flaws: readonly RaftFlaw[] = [
@@ -33,32 +20,11 @@ export const flaws: readonly RaftFlaw[] = [
     text: 'A node votes for every candidate that asks, instead of for one in each term (§5.2).',
     rules: { mayVoteFor: () => true },
   },
-  {
-    name: 'count-lost-disks',
-    text: 'A candidate counts the votes of nodes that lost their disks, like all others (§5.2, which assumes that no disk is lost).',
-    rules: {
-      isElected: (groups, disks) => hasQuorum(groups, (id) => disks.get(id) !== undefined),
-    },
-  },
-  {
-    name: 'forget-lost-disk',
-    text: 'A leader sends the log to a node that lost its disk as if that node had always been behind (§5.4.1, which assumes that no disk is lost).',
-    rules: { hasLostEntries: () => false },
-  },
+  ...diskFlaws,
   {
     name: 'trust-any-cluster',
     text: 'A node follows and elects nodes whose disks come from another cluster (§5.3, which assumes that only one cluster exists).',
     rules: { isSameCluster: () => true },
-  },
-  {
-    name: 'teach-before-commit',
-    text: 'A leader sends the log to a node that lost its disk, and does not first check that it still leads (§5.2, which assumes that no vote is forgotten).',
-    rules: { mayTeach: () => true },
-  },
-  {
-    name: 'confirm-without-log',
-    text: 'A node that lost its disk confirms a leader, although it may have voted for a later one (thesis §6.4).',
-    rules: { mayConfirm: (term, ownTerm) => term === ownTerm },
   },
   {
     name: 'believe-any-term',
@@ -285,7 +251,9 @@ export function storeWith(
 ): (options: StoreOptions, sound?: Rules) => (context: StoreContext) => StoreNode {
   const broken = names.map(flawNamed)
   return (options, sound = paper) => {
-    const config = completeStoreConfig(options)
+    const config = completeStoreConfig(
+      broken.reduce((all, flaw) => ({ ...all, ...flaw.options }), options),
+    )
     const rules = broken.reduce((all, flaw) => ({ ...all, ...flaw.rules }), sound)
     return (context) => {
       const world = broken.length === 0 ? context : brokenContext(context, {})
@@ -325,17 +293,6 @@ function votesOnce(append: StoreContext['append']): StoreContext['append'] {
     last = append(record)
     return last
   }
-}
-
-/** Replaces a method. The new method may call the original one. */
-function replace<Thing extends object, Name extends keyof Thing>(
-  thing: Thing,
-  name: Name,
-  make: (original: Thing[Name]) => Thing[Name],
-): void {
-  const original = thing[name]
-  if (typeof original !== 'function') throw new TypeError(`${String(name)} is not a method`)
-  thing[name] = make(original.bind(thing) as Thing[Name])
 }
 
 /** The operation in the request of a client. */

@@ -21,13 +21,14 @@
  *   matching also covers the last dropped entry, and a dropped entry counts as present.
  * - A term never goes back, in memory or on disk.
  */
-import type { Fact, NodeId, Process, RecoveredState } from '@lockstep/process'
+import type { Fact, Fault, NodeId, Process, RecoveredState } from '@lockstep/process'
 import type { GivenDisk, InvariantViolation, Invariants } from '@lockstep/sim'
 import type { Entry } from '../core/command.ts'
 import { StoreNode } from '../store/node.ts'
 import type { WalEntry } from '../core/persistent-state.ts'
 import type { Raft } from '../core/raft.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from '../core/term.ts'
+import { DiskFaults } from './disk-faults.ts'
 import { stated } from './english-fact.ts'
 import { digestOf } from './state-digest.ts'
 
@@ -86,11 +87,17 @@ export class RaftInvariants implements Invariants {
   /** The nodes that have other disks than their own. */
   readonly #swapped = new Map<NodeId, GivenDisk>()
   readonly #reported = new Set<string>()
+  readonly #diskFaults: DiskFaults
   #newestTerm: Term = noTerm
+
+  constructor(founders: readonly NodeId[] = [], bootstrapsAgain: boolean = false) {
+    this.#diskFaults = new DiskFaults(founders, bootstrapsAgain)
+  }
 
   stepped(process: Process, id: NodeId, life: number): InvariantViolation | undefined {
     if (!(process instanceof StoreNode) || this.#isOutsider(id)) return undefined
     const { raft } = process
+    this.#diskFaults.stepped(id, raft)
     const glance = this.#glanceAt(id, life)
     const text =
       this.#terms(glance, raft, id) ??
@@ -130,6 +137,16 @@ export class RaftInvariants implements Invariants {
     if (disk === 'empty') this.#diskTerms.delete(id)
     if (disk === 'foreign' || disk === 'copied') this.#swapped.set(id, disk)
     else this.#swapped.delete(id)
+    this.#diskFaults.given(id, disk)
+  }
+
+  survives(fault: Fault): boolean {
+    return this.#diskFaults.survives(fault)
+  }
+
+  hasLostQuorum(): boolean {
+    const committed = [...this.#committed.values()]
+    return this.#diskFaults.hasLostQuorum((raft) => !committed.some((one) => lacks(raft, one)))
   }
 
   /** Whether a node belongs to another cluster, because it has a disk from there. */

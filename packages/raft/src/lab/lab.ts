@@ -22,9 +22,8 @@ import { places } from './flaw-scenarios.ts'
 import { portrait } from './portraits.ts'
 import { report } from './reports.ts'
 import { configSchema, operationSchema } from './schemas.ts'
-import { newcomer, servers } from './servers.ts'
+import { foundersOf, newcomer, servers } from './servers.ts'
 import { settings } from './settings.ts'
-import { areSpare } from './spare-disks.ts'
 import { followerLogs, legend, logRows, summary } from './views.ts'
 import { strangers } from './strangers.ts'
 import { reportStep } from './step-reports.ts'
@@ -62,6 +61,8 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     clockDriftMax: 0.5,
     readsFrom: 'leader',
     voters: 0,
+    spares: 0,
+    bootstraps: 'once',
     foundedBy: 'all',
     limitsChange: false,
     attemptTimeoutMs: 150,
@@ -81,14 +82,15 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
       timeoutMs: 3500,
       keys: 2,
       changes: 5,
-      changeShare: 0.6,
+      changeShare: 0.9,
+      smallShare: 0.35,
     },
     faults: {
       everyMs: 120,
       kinds: {
         crash: 36,
         stop: 6,
-        pause: 4,
+        pause: 6,
         cut: 2,
         'cut-one-way': 3,
         isolate: 8,
@@ -98,7 +100,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
         stall: 10,
         clock: 1,
         throttle: 1,
-        'lose-disk': 1,
+        'lose-disk': 4,
         'swap-disk': 1,
         intrude: 1,
       },
@@ -123,8 +125,8 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   client: runClient,
   role: (name, views) => (name === 'leader' ? leaderOf(views) : undefined),
   roles: ['leader'],
-  areSpare,
-  invariants: () => new RaftInvariants(),
+  invariants: (scenario) =>
+    new RaftInvariants(foundersOf(scenario), scenario.config.bootstraps === 'always'),
   strangers,
   effort: (_, message) =>
     message?.type === 'AppendEntries' ? 1 + (message as AppendEntries).entries.length : 1,

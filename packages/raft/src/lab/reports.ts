@@ -28,9 +28,8 @@ function isPlain(field: [string, unknown]): field is [string, FactValue | readon
 
 /** Some marks have a second sentence for a special case. */
 function refined(fact: Fact): Fact {
-  const { say, from, to, missing, learners, reason } = fact
+  const { say, from, to, learners, reason } = fact
   if (say === 'truncated-its-log' && from === to) return { ...fact, say: 'truncated-one-entry' }
-  if (say === 'needs-all-votes' && isEmpty(missing)) return { ...fact, say: 'majority-is-blank' }
   if (say === 'changed-its-configuration' && !isEmpty(learners))
     return { ...fact, say: 'has-learners' }
   if (say !== 'refused-a-message' || typeof reason !== 'string') return fact

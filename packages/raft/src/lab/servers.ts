@@ -1,8 +1,8 @@
 import type { NodeId } from '@lockstep/process'
-import { nodeIds, type ResolvedScenario } from '@lockstep/sim'
+import { nodeIds, type ResolvedScenario, type ServerDefinition } from '@lockstep/sim'
 import type { RaftConfig } from '../core/config.ts'
 import { paper, type Rules } from '../core/rules.ts'
-import type { StoreConfig } from '../store/config.ts'
+import type { StoreConfig, StoreOptions } from '../store/config.ts'
 import type { StoreContext, StoreNode } from '../store/node.ts'
 import { withChangedLimits } from './changing-limits.ts'
 import { storeWith } from './flaws.ts'
@@ -20,6 +20,8 @@ function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
     readsFrom: _r,
     pipelineMax: __,
     voters: _voters,
+    spares: _s,
+    bootstraps: _b,
     foundedBy: _f,
     limitsChange: _l,
     ...rest
@@ -27,24 +29,28 @@ function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
   return rest
 }
 
-/**
- * Builds the nodes. With `voters` set, the nodes after the first `voters` wait until the cluster
- * adds them.
- */
-export function servers(
-  { nodes, config, flaws: broken }: Scenario,
-  own: Partial<Rules> = {},
-): { id: NodeId; build: Build }[] {
-  const ids = nodeIds(nodes)
-  const { voters } = config
-  const founders = voters === 0 ? ids : ids.slice(0, voters)
+/** The nodes that bootstrap the cluster. All others wait until it adds them. */
+export function foundersOf({ nodes, config: { voters } }: Scenario): readonly NodeId[] {
+  return nodeIds(voters === 0 ? nodes : Math.min(voters, nodes))
+}
+
+/** Longer than a message is delayed in a swarm, as the delay of a live node is. */
+const bootstrapDelayMs = 500
+
+/** Builds the nodes and the spare ones, each for its first disk and for a later one. */
+export function servers(scenario: Scenario, own: Partial<Rules> = {}): ServerDefinition[] {
+  const { nodes, config, flaws: broken } = scenario
+  const founders = foundersOf(scenario)
   const store = storeWith(broken)
   const rules = { ...(config.foundedBy === 'majority' ? foundedByMajority : paper), ...own }
-  return ids.map((id) => {
+  const buildOf = (options: StoreOptions): Build =>
+    config.limitsChange
+      ? (context) => store(withChangedLimits(options, context), rules)(context)
+      : store(options, rules)
+  const later = config.bootstraps === 'always' ? { bootstrapDelayMs } : { bootstrap: false }
+  return nodeIds(nodes + (config.spares ?? 0)).map((id) => {
     const options = { ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }
-    const changing = (context: StoreContext) =>
-      store(withChangedLimits(options, context), rules)(context)
-    return { id, build: config.limitsChange ? changing : store(options, rules) }
+    return { id, build: buildOf(options), replacement: buildOf({ ...options, ...later }) }
   })
 }
 

@@ -17,10 +17,12 @@ import type { RaftLabConfig } from './work.ts'
  * - A snapshot after every few entries, in pieces of a few items, reaches the followers that are
  *   late.
  * - Limits that change at a restart find a node that applies entries by its own settings.
+ * - Few founders and spare nodes find a node that trusts outdated members after a disk was lost.
  */
 export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
-  const hasMore = draw('beyond figure 2') < 0.6
-  const checkQuorum = hasMore && draw('check quorum') < 0.6
+  const isChanging = draw('members change') < 0.35
+  const hasMore = isChanging || draw('beyond figure 2') < 0.5
+  const checkQuorum = isChanging || (hasMore && draw('check quorum') < 0.6)
   const reads = draw('reads')
   const isLeased = checkQuorum && reads < 0.5
   const delaySpreadMs = Math.round(2 + 30 * draw('delay') ** 2)
@@ -34,7 +36,7 @@ export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
     config: {
       electionTimeoutMinMs,
       electionTimeoutMaxMs: Math.round(electionTimeoutMinMs + roundMs * (1 + draw('span'))),
-      preVote: hasMore && draw('pre-vote') < 0.5,
+      preVote: isChanging || (hasMore && draw('pre-vote') < 0.5),
       checkQuorum,
       handOverOnStall: hasMore && draw('hand over') < 0.7,
       reads: reads > 0.85 ? 'log' : isLeased ? 'lease' : 'index',
@@ -57,6 +59,7 @@ export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
       watchBytesMax: draw('watched in parts') < 0.4 ? 1 : 10_000,
       ...(draw('read in parts') < 0.2 ? { answerBytesMax: 120 } : {}),
       limitsChange: draw('limits change') < 0.25,
+      ...members(draw, isChanging),
       ...(draw('compaction') < 0.5 ? compaction(draw) : {}),
     },
     net: {
@@ -69,6 +72,14 @@ export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
     disk: { syncMinMs, syncSpreadMs, loseAll: draw('lose all') < 0.5 ? 1 : 0.3 },
     ...(isLeased ? { clocks: { skewMs: 100, drift: 0.49 } } : {}),
   }
+}
+
+/** Founders may bootstrap at every start only if all nodes are founders, so that some keep their disks. */
+function members(draw: Draw, isChanging: boolean): Partial<RaftLabConfig> {
+  if (draw('all are founders') < (isChanging ? 0.3 : 0.9))
+    return { bootstraps: draw('bootstraps') < 0.5 ? 'once' : 'always' }
+  const spares = isChanging ? Math.floor(3 * draw('spares')) : 0
+  return { spares, voters: Math.floor(3 * draw('founders')) }
 }
 
 function compaction(draw: Draw): Partial<RaftLabConfig> {

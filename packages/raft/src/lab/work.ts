@@ -36,6 +36,10 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
    * How many nodes are members at the start; 0 means all. The others start empty, and can be added.
    */
   readonly voters: number
+  /** How many more nodes start empty beside those of the scenario, and can be added. */
+  readonly spares?: number
+  /** Whether a founder that lost its disk may bootstrap again, as it does in a program that says nothing. */
+  readonly bootstraps?: 'once' | 'always'
   /** The votes that the very first leader needs. */
   readonly foundedBy: 'all' | 'majority'
   /** Whether each node draws its own limits whenever it starts. */
@@ -51,11 +55,14 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
  * administrator changes the members meanwhile.
  */
 export function generateWork(
-  work: GeneratedWork,
+  given: GeneratedWork,
   nodes: readonly NodeId[],
   draw: Draw,
+  config?: RaftLabConfig,
 ): ScriptedWork<LabOp> {
-  const { clients, thinkMs, timeoutMs, keys, severalShare } = { ...knobs, ...work }
+  const work = sized({ ...knobs, ...given }, draw)
+  const { clients, thinkMs, timeoutMs, keys, severalShare } = work
+  const mayChange = config === undefined || survivesChanges(config)
   const at = new Map<number, number>()
   const written = new Map<string, string>()
   const isWider = draw('several keys') < severalShare
@@ -82,14 +89,27 @@ export function generateWork(
     return [client, Math.round(notBefore), op]
   })
   // A removed member leaves many outcomes unknown, which slows the judge of several keys down.
-  const changes = isWider ? [] : drawChanges({ ...knobs, ...work }, nodes, draw)
+  if (isWider || !mayChange) return { script, timeoutMs }
+  const voters = work.voters || config?.voters || nodes.length - (config?.spares ?? 0)
+  const changes = drawChanges({ ...work, voters }, nodes, draw)
   return { script: [...script, ...changes], timeoutMs }
+}
+
+/** A small run is quicker, and a flaw that needs an idle follower hides in a busy one. */
+function sized(work: GeneratedWork & typeof knobs, draw: Draw): GeneratedWork & typeof knobs {
+  if (work.smallShare === 0 || draw('small') >= work.smallShare) return work
+  return { ...work, clients: Math.min(3, work.clients), operations: Math.ceil(work.operations / 4) }
+}
+
+/** Without these settings, a removed node may start elections for ever (thesis §4.2.3). */
+function survivesChanges({ preVote, checkQuorum }: RaftLabConfig): boolean {
+  return preVote && checkQuorum
 }
 
 /** Runs the operations of one client. */
 export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>): Promise<void> {
   const { scenario, port, nodes, operations, record } = seat
-  const { attemptTimeoutMs, pipelineMax, readsFrom, preVote, checkQuorum } = scenario.config
+  const { attemptTimeoutMs, pipelineMax, readsFrom } = scenario.config
   const connection = new StoreConnection(port, {
     nodes,
     timeoutMs: scenario.work.timeoutMs,
@@ -121,6 +141,8 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
   }
   const change = async (op: ChangeOp): Promise<void> => {
     const id = record.invoke(op)
+    if (!survivesChanges(scenario.config))
+      return record.fail(id, 'a change of the members needs preVote and checkQuorum')
     const outcome = await client.changeMembership(op.change)
     if (outcome.type === 'ok') {
       record.ok(id, { type: 'members', configuration: outcome.value })
@@ -147,8 +169,6 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
   const left = operations.values()
   const work = async (): Promise<void> => {
     for (const [notBefore, op] of left) {
-      // Without these settings, a removed node may start elections for ever (thesis §4.2.3).
-      if (op.type === 'change' && !(preVote && checkQuorum)) continue
       const wait = began + notBefore - port.elapsed()
       if (wait > 0) await port.sleep(wait)
       await operate(op)

@@ -1,5 +1,6 @@
 import type {
   Fact,
+  Fault,
   History,
   Message,
   NodeId,
@@ -70,9 +71,11 @@ export interface Invariants {
   starting?(state: RecoveredState<unknown, unknown>, id: NodeId): InvariantViolation | undefined
   /** A node that is down gets another disk. */
   given?(id: NodeId, disk: GivenDisk): void
+  /** Whether the protocol promises to survive a drawn fault of a disk now. Otherwise it is skipped. */
+  survives?(fault: Fault): boolean
   /**
    * Whether the disks that were lost leave the cluster without the quorum that it needs for progress.
-   * If the lab drew all of these losses itself, the final reads may fail, and the run counts `liveness`
+   * If the lab drew all of these losses itself, progress is not judged, and the run counts `liveness`
    * as skipped. Safety is always judged.
    */
   hasLostQuorum?(): boolean
@@ -149,8 +152,13 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   settings(draw: Draw): GeneratedSettings<Config>
   /** What `generate` reads of the work beside the common fields, with defaults. Other knobs are refused. */
   readonly knobs: Readonly<Record<string, number>>
-  /** Writes generated work out. Pure. `nodes` are the names of the nodes. */
-  generate(work: GeneratedWork, nodes: readonly NodeId[], draw: Draw): ScriptedWork<Op>
+  /** Writes generated work out. Pure. `nodes` are the names of the nodes, and `config` their settings. */
+  generate(
+    work: GeneratedWork,
+    nodes: readonly NodeId[],
+    draw: Draw,
+    config?: Config,
+  ): ScriptedWork<Op>
   /** What the final reader asks after the quiet phase. */
   finalReads(work: readonly Op[]): readonly Op[]
   /** Everyone who takes part: nodes, services beside them, and clients. The only list of names. */

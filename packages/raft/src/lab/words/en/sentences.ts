@@ -65,9 +65,9 @@ const marks: Sentences = {
   'stepped-down': '{@node} stepped down, and is a follower in term {term}',
   'lost-an-election': '{@node} lost the election of term {term}',
   'needs-all-votes':
-    '{@node} needs the votes of all, because some voters have no log; it waits for {@missing}',
-  'majority-is-blank':
-    '{@node} cannot lead, because half of the disks or more are blank; bring their disks back',
+    '{@node} has too few votes that count, because some voters have no log; it waits for {@missing}',
+  'needs-recovery':
+    '{@node} has no quorum, because the disks of {@lost} are blank; the cluster needs lockstep kv recover',
   'ran-out-of-votes-in-time': '{@node} got no majority in term {term} in time',
   'refused-a-stale-log': '{@node} refused to vote for {@candidate}, whose log is not up to date',
   'refused-a-second-vote':
@@ -94,6 +94,9 @@ const marks: Sentences = {
     '{@node} found that {@follower} lost entries that it had on disk, and does not count it until it has them again',
   'taught-a-lost-disk':
     '{@node} sends {@follower} the log again; its vote counts fully once it has entry {until}',
+  'admitted-a-newcomer':
+    '{@node} sends the newcomer {@follower} the log; its vote counts once it has entry {until}',
+  'held-a-change-back': '{@node} holds a membership change back until {@behind} can vote',
   'refused-a-change': '{@node} refused a membership change: {text}',
   'removed-itself':
     '{@node} is no longer a voter, so it steps down and tells another voter to start an election',

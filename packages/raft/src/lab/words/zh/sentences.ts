@@ -63,8 +63,9 @@ const marks: Sentences = {
     '{@node} 的磁盘仍然卡住，有 {unsynced} 个条目等待落盘，于是它退位',
   'stepped-down': '{@node} 退位，成为任期 {term} 的跟随者',
   'lost-an-election': '{@node} 在任期 {term} 的选举中落选',
-  'needs-all-votes': '有的投票成员没有日志，所以 {@node} 需要全票；它在等 {@missing}',
-  'majority-is-blank': '至少一半节点的磁盘是空的，{@node} 无法成为领导者；请恢复这些磁盘',
+  'needs-all-votes': '有的投票成员没有日志，{@node} 的有效票数不够；它在等 {@missing}',
+  'needs-recovery':
+    '{@lost} 的磁盘是空的，{@node} 凑不齐多数派；集群需要用 lockstep kv recover 恢复',
   'ran-out-of-votes-in-time': '{@node} 在任期 {term} 没有及时得到多数票',
   'refused-a-stale-log': '{@candidate} 的日志不够新，{@node} 拒绝投票给它',
   'refused-a-second-vote': '{@node} 在任期 {term} 已经投过票，拒绝投票给 {@candidate}',
@@ -85,6 +86,8 @@ const marks: Sentences = {
   'found-a-lost-disk': '{@node} 发现 {@follower} 丢失了已落盘的条目，在它补齐之前不再把它计入多数',
   'taught-a-lost-disk':
     '{@node} 把日志重新发给 {@follower}；等它有了条目 {until}，它的票才完全有效',
+  'admitted-a-newcomer': '{@node} 把日志发给新节点 {@follower}；等它有了条目 {until}，它的票才有效',
+  'held-a-change-back': '{@node} 暂缓成员变更，先等 {@behind} 追上日志',
   'refused-a-change': '{@node} 拒绝了成员变更',
   'removed-itself': '{@node} 已不是投票成员，于是退位，并让另一个节点发起选举',
   'took-a-snapshot': '{@node} 生成了到条目 {index} 为止的快照，保留条目 {base} 之后的日志',

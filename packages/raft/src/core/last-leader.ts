@@ -1,0 +1,56 @@
+import type { NodeId } from '@lockstep/process'
+import { hasQuorum } from '@lockstep/process/replication'
+import { votersOf } from './configuration.ts'
+import type { NodeState } from './node-state.ts'
+import type { PersistentState } from './persistent-state.ts'
+import type { Leadership, Rules } from './rules.ts'
+
+/**
+ * Keeps the evidence that lets one of two voters heal the other (`isIrreplaceable` in `rules.ts`). The
+ * evidence is on disk, and a vote for another node removes it.
+ */
+export class LastLeader {
+  readonly #id: NodeId
+  readonly #rules: Rules
+  readonly #persistent: PersistentState
+  readonly #state: NodeState
+
+  constructor(id: NodeId, rules: Rules, persistent: PersistentState, state: NodeState) {
+    this.#id = id
+    this.#rules = rules
+    this.#persistent = persistent
+    this.#state = state
+  }
+
+  /** Whether this node knows that no other one has led after it. */
+  get isIrreplaceable(): boolean {
+    return this.#rules.isIrreplaceable?.(this.#leadership) === true
+  }
+
+  /** As the leader, this node committed an entry of its term, and plans no change of the members. */
+  committed(): void {
+    const { configuration } = this.#state.log
+    if (votersOf(configuration).length !== 2) return
+    const { isSettled, haveOthersQuorum } = this.#leadership
+    if (isSettled && !haveOthersQuorum) this.#persistent.setLastLeader(true)
+  }
+
+  /**
+   * Gives the evidence up before a change of the members, and returns whether that is on disk. A leader
+   * sends an entry before it has synced it, so a crash could otherwise hide a change that the others use.
+   */
+  release(): boolean {
+    this.#persistent.setLastLeader(false)
+    return this.#persistent.isVoteSynced
+  }
+
+  get #leadership(): Leadership {
+    const { role, log, commit } = this.#state
+    return {
+      isLeader: role === 'leader',
+      wasLastLeader: this.#persistent.wasLastLeader,
+      isSettled: log.configurationIndex <= commit,
+      haveOthersQuorum: hasQuorum(log.groups, (id) => id !== this.#id),
+    }
+  }
+}

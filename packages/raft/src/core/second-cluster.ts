@@ -1,0 +1,55 @@
+/**
+ * Ends a node that bootstrapped a second cluster by mistake.
+ *
+ * A founder that lost its disk cannot tell its restart from its very first start. If it may bootstrap, and
+ * its old cluster does not reach it in time, it creates an empty cluster beside the real one. It finds that
+ * out when the old leader, who is no member of the new cluster, sends it the log.
+ */
+import { type NodeId, Refusal } from '@lockstep/process'
+import { isMember } from './configuration.ts'
+import type { Founding } from './founding.ts'
+import type { Marking } from './marks.ts'
+import type { PeerMessage } from './messages.ts'
+import type { NodeState } from './node-state.ts'
+import type { PersistentState } from './persistent-state.ts'
+
+type Out = { readonly id: NodeId } & Marking
+
+/** Watches for a leader of another cluster that counts this node as its member. */
+export class SecondCluster {
+  readonly #context: Out
+  readonly #persistent: PersistentState
+  readonly #founding: Founding
+  readonly #state: NodeState
+
+  constructor(context: Out, persistent: PersistentState, founding: Founding, state: NodeState) {
+    this.#context = context
+    this.#persistent = persistent
+    this.#founding = founding
+    this.#state = state
+  }
+
+  /** Looks at a message of a peer. What it finds is written down, so that a restart serves nothing. */
+  heard(from: NodeId, message: PeerMessage): void {
+    if (message.type !== 'AppendEntries' && message.type !== 'InstallSnapshot') return
+    const { founding } = message.type === 'AppendEntries' ? message : message.configuration
+    const { id: own, isFounder } = this.#founding
+    const { rival, former } = this.#persistent
+    if (!isFounder || own === undefined || rival !== undefined) return
+    if (founding === undefined || founding === own || founding === former) return
+    if (isMember(this.#state.log.configuration, from)) return
+    this.#context.mark('met another cluster', { from, founding, own })
+    this.#persistent.yieldTo(from)
+  }
+
+  /** @throws {Refusal} once the disk says that another cluster claims this node. */
+  check(): void {
+    const { rival, isVoteSynced } = this.#persistent
+    if (rival === undefined || !isVoteSynced) return
+    const { id } = this.#context
+    throw new Refusal(
+      'second-cluster',
+      `${rival} leads another cluster that has ${id} as a member, so ${id} has probably lost its disk and bootstrapped a second cluster: move the directory of ${id} away, which holds the writes that it accepted since, and start ${id} empty without bootstrapping`,
+    )
+  }
+}
