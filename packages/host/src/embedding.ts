@@ -48,7 +48,8 @@ export interface EmbeddedOptions extends PeerOptions, Pick<NodeOptions, 'onEvent
   readonly bootstrap?: boolean | undefined
   /**
    * How long a node with an empty directory waits for an existing cluster to connect, before it bootstraps a
-   * new one. Default: 1,250, or 0 on port 0, where no cluster can know the node.
+   * new one. Default: 1,250, or 0 on port 0, where no cluster can know the node. Raft adds an election timeout
+   * to any delay but 0.
    */
   readonly bootstrapDelayMs?: Milliseconds | undefined
 }

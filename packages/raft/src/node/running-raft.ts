@@ -1,4 +1,4 @@
-import { EmbeddedNode, type Embedding, type ReadyOptions } from '@lockstep/host'
+import { EmbeddedNode, type Embedding, emptyDisk, type ReadyOptions } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
 import { RaftError, type RaftNode, type RaftView } from '../index.ts'
 
@@ -26,6 +26,7 @@ export class RunningRaft {
       isReady: () =>
         node.raft.leader !== undefined &&
         node.raft.log.termAt(node.raft.applied) === node.raft.term,
+      obstacle: () => obstacleOf(node),
       errorOf: (code, text) => new RaftError({ type: 'failed', code, text }),
     })
     this.ended = this.#embedded.ended
@@ -67,4 +68,13 @@ export class RunningRaft {
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop()
   }
+}
+
+const recover =
+  "if a majority of the voters has lost its disks, stop all nodes and run 'lockstep kv recover' on the one with the newest log"
+
+function obstacleOf({ raft }: RaftNode): string | undefined {
+  if (raft.log.last === 0) return `${emptyDisk}; ${recover}`
+  if (raft.leader !== undefined) return undefined
+  return `it knows no leader: see that the other nodes run, and that this node is a member; ${recover}`
 }

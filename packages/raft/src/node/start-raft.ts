@@ -11,12 +11,13 @@ import {
   type StoreConfig,
   storeDefaults,
 } from '../index.ts'
+import { foundingOf } from './bootstrap.ts'
 import { clientOptionsOf, type ConnectRaftOptions, storeProtocol } from './connect-raft.ts'
 import { RunningRaft } from './running-raft.ts'
 
 /** Says which node to run. The nodes that found a cluster all give the same `peers`. */
 export interface StartRaftOptions extends ConnectRaftOptions, EmbeddedOptions {
-  /** The cluster exists already. This node founds none, and waits until `changeMembership` adds it. */
+  /** This node is not an initial one. It never bootstraps, and waits until `changeMembership` adds it. */
   readonly join?: boolean
   /** The settings that differ from the defaults. All nodes of a cluster have the same. */
   readonly config?: Partial<RaftConfig & StoreConfig>
@@ -51,8 +52,9 @@ export async function startRaft(
   options: StartRaftOptions & { readonly machine?: StateMachine },
 ): Promise<RunningRaft> {
   checkEmbedded(options, rules, { ...raftDefaults, ...storeDefaults, quotaBytes: undefined })
-  const { machine, peers } = options
-  const config = { ...options.config, nodes: options.join === true ? [] : Object.keys(peers) }
+  const { machine } = options
+  const { electionTimeoutMaxMs = raftDefaults.electionTimeoutMaxMs } = options.config ?? {}
+  const config = { ...options.config, ...foundingOf(options, electionTimeoutMaxMs) }
   const { entryBytesMax = raftDefaults.entryBytesMax, sessionWindow = raftDefaults.sessionWindow } =
     config
   const asking = { entryBytesMax, pipelineMax: sessionWindow, ...clientOptionsOf(options) }

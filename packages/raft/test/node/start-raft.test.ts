@@ -20,7 +20,8 @@ async function site(size: number) {
   const ports = await freePorts(size)
   const peers = Object.fromEntries(ports.map((port, i) => [`n${i + 1}`, `127.0.0.1:${port}`]))
   const start = async (id: string, options: Partial<StartRaftOptions> = {}) => {
-    const node = await startRaft({ id, peers, directory: join(path, id), client, ...options })
+    const own = { id, directory: join(path, id), bootstrapDelayMs: 0 }
+    const node = await startRaft({ ...own, peers, client, ...options })
     onTestFinished(() => node.stop())
     return node
   }
@@ -97,7 +98,14 @@ describe('nodes that one call starts', () => {
         save: () => sum,
         restore: (saved: number) => void (sum = saved),
       }
-      const node = await startRaft({ id: 'n1', peers, directory, machine, client })
+      const node = await startRaft({
+        id: 'n1',
+        peers,
+        directory,
+        machine,
+        client,
+        bootstrapDelayMs: 0,
+      })
       onTestFinished(() => node.stop())
       expect(await node.client.propose(2)).toBe(expected)
       await node.stop()
@@ -161,6 +169,7 @@ describe('a mistake in the options', () => {
 
   it.each<[object, string]>([
     [{ id: 'constructor' }, 'is not one of the peers'],
+    [{ join: true, bootstrap: true }, 'both join a cluster and bootstrap one'],
     [{ joins: true }, 'joins is not an option'],
     [{ config: { heartbeat: 1 } }, 'heartbeat is not an option'],
     [{ peers: { n1: '127.0.0.1:0', n2: 'nowhere' } }, "'nowhere' is not an address"],

@@ -41,10 +41,13 @@ export interface LiveSupport<Config, Op> {
   /** Settings for real disks and networks, where they differ from the simulated ones. */
   readonly config: Partial<Config>
   /**
-   * The settings of a node at a fixed address, where a cluster that exists already would reach it within
-   * `reachedWithinMs`. With an empty disk, the node should wait for that before it bootstraps a new one.
+   * The settings of a node that may, or must not, `bootstrap` a cluster if its disk is empty. A cluster
+   * that exists already would connect to the node within `bootstrapDelayMs`.
    */
-  delayBootstrap?(config: Config, reachedWithinMs: Milliseconds): Config
+  bootstrapping?(
+    config: Config,
+    options: { readonly bootstrap: boolean; readonly bootstrapDelayMs: Milliseconds },
+  ): Config
   /** How nodes join and leave. Without it the nodes are fixed from the start. */
   readonly membership?: {
     /** The name of the next node that joins; `undefined` if there are as many as there can be. */

@@ -39,10 +39,8 @@ function servers(
   const votersCount = Math.max(1, nodes - observers)
   const voters = ids.slice(0, votersCount)
   const members = { voters, observers: ids.slice(votersCount) }
-  const builder = (bootstrap: boolean) =>
-    serversWith(broken, () => new LabStore(), { ...rest, ...members, bootstrap }, own)
-  const builds = { build: builder(true), replacement: builder(false) }
-  return ids.map((id) => ({ id, ...builds }))
+  const build = serversWith(broken, () => new LabStore(), { ...rest, ...members }, own)
+  return ids.map((id) => ({ id, build }))
 }
 
 /** The established leader of the latest epoch, according to the servers themselves. */
@@ -99,7 +97,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   // Real disks stall sometimes, and a busy machine answers late.
   live: {
     config: { ...zabDefaults, attemptTimeoutMs: 2000 },
-    delayBootstrap: (config, bootstrapDelayMs) => ({ ...config, bootstrapDelayMs }),
+    bootstrapping: (config, options) => ({ ...config, ...options }),
   },
   views: { ...serverViews, glyph, log: logRows, portrait },
 })

@@ -18,6 +18,7 @@ async function site(size: number) {
       peers,
       directory: join(directory.path, id),
       client,
+      bootstrapDelayMs: 0,
       ...options,
     })
     onTestFinished(() => node.stop())

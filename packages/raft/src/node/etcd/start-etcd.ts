@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import {
   checkEmbedded,
   embed,
@@ -22,6 +23,7 @@ import {
   type StoreNode,
   type StoreOptions,
 } from '../../index.ts'
+import { foundingOf } from '../bootstrap.ts'
 import { clientOptionsOf, storeProtocol } from '../connect-raft.ts'
 import { RunningRaft } from '../running-raft.ts'
 import type { StartRaftOptions } from '../start-raft.ts'
@@ -42,11 +44,11 @@ export interface StartEtcdOptions extends Partial<StartRaftOptions> {
   readonly onWarning?: GatewayNode['warn']
 }
 
+const etcdTimeouts = { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 2000, heartbeatMs: 100 }
+
 /** The settings in which a member of etcd differs from `raftDefaults` and `storeDefaults`. */
 export const etcdDefaults: NonNullable<StartRaftOptions['config']> = {
-  electionTimeoutMinMs: 1000,
-  electionTimeoutMaxMs: 2000,
-  heartbeatMs: 100,
+  ...etcdTimeouts,
   historyRevisions: Number.POSITIVE_INFINITY,
   quotaBytes: 256 * 1024 * 1024,
   readKeysMax: 100_000,
@@ -97,7 +99,7 @@ const rules = {
 
 /**
  * Runs a node of the store in this process, and serves etcd's clients. A member that is alone is ready when
- * this resolves. For one of several, `ready` waits for the others.
+ * this resolves, unless it waits for its cluster with an empty disk. For one of several, `ready` waits for the others.
  *
  * @throws `InvalidOptionError` if the options cannot work, and the `HostError`s of `startNode`.
  */
@@ -139,10 +141,11 @@ async function start(
   ports: readonly ClientPort[],
   cleanUp: Serving['cleanUp'],
 ): Promise<RunningEtcd> {
-  const { peers, cluster = storeProtocol.name, secret, tls, onWarning = () => undefined } = options
-  const nodes = options.join === true ? [] : Object.keys(peers)
+  const { cluster = storeProtocol.name, secret, tls, onWarning = () => undefined } = options
+  const { electionTimeoutMaxMs = etcdTimeouts.electionTimeoutMaxMs } = options.config ?? {}
+  const founding = foundingOf(options, electionTimeoutMaxMs)
   const asking = clientOptionsOf(options)
-  const started = await embed(options, storeProtocol, builder({ ...options.config, nodes }))
+  const started = await embed(options, storeProtocol, builder({ ...options.config, ...founding }))
   const { host, process: node, port } = started
   const warn = guarded('onWarning', onWarning)
   const server = new EtcdServer(
@@ -156,11 +159,7 @@ async function start(
     const { entryBytesMax, sessionWindow: pipelineMax } = node.config
     const store = new StoreClient(port, { entryBytesMax, pipelineMax, ...asking })
     const running = runningOf(started, { server, endpoints, store, cleanUp })
-    if (isAlone(node)) {
-      // There is nobody to wait for.
-      host.step(() => node.timeout(electionTimer))
-      await running.ready()
-    }
+    await electAlone(started, running)
     return running
   } catch (error) {
     await Promise.all([server.close(), host.stop(0), port.close()])
@@ -185,6 +184,26 @@ function builder(given: StoreOptions): (context: StoreContext) => StoreNode {
     built.node.replica.assume(limitsOf(earlier, storeLimitsOf(earlier)))
     return built
   }
+}
+
+/**
+ * A member that is alone needs no election timeout. With an empty disk it stands once the bootstrap delay is
+ * over, unless its cluster has reached it by then.
+ */
+async function electAlone(
+  { host, process: node }: Embedding<StoreNode>,
+  running: RunningRaft,
+): Promise<void> {
+  const { raft, config } = node
+  if (!isAlone(node)) return
+  if (raft.log.last === 0) {
+    if (config.bootstrap === false) return
+    await sleep(config.bootstrapDelayMs)
+    if (Object.keys(host.peers()).length > 0) return
+  }
+  // The member's own timer may have been first.
+  if (raft.leader === undefined) host.step(() => node.timeout(electionTimer))
+  await running.ready()
 }
 
 function isAlone({ id, raft }: StoreNode): boolean {

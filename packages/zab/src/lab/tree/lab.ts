@@ -31,10 +31,8 @@ function servers({ nodes, config, flaws: broken }: ResolvedScenario<TreeLabConfi
   const votersCount = Math.max(1, nodes - observers)
   const members = { voters: ids.slice(0, votersCount), observers: ids.slice(votersCount) }
   const tree = { sessionMinMs: Math.min(sessionTimeoutMs, 4000) }
-  const builder = (bootstrap: boolean) =>
-    treeServersWith(broken, { ...rest, ...members, bootstrap }, tree)
-  const builds = { build: builder(true), replacement: builder(false) }
-  return ids.map((id) => ({ id, ...builds }))
+  const build = treeServersWith(broken, { ...rest, ...members }, tree)
+  return ids.map((id) => ({ id, build }))
 }
 
 const { config, live, marks, roles } = zabLab
@@ -67,7 +65,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
   live: {
     config: { ...live?.config, sessionTimeoutMs: 10_000 },
-    delayBootstrap: (given, bootstrapDelayMs) => ({ ...given, bootstrapDelayMs }),
+    bootstrapping: (given, options) => ({ ...given, ...options }),
   },
   views: {
     ...serverViews,

@@ -62,6 +62,11 @@ export class Member {
     return this.node.raft.leader !== undefined
   }
 
+  /** Whether this member has no log. Its empty store is no earlier state of a cluster that may exist. */
+  get isEmpty(): boolean {
+    return this.node.raft.log.last === 0
+  }
+
   /** Whether every node can apply `publish` and `alarm`. Limits enter the log only once all are upgraded. */
   get isUpgraded(): boolean {
     return this.node.node.replica.limits !== undefined

@@ -47,7 +47,7 @@ export type Unary<Request> = (
 
 export const range: Unary<RangeRequest> = async (member, request) => {
   const op = checked(rangeOf(request))
-  if (!request.serializable) await member.barrier.pass()
+  if (!request.serializable || member.isEmpty) await member.barrier.pass()
   const result = valueOf(await member.reads.range(op))
   return responseOf(result, member.header(result.revision))
 }
@@ -69,7 +69,7 @@ export const txn: Unary<TxnRequest> = async (member, request, timeoutMs) => {
   const onlyReads = readIn(op) !== undefined
   const wrong = onlyReads ? operation(op) : undefined
   if (wrong !== undefined) throw invalid(wrongIn('the transaction', wrong))
-  if (onlyReads && !isSerializable(request)) await member.barrier.pass()
+  if (onlyReads && (!isSerializable(request) || member.isEmpty)) await member.barrier.pass()
   const result = onlyReads
     ? valueOf(await member.reads.query(op))
     : await member.propose(op, timeoutMs)
