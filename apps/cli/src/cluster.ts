@@ -208,7 +208,8 @@ class Watch {
     const { id, ended } = change
     const how = ended.signal ?? `exit code ${ended.code}`
     note(`${id} died (${how})${ended.said === '' ? '' : `: ${ended.said}`}`)
-    if (this.#restart) void this.#bringBack(cluster, id)
+    if (ended.hasRefused === true) note(`${id} stays down, because a restart would not help.`)
+    else if (this.#restart) void this.#bringBack(cluster, id)
     else note(`'restart ${id}' brings it back.`)
   }
 

@@ -5,8 +5,9 @@ import { loadLab } from '@lockstep/playground/load-lab'
 import type { NodeId } from '@lockstep/process'
 import { type Command, InvalidArgumentError } from 'commander'
 import { port, wholeNumber } from './terminal/arguments.ts'
-import { type LiveChoices, withLiveChoices } from './terminal/live-options.ts'
+import { bootstrapDelayOption, type LiveChoices, withLiveChoices } from './terminal/live-options.ts'
 import { type Peers, peersOption } from './terminal/peers.ts'
+import { untilNodeEnds } from './terminal/refused-node.ts'
 import { type TlsFiles, tlsOf, withTlsFiles } from './terminal/tls-files.ts'
 
 interface Address {
@@ -21,6 +22,8 @@ interface NodeCommandOptions extends LiveChoices, TlsFiles {
   readonly peers: Peers
   readonly nodes?: number
   readonly join?: boolean
+  readonly bootstrap: boolean
+  readonly bootstrapDelay?: number
   readonly cluster?: string
   readonly gateway?: Address
   readonly metricsPort?: number
@@ -46,6 +49,11 @@ export function addNode(program: Command): void {
       wholeNumber(1, 25),
     )
     .option('--join', 'join a running cluster: the node waits until the cluster adds it')
+    .option(
+      '--no-bootstrap',
+      "never bootstrap a cluster, even with an empty directory; give it after the cluster's first start",
+    )
+    .addOption(bootstrapDelayOption())
     .option('--cluster <name>', 'the name of the cluster; by default that of the lab')
     .option(
       '--gateway <host:port>',
@@ -83,6 +91,8 @@ async function nodeCommand(source: string, options: NodeCommandOptions): Promise
     directory,
     nodes: options.nodes ?? new Set([id, ...Object.keys(peers)]).size,
     joins,
+    bootstrap: options.bootstrap,
+    bootstrapDelayMs: options.bootstrapDelay,
     listen: listen ?? (own === undefined ? undefined : endpointOf(own)),
     peers,
     secretFile,
@@ -94,7 +104,7 @@ async function nodeCommand(source: string, options: NodeCommandOptions): Promise
     logLevel,
     gateway: options.gateway,
   }
-  await runNode(lab, node, gateways.get(lab.name))
+  await untilNodeEnds(runNode(lab, node, gateways.get(lab.name)))
 }
 
 function address(text: string): Address {

@@ -9,6 +9,7 @@ import { type Control, connectControl, type NodeFault } from '@lockstep/host'
 import { type Fault, type NodeId, Refusal, unreachable } from '@lockstep/process'
 import { checkOptions, guarded, option, type OptionRules, Semaphore } from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
+import { Bootstrap } from './bootstrap.ts'
 import { faultText } from './fault-text.ts'
 import { removeClusterFile, writeClusterFile } from './cluster-file.ts'
 import { Gateways, type GatewayStatus } from './gateways.ts'
@@ -112,6 +113,7 @@ interface Place {
 export class Cluster {
   readonly #options: ClusterOptions
   readonly #founders: number
+  readonly #bootstrap: Bootstrap
   readonly #places: Map<NodeId, Place>
   /**
    * The faults of links, clocks and disks since the last heal. A node that restarts hears them
@@ -124,20 +126,21 @@ export class Cluster {
   readonly #tell: (change: Change) => void
   readonly #gateways: Gateways | undefined
 
-  private constructor(options: ClusterOptions, roster: Roster) {
+  private constructor(options: ClusterOptions, kept: Roster | undefined) {
+    const roster = kept ?? foundersOf(options)
     this.#options = options
     this.#tell = guarded('onChange', (change: Change) => options.onChange?.(change))
     const { gatewayPort } = options
     this.#gateways = gatewayPort === undefined ? undefined : new Gateways(gatewayPort)
     this.#founders = roster.founders
+    this.#bootstrap = new Bootstrap(options, roster, kept !== undefined)
     this.#places = new Map(roster.nodes.map(({ id, joins }) => [id, emptyPlace(joins)]))
   }
 
   /** Starts all nodes, and resolves when they know each other. If one fails, the others end. */
   static async start(options: ClusterOptions): Promise<Cluster> {
     checkOptions(options, rules)
-    const roster = (await readRoster(options.directory)) ?? foundersOf(options)
-    const cluster = new Cluster(options, roster)
+    const cluster = new Cluster(options, await readRoster(options.directory))
     const started = await Promise.allSettled(cluster.nodes.map((id) => cluster.#start(id)))
     const failed = started.find((result) => result.status === 'rejected')
     if (failed !== undefined) {
@@ -289,6 +292,7 @@ export class Cluster {
   }
 
   async #wipe(id: NodeId): Promise<void> {
+    this.#bootstrap.lostDisk(id)
     await rm(this.#directoryOf(id), { recursive: true, force: true })
   }
 
@@ -368,6 +372,7 @@ export class Cluster {
         directory: this.#directoryOf(id),
         nodes: this.#founders,
         joins: place.joins,
+        ...(this.#bootstrap.isForbidden(id) && { bootstrap: false }),
         secretFile: secret?.file,
         flaws,
         settings,

@@ -3,7 +3,7 @@ import { mkdir } from 'node:fs/promises'
 import type { NodeId } from '@lockstep/process'
 import { endsWithin, withDeadline } from '@lockstep/process/async'
 import type { OutsideReport } from './outside-clients.ts'
-import { exitCodeOfSignal } from './signals.ts'
+import { exitCodeOfRefusal, exitCodeOfSignal } from './signals.ts'
 import {
   asArgument,
   endNow,
@@ -21,6 +21,8 @@ export interface Ended {
   readonly signal: NodeJS.Signals | null
   /** Whether the process ended because it was asked to. */
   readonly isOrderly: boolean
+  /** Whether the node refused to go on, so that a restart does not help. */
+  readonly hasRefused?: boolean
   /** The last lines that the process wrote to stderr. */
   readonly said: string
 }
@@ -142,7 +144,13 @@ function endOf(child: ChildProcess): Promise<Ended> {
     child.on('error', (error) => resolve({ ...died, said: error.message }))
     child.on('close', (code, signal) => {
       const isOrderly = code === 0 || code === exitCodeOfSignal('SIGTERM')
-      resolve({ code, signal, isOrderly, said: said.trim() })
+      resolve({
+        code,
+        signal,
+        isOrderly,
+        hasRefused: code === exitCodeOfRefusal,
+        said: said.trim(),
+      })
     })
   })
 }

@@ -1,10 +1,11 @@
 /** The process of one node, from its start to its end. */
 import { resolve } from 'node:path'
-import { HostError, type NodeOptions, type HostedNode, startNode } from '@lockstep/host'
-import type { Build, NodeId } from '@lockstep/process'
+import { HostError, type NodeOptions, type HostedNode, refusalIn, startNode } from '@lockstep/host'
+import type { NodeId } from '@lockstep/process'
 import { checkOptions, messageOf, option, type OptionRules } from '@lockstep/process/async'
-import type { Lab, ResolvedScenario } from '@lockstep/sim'
-import { liveScenario, serversOf } from './live-scenario.ts'
+import type { Lab } from '@lockstep/sim'
+import { buildOf } from './bootstrap.ts'
+import { liveScenario } from './live-scenario.ts'
 import { LogFile, logFileOf } from './log/log-file.ts'
 import { logLevels } from './log/log-line.ts'
 import { NodeLog } from './log/node-log.ts'
@@ -13,7 +14,7 @@ import { type LoadGateway, type NodeGateway, openGateway } from './node-gateway.
 import { OptionError } from './option-error.ts'
 import type { OutsideReport } from './outside-clients.ts'
 import { readSecret } from './secret.ts'
-import { type EndingSignal, endingSignal, exitCodeOfSignal } from './signals.ts'
+import { type EndingSignal, endingSignal, exitCodeOfRefusal, exitCodeOfSignal } from './signals.ts'
 import {
   endNow,
   fromArgument,
@@ -44,6 +45,8 @@ const rules: OptionRules<LiveNodeOptions> = {
   directory: option.required(option.text),
   nodes: option.required(option.any),
   joins: option.flag,
+  bootstrap: option.flag,
+  bootstrapDelayMs: option.duration({ min: 0 }),
   listen: (listen) =>
     typeof (listen ?? {}) === 'object' ? undefined : 'an object with host and port',
   peers: option.any,
@@ -83,7 +86,7 @@ export async function runNode(
   } catch (error) {
     // The supervisor shows the last lines of stderr when a node dies.
     console.error(messageOf(error))
-    process.exitCode = 1
+    process.exitCode = refusalIn(error) === undefined ? 1 : exitCodeOfRefusal
   } finally {
     // An open channel would keep the process alive, and the supervisor would wait for its end.
     if (process.connected) process.disconnect()
@@ -161,6 +164,7 @@ async function run(
     id,
     journal: lab.views.journal,
     level: logLevel,
+    bootstrap: options.bootstrap !== false && options.joins !== true,
     write: (line) => {
       file.write(line)
       operator.write(line)
@@ -252,8 +256,7 @@ async function start(
   const { shapes } = lab
   const secret = await readSecret(secretFile)
   const scenario = liveScenario(lab, { nodes, flaws, settings })
-  const joins = options.joins === true ? lab.live?.membership?.newcomer(scenario) : undefined
-  const build = joins ?? founder(lab, scenario, id)
+  const build = buildOf(lab, scenario, options)
   let built: unknown
   try {
     const node = await startNode({
@@ -276,17 +279,6 @@ async function start(
     if (error.code === 'no-secret') throw new OptionError('secretFile', error.message)
     throw error.code === 'port-taken' ? portTaken('listen', listen.port) : error
   }
-}
-
-function founder(lab: Lab, scenario: ResolvedScenario, id: NodeId): Build {
-  const founders = serversOf(lab, scenario)
-  const found = founders.find((one) => one.id === id)
-  if (found !== undefined) return found.build
-  const ids = founders.map((one) => one.id).join(', ')
-  throw new OptionError(
-    'id',
-    `The initial nodes of this cluster are ${ids}, and ${id} is not among them. Choose one of them, or let ${id} join.`,
-  )
 }
 
 function portTaken(name: 'listen' | 'metricsPort', port: number): OptionError {

@@ -34,6 +34,10 @@ export interface LiveNodeOptions {
   readonly nodes: number
   /** Whether the node is not a founder, and waits until the cluster adds it. */
   readonly joins?: boolean | undefined
+  /** With `false` the node never bootstraps a cluster, and runs its `replacement` if the lab has one. */
+  readonly bootstrap?: boolean | undefined
+  /** How long an empty node waits for an existing cluster to connect; 1,250 by default, or 0 on port 0. */
+  readonly bootstrapDelayMs?: Milliseconds | undefined
   /** Where the node listens; a free port of the loopback address by default. */
   readonly listen?: { readonly host: string; readonly port: number } | undefined
   /** The addresses of other nodes, as far as they are known at the start. */
@@ -64,6 +68,7 @@ const nodeOptions = v.strictObject({
   directory: v.string(),
   nodes: v.number(),
   joins: v.optional(v.boolean()),
+  bootstrap: v.optional(v.boolean()),
   listen: v.optional(v.strictObject({ host: v.string(), port: v.number() })),
   peers: v.optional(v.record(v.string(), v.string())),
   secretFile: v.optional(v.string()),

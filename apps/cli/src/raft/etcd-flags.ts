@@ -4,7 +4,7 @@ import type { TlsOptions } from '@lockstep/host'
 import type { StartEtcdOptions } from '@lockstep/raft/etcd'
 import { InvalidArgumentError, Option } from 'commander'
 import { wholeNumber } from '../terminal/arguments.ts'
-import { secretFileOption } from '../terminal/live-options.ts'
+import { bootstrapDelayOption, secretFileOption } from '../terminal/live-options.ts'
 import { pemFile } from '../terminal/tls-files.ts'
 import { UsageError } from '../terminal/usage.ts'
 
@@ -19,6 +19,7 @@ export interface EtcdFlags {
   readonly initialCluster?: ReadonlyMap<string, string>
   readonly initialClusterState: 'new' | 'existing'
   readonly initialClusterToken: string
+  readonly bootstrapDelay?: number
   readonly certFile?: Buffer
   readonly keyFile?: Buffer
   readonly trustedCaFile?: Buffer
@@ -84,11 +85,12 @@ export function etcdFlags(): readonly Option[] {
     ),
     flag(
       '--initial-cluster-state <state>',
-      "with 'existing' it waits until 'lockstep kv member add' adds it",
+      "with 'existing' it never bootstraps a cluster; give it after the first start, and to a new member",
     )
       .choices(['new', 'existing'])
       .default('new'),
     flag('--initial-cluster-token <name>', 'the name of the cluster').default('raft'),
+    bootstrapDelayOption().env('ETCD_BOOTSTRAP_DELAY'),
     ...tlsFlags('', 'clients'),
     ...tlsFlags('peer-', 'members'),
     secretFileOption(),
@@ -164,6 +166,7 @@ export function etcdOptionsOf(flags: EtcdFlags): StartEtcdOptions & { readonly d
     peers: Object.fromEntries(Array.from(peers, ([id, one]) => [id, linkOf(one)])),
     listen: linkOf(listenPeerUrls ?? own),
     join: flags.initialClusterState === 'existing',
+    bootstrapDelayMs: flags.bootstrapDelay,
     tls,
     clientUrls: flags.listenClientUrls,
     clientTls: tlsOf({

@@ -9,6 +9,7 @@ import { type RunningEtcd, startEtcd, type StartEtcdOptions } from '@lockstep/ra
 import { raftLab } from '@lockstep/raft/lab'
 import type { Command } from 'commander'
 import { note, say } from '../terminal/output.ts'
+import { untilNodeEnds } from '../terminal/refused-node.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { type EtcdFlags, etcdFlags, etcdOptionsOf } from './etcd-flags.ts'
 
@@ -22,7 +23,7 @@ export function addEtcd(program: Command): void {
       'after',
       '\nExample:\n  lockstep etcd --data-dir data --listen-client-urls http://127.0.0.1:2379',
     )
-    .action(etcdCommand)
+    .action((flags: EtcdFlags) => untilNodeEnds(etcdCommand(flags)))
 }
 
 async function etcdCommand(flags: EtcdFlags): Promise<void> {
@@ -33,7 +34,8 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
     )
   }
   const { name: id, logLevel: level } = flags
-  const log = new NodeLog({ id, level, journal: raftLab.views.journal, write: note })
+  const bootstrap = options.join !== true
+  const log = new NodeLog({ id, level, bootstrap, journal: raftLab.views.journal, write: note })
   const secret = (await readSecret(flags.secretFile))?.text
   const ending = endingSignal()
   const member = await started({ ...options, secret, onEvent: log.onEvent, onWarning: log.warn })
@@ -42,6 +44,7 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
   say(`${id} serves etcd clients at ${member.endpoints.join(',')}`)
   void ending.then(() => member.stop())
   const failure = await member.ended
+  log.end(failure)
   if (failure !== undefined) throw failure
 }
 

@@ -47,7 +47,8 @@ async function recover(id: string, options: RecoverOptions): Promise<void> {
     const aside = cluster === undefined ? [] : await keepOnly(cluster, id)
     for (const record of plan.records) await log.append(record)
     say(`${id} is the only member of a new cluster. Start the cluster, and add the other nodes.`)
-    if (cluster === undefined) say('They need empty disks and --join. No old disk may start again.')
+    if (cluster === undefined)
+      say('They need empty disks, and --no-bootstrap or --join. No old disk may start again.')
     if (aside.length > 0)
       say(`The old disks are in ${aside.join(', ')}. No node may start from them.`)
   } finally {

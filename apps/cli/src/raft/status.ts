@@ -1,9 +1,9 @@
-import { tryLinkUrl } from '@lockstep/host'
 import type { StoreView } from '@lockstep/raft'
 import type { Command } from 'commander'
-import { type Asked, NodeStates, requireAnswer } from '../terminal/node-states.ts'
+import { type Asked, requireAnswer } from '../terminal/node-states.ts'
 import { document, say, table } from '../terminal/output.ts'
-import { type RunningCluster, runningCluster } from '../terminal/running-cluster.ts'
+import { runningCluster } from '../terminal/running-cluster.ts'
+import { askMembers } from './ask-members.ts'
 import { type KvOptions, kvCommand } from './connection.ts'
 
 type Seen = NonNullable<Asked<StoreView>['state']>
@@ -39,20 +39,6 @@ async function status(options: KvOptions): Promise<void> {
     ...cells(state, end),
   ])
   for (const line of table([[...place, ...log, ...store], ...rows])) say(line)
-}
-
-/** Asks the given nodes, and then the members that have joined since: the log has their addresses. */
-async function askMembers(
-  cluster: RunningCluster,
-  timeoutMs: number,
-): Promise<readonly Asked<StoreView>[]> {
-  const states = new NodeStates<StoreView>(cluster, timeoutMs, 'keys')
-  const given = await states.of(cluster.urls)
-  const views = given.flatMap(({ state }) => state?.view ?? [])
-  const [newest] = views.toSorted((a, b) => b.term - a.term || b.last - a.last)
-  const others = (newest?.addresses ?? []).filter(({ id }) => !Object.hasOwn(cluster.urls, id))
-  const urls = others.map(({ id, address }) => [id, tryLinkUrl(address) ?? address] as const)
-  return [...given, ...(await states.of(Object.fromEntries(urls)))]
 }
 
 function figuresOf(state: Seen | undefined, end: number): Readonly<Record<string, unknown>> {

@@ -1,7 +1,7 @@
 /** Options that the commands about live clusters share. */
 import { type LogLevel, logLevels } from '@lockstep/cluster'
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { repeated } from './arguments.ts'
+import { repeated, wholeNumber } from './arguments.ts'
 
 /** What a person may choose about live nodes. */
 export interface LiveChoices {
@@ -53,4 +53,12 @@ function valueOf(text: string): unknown {
   if (text === 'true' || text === 'false') return text === 'true'
   const number = Number(text)
   return text === '' || Number.isNaN(number) ? text : number
+}
+
+/** The option of a node that may bootstrap a cluster. */
+export function bootstrapDelayOption(): Option {
+  return new Option(
+    '--bootstrap-delay <ms>',
+    'with an empty directory, how long it waits for an existing cluster before it bootstraps one (default: 1250, or 0 on port 0)',
+  ).argParser(wholeNumber(0, 600_000))
 }

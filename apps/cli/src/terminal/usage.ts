@@ -19,7 +19,12 @@ export const exit = {
 } as const
 
 /** Options whose names at the terminal are not those of `@lockstep/cluster`. */
-const flags: Readonly<Record<string, string>> = { flaws: 'flaw', settings: 'set' }
+const flags: Readonly<Record<string, string>> = {
+  flaws: 'flaw',
+  settings: 'set',
+  bootstrap: 'no-bootstrap',
+  bootstrapDelayMs: 'bootstrap-delay',
+}
 
 /** Says in a sentence what was wrong with the call of a command; `undefined` for any other error. */
 export function misuseOf(error: unknown): string | undefined {

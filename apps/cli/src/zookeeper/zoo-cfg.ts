@@ -34,8 +34,8 @@ export class Settings {
     )
   }
 
-  flag(name: string): boolean {
-    const text = this.text(name)?.toLowerCase() ?? 'false'
+  flag(name: string, usual = false): boolean {
+    const text = this.text(name)?.toLowerCase() ?? String(usual)
     if (text === 'true' || text === 'false') return text === 'true'
     throw new UsageError(`${name} must be true or false, and is '${text}'.`)
   }

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { NodeLog } from '@lockstep/cluster/log'
@@ -69,9 +69,16 @@ async function zooKeeperCommand(
 ): Promise<void> {
   for (const flag of v8Flags) setFlagsFromString(flag)
   const ending = endingSignal()
-  const options = await optionsFrom(file, flags)
+  const { initialize, ...options } = await optionsFrom(file, flags)
   const journal = { levels, standing: () => undefined }
-  const log = new NodeLog({ id: options.ensemble?.id ?? 'n1', journal, level: 'info', write: note })
+  const { ensemble, bootstrap = true } = options
+  const log = new NodeLog({
+    id: ensemble?.id ?? 'n1',
+    bootstrap,
+    journal,
+    level: 'info',
+    write: note,
+  })
   const server = await startZooKeeper({
     ...options,
     onEvent: log.onEvent,
@@ -80,6 +87,8 @@ async function zooKeeperCommand(
     if (!(error instanceof LockstepError) || error.kind !== 'invalid') throw error
     throw new UsageError(`${error.code === 'no-secret' ? '--secret-file: ' : ''}${error.message}`)
   })
+  // As in ZooKeeper, the file counts for one start.
+  rmSync(initialize, { force: true })
   say(`ZooKeeper clients connect to ${server.connectionString}`)
   void ending.then((signal) => {
     process.exitCode = exitCodeOfSignal(signal)
@@ -93,26 +102,28 @@ async function zooKeeperCommand(
 async function optionsFrom(
   file: string | undefined,
   flags: ZooKeeperCommandOptions,
-): Promise<StartZooKeeperOptions> {
+): Promise<StartZooKeeperOptions & { readonly initialize: string }> {
   const settings = settingsFrom(file, flags.define ?? [])
   const named = settings.text('dataDir')
   const dataDir = flags.dir ?? named
   if (dataDir === undefined || dataDir === '') throw new UsageError(`Give dataDir, or --dir.`)
   refuseForeignData(dataDir)
   const read = optionsOf(settings, () => textOf(join(dataDir, 'myid')).trim())
-  const options = { ...read, ...given({ port: flags.port, host: flags.host }) }
+  const initialize = join(dataDir, 'initialize')
+  const bootstrap = settings.flag('db.autocreate', true) || existsSync(initialize)
+  const options = { ...read, bootstrap, ...given({ port: flags.port, host: flags.host }) }
   if (options.port === undefined) throw new UsageError(`Give clientPort, or --port.`)
   for (const name of settings.left) note(`The setting ${name} is ignored.`)
   const { ensemble } = options
   const directory = resolve(dataDir, 'lockstep')
-  if (flags.secretFile === undefined) return { ...options, directory }
+  if (flags.secretFile === undefined) return { ...options, directory, initialize }
   if (ensemble === undefined) {
     throw new UsageError(
       '--secret-file is for the servers of an ensemble. Clients are never asked for it.',
     )
   }
   const secret = await (await import('@lockstep/cluster')).readSecret(flags.secretFile)
-  return { ...options, directory, ensemble: { ...ensemble, secret: secret?.text } }
+  return { ...options, directory, initialize, ensemble: { ...ensemble, secret: secret?.text } }
 }
 
 function settingsFrom(file: string | undefined, defined: readonly string[]): Settings {

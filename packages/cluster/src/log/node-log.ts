@@ -15,6 +15,8 @@ export interface NodeLogOptions {
   readonly journal?: Journal | undefined
   /** Lines of a lower level are left out. */
   readonly level: LogLevel
+  /** With `false`, the log says why a node with an empty disk waits. */
+  readonly bootstrap?: boolean
   /** Takes each line. */
   readonly write: (line: string) => void
 }
@@ -25,6 +27,9 @@ export interface NodeLogOptions {
  */
 const burst = 20
 const secondsPerLine = 6
+
+const mustNotBootstrap =
+  'its disk is empty and it must not bootstrap, so it serves nothing until a leader sends it the log'
 
 const slowWriteMs: Milliseconds = 1_000
 const lookEveryMs: Milliseconds = 500
@@ -62,6 +67,10 @@ export class NodeLog {
     const { kind, name, value, data } = event
     if (kind === 'start') {
       this.#say('info', 'started', { incarnation: value, ...factsOf(data) })
+      const { entries, snapshot } = factsOf(data)
+      if (this.#options.bootstrap === false && entries === 0 && snapshot === false) {
+        this.#say('warn', 'waits for its cluster', { text: mustNotBootstrap })
+      }
     } else if (kind === 'stop') this.#say('info', 'was asked to stop')
     else if (kind === 'mark') {
       const level = this.#options.journal?.levels[name] ?? hostLevels[name]

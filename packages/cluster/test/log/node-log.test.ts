@@ -41,6 +41,21 @@ test('what happens to a node is lines: start, how it stands, end, and a start fr
   })
 })
 
+test.each([
+  [false, 0, 1],
+  [false, 3, 0],
+  [true, 0, 0],
+])(
+  'with bootstrap %s and %i entries, %i lines say that the node waits',
+  (bootstrap, entries, count) => {
+    const lines: string[] = []
+    const log = new NodeLog({ id: 'n1', level: 'warn', bootstrap, write: (one) => lines.push(one) })
+    const data = { entries, first: 0, snapshot: false }
+    log.onEvent({ kind: 'start', node: 'n1', peer: undefined, name: '', value: 1, data })
+    expect(lines.filter((line) => line.includes('waits for its cluster'))).toHaveLength(count)
+  },
+)
+
 test('lines of one text are written at a bounded rate, and what matters less not at all', () => {
   const { log, lines } = logOf('warn')
   const refused = { kind: 'mark', node: 'n1', peer: undefined, value: 0 } as const

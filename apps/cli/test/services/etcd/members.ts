@@ -60,6 +60,7 @@ export async function startMembers(
       join(directory, name),
       '--listen-client-urls',
       endpoint,
+      '--bootstrap-delay=0',
     ]
     const started = startLockstep(['etcd', ...own, '--initial-cluster', cluster, ...flags])
     onTestFinished(async () => {

@@ -1,0 +1,27 @@
+import { tryLinkUrl } from '@lockstep/host'
+import type { StoreView } from '@lockstep/raft'
+import { type Asked, NodeStates } from '../terminal/node-states.ts'
+import { note } from '../terminal/output.ts'
+import type { RunningCluster } from '../terminal/running-cluster.ts'
+import { whyNoLeader } from './no-leader.ts'
+
+/**
+ * Asks the given nodes, and then the members that have joined since: the log has their addresses. If empty
+ * disks keep the cluster from having a leader, it says so on stderr.
+ */
+export async function askMembers(
+  cluster: RunningCluster,
+  timeoutMs: number,
+): Promise<readonly Asked<StoreView>[]> {
+  const states = new NodeStates<StoreView>(cluster, timeoutMs, 'keys')
+  const given = await states.of(cluster.urls)
+  const views = given.flatMap(({ state }) => state?.view ?? [])
+  const [newest] = views.toSorted((a, b) => b.term - a.term || b.last - a.last)
+  const others = (newest?.addresses ?? []).filter(({ id }) => !Object.hasOwn(cluster.urls, id))
+  const urls = others.map(({ id, address }) => [id, tryLinkUrl(address) ?? address] as const)
+  const nodes = [...given, ...(await states.of(Object.fromEntries(urls)))]
+  const seen = nodes.flatMap(({ id, state }) => (state ? [[id, state.view] as const] : []))
+  const why = whyNoLeader(new Map(seen))
+  if (why !== undefined) note(why)
+  return nodes
+}

@@ -1,0 +1,15 @@
+import { exitCodeOfRefusal } from '@lockstep/cluster/signals'
+import { refusalIn } from '@lockstep/host'
+import { messageOf } from '@lockstep/process/async'
+import { note } from './output.ts'
+
+/** Waits for a node. If it refuses to go on, the exit code tells a service manager not to restart it. */
+export async function untilNodeEnds(running: Promise<void>): Promise<void> {
+  try {
+    await running
+  } catch (error) {
+    if (refusalIn(error) === undefined) throw error
+    note(`lockstep: ${messageOf(error)}`)
+    process.exitCode = exitCodeOfRefusal
+  }
+}
