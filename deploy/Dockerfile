@@ -9,7 +9,7 @@ RUN npm init --yes && npm install /tarballs/*.tgz
 
 FROM node:24-bookworm-slim
 COPY --from=build /app /app
-COPY deploy/with-secret /usr/local/bin/with-secret
+COPY deploy/with-secret deploy/bootstrap-once /usr/local/bin/
 RUN install -d -o node -g node /data /app/.lockstep
 ENV PATH=/app/node_modules/.bin:$PATH
 # A lab in this folder finds the packages.

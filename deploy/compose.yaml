@@ -1,5 +1,8 @@
 # Three nodes of Raft; docs/operating.md covers backups, growth and recovery. In the repository's root:
-#   LOCKSTEP_SECRET=$(openssl rand -hex 32) docker compose --file deploy/compose.yaml up
+#   export LOCKSTEP_SECRET=$(openssl rand -hex 32) COMPOSE_FILE=deploy/compose.yaml
+#   for node in n1 n2 n3; do docker compose run --rm --entrypoint touch $node /data/bootstrap; done
+#   docker compose up
+# The second line lets the nodes bootstrap a cluster. Run it only before the first start.
 name: lockstep
 
 x-node: &node
@@ -7,6 +10,8 @@ x-node: &node
     context: ..
     dockerfile: deploy/Dockerfile
   entrypoint:
+    - bootstrap-once
+    - /data/bootstrap
     - with-secret
     - lockstep
     - node

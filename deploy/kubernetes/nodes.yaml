@@ -1,5 +1,8 @@
 # Three nodes of Raft, for Kubernetes 1.31 or later. Set the image, and make the secret first:
 #   kubectl create secret generic lockstep --from-literal=LOCKSTEP_SECRET=$(openssl rand -hex 32)
+# The pods wait until you bootstrap the cluster. Do that only once, when all three run:
+#   for i in 1 2 3; do kubectl exec lockstep-$i -- touch /data/bootstrap; done
+#   kubectl delete pod --selector app=lockstep
 # docs/operating.md covers backups, growth and recovery.
 apiVersion: v1
 kind: Service
@@ -55,10 +58,10 @@ spec:
             - -c
             - |
               [ "$INDEX" -le "$FOUNDERS" ] || join=--join
-              exec with-secret lockstep node raft --id="n$INDEX" --nodes=3 $join --dir=/data/node \
-                --listen=0.0.0.0:7001 --metrics-host=0.0.0.0 --metrics-port=9464
+              exec bootstrap-once /data/bootstrap with-secret lockstep node raft --id="n$INDEX" --nodes=3 $join \
+                --dir=/data/node --listen=0.0.0.0:7001 --metrics-host=0.0.0.0 --metrics-port=9464
           env:
-            # These pods bootstrap the cluster. Later ones wait for `lockstep kv member add`.
+            # These pods are the initial voters. Later ones wait for `lockstep kv member add`.
             - { name: FOUNDERS, value: '3' }
             - name: LOCKSTEP_PEERS
               value: n1=ws://lockstep-1.lockstep:7001/link,n2=ws://lockstep-2.lockstep:7001/link,n3=ws://lockstep-3.lockstep:7001/link

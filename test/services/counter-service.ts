@@ -14,6 +14,7 @@ export class CounterService {
   readonly #file: string
   readonly #port: number
   readonly #peers: readonly string[]
+  #hasStarted = false
   #end: ((signal: NodeJS.Signals) => Promise<unknown>) | undefined
 
   constructor(file: string, id: string, port: number, peers: readonly string[]) {
@@ -29,10 +30,11 @@ export class CounterService {
       [this.#file, this.id, String(this.#port), ...this.#peers],
       {
         cwd: dirname(this.#file),
-        env: { SECRET: 'of this test' },
+        env: { SECRET: 'of this test', ...(!this.#hasStarted && { BOOTSTRAP: '1' }) },
         stdio: ['ignore', 'ignore', 'inherit'],
       },
     )
+    this.#hasStarted = true
     const exit = once(child, 'exit')
     this.#end = async (signal) => {
       child.kill(signal)

@@ -1,6 +1,7 @@
 /** Runs the commands of the containers as processes. Each container gets a loopback address of its own. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { connectRaft } from '@lockstep/raft/node'
 import { freePorts, hasServer, startServer, temporaryDirectory } from '@lockstep/servers'
@@ -42,6 +43,12 @@ async function inContainer(
     await closed
   })
   return (await closed)[0]
+}
+
+/** What an operator does once for each initial node. */
+async function allowBootstrap(host: string): Promise<void> {
+  await mkdir(join(directory.path, host), { recursive: true })
+  await writeFile(join(directory.path, host, 'bootstrap'), '')
 }
 
 interface Container {
@@ -86,20 +93,34 @@ interface ComposeService {
   readonly healthcheck: { readonly test: readonly string[] }
 }
 
-test('the nodes of the compose file form a healthy cluster that asks for its secret', async () => {
+test('the nodes of the compose file bootstrap a healthy cluster once, which asks for its secret', async () => {
   const [{ services }] = documentsIn(textOf('deploy/compose.yaml')) as [
     { services: Record<string, ComposeService> },
   ]
   const { run, connect } = await networkOf(Object.keys(services))
-  for (const [host, { entrypoint, command, environment, profiles }] of Object.entries(services)) {
-    if (!profiles) void run({ host, command: [...entrypoint, ...command], env: environment })
-  }
+  const initial = Object.entries(services).filter(([, { profiles }]) => profiles === undefined)
+  const up = (signal?: AbortSignal): readonly Promise<unknown>[] =>
+    initial.map(([host, { entrypoint, command, environment }]) =>
+      run({ host, command: [...entrypoint, ...command], env: environment }, signal),
+    )
+  for (const [host] of initial) await allowBootstrap(host)
+  const down = new AbortController()
+  const containers = up(down.signal)
   await using client = connect([1, 2, 3])
   await client.store.put('x', '1')
   await using stranger = connect([1, 2, 3], {})
   await expect(stranger.store.put('x', '2')).rejects.toThrow('secret')
   const [, ...command] = services['n1']?.healthcheck.test ?? []
   await expect.poll(() => run({ host: 'n1', command, env: {} }), patience).toBe(0)
+
+  down.abort()
+  await Promise.all(containers)
+  for (const [host] of initial) await rm(join(directory.path, host, 'node'), { recursive: true })
+  void up()
+  for (const [host] of initial) {
+    const log = (): Promise<string> => readFile(join(directory.path, host, 'node/node.log'), 'utf8')
+    await expect.poll(log, patience).toContain('waits for its cluster')
+  }
 })
 
 test('the pods of the StatefulSet answer their probes, grow, and are restored from a backup', async () => {
@@ -118,6 +139,7 @@ test('the pods of the StatefulSet answer their probes, grow, and are restored fr
   const kv = (line: string): Promise<unknown> =>
     run({ ...pod(1), command: `with-secret lockstep kv ${line}`.split(' ') })
 
+  for (const index of [1, 2, 3]) await allowBootstrap(hostOf(index))
   const scaleDown = new AbortController()
   const pods = [1, 2, 3, 4].map((index) => run(pod(index), scaleDown.signal))
   const probes = [node?.startupProbe, node?.livenessProbe, node?.readinessProbe]
