@@ -137,6 +137,7 @@ export class Elections {
    * promises nothing, so it does not wait for the disk.
    */
   askForPreVotes(isEarly: boolean): ElectionResult {
+    this.awaitLeader()
     this.#isEarly = isEarly
     this.#ballot = this.#newBallot()
     const term = asTerm(this.#state.term + 1)
@@ -151,6 +152,7 @@ export class Elections {
    * position.
    */
   askForVotes(votePosition: number, isTransfer: boolean): void {
+    this.awaitLeader()
     this.#votePosition = votePosition
     this.#ballot = this.#newBallot()
     const { term } = this.#state

@@ -44,7 +44,7 @@ import type { Marking } from './marks.ts'
 import type { NodeState } from './node-state.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
-import { type LogIndex, noTerm } from './term.ts'
+import { asIndex, type LogIndex, noTerm } from './term.ts'
 
 /** What a leader must do after a configuration is committed. */
 export type Settled =
@@ -93,6 +93,7 @@ export class Membership {
   lead(): void {
     this.#settled = undefined
     this.#planned = undefined
+    this.#replication.lead(this.#receivers)
   }
 
   /** The configuration that this leader has accepted and not appended yet. */
@@ -105,7 +106,7 @@ export class Membership {
    * members before it. So a removed node learns of its removal and starts no election. The members of a
    * planned configuration get it too.
    */
-  get receivers(): readonly NodeId[] {
+  get #receivers(): readonly NodeId[] {
     const { log, commit } = this.#state
     const { configuration, configurationBefore, configurationIndex } = log
     const members = new Set(membersOf(configuration))
@@ -128,7 +129,7 @@ export class Membership {
     const behind = this.#awaitedFor(to)
     if (behind.length === 0) return undefined
     this.#context.mark('held a change back', { behind })
-    this.#replication.setFollowers(this.receivers, true)
+    this.#replication.setFollowers(this.#receivers, true)
     this.#replication.beat()
     return undefined
   }
@@ -149,6 +150,12 @@ export class Membership {
     const counts = (id: NodeId): boolean =>
       id === this.#context.id || this.#replication.hasCaughtUp(id)
     return hasQuorum([voters], counts) ? [] : voters.filter((id) => !counts(id))
+  }
+
+  /** This leader appended a configuration at an index. */
+  appended(index: LogIndex): void {
+    this.noteAfter(asIndex(index - 1))
+    this.#replication.setFollowers(this.#receivers, true)
   }
 
   /**
@@ -172,6 +179,7 @@ export class Membership {
     if (configurationIndex === this.#settled) return undefined
     if (!this.#rules.isSettled(configurationIndex, this.#state.commit)) return undefined
     this.#settled = configurationIndex
+    this.#replication.setFollowers(this.#receivers)
     if (isJoint(configuration)) return { type: 'leave', to: leave(configuration) }
     if (isVoter(configuration, this.#context.id)) return { type: 'done' }
     this.#context.mark('removed itself', { index: configurationIndex })

@@ -312,7 +312,6 @@ export class Raft implements NodeState {
 
   #askForPreVotes(isEarly: boolean): void {
     this.#become('pre-candidate', undefined)
-    this.#elections.awaitLeader()
     this.#counted(this.#elections.askForPreVotes(isEarly))
   }
 
@@ -320,7 +319,6 @@ export class Raft implements NodeState {
     const founding = this.log.last === noIndex ? this.#founding.asked : undefined
     const votePosition = this.#adopt(asTerm(this.term + 1), this.#context.id, founding)
     this.#become('candidate', undefined)
-    this.#elections.awaitLeader()
     this.#elections.askForVotes(votePosition, isTransfer)
   }
 
@@ -360,7 +358,6 @@ export class Raft implements NodeState {
     this.#transfer.lead()
     this.#time.lead(this.log.at(this.log.last)?.time ?? this.#replica.time, this.#context.elapsed())
     this.#membership.lead()
-    this.#replication.lead(this.#membership.receivers)
     this.#appendOwn(
       this.log.configurationIndex === noIndex ? this.#founding.entry : { type: 'noop' },
     )
@@ -437,21 +434,12 @@ export class Raft implements NodeState {
   #advanceCommit(): void {
     const index = this.#replication.quorumMatch
     if (index <= this.commit || !this.#rules.mayCommit(this.log.termOf(index), this.term)) return
-    const term = this.log.termOf(index)
-    const isMixed = term === this.term && this.log.termOf(asIndex(this.commit + 1)) !== term
-    if (isMixed) this.#context.mark('committed an older term through its own', { index, term })
     this.#commitment.commitUpTo(index)
     this.#replication.replicateAll()
-    this.#settleMembership()
-  }
-
-  /** After the commit of a configuration, the leader leaves a joint one, or steps down if it was removed. */
-  #settleMembership(): void {
+    // After the commit of a configuration, the leader leaves a joint one, or steps down if it was removed.
     const settled = this.#membership.settle()
-    if (settled === undefined) return
-    this.#replication.setFollowers(this.#membership.receivers)
-    if (settled.type === 'leave') this.#appendOwn({ type: 'configure', configuration: settled.to })
-    else if (settled.type === 'removed') {
+    if (settled?.type === 'leave') this.#appendOwn({ type: 'configure', configuration: settled.to })
+    else if (settled?.type === 'removed') {
       this.#transfer.leave()
       this.#become('follower', undefined)
     }
@@ -469,8 +457,7 @@ export class Raft implements NodeState {
     this.#persistent.append(entry, bytes)
     this.#replication.appended()
     if (command.type !== 'configure') return index
-    this.#membership.noteAfter(asIndex(index - 1))
-    this.#replication.setFollowers(this.#membership.receivers, true)
+    this.#membership.appended(index)
     this.#transfer.reconfigured()
     return index
   }

@@ -195,8 +195,10 @@ export class Replication {
 
   /** The entries up to an index are about to be committed. */
   commits(index: LogIndex): void {
-    const { log, commit } = this.#state
+    const { log, commit, term } = this.#state
     this.#uncommittedBytes -= log.bytesBetween(commit, index)
+    const isMixed = log.termOf(index) === term && log.termOf(asIndex(commit + 1)) !== term
+    if (isMixed) this.#context.mark('committed an older term through its own', { index, term })
   }
 
   /** Sends all entries that were appended since the last call, together. */

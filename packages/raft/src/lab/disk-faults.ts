@@ -1,8 +1,8 @@
 /**
  * What the README promises about disks, by the true state of a run and not by what its nodes know.
  *
- * - Safety holds however many disks are lost. So a drawn loss takes place unless it would end the run: no other
- *   node has a log, and nobody may bootstrap again.
+ * - Safety holds however many disks are lost. Only the last log is spared, because the run would be over.
+ * - Founders that may bootstrap again are safe as long as one of them keeps its log.
  * - Progress needs a majority of the voters that have caught up and kept their disks.
  * - A node with a wrong disk does no harm, unless the disks of another cluster are a quorum there.
  */
@@ -36,11 +36,7 @@ export class DiskFaults {
 
   /** Whether the promise covers a drawn fault of a disk. */
   survives(fault: Fault): boolean {
-    if (fault.do === 'lose-disk') {
-      const hasLog = ([id, { log }]: [NodeId, Raft]): boolean =>
-        id !== fault.node && log.last > noIndex
-      return this.#bootstrapsAgain || [...this.#nodes].some(hasLog)
-    }
+    if (fault.do === 'lose-disk') return this.#mayLose(fault.node)
     if (fault.do !== 'swap-disk') return true
     const { node, from } = fault
     if (from !== undefined) return this.#hasOwnLog(from)
@@ -61,6 +57,12 @@ export class DiskFaults {
     const current = withLogs.filter(hasCommitted)
     if (current.length === 0) return true
     return current.some(({ log }) => !hasQuorum(log.groups, (id) => !this.#isBlank(id)))
+  }
+
+  #mayLose(node: NodeId): boolean {
+    const withLogs = [...this.#nodes].flatMap(([id, { log }]) => (log.last > noIndex ? [id] : []))
+    if (!this.#bootstrapsAgain) return withLogs.some((id) => id !== node)
+    return withLogs.length === 0 || this.#founders.some((id) => id !== node && this.#hasOwnLog(id))
   }
 
   /** A copy of an empty disk names no owner. With it, a node would later get an outdated disk back. */

@@ -4,7 +4,7 @@ import {
   electionRestriction,
   logReplication,
 } from './experiments/basics.ts'
-import { transfer, voteWithoutSync } from './experiments/disks.ts'
+import { lostDisk, transfer, voteWithoutSync } from './experiments/disks.ts'
 import { election, leaderCrash, splitVote } from './experiments/elections.ts'
 import { figure7 } from './experiments/figure-7.ts'
 import { figure8Flawed, figure8Safe } from './experiments/figure-8.ts'
@@ -30,6 +30,7 @@ export const experiments: readonly RaftExperiment[] = [
   logReplication,
   commitAndApply,
   electionRestriction,
+  lostDisk,
   partitionedLeader,
   figure7,
   figure8Flawed,

@@ -62,7 +62,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     readsFrom: 'leader',
     voters: 0,
     spares: 0,
-    bootstraps: 'once',
+    bootstrapMode: 'once',
     foundedBy: 'all',
     limitsChange: false,
     attemptTimeoutMs: 150,
@@ -126,7 +126,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   role: (name, views) => (name === 'leader' ? leaderOf(views) : undefined),
   roles: ['leader'],
   invariants: (scenario) =>
-    new RaftInvariants(foundersOf(scenario), scenario.config.bootstraps === 'always'),
+    new RaftInvariants(foundersOf(scenario), scenario.config.bootstrapMode === 'always'),
   strangers,
   effort: (_, message) =>
     message?.type === 'AppendEntries' ? 1 + (message as AppendEntries).entries.length : 1,

@@ -35,7 +35,7 @@ export const configSchema: v.GenericSchema = v.pipe(
       electionTimeoutMinMs: span,
       electionTimeoutMaxMs: span,
       foundedBy: v.picklist(['all', 'majority']),
-      bootstraps: v.picklist(['once', 'always']),
+      bootstrapMode: v.picklist(['once', 'always']),
       spares: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8)),
       limitsChange: v.boolean(),
       preVote: v.boolean(),

@@ -21,7 +21,7 @@ function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
     pipelineMax: __,
     voters: _voters,
     spares: _s,
-    bootstraps: _b,
+    bootstrapMode: _b,
     foundedBy: _f,
     limitsChange: _l,
     ...rest
@@ -47,7 +47,7 @@ export function servers(scenario: Scenario, own: Partial<Rules> = {}): ServerDef
     config.limitsChange
       ? (context) => store(withChangedLimits(options, context), rules)(context)
       : store(options, rules)
-  const later = config.bootstraps === 'always' ? { bootstrapDelayMs } : { bootstrap: false }
+  const later = config.bootstrapMode === 'always' ? { bootstrapDelayMs } : { bootstrap: false }
   return nodeIds(nodes + (config.spares ?? 0)).map((id) => {
     const options = { ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }
     return { id, build: buildOf(options), replacement: buildOf({ ...options, ...later }) }

@@ -77,7 +77,7 @@ export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
 /** Founders may bootstrap at every start only if all nodes are founders, so that some keep their disks. */
 function members(draw: Draw, isChanging: boolean): Partial<RaftLabConfig> {
   if (draw('all are founders') < (isChanging ? 0.3 : 0.9))
-    return { bootstraps: draw('bootstraps') < 0.5 ? 'once' : 'always' }
+    return { bootstrapMode: draw('bootstraps') < 0.5 ? 'once' : 'always' }
   const spares = isChanging ? Math.floor(3 * draw('spares')) : 0
   return { spares, voters: Math.floor(3 * draw('founders')) }
 }

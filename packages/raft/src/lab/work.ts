@@ -39,7 +39,7 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
   /** How many more nodes start empty beside those of the scenario, and can be added. */
   readonly spares?: number
   /** Whether a founder that lost its disk may bootstrap again, as it does in a program that says nothing. */
-  readonly bootstraps?: 'once' | 'always'
+  readonly bootstrapMode?: 'once' | 'always'
   /** The votes that the very first leader needs. */
   readonly foundedBy: 'all' | 'majority'
   /** Whether each node draws its own limits whenever it starts. */

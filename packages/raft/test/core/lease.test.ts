@@ -83,6 +83,30 @@ describe('a leader with a lease', () => {
   })
 })
 
+describe('a follower that confirmed a lease', () => {
+  const lateTerm = { type: 'AppendResult', term: 2, success: true, match: 0 } as Message
+  const forgets = {
+    'a restart': (all: Cluster) => all.restart('n2'),
+    'a response of a later term': (all: Cluster) => all.at('n2').receive('n3', lateTerm),
+  }
+
+  function roleOfRival(forget: (all: Cluster) => void, afterMs: number, flaws: string[]): string {
+    const all = cluster({ build: storeWith(flaws) })
+    readsAtOnce(all)
+    all.isolate('n1')
+    forget(all)
+    all.pass(afterMs)
+    all.campaign('n3')
+    return all.inspect('n3').role
+  }
+
+  it.each(Object.entries(forgets))('votes only an election timeout after %s', (_, forget) => {
+    expect(roleOfRival(forget, 149, [])).not.toBe('leader')
+    expect(roleOfRival(forget, 150, [])).toBe('leader')
+    expect(roleOfRival(forget, 0, ['forget-under-lease'])).toBe('leader')
+  })
+})
+
 describe('the length of a lease', () => {
   it('is the wait of a fast voter, as a slow leader measures it', () => {
     const timeoutMs = 1000

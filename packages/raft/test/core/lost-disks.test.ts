@@ -157,16 +157,6 @@ describe('a voter that lost its disk', () => {
     expect(roles(cluster)).not.toContain('leader')
     expect(cluster.inspect('n3').last).toBe(2)
   })
-
-  it('is elected with, where it and the others are all that there was', () => {
-    const cluster = clusterOf(2)
-    cluster.campaign('n1')
-    cluster.propose('n1')
-    cluster.wipe('n2')
-    cluster.restart('n1')
-    cluster.campaign('n1')
-    expect(roles(cluster)[0]).toBe('leader')
-  })
 })
 
 describe('the votes that elect', () => {
@@ -201,18 +191,15 @@ describe('the votes that elect', () => {
     fc.assert(losesNothing(paper))
   })
 
-  it('leave out none that a configuration with one voter more or less committed, if more than two vote', () => {
-    const hidden = fc.property(disks, fc.nat(5), fc.nat(63), (held, changing, chosen) => {
+  it('include no blank disk: without those votes the result is the same', () => {
+    const isSame = fc.property(disks, fc.nat(5), (held, split) => {
       const group = ids.slice(0, held.length)
-      const votes = new Map(group.flatMap((id, i) => (held[i] ? [[id, held[i]] as const] : [])))
-      if (group.length === 2 || !paper.isElected([group], votes)) return
-      const next = changing < group.length ? group.toSpliced(changing, 1) : [...group, 'new']
-      const committed = next.filter((_, i) => (chosen & (1 << i)) !== 0)
-      const isPossible = committed.every((id) => votes.get(id) !== 'founder')
-      if (!isPossible || committed.length * 2 <= next.length) return
-      expect(committed.some((id) => votes.get(id) === 'log')).toBe(true)
+      const groups = [group, group.slice(split)].filter(({ length }) => length > 0)
+      const votes = new Map(group.map((id, i) => [id, held[i]]))
+      const kept = new Map([...votes].filter(([, disk]) => disk !== 'blank'))
+      expect(paper.isElected(groups, votes)).toBe(paper.isElected(groups, kept))
     })
-    fc.assert(hidden, { examples: [[['blank', 'blank', 'log', 'log'], 3, 0b11]] })
+    fc.assert(isSame, { examples: [[['log', 'blank'], 5]] })
   })
 
   it('do if a lost disk counts like any other', () => {
@@ -294,13 +281,9 @@ describe('a follower that lost its disk', () => {
     cluster.heal()
     cluster.wipe('n2')
     // n3 confirms the leader, but misses the last entries. n2 gets one entry, and then n1 fails.
-    let given = 0
     cluster.cut(
       ({ to, message }) =>
-        to === 'n2' &&
-        message.type === 'AppendEntries' &&
-        message.entries.length > 0 &&
-        ++given > 1,
+        to === 'n2' && message.type === 'AppendEntries' && message.entries[0]?.index === 2,
     )
     for (let i = 0; i < 4; i++) cluster.beat('n1')
     expect(cluster.inspect('n2').last).toBe(1)

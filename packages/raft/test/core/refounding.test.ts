@@ -34,6 +34,22 @@ describe('a survivor that founds a new cluster', () => {
     expect(cluster.inspect('n3')).toMatchObject({ role: 'leader', founding, commit: 9, last: 9 })
   })
 
+  it('can add a node that gets its log in several batches, and ignores the old leader', () => {
+    const config = { preVote: true, checkQuorum: true, batchEntriesMax: 2 }
+    const cluster = new Cluster([[], [], [], []], { config, rules: paper, voters: 3 })
+    cluster.campaign('n1')
+    for (let count = 0; count < 6; count++) cluster.propose('n1')
+    cluster.crash('n3')
+    const { disk } = cluster.at('n3')
+    for (const record of refound(disk.saved(), 'n3', founding)?.records ?? []) disk.append(record)
+    disk.sync()
+    cluster.restart('n3')
+    cluster.campaign('n3')
+    cluster.at('n3').raft.change({ steps: [{ type: 'add-learner', id: 'n4' }] })
+    for (const id of ['n1', 'n3', 'n1', 'n3']) cluster.beat(id)
+    expect(cluster.inspect('n4')).toMatchObject({ founding, last: cluster.inspect('n3').last })
+  })
+
   it('needs a log', () => {
     expect(refound({ snapshot: undefined, first: 0, entries: [] }, 'n1', founding)).toBeUndefined()
   })

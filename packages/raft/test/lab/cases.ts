@@ -6,14 +6,13 @@ import { isLong } from '../depth.ts'
 /**
  * Marks that few runs have, so they have their own tests. A voter that answers has written its log, so it
  * starts an election as soon as the leader tells it to. A transfer only fails if the leader's disk stalls
- * and all these messages are lost, for a whole election timeout. Few runs add voters with empty disks,
+ * and all these messages are lost, for a whole election timeout. Few runs
  * promote a learner, or cut a configuration from a log. Few disks are swapped. All nodes of a run have one
  * version.
  */
 const rareMarks: readonly Mark[] = [
   'stepped down for its stalled disk',
-  'found a lost disk',
-  'taught a lost disk',
+  'found its disk stalled',
   'found the disk of another node',
   'promoted a learner',
   'fell back to an earlier configuration',

@@ -3,8 +3,10 @@ import { Host } from '../../src/core/testing/index.ts'
 import { flaws, storeWith } from '../../src/lab/flaws.ts'
 
 describe('a flaw', () => {
-  it.each(flaws)('$name breaks one rule, or one promise from outside', ({ rules, spoils }) => {
-    expect(Object.keys(rules ?? {}).length + (spoils === undefined ? 0 : 1)).toBe(1)
+  it.each(flaws)('$name breaks one rule, or a promise from outside', (flaw) => {
+    const { rules = {}, spoils, options } = flaw
+    expect(Object.keys(rules)).toHaveLength('rules' in flaw ? 1 : 0)
+    expect(flaw.rules ?? spoils ?? options).toBeDefined()
   })
 
   it('joins another one', () => {

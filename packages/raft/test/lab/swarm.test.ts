@@ -24,28 +24,6 @@ describe('the lab of Raft', () => {
     expect(answered.data).toMatchObject({ index: 4 })
   })
 
-  it('holds when a removed node loses its disk and is added again', async () => {
-    const text = readFileSync(new URL('added-with-empty-disk.json', import.meta.url), 'utf8')
-    const scenario = parseScenario(JSON.parse(text), [raftLab])
-    const { verdict, trace } = await run<unknown, unknown, unknown>(raftLab, scenario, {
-      keeping: { rows: 'all' },
-    })
-    expect(verdict).toMatchObject({ is: 'holds' })
-    const situation = [
-      'left a joint configuration',
-      'changed its configuration',
-      'taught a lost disk',
-    ]
-    const ofLeader = [...trace.events()].filter(
-      ({ node, name }) => node === 'n3' && situation.includes(name ?? ''),
-    )
-    expect(ofLeader.map(({ data }) => data)).toMatchObject([
-      { voters: ['n3'], learners: [] },
-      { voters: ['n3'], learners: ['n2'] },
-      { follower: 'n2' },
-    ])
-  })
-
   it('holds while a minority loses its disks, strangers intrude, and nodes work slowly', async () => {
     const scenario = swarmScenario(raftLab, [], ['lose-disk', 'intrude', 'throttle'])
     const report = await swarm(raftLab, scenario, { firstSeed: 0, runs: isLong ? 3000 : 80 })

@@ -102,7 +102,7 @@ describe('the stage', () => {
     ],
     ['truncated its log', { from: 4, to: 6 }, { say: 'truncated-its-log', from: 4, to: 6 }],
     ['truncated its log', { from: 4, to: 4 }, { say: 'truncated-one-entry', from: 4 }],
-    ['needs all votes', { missing: [] }, { say: 'majority-is-blank' }],
+    ['needs recovery', { lost: ['n2'] }, { say: 'needs-recovery', lost: ['n2'] }],
     ['changed its configuration', { voters: ['n1'], learners: ['n2'] }, { say: 'has-learners' }],
     ['refused a message', { reason: 'not a member' }, { reason: { say: 'why-not-a-member' } }],
   ])('reports %s with %j', (name, data, fact) => {

@@ -92,7 +92,7 @@ class Cases<Config, Op, Value> {
 
   /** Everyone who takes part from the start. */
   get participants(): readonly NodeId[] {
-    const all = this.#lab.processes(writeOut(this.#lab, this.#lab.scenario))
+    const all = this.#lab.processes(writeOut(this.#lab, { ...this.#lab.scenario, faults: [] }))
     return all.flatMap(({ id }) => (id === finalReaderId ? [] : [id]))
   }
 

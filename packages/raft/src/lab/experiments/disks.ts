@@ -108,3 +108,59 @@ export const voteWithoutSync: RaftExperiment = {
   expect: { is: 'violated', by: 'election safety' },
   marks: ['became leader'],
 }
+
+/** The vote of a node that lost its disk elects a leader without a committed entry. */
+export const lostDisk: RaftExperiment = {
+  id: 'raft-lost-disk',
+  chapter: 'replication',
+  pictures: ['lanes', 'logs'],
+  cast: ['n1', 'n2', 'n3'],
+  code: 'packages/raft/src/core/rules.ts#paper',
+  knobs: [ruleSwitch('count-lost-disks')],
+  minutes: 4,
+  after: ['raft-election-restriction'],
+  windowMs: [270, 560],
+  steps: [
+    { id: 'committed', when: 'nodes.n1.log.commit > 3', look: ['logs'] },
+    { id: 'lost', when: { kind: 'start', node: 'n2' }, look: ['n2', 'logs'] },
+    {
+      id: 'asks',
+      when: { mark: 'started an election', node: 'n3' },
+      look: ['n3', 'n2'],
+      ask: { choices: ['yes', 'no'], right: 'no' },
+    },
+    { id: 'leads', when: { mark: 'became leader', node: 'n3' }, look: ['n3', 'verdict'] },
+  ],
+  scenario: {
+    ...steady,
+    nodes: 3,
+    flaws: ['count-lost-disks'],
+    work: {
+      script: [
+        [0, 200, put('x', '1')],
+        [0, 280, put('x', '2')],
+        [0, 1100, get('x')],
+      ],
+      timeoutMs: 2000,
+    },
+    faults: [
+      { do: 'cut', from: 'n1', to: 'n3', at: 275, for: 60 },
+      { do: 'crash', node: 'n1', at: 320, for: 300 },
+      { do: 'lose-disk', node: 'n2', at: 330, for: 20 },
+    ],
+    forced: {
+      'n1/election#0': 0,
+      'n2/election#0': 0.9,
+      'n3/election#0': 0.9,
+      'n3/election#1': 0,
+      'n3/election#2': 0.9,
+      'n3/election#3': 0.9,
+      'n1/election#2': 0,
+      'n1/election#3': 0,
+      'c1/first node#0': 0,
+    },
+    healMs: 1500,
+  },
+  expect: { is: 'violated', by: 'leader completeness' },
+  marks: ['became leader'],
+}

@@ -223,7 +223,8 @@ const rivalChanges: RaftScenario = {
   work: {
     script: [
       [0, 300, put('x', '1')],
-      [1, 500, change({ type: 'add-voter', id: 'n5' })],
+      [1, 380, change({ type: 'add-learner', id: 'n5' })],
+      [1, 500, change({ type: 'promote', id: 'n5' })],
       [2, 680, change({ type: 'remove', id: 'n1' })],
       [3, 690, put('x', '2')],
       [0, 1500, get('x')],
@@ -278,7 +279,7 @@ const rivalChangesFlawed: RaftExperiment = {
   minutes: 6,
   after: ['raft-learner'],
   steps: [
-    { id: 'adds', when: { mark: 'changed its configuration', as: 'first' }, look: ['first', 'n5'] },
+    { id: 'adds', when: { mark: 'promoted a learner', as: 'first' }, look: ['first', 'n5'] },
     { id: 'rival', when: { mark: 'became leader', as: 'second' }, look: ['second'] },
     {
       id: 'removes',
@@ -309,7 +310,7 @@ const rivalChangesSafe: RaftExperiment = {
   minutes: 4,
   after: ['raft-rival-changes'],
   steps: [
-    { id: 'adds', when: { mark: 'changed its configuration', as: 'first' }, look: ['first', 'n5'] },
+    { id: 'adds', when: { mark: 'promoted a learner', as: 'first' }, look: ['first', 'n5'] },
     { id: 'rival', when: { mark: 'became leader', as: 'second' }, look: ['second'] },
     {
       id: 'refuses',

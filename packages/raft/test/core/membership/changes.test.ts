@@ -95,6 +95,7 @@ describe('a joint change', () => {
     const cluster = clusterOf(1, 3)
     cluster.isolate('n3')
     ask(cluster, 'n1', 'v2 v3', { force: true })
+    while (!cluster.at('n1').marks.includes('entered a joint configuration')) cluster.deliverOnce()
     expect(used(cluster, 'n1')).toEqual(['(1 2 3)&&(1)'])
     cluster.deliver()
     expect(used(cluster, 'n1', 'n2')).toEqual(['(1 2 3)', '(1 2 3)'])

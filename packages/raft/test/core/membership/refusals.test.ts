@@ -55,9 +55,7 @@ describe('a change is refused', () => {
     expect(refused).toMatchObject({ type: 'change-refused', code: 'unreachable-quorum' })
     expect(refused).toMatchObject({ text: expect.stringContaining('n7') as string })
     expect(change(cluster, 'v7', { force: true })).toBeUndefined()
-    expect(used(cluster, 'n1')).toEqual(['(1 7)'])
-    cluster.propose('n1')
-    expect(cluster.at('n1').raft.commit).toBe(1)
+    expect(cluster.at('n1').raft.planned).toMatchObject({ voters: ['n1', 'n7'] })
   })
 
   it('if the remaining voters are silent', () => {

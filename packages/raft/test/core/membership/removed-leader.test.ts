@@ -53,7 +53,7 @@ describe('a leader that is removed', () => {
     change(cluster, 'd1')
     expect(roles(cluster)).toEqual(['follower 2', 'leader 2', 'follower 2'])
     cluster.propose('n2')
-    expect(commits(cluster)).toEqual([5, 5, 5])
+    expect(commits(cluster)).toEqual([4, 4, 4])
   })
 
   it('(47) gives up a transfer to a voter that leaves', () => {

@@ -106,25 +106,25 @@ n1 > n3: RequestVote term=2 lastIndex=1 lastTerm=1 (lost)
 n2 > n1: Vote term=2 granted=true disk=blank
   n1 became leader: {term=2 votes=[n1, n2]}
   n1 = leader of term 2, voted n1, log 2, commit 0
-n1 > n2: AppendEntries term=2 prevIndex=1 prevTerm=1 entries=[2/2 configure configuration={voters=[n1, n2, n3] outgoing=[] learners=[] addresses=[]}] commit=0 until=1
+n1 > n2: AppendEntries term=2 prevIndex=1 prevTerm=1 entries=[2/2 configure configuration={voters=[n1, n2, n3] outgoing=[] learners=[] addresses=[]}] commit=0
   n2 rejected an append: {from=n1 prevIndex=1}
 n1 > n3: AppendEntries term=2 prevIndex=1 prevTerm=1 entries=[2/2 configure configuration={voters=[n1, n2, n3] outgoing=[] learners=[] addresses=[]}] commit=0 (lost)
-n2 > n1: AppendResult term=2 success=false rejected=1 hintIndex=0 hintTerm=0 isBlank=true
-n1 > n2: AppendEntries term=2 prevIndex=0 prevTerm=0 entries=[1/1 noop, 2/2 configure configuration={voters=[n1, n2, n3] outgoing=[] learners=[] addresses=[]}] commit=0 until=1
+n2 > n1: AppendResult term=2 success=false rejected=1 hintIndex=0 hintTerm=0
+n1 > n2: AppendEntries term=2 prevIndex=0 prevTerm=0 entries=[1/1 noop, 2/2 configure configuration={voters=[n1, n2, n3] outgoing=[] learners=[] addresses=[]}] commit=0
   n2 = follower of term 2, voted n1, log 2, commit 0
 n2 > n1: AppendResult term=2 success=true match=2
   n1 committed an older term through its own: {index=2 term=2}
   n1 = leader of term 2, voted n1, log 2, commit 2
-n1 > n2: AppendEntries term=2 prevIndex=2 prevTerm=2 entries=[] commit=2
+n1 > n2: AppendEntries term=2 prevIndex=2 prevTerm=2 entries=[] commit=2 founding=1
   n2 = follower of term 2, voted n1, log 2, commit 2
 n2 > n1: AppendResult term=2 success=true match=2
 client 1 > n1: OpenSession id=1
   n1 = leader of term 2, voted n1, log 3, commit 2
-n1 > n2: AppendEntries term=2 prevIndex=2 prevTerm=2 entries=[3/2 open] commit=2
+n1 > n2: AppendEntries term=2 prevIndex=2 prevTerm=2 entries=[3/2 open] commit=2 founding=1
   n2 = follower of term 2, voted n1, log 3, commit 2
 n2 > n1: AppendResult term=2 success=true match=3
   n1 = leader of term 2, voted n1, log 3, commit 3
-n1 > n2: AppendEntries term=2 prevIndex=3 prevTerm=2 entries=[] commit=3
+n1 > n2: AppendEntries term=2 prevIndex=3 prevTerm=2 entries=[] commit=3 founding=1
   n2 = follower of term 2, voted n1, log 3, commit 3
 n1 > client 1: ClientReply re=1 result=opened session=3
 n2 > n1: AppendResult term=2 success=true match=3

@@ -167,4 +167,39 @@ export const elections: AreaWords['experiments'] = {
     elsewhere: ['etcd: the `HardState` in the write-ahead log'],
     topics: [{ name: 'persistent state', also: ['votedFor', 'fsync', 'election safety'] }],
   },
+  'raft-lost-disk': {
+    title: 'Lost disk: why an empty node must not vote',
+    summary: 'A node forgets a committed write, and helps to elect a leader without it.',
+    steps: {
+      committed: {
+        text: 'n1 and n2 have x = 2 on disk. Two of three are a [majority], so the write is [committed|commit]. n3 has missed it.',
+      },
+      lost: {
+        text: 'n1 is down. n2 has lost its disk, and restarts empty under its old name. Only the disk of n1 still has x = 2.',
+      },
+      asks: {
+        text: 'n3 asks for votes. With its old disk n2 would refuse, because the [log] of n3 lacks a write.',
+        ask: 'Can n2 still tell that n3 lacks a committed write?',
+        choices: { yes: 'Yes, it compares the logs', no: 'No, every log beats an empty one' },
+        answer:
+          'Any two majorities share a node, but that helps only if the node remembers. So the vote of an empty disk must not count.',
+      },
+      leads: {
+        text: 'Here a rule is broken: the vote counts, and n3 leads without x = 2. By the rule, n3 would wait for n1, and n2 would vote again only after it has caught up.',
+      },
+    },
+    knobs: {
+      rule: { label: 'The vote of an empty disk', choices: ['counts', 'does not count'] },
+    },
+    remember: [
+      'Raft assumes that a node keeps what it has acknowledged.',
+      'An empty disk counts in no election and no commit.',
+      'It gets the log once the others have committed a new entry, and votes when it has that entry.',
+    ],
+    elsewhere: [
+      'etcd: remove the member, and add it again under a new ID',
+      'Viewstamped Replication: the recovery protocol',
+    ],
+    topics: [{ name: 'lost disk', also: ['amnesia', 'wiped node', 'data loss'] }],
+  },
 }

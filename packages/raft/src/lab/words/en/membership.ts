@@ -142,17 +142,17 @@ export const membership: AreaWords['experiments'] = {
     summary: 'Each change is small and looks safe. Together they lose a write.',
     steps: {
       adds: {
-        text: '{first} leads four nodes, and an administrator adds n5. The network is cut, so only n5 hears of this change.',
+        text: '{first} leads four voters, and an administrator promotes the [learner] n5. The network is cut, so only n5 hears of this change.',
       },
       rival: {
-        text: 'n2, n3 and n4 hear nothing from {first}, so they elect {second}. They do not know that n5 is a member.',
+        text: 'n2, n3 and n4 hear nothing from {first}, so they elect {second}. They do not know that n5 votes.',
       },
       removes: {
         text: '{second} removes {first} from the members at once. Here a rule is broken: a new leader must first [commit] an entry of its own.',
       },
       wrote: {
-        text: '{second} now counts three members, so two copies are enough. It stores x = 2 on n2 and n3, and the client hears that the write is committed.',
-        ask: '{first} counts five members. How many votes does it need to lead again?',
+        text: '{second} now counts three voters, so two copies are enough. It stores x = 2 on n2 and n3, and the client hears that the write is committed.',
+        ask: '{first} counts five voters. How many votes does it need to lead again?',
         answer: 'Three of five. {first}, n4 and n5 are enough, and none of them has x = 2.',
       },
       back: {
@@ -181,15 +181,15 @@ export const membership: AreaWords['experiments'] = {
     summary: 'One rule more, and the same events lose nothing.',
     steps: {
       adds: {
-        text: '{first} leads four nodes, and an administrator adds n5. The network is cut, so only n5 hears of this change.',
+        text: '{first} leads four voters, and an administrator promotes the [learner] n5. The network is cut, so only n5 hears of this change.',
       },
       rival: {
-        text: 'n2, n3 and n4 hear nothing from {first}, so they elect {second}. They do not know that n5 is a member.',
+        text: 'n2, n3 and n4 hear nothing from {first}, so they elect {second}. They do not know that n5 votes.',
       },
       refuses: {
         text: '{second} gets the order to remove {first}, and refuses. A new leader must first [commit] an entry of its own.',
         ask: 'How many copies does that entry need?',
-        answer: 'Three of the four members that {second} knows. But {second} reaches only n3.',
+        answer: 'Three of the four voters that {second} knows. But {second} reaches only n3.',
       },
       waits: {
         text: '{second} cannot commit anything, so it promises nothing to any client. After a while it steps down.',

@@ -156,4 +156,33 @@ export const elections: AreaWords['experiments'] = {
     elsewhere: ['etcd：预写日志（WAL）中的 `HardState`'],
     topics: [{ name: '持久化状态', also: ['votedFor', '落盘', '选举安全性'] }],
   },
+  'raft-lost-disk': {
+    title: '磁盘丢失：空节点为什么不能投票',
+    summary: '一个节点忘了已提交的写入，于是帮着选出了缺少它的领导者。',
+    steps: {
+      committed: {
+        text: 'n1 和 n2 都把 x = 2 写入了磁盘。三个节点中的两个构成[多数派|majority]（majority），所以这次写入已经[提交|commit]（commit）。n3 没有收到它。',
+      },
+      lost: {
+        text: 'n1 宕机了。n2 丢失了磁盘，用原来的名字空着重启。现在只有 n1 的磁盘上还有 x = 2。',
+      },
+      asks: {
+        text: 'n3 请求投票。如果旧磁盘还在，n2 会拒绝，因为 n3 的[日志|log]（log）少了一次写入。',
+        ask: 'n2 还能看出 n3 缺少已提交的写入吗？',
+        choices: { yes: '能，它会比较日志', no: '不能，任何日志都比空日志新' },
+        answer: '任意两个多数派都有公共节点，但前提是这个节点还记得。所以空磁盘的票不能算数。',
+      },
+      leads: {
+        text: '这里故意破坏了一条规则：这一票算数，缺少 x = 2 的 n3 成了领导者。按照规则，n3 要等 n1 回来，而 n2 要追上日志之后才能再投票。',
+      },
+    },
+    knobs: { rule: { label: '空磁盘的票', choices: ['算数', '不算数'] } },
+    remember: [
+      'Raft 假设节点不会丢失自己确认过的内容。',
+      '空磁盘在选举和提交中都不算数。',
+      '其他节点提交一个新条目之后，它才开始接收日志；拿到这个条目之后，它才能投票。',
+    ],
+    elsewhere: ['etcd：移除该成员，再以新的 ID 加入', 'Viewstamped Replication：恢复协议'],
+    topics: [{ name: '磁盘丢失', also: ['失忆', '空节点', '数据丢失'] }],
+  },
 }

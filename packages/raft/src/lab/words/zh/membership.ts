@@ -133,16 +133,18 @@ export const membership: AreaWords['experiments'] = {
     title: '单节点变更：2015 年发现的缺陷',
     summary: '每次变更都很小，看起来很安全，合在一起却丢了一次写入。',
     steps: {
-      adds: { text: '{first} 领导四个节点，管理员要加入 n5。网络断了，所以只有 n5 得知这次变更。' },
+      adds: {
+        text: '{first} 领导四个投票成员，管理员要提升[学习者|learner]（learner）n5。网络断了，所以只有 n5 得知这次变更。',
+      },
       rival: {
-        text: 'n2、n3 和 n4 收不到 {first} 的消息，于是选出了 {second}。它们不知道 n5 是成员。',
+        text: 'n2、n3 和 n4 收不到 {first} 的消息，于是选出了 {second}。它们不知道 n5 有投票权。',
       },
       removes: {
         text: '{second} 立刻把 {first} 从成员中移除。这里故意破坏了一条规则：新的领导者必须先[提交|commit]（commit）一个自己的条目。',
       },
       wrote: {
-        text: '{second} 现在认为有三个成员，所以两份副本就够了。它把 x = 2 保存到 n2 和 n3，客户端得知写入已经提交。',
-        ask: '{first} 认为有五个成员。它需要几票才能再次成为领导者？',
+        text: '{second} 现在认为有三个投票成员，所以两份副本就够了。它把 x = 2 保存到 n2 和 n3，客户端得知写入已经提交。',
+        ask: '{first} 认为有五个投票成员。它需要几票才能再次成为领导者？',
         answer: '五票中的三票。{first}、n4 和 n5 就够了，而它们都没有 x = 2。',
       },
       back: {
@@ -165,14 +167,16 @@ export const membership: AreaWords['experiments'] = {
     title: '单节点变更：先在新任期提交一个条目',
     summary: '多一条规则，同样的事件就不会丢失任何东西。',
     steps: {
-      adds: { text: '{first} 领导四个节点，管理员要加入 n5。网络断了，所以只有 n5 得知这次变更。' },
+      adds: {
+        text: '{first} 领导四个投票成员，管理员要提升[学习者|learner]（learner）n5。网络断了，所以只有 n5 得知这次变更。',
+      },
       rival: {
-        text: 'n2、n3 和 n4 收不到 {first} 的消息，于是选出了 {second}。它们不知道 n5 是成员。',
+        text: 'n2、n3 和 n4 收不到 {first} 的消息，于是选出了 {second}。它们不知道 n5 有投票权。',
       },
       refuses: {
         text: '{second} 收到移除 {first} 的命令，但拒绝了。新的领导者必须先[提交|commit]（commit）一个自己的条目。',
         ask: '这个条目需要几份副本？',
-        answer: '{second} 所知的四个成员中的三个。但它只能连到 n3。',
+        answer: '{second} 所知的四个投票成员中的三个。但它只能连到 n3。',
       },
       waits: { text: '{second} 什么都无法提交，所以不向任何客户端承诺什么。过了一会儿，它退位。' },
       back: { text: '{first} 现在能连到 n4 和 n5，再次成为领导者。向客户端承诺过的写入全都还在。' },

@@ -3,6 +3,11 @@ import type { Phrases } from '@lockstep/sim'
 const members: Phrases = [
   ['another change is not done yet; ask again once it is', '另一次变更尚未完成，请稍后再试'],
   [
+    'another change came while this one waited for its voters to catch up; ask again once that is done',
+    '这次变更还在等投票成员追上日志，另一次变更就来了；请等它完成后再试',
+  ],
+  ['a change of the members needs preVote and checkQuorum', '成员变更需要开启预投票和多数派检查'],
+  [
     'the leader is new and has committed nothing yet; ask again soon',
     '新的领导者还没有提交任何条目，请稍后再试',
   ],

@@ -27,6 +27,38 @@ export const rules: Phrases = [
     '丢失磁盘的节点仍然确认领导者，尽管它可能已经投票给更新的领导者（博士论文 §6.4）。',
   ],
   [
+    'One of two voters leads with the vote of a blank disk, although it may have missed that a third voter was added (§5.2, thesis §4.1).',
+    '两个投票成员之一靠空磁盘的票当选，尽管它可能不知道第三个投票成员已经加入（§5.2，博士论文 §4.1）。',
+  ],
+  [
+    'One of two voters leads with the vote of a blank disk, although the removal of the third voter may not be committed (§5.2, thesis §4.1).',
+    '两个投票成员之一靠空磁盘的票当选，尽管移除第三个投票成员的变更可能没有提交（§5.2，博士论文 §4.1）。',
+  ],
+  [
+    'In a joint configuration blank disks count if all voters agree, although they may be the majority of one group (§6).',
+    '在联合配置中，只要全票通过，空磁盘的票就算数，尽管它们可能是其中一组的多数（§6）。',
+  ],
+  [
+    'A leader admits a blank disk at once if every quorum needs the leader, and judges that by a configuration that is not committed (thesis §4.1).',
+    '领导者根据尚未提交的配置，认定每个多数派都少不了自己，于是立即接纳空磁盘（博士论文 §4.1）。',
+  ],
+  [
+    'A follower heals the other one of two voters, although that leader may have removed it (thesis §4.1).',
+    '只有两个投票成员时，跟随者去修复丢失磁盘的领导者，尽管自己可能已被对方移除（博士论文 §4.1）。',
+  ],
+  [
+    'A blank disk takes the admission that a leader gave to an earlier disk of the node (§5.2, which assumes that no vote is forgotten).',
+    '空磁盘沿用领导者发给本节点上一块磁盘的接纳许可（§5.2 假设投票不会被遗忘）。',
+  ],
+  [
+    'A founder that lost its disk bootstraps at once, and creates a second cluster (thesis §4.4).',
+    '初始成员丢失磁盘后立即重新引导，建立了第二个集群（博士论文 §4.4）。',
+  ],
+  [
+    'A follower votes right after a restart, although it confirmed a lease just before it (thesis §6.4.1).',
+    '跟随者重启后立即投票，尽管它在重启前刚确认过租约（博士论文 §6.4.1）。',
+  ],
+  [
     'A node believes every term that a message names, also the last one that exists (§5.1, where nobody lies).',
     '节点相信消息中的任何任期，哪怕是能够存在的最后一个（§5.1，论文假设没有人说谎）。',
   ],

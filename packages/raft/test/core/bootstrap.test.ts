@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest'
+import type { RaftOptions } from '../../src/core/config.ts'
+import { paper } from '../../src/core/rules.ts'
+import { Cluster, Host } from '../../src/core/testing/index.ts'
+import { change, clusterOf, config } from './membership/script.ts'
+
+function alone(options: Partial<RaftOptions>): Host {
+  return new Host('n1', ['n1'], { rules: paper, config: options })
+}
+
+/** n1 founded the cluster alone. It has grown to three voters, n1 has lost its disk, and n2 leads. */
+function withWipedFounder(): Cluster {
+  let draws = 0
+  const cluster = clusterOf(1, 3, { config, rules: paper, random: () => ++draws / 1000 })
+  for (const words of ['l2', 'p2', 'l3', 'p3']) change(cluster, words)
+  cluster.wipe('n1')
+  cluster.isolate('n1')
+  cluster.pass(1000)
+  cluster.campaign('n2')
+  return cluster
+}
+
+describe('a node with an empty disk', () => {
+  it('neither stands nor counts for a bootstrap if it is told so', () => {
+    const host = alone({ bootstrap: false })
+    host.fire('election')
+    expect(host.raft.role).toBe('follower')
+    const voter = new Host('n2', ['n1', 'n2'], {
+      rules: paper,
+      config: { bootstrap: false } as never,
+    })
+    const asked = { type: 'RequestVote', founding: 7 }
+    voter.receive('n1', { ...asked, term: 1, lastIndex: 0, lastTerm: 0 } as never)
+    voter.receive('n1', { ...asked, term: 2, lastIndex: 1, lastTerm: 1 } as never)
+    expect(voter.sent('Vote').map(({ disk }) => disk)).toEqual(['blank', 'blank'])
+  })
+
+  it('bootstraps only after its delay, which a candidate with a log starts again', () => {
+    const host = alone({ bootstrapDelayMs: 1000 })
+    host.now = 900
+    const asked = { type: 'RequestPreVote', term: 5, lastIndex: 9, lastTerm: 4, founding: 7 }
+    host.receive('n2', asked as never)
+    const roles = [1899, 1900].map((now) => {
+      host.now = now
+      host.fire('election')
+      return host.raft.role
+    })
+    expect(roles).toEqual(['follower', 'leader'])
+  })
+
+  it('never bootstraps once a leader has reached it, also after a restart', () => {
+    const cluster = withWipedFounder()
+    cluster.isolate('n3')
+    cluster.beat('n2')
+    cluster.isolate('n1')
+    cluster.restart('n1')
+    cluster.campaign('n1')
+    expect(cluster.inspect('n1')).toMatchObject({ role: 'follower', last: 0 })
+  })
+})
+
+describe('a founder that has bootstrapped a second cluster', () => {
+  const refusal = expect.objectContaining({ code: 'second-cluster' }) as Error
+
+  it('ends when the old leader reaches it, and does not start again', () => {
+    const cluster = withWipedFounder()
+    cluster.campaign('n1')
+    expect(cluster.inspect('n1').role).toBe('leader')
+    cluster.heal()
+    expect(() => cluster.beat('n2')).toThrow(refusal)
+    expect(() => cluster.restart('n1')).toThrow(refusal)
+  })
+
+  it('does not end the nodes of the real cluster by adding them', () => {
+    const cluster = withWipedFounder()
+    cluster.campaign('n1')
+    cluster.cut(({ to }) => to === 'n1')
+    change(cluster, 'l2 l3')
+    expect(cluster.inspect('n2')).toMatchObject({ role: 'leader' })
+    expect(cluster.inspect('n3').refused).toHaveProperty('of another cluster')
+  })
+})
