@@ -274,7 +274,9 @@ export class Execution<Config, Op, Value> {
       foreign: this.#foreign,
       areSpare: (disks) => {
         const down = this.#nodes.filter((id) => !world.processes.has(id))
-        return lab.areSpare?.(disks, viewsOf(world), down) ?? true
+        const losable = lab.losableDisks?.(scenario)
+        if (losable !== undefined && [...disks].some((id) => !losable.includes(id))) return false
+        return lab.areSpare?.(disks, viewsOf(world), down, scenario) ?? true
       },
     })
     world.at(0, () => this.#phase('faults'))
@@ -311,7 +313,7 @@ export class Execution<Config, Op, Value> {
 
   #enter(id: NodeId, operations: readonly PlannedOperation<Op>[]): void {
     const script = this.#world.client(id)
-    const recorder = this.#history.recorder(script)
+    const recorder = this.#history.recorder(script, operations)
     const client = { script, recorder, operations, done: operations.length === 0 }
     this.#clients.push(client)
     if (client.done) return
@@ -325,10 +327,9 @@ export class Execution<Config, Op, Value> {
   /** Runs what a client has not begun yet: all at first, and what is left after a crash. */
   #begin(client: RunningClient<Op>): void {
     const { script: port, recorder } = client
-    const begun = client.operations.findLastIndex(([, op]) => op === recorder.last)
     const elapsedMs = this.#world.now / 1000
     const operations = client.operations
-      .slice(begun + 1)
+      .slice(recorder.begun)
       .map(([at, op]) => [Math.max(0, at - elapsedMs), op] as const)
     const record = recorder as Recorder<Op, Value>
     const seat = { scenario: this.scenario, port, nodes: this.#nodes, operations, record }

@@ -1,12 +1,13 @@
 import type { HistoryEvent, NodeId, Recorder } from '@lockstep/process'
+import type { PlannedOperation } from './lab/participant.ts'
 import type { Script } from './script.ts'
 import { rows } from './trace.ts'
 import type { SimWorld } from './world.ts'
 
 /** The recorder of one client, and what the world must know of it. */
 export interface ClientRecorder extends Recorder {
-  /** The operation that began last. */
-  readonly last: unknown
+  /** How many of the planned operations were begun or passed over. */
+  readonly begun: number
   /** The client crashed: nobody knows how its open operations end. */
   crashed(): void
 }
@@ -27,12 +28,13 @@ export class HistoryLog {
   }
 
   /**
-   * The recorder of one client. An operation that begins while another one is open, or after one
-   * whose outcome is unknown, goes under a name of its own: `c1`, `c1.2`, …
+   * The recorder of one client. An operation that begins while another one is open, after one
+   * whose outcome is unknown, or after a crash, goes under a name of its own: `c1`, `c1.2`, … So a
+   * guarantee for one session is not demanded of a client that has forgotten its session.
    */
-  recorder(script: Script): ClientRecorder {
+  recorder(script: Script, planned: readonly PlannedOperation<unknown>[]): ClientRecorder {
     let names = 1
-    let last: unknown
+    let begun = 0
     const free: NodeId[] = [script.id]
     const clients = new Map<number, NodeId>()
     const end = (type: 'ok' | 'fail' | 'info', id: number, said: unknown): void => {
@@ -49,14 +51,18 @@ export class HistoryLog {
       this.#note(type, script, id, said)
     }
     return {
-      get last() {
-        return last
+      get begun() {
+        return begun
       },
       crashed: () => {
         for (const id of clients.keys()) end('info', id, 'the client crashed')
+        free.length = 0
       },
       invoke: (op) => {
-        last = op
+        // One object may stand for many operations, so the search goes on from the last one.
+        let at = begun
+        while (at < planned.length && planned[at]?.[1] !== op) at++
+        if (at < planned.length) begun = at + 1
         const id = this.#operations++
         const client = free.pop() ?? `${script.id}.${++names}`
         clients.set(id, client)

@@ -85,7 +85,7 @@ export type FaultKind = (typeof faultKinds)[number]
 
 /**
  * Faults drawn from the seed. Each kind is left out of half of the runs. If a lab has roles, half of
- * the faults aim at one, partitions too. Only a minority of the servers ever loses its disk.
+ * the faults aim at one, partitions too. The lab says which servers may lose their disks.
  */
 export interface FaultProfile {
   /** Mean time between two faults. */

@@ -56,7 +56,6 @@ const answers: Phrases = [
   ['Nobody knows whether it was done: {why}.', '没有人知道它是否已经执行：{why}。'],
   ['{client} is down, restart it first', '{client} 已停机，请先重启它'],
   ['the client ended without an answer', '客户端没有得到回答就结束了'],
-  ['the client crashed', '客户端崩溃了'],
 ]
 
 /** What a fault did to a live cluster, or why the fault was impossible. */

@@ -70,6 +70,7 @@ interface Optional<Config, Op, Value>
       | 'invariants'
       | 'demands'
       | 'areSpare'
+      | 'losableDisks'
       | 'strangers'
       | 'effort'
       | 'shapes'

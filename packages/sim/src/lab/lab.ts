@@ -164,13 +164,16 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   /**
    * Whether the cluster survives the loss of all of these disks, by what `process.view()` returned of each
    * that is up, and by the nodes that are down. A drawn fault takes no other disks. Without this, it may
-   * take those of any minority.
+   * take those of any minority. The last disk is the one in question; the others were taken before.
    */
-  readonly areSpare?: (
+  areSpare?(
     disks: ReadonlySet<NodeId>,
     views: ReadonlyMap<NodeId, unknown>,
     down?: readonly NodeId[],
-  ) => boolean
+    scenario?: ResolvedScenario<Config, Op>,
+  ): boolean
+  /** The only servers whose disks drawn faults may take. By default each run draws a minority of all. */
+  losableDisks?(scenario: ResolvedScenario<Config, Op>): readonly NodeId[]
   invariants(scenario: ResolvedScenario<Config, Op>): Invariants
   /** The strangers that a fault can let in. */
   readonly strangers?: readonly Stranger[]

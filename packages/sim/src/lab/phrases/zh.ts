@@ -5,6 +5,7 @@ import type { Phrases } from '../words.ts'
 /** The kit's own sentences, for labs that take them as English text from `commonSentence` and `commonTelling`. */
 const events: Phrases = [
   ['.', '。'],
+  ['the client crashed', '客户端崩溃了'],
   ['{node} threw: {error}', '{node} 抛出异常：{error}'],
   ...Object.entries(commonSentencesEn).map(([code, english]): Phrases[number] => [
     english.replaceAll('{@', '{'),
