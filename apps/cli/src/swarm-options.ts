@@ -72,6 +72,9 @@ export async function chosenSwarm(
     throw new UsageError('Seeds end at 4294967295. Choose a smaller --seed or fewer --runs.')
   }
   const usual = swarmScenario(lab, flaws, options.fault)
+  if (options.fault !== undefined && !('kinds' in usual.faults)) {
+    throw new UsageError('This scenario lists its faults and draws none. Leave out --fault.')
+  }
   const { nodes, set } = options
   if (nodes === undefined && set === undefined) return { lab, scenario: usual }
   const config = { ...usual.config, ...set }

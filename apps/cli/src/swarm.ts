@@ -12,6 +12,7 @@ import {
   swarmVerdict,
 } from '@lockstep/sim'
 import type { Command } from 'commander'
+import { faultRows } from './fault-rows.ts'
 import { expectationOf } from './terminal/expectation.ts'
 import { counted, document, say, table } from './terminal/output.ts'
 import { pageUrl } from './page-url.ts'
@@ -95,6 +96,7 @@ function summary(lab: Lab, options: SwarmCommandOptions, report: SwarmReport): o
     messages,
     marks,
     marksNotReached: lab.marks.filter((mark) => marks[mark] === undefined),
+    faults: report.faults,
     unknown: report.unknown,
   }
 }
@@ -160,6 +162,7 @@ function lines(
       ['', verdict.text],
       ['Runs', `${report.runs}, ${report.steps} steps, ${report.operations} operations`],
       ['Speed', `${Math.round(report.steps / seconds)} steps per second`],
+      ...faultRows(report),
       ...reached.map(([mark, count], index) => [
         index === 0 ? 'Marks' : '',
         `${mark}: ${count === 0 ? 'never' : count}`,

@@ -7,29 +7,19 @@ import {
   unreachable,
 } from '@lockstep/process'
 import { microseconds } from './clock.ts'
+import {
+  changesLink,
+  changesParticipant,
+  isLinkFault,
+  kindOf,
+  type LinkFault,
+  type OwnFault,
+} from './fault-effects.ts'
 import { emptyDisk, type LooseDisk, type SimNode } from './node.ts'
 import type { Script } from './script.ts'
 import type { Link } from './topology.ts'
 import { rows } from './trace.ts'
 import type { SimWorld } from './world.ts'
-
-/** A fault of one participant itself, and not of its links. */
-type OwnFault = Extract<
-  Fault,
-  {
-    do:
-      | 'crash'
-      | 'stop'
-      | 'restart'
-      | 'pause'
-      | 'resume'
-      | 'stall'
-      | 'clock'
-      | 'throttle'
-      | 'lose-disk'
-      | 'swap-disk'
-  }
->
 
 /** What faults need to know beside the world. */
 export interface Surroundings {
@@ -52,7 +42,7 @@ type Undo = () => void
  * it as it was. Several cuts of one link are counted: the link works again when the last one ends.
  */
 export class Faults {
-  /** How often each kind of fault was planned and not injected. */
+  /** How often each kind of fault was planned, and then declined or without effect. */
   readonly skipped: Map<string, number> = new Map()
   readonly #world: SimWorld
   readonly #around: Surroundings
@@ -72,7 +62,9 @@ export class Faults {
   plan(faults: readonly TimedFault[]): void {
     for (const fault of faults) {
       this.#world.at(microseconds(fault.at), () => {
-        if (fault.ifSpare === true && !this.#isSpare(fault)) return this.skip(fault.do)
+        if (fault.ifSpare === true && !this.#isSpare(fault)) return this.skip(kindOf(fault))
+        // It is still applied, because its end can matter: a second crash restarts a node that is down.
+        if (!this.#hasEffect(fault)) this.skip(kindOf(fault))
         const undo = this.apply(fault)
         if (fault.for === undefined || undo === undefined) return
         const heals = this.#heals
@@ -142,7 +134,7 @@ export class Faults {
       if (node.stall !== 0) this.#stall(node, 0)
       if (node.throttle !== 0) this.#throttle(node, 0)
       if (node.clock.rate !== 1) this.#clock(node, undefined, 1)
-      if (node.running !== undefined) node.running.fuse = Number.POSITIVE_INFINITY
+      this.#defuse(node)
       this.#giveBack(node)
       world.resume(node)
       this.#bringBack(node)
@@ -223,46 +215,67 @@ export class Faults {
     }
   }
 
-  #onLinks(
-    fault: Extract<Fault, { do: 'cut' | 'mend' | 'isolate' | 'partition' | 'slow' | 'lose' }>,
-  ): Undo | undefined {
+  #onLinks(fault: LinkFault): Undo | undefined {
+    const links = this.#linksOf(fault)
+    if (fault.do === 'slow') return this.#setLinks('slow', links, microseconds(fault.by))
+    if (fault.do === 'lose') return this.#setLinks('lose', links, fault.share)
+    if (fault.do !== 'mend') return this.#cutAll(links)
+    for (const link of links) this.#mend(link)
+    return undefined
+  }
+
+  #linksOf(fault: LinkFault): Link[] {
     switch (fault.do) {
       case 'cut':
-        return this.#cutAll(this.#between(fault.from, fault.to, fault.both))
       case 'mend':
-        for (const link of this.#between(fault.from, fault.to, fault.both)) this.#mend(link)
-        return undefined
-      case 'isolate':
-        return this.#isolate(fault.node)
+        return this.#between(fault.from, fault.to, fault.both)
+      case 'slow':
+      case 'lose':
+        return this.#between(fault.from, fault.to)
+      case 'isolate': {
+        const id = this.#id(fault.node)
+        return this.#links(({ from, to }) => (from.id === id) !== (to.id === id))
+      }
       case 'partition': {
         const named = fault.groups.flatMap((ids, at) => ids.map((id) => ({ id, at })))
         const roles = named.filter(({ id }) => isRole(id))
         const group = new Map([...named, ...roles].map(({ id, at }) => [this.#id(id), at]))
-        return this.#cutAll(
-          this.#links(({ from, to }) => {
-            const a = group.get(from.id)
-            const b = group.get(to.id)
-            return a !== undefined && b !== undefined && a !== b
-          }),
-        )
+        return this.#links(({ from, to }) => {
+          const a = group.get(from.id)
+          const b = group.get(to.id)
+          return a !== undefined && b !== undefined && a !== b
+        })
       }
-      case 'slow':
-        return this.#setLinks('slow', this.#between(fault.from, fault.to), microseconds(fault.by))
-      case 'lose':
-        return this.#setLinks('lose', this.#between(fault.from, fault.to), fault.share)
       default:
         return unreachable(fault)
     }
   }
 
-  #isolate(name: string): Undo {
-    const id = this.#id(name)
-    return this.#cutAll(this.#links(({ from, to }) => (from.id === id) !== (to.id === id)))
+  /** Whether a fault would change anything now. */
+  #hasEffect(fault: Fault): boolean {
+    if (fault.do === 'heal') return true
+    if (fault.do === 'silence') return this.#hasEffect({ do: 'isolate', node: fault.node })
+    if (fault.do === 'intrude') {
+      const receiver = this.#participant(fault.to)
+      const link = this.#participant(fault.from)?.links.get(receiver?.id ?? '')
+      return link?.to.reachable === true
+    }
+    if (isLinkFault(fault)) return this.#linksOf(fault).some((link) => changesLink(fault, link))
+    const target = this.#participant(fault.node)
+    if (target === undefined || !changesParticipant(fault, target)) return false
+    if (fault.do !== 'swap-disk') return true
+    if (fault.from === undefined) return this.#around.foreign?.has(target.id) === true
+    return (this.#world.nodes.get(this.#id(fault.from) ?? '') ?? target) !== target
+  }
+
+  #participant(name: string): SimNode | Script | undefined {
+    const id = this.#id(name) ?? ''
+    return this.#world.nodes.get(id) ?? this.#world.clients.get(id)
   }
 
   /** The links carry nothing until their ends notice and connect again, as the live host does. */
   #silence(name: string): Undo {
-    let mend: Undo | undefined = this.#isolate(name)
+    let mend: Undo | undefined = this.#onLinks({ do: 'isolate', node: name })
     const undo = (): void => {
       mend?.()
       mend = undefined
@@ -275,7 +288,8 @@ export class Faults {
   #isSpare(fault: Fault): boolean {
     const id = 'node' in fault ? this.#id(fault.node) : undefined
     if (id === undefined) return false
-    return this.#around.areSpare?.(new Set([...this.#taken, id])) ?? true
+    const before = [...this.#taken].filter((one) => one !== id)
+    return this.#around.areSpare?.(new Set([...before, id])) ?? true
   }
 
   #id(name: string): NodeId | undefined {
@@ -283,13 +297,21 @@ export class Faults {
   }
 
   #crash(node: SimNode, effects: number | undefined): Undo {
-    if (effects !== undefined && effects > 0 && node.running !== undefined)
+    if (effects !== undefined && effects > 0 && node.running !== undefined) {
+      this.#defuse(node)
       node.running.fuse = effects
-    else this.#world.crash(node)
+    } else this.#world.crash(node)
     return () => {
-      if (node.running !== undefined) node.running.fuse = Number.POSITIVE_INFINITY
+      this.#defuse(node)
       this.#world.start(node)
     }
+  }
+
+  /** Calls off a crash that still waits for the effects of its node. */
+  #defuse({ running }: SimNode): void {
+    if (running === undefined || running.fuse === Number.POSITIVE_INFINITY) return
+    running.fuse = Number.POSITIVE_INFINITY
+    this.skip('crash')
   }
 
   /** Starts a node that is down; one that still has not finished has no more time for that. */
@@ -345,7 +367,7 @@ export class Faults {
   #intrude({ stranger, from, to }: Fault & { do: 'intrude' }): void {
     const name = this.#id(from) ?? ''
     const receiver = this.#id(to) ?? ''
-    const sender = this.#world.nodes.get(name) ?? this.#world.clients.get(name)
+    const sender = this.#participant(name)
     const message = this.#around.forged?.(stranger, name, receiver)
     if (sender === undefined || message === undefined) return
     this.#world.network.intrude(stranger, sender, receiver, message)

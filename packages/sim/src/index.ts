@@ -133,6 +133,7 @@ export {
 export { ScenarioError } from './scenario-error.ts'
 export { parseScenario } from './scenario-parse.ts'
 export { type Shrunk, type ShrinkOptions, type Size, shrink, sizeOf } from './shrink.ts'
+export type { FaultCount, FaultCounts } from './fault-counts.ts'
 export {
   emptySwarm,
   mergeSwarms,

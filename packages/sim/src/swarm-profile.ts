@@ -7,6 +7,8 @@ export interface FaultTargets {
   /** Nodes, and services beside them. */
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
+  /** The servers that may lose their disks. By default a minority, which each run draws. */
+  readonly losableDisks?: readonly NodeId[] | undefined
   readonly roles: readonly string[]
   readonly strangers: readonly string[]
 }
@@ -24,9 +26,9 @@ export function drawFaults(
   untilMs: number,
 ): TimedFault[] {
   const { clientShare = 0 } = profile
-  const possible = { ...targets, victims: minority(targets.servers, draw) }
+  const possible = { ...targets, victims: targets.losableDisks ?? minority(targets.servers, draw) }
   const weights = faultKinds.flatMap((kind) => {
-    const weight = isPossible(kind, possible) ? (profile.kinds[kind] ?? 0) : 0
+    const weight = hasTarget(kind, targets) ? (profile.kinds[kind] ?? 0) : 0
     return draw(`leave out ${kind}`) < 0.5 || weight <= 0 ? [] : [{ kind, weight }]
   })
   const total = weights.reduce((sum, { weight }) => sum + weight, 0)
@@ -59,11 +61,25 @@ interface PossibleTargets extends FaultTargets {
 
 /** Fewer than half of the servers: no protocol survives the loss of a majority's disks. */
 function minority(servers: readonly NodeId[], draw: Draw): readonly NodeId[] {
-  return ranked(servers, () => draw('victim')).slice(0, Math.floor((servers.length - 1) / 2))
+  return ranked(servers, () => draw('victim')).slice(0, minorityOf(servers))
 }
 
-function isPossible(kind: FaultKind, { victims, strangers }: PossibleTargets): boolean {
-  if (kind === 'lose-disk' || kind === 'swap-disk') return victims.length > 0
+function minorityOf({ length }: readonly NodeId[]): number {
+  return Math.floor((length - 1) / 2)
+}
+
+/** The kinds that a profile names, each with whether it can be drawn for these targets. */
+export function namedKinds(
+  { kinds }: FaultProfile,
+  targets: FaultTargets,
+): ReadonlyMap<FaultKind, boolean> {
+  const named = faultKinds.filter((kind) => (kinds[kind] ?? 0) > 0)
+  return new Map(named.map((kind) => [kind, hasTarget(kind, targets)]))
+}
+
+function hasTarget(kind: FaultKind, { servers, losableDisks, strangers }: FaultTargets): boolean {
+  if (kind === 'lose-disk' || kind === 'swap-disk')
+    return (losableDisks?.length ?? minorityOf(servers)) > 0
   return kind !== 'intrude' || strangers.length > 0
 }
 

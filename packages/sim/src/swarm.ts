@@ -1,10 +1,12 @@
 import type { Verdict } from '@lockstep/process'
 import type { ExecutionOptions, Run } from './execution.ts'
+import { countFaults, type FaultCounts, mergeFaultCounts } from './fault-counts.ts'
 import { Guidance } from './guidance.ts'
 import type { Lab } from './lab/lab.ts'
 import { run } from './run.ts'
 import type { FaultKind, Scenario } from './scenario.ts'
-import { isProfile } from './write-out.ts'
+import { namedKinds } from './swarm-profile.ts'
+import { isProfile, targetsIn } from './write-out.ts'
 
 /** Which runs a swarm makes: one scenario under many seeds. */
 export interface SwarmOptions<Config = object, Op = unknown> extends ExecutionOptions {
@@ -30,6 +32,8 @@ export interface SwarmReport {
   readonly messages: number
   /** How often each mark was reached, over all runs. */
   readonly marks: Readonly<Record<string, number>>
+  /** Which faults were injected, and which were skipped. Reports of earlier releases lack this. */
+  readonly faults?: FaultCounts | undefined
   /** The first violation, by seed. */
   readonly violation: { readonly seed: number; readonly verdict: Verdict } | undefined
   /** Runs that ended unknown, with the first reason. */
@@ -81,6 +85,9 @@ export async function swarm<Config, Op, Value>(
       keeping: { rows: 'none', hash: 'none' },
       ...options,
     })
+    const named = isProfile(scenario.faults)
+      ? namedKinds(scenario.faults, targetsIn(lab, one.scenario))
+      : new Map<string, boolean>()
     report = mergeSwarms(report, {
       runs: 1,
       steps: one.steps,
@@ -88,6 +95,7 @@ export async function swarm<Config, Op, Value>(
       operations: one.operations,
       messages: one.messages,
       marks: Object.fromEntries(one.marks),
+      faults: countFaults(one, named),
       violation: one.verdict.is === 'violated' ? { seed, verdict: one.verdict } : undefined,
       unknown: one.verdict.is === 'unknown' ? { runs: 1, text: one.verdict.text } : undefined,
     })
@@ -110,6 +118,7 @@ export function mergeSwarms(a: SwarmReport, b: SwarmReport): SwarmReport {
     operations: a.operations + b.operations,
     messages: a.messages + b.messages,
     marks,
+    faults: mergeFaultCounts(a.faults, b.faults),
     violation: earlier(a.violation, b.violation),
     unknown:
       a.unknown === undefined || b.unknown === undefined

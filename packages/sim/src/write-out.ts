@@ -36,7 +36,7 @@ export function writeOut<Config, Op, Value>(
 }
 
 /** What drawn faults can aim at. The final reader only reads after the heal. */
-function targetsIn<Config, Op, Value>(
+export function targetsIn<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   resolved: ResolvedScenario<Config, Op>,
 ): FaultTargets {
@@ -46,6 +46,7 @@ function targetsIn<Config, Op, Value>(
     clients: participants.flatMap((one) =>
       one.is === 'client' && one.operations.length > 0 && one.id !== finalReaderId ? [one.id] : [],
     ),
+    losableDisks: lab.losableDisks?.(resolved),
     roles: lab.roles,
     strangers: (lab.strangers ?? []).map(({ name }) => name),
   }

@@ -1,5 +1,14 @@
 import { test } from '@fast-check/vitest'
-import { mergeSwarms, run, shrink, swarm, swarmScenario, swarmVerdict } from '@lockstep/sim'
+import {
+  mergeSwarms,
+  run,
+  type Scenario,
+  shrink,
+  swarm,
+  swarmScenario,
+  swarmVerdict,
+} from '@lockstep/sim'
+import { labCases } from '@lockstep/sim/testing'
 import type { TimedFault } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
@@ -125,6 +134,95 @@ describe('lost disks', () => {
     const sound = await run(counterLab, { ...swapped, faults: [] })
     expect(sound.verdict.is).toBe('holds')
   })
+})
+
+describe('the counts of faults', () => {
+  const countsOf = async (faults: Scenario['faults'], lab = counterLab) =>
+    (await swarm(lab, { ...lab.scenario, faults }, { firstSeed: 0, runs: 1 })).faults
+
+  test.each<[string, TimedFault, kind?: string]>([
+    ['a role that nobody has', { do: 'pause', node: '@nobody', at: 200 }],
+    ['a pause of a node that is down', { do: 'pause', node: 'n3', at: 200 }],
+    ['a stop of a node that is down', { do: 'stop', node: 'n3', at: 200 }],
+    ['a restart of a node that is up', { do: 'restart', node: 'n2', at: 200 }],
+    ['a stall of a client', { do: 'stall', node: 'c1', by: 5, at: 200 }],
+    ['a throttle by nothing', { do: 'throttle', node: 'n2', by: 0, at: 200 }],
+    ['a jump by nothing', { do: 'clock', node: 'n2', jump: 0, at: 200 }],
+    ['a delay of nothing', { do: 'slow', from: 'n1', to: 'n2', by: 0, at: 200 }],
+    ['a cut to oneself', { do: 'cut', from: 'n1', to: 'n1', at: 200 }, 'cut-one-way'],
+    ['a mend of a whole link', { do: 'mend', from: 'n1', to: 'n2', at: 200 }],
+    ['a partition with one side', { do: 'partition', groups: [['n1'], ['@nobody']], at: 200 }],
+    ['a swap with oneself', { do: 'swap-disk', node: 'n2', from: 'n2', at: 200 }],
+  ])('%s is skipped', async (_, fault, kind = fault.do) => {
+    expect((await countsOf([{ do: 'crash', node: 'n3', at: 100 }, fault]))?.kinds).toEqual({
+      crash: { injected: 1, skipped: 0, runsWithoutTarget: 0 },
+      [kind]: { injected: 0, skipped: 1, runsWithoutTarget: 0 },
+    })
+  })
+
+  test.each([undefined, 10])(
+    'a crash whose moment never comes is skipped (for %s)',
+    async (span) => {
+      const crash = { do: 'crash', node: 'n1', effects: 1e6, at: 100 } as const
+      const counts = await countsOf([{ ...crash, ...(span !== undefined && { for: span }) }])
+      expect(counts?.kinds['crash']).toMatchObject({ injected: 0, skipped: 1 })
+    },
+  )
+
+  test.prop([fc.nat()], { numRuns: 20 })(
+    'the trace shows each injected pause and stop',
+    async (seed) => {
+      const faults = { everyMs: 40, kinds: { pause: 1, stop: 1, crash: 1 }, settings: false }
+      const scenario = { ...counterLab.scenario, faults, seed }
+      const report = await swarm(counterLab, scenario, { firstSeed: seed, runs: 1 })
+      const events = [...(await run(counterLab, scenario)).trace.events()]
+      for (const kind of ['pause', 'stop']) {
+        const seen = events.filter((event) => event.kind === kind)
+        expect(report.faults?.kinds[kind]?.injected).toBe(seen.length)
+      }
+    },
+  )
+
+  test('a lab says whose disks may be lost, and a kind without a target is reported', async () => {
+    const lab = { ...counterLab, losableDisks: () => [] }
+    const profile = { everyMs: 50, kinds: { 'lose-disk': 1, intrude: 1 }, settings: false }
+    const aimless = { injected: 0, skipped: 0, runsWithoutTarget: 1 }
+    expect((await countsOf(profile, lab))?.kinds).toEqual({
+      'lose-disk': aimless,
+      intrude: aimless,
+    })
+    const asking = await countsOf([{ do: 'lose-disk', node: 'n2', at: 100, ifSpare: true }], lab)
+    expect(asking?.kinds['lose-disk']).toMatchObject({ injected: 0, skipped: 1 })
+  })
+
+  test('a run without a quorum counts as not judged for liveness, and as no fault', async () => {
+    const invariants = () => ({ stepped: () => undefined, hasLostQuorum: () => true })
+    const counts = await countsOf([], { ...counterLab, invariants })
+    expect(counts).toEqual({ runs: 1, kinds: {}, runsWithoutLiveness: 1 })
+  })
+
+  test('the cases of a lab fail if a promised kind is never injected', async () => {
+    const cases = labCases(counterLab, { runs: 20, survives: ['crash', 'lose-disk'] })
+    const holding = cases.find(({ name }) => name.startsWith('a swarm finds nothing'))
+    await expect(holding?.run()).rejects.toThrow(/never injected: lose-disk$/)
+  })
+})
+
+test('a client that crashed between two operations does the rest, under a new name', async () => {
+  const read = { type: 'read' } as const
+  const { history } = await run(counterLab, {
+    ...counterLab.scenario,
+    work: {
+      script: [
+        [0, 0, read],
+        [0, 600, read],
+      ],
+      timeoutMs: 300,
+    },
+    faults: [{ do: 'crash', node: 'c1', at: 400, for: 10 }],
+  })
+  const answered = history.flatMap(({ type, client }) => (type === 'ok' ? [client] : []))
+  expect(answered.slice(0, 2)).toEqual(['c1', 'c1.2'])
 })
 
 describe('shrink', () => {

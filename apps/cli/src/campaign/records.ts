@@ -13,6 +13,7 @@ import {
 export const namePattern = /^\w[\w-]{0,63}$/
 export const rangeRunsMax = 100_000
 const marksMax = 10_000
+const faultKindsMax = 100
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 const rangeRuns = v.pipe(count, v.minValue(1), v.maxValue(rangeRunsMax))
@@ -30,6 +31,15 @@ const failure = v.strictObject({
   isShrunk: v.boolean(),
 })
 
+const faultCounts = v.strictObject({
+  runs: count,
+  kinds: v.pipe(
+    v.record(text, v.strictObject({ injected: count, skipped: count, runsWithoutTarget: count })),
+    v.maxEntries(faultKindsMax),
+  ),
+  runsWithoutLiveness: count,
+})
+
 const findings = {
   report: v.pipe(
     v.strictObject({
@@ -39,6 +49,7 @@ const findings = {
       operations: count,
       messages: count,
       marks: v.pipe(v.record(text, count), v.maxEntries(marksMax)),
+      faults: v.optional(faultCounts),
       violation: v.optional(v.unknown()),
       unknown: v.optional(v.strictObject({ runs: count, text: v.string() })),
     }),

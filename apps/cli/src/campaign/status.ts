@@ -1,6 +1,7 @@
 import type { CampaignCard } from '@lockstep/playground/server'
 import type { Verdict } from '@lockstep/process'
 import { decodeLink, swarmVerdict } from '@lockstep/sim'
+import { faultRows } from '../fault-rows.ts'
 import { pageUrl } from '../page-url.ts'
 import { counted, document, say, table } from '../terminal/output.ts'
 import type { Campaign } from './records.ts'
@@ -68,11 +69,12 @@ export async function campaignCards(results: Results): Promise<readonly Campaign
 
 export function printStatus(campaign: Campaign, { json }: { readonly json?: boolean }): void {
   const card = cardOf(campaign)
-  const { steps, operations, unknown } = campaign.report
+  const { steps, operations, faults, unknown } = campaign.report
   const verdict = verdictOn(campaign)
   if (json === true) {
     const failures = card.failures.map((one) => ({ ...one, scenario: decodeLink(one.link) }))
-    document({ ...card, verdict, steps, operations, seconds: campaign.elapsedMs / 1000, failures })
+    const seconds = campaign.elapsedMs / 1000
+    document({ ...card, verdict, steps, operations, seconds, faults, failures })
     return
   }
   const rows = [
@@ -84,6 +86,7 @@ export function printStatus(campaign: Campaign, { json }: { readonly json?: bool
       ? []
       : [['Unknown', `${counted(unknown.runs, 'run')}: ${unknown.text}`]]),
     ['Speed', `${card.runsPerSecond} runs per second`],
+    ...faultRows(campaign.report),
     ...card.marks.map(({ mark, count }, index) => [
       index === 0 ? 'Marks' : '',
       `${mark}: ${count || 'never'}`,

@@ -12,7 +12,7 @@ import type { Experiment } from '../lab/experiment.ts'
 import type { Lab } from '../lab/lab.ts'
 import { finalReaderId, personId } from '../lab/participant.ts'
 import { run } from '../run.ts'
-import type { Scenario } from '../scenario.ts'
+import type { FaultKind, Scenario } from '../scenario.ts'
 import { parseScenario } from '../scenario-parse.ts'
 import { shrink } from '../shrink.ts'
 import { swarm, swarmScenario } from '../swarm.ts'
@@ -38,6 +38,8 @@ export interface LabCaseOptions {
   readonly shrinkRuns?: number
   /** Marks that a search of this length may miss, because a test of their own reaches them. */
   readonly rareMarks?: readonly string[]
+  /** The kinds of fault that the lab promises to survive. The swarm must inject each of them. */
+  readonly survives?: readonly FaultKind[]
 }
 
 /** Every case of a lab. */
@@ -45,7 +47,7 @@ export function labCases<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   options: LabCaseOptions = {},
 ): readonly LabCase[] {
-  const { runs = 100, flawRuns = 300, shrinkRuns = 12, rareMarks = [] } = options
+  const { runs = 100, flawRuns = 300, shrinkRuns = 12, rareMarks = [], survives = [] } = options
   const cases = new Cases(lab)
   return [
     { name: 'equal seeds give equal runs', run: () => cases.repeats() },
@@ -60,7 +62,7 @@ export function labCases<Config, Op, Value>(
     { name: 'every language has the same sentences', run: async () => mustBeTranslated(lab) },
     {
       name: 'a swarm finds nothing wrong and reaches every mark',
-      run: () => cases.holds(runs, rareMarks),
+      run: () => cases.holds(runs, rareMarks, survives),
     },
     ...lab.experiments.map((experiment) => ({
       name: `the experiment ${experiment.id} reaches its verdict`,
@@ -90,9 +92,9 @@ class Cases<Config, Op, Value> {
     this.#lab = lab
   }
 
-  /** Everyone who takes part from the start. */
+  /** Everyone who takes part from the start, where no settings are drawn. */
   get participants(): readonly NodeId[] {
-    const all = this.#lab.processes(writeOut(this.#lab, this.#lab.scenario))
+    const all = this.#lab.processes(writeOut(this.#lab, { ...this.#lab.scenario, faults: [] }))
     return all.flatMap(({ id }) => (id === finalReaderId ? [] : [id]))
   }
 
@@ -177,7 +179,11 @@ class Cases<Config, Op, Value> {
     must(unexplained.size === 0, `the legend lacks ${[...unexplained].join(', ')}`)
   }
 
-  async holds(runs: number, rareMarks: readonly string[]): Promise<void> {
+  async holds(
+    runs: number,
+    rareMarks: readonly string[],
+    survives: readonly FaultKind[],
+  ): Promise<void> {
     const { scenario, marks } = this.#lab
     const report = await swarm(this.#lab, scenario, { firstSeed: 0, runs, freeze: true })
     const { violation, unknown } = report
@@ -185,6 +191,8 @@ class Cases<Config, Op, Value> {
     must(unknown === undefined, `${unknown?.runs} runs ended unknown: ${unknown?.text}`)
     const missing = marks.filter((mark) => !(mark in report.marks) && !rareMarks.includes(mark))
     must(missing.length === 0, `${runs} runs never reached: ${missing.join(', ')}`)
+    const spared = survives.filter((kind) => (report.faults?.kinds[kind]?.injected ?? 0) === 0)
+    must(spared.length === 0, `${runs} runs never injected: ${spared.join(', ')}`)
   }
 
   /** With its flaws the experiment reaches its verdict; without them every rule holds. */

@@ -1,0 +1,73 @@
+/** Whether a fault would change anything. One that would not counts as skipped. */
+import { type Fault, unreachable } from '@lockstep/process'
+import { microseconds } from './clock.ts'
+import type { SimNode } from './node.ts'
+import { Script } from './script.ts'
+import type { Link } from './topology.ts'
+
+/** A fault of one participant itself, and not of its links. */
+export type OwnFault = Extract<
+  Fault,
+  {
+    do:
+      | 'crash'
+      | 'stop'
+      | 'restart'
+      | 'pause'
+      | 'resume'
+      | 'stall'
+      | 'clock'
+      | 'throttle'
+      | 'lose-disk'
+      | 'swap-disk'
+  }
+>
+
+const linkFaults = ['cut', 'mend', 'isolate', 'partition', 'slow', 'lose'] as const
+
+/** A fault of some links. */
+export type LinkFault = Extract<Fault, { do: (typeof linkFaults)[number] }>
+
+export function isLinkFault(fault: Fault): fault is LinkFault {
+  return linkFaults.some((one) => one === fault.do)
+}
+
+/** The kind of a fault, as a profile names it. */
+export function kindOf(fault: Fault): string {
+  return fault.do === 'cut' && fault.both !== true ? 'cut-one-way' : fault.do
+}
+
+/** Whether a fault changes a participant. A client has no disk, and no work that counts. */
+export function changesParticipant(fault: OwnFault, target: SimNode | Script): boolean {
+  const node = target instanceof Script ? undefined : target
+  switch (fault.do) {
+    case 'crash':
+      return target.state !== 'down'
+    case 'stop':
+      if (node === undefined) return target.state !== 'down'
+      return node.state === 'up' && node.running?.isStopping === false
+    case 'restart':
+      return target.state === 'down'
+    case 'pause':
+      return target.state === 'up'
+    case 'resume':
+      return target.state === 'paused'
+    case 'clock':
+      return (fault.jump ?? 0) !== 0 || (fault.rate ?? target.clock.rate) !== target.clock.rate
+    case 'stall':
+    case 'throttle':
+      return node !== undefined && node[fault.do] !== microseconds(fault.by)
+    case 'lose-disk':
+    case 'swap-disk':
+      return node !== undefined
+    default:
+      return unreachable(fault)
+  }
+}
+
+/** Whether a fault changes a link. A second cut does, because it may last longer than the first. */
+export function changesLink(fault: LinkFault, link: Link): boolean {
+  if (fault.do === 'slow') return link.extraDelay !== microseconds(fault.by)
+  if (fault.do === 'lose') return link.extraLoss !== fault.share
+  return fault.do !== 'mend' || link.cuts > 0
+}
