@@ -71,6 +71,7 @@ export class IdNode implements Process<Message, MarkEntry> {
   /** The answers under way, with the earliest and the latest time that the clock showed meanwhile. */
   readonly #reading = new Set<{ fromMs: Milliseconds; toMs: Milliseconds }>()
   readonly #clock: InterruptibleClock
+  #isStopping = false
   #serial = 0
   #answers = 0
   readonly #given: GivenIds
@@ -130,7 +131,7 @@ export class IdNode implements Process<Message, MarkEntry> {
   }
 
   receive(from: NodeId, message: Message): void {
-    if (this.#port.received(from, message)) return
+    if (this.#port.received(from, message) || this.#isStopping) return
     if (message.type === 'Next') void this.#answer(from, message as Next)
     if (message.type === 'Insert') void this.#insert(from, message as Insert)
   }
@@ -141,6 +142,13 @@ export class IdNode implements Process<Message, MarkEntry> {
 
   synced(position: number): void {
     this.#port.reached(position)
+  }
+
+  /** Closes the generator, which takes its mark back to the last id, and then releases the worker id. */
+  stop(done: () => void): void {
+    this.#isStopping = true
+    const closed = this.#snowflake?.then(({ ids, lease }) => ids.close().then(() => lease?.close()))
+    void Promise.allSettled([closed]).finally(done)
   }
 
   view(): IdNodeView {

@@ -6,5 +6,6 @@ const long = process.env['LOCKSTEP_LONG'] === '1'
 
 describe('the lab of the ids', () => {
   const depth = long ? { runs: 3000, flawRuns: 3000, shrinkRuns: 5000 } : { flawRuns: 100 }
-  it.each(labCases(idLab, depth))('$name', ({ run }) => run(), 600_000)
+  const survives = ['crash', 'stop', 'pause', 'partition', 'clock', 'lose-disk'] as const
+  it.each(labCases(idLab, { ...depth, survives }))('$name', ({ run }) => run(), 600_000)
 })

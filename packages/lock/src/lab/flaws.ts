@@ -46,10 +46,13 @@ function allEdited(from: string, to: string): Partial<LockScripts> {
   }
 }
 
+/** A swarm draws other stores too, where the flaws of Redis cannot show. */
+const oneRedis = { store: 'redis', masters: 1 } as const
+
 /** Few sales, short locks and many faults: most flaws show there within some runs. */
 const hurried: NonNullable<Flaw['where']> = {
   nodes: 2,
-  config: { ttlMs: 150, workMs: 60 },
+  config: { ...oneRedis, ttlMs: 150, workMs: 60 },
   work: { clients: 3, operations: 16, thinkMs: 50, timeoutMs: 5_000 },
   faults: { everyMs: 80, kinds: { crash: 2, pause: 2, isolate: 1 }, settings: true },
   healMs: 1_500,

@@ -92,20 +92,25 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
   op: operationSchema,
   disk: { loseAll: 0.5 },
   scenario: {
-    work: { clients: 4, operations: 40, thinkMs: 100, timeoutMs: 3_000 },
-    // Without jumps of clocks: Redis lets a lock end too early when its clock jumps ahead.
+    work: { clients: 4, operations: 40, thinkMs: 100, timeoutMs: 8_000 },
+    // Without clock faults: a second holder is possible if Redis's clock jumps, or if rates differ by over 1 %.
     faults: {
       everyMs: 200,
       kinds: {
         crash: 15,
+        stop: 3,
         pause: 20,
         cut: 3,
         'cut-one-way': 3,
         isolate: 5,
+        partition: 5,
         slow: 3,
         lose: 3,
         stall: 5,
+        throttle: 3,
+        'lose-disk': 5,
       },
+      encodedShare: 0.25,
       settings: true,
     },
     healMs: 4_000,
@@ -127,6 +132,9 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
   finalReads,
   servers,
   client: runClient,
+  // Only an ensemble survives a lost disk. Redlock's masters lose their data in every crash.
+  losableDisks: ({ config: { store } }) => (store === 'redis' ? [] : memberIds(store)),
+  areSpare: (disks) => disks.size === 1,
   invariants: ({ config }) => new LockInvariants(config),
   judges,
   experiments,

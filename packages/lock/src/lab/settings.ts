@@ -2,7 +2,17 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Draw, GeneratedSettings } from '@lockstep/sim'
 import type { LockLabConfig } from './config.ts'
 
-/** Draws short locks, long work, shared names, slow networks and disks, and clocks that drift as far as they may. */
+/** The stores that promise one holder. A single Redis is the fastest to simulate, so it has half of the runs. */
+function storeOf(drawn: number): Partial<LockLabConfig> {
+  if (drawn < 0.5) return {}
+  if (drawn < 0.7) return { masters: 3 }
+  return { store: drawn < 0.85 ? 'zookeeper' : 'raft' }
+}
+
+/**
+ * Draws a store, short locks, long work, shared names, slow networks and disks, and clocks that drift as far
+ * as they may.
+ */
 export function settings(draw: Draw): GeneratedSettings<LockLabConfig> {
   const between = (label: string, least: Milliseconds, most: Milliseconds): Milliseconds =>
     Math.round(least + (most - least) * draw(label) ** 2)
@@ -14,6 +24,7 @@ export function settings(draw: Draw): GeneratedSettings<LockLabConfig> {
   const queueMs = 5 * (workMs + syncSpreadMs + 9 * delaySpreadMs)
   return {
     config: {
+      ...storeOf(draw('store')),
       ttlMs: between('ttl', 300, 1_000),
       waitMs: Math.max(queueMs, between('wait', 1_500, 2_500)),
       workMs,

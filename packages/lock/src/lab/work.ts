@@ -6,7 +6,6 @@ import {
   finalReaderId,
   type GeneratedWork,
   paced,
-  personId,
   type ScriptedWork,
   spread,
   plainWord,
@@ -74,8 +73,10 @@ const refusals: Readonly<Record<Refusal, string>> = {
 /** Runs the operations of one client. */
 export async function runClient(seat: ClientSeat<LockLabConfig, LockOp, LockValue>): Promise<void> {
   const { nodes, operations, port } = seat
-  // Work that was generated for more nodes asks only those that there are. A person hears of it.
-  const known = operations.filter(([, { node }]) => port.id === personId || nodes.includes(node))
+  // Work that was written for more nodes fails where it asks them. The final reader must not.
+  const known = operations.filter(
+    ([, { node }]) => port.id !== finalReaderId || nodes.includes(node),
+  )
   await pacedClient({ ...seat, operations: known })
 }
 

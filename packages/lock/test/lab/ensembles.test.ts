@@ -5,8 +5,7 @@ import { lockLab } from '../../src/lab/lab.ts'
 test.each(['zookeeper', 'raft'] as const)(
   'locks in %s hold under the faults of the lab',
   async (store) => {
-    // A lock takes several questions, and the last readers wait for each other.
-    const work = { ...lockLab.scenario.work, operations: 20, timeoutMs: 8_000 }
+    const work = { ...lockLab.scenario.work, operations: 20 }
     const scenario = { ...lockLab.scenario, config: { store }, work }
     const runs = process.env['LOCKSTEP_LONG'] === '1' ? 1_000 : 6
     const report = await swarm(lockLab, scenario, { firstSeed: 0, runs, freeze: true })

@@ -8,7 +8,11 @@ const long = process.env['LOCKSTEP_LONG'] === '1'
 describe('the lab of the locks', () => {
   const depth = long ? { runs: 3_000, flawRuns: 3_000, shrinkRuns: 5_000 } : { runs: 15 }
   // Experiments reach the rare marks.
-  const cases = labCases(lockLab, { ...depth, rareMarks: ['was woken', 'refused an old token'] })
+  const cases = labCases(lockLab, {
+    ...depth,
+    rareMarks: ['was woken', 'refused an old token'],
+    survives: ['crash', 'pause', 'partition', 'lose-disk'],
+  })
   // `flaws.test.ts` finds every flaw. Only the long run also shrinks them.
   test.each(cases.filter(({ name }) => long || !name.startsWith('the flaw')))(
     '$name',
@@ -20,7 +24,7 @@ describe('the lab of the locks', () => {
     const { work } = lockLab.scenario
     const scenario = {
       ...lockLab.scenario,
-      config: { masters: 3 },
+      config: { store: 'redis' as const, masters: 3 },
       work: { ...work, clients: 3, operations: 20 },
     }
     const runs = long ? 3_000 : 8

@@ -8,6 +8,7 @@ import { portrait } from './portraits.ts'
 import { legend, nameOf, summary } from './portraits/summary.ts'
 import { marks, report } from './reports.ts'
 import { servers } from './servers.ts'
+import { isLogShared, logNodes } from './shared-log.ts'
 import { words } from './words.ts'
 import {
   client,
@@ -32,6 +33,26 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   scenario: {
     nodes: 2,
     work: { clients: 4, operations: 48, thinkMs: 50, timeoutMs: 1_200 },
+    faults: {
+      everyMs: 150,
+      kinds: {
+        crash: 3,
+        stop: 1,
+        pause: 1,
+        cut: 1,
+        'cut-one-way': 1,
+        isolate: 1,
+        partition: 1,
+        slow: 1,
+        lose: 1,
+        stall: 1,
+        clock: 1,
+        throttle: 1,
+        'lose-disk': 1,
+      },
+      encodedShare: 0.25,
+      settings: true,
+    },
     quietMs: 2_000,
   },
   flaws: flaws.map(({ name, text, where }) =>
@@ -43,6 +64,9 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   finalReads,
   servers,
   client,
+  // Only a log in Raft survives a lost disk. A bank or a file log does not.
+  losableDisks: ({ config }) => (isLogShared(config) ? logNodes : []),
+  areSpare: (disks) => disks.size === 1,
   judges,
   experiments,
   words,
@@ -56,14 +80,22 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
 /** Programs that move money between banks. A swarm tries every mode, both logs, and services. */
 export const txLab: Lab<TxLabConfig, TxOp, TxValue> = {
   ...lab,
-  settings: (draw) => ({
-    ...lab.settings(draw),
-    config: {
-      mode: modes[Math.floor(draw('mode') * modes.length)] ?? 'xa',
-      log: draw('log') < 0.15 ? 'raft' : 'disk',
-      services: layouts[Math.floor(draw('services') * 3 * layouts.length)] ?? 'none',
-    },
-  }),
+  settings: (draw) => {
+    const { net, disk = {} } = lab.settings(draw)
+    return {
+      net: {
+        ...net,
+        loss: draw('loss') < 0.7 ? 0 : 0.05 * draw('loss share'),
+        duplicate: draw('duplicate') < 0.5 ? 0 : 0.2 * draw('duplicate share'),
+      },
+      disk,
+      config: {
+        mode: modes[Math.floor(draw('mode') * modes.length)] ?? 'xa',
+        log: draw('log') < 0.15 ? 'raft' : 'disk',
+        services: layouts[Math.floor(draw('services') * 3 * layouts.length)] ?? 'none',
+      },
+    }
+  },
 }
 
 /** The lab with some rules replaced by your own. */

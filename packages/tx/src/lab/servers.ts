@@ -26,7 +26,7 @@ import { RemoteFencedBank } from './remote-fenced-bank.ts'
 import { SagaNode } from './saga-node.ts'
 import { ServiceNode, type ServiceNodeOptions } from './service-node.ts'
 import { bankOf, layoutOf } from './services.ts'
-import { logNodes } from './shared-log.ts'
+import { isLogShared, logNodes } from './shared-log.ts'
 import { TxNode } from './tx-node.ts'
 import { banks, type TxOp } from './work.ts'
 
@@ -36,7 +36,7 @@ export function servers(
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
   const { mode, idleMs, timeoutMs } = config
-  const isShared = config.log === 'raft' && mode !== 'saga' && mode !== 'all'
+  const isShared = isLogShared(config)
   const layout = layoutOf(config)
   const options = {
     banks,

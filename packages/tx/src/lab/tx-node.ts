@@ -53,6 +53,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   #saved: readonly string[] = []
   #opening: Promise<void> | undefined
   #coordinator: Coordinator<Readonly<Record<NodeId, Resource>>> | undefined
+  #isStopping = false
   #committed = 0
   #rolledBack = 0
 
@@ -86,6 +87,13 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     this.#port.reached(position)
   }
 
+  /** Shuts down gracefully, as a program does at SIGTERM. */
+  stop(done: () => void): void {
+    this.#isStopping = true
+    const closed = Promise.resolve(this.#opening).then(() => this.#coordinator?.close())
+    void Promise.allSettled([closed]).finally(done)
+  }
+
   view(): TxNodeView {
     const { isShared, config } = this.#options
     const { active = [], unfinished } = this.#coordinator?.status ?? {}
@@ -107,7 +115,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     const { config, program } = this.#options
     // The first node begins first.
     await this.#port.sleep((Number(this.#context.id.slice(1)) - 1) * config.leaseMs)
-    for (;;) {
+    while (!this.#isStopping) {
       const log = sharedLog(this.#port, config.leaseMs, program)
       // While Raft has no leader, the log cannot be opened.
       await this.#open(sharedName, log).catch(() => undefined)

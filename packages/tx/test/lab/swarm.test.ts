@@ -8,7 +8,8 @@ const long = process.env['LOCKSTEP_LONG'] === '1'
 
 describe('the lab of the transactions', () => {
   const depth = long ? { runs: 3_000, flawRuns: 3_000, shrinkRuns: 5_000 } : {}
-  const cases = labCases(txLab, { ...depth, rareMarks })
+  const survives = ['crash', 'stop', 'pause', 'partition', 'clock', 'lose-disk'] as const
+  const cases = labCases(txLab, { ...depth, rareMarks, survives })
   // Only the long run shrinks the flaws.
   test.each(cases.filter(({ name }) => long || !name.startsWith('the flaw')))(
     '$name',

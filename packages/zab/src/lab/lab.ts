@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/process'
-import { defineLab, type Lab, nodeIds, type ResolvedScenario, withServers } from '@lockstep/sim'
+import { defineLab, type Lab, type ResolvedScenario, withServers } from '@lockstep/sim'
 import { zabDefaults } from '../core/config.ts'
 import { marks } from '../core/marks.ts'
 import type { Rules } from '../core/rules.ts'
@@ -10,8 +10,8 @@ import { flaws, serversWith } from './flaws.ts'
 import { ZabInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
 import { configSchema, operationSchema } from './schemas.ts'
-import { settings } from './settings.ts'
-import { areSpare } from './spare-disks.ts'
+import { faults, settings } from './settings.ts'
+import { areSpare, losableDisks, membersOf } from './spare-disks.ts'
 import { strangers } from './strangers.ts'
 import { glyph } from './labels.ts'
 import { portrait } from './portraits.ts'
@@ -29,18 +29,14 @@ import {
 } from './work.ts'
 import { words } from './words.ts'
 
-/** Builds the servers. The last ones are observers, and at least one votes. */
 function servers(
   { nodes, config, flaws: broken }: ResolvedScenario<ZabLabConfig, LabOp>,
   own: Partial<Rules> = {},
 ) {
   const { attemptTimeoutMs: _, observers, ...rest } = config
-  const ids = nodeIds(nodes)
-  const votersCount = Math.max(1, nodes - observers)
-  const voters = ids.slice(0, votersCount)
-  const members = { voters, observers: ids.slice(votersCount) }
+  const members = membersOf({ nodes, config: { observers } })
   const build = serversWith(broken, () => new LabStore(), { ...rest, ...members }, own)
-  return ids.map((id) => ({ id, build }))
+  return [...members.voters, ...members.observers].map((id) => ({ id, build }))
 }
 
 /** The established leader of the latest epoch, according to the servers themselves. */
@@ -73,6 +69,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   },
   configSchema,
   op: operationSchema,
+  scenario: { faults },
   messagesPerOperationMax: 20,
   flaws: flaws.map(({ name, text, where }) =>
     where === undefined ? { name, text } : { name, text, where },
@@ -87,6 +84,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   role: (name, views) => (name === 'leader' ? leaderOf(views) : undefined),
   roles: ['leader'],
   areSpare,
+  losableDisks,
   invariants: () => new ZabInvariants(),
   strangers,
   judges,

@@ -1,5 +1,28 @@
-import type { Draw, GeneratedSettings } from '@lockstep/sim'
+import type { Draw, FaultProfile, GeneratedSettings } from '@lockstep/sim'
 import type { ZabLabConfig } from './work.ts'
+
+/** All that the README promises to survive. Swapped disks and liars are not among it. */
+export const faults: FaultProfile = {
+  everyMs: 150,
+  kinds: {
+    crash: 3,
+    stop: 1,
+    pause: 1,
+    cut: 1,
+    'cut-one-way': 1,
+    isolate: 1,
+    partition: 1,
+    slow: 1,
+    lose: 1,
+    stall: 1,
+    clock: 1,
+    throttle: 1,
+    'lose-disk': 1,
+  },
+  clientShare: 0.15,
+  encodedShare: 0.25,
+  settings: true,
+}
 
 /**
  * Draws settings that are harsh, but under which an ensemble still works.
@@ -18,6 +41,7 @@ export function settings(draw: Draw): GeneratedSettings<ZabLabConfig> {
   const counterMin = 5 + Math.floor(syncSpreadMs / 16)
   return {
     config: {
+      observers: draw('observer') < 0.15 ? 1 : 0,
       batchTxns: draw('batch') < 0.6 ? 1 : 64,
       commitsEarly: draw('commits early') < 0.5,
       inFlightMax: draw('in flight') < 0.4 ? 4 : 64,

@@ -1,4 +1,4 @@
-import { swarm, swarmScenario, swarmVerdict } from '@lockstep/sim'
+import { swarm, swarmVerdict } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { zabLab } from '../../src/lab/lab.ts'
 import { treeLab } from '../../src/lab/tree/lab.ts'
@@ -19,7 +19,7 @@ test.each([
 })
 
 test('the tree holds on five servers and an observer, which also lose disks', async () => {
-  const many = { ...swarmScenario(treeLab, [], ['lose-disk']), nodes: 6, config: { observers: 1 } }
+  const many = { ...treeLab.scenario, nodes: 6, config: { observers: 1 } }
   expect(swarmVerdict(await swarm(treeLab, many, { firstSeed: 0, runs }))).toMatchObject({
     is: 'holds',
   })

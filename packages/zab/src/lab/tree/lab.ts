@@ -1,10 +1,10 @@
-import { defineLab, type Lab, nodeIds, type ResolvedScenario } from '@lockstep/sim'
+import { defineLab, type Lab, type ResolvedScenario } from '@lockstep/sim'
 import { treeShapes } from '../../tree/shapes.ts'
 import { ZabInvariants } from '../invariants.ts'
 import { zabLab } from '../lab.ts'
 import { serverViews } from '../server-views.ts'
-import { settings } from '../settings.ts'
-import { areSpare } from '../spare-disks.ts'
+import { faults, settings } from '../settings.ts'
+import { areSpare, losableDisks, membersOf } from '../spare-disks.ts'
 import { consoleExamples, consoleVerbs, operationText, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
 import { flaws, treeServersWith } from './flaws.ts'
@@ -24,15 +24,12 @@ import {
 } from './work.ts'
 import { words } from './words.ts'
 
-/** Builds the servers. The last ones are observers, and at least one votes. */
 function servers({ nodes, config, flaws: broken }: ResolvedScenario<TreeLabConfig, TreeLabOp>) {
   const { attemptTimeoutMs: _, sessionTimeoutMs, observers, ...rest } = config
-  const ids = nodeIds(nodes)
-  const votersCount = Math.max(1, nodes - observers)
-  const members = { voters: ids.slice(0, votersCount), observers: ids.slice(votersCount) }
+  const members = membersOf({ nodes, config: { observers } })
   const tree = { sessionMinMs: Math.min(sessionTimeoutMs, 4000) }
   const build = treeServersWith(broken, { ...rest, ...members }, tree)
-  return ids.map((id) => ({ id, build }))
+  return [...members.voters, ...members.observers].map((id) => ({ id, build }))
 }
 
 const { config, live, marks, roles } = zabLab
@@ -44,6 +41,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   config: { ...config, sessionTimeoutMs: 1500 },
   configSchema,
   op: operationSchema,
+  scenario: { faults },
   messagesPerOperationMax: 30,
   flaws: flaws.map(({ name, text, where }) => ({ name, text, ...(where && { where }) })),
   marks,
@@ -57,6 +55,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   role: (name, seen) => zabLab.role(name, seen),
   roles,
   areSpare,
+  losableDisks,
   invariants: () => new ZabInvariants(),
   judges,
   experiments,
