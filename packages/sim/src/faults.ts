@@ -30,7 +30,7 @@ export interface Surroundings {
   /** The disks of another cluster, by node. */
   readonly foreign?: ReadonlyMap<NodeId, LooseDisk>
   /** Whether the cluster can do without all of these disks. */
-  readonly areSpare?: (disks: ReadonlySet<NodeId>) => boolean
+  readonly areSpare?: (disks: ReadonlySet<NodeId>, fault: Fault) => boolean
 }
 
 type Undo = () => void
@@ -289,7 +289,7 @@ export class Faults {
     const id = 'node' in fault ? this.#id(fault.node) : undefined
     if (id === undefined) return false
     const before = [...this.#taken].filter((one) => one !== id)
-    return this.#around.areSpare?.(new Set([...before, id])) ?? true
+    return this.#around.areSpare?.(new Set([...before, id]), fault) ?? true
   }
 
   #id(name: string): NodeId | undefined {
