@@ -11,6 +11,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   list: async () => (await import('./list.ts')).addList,
   run: async () => (await import('./run.ts')).addRun,
   swarm: async () => (await import('./swarm.ts')).addSwarm,
+  explore: async () => (await import('./explore.ts')).addExplore,
   campaign: async () => (await import('./campaign/campaign.ts')).addCampaign,
   judge: async () => (await import('./judge/judge.ts')).addJudge,
   challenge: async () => (await import('./challenge/challenge.ts')).addChallenge,

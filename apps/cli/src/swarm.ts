@@ -1,9 +1,5 @@
-import { writeFileSync } from 'node:fs'
-import { isLabFile } from '@lockstep/playground/load-lab'
 import type { Verdict } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
 import {
-  encodeLink,
   type Lab,
   type Scenario,
   type Size,
@@ -14,29 +10,23 @@ import {
 import type { Command } from 'commander'
 import { expectationOf } from './terminal/expectation.ts'
 import { counted, document, say, table } from './terminal/output.ts'
-import { pageUrl } from './page-url.ts'
+import { type Replay, replayRows, writeReplay } from './replay.ts'
 import { progressBar } from './terminal/progress-bar.ts'
 import { swarmInPool } from './swarm-pool.ts'
 import { chosenSwarm, type SwarmChoices, withSwarmChoices } from './swarm-options.ts'
-import { shellWord } from './terminal/shell-word.ts'
-import { exit, UsageError } from './terminal/usage.ts'
+import { exit } from './terminal/usage.ts'
 
 interface SwarmCommandOptions extends SwarmChoices {
   readonly out?: string
 }
 
 /** A violation that the swarm found, shrunk and written to a file. */
-interface Found {
+interface Found extends Replay {
   readonly seed: number
   readonly verdict: Verdict
   readonly before: Size
   readonly after: Size
   readonly shrinkingRuns: number
-  readonly file: string
-  readonly command: string
-  /** The command that serves the page for the link, if the lab is in a file. */
-  readonly page?: string
-  readonly link: string
 }
 
 export function addSwarm(program: Command): void {
@@ -120,26 +110,13 @@ async function smallest(
     )
   }
   const file = options.out ?? `lockstep-${lab.name}-seed-${violation.seed}.json`
-  write(file, shrunk.scenario)
   return {
     seed: violation.seed,
     verdict: shrunk.verdict,
     before: shrunk.before,
     after: shrunk.after,
     shrinkingRuns: shrunk.runs,
-    file,
-    command: `npx lockstep run ${shellWord(file)}${isLabFile(source) ? ` --lab ${shellWord(source)}` : ''}`,
-    ...(isLabFile(source) && { page: `npx lockstep play ${shellWord(source)}` }),
-    link: encodeLink(shrunk.scenario),
-  }
-}
-
-function write(file: string, scenario: Scenario): void {
-  try {
-    writeFileSync(file, `${JSON.stringify(scenario, null, 2)}\n`)
-  } catch (error) {
-    const reason = messageOf(error)
-    throw new UsageError(`Cannot write ${file} (${reason}). Name another file with --out.`)
+    ...writeReplay(source, file, shrunk.scenario),
   }
 }
 
@@ -169,15 +146,13 @@ function lines(
   ]
 }
 
-function foundRows({ seed: from, before, after, file, command, page, link }: Found): string[][] {
+function foundRows(found: Found): string[][] {
+  const { seed: from, before, after } = found
   const sizeOf = ({ faults, operations, nodes }: Size): string =>
     [counted(faults, 'fault'), counted(operations, 'operation'), counted(nodes, 'node')].join(', ')
   return [
     ['Found', `by seed ${from}: ${sizeOf(before)}`],
     ['Shrunk', `to ${sizeOf(after)}`],
-    ['File', file],
-    ['Replay', command],
-    ...(page === undefined ? [] : [['Page', page]]),
-    ['Link', pageUrl(link)],
+    ...replayRows(found),
   ]
 }

@@ -17,6 +17,7 @@ export class SimClock {
   #baseTrue = 0
   #baseLocal = 0
   #wallOffset: number
+  #isHeld = false
 
   constructor(rate: number, wallOffset: number) {
     this.#rate = rate
@@ -29,6 +30,7 @@ export class SimClock {
 
   /** Microseconds that the oscillator counted up to a true time. */
   local(trueTime: number): number {
+    if (this.#isHeld) return this.#baseLocal
     return this.#baseLocal + (trueTime - this.#baseTrue) * this.#rate
   }
 
@@ -51,6 +53,17 @@ export class SimClock {
     this.#baseLocal = this.local(trueTime)
     this.#baseTrue = trueTime
     this.#rate = rate
+  }
+
+  /** Stops the oscillator, or lets it go on from where it stopped. */
+  hold(trueTime: number, isHeld: boolean): void {
+    this.setRate(trueTime, this.#rate)
+    this.#isHeld = isHeld
+  }
+
+  /** Lets the oscillator count so many microseconds at once. */
+  pass(span: number): void {
+    this.#baseLocal += span
   }
 
   jump(by: number): void {

@@ -16,6 +16,7 @@ import type { Invariants, Lab } from './lab/lab.ts'
 import { finalReaderId, type PlannedOperation } from './lab/participant.ts'
 import type { LooseDisk, SimNode } from './node.ts'
 import type { GeneratedWork, ResolvedScenario, Scenario, ScriptedWork } from './scenario.ts'
+import { Schedule } from './schedule.ts'
 import type { Script } from './script.ts'
 import { rows, type Keeping, type Trace } from './trace.ts'
 import { platformTurn, type Turn } from './turn.ts'
@@ -105,6 +106,7 @@ export class Execution<Config, Op, Value> {
   readonly #world: SimWorld
   readonly #faults: Faults
   readonly #invariants: Invariants
+  readonly #schedule: Schedule | undefined
   readonly #history: HistoryLog
   readonly #clients: RunningClient<Op>[] = []
   #nodes: readonly NodeId[] = []
@@ -135,6 +137,8 @@ export class Execution<Config, Op, Value> {
     const { onStep, stepsMax = budget.stepsMax, rowsMax = budget.rowsMax } = options
     this.#budget = { stepsMax, rowsMax }
     this.#invariants = lab.invariants(full)
+    this.#schedule = full.schedule && new Schedule(full.schedule, lab.exploring)
+    const invariants = this.#schedule?.beside(this.#invariants) ?? this.#invariants
     this.#world = new SimWorld({
       seed: full.seed,
       forced: full.forced,
@@ -145,13 +149,14 @@ export class Execution<Config, Op, Value> {
       clocks: full.clocks,
       keeping: { rows: 'columns', hash: 'rows', ...options.keeping },
       freeze: options.freeze ?? false,
-      ...(options.invariants === false ? {} : { invariants: this.#invariants }),
+      ...(options.invariants === false ? {} : { invariants }),
       ...(onStep === undefined
         ? {}
         : { onStep: (node, row) => node.process && onStep(node.id, node.process, row) }),
     })
     this.#history = new HistoryLog(this.#world)
     this.#faults = this.#build()
+    this.#schedule?.plan(this.#world, this.#nodes)
     const reads = this.#clients.find(({ script }) => script.id === finalReaderId)?.operations ?? []
     this.#finalAt = microseconds(full.healMs + full.quietMs)
     this.#until = this.#finalAt + microseconds(full.work.timeoutMs * (reads.length + 2))
@@ -242,6 +247,7 @@ export class Execution<Config, Op, Value> {
       steps: world.steps,
       escaped: this.#escaped,
       limit: this.#limit,
+      impossible: this.#schedule?.impossible,
       unfinished: this.#clients.filter(({ done }) => !done).map(({ script }) => script.id),
     })
     return {

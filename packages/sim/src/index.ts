@@ -6,6 +6,9 @@ export {
   type NodeState,
   type Run,
 } from './execution.ts'
+export { explore, type ExploreOptions } from './explore/explore.ts'
+export { ExploreError } from './explore/explore-error.ts'
+export type { Counterexample, Exploration, ExploreProgress } from './explore/exploration.ts'
 export { unknownTargets } from './guide-targets.ts'
 export { Hash } from './hash.ts'
 export { brokenContext } from './kit/broken-context.ts'
@@ -45,6 +48,14 @@ export { listed } from './kit/listed.ts'
 export { causeOf, commonStep, commonTelling } from './kit/telling.ts'
 export { spread } from './kit/spread.ts'
 export type { Experiment, Staging } from './lab/experiment.ts'
+export type {
+  Bounds,
+  Exploring,
+  Observation,
+  PossibleRequest,
+  SearchSpace,
+  TimerRule,
+} from './lab/exploring.ts'
 export type { EventMoment, Moment, Question, Step, Task } from './lab/guide.ts'
 export type { Journal } from './lab/journal.ts'
 export { evenly, type Knob, knobPosition, withKnob } from './lab/knob.ts'
@@ -127,6 +138,7 @@ export {
   type NetworkSettings,
   type ResolvedScenario,
   type Scenario,
+  type ScheduledEvent,
   type ScriptedOperation,
   type ScriptedWork,
 } from './scenario.ts'

@@ -24,6 +24,8 @@ export class Network {
   readonly #encodes: boolean
   /** Whether the network has stopped losing and doubling messages by chance. */
   calm = false
+  /** Gets each message before the network does, and says whether it takes the message over. */
+  intercept: ((link: Link, message: Message, row: number) => boolean) | undefined
   /** How many messages were sent, duplicates by the network not counted. */
   sent = 0
   /** Lost and doubled messages by the name of the draw: what a shrinker can force or leave out. */
@@ -46,6 +48,7 @@ export class Network {
     const type = message.type
     const row = trace.add(now, steps, rows.send, from.index, link.to.index, cause, type, 0, message)
     this.sent++
+    if (this.intercept?.(link, message, row) === true) return
     if (link.from === link.to) {
       wires.arrive(now, link, message, row)
       return
@@ -103,6 +106,11 @@ export class Network {
       this.#drop(link.from.index, link.to.index, row, message, 'cut')
     else if (link.to.reachable) link.to.accept(arrival)
     else this.#drop(link.from.index, link.to.index, row, message, 'receiver-down')
+  }
+
+  /** Loses the message that was sent in that row. */
+  lose(link: Link, message: Message, row: number): void {
+    this.#drop(link.from.index, link.to.index, row, message, 'loss')
   }
 
   /** When what leaves over a link now arrives. */

@@ -79,6 +79,7 @@ export interface Machinery {
   readonly trace: Trace
   readonly draws: Draws
   readonly network: Network
+  readonly isScheduled: boolean
   alarm(at: number, running: Incarnation, name: string, row: number): Alarm
   accept(node: SimNode, arrival: Arrival): void
   marked(node: SimNode, name: string, data: unknown): void
@@ -103,6 +104,8 @@ export class SimNode implements Endpoint {
   state: 'up' | 'down' | 'paused' = 'down'
   /** How many times it has started from this disk. */
   incarnation = 0
+  /** How many times it has got another disk. */
+  disks = 0
   running: Incarnation | undefined
   /** What came due while the process stood still, in due order. */
   backlog: NodeEvent[] = []
@@ -144,6 +147,14 @@ export class SimNode implements Endpoint {
   }
 }
 
+/**
+ * Names the draws of an incarnation that starts under a schedule. They do not depend on how much earlier
+ * incarnations drew, and they differ after a lost disk. A search draws by the same names.
+ */
+export function scheduledDrawer(id: NodeId, disks: number, incarnation: number): string {
+  return `${id}.${disks}.${incarnation}`
+}
+
 /** A snapshot beside the log is durable after as many syncs at the most. */
 const compactSyncsMax = 3
 
@@ -170,6 +181,8 @@ export class Incarnation implements Context {
   finishedWrites: number | undefined
   readonly #world: Machinery
   readonly #startedAt: number
+  /** What the names of its draws begin with. */
+  readonly #drawer: string
   readonly #held: Held[] = []
 
   constructor(world: Machinery, node: SimNode, number: number) {
@@ -179,6 +192,9 @@ export class Incarnation implements Context {
     this.incarnation = node.incarnation
     this.number = number
     this.#startedAt = node.clock.local(world.now)
+    this.#drawer = world.isScheduled
+      ? scheduledDrawer(node.id, node.disks, node.incarnation)
+      : node.id
     this.process = node.build(this)
   }
 
@@ -191,7 +207,7 @@ export class Incarnation implements Context {
   }
 
   random(label: string): number {
-    return this.#world.draws.next(`${this.id}/${label}`)
+    return this.#world.draws.next(`${this.#drawer}/${label}`)
   }
 
   send(to: NodeId, message: Message): void {
@@ -282,7 +298,8 @@ export class Incarnation implements Context {
 
   compact(snapshot: unknown, keepFrom: number): void {
     if (--this.fuse < 0) return
-    const syncs = 1 + Math.floor(compactSyncsMax * this.#world.draws.next(`compact ${this.id}`))
+    const drawn = this.#world.isScheduled ? 0 : this.#world.draws.next(`compact ${this.id}`)
+    const syncs = 1 + Math.floor(compactSyncsMax * drawn)
     this.node.disk.compact(this.#world.written(snapshot), keepFrom, syncs)
     this.#saved(snapshot, keepFrom)
   }

@@ -1,6 +1,7 @@
 import { ScenarioError } from './scenario-error.ts'
 import type { Lab } from './lab/lab.ts'
 import type { ResolvedScenario } from './scenario.ts'
+import { scheduleEndMs } from './schedule.ts'
 
 /** Throws a `ScenarioError` where a full scenario names what its lab does not have. */
 export function checkRunnable<Config, Op, Value>(
@@ -15,6 +16,10 @@ export function checkRunnable<Config, Op, Value>(
     if (!flaws.includes(flaw)) {
       throw new ScenarioError(`flaws[${index}]`, `one of ${flaws.join(', ')}`, flaw)
     }
+  }
+  if (scenario.schedule !== undefined && scenario.healMs <= scheduleEndMs(scenario.schedule)) {
+    const expected = `a time after the schedule (${scheduleEndMs(scenario.schedule)})`
+    throw new ScenarioError('healMs', expected, scenario.healMs)
   }
   const strangers = (lab.strangers ?? []).map(({ name }) => name)
   for (const [index, fault] of scenario.faults.entries()) {

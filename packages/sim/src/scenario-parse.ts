@@ -58,6 +58,15 @@ const fault = v.variant('do', [
   v.strictObject({ do: v.literal('heal'), ...at }),
 ])
 
+const label = v.pipe(v.string(), v.maxLength(200))
+const scheduled = v.variant('do', [
+  v.strictObject({ do: v.literal('deliver'), node: id, from: id, number: whole, type: label }),
+  v.strictObject({ do: v.literal('timeout'), node: id, timer: label, passesMs: v.optional(span) }),
+  v.strictObject({ do: v.literal('request'), node: id, name: label }),
+  v.strictObject({ do: v.literal('hang-up'), node: id, from: id }),
+  v.strictObject({ do: v.picklist(['sync', 'restart', 'lose-disk']), node: id }),
+])
+
 const weight = v.optional(span)
 const profile = v.strictObject({
   everyMs: v.pipe(v.number(), v.minValue(1), v.maxValue(hourMs)),
@@ -128,9 +137,8 @@ function schema(lab: Lab): v.GenericSchema {
     faults: v.lazy((input) =>
       Array.isArray(input) ? v.pipe(v.array(fault), v.maxLength(partsMax)) : profile,
     ),
-    forced: v.optional(
-      v.pipe(v.record(v.pipe(v.string(), v.maxLength(200)), share), v.maxEntries(operationsMax)),
-    ),
+    schedule: v.optional(v.pipe(v.array(scheduled), v.maxLength(partsMax))),
+    forced: v.optional(v.pipe(v.record(label, share), v.maxEntries(operationsMax))),
     healMs: v.pipe(v.number(), v.minValue(1), v.maxValue(hourMs)),
     quietMs: span,
     guide: v.optional(guideSchema),

@@ -1,4 +1,4 @@
-import type { Milliseconds, TimedFault } from '@lockstep/process'
+import type { Milliseconds, NodeId, TimedFault } from '@lockstep/process'
 import type { OwnGuide } from './lab/words.ts'
 
 /** How the simulated network behaves where no fault says otherwise. */
@@ -103,6 +103,32 @@ export interface FaultProfile {
   readonly settings: boolean
 }
 
+/** One event of a schedule. */
+export type ScheduledEvent =
+  /** The `number`-th message that `from` sent to `node` arrives, counted from 1. It must have that type. */
+  | {
+      readonly do: 'deliver'
+      readonly node: NodeId
+      readonly from: NodeId
+      readonly number: number
+      readonly type: string
+    }
+  /** A timer that is set fires, after the node's clocks have advanced by `passesMs`. */
+  | {
+      readonly do: 'timeout'
+      readonly node: NodeId
+      readonly timer: string
+      readonly passesMs?: Milliseconds
+    }
+  /** The request of that name arrives. The lab's `exploring.requests` has its message. */
+  | { readonly do: 'request'; readonly node: NodeId; readonly name: string }
+  /** The node hears that its connection from `from` has closed. */
+  | { readonly do: 'hang-up'; readonly node: NodeId; readonly from: NodeId }
+  /** All that the node has written becomes durable. */
+  | { readonly do: 'sync'; readonly node: NodeId }
+  /** The node crashes, and starts again with what was durable, or with an empty disk. */
+  | { readonly do: 'restart' | 'lose-disk'; readonly node: NodeId }
+
 /** What to run, as plain data: equal scenarios give equal runs. */
 export interface Scenario<Config = object, Op = unknown> {
   readonly v: 1
@@ -126,6 +152,12 @@ export interface Scenario<Config = object, Op = unknown> {
   /** Operations of the person at the page: not before when, what. Their client is called `you`. */
   readonly hand?: readonly (readonly [notBefore: Milliseconds, op: Op])[]
   readonly faults: readonly TimedFault[] | FaultProfile
+  /**
+   * The first events of the run, in order and 10 ms apart. Until the last one, the servers' clocks stand
+   * still, no other timer fires, no other sync ends, and all other messages between servers are lost. Then
+   * the run goes on as usual. `explore` writes its counterexamples so.
+   */
+  readonly schedule?: readonly ScheduledEvent[]
   /** Draws whose outcome is set, by name, such as `loss n3>n1#8`. */
   readonly forced?: Readonly<Record<string, number>>
   /** When all faults are undone and the network stops losing and doubling messages, from the start of the run. */

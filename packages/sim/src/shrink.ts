@@ -3,6 +3,7 @@ import type { ExecutionOptions } from './execution.ts'
 import type { Lab } from './lab/lab.ts'
 import { run } from './run.ts'
 import type { ResolvedScenario, Scenario } from './scenario.ts'
+import { scheduleEndMs } from './schedule.ts'
 import { writeOut } from './write-out.ts'
 
 /** A violating scenario, made as small as the search could make it. */
@@ -243,7 +244,8 @@ class Search<Config, Op, Value> {
     let best = scenario
     for (const field of ['healMs', 'quietMs'] as const) {
       for (;;) {
-        const latest = field === 'healMs' ? Math.max(0, ...best.faults.map(({ at }) => at)) : 0
+        const times = [scheduleEndMs(best.schedule ?? []), ...best.faults.map(({ at }) => at)]
+        const latest = field === 'healMs' ? Math.max(...times) : 0
         const half = Math.ceil((best[field] + latest) / 2)
         if (half === best[field]) break
         const shorter = await this.keepIf({ ...best, [field]: half }, best)

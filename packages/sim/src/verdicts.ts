@@ -17,6 +17,8 @@ export interface Evidence {
   readonly escaped: NodeId | undefined
   /** The limit at which the run was ended before its time. */
   readonly limit: string | undefined
+  /** The number of the schedule's event that could not happen, counted from 1. */
+  readonly impossible?: number | undefined
   /** Clients whose operations did not end in time. */
   readonly unfinished: readonly NodeId[]
   /** Whether drawn faults left the cluster without a quorum, so that the final reads may fail. */
@@ -77,10 +79,14 @@ function ofInvariants({ violations, steps }: Evidence): Verdict {
  * the cluster has lost its quorum, because no progress is promised then.
  */
 function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
-  const { escaped, limit, unfinished, steps } = evidence
+  const { escaped, limit, impossible, unfinished, steps } = evidence
   const by = 'liveness'
   if (limit !== undefined) {
     return { is: 'unknown', by, text: `The run was ended at its limit of ${limit}` }
+  }
+  if (impossible !== undefined) {
+    const text = `Event ${impossible} of the schedule cannot happen, so the run went on without the rest`
+    return { is: 'unknown', by: 'schedule', text }
   }
   if (escaped !== undefined) {
     const text = `Client ${escaped} waits for something outside of the simulated world`

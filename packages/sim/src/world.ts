@@ -14,7 +14,7 @@ import { Draws } from './draws.ts'
 import { decodedCopy } from './encoding.ts'
 import { deepFreeze } from './freeze.ts'
 import { type Due, Heap } from './heap.ts'
-import type { GivenDisk, InvariantViolation, Invariants } from './lab/lab.ts'
+import type { GivenDisk, InvariantViolation } from './lab/lab.ts'
 import { Network, type Wires } from './network.ts'
 import {
   type Alarm,
@@ -27,38 +27,19 @@ import {
   type SyncEnd,
   type WorkEnd,
 } from './node.ts'
-import type { ClockSettings, DiskSettings, NetworkSettings } from './scenario.ts'
 import { Script, type Wake } from './script.ts'
 import { type Arrival, type Link, Topology } from './topology.ts'
-import { rows, type Keeping, Trace } from './trace.ts'
+import { rows, Trace } from './trace.ts'
+import type { WorldOptions } from './world-options.ts'
 
-/** Something that the world itself does at a time. */
+/** Something that the world itself does at a time. The event of a schedule is no step of its own. */
 interface Planned extends Due {
-  readonly kind: 'planned'
+  readonly kind: 'planned' | 'scheduled'
   readonly apply: () => void
 }
 
 /** What waits in the heap. */
 type Pending = NodeEvent | WorkEnd | Wake | Planned
-
-/** What a simulated world is made of. */
-export interface WorldOptions {
-  readonly seed: number
-  readonly forced?: Readonly<Record<string, number>>
-  readonly net: NetworkSettings
-  readonly disk: DiskSettings
-  readonly clocks: ClockSettings
-  readonly keeping: Keeping
-  /** Freezes everything that is sent or stored, so that a process that changes it throws. */
-  readonly freeze: boolean
-  readonly invariants?: Invariants
-  /** Whether messages and writes are encoded and decoded on their way, as a live host does it. */
-  readonly encodes?: boolean
-  /** How much work a message is for a process, or a timer if there is no message. 1 by default. */
-  readonly effort?: ((process: Process, message: Message | undefined) => number) | undefined
-  /** Called after every step of a process, with the row that began the step. */
-  readonly onStep?: (node: SimNode, row: number) => void
-}
 
 /** How long a process that was asked to stop may take, in microseconds. */
 const stopPatience = 5_000_000
@@ -83,6 +64,8 @@ export class SimWorld implements Machinery, Wires {
   cause = -1
   /** Set when an event settled a promise: give it a macrotask before the next step, and then call `afterTurn`. */
   settled = false
+  /** Set while a schedule decides which timer fires and which disk syncs. */
+  isScheduled = false
   readonly trace: Trace
   readonly draws: Draws
   readonly topology: Topology
@@ -174,12 +157,12 @@ export class SimWorld implements Machinery, Wires {
     })
   }
 
-  /** The node loses its memory and a part of what it had not synced. */
+  /** The node loses its memory and a part of what it had not synced; under a schedule all of that. */
   crash(node: SimNode): void {
     if (node.state === 'down') return
     const { disk } = node
     const draw = this.draws.stream(`crash ${node.id}`)
-    const loseAll = draw.next() < this.#options.disk.loseAll
+    const loseAll = this.isScheduled || draw.next() < this.#options.disk.loseAll
     const kept = loseAll ? 0 : Math.floor(draw.next() * (disk.unsynced + 1))
     this.#down(node, '', disk.unsynced - kept)
   }
@@ -211,6 +194,7 @@ export class SimWorld implements Machinery, Wires {
   mount(node: SimNode, name: GivenDisk, disk: LooseDisk): void {
     node.disk.hold(disk.kept)
     node.incarnation = disk.incarnation
+    node.disks++
     if (name === 'empty') node.build = node.replacement
     this.#options.invariants?.given?.(node.id, name)
   }
@@ -317,20 +301,23 @@ export class SimWorld implements Machinery, Wires {
     if (event === undefined) return
     this.now = event.at
     switch (event.kind) {
-      case 'arrival':
       case 'alarm':
+        if (!this.isScheduled) this.reach(event)
+        return
+      case 'arrival':
       case 'sync':
       case 'hang-up':
-        this.#reach(event)
+        this.reach(event)
         return
       case 'work':
         if (event.running.node.running !== event.running) return
         this.#worked = event.event
-        this.#reach(event.event)
+        this.reach(event.event)
         this.#worked = undefined
         return
       case 'planned':
-        this.steps++
+      case 'scheduled':
+        if (event.kind === 'planned') this.steps++
         this.cause = -1
         event.apply()
         return
@@ -343,7 +330,7 @@ export class SimWorld implements Machinery, Wires {
   }
 
   /** Something reaches its node. */
-  #reach(event: NodeEvent): void {
+  reach(event: NodeEvent): void {
     switch (event.kind) {
       case 'arrival':
         this.network.deliver(event)
@@ -472,10 +459,12 @@ export class SimWorld implements Machinery, Wires {
     const { disk } = node
     if (running.finishedWrites !== undefined && disk.durableWrites >= running.finishedWrites)
       this.#down(node, 'stopped', disk.unsynced)
-    else if (disk.unsynced > 0 && !disk.syncing) this.#beginSync(node, running)
+    else if (!this.isScheduled) this.beginSync(node, running)
   }
 
-  #beginSync(node: SimNode, running: Incarnation): void {
+  /** Begins a sync, if there is something to write and none is under way. */
+  beginSync(node: SimNode, running: Incarnation): void {
+    if (node.disk.unsynced === 0 || node.disk.syncing) return
     const { syncMinMs, syncSpreadMs } = this.#options.disk
     const drawn = node.syncs.next()
     const takes = Math.round((syncMinMs + syncSpreadMs * drawn) * 1000) + node.stall

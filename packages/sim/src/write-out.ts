@@ -57,7 +57,7 @@ function withDefaults<Config, Op, Value>(
   scenario: Scenario<Config, Op>,
   draw: Draw,
 ): ResolvedScenario<Config, Op> {
-  const { faults, work, guide } = scenario
+  const { faults, work, guide, schedule } = scenario
   const isSwarmed = isProfile(faults) && faults.settings
   const drawn: GeneratedSettings<Config> = isSwarmed
     ? lab.settings((label) => draw(`settings/${label}`))
@@ -78,6 +78,7 @@ function withDefaults<Config, Op, Value>(
     ...(encodes ? { encodes } : {}),
     hand: scenario.hand ?? [],
     faults: isProfile(faults) ? [] : faults,
+    ...(schedule === undefined ? {} : { schedule }),
     forced: scenario.forced ?? {},
     healMs: scenario.healMs,
     quietMs: scenario.quietMs,

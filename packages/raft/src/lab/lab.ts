@@ -11,6 +11,7 @@ import { storeShapes } from '../store/shapes.ts'
 import { administer } from './administration.ts'
 import { consoleExamples, consoleVerbs, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
+import { exploring } from './exploring/exploring.ts'
 import { flaws } from './flaws.ts'
 import { glyph } from './glyph.ts'
 import { RaftInvariants } from './invariants.ts'
@@ -125,6 +126,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   roles: ['leader'],
   areSpare,
   invariants: () => new RaftInvariants(),
+  exploring,
   strangers,
   effort: (_, message) =>
     message?.type === 'AppendEntries' ? 1 + (message as AppendEntries).entries.length : 1,

@@ -2,7 +2,14 @@ import type { Context, NodeId, Process } from '@lockstep/process'
 import * as v from 'valibot'
 import type { Experiment } from '../lab/experiment.ts'
 import type { Draw, GeneratedSettings, Lab } from '../lab/lab.ts'
-import { type Client, finalReaderId, nodeIds, personId, type Server } from '../lab/participant.ts'
+import {
+  type Client,
+  finalReaderId,
+  nodeIds,
+  personId,
+  scheduledClientId,
+  type Server,
+} from '../lab/participant.ts'
 import { Speaker } from '../lab/speaker.ts'
 import type { Views } from '../lab/views.ts'
 import type { ExperimentWords, Words } from '../lab/words.ts'
@@ -73,6 +80,7 @@ interface Optional<Config, Op, Value>
       | 'strangers'
       | 'effort'
       | 'shapes'
+      | 'exploring'
       | 'live'
     >
   > {
@@ -271,11 +279,11 @@ function usualWords(title: string): ExperimentWords {
 }
 
 /**
- * The clients of a scenario: those of its work, the person at the page, and the final reader if there
- * is something to read.
+ * The clients of a scenario: those of its schedule and its work, the person at the page, and the final
+ * reader if there is something to read.
  */
 function clientsOf<Config, Op>(
-  { work, hand, healMs, quietMs }: ResolvedScenario<Config, Op>,
+  { work, hand, schedule = [], healMs, quietMs }: ResolvedScenario<Config, Op>,
   finalReads: (work: readonly Op[]) => readonly Op[],
 ): readonly Client<Op>[] {
   const numbers = [...new Set(work.script.map(([client]) => client))].sort((a, b) => a - b)
@@ -288,6 +296,7 @@ function clientsOf<Config, Op>(
     operations,
   })
   return [
+    ...(schedule.some((event) => event.do === 'request') ? [client(scheduledClientId, [])] : []),
     ...numbers.map((number) =>
       client(
         `c${number + 1}`,

@@ -21,6 +21,7 @@ import type {
   ScriptedWork,
 } from '../scenario.ts'
 import type { Experiment } from './experiment.ts'
+import type { Exploring } from './exploring.ts'
 import type { LiveSupport } from './live.ts'
 import type { Participant, PlannedOperation } from './participant.ts'
 import type { Views } from './views.ts'
@@ -184,6 +185,8 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   /** Further checks of a simulated run, which see its scenario too. */
   readonly demands?: readonly Demand<Op, Value>[]
   readonly views: Views<Op, Value>
+  /** What a systematic search needs. Without it the lab cannot be explored. */
+  readonly exploring?: Exploring<Config>
   /** How the lab runs as OS processes. Without it the lab is only simulated. */
   readonly live?: LiveSupport<Config, Op>
 }

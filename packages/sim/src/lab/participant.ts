@@ -32,6 +32,9 @@ export const personId: NodeId = 'you'
 /** The client that reads everything back after the quiet phase. Liveness is judged by its answers. */
 export const finalReaderId: NodeId = 'final'
 
+/** The client that sends the requests of a schedule. */
+export const scheduledClientId: NodeId = 'c0'
+
 /** The usual names of the nodes of a lab: n1, n2 and so on. */
 export function nodeIds(count: number): readonly NodeId[] {
   return Array.from({ length: count }, (_, index) => `n${index + 1}`)

@@ -31,6 +31,10 @@ const verdicts: Phrases = [
     'Client {client} waits for something outside of the simulated world',
     '客户端 {client} 在等待模拟世界之外的东西',
   ],
+  [
+    'Event {#n} of the schedule cannot happen, so the run went on without the rest',
+    '调度序列中的第 {n} 个事件无法发生，因此运行跳过了其余事件',
+  ],
   ['The run was ended at its limit of {#n} steps', '运行达到 {n} 步的上限，已被终止'],
   ['The run was ended at its limit of {#n} events', '运行达到 {n} 个事件的上限，已被终止'],
 ]

@@ -1,0 +1,162 @@
+import { loadLab } from '@lockstep/playground/load-lab'
+import {
+  type Bounds,
+  type Exploration,
+  explore,
+  ExploreError,
+  type ExploreOptions,
+  ScenarioError,
+} from '@lockstep/sim'
+import { type Command, InvalidArgumentError } from 'commander'
+import { checkFlaws } from './flaws.ts'
+import { replayRows, type Replay, writeReplay } from './replay.ts'
+import { repeated, wholeNumber } from './terminal/arguments.ts'
+import { expectationOf } from './terminal/expectation.ts'
+import { setOption } from './terminal/live-options.ts'
+import { counted, document, note, say, table } from './terminal/output.ts'
+import { exit, flagOf, UsageError } from './terminal/usage.ts'
+
+/** The bounds that have flags of their own. */
+const flagged = {
+  nodes: 'how many nodes',
+  terms: 'the highest term or epoch',
+  changes: 'the most membership changes of a run',
+  crashes: 'the most crashes of a run',
+  lostDisks: 'the most lost disks of a run',
+} as const
+
+interface ExploreChoices extends Partial<Record<keyof typeof flagged, number>> {
+  readonly bound?: Bounds
+  readonly flaw?: readonly string[]
+  readonly set?: Readonly<Record<string, unknown>>
+  readonly depth?: number
+  readonly seconds: number
+  readonly memory: number
+  readonly out?: string
+  readonly json?: boolean
+}
+
+const progressEveryMs = 5000
+const count = wholeNumber(0, 255)
+
+export function addExplore(program: Command): void {
+  const command = program
+    .command('explore')
+    .description('Searches all runs of a lab within bounds, and finds a shortest counterexample.')
+    .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
+    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+  for (const [name, text] of Object.entries(flagged)) {
+    command.option(`${flagOf(name)} <number>`, `${text}; by default the lab says`, count)
+  }
+  command
+    .option('--bound <name=number>', 'any other bound; may be given more than once', bound)
+    .addOption(setOption())
+    .option('--depth <number>', 'the most rounds of a run', wholeNumber(1, 10_000))
+    .option('--seconds <number>', 'the limit of time', wholeNumber(1, 1_000_000), 60)
+    .option('--memory <MiB>', 'the limit of memory', wholeNumber(64, 1_000_000), 2048)
+    .option('--out <file>', 'where to write a counterexample')
+    .option('--json', 'print one JSON document')
+    .addHelpText('after', '\nExample:\n  lockstep explore raft --flaw vote-twice')
+    .action(exploreCommand)
+}
+
+function bound(text: string, before: Bounds = {}): Bounds {
+  const [, name, number] = /^(\w+)=(.*)$/.exec(text) ?? []
+  if (name === undefined || number === undefined) {
+    throw new InvalidArgumentError('Write it as name=number.')
+  }
+  return { ...before, [name]: count(number) }
+}
+
+async function exploreCommand(source: string, choices: ExploreChoices): Promise<void> {
+  const { flaw: flaws = [] } = choices
+  const lab = await loadLab(source)
+  checkFlaws(lab, flaws)
+  const began = performance.now()
+  const result = await explore(lab, optionsOf(choices, began)).catch(asUsage)
+  const seconds = (performance.now() - began) / 1000
+  const { counterexample, verdict, ...search } = result
+  const file = choices.out ?? `lockstep-${lab.name}-explored.json`
+  const replay = counterexample && writeReplay(source, file, counterexample.scenario)
+  const expected = expectationOf(flaws)
+  const asExpected = verdict.is === expected.is
+  if (choices.json === true) {
+    const speed = { seconds, statesPerSecond: Math.round(result.states / seconds) }
+    const found = replay && { verdict, rounds: counterexample.rounds, ...replay }
+    document({ lab: lab.name, flaws, ...search, verdict, expected, asExpected, speed, found })
+  } else {
+    const judged = asExpected ? 'as expected' : `but it should be: ${expected.is}`
+    for (const line of table(rowsOf(result, judged, seconds, replay))) say(line)
+  }
+  process.exitCode = asExpected ? exit.expected : exit.unexpected
+}
+
+function optionsOf(choices: ExploreChoices, began: number): ExploreOptions {
+  const named = Object.entries(choices).filter(([name]) => name in flagged)
+  let noteAt = began + progressEveryMs
+  return {
+    flaws: choices.flaw ?? [],
+    bounds: { ...choices.bound, ...(Object.fromEntries(named) as Bounds) },
+    config: choices.set ?? {},
+    ...(choices.depth !== undefined && { depthMax: choices.depth }),
+    timeoutMs: choices.seconds * 1000,
+    memoryBytesMax: choices.memory * 2 ** 20,
+    onProgress: ({ depth, states }) => {
+      const now = performance.now()
+      if (now < noteAt) return
+      noteAt = now + progressEveryMs
+      note(`${Math.round((now - began) / 1000)} s: complete up to depth ${depth}, ${states} states`)
+    },
+  }
+}
+
+function asUsage(error: unknown): never {
+  if (error instanceof ScenarioError) {
+    throw new UsageError(`The lab cannot run with these options: ${error.message}`)
+  }
+  if (error instanceof ExploreError && error.code === 'bad-search') {
+    throw new UsageError(error.message)
+  }
+  throw error
+}
+
+function rowsOf(
+  { verdict, counterexample, bounds, config, ...search }: Exploration,
+  judged: string,
+  seconds: number,
+  replay: Replay | undefined,
+): string[][] {
+  const by = 'by' in verdict ? ` by ${verdict.by}` : ''
+  const rounds = counterexample?.rounds ?? []
+  const { states, steps, depth, leavesOut, hidden } = search
+  return [
+    ['Verdict', `${verdict.is}${by}, ${judged}`],
+    ['', verdict.text],
+    ['Bounds', pairsText(bounds)],
+    ...labelled('Settings', Object.keys(config).length > 0 ? [pairsText(config)] : []),
+    [
+      'Search',
+      `${counted(states, 'state')}, depth ${depth}, ${steps} steps, ${seconds.toFixed(1)} s`,
+    ],
+    ...labelled('Left out', leavesOut),
+    ...labelled(
+      'Not seen',
+      hidden.map((what) => `${what}; such states count as different`),
+    ),
+    ...labelled(
+      'Rounds',
+      rounds.map((round, index) => `${index + 1}. ${round}`),
+    ),
+    ...(replay === undefined ? [] : replayRows(replay)),
+  ]
+}
+
+function labelled(label: string, lines: readonly string[]): string[][] {
+  return lines.map((line, index) => [index === 0 ? label : '', line])
+}
+
+function pairsText(values: object): string {
+  return Object.entries(values)
+    .map(([name, value]) => `${name}=${String(value)}`)
+    .join(' ')
+}

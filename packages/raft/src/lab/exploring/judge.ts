@@ -1,0 +1,166 @@
+/**
+ * The invariants of `../invariants.ts` and linearizable reads, as a function of one step and a past.
+ *
+ * | key of the past | value |
+ * |---|---|
+ * | `leader T` | the node that led term T, and the terms of its entries when it was elected |
+ * | `commit T` | the index and the term of the last entry that was committed in term T |
+ * | `entry I T` | the command of entry I of term T, and the term before it |
+ * | `applied I` | the term of the entry that was applied at I |
+ * | `state I` | the digest of the state after that entry |
+ * | `written` | the newest value whose put was acknowledged |
+ * | `read N` | that value when node N got its oldest open read |
+ */
+import type { Fact, NodeId } from '@lockstep/process'
+import type { InvariantViolation, Observation } from '@lockstep/sim'
+import type { ClientReply, ClientRequest } from '../../core/messages.ts'
+import type { StoreOp, StoreValue } from '../../store/operation.ts'
+import { stated } from '../english-fact.ts'
+import type { RaftLook } from './look.ts'
+import { plainId } from './requests.ts'
+
+type Seen = Observation<RaftLook>
+type Past = Map<string, unknown>
+type Found = InvariantViolation | undefined
+
+interface Leader {
+  readonly node: NodeId
+  readonly base: number
+  /** The terms of the entries from `base` on. */
+  readonly terms: readonly number[]
+}
+
+interface Committed {
+  readonly index: number
+  readonly entryTerm: number
+}
+
+export function judge(seen: Seen, past: Past): Found {
+  return (
+    monotony(seen) ??
+    leadership(seen, past) ??
+    logMatching(seen, past) ??
+    commitment(seen, past) ??
+    machine(seen, past) ??
+    reads(seen, past)
+  )
+}
+
+function broken(invariant: string, fact: Fact): InvariantViolation {
+  return { invariant, ...stated(fact) }
+}
+
+/** The value that the past has under a key. The first value stays. */
+function first<Value>(past: Past, key: string, value: Value): Value {
+  if (!past.has(key)) past.set(key, value)
+  return past.get(key) as Value
+}
+
+function termAt({ base, baseTerm, entries }: RaftLook, index: number): number | undefined {
+  return index === base ? baseTerm : entries[index - base - 1]?.term
+}
+
+function leads(look: RaftLook | undefined, term: number): boolean {
+  return look?.role === 'leader' && look.term === term
+}
+
+function monotony({ node, look, before }: Seen): Found {
+  if (before === undefined) return undefined
+  const { term, commit } = look
+  if (term < before.term) {
+    return broken('a term never goes back', {
+      say: 'term-went-back',
+      node,
+      before: before.term,
+      term,
+    })
+  }
+  if (commit < before.commit) {
+    return broken('a commit index never goes back', { say: 'commit-went-back', node, commit, term })
+  }
+  const last = before.base + before.entries.length
+  const isCut = last >= look.base && termAt(look, last) !== termAt(before, last)
+  if (!isCut || !leads(before, term) || !leads(look, term)) return undefined
+  return broken('leader append-only', { say: 'leader-truncated', node, term })
+}
+
+function leadership({ node, look, before }: Seen, past: Past): Found {
+  const { term, base, baseTerm, entries } = look
+  if (!leads(look, term) || leads(before, term)) return undefined
+  const other = past.get(`leader ${term}`) as Leader | undefined
+  if (other !== undefined) {
+    const say = other.node === node ? 'led-twice' : 'two-leaders'
+    return broken('election safety', { say, node, other: other.node, term })
+  }
+  past.set(`leader ${term}`, { node, base, terms: [baseTerm, ...entries.map((one) => one.term)] })
+  return completeness(past)
+}
+
+function commitment({ look, before }: Seen, past: Past): Found {
+  const { term, commit } = look
+  if (!leads(look, term) || commit === before?.commit) return undefined
+  past.set(`commit ${term}`, { index: commit, entryTerm: termAt(look, commit) })
+  return completeness(past)
+}
+
+/** Each leader had all entries that earlier terms commit, whichever of the two happens first. */
+function completeness(past: Past): Found {
+  for (const [term, { node, base, terms }] of byTerm<Leader>(past, 'leader ')) {
+    for (const [since, { index, entryTerm }] of byTerm<Committed>(past, 'commit ')) {
+      if (since >= term || index < base || terms[index - base] === entryTerm) continue
+      return broken('leader completeness', { say: 'leader-incomplete', node, term, index, since })
+    }
+  }
+  return undefined
+}
+
+function byTerm<Value>(past: Past, prefix: string): readonly (readonly [number, Value])[] {
+  return [...past]
+    .filter(([key]) => key.startsWith(prefix))
+    .map(([key, value]) => [Number(key.slice(prefix.length)), value as Value])
+}
+
+function logMatching({ node, look }: Seen, past: Past): Found {
+  for (const { index, term, command } of look.entries) {
+    const own = { command: JSON.stringify(command), before: termAt(look, index - 1) ?? 0 }
+    const known = first(past, `entry ${index} ${term}`, own)
+    if (known.command !== own.command) {
+      return broken('log matching', { say: 'entry-differs', node, index, term })
+    }
+    if (known.before !== own.before) {
+      const terms = { term, before: own.before, other: known.before }
+      return broken('log matching', { say: 'predecessor-differs', node, index, ...terms })
+    }
+  }
+  return undefined
+}
+
+function machine({ node, look }: Seen, past: Past): Found {
+  const { applied, base, state } = look
+  for (let index = Math.max(1, base); index <= applied; index++) {
+    const term = termAt(look, index) ?? 0
+    const other = first(past, `applied ${index}`, term)
+    if (other === term) continue
+    return broken('state-machine safety', { say: 'applied-another', node, index, term, other })
+  }
+  if (applied === 0 || first(past, `state ${applied}`, state) === state) return undefined
+  return broken('equal states', { say: 'state-differs', node, index: applied })
+}
+
+/** A read returns no value that is older than a put which was acknowledged before the read began. */
+function reads({ node, request, replies }: Seen, past: Past): Found {
+  const written = (past.get('written') as number | undefined) ?? 0
+  const op = (request as Partial<ClientRequest<StoreOp>> | undefined)?.op
+  if (op?.type === 'get') first(past, `read ${node}`, written)
+  for (const { re, result } of replies as readonly ClientReply<StoreValue>[]) {
+    if (result.type !== 'applied') continue
+    if (re !== plainId) past.set('written', Math.max(re, written))
+    if (result.value.type !== 'value') continue
+    const least = (past.get(`read ${node}`) as number | undefined) ?? 0
+    if (Number(result.value.value) < least) {
+      return broken('linearizability', { say: 'read-missed-put', node, value: least })
+    }
+    past.delete(`read ${node}`)
+  }
+  return undefined
+}

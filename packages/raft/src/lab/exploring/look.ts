@@ -1,0 +1,29 @@
+import type { Process } from '@lockstep/process'
+import type { Entry } from '../../core/command.ts'
+import type { Role } from '../../core/node-state.ts'
+import type { StoreNode } from '../../store/node.ts'
+import { digestOf } from '../state-digest.ts'
+
+/** What the judge of a search knows of a node. */
+export interface RaftLook {
+  readonly role: Role
+  readonly term: number
+  readonly commit: number
+  readonly applied: number
+  /** The index and the term of the last entry that the log has dropped. */
+  readonly base: number
+  readonly baseTerm: number
+  /** The entries after `base`. */
+  readonly entries: readonly Entry[]
+  /** A digest of the store and its sessions. */
+  readonly state: number
+}
+
+export function look(process: Process): RaftLook {
+  const { raft, store, node } = process as StoreNode
+  const { role, term, commit, applied, log } = raft
+  const { base, baseTerm } = log
+  const state = digestOf(store.state, node.replica.sessions.table)
+  const entries = log.between(base, log.last)
+  return { role, term, commit, applied, base, baseTerm, entries, state }
+}

@@ -1,0 +1,76 @@
+import type { NodeId, Process } from '@lockstep/process'
+import type { PossibleRequest } from '@lockstep/sim'
+import type { Configuration, MembershipStep } from '../../core/configuration.ts'
+import type { ClientMessage } from '../../core/messages.ts'
+import { pairsOf } from '../../core/tree.ts'
+import type { StoreNode } from '../../store/node.ts'
+
+/** The id of every request but a put. A put has the index of its entry as its id and as its value. */
+export const plainId = 0
+
+const get = { type: 'get', key: 'x' }
+
+/** What a client may ask of a node now. Requests that a node would only refuse are left out. */
+export function requests(process: Process, nodes: readonly NodeId[]): readonly PossibleRequest[] {
+  const node = process as StoreNode
+  const { role, leader, log } = node.raft
+  if (role !== 'leader') {
+    const read = { type: 'ClientRead', id: plainId, op: get, from: 'any' } as const
+    return leader === undefined ? [] : [request('get x', 'reads', read)]
+  }
+  const others = log.configuration.voters.filter((id) => id !== node.id)
+  return [
+    ...operations(node),
+    ...changes(log.configuration, nodes),
+    ...others.map((to) =>
+      request(`transfer to ${to}`, 'transfers', { type: 'TransferLeadership', id: plainId, to }),
+    ),
+  ]
+}
+
+function request(name: string, counts: string, message: ClientMessage): PossibleRequest {
+  return { name, counts, message }
+}
+
+/** A client first opens a session, which is a write too. */
+function operations({ raft, node }: StoreNode): readonly PossibleRequest[] {
+  const [[client] = []] = pairsOf(node.replica.sessions.table.uses)
+  if (client === undefined) {
+    return [request('open a session', 'writes', { type: 'OpenSession', id: plainId })]
+  }
+  const index = raft.log.last + 1
+  const asked = { type: 'ClientRequest', session: { client, seq: index, received: 0 } } as const
+  const put = { type: 'put', key: 'x', value: String(index) }
+  return [
+    request(`put x ${index}`, 'writes', { ...asked, id: index, op: put }),
+    request('get x', 'reads', { ...asked, id: plainId, op: get }),
+  ]
+}
+
+/** Changes of one member, and of two voters at once. They are forced, which allows the most. */
+function changes(
+  { voters, learners }: Configuration,
+  nodes: readonly NodeId[],
+): readonly PossibleRequest[] {
+  const single = nodes.map((id): MembershipStep => {
+    if (voters.includes(id)) return { type: 'remove', id }
+    return { type: learners.includes(id) ? 'promote' : 'add-voter', id }
+  })
+  const outsiders = nodes.filter((id) => !voters.includes(id) && !learners.includes(id))
+  return [
+    ...single.map((step) => change('changes', [step])),
+    ...outsiders.map((id) => change('learners', [{ type: 'add-learner', id }])),
+    ...single.flatMap((first, at) =>
+      single.slice(at + 1).map((second) => change('jointChanges', [first, second])),
+    ),
+  ]
+}
+
+function change(counts: string, steps: readonly MembershipStep[]): PossibleRequest {
+  const name = steps.map(({ type, id }) => `${type} ${id}`).join(', ')
+  return request(name, counts, {
+    type: 'ChangeMembership',
+    id: plainId,
+    change: { steps, force: true },
+  })
+}

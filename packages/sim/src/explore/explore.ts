@@ -1,0 +1,139 @@
+import { type Milliseconds, systemClock, type Verdict } from '@lockstep/process'
+import { checkOptions, option, type OptionRules } from '@lockstep/process/async'
+import type { Exploring, SearchSpace } from '../lab/exploring.ts'
+import type { Lab } from '../lab/lab.ts'
+import { platformTurn } from '../turn.ts'
+import { confirmed } from './counterexample.ts'
+import type { Exploration, ExploreProgress } from './exploration.ts'
+import { Fingerprints } from './fingerprints.ts'
+import { introspection, isHeapFull, residentBytes } from './platform.ts'
+import { Search } from './search.ts'
+import { spaceOf } from './space.ts'
+
+/** What `explore` searches, and when it gives up. Bounds and settings replace those of the lab. */
+export interface ExploreOptions<Config = object> extends SearchSpace<Config> {
+  /** Names of rules that are broken on purpose. */
+  readonly flaws?: readonly string[]
+  /** The most rounds of a run. No limit by default. */
+  readonly depthMax?: number
+  /** 60,000 by default. */
+  readonly timeoutMs?: Milliseconds
+  /** The most resident memory of the whole process. 2 GiB by default. */
+  readonly memoryBytesMax?: number
+  /** Called about ten times a second. */
+  readonly onProgress?: (progress: ExploreProgress) => void
+}
+
+const rules: OptionRules<ExploreOptions> = {
+  bounds: option.any,
+  config: option.any,
+  flaws: option.any,
+  depthMax: option.number({ min: 1 }),
+  timeoutMs: option.duration({ min: 1, max: Number.POSITIVE_INFINITY }),
+  memoryBytesMax: option.number({ min: 1 }),
+  onProgress: option.callback,
+}
+
+const leavesOut = [
+  'messages that are doubled, overtake others, or arrive in a later round',
+  'the passing of time: any timer that is set may fire',
+  'crashes within a step, and other random draws',
+  'liveness',
+]
+
+const progressEveryMs: Milliseconds = 100
+/** More states than a search adds between two looks at its memory. */
+const statesAhead = 200_000
+
+/**
+ * Searches all runs of a lab within bounds, breadth first, on the real process code. It ends with a shortest
+ * counterexample, when no state is left, or at a limit.
+ *
+ * @throws {ExploreError} when the lab or the bounds do not fit, or the simulator does not confirm a finding.
+ * @throws {ScenarioError} for a flaw or a setting that the lab does not have.
+ */
+export async function explore<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+  options: ExploreOptions<Config> = {},
+): Promise<Exploration<Config, Op>> {
+  checkOptions(options as ExploreOptions, rules)
+  const { exploring, bounds, scenario, servers } = spaceOf(lab, options.flaws ?? [], options)
+  const insight = introspection()
+  const search = new Search({
+    exploring: exploring as Exploring,
+    servers,
+    bounds,
+    seed: scenario.seed,
+    turn: platformTurn(),
+    fingerprints: (data) => insight && new Fingerprints(insight, data),
+  })
+  const limit = await limitOf(search, options)
+  const { finding, common } = search
+  const report = {
+    ...progressOf(search),
+    limit,
+    bounds,
+    config: scenario.config ?? {},
+    leavesOut: [...leavesOut, ...(exploring.leavesOut ?? [])],
+    hidden: insight === undefined ? ['private fields, on this platform'] : [...common.hidden],
+    marks: [...common.marks].sort(),
+  }
+  if (finding !== undefined) {
+    const found = await confirmed(lab, scenario, await search.pathTo(finding), finding.violation)
+    return { end: 'counterexample', ...found, ...report }
+  }
+  const { reached } = search
+  const missed = [
+    ...Object.entries(bounds)
+      .filter(([name, bound]) => name !== 'nodes' && (reached[name] ?? 0) < bound)
+      .map(([name, bound]) => `${name} ${bound} (only ${reached[name] ?? 0})`),
+    ...(exploring.marks ?? []).filter((mark) => !common.marks.has(mark)).map((mark) => `'${mark}'`),
+  ]
+  const end = limit === undefined ? 'exhausted' : 'complete'
+  return { end, verdict: verdictOf(report, missed), counterexample: undefined, ...report }
+}
+
+/** Takes a search to its end, and returns the limit that ended it. */
+async function limitOf(
+  search: Search,
+  options: Omit<ExploreOptions, 'config'>,
+): Promise<Exploration['limit']> {
+  const { depthMax = Infinity, timeoutMs = 60_000, memoryBytesMax = 2 ** 31, onProgress } = options
+  const { promises } = search.common
+  const turn = platformTurn()
+  const began = systemClock.elapsed()
+  let reportAt = began
+  while (search.finding === undefined && !search.isExhausted) {
+    if (search.depth >= depthMax) return 'depth'
+    if (!promises.attempt(search.advance)) await promises.complete(search.advance)
+    const now = systemClock.elapsed()
+    if (now < reportAt || search.finding !== undefined || search.isExhausted) continue
+    reportAt = Math.min(now + progressEveryMs, began + timeoutMs)
+    if (now - began >= timeoutMs) return 'time'
+    const bytes = residentBytes() + search.states.growthBytes(statesAhead)
+    if (bytes > memoryBytesMax || isHeapFull()) return 'memory'
+    onProgress?.(progressOf(search))
+    await turn()
+  }
+  return undefined
+}
+
+function progressOf({ depth, states, common }: Search): ExploreProgress {
+  return { depth, states: states.size, steps: common.counts.steps }
+}
+
+function verdictOf(
+  { limit, depth, states }: Pick<Exploration, 'limit' | 'depth' | 'states'>,
+  missed: readonly string[],
+): Verdict {
+  const text =
+    limit === undefined
+      ? `Exhausted: all ${states} states within the bounds hold`
+      : `Complete up to depth ${depth}: ${states} states hold, and the limit of ${limit} ended the search`
+  if (missed.length === 0) return { is: 'holds', text }
+  return {
+    is: 'unknown',
+    by: 'explore',
+    text: `${text}. But it never reached ${missed.join(', ')}`,
+  }
+}

@@ -1,0 +1,206 @@
+/**
+ * Fingerprints of the objects of a node: 128 bits over every field, private ones too, and over which objects
+ * are the same one. Data that was sent or stored counts by its value.
+ *
+ * Two different states with one fingerprint would make a search skip states, and that looks like a pass. So
+ * whatever cannot be seen, such as the variables of a closure or a suspended `async` function, gives no
+ * fingerprint at all. The search then tells that state from all others by the inputs that led to it.
+ */
+import { brokenParts } from '../kit/broken-context.ts'
+import { classSourcesOf, sourceOf, usesOnlyThis } from './closures.ts'
+import type { PlainData } from './plain-data.ts'
+import type { Introspection } from './platform.ts'
+
+/** What is known of the objects of one prototype. */
+interface Kind {
+  readonly privateKeys: readonly symbol[]
+  /** `undefined` if such objects cannot be seen. */
+  readonly sources: readonly string[] | undefined
+}
+
+/** A function or a prototype. It is a constant once two incarnations have had it. */
+interface Code {
+  readonly number: number
+  readonly firstOwner: number
+  isShared: boolean
+}
+
+const tags = {
+  whole: 1,
+  atom: 2,
+  seen: 3,
+  frozen: 4,
+  array: 5,
+  map: 6,
+  set: 7,
+  fields: 8,
+  code: 9,
+  arrow: 10,
+  numbers: 11,
+  broken: 12,
+}
+
+const plain: Kind = { privateKeys: [], sources: [] }
+
+export class Fingerprints {
+  /** What could not be seen in the last state; `undefined` if it has a fingerprint. */
+  hidden: string | undefined
+  readonly #introspection: Introspection
+  readonly #data: PlainData
+  readonly #atoms = new Map<unknown, number>()
+  readonly #kinds = new WeakMap<object, Kind>()
+  readonly #codes = new WeakMap<object, Code>()
+  readonly #usesOnlyThis = new Map<string, boolean>()
+  #seen = new Map<object, number>()
+  /** The kinds of the objects that lead to the one that is being read. */
+  readonly #path: Kind[] = []
+  #lastCode = 0
+  #owner = 0
+  readonly #lanes = new Int32Array(4)
+
+  constructor(introspection: Introspection, data: PlainData) {
+    this.#introspection = introspection
+    this.#data = data
+  }
+
+  /**
+   * The fingerprint of `state`, or `undefined` if a part of it is hidden. `owner` numbers the incarnation,
+   * and `context` is its context, which is not read.
+   */
+  of(state: unknown, owner: number, context: object): string | undefined {
+    const lanes = this.#lanes
+    lanes.set([0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344])
+    this.hidden = undefined
+    this.#owner = owner
+    this.#seen = new Map([[context, 0]])
+    this.#value(state)
+    if (this.hidden !== undefined) return undefined
+    return String.fromCharCode(...new Uint16Array(lanes.buffer))
+  }
+
+  /** Each lane takes every word with a multiplier of its own, and gets a part of its neighbour. */
+  #add(tag: number, word: number): void {
+    const lanes = this.#lanes
+    const a = Math.imul((lanes[0] as number) ^ word, 0x9e3779b1) + tag
+    const b = Math.imul((lanes[1] as number) + word + (a >>> 15), 0x85ebca6b) ^ tag
+    const c = Math.imul((lanes[2] as number) ^ word ^ (b >>> 13), 0xc2b2ae35) + tag
+    const d = Math.imul((lanes[3] as number) + word + (c >>> 16), 0x27d4eb2f) ^ tag
+    lanes[0] = (a ^ (a >>> 16)) + d
+    lanes[1] = b ^ (b >>> 15)
+    lanes[2] = c ^ (c >>> 14)
+    lanes[3] = d ^ (d >>> 17)
+  }
+
+  #atom(tag: number, value: unknown): void {
+    let number = this.#atoms.get(value)
+    if (number === undefined) {
+      number = this.#atoms.size
+      this.#atoms.set(value, number)
+    }
+    this.#add(tag, number)
+  }
+
+  #value(value: unknown): void {
+    if (typeof value === 'function') this.#function(value)
+    else if (typeof value === 'object' && value !== null) this.#object(value)
+    else if (typeof value === 'number' && value === (value | 0)) this.#add(tags.whole, value)
+    else this.#atom(tags.atom, value)
+  }
+
+  #object(object: object): void {
+    const place = this.#seen.get(object)
+    if (place !== undefined) return this.#add(tags.seen, place)
+    const frozen = this.#data.frozenNumberOf(object)
+    if (frozen !== undefined) return this.#add(tags.frozen, frozen)
+    this.#seen.set(object, this.#seen.size)
+    if (this.#introspection.isProxy(object)) return this.#proxy(object)
+    const prototype = Object.getPrototypeOf(object) as object | null
+    if (prototype === Object.prototype || prototype === null) this.#fields(object, plain)
+    else if (prototype === Array.prototype) this.#items(tags.array, object as readonly unknown[])
+    else if (prototype === Map.prototype) this.#entries(object as ReadonlyMap<unknown, unknown>)
+    else if (prototype === Set.prototype)
+      this.#items(tags.set, [...(object as ReadonlySet<unknown>)])
+    else if (ArrayBuffer.isView(object)) this.#bytes(object)
+    else this.#instance(object, prototype)
+  }
+
+  #proxy(proxy: object): void {
+    const parts = brokenParts.get(proxy)
+    if (parts === undefined) this.hidden ??= 'a proxy'
+    else this.#items(tags.broken, parts)
+  }
+
+  #items(tag: number, items: readonly unknown[]): void {
+    this.#add(tag, items.length)
+    for (const item of items) this.#value(item)
+  }
+
+  #entries(map: ReadonlyMap<unknown, unknown>): void {
+    this.#add(tags.map, map.size)
+    for (const [key, value] of map) {
+      this.#value(key)
+      this.#value(value)
+    }
+  }
+
+  #bytes({ buffer, byteOffset, byteLength, constructor }: ArrayBufferView): void {
+    if (byteLength !== buffer.byteLength) this.hidden ??= 'a part of a buffer'
+    this.#atom(tags.atom, constructor)
+    this.#add(tags.numbers, byteLength)
+    for (const byte of new Uint8Array(buffer, byteOffset, byteLength)) this.#add(tags.whole, byte)
+  }
+
+  #instance(object: object, prototype: object): void {
+    let kind = this.#kinds.get(prototype)
+    if (kind === undefined) {
+      const sources = classSourcesOf(prototype)
+      kind = { sources, privateKeys: sources ? this.#introspection.privateKeys(object) : [] }
+      this.#kinds.set(prototype, kind)
+    }
+    if (kind.sources === undefined || !this.#isConstant(prototype)) {
+      this.hidden ??= `an object of the class ${prototype.constructor.name || '(anonymous)'}`
+      if (kind.sources === undefined) return
+    }
+    this.#path.push(kind)
+    this.#fields(object, kind)
+    this.#path.pop()
+  }
+
+  #fields(object: object, { privateKeys }: Kind): void {
+    const keys = Reflect.ownKeys(object)
+    this.#add(tags.fields, keys.length)
+    for (const key of keys) {
+      const field = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor
+      this.#atom(tags.atom, key)
+      if ('value' in field) this.#value(field.value)
+      else this.hidden ??= `the accessor ${String(key)}`
+    }
+    for (const key of privateKeys) this.#value((object as Readonly<Record<symbol, unknown>>)[key])
+  }
+
+  #function(code: object): void {
+    if (this.#isConstant(code)) return
+    const source = sourceOf(code)
+    let isPlain = this.#usesOnlyThis.get(source)
+    if (isPlain === undefined) {
+      isPlain = usesOnlyThis(source)
+      this.#usesOnlyThis.set(source, isPlain)
+    }
+    // Its `this` is the object on the path in whose class it is written, and that object is being read.
+    const isOf = ({ sources = [] }: Kind): boolean => sources.some((one) => one.includes(source))
+    if (isPlain && this.#path.some(isOf)) this.#atom(tags.arrow, source)
+    else this.hidden ??= `the closure ${source.replaceAll(/\s+/g, ' ').slice(0, 60)}`
+  }
+
+  /** Adds code that incarnations share, and says whether it is such. No volatile state can be in it. */
+  #isConstant(object: object): boolean {
+    let code = this.#codes.get(object)
+    if (code === undefined) {
+      code = { number: ++this.#lastCode, firstOwner: this.#owner, isShared: false }
+      this.#codes.set(object, code)
+    }
+    code.isShared ||= code.firstOwner !== this.#owner
+    if (code.isShared) this.#add(tags.code, code.number)
+    return code.isShared
+  }
+}

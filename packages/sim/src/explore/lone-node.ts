@@ -1,0 +1,146 @@
+import type {
+  Build,
+  Context,
+  Message,
+  Milliseconds,
+  NodeId,
+  Process,
+  RecoveredState,
+} from '@lockstep/process'
+import { microseconds, SimClock } from '../clock.ts'
+import { SimDisk } from '../disk.ts'
+import { Draws } from '../draws.ts'
+import { scheduledDrawer } from '../node.ts'
+import type { PlainData } from './plain-data.ts'
+
+/** All that an incarnation begins with, as plain data. */
+export interface Origin {
+  readonly saved: RecoveredState<unknown, unknown>
+  /** How many disks the node has lost. */
+  readonly disks: number
+  readonly incarnation: number
+  /** How far the node's clocks have advanced, in microseconds. */
+  readonly clock: number
+}
+
+/** A message that has left a node. */
+export interface Sent {
+  readonly to: NodeId
+  readonly message: Message
+}
+
+/** What all nodes of a search share. */
+export interface Surroundings {
+  readonly seed: number
+  readonly data: PlainData
+  readonly marks: Set<string>
+}
+
+/** One incarnation without a world. It behaves as in a simulator that follows a schedule. */
+export class LoneNode implements Context {
+  readonly id: NodeId
+  readonly incarnation: number
+  readonly origin: Origin
+  readonly process: Process
+  readonly disk: SimDisk = new SimDisk()
+  readonly timers: Set<string> = new Set()
+  /** What has left since somebody emptied this. */
+  sent: Sent[] = []
+  readonly #around: Surroundings
+  readonly #clock = new SimClock(1, 0)
+  readonly #draws: Draws
+  readonly #drawn = new Map<string, number>()
+  /** The messages that wait for the next sync. */
+  #held: Sent[] = []
+
+  constructor(id: NodeId, build: Build, origin: Origin, around: Surroundings) {
+    this.id = id
+    this.incarnation = origin.incarnation
+    this.origin = origin
+    this.#around = around
+    this.#draws = new Draws(around.seed)
+    this.#clock.pass(origin.clock)
+    this.disk.hold(origin.saved)
+    this.process = build(this)
+  }
+
+  /** All that decides what this node does from now on. */
+  get state(): unknown {
+    const { disks, incarnation, clock } = this.origin
+    const drawn = [...this.#drawn].map(([label, count]) => `${count} ${label}`).sort()
+    const world = [disks, incarnation, clock, this.#clock.local(0), [...this.timers].sort(), drawn]
+    return [world, this.#held, this.disk, this.process]
+  }
+
+  /** What the next incarnation begins with, after a crash or a lost disk. */
+  next(losesDisk: boolean): Origin {
+    const { disks, incarnation } = this.origin
+    const clock = this.#clock.local(0)
+    if (losesDisk) return { saved: new SimDisk().saved(), disks: disks + 1, incarnation: 1, clock }
+    return { saved: this.disk.saved(), disks, incarnation: incarnation + 1, clock }
+  }
+
+  fire(timer: string, passesMs: Milliseconds): void {
+    this.#clock.pass(microseconds(passesMs))
+    this.timers.delete(timer)
+    this.process.timeout(timer)
+  }
+
+  sync(): void {
+    this.disk.beginSync()
+    this.disk.finishSync()
+    this.sent.push(...this.#held)
+    this.#held = []
+    this.process.synced?.(this.disk.durablePosition)
+  }
+
+  wall(): Milliseconds {
+    return Math.floor(this.#clock.wall(0) / 1000)
+  }
+
+  elapsed(): Milliseconds {
+    return Math.floor((this.#clock.local(0) - this.origin.clock) / 1000)
+  }
+
+  random(label: string): number {
+    this.#drawn.set(label, (this.#drawn.get(label) ?? 0) + 1)
+    const drawer = scheduledDrawer(this.id, this.origin.disks, this.incarnation)
+    return this.#draws.next(`${drawer}/${label}`)
+  }
+
+  send(to: NodeId, message: Message): void {
+    this.sent.push({ to, message })
+  }
+
+  sendOnceSynced(to: NodeId, message: Message): void {
+    if (this.disk.unsynced === 0) this.send(to, message)
+    else this.#held.push({ to, message })
+  }
+
+  setTimer(name: string): void {
+    this.timers.add(name)
+  }
+
+  clearTimer(name: string): void {
+    this.timers.delete(name)
+  }
+
+  append(entry: unknown): number {
+    this.#around.data.freeze(entry)
+    return this.disk.append(entry)
+  }
+
+  saveSnapshot(snapshot: unknown, keepFrom: number): void {
+    this.#around.data.freeze(snapshot)
+    this.disk.save(snapshot, keepFrom)
+  }
+
+  compact(snapshot: unknown, keepFrom: number): void {
+    this.#around.data.freeze(snapshot)
+    this.disk.compact(snapshot, keepFrom, 1)
+  }
+
+  mark(name: string): void {
+    this.#around.marks.add(name)
+  }
+}

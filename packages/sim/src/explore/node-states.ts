@@ -1,0 +1,311 @@
+/**
+ * The states of one server, and the steps between them.
+ *
+ * A process is a function of its inputs, so each step is computed once. To compute one, the server's inputs
+ * since its last start are replayed on a new process: nothing is ever cloned. The states form a tree of
+ * inputs. At the end of a round a state gets its fingerprint, and states with equal ones become one.
+ */
+import { type Message, type NodeId, Refusal, unreachable } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
+import { SimDisk } from '../disk.ts'
+import type { Exploring } from '../lab/exploring.ts'
+import type { InvariantViolation } from '../lab/lab.ts'
+import { type Server, scheduledClientId } from '../lab/participant.ts'
+import { ExploreError } from './explore-error.ts'
+import type { Fingerprints } from './fingerprints.ts'
+import type { Input, Inputs } from './inputs.ts'
+import type { Judging, Look, Sighting } from './judging.ts'
+import { LoneNode, type Origin, type Surroundings } from './lone-node.ts'
+import type { Promises, Work } from './promises.ts'
+
+/** Something that can begin a round, and the bound that counts it. */
+export interface Stimulus {
+  readonly input: Input
+  readonly counts: string | undefined
+}
+
+/** A state of a server, and the step that first led to it. */
+export interface NodeState {
+  /** The state before, or what the incarnation began with. */
+  readonly from: NodeState | Origin
+  readonly input: Input
+  /** How many syncs followed the input. */
+  syncs: number
+  /** The messages of the step to other servers. */
+  sends: readonly Input[]
+  sightings: readonly Sighting[]
+  look: Look | undefined
+  /** `down` after a `Refusal`, and `beyond` if the step exceeds a bound. */
+  is: 'up' | 'down' | 'beyond'
+  thrown: InvariantViolation | undefined
+  /** By the number of the input, twice: with a disk that works, and with one that stalls. */
+  next: Map<number, NodeState> | undefined
+  interned: InternedState | undefined
+}
+
+/** A state in which a round has ended. Equal ones are the same object. */
+export interface InternedState {
+  readonly number: number
+  readonly state: NodeState
+  readonly stimuli: readonly Stimulus[]
+}
+
+/** What the servers of a search share. */
+export interface Common extends Surroundings {
+  readonly exploring: Exploring
+  readonly servers: readonly NodeId[]
+  readonly nodes: readonly NodeId[]
+  readonly inputs: Inputs
+  readonly judging: Judging
+  readonly promises: Promises
+  readonly fingerprints: Pick<Fingerprints, 'of' | 'hidden'> | undefined
+  /** Why states had no fingerprint. */
+  readonly hidden: Set<string>
+  /** How many incarnations were built, and how many steps of real code they took. */
+  readonly counts: { incarnations: number; steps: number }
+}
+
+/** A process that writes after each of so many syncs in a row will never stop. */
+const syncsMax = 100
+const hiddenMax = 5
+const none: readonly never[] = []
+
+export class NodeStates {
+  /** By their numbers. */
+  readonly interned: InternedState[] = []
+  readonly #server: Server
+  readonly #common: Common
+  readonly #byFingerprint = new Map<string, InternedState>()
+  readonly #starts = new Map<number, NodeState>()
+  /** The incarnation that took the last step, and its state. */
+  #live: { readonly node: LoneNode; readonly number: number; state: NodeState } | undefined
+
+  constructor(server: Server, common: Common) {
+    this.#server = server
+    this.#common = common
+  }
+
+  /** The state after the first start. */
+  first(stalls: boolean): NodeState {
+    const origin = { saved: new SimDisk().saved(), disks: 0, incarnation: 1, clock: 0 }
+    return this.#common.promises.run(this.#started(origin, stalls))
+  }
+
+  /** The state after an input. Unless the disk stalls, all that the node writes is synced. */
+  after(state: NodeState, input: Input, stalls: boolean): NodeState {
+    const key = 2 * input.number + (stalls ? 1 : 0)
+    return state.next?.get(key) ?? this.#common.promises.run(this.#after(state, input, stalls, key))
+  }
+
+  intern(state: NodeState): InternedState {
+    return state.interned ?? this.#common.promises.run(this.#intern(state))
+  }
+
+  *#after(state: NodeState, input: Input, stalls: boolean, key: number): Work<NodeState> {
+    const node = yield* this.#nodeIn(state)
+    const { do: what } = input.event
+    const next =
+      what === 'restart' || what === 'lose-disk'
+        ? yield* this.#started(node.next(what === 'lose-disk'), stalls)
+        : yield* this.#record(node, state, input, stalls)
+    state.next ??= new Map()
+    state.next.set(key, next)
+    return next
+  }
+
+  *#started(origin: Origin, stalls: boolean): Work<NodeState> {
+    const { data, inputs } = this.#common
+    const key = data.numberOf([origin, stalls])
+    const known = this.#starts.get(key)
+    if (known !== undefined) return known
+    const input = inputs.of({ do: 'start', node: this.#server.id })
+    const state = yield* this.#record(this.#build(origin), origin, input, stalls)
+    this.#starts.set(key, state)
+    return state
+  }
+
+  #build(origin: Origin): LoneNode {
+    const { id, build, replacement = build } = this.#server
+    this.#live = undefined
+    return new LoneNode(id, origin.disks === 0 ? build : replacement, origin, this.#common)
+  }
+
+  /** An incarnation in that state. */
+  *#nodeIn(state: NodeState): Work<LoneNode> {
+    if (this.#live?.state === state) return this.#live.node
+    const path: NodeState[] = []
+    let at: NodeState | Origin = state
+    for (; 'input' in at; at = at.from) path.push(at)
+    const node = this.#build(at)
+    for (const { input, syncs, is } of path.reverse()) {
+      try {
+        for (let step = 0; step <= syncs; step++) {
+          this.#step(node, step === 0 ? input : undefined)
+          if (node.process.leavesPromises !== true) continue
+          yield
+          node.process.flush?.()
+        }
+      } catch (error) {
+        if (is === 'down') break
+        const text = `${node.id} is not deterministic: the same inputs threw only once (${messageOf(error)}).`
+        throw new ExploreError('bad-search', text)
+      }
+    }
+    node.sent = []
+    this.#live = { node, state, number: ++this.#common.counts.incarnations }
+    return node
+  }
+
+  /** Takes a step for the first time, and notes all that it does. */
+  *#record(
+    node: LoneNode,
+    from: NodeState | Origin,
+    input: Input,
+    stalls: boolean,
+  ): Work<NodeState> {
+    const state = stateAfter(from, input)
+    const number = this.#live?.number ?? ++this.#common.counts.incarnations
+    this.#live = { node, state, number }
+    for (let cause: Input | undefined = input; ; cause = undefined) {
+      this.#guarded(node, state, cause, () => this.#step(node, cause))
+      if (state.is === 'up' && node.process.leavesPromises === true) {
+        yield
+        this.#guarded(node, state, undefined, () => node.process.flush?.())
+      }
+      if (state.is !== 'up' || stalls || node.disk.unsynced === 0) return state
+      if (++state.syncs > syncsMax) {
+        throw new ExploreError(
+          'bad-search',
+          `${node.id} writes again after each of ${syncsMax} syncs.`,
+        )
+      }
+    }
+  }
+
+  /** One step of the process. Without an input it is a sync. */
+  #step(node: LoneNode, input: Input | undefined): void {
+    this.#common.counts.steps++
+    if (input === undefined) node.sync()
+    else give(node, input)
+    node.process.flush?.()
+  }
+
+  #guarded(node: LoneNode, state: NodeState, input: Input | undefined, step: () => void): void {
+    try {
+      step()
+    } catch (error) {
+      if (error instanceof ExploreError) throw error
+      state.is = 'down'
+      const text = `${node.id} threw: ${messageOf(error)}`
+      if (!(error instanceof Refusal)) state.thrown = { invariant: 'no process throws', text }
+    }
+    const { judging } = this.#common
+    const replies = this.#takeSent(node, state)
+    if (state.is === 'down') return
+    const look = judging.lookAt(node.process)
+    if (!look.isWithin) state.is = 'beyond'
+    const request = input?.event.do === 'request' ? input.message : undefined
+    if (look === state.look && request === undefined && replies.length === 0) return
+    state.sightings = [
+      ...state.sightings,
+      judging.sighting(node.id, [state.look, look], request, replies),
+    ]
+    state.look = look
+  }
+
+  /** Notes the messages to servers, and returns those to the client. */
+  #takeSent(node: LoneNode, state: NodeState): readonly Message[] {
+    const { sent, id: from } = node
+    if (sent.length === 0) return none
+    node.sent = []
+    const { inputs, servers } = this.#common
+    const sends = sent
+      .filter(({ to }) => servers.includes(to))
+      .map(({ to, message }) => inputs.of({ do: 'deliver', node: to, from }, message))
+    state.sends = state.sends.concat(sends)
+    return sent.filter(({ to }) => to === scheduledClientId).map(({ message }) => message)
+  }
+
+  *#intern(state: NodeState): Work<InternedState> {
+    const node = yield* this.#nodeIn(state)
+    const fingerprint = yield* this.#fingerprintOf(node, state)
+    let interned = fingerprint === undefined ? undefined : this.#byFingerprint.get(fingerprint)
+    if (interned === undefined) {
+      interned = { number: this.interned.length, state, stimuli: this.#stimuliOf(node, state) }
+      this.interned.push(interned)
+      if (fingerprint !== undefined) this.#byFingerprint.set(fingerprint, interned)
+    }
+    state.interned = interned
+    return interned
+  }
+
+  *#fingerprintOf(node: LoneNode, state: NodeState): Work<string | undefined> {
+    const { fingerprints, hidden, data } = this.#common
+    if (state.is === 'down') return `down ${data.numberOf(node.next(false))}`
+    if (fingerprints === undefined) return undefined
+    if (node.process.leavesPromises === true) {
+      hidden.add('the promises of an async node')
+      return undefined
+    }
+    const fingerprint = fingerprints.of(node.state, this.#live?.number ?? 0, node)
+    const reason = fingerprints.hidden
+    if (reason === undefined || hidden.has(reason) || hidden.size >= hiddenMax) return fingerprint
+    // Code that is met for the first time may be shared. A second incarnation shows that.
+    this.#live = undefined
+    const twin = yield* this.#nodeIn(state)
+    const second = fingerprints.of(twin.state, this.#common.counts.incarnations, twin)
+    if (fingerprints.hidden !== undefined) hidden.add(fingerprints.hidden)
+    return second
+  }
+
+  #stimuliOf({ id: node, process, timers, disk }: LoneNode, state: NodeState): readonly Stimulus[] {
+    const { exploring, inputs, nodes, servers } = this.#common
+    const stimuli: Stimulus[] = []
+    const add = (event: Input['event'], counts?: string, message?: Message): void =>
+      void stimuli.push({ input: inputs.of(event, message), counts })
+    if (state.is === 'up') {
+      for (const timer of [...timers].sort()) {
+        const { counts, passesMs } = exploring.timer?.(timer, process) ?? {}
+        add({ do: 'timeout', node, timer, ...(passesMs !== undefined && { passesMs }) }, counts)
+      }
+      for (const { name, counts, message } of exploring.requests?.(process, nodes) ?? []) {
+        add({ do: 'request', node, name }, counts, message)
+      }
+      if (disk.unsynced > 0) add({ do: 'sync', node })
+      for (const from of process.hungUp === undefined ? [] : servers) {
+        if (from !== node) add({ do: 'hang-up', node, from }, 'hangUps')
+      }
+    }
+    add({ do: 'restart', node }, 'crashes')
+    if (this.#server.is === 'node') add({ do: 'lose-disk', node }, 'lostDisks')
+    return stimuli
+  }
+}
+
+function stateAfter(from: NodeState | Origin, input: Input): NodeState {
+  const look = 'input' in from ? from.look : undefined
+  const unknown = { thrown: undefined, next: undefined, interned: undefined }
+  return { from, input, syncs: 0, sends: none, sightings: none, look, is: 'up', ...unknown }
+}
+
+function give(node: LoneNode, { event, message }: Input): void {
+  const { process } = node
+  switch (event.do) {
+    case 'start':
+    case 'restart':
+    case 'lose-disk':
+      return process.start(node.disk.saved())
+    case 'deliver':
+      return process.receive(event.from, message as Message)
+    case 'request':
+      return process.receive(scheduledClientId, message as Message)
+    case 'timeout':
+      return node.fire(event.timer, event.passesMs ?? 0)
+    case 'hang-up':
+      return process.hungUp?.(event.from)
+    case 'sync':
+      return node.sync()
+    default:
+      return unreachable(event)
+  }
+}

@@ -1,0 +1,68 @@
+import { ExploreError } from './explore-error.ts'
+
+/** Numbers plain data, so that equal data get the same number and different data never do. */
+export class PlainData {
+  readonly #numbers = new Map<string, number>()
+  /** The objects that a process has sent or stored. The contract says that they never change. */
+  readonly #frozen = new WeakMap<object, number>()
+
+  /** The number of a value as it is now. */
+  numberOf(value: unknown): number {
+    return this.#numbered(this.#textOf(value, false))
+  }
+
+  /** Freezes what a process sends or stores, and returns its number. */
+  freeze(value: unknown): number {
+    if (typeof value !== 'object' || value === null) return this.numberOf(value)
+    let number = this.#frozen.get(value)
+    if (number === undefined) {
+      number = this.#numbered(this.#textOf(value, true))
+      this.#frozen.set(Object.freeze(value), number)
+    }
+    return number
+  }
+
+  /** The number of an object that was frozen; `undefined` for any other. */
+  frozenNumberOf(value: object): number | undefined {
+    return this.#frozen.get(value)
+  }
+
+  #numbered(text: string): number {
+    let number = this.#numbers.get(text)
+    if (number === undefined) {
+      number = this.#numbers.size
+      this.#numbers.set(text, number)
+    }
+    return number
+  }
+
+  #textOf(value: unknown, freezes: boolean): string {
+    if (typeof value !== 'object' || value === null) return this.#partOf(value, freezes)
+    if (Array.isArray(value)) {
+      let text = '['
+      for (const item of value as readonly unknown[]) text += `${this.#partOf(item, freezes)},`
+      return text
+    }
+    const prototype: unknown = Object.getPrototypeOf(value)
+    if (prototype !== Object.prototype && prototype !== null) throw notPlain(value.constructor.name)
+    let text = '{'
+    for (const key in value) {
+      text += `${key.length}:${key}${this.#partOf(value[key as keyof object], freezes)},`
+    }
+    return text
+  }
+
+  #partOf(value: unknown, freezes: boolean): string {
+    if (typeof value === 'string') return `"${value.length}:${value}`
+    if (typeof value === 'function' || typeof value === 'symbol') throw notPlain(typeof value)
+    if (typeof value !== 'object' || value === null) {
+      return typeof value === 'bigint' ? `=${value}n` : `=${value as number}`
+    }
+    return `#${freezes ? this.freeze(value) : (this.#frozen.get(value) ?? this.numberOf(value))}`
+  }
+}
+
+function notPlain(what: string): ExploreError {
+  const text = `Messages, writes, looks and the judge's past must be plain data, but one holds a ${what}.`
+  return new ExploreError('bad-search', text)
+}

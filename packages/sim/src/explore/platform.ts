@@ -1,0 +1,94 @@
+/** What a search uses of Node. Elsewhere it sees no private fields, and keeps to no limit of memory. */
+
+interface NodeProcess {
+  memoryUsage: { rss(): number }
+  getBuiltinModule(name: 'node:util'): { readonly types: { isProxy(value: unknown): boolean } }
+  getBuiltinModule(name: 'node:v8'): {
+    setFlagsFromString(flags: string): void
+    getHeapStatistics(): { readonly used_heap_size: number; readonly heap_size_limit: number }
+  }
+}
+
+function nodeProcess(): NodeProcess | undefined {
+  const { process } = globalThis as { readonly process?: Partial<NodeProcess> }
+  return process?.getBuiltinModule === undefined ? undefined : (process as NodeProcess)
+}
+
+/** The resident memory of this process in bytes; 0 if it is not known. */
+export function residentBytes(): number {
+  return nodeProcess()?.memoryUsage.rss() ?? 0
+}
+
+/** Whether the engine would soon end the process for lack of heap. */
+export function isHeapFull(): boolean {
+  const heap = nodeProcess()?.getBuiltinModule('node:v8').getHeapStatistics()
+  return heap !== undefined && heap.used_heap_size > 0.7 * heap.heap_size_limit
+}
+
+/** Looks into objects further than the language can. */
+export interface Introspection {
+  /** The keys under which an object holds its private fields, those of its base classes too. */
+  privateKeys(object: object): readonly symbol[]
+  isProxy(value: object): boolean
+}
+
+/** The values of V8's filter `PRIVATE_NAMES_ONLY`, in newer and in older versions. */
+const filters = [32, 64]
+
+class Base {
+  readonly #field = 'base'
+  read(): string {
+    return this.#field
+  }
+}
+
+class Probe extends Base {
+  readonly #field = 'own'
+  override read(): string {
+    return `${super.read()} ${this.#own()}`
+  }
+
+  #own(): string {
+    return this.#field
+  }
+}
+
+/**
+ * Reads private fields through an intrinsic of V8, which needs neither a loader nor a second build. V8 does
+ * not promise its intrinsics, so a probe comes first. `undefined` if the probe fails.
+ */
+export function introspection(): Introspection | undefined {
+  const process = nodeProcess()
+  if (process === undefined) return undefined
+  const probe = new Probe()
+  const filter = filters.find((one) => {
+    try {
+      const values = keysOf(process, probe, one).map((key): unknown => Reflect.get(probe, key))
+      return values.join(' ') === probe.read()
+    } catch {
+      return false
+    }
+  })
+  if (filter === undefined) return undefined
+  const { types } = process.getBuiltinModule('node:util')
+  return {
+    privateKeys: (object) => keysOf(process, object, filter),
+    isProxy: (value) => types.isProxy(value),
+  }
+}
+
+function keysOf(process: NodeProcess, object: object, filter: number): readonly symbol[] {
+  const v8 = process.getBuiltinModule('node:v8')
+  v8.setFlagsFromString('--allow-natives-syntax')
+  try {
+    // oxlint-disable-next-line typescript/no-implied-eval -- No compiler accepts this syntax.
+    const list = new Function('object', `return %GetOwnPropertyKeys(object, ${filter})`)
+    const keys = (list as (object: object) => readonly unknown[])(object)
+    // The other private symbols mark classes with private methods. Their values must not be touched.
+    return keys.filter(
+      (key): key is symbol => typeof key === 'symbol' && key.description?.startsWith('#') === true,
+    )
+  } finally {
+    v8.setFlagsFromString('--no-allow-natives-syntax')
+  }
+}

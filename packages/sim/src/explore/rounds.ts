@@ -1,0 +1,183 @@
+/**
+ * The rounds that can follow a state of the cluster.
+ *
+ * A round is one stimulus and a group of servers that then talk until they are quiet. Messages arrive in the
+ * order in which they were sent, and those to other servers are lost. Whether a server belongs to the group is
+ * decided when the first message would reach it. Two bounds allow deviations: `cuts` lose all messages from
+ * some point on, and `stalls` keep a disk from syncing for the rest of the round.
+ */
+import type { Bounds } from '../lab/exploring.ts'
+import type { InvariantViolation } from '../lab/lab.ts'
+import { ExploreError } from './explore-error.ts'
+import type { Input } from './inputs.ts'
+import { boundOf, type Judging } from './judging.ts'
+import type { NodeState, NodeStates } from './node-states.ts'
+
+/** One input of a round, and the state to which it led. */
+export interface Move {
+  readonly input: Input
+  readonly to: NodeState
+}
+
+/** Hears of the end of each round. The arrays of `Rounds` say how things stand. It returns `true` to stop. */
+export type OnEnd = (past: number | InvariantViolation) => boolean
+
+/** The most inputs of one round. */
+const movesMax = 500
+
+export class Rounds {
+  /** The state of each server. */
+  readonly states: NodeState[] = []
+  /** How much of each bound is used, in the order of `counted`. */
+  readonly used: Uint8Array
+  readonly counted: readonly string[]
+  /** The round so far. */
+  readonly moves: Move[] = []
+  readonly #servers: readonly NodeStates[]
+  readonly #judging: Judging
+  readonly #bounds: Bounds
+  readonly #limits: readonly number[]
+  readonly #cuts: number
+  readonly #stalls: number
+  readonly #queue: Input[] = []
+  #onEnd: OnEnd = () => true
+  /** Sets of servers, as bits: those in the group, those outside of it, and those whose disks stall. */
+  #inside = 0
+  #outside = 0
+  #stalled = 0
+
+  constructor(servers: readonly NodeStates[], judging: Judging, bounds: Bounds) {
+    this.#servers = servers
+    this.#judging = judging
+    this.#bounds = bounds
+    this.counted = Object.keys(bounds)
+    this.#limits = Object.values(bounds)
+    this.used = new Uint8Array(this.counted.length)
+    this.#cuts = this.counted.indexOf('cuts')
+    this.#stalls = this.counted.indexOf('stalls')
+  }
+
+  /** The rounds in which all servers start. */
+  first(onEnd: OnEnd): void {
+    this.#begin(onEnd)
+    this.used.fill(0)
+    let past: number | InvariantViolation = 0
+    for (const [place, server] of this.#servers.entries()) {
+      const to = server.first(false)
+      if (to.is === 'beyond')
+        throw new ExploreError('bad-search', 'A node exceeds the bounds when it starts.')
+      this.states[place] = to
+      this.moves.push({ input: to.input, to })
+      this.#queue.push(...to.sends)
+      if (typeof past === 'number') past = this.#judged(past, to)
+    }
+    if (typeof past === 'number') this.#talk(0, past)
+    else onEnd(past)
+  }
+
+  /** The rounds after `states`, which must be interned ones, with `used` as it stands. */
+  next(past: number, onEnd: OnEnd): void {
+    this.#begin(onEnd)
+    for (let place = 0; place < this.#servers.length; place++) {
+      for (const { input, counts } of this.states[place]?.interned?.stimuli ?? []) {
+        const bound = counts === undefined ? -1 : this.counted.indexOf(counts)
+        if (counts !== undefined && (this.used[bound] ?? 0) >= boundOf(this.#bounds, counts))
+          continue
+        this.#inside = 1 << place
+        this.#use(bound, 1)
+        if (this.#give(input, 0, past)) return
+        this.#use(bound, -1)
+      }
+    }
+  }
+
+  #begin(onEnd: OnEnd): void {
+    this.#onEnd = onEnd
+    this.moves.length = 0
+    this.#queue.length = 0
+    this.#inside = 0
+    this.#outside = 0
+    this.#stalled = 0
+  }
+
+  #use(bound: number, amount: number): void {
+    if (bound >= 0) this.used[bound] = (this.used[bound] as number) + amount
+  }
+
+  #hasLeft(bound: number): boolean {
+    return (this.used[bound] as number) < (this.#limits[bound] as number)
+  }
+
+  /** Goes on with the message at `head` of the queue. Like the methods below, returns `true` to stop. */
+  #talk(head: number, past: number): boolean {
+    const input = this.#queue[head]
+    if (input === undefined) return this.#onEnd(past)
+    const bit = 1 << input.place
+    if ((this.#outside & bit) !== 0 || this.states[input.place]?.is !== 'up') {
+      return this.#talk(head + 1, past)
+    }
+    if ((this.#inside & bit) !== 0) return this.#give(input, head + 1, past) || this.#cut(past)
+    this.#inside ^= bit
+    if (this.#give(input, head + 1, past)) return true
+    this.#inside ^= bit
+    this.#outside ^= bit
+    if (this.#talk(head + 1, past)) return true
+    this.#outside ^= bit
+    return false
+  }
+
+  #cut(past: number): boolean {
+    if (!this.#hasLeft(this.#cuts)) return false
+    this.#use(this.#cuts, 1)
+    if (this.#onEnd(past)) return true
+    this.#use(this.#cuts, -1)
+    return false
+  }
+
+  /** Gives a server an input, with a disk that works and with one that begins to stall. */
+  #give(input: Input, head: number, past: number): boolean {
+    const server = this.#servers[input.place] as NodeStates
+    const from = this.states[input.place] as NodeState
+    const bit = 1 << input.place
+    const to = server.after(from, input, (this.#stalled & bit) !== 0)
+    if (this.#move(input, to, head, past)) return true
+    if (to.syncs === 0 || !this.#hasLeft(this.#stalls)) return false
+    this.#stalled ^= bit
+    this.#use(this.#stalls, 1)
+    if (this.#move(input, server.after(from, input, true), head, past)) return true
+    this.#use(this.#stalls, -1)
+    this.#stalled ^= bit
+    return false
+  }
+
+  #move(input: Input, to: NodeState, head: number, before: number): boolean {
+    // A stimulus that would exceed a bound does not happen, and such a message is lost.
+    if (to.is === 'beyond') return head > 0 && this.#talk(head, before)
+    if (this.moves.push({ input, to }) > movesMax) {
+      const text = `The nodes are not quiet after ${movesMax} messages. Give the lab a level that bounds this.`
+      throw new ExploreError('bad-search', text)
+    }
+    const { states } = this
+    const queue = this.#queue
+    const from = states[input.place] as NodeState
+    const queued = queue.length
+    const past = this.#judged(before, to)
+    states[input.place] = to.interned?.state ?? to
+    for (const sent of to.sends) queue.push(sent)
+    if (typeof past === 'number' ? this.#talk(head, past) : this.#onEnd(past)) return true
+    while (queue.length > queued) queue.pop()
+    states[input.place] = from
+    this.moves.pop()
+    return false
+  }
+
+  #judged(before: number, { sightings, thrown }: NodeState): number | InvariantViolation {
+    let past = before
+    for (const sighting of sightings) {
+      const answer = this.#judging.judge(past, sighting)
+      if (typeof answer !== 'number') return answer
+      past = answer
+    }
+    return thrown ?? past
+  }
+}

@@ -1,0 +1,159 @@
+import type { Bounds, Exploring } from '../lab/exploring.ts'
+import type { InvariantViolation } from '../lab/lab.ts'
+import type { Server } from '../lab/participant.ts'
+import type { Turn } from '../turn.ts'
+import { ClusterStates } from './cluster-states.ts'
+import { Inputs } from './inputs.ts'
+import { Judging } from './judging.ts'
+import { type Common, type InternedState, type NodeState, NodeStates } from './node-states.ts'
+import { PlainData } from './plain-data.ts'
+import { Promises } from './promises.ts'
+import { type Move, type OnEnd, Rounds } from './rounds.ts'
+
+/** What a search is made of. */
+export interface SearchParts {
+  readonly exploring: Exploring
+  readonly servers: readonly Server[]
+  readonly bounds: Bounds
+  readonly seed: number
+  readonly turn: Turn
+  readonly fingerprints: (data: PlainData) => Common['fingerprints']
+}
+
+/** A violation, the state from which its round began, and that round. */
+interface Finding {
+  readonly violation: InvariantViolation
+  readonly from: number
+  readonly moves: readonly Move[]
+}
+
+/** A breadth-first search over rounds. Its caller takes it forward, one state at a time. */
+export class Search {
+  readonly common: Common
+  readonly states: ClusterStates
+  /** Every state that so many rounds reach has been judged. The start of the servers is not counted. */
+  depth = 0
+  finding: Finding | undefined
+  readonly #servers: readonly NodeStates[]
+  readonly #rounds: Rounds
+  /** The number of each server's state, and then that of the judge's past. */
+  readonly #row: Int32Array
+  /** The most of each bound that a round with an effect has used. */
+  readonly #usedMax: Uint8Array
+  /** The state whose rounds are next, and the first state of the next depth. */
+  #at = -1
+  #depthEnd = 0
+
+  constructor({ exploring, servers, bounds, seed, turn, fingerprints }: SearchParts) {
+    const data = new PlainData()
+    const ids = servers.map(({ id }) => id)
+    this.common = {
+      exploring,
+      seed,
+      data,
+      servers: ids,
+      nodes: servers.flatMap(({ id, is }) => (is === 'node' ? [id] : [])),
+      inputs: new Inputs(ids, data),
+      judging: new Judging(exploring, bounds, data),
+      promises: new Promises(turn),
+      fingerprints: fingerprints(data),
+      marks: new Set(),
+      hidden: new Set(),
+      counts: { incarnations: 0, steps: 0 },
+    }
+    this.#servers = servers.map((server) => new NodeStates(server, this.common))
+    this.#rounds = new Rounds(this.#servers, this.common.judging, bounds)
+    this.#row = new Int32Array(servers.length + 1)
+    this.#usedMax = new Uint8Array(this.#rounds.counted.length)
+    this.states = new ClusterStates(this.#row.length, this.#usedMax.length)
+  }
+
+  get isExhausted(): boolean {
+    return this.#at === this.states.size
+  }
+
+  /** The most of each bound that the search has used or reached. */
+  get reached(): Bounds {
+    const reached = new Map(this.#rounds.counted.map((name, at) => [name, this.#usedMax[at] ?? 0]))
+    for (const { levels, isWithin } of this.common.judging.looks) {
+      for (const [name, level] of isWithin ? Object.entries(levels) : []) {
+        reached.set(name, Math.max(level, reached.get(name) ?? 0))
+      }
+    }
+    return Object.fromEntries(reached)
+  }
+
+  /** Tries all rounds after the next state. `Promises` may interrupt and repeat this. */
+  readonly advance = (): void => {
+    const from = this.#at
+    const { used, moves } = this.#rounds
+    const before = from < 0 ? undefined : this.states.row(from)
+    this.#roundsAfter(from, (past) => {
+      if (typeof past !== 'number') {
+        this.finding = { violation: past, from, moves: [...moves] }
+        return true
+      }
+      const row = this.#rowOf(past)
+      if (before !== undefined && areEqual(row, before)) return false
+      for (let i = 0; i < used.length; i++) {
+        if ((used[i] as number) > (this.#usedMax[i] as number)) this.#usedMax[i] = used[i] as number
+      }
+      this.states.add(row, used, from)
+      return false
+    })
+    if (this.finding !== undefined || ++this.#at < this.#depthEnd) return
+    if (from >= 0 && !this.isExhausted) this.depth++
+    this.#depthEnd = this.states.size
+  }
+
+  /** The rounds that lead to a finding, from the start of the servers on. */
+  async pathTo({ from, moves }: Finding): Promise<readonly (readonly Move[])[]> {
+    const path = [moves]
+    const { states } = this
+    const rounds = this.#rounds
+    for (let state = from; state >= 0; state = states.parent(state)) {
+      const isThere: OnEnd = (past) =>
+        typeof past === 'number' &&
+        areEqual(this.#rowOf(past), states.row(state)) &&
+        areEqual(rounds.used, states.used(state))
+      await this.common.promises.complete(() => this.#roundsAfter(states.parent(state), isThere))
+      path.unshift([...rounds.moves])
+    }
+    return path
+  }
+
+  /** What the lab saw of each server in a state. */
+  looksIn(state: number): readonly unknown[] {
+    const row = this.states.row(state)
+    return this.#servers.map(
+      ({ interned }, place) => interned[row[place] as number]?.state.look?.value,
+    )
+  }
+
+  #roundsAfter(state: number, onEnd: OnEnd): void {
+    const rounds = this.#rounds
+    if (state < 0) return rounds.first(onEnd)
+    const row = this.states.row(state)
+    for (const [place, { interned }] of this.#servers.entries()) {
+      rounds.states[place] = (interned[row[place] as number] as InternedState).state
+    }
+    rounds.used.set(this.states.used(state))
+    rounds.next(row[this.#servers.length] as number, onEnd)
+  }
+
+  #rowOf(past: number): Int32Array {
+    const row = this.#row
+    const servers = this.#servers
+    for (let place = 0; place < servers.length; place++) {
+      const state = this.#rounds.states[place] as NodeState
+      row[place] = (servers[place] as NodeStates).intern(state).number
+    }
+    row[servers.length] = past
+    return row
+  }
+}
+
+function areEqual(a: ArrayLike<number>, b: ArrayLike<number>): boolean {
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
+  return true
+}

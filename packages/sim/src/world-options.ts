@@ -1,0 +1,24 @@
+import type { Message, Process } from '@lockstep/process'
+import type { Invariants } from './lab/lab.ts'
+import type { SimNode } from './node.ts'
+import type { ClockSettings, DiskSettings, NetworkSettings } from './scenario.ts'
+import type { Keeping } from './trace.ts'
+
+/** What a simulated world is made of. */
+export interface WorldOptions {
+  readonly seed: number
+  readonly forced?: Readonly<Record<string, number>>
+  readonly net: NetworkSettings
+  readonly disk: DiskSettings
+  readonly clocks: ClockSettings
+  readonly keeping: Keeping
+  /** Freezes everything that is sent or stored, so that a process that changes it throws. */
+  readonly freeze: boolean
+  readonly invariants?: Invariants
+  /** Whether messages and writes are encoded and decoded on their way, as a live host does it. */
+  readonly encodes?: boolean
+  /** How much work a message is for a process, or a timer if there is no message. 1 by default. */
+  readonly effort?: ((process: Process, message: Message | undefined) => number) | undefined
+  /** Called after every step of a process, with the row that began the step. */
+  readonly onStep?: (node: SimNode, row: number) => void
+}
