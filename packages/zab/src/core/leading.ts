@@ -454,7 +454,7 @@ export class Leading {
 
   /** Commits what a majority has on disk. The first time, this establishes the leader. */
   #count(): void {
-    const reached = majorityIndex(this.#config.voters.map(this.#ackedBy))
+    const reached = majorityIndex(this.#config.voters.map((id) => this.#ackedBy(id)))
     if (reached < 0) return
     assert(reached <= this.#storage.history.last.index, 'a leader commits only what it has')
     this.#committed = Math.max(this.#committed, reached)
@@ -474,12 +474,12 @@ export class Leading {
     if (last.index <= this.#committed) return
     const follower = this.#followers.get(history.after(last.index - 1)[0]?.origin?.server ?? '')
     if (follower?.isVoter !== true) return
-    const others = this.#config.voters.filter((id) => id !== follower.id).map(this.#ackedBy)
+    const others = this.#config.voters.filter((id) => id !== follower.id).map((id) => this.#ackedBy(id))
     if (this.#rules.committedWithOneMore(others) >= last.index) follower.feed?.entrust(last)
   }
 
   /** The index up to which a voter has everything on disk; -1 if it does not belong to the epoch. */
-  readonly #ackedBy = (id: NodeId): number => {
+  #ackedBy(id: NodeId): number {
     if (id !== this.#context.id) return this.#followers.get(id)?.acked ?? -1
     const { durable, syncedTo, history } = this.#storage
     const isIn = this.#rules.mayAnswer(this.#epochAt, syncedTo)
