@@ -60,6 +60,12 @@ interface Branch {
   readonly isPromised: boolean
 }
 
+/** What a bank has committed, and what it has prepared. */
+export interface Outcomes {
+  readonly committed: readonly Booking[]
+  readonly prepared: readonly Booking[]
+}
+
 /** A database with accounts: it locks what a transaction changes, promises, commits and rolls back. */
 export class BankServer implements Process<Message, BankEntry> {
   readonly #context: Context<Message, BankEntry>
@@ -98,6 +104,14 @@ export class BankServer implements Process<Message, BankEntry> {
     if (open === undefined || !this.#rules.mayGiveUp(open.isPromised)) return
     this.#context.mark('gave up', { branch })
     this.#rollBack(branch)
+  }
+
+  get outcomes(): Outcomes {
+    const prepared = [...this.#open].filter(([, { isPromised }]) => isPromised)
+    return {
+      committed: [...this.#bookings.values()],
+      prepared: prepared.map(([branch, { changes }]) => bookingOf(branch, changes)),
+    }
   }
 
   view(): BankView {
@@ -246,13 +260,17 @@ export class BankServer implements Process<Message, BankEntry> {
     for (const [account, amount] of entry.changes) {
       this.#balances[account - 1] = (this.#balances[account - 1] ?? 0) + amount
     }
-    const amount = entry.changes.reduce((sum, [, one]) => sum + one, 0)
-    this.#bookings.set(branch, { transaction: transactionOf(branch), amount })
+    this.#bookings.set(branch, bookingOf(branch, entry.changes))
     this.#statements.add(
       branch,
       entry.changes.map(([account]) => account),
     )
   }
+}
+
+function bookingOf(branch: string, changes: readonly Entry[]): Booking {
+  const amount = changes.reduce((sum, [, one]) => sum + one, 0)
+  return { transaction: transactionOf(branch), amount }
 }
 
 function pendingIn(changes: readonly Entry[], account: number): number {

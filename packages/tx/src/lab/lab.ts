@@ -1,6 +1,7 @@
 import { defineLab, type Lab, withServers } from '@lockstep/sim'
 import { configSchema, layouts, modes, type TxLabConfig, txLabConfig } from './config.ts'
 import { experiments } from './experiments.ts'
+import { exploring } from './exploring.ts'
 import { flaws, type ReplacedRules } from './flaws.ts'
 import { judges } from './judges.ts'
 import { glyph } from './portraits/glyph.ts'
@@ -67,6 +68,7 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   // Only a log in Raft survives a lost disk. A bank or a file log does not.
   losableDisks: ({ config }) => (isLogShared(config) ? logNodes : []),
   areSpare: (disks) => disks.size === 1,
+  exploring,
   judges,
   experiments,
   words,

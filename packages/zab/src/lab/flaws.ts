@@ -1,11 +1,10 @@
 import { brokenContext, type Flaw } from '@lockstep/sim'
-import type { StateMachine } from '../core/state-machine.ts'
 import { completeConfig, type ZabOptions } from '../core/config.ts'
-import { ZabNode } from '../core/node.ts'
+import type { ZabNode } from '../core/node.ts'
 import type { NodeContext } from '../core/node-context.ts'
 import { type Rules, zab } from '../core/rules.ts'
 import { compareZxids, isSameZxid, noZxid } from '../core/zxid.ts'
-import { showing } from './shown-state.ts'
+import { LabServer, type ShownMachine } from './lab-server.ts'
 
 /**
  * A deliberate mistake, which shows that the judges find such a mistake. Nearly all of them were in
@@ -205,7 +204,7 @@ export const flaws: readonly ZabFlaw[] = [
  */
 export function serversWith(
   names: readonly string[],
-  machine: () => StateMachine & { view?(): unknown },
+  machine: () => ShownMachine,
   options: ZabOptions,
   replaced: Partial<Rules> = {},
 ): (context: NodeContext) => ZabNode {
@@ -215,10 +214,9 @@ export function serversWith(
   for (const flaw of broken) rules = { ...rules, ...flaw.rules }
   return (context) => {
     const world = broken.length === 0 ? context : brokenContext(context, {})
-    const own = machine()
-    const node = new ZabNode(world, config, rules, own)
+    const node = new LabServer(world, config, rules, machine())
     for (const flaw of broken) flaw.spoils?.(node, world)
-    return showing(node, () => own.view?.())
+    return node
   }
 }
 

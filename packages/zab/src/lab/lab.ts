@@ -6,6 +6,7 @@ import type { Rules } from '../core/rules.ts'
 import type { ZabView } from '../core/view.ts'
 import { consoleExamples, consoleVerbs, operationText, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
+import { exploring } from './exploring.ts'
 import { flaws, serversWith } from './flaws.ts'
 import { ZabInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
@@ -86,6 +87,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   areSpare,
   losableDisks,
   invariants: () => new ZabInvariants(),
+  exploring,
   strangers,
   judges,
   experiments,

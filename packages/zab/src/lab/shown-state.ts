@@ -17,25 +17,27 @@ export interface LabView<Machine = unknown> extends ZabView {
 
 const charactersMax = 24
 
+/** Adds what only the pictures need to a server's own view. */
+export function labViewOf(node: ZabNode, own: ZabView, machine: unknown): LabView {
+  const { election, storage, committed } = node.zab
+  const { base, last } = storage.history
+  const zxidAt = (index: number): string => zxidText(storage.history.place(index).zxid)
+  // A flaw can remove committed transactions from the log.
+  const end = Math.min(committed, last.index)
+  return {
+    ...own,
+    ballot: election.vote,
+    compacted: base.index,
+    appliedZxid: zxidText(node.replica.applied.zxid),
+    window: end > base.index ? { min: zxidAt(base.index + 1), max: zxidAt(end) } : null,
+    machine,
+  }
+}
+
 /** Makes a server's view a `LabView`. */
 export function showing(node: ZabNode, machine: () => unknown): ZabNode {
   const own = node.view.bind(node)
-  const view = (): LabView => {
-    const { election, storage, committed } = node.zab
-    const { base, last } = storage.history
-    const zxidAt = (index: number): string => zxidText(storage.history.place(index).zxid)
-    // A flaw can remove committed transactions from the log.
-    const end = Math.min(committed, last.index)
-    return {
-      ...own(),
-      ballot: election.vote,
-      compacted: base.index,
-      appliedZxid: zxidText(node.replica.applied.zxid),
-      window: end > base.index ? { min: zxidAt(base.index + 1), max: zxidAt(end) } : null,
-      machine: machine(),
-    }
-  }
-  return Object.assign(node, { view })
+  return Object.assign(node, { view: () => labViewOf(node, own(), machine()) })
 }
 
 /** The first items, without a look at the rest. */

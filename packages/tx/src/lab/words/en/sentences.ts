@@ -134,6 +134,7 @@ export const sentences: Sentences = {
   overwritten: 'Not isolated: {count} overwritten {count?branch|branches} can no longer roll back',
   'no-anomaly': 'No anomaly: {count} {count?read|reads} saw only whole, committed transfers',
   'allowed-anomalies': 'As isolated as the mode promises: readers saw only {anomalies}',
+  'saw-uncommitted': 'Dirty read: a reader saw a transfer that had not committed',
   'saw-dirty-read': 'Dirty read (G1a): a reader saw a transfer that was rolled back',
   'saw-read-skew':
     'Read skew ({anomaly}): a reader saw a transfer in one bank, but not in the other',

@@ -131,6 +131,7 @@ export const sentences: Sentences = {
   overwritten: '违反写隔离：{count} 个分支事务被覆盖，无法再回滚',
   'no-anomaly': '没有异常：{count} 次读取看到的都是完整且已提交的转账',
   'allowed-anomalies': '符合该模式的隔离性：读者只遇到了 {anomalies}',
+  'saw-uncommitted': '脏读：读者看到了一笔尚未提交的转账',
   'saw-dirty-read': '脏读（G1a）：读者看到了一笔后来回滚的转账',
   'saw-read-skew': '读偏斜（{anomaly}）：读者在一家银行看到了转账，在另一家却没有',
   'saw-write-cycle': '写循环（G0）：各家银行以相反的顺序执行了转账',

@@ -1,0 +1,107 @@
+/** What `lockstep explore tx` needs to search two-phase commit: bounds, stimuli, and pure invariants. */
+import type { Fact, Process } from '@lockstep/process'
+import {
+  type Exploring,
+  type InvariantViolation,
+  type Observation,
+  type PossibleRequest,
+  Speaker,
+} from '@lockstep/sim'
+import { BankServer, type Outcomes } from './bank.ts'
+import type { TxLabConfig } from './config.ts'
+import type { Booking, Read, Statement, Transfer, Transferred } from './messages.ts'
+import { TxNode } from './tx-node.ts'
+import { sentences } from './words/en/sentences.ts'
+import { banks } from './work.ts'
+
+/** The judge looks only at the banks. Of a coordinator it knows what the client was told. */
+export type TxLook = Outcomes | null
+
+type Past = Map<string, unknown>
+
+const english = new Speaker({ sentences })
+
+function violated(invariant: string, fact: Fact): InvariantViolation {
+  return { invariant, ...english.stated(fact) }
+}
+
+function judge({ node, look, replies }: Observation<TxLook>, past: Past): InvariantViolation | undefined {
+  if (look !== null) past.set(node, look)
+  for (const reply of replies) {
+    if (reply.type === 'Transferred') {
+      const { transaction, isCommitted } = reply as Transferred
+      past.set('told', { ...toldIn(past), [transaction]: isCommitted })
+    }
+    const seen = reply.type === 'Statement' ? (reply as Statement).transactions : []
+    if (seen.some((one) => !has(look?.committed ?? [], one))) {
+      return violated('anomalies', { say: 'saw-uncommitted' })
+    }
+  }
+  const all = banks.flatMap((bank) => (past.get(bank) as Outcomes | undefined) ?? [])
+  const committed = all.flatMap((one) => one.committed)
+  const kept = [...committed, ...all.flatMap((one) => one.prepared)]
+  return atomicity(committed, kept) ?? truth(committed, kept, toldIn(past))
+}
+
+/** By transaction: whether its client heard that it committed. */
+function toldIn(past: Past): Readonly<Record<string, boolean>> {
+  return (past.get('told') ?? {}) as Readonly<Record<string, boolean>>
+}
+
+function has(bookings: readonly Booking[], transaction: string): boolean {
+  return bookings.some((one) => one.transaction === transaction)
+}
+
+/** Once a branch has committed, every other branch has committed too, or is prepared and still can. */
+function atomicity(
+  committed: readonly Booking[],
+  kept: readonly Booking[],
+): InvariantViolation | undefined {
+  for (const { transaction } of committed) {
+    const sum = kept.reduce((all, one) => all + (one.transaction === transaction ? one.amount : 0), 0)
+    if (sum === 0) continue
+    const say = sum < 0 ? 'only-debited' : 'only-credited'
+    return violated('atomicity', { say, amount: Math.abs(sum) })
+  }
+  return undefined
+}
+
+/** After 'committed' the banks have the transfer or can still commit it. After 'rolled back' none commits it. */
+function truth(
+  committed: readonly Booking[],
+  kept: readonly Booking[],
+  told: Readonly<Record<string, boolean>>,
+): InvariantViolation | undefined {
+  for (const [transaction, isCommitted] of Object.entries(told)) {
+    if (isCommitted ? has(kept, transaction) : !has(committed, transaction)) continue
+    return violated('truth', { say: isCommitted ? 'false-commit' : 'false-rollback' })
+  }
+  return undefined
+}
+
+function transfer(to: string, counts: string): PossibleRequest {
+  const message: Transfer = { type: 'Transfer', id: 1, from: 'east', to, account: 1, amount: 10 }
+  return { name: `transfer east ${to}`, message, counts }
+}
+
+const read: Read = { type: 'Read', id: 1, account: 1 }
+
+function requests(process: Process): readonly PossibleRequest[] {
+  if (process instanceof BankServer) return [{ name: 'read', message: read, counts: 'reads' }]
+  if (!(process instanceof TxNode)) return []
+  return [transfer('west', 'transfers'), transfer('east', 'onePhase')]
+}
+
+export const exploring: Exploring<TxLabConfig, TxLook> = {
+  bounds: { nodes: 1, transfers: 1, onePhase: 0, reads: 0, timeouts: 2, crashes: 1, cuts: 1, stalls: 1 },
+  look: (process) => (process instanceof BankServer ? process.outcomes : null),
+  judge,
+  requests,
+  timer: () => ({ counts: 'timeouts' }),
+  refuses: ({ mode, log }) =>
+    mode === 'xa' && log === 'disk'
+      ? undefined
+      : "Only two-phase commit with a log on disk can be searched. Set mode to 'xa' and log to 'disk'.",
+  marks: ['promised', 'decided', 'committed'],
+  leavesOut: ['branches that stay prepared for ever', 'TCC, AT, sagas, and the log in Raft'],
+}

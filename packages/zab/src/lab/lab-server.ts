@@ -1,0 +1,43 @@
+import type { Message, NodeId } from '@lockstep/process'
+import type { ZabConfig, ZabOptions } from '../core/config.ts'
+import { ZabNode } from '../core/node.ts'
+import type { NodeContext } from '../core/node-context.ts'
+import type { Rules } from '../core/rules.ts'
+import type { StateMachine } from '../core/state-machine.ts'
+import { type LabView, labViewOf } from './shown-state.ts'
+
+/** A write of a systematic search. It needs no connection, which would cost the search a round. */
+export interface Submit extends Message {
+  readonly type: 'Submit'
+  readonly op: unknown
+}
+
+/** A machine that can show a part of its state. */
+export type ShownMachine = StateMachine & { view?(): unknown }
+
+/** A server of the lab. It holds no closure, so the fingerprints of a search see all of it. */
+export class LabServer extends ZabNode {
+  readonly incarnation: number
+  readonly #machine: ShownMachine
+
+  constructor(
+    context: NodeContext,
+    config: ZabConfig & ZabOptions,
+    rules: Rules,
+    machine: ShownMachine,
+  ) {
+    super(context, config, rules, machine)
+    this.incarnation = context.incarnation
+    this.#machine = machine
+  }
+
+  override receive(from: NodeId, message: Message): void {
+    if (message.type === 'Submit')
+      this.zab.submit((message as Submit).op, 0)
+    else super.receive(from, message)
+  }
+
+  override view(): LabView {
+    return labViewOf(this, super.view(), this.#machine.view?.())
+  }
+}
