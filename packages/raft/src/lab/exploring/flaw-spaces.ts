@@ -16,5 +16,9 @@ export const flawSpaces: Readonly<Record<string, Space>> = {
   'count-own-before-sync': only({ crashes: 1, stalls: 1, writes: 1 }),
   'stale-read': only({ writes: 2, reads: 1 }),
   'stale-read-index': only({ writes: 2, reads: 1 }),
+  'blank-vote-after-adding': only({ changes: 1, lostDisks: 1 }, { voters: 2 }),
+  'blank-vote-in-joint': only({ jointChanges: 1, lostDisks: 1, cuts: 1 }),
+  'bootstrap-again': only({ lostDisks: 1 }, { voters: 1 }),
+  'heal-as-follower': only({ nodes: 2, changes: 1, lostDisks: 1 }),
   'one-majority-of-two': only({ jointChanges: 1 }),
 }
