@@ -22,6 +22,7 @@ import type {
   ScriptedWork,
 } from '../scenario.ts'
 import type { Experiment } from './experiment.ts'
+import type { Exploring } from './exploring.ts'
 import type { LiveSupport } from './live.ts'
 import type { Participant, PlannedOperation } from './participant.ts'
 import type { Views } from './views.ts'
@@ -172,13 +173,16 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   /**
    * Whether the cluster survives the loss of all of these disks, by what `process.view()` returned of each
    * that is up, and by the nodes that are down. A drawn fault takes no other disks. Without this, it may
-   * take those of any minority.
+   * take those of any minority. The last disk is the one in question; the others were taken before.
    */
-  readonly areSpare?: (
+  areSpare?(
     disks: ReadonlySet<NodeId>,
     views: ReadonlyMap<NodeId, unknown>,
     down?: readonly NodeId[],
-  ) => boolean
+    scenario?: ResolvedScenario<Config, Op>,
+  ): boolean
+  /** The only servers whose disks drawn faults may take. By default each run draws a minority of all. */
+  losableDisks?(scenario: ResolvedScenario<Config, Op>): readonly NodeId[]
   invariants(scenario: ResolvedScenario<Config, Op>): Invariants
   /** The strangers that a fault can let in. */
   readonly strangers?: readonly Stranger[]
@@ -192,6 +196,8 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   /** Further checks of a simulated run, which see its scenario too. */
   readonly demands?: readonly Demand<Op, Value>[]
   readonly views: Views<Op, Value>
+  /** What a systematic search needs. Without it the lab cannot be explored. */
+  readonly exploring?: Exploring<Config>
   /** How the lab runs as OS processes. Without it the lab is only simulated. */
   readonly live?: LiveSupport<Config, Op>
 }
