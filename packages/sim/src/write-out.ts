@@ -36,7 +36,7 @@ export function writeOut<Config, Op, Value>(
 }
 
 /** What drawn faults can aim at. The final reader only reads after the heal. */
-function targetsIn<Config, Op, Value>(
+export function targetsIn<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   resolved: ResolvedScenario<Config, Op>,
 ): FaultTargets {
@@ -46,6 +46,7 @@ function targetsIn<Config, Op, Value>(
     clients: participants.flatMap((one) =>
       one.is === 'client' && one.operations.length > 0 && one.id !== finalReaderId ? [one.id] : [],
     ),
+    losableDisks: lab.losableDisks?.(resolved),
     roles: lab.roles,
     strangers: (lab.strangers ?? []).map(({ name }) => name),
   }
@@ -57,7 +58,7 @@ function withDefaults<Config, Op, Value>(
   scenario: Scenario<Config, Op>,
   draw: Draw,
 ): ResolvedScenario<Config, Op> {
-  const { faults, work, guide } = scenario
+  const { faults, work, guide, schedule } = scenario
   const isSwarmed = isProfile(faults) && faults.settings
   const drawn: GeneratedSettings<Config> = isSwarmed
     ? lab.settings((label) => draw(`settings/${label}`))
@@ -78,6 +79,7 @@ function withDefaults<Config, Op, Value>(
     ...(encodes ? { encodes } : {}),
     hand: scenario.hand ?? [],
     faults: isProfile(faults) ? [] : faults,
+    ...(schedule === undefined ? {} : { schedule }),
     forced: scenario.forced ?? {},
     healMs: scenario.healMs,
     quietMs: scenario.quietMs,

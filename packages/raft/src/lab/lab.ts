@@ -11,6 +11,7 @@ import { storeShapes } from '../store/shapes.ts'
 import { administer } from './administration.ts'
 import { consoleExamples, consoleVerbs, parseOperation } from './console.ts'
 import { experiments } from './experiments.ts'
+import { exploring } from './exploring/exploring.ts'
 import { flaws } from './flaws.ts'
 import { glyph } from './glyph.ts'
 import { RaftInvariants } from './invariants.ts'
@@ -62,7 +63,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     readsFrom: 'leader',
     voters: 0,
     spares: 0,
-    bootstraps: 'once',
+    bootstrapMode: 'once',
     foundedBy: 'all',
     limitsChange: false,
     attemptTimeoutMs: 150,
@@ -126,7 +127,8 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   role: (name, views) => (name === 'leader' ? leaderOf(views) : undefined),
   roles: ['leader'],
   invariants: (scenario) =>
-    new RaftInvariants(foundersOf(scenario), scenario.config.bootstraps === 'always'),
+    new RaftInvariants(foundersOf(scenario), scenario.config.bootstrapMode === 'always'),
+  exploring,
   strangers,
   effort: (_, message) =>
     message?.type === 'AppendEntries' ? 1 + (message as AppendEntries).entries.length : 1,
