@@ -29,8 +29,9 @@ async function grown(founders: number, voters: number) {
     onTestFinished(() => node.stop())
     return node
   }
-  const nodes = await Promise.all(all.map((_, at) => start(at, { bootstrapDelayMs: 0 })))
-  const { store } = nodes[0] ?? expect.unreachable()
+  const fresh = (at: number) => start(at, { bootstrapDelayMs: 0 })
+  const nodes = await Promise.all([fresh(0), ...all.slice(1).map((_, at) => fresh(at + 1))])
+  const [{ store }] = nodes
   for (const [id, address] of all.slice(founders)) {
     for (const step of [
       { type: 'add-learner', id, address },

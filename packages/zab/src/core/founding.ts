@@ -10,7 +10,8 @@
  * promised nothing that it still knows, and does not count. `Rules.remembers` and `Rules.mayFound`
  * decide this, and `Leading` brings such a server back.
  */
-import type { NodeId } from '@lockstep/process'
+import type { Milliseconds, NodeId } from '@lockstep/process'
+import type { ZabConfig, ZabOptions } from './config.ts'
 
 /** What the disk of a server remembers. */
 export interface Memory {
@@ -25,6 +26,16 @@ export interface Memory {
 /** The ensemble that a server belongs to; `null` before its first epoch. */
 export function ensembleOf({ currentEpoch, founding }: Memory): number | null {
   return currentEpoch === 0 ? null : founding
+}
+
+/** Whether a first leader must wait on for an observer, which may show that the ensemble exists. */
+export function awaitsObservers(
+  { observers = [], bootstrapDelayMs = 0, initLimitMs }: ZabConfig & ZabOptions,
+  heard: ReadonlyMap<NodeId, { readonly memory: Memory | undefined }>,
+  waitedMs: Milliseconds,
+): boolean {
+  const isMissing = (id: NodeId): boolean => heard.get(id)?.memory === undefined
+  return waitedMs < Math.min(bootstrapDelayMs, initLimitMs / 2) && observers.some(isMissing)
 }
 
 /** Why a leader does not bootstrap an ensemble after an observer has shown a history. */

@@ -5,7 +5,7 @@ import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
 import { Feed } from './feed.ts'
 import { beginAnew, type Follower, type FollowerView, viewOfFollower } from './follower.ts'
-import { ensembleOf, onlyObserverHas } from './founding.ts'
+import { awaitsObservers, ensembleOf, onlyObserverHas } from './founding.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import { Ordering } from './ordering.ts'
@@ -320,20 +320,13 @@ export class Leading {
     const founding = ensembleOf(this.#storage.memory)
     const isEnough =
       founding === null
-        ? this.#rules.mayFound(voters) && !this.#awaitsObservers
+        ? this.#rules.mayFound(voters) &&
+          !awaitsObservers(this.#config, this.#followers, this.#context.elapsed() - this.#movedAt)
         : heard.filter((one) => this.#rules.remembers(one, founding)).length >=
           majority(voters.length)
     if (!isEnough) return undefined
     this.#founding = founding ?? drawFounding(this.#context)
     return this.#proposeEpochAfter(heard.map(({ acceptedEpoch }) => acceptedEpoch))
-  }
-
-  /** Whether an observer may still come and show that the ensemble exists. */
-  get #awaitsObservers(): boolean {
-    const { observers = [], bootstrapDelayMs = 0, initLimitMs } = this.#config
-    const waitMs = Math.min(bootstrapDelayMs, initLimitMs / 2)
-    const isMissing = (id: NodeId): boolean => this.#followers.get(id)?.memory === undefined
-    return this.#context.elapsed() - this.#movedAt < waitMs && observers.some(isMissing)
   }
 
   /**
@@ -483,7 +476,9 @@ export class Leading {
     if (last.index <= this.#committed) return
     const follower = this.#followers.get(history.after(last.index - 1)[0]?.origin?.server ?? '')
     if (follower?.isVoter !== true) return
-    const others = this.#config.voters.filter((id) => id !== follower.id).map((id) => this.#ackedBy(id))
+    const others = this.#config.voters
+      .filter((id) => id !== follower.id)
+      .map((id) => this.#ackedBy(id))
     if (this.#rules.committedWithOneMore(others) >= last.index) follower.feed?.entrust(last)
   }
 
