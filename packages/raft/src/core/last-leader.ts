@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import { hasQuorum } from '@lockstep/process/replication'
-import { votersOf } from './configuration.ts'
+import { isJoint, isVoter } from './configuration.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import type { Leadership, Rules } from './rules.ts'
@@ -30,9 +30,9 @@ export class LastLeader {
   /** As the leader, this node committed an entry of its term, and plans no change of the members. */
   committed(): void {
     const { configuration } = this.#state.log
-    if (votersOf(configuration).length !== 2) return
-    const { isSettled, haveOthersQuorum } = this.#leadership
-    if (isSettled && !haveOthersQuorum) this.#persistent.setLastLeader(true)
+    // The leader leaves a joint configuration by itself, without a `release`.
+    if (configuration.voters.length !== 2 || isJoint(configuration)) return
+    if (this.#leadership.isSettled) this.#persistent.setLastLeader(isVoter(configuration, this.#id))
   }
 
   /**

@@ -2,6 +2,7 @@
  * What the README promises about disks, by the true state of a run and not by what its nodes know.
  *
  * - Safety holds however many disks are lost. Only the last log is spared, because the run would be over.
+ *   Unless the run `losesQuorum`, at most a minority of the nodes is without its disk at a time.
  * - Founders that may bootstrap again are safe as long as one of them keeps its log.
  * - Progress needs a majority of the voters that have caught up and kept their disks.
  * - A node with a wrong disk does no harm, unless the disks of another cluster are a quorum there.
@@ -11,17 +12,24 @@ import { hasQuorum, majority } from '@lockstep/process/replication'
 import type { GivenDisk } from '@lockstep/sim'
 import type { Raft } from '../core/raft.ts'
 import { noIndex } from '../core/term.ts'
+import type { RaftLabConfig } from './work.ts'
 
 /** The disks that the nodes of one run have lost or swapped. */
 export class DiskFaults {
   readonly #founders: readonly NodeId[]
   readonly #bootstrapsAgain: boolean
-  readonly #nodes = new Map<NodeId, Raft>()
+  readonly #losesQuorum: boolean
+  /** Each node as of its last step; `undefined` from the loss of its disk until its restart. */
+  readonly #nodes = new Map<NodeId, Raft | undefined>()
   readonly #lost = new Set<NodeId>()
   readonly #swapped = new Set<NodeId>()
 
-  constructor(founders: readonly NodeId[], bootstrapsAgain: boolean) {
-    this.#bootstrapsAgain = bootstrapsAgain
+  constructor(
+    founders: readonly NodeId[],
+    config: Pick<RaftLabConfig, 'bootstrapMode' | 'losesQuorum'>,
+  ) {
+    this.#bootstrapsAgain = config.bootstrapMode === 'always'
+    this.#losesQuorum = config.losesQuorum === true
     this.#founders = founders
   }
 
@@ -30,8 +38,9 @@ export class DiskFaults {
   }
 
   given(id: NodeId, disk: GivenDisk): void {
-    if (disk === 'empty') this.#lost.add(id)
-    else this.#swapped.add(id)
+    if (disk !== 'empty') return void this.#swapped.add(id)
+    this.#lost.add(id)
+    this.#nodes.set(id, undefined)
   }
 
   /** Whether the promise covers a drawn fault of a disk. */
@@ -39,7 +48,8 @@ export class DiskFaults {
     if (fault.do === 'lose-disk') return this.#mayLose(fault.node)
     if (fault.do !== 'swap-disk') return true
     const { node, from } = fault
-    if (from !== undefined) return this.#hasOwnLog(from)
+    // A copy of an empty disk names no owner. The node would use it, and later get an outdated disk back.
+    if (from !== undefined) return this.#keepsLog(from)
     const { length } = this.#founders
     const foreign = this.#founders.filter((id) => id === node || this.#swapped.has(id))
     // One of two voters can heal the other, and so needs no majority.
@@ -52,7 +62,7 @@ export class DiskFaults {
    */
   hasLostQuorum(hasCommitted: (raft: Raft) => boolean): boolean {
     if (![...this.#lost].some((id) => this.#isBlank(id))) return false
-    const withLogs = [...this.#nodes.values()].filter(({ log }) => log.last > noIndex)
+    const withLogs = [...this.#nodes.values()].filter(hasLog)
     if (withLogs.length === 0) return !this.#bootstrapsAgain
     const current = withLogs.filter(hasCommitted)
     if (current.length === 0) return true
@@ -60,19 +70,25 @@ export class DiskFaults {
   }
 
   #mayLose(node: NodeId): boolean {
-    const withLogs = [...this.#nodes].flatMap(([id, { log }]) => (log.last > noIndex ? [id] : []))
+    const blank = [...this.#lost].filter((id) => id !== node && this.#isBlank(id)).length + 1
+    if (!this.#losesQuorum && blank > Math.max(1, this.#nodes.size - majority(this.#nodes.size)))
+      return false
+    const withLogs = [...this.#nodes].flatMap(([id, raft]) => (hasLog(raft) ? [id] : []))
     if (!this.#bootstrapsAgain) return withLogs.some((id) => id !== node)
-    return withLogs.length === 0 || this.#founders.some((id) => id !== node && this.#hasOwnLog(id))
+    return withLogs.length === 0 || this.#founders.some((id) => id !== node && this.#keepsLog(id))
   }
 
-  /** A copy of an empty disk names no owner. With it, a node would later get an outdated disk back. */
-  #hasOwnLog(id: NodeId): boolean {
-    if (this.#lost.has(id) || this.#swapped.has(id)) return false
-    return (this.#nodes.get(id)?.log.durable ?? noIndex) > noIndex
+  #keepsLog(id: NodeId): boolean {
+    const raft = this.#nodes.get(id)
+    return raft !== undefined && raft.log.durable > noIndex && !this.#swapped.has(id)
   }
 
   #isBlank(id: NodeId): boolean {
     const isWaitingFounder = this.#founders.includes(id) && !this.#lost.has(id)
     return !isWaitingFounder && this.#nodes.get(id)?.hasCaughtUp !== true
   }
+}
+
+function hasLog(raft: Raft | undefined): raft is Raft {
+  return raft !== undefined && raft.log.last > noIndex
 }

@@ -90,8 +90,8 @@ export class RaftInvariants implements Invariants {
   readonly #diskFaults: DiskFaults
   #newestTerm: Term = noTerm
 
-  constructor(founders: readonly NodeId[] = [], bootstrapsAgain: boolean = false) {
-    this.#diskFaults = new DiskFaults(founders, bootstrapsAgain)
+  constructor(diskFaults: DiskFaults = new DiskFaults([], {})) {
+    this.#diskFaults = diskFaults
   }
 
   stepped(process: Process, id: NodeId, life: number): InvariantViolation | undefined {

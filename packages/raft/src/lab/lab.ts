@@ -10,6 +10,7 @@ import { storeMarks } from '../store/marks.ts'
 import { storeShapes } from '../store/shapes.ts'
 import { administer } from './administration.ts'
 import { consoleExamples, consoleVerbs, parseOperation } from './console.ts'
+import { DiskFaults } from './disk-faults.ts'
 import { experiments } from './experiments.ts'
 import { exploring } from './exploring/exploring.ts'
 import { flaws } from './flaws.ts'
@@ -82,7 +83,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
       thinkMs: 80,
       timeoutMs: 3500,
       keys: 2,
-      changes: 5,
+      changes: 8,
       changeShare: 0.9,
       smallShare: 0.35,
     },
@@ -126,8 +127,9 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   client: runClient,
   role: (name, views) => (name === 'leader' ? leaderOf(views) : undefined),
   roles: ['leader'],
+  losableDisks: ({ nodes, config }) => nodeIds(nodes + (config.spares ?? 0)),
   invariants: (scenario) =>
-    new RaftInvariants(foundersOf(scenario), scenario.config.bootstrapMode === 'always'),
+    new RaftInvariants(new DiskFaults(foundersOf(scenario), scenario.config)),
   exploring,
   strangers,
   effort: (_, message) =>

@@ -37,6 +37,7 @@ export const configSchema: v.GenericSchema = v.pipe(
       foundedBy: v.picklist(['all', 'majority']),
       bootstrapMode: v.picklist(['once', 'always']),
       spares: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8)),
+      losesQuorum: v.boolean(),
       limitsChange: v.boolean(),
       preVote: v.boolean(),
       checkQuorum: v.boolean(),

@@ -21,6 +21,7 @@ function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
     pipelineMax: __,
     voters: _voters,
     spares: _s,
+    losesQuorum: _q,
     bootstrapMode: _b,
     foundedBy: _f,
     limitsChange: _l,

@@ -59,6 +59,7 @@ export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
       watchBytesMax: draw('watched in parts') < 0.4 ? 1 : 10_000,
       ...(draw('read in parts') < 0.2 ? { answerBytesMax: 120 } : {}),
       limitsChange: draw('limits change') < 0.25,
+      losesQuorum: draw('loses quorum') < 0.1,
       ...members(draw, isChanging),
       ...(draw('compaction') < 0.5 ? compaction(draw) : {}),
     },

@@ -40,6 +40,8 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
   readonly spares?: number
   /** Whether a founder that lost its disk may bootstrap again, as it does in a program that says nothing. */
   readonly bootstrapMode?: 'once' | 'always'
+  /** Whether drawn faults may take the disks of a majority at a time. */
+  readonly losesQuorum?: boolean
   /** The votes that the very first leader needs. */
   readonly foundedBy: 'all' | 'majority'
   /** Whether each node draws its own limits whenever it starts. */

@@ -68,6 +68,21 @@ describe('of two voters', () => {
     expect(flawed.at('n2').marks).toContain('became leader')
   })
 
+  it.each(['simple', 'joint'] as const)(
+    'a leader that left by a %s change heals nobody',
+    (mode) => {
+      const cluster = pair()
+      cluster.cut(({ message }) => message.type === 'RequestVote')
+      expect(change(cluster, 'r1', { mode })).toMatchObject({ type: 'changed' })
+      expect(cluster.inspect('n2').role).toBe('leader')
+      cluster.heal()
+      cluster.wipe('n2')
+      cluster.restart('n1')
+      expect(serves(cluster, 'n1')).toBe(false)
+      expect(cluster.at('n1').marks.filter((mark) => mark === 'became leader')).toHaveLength(1)
+    },
+  )
+
   it('the leader sends no change before its disk has given up the right to heal', () => {
     const cluster = pair([], 3)
     change(cluster, 'l3')
