@@ -42,23 +42,28 @@ const noAdmission: DiskAdmission = { until: undefined }
 /** The disks of a leader's followers, as far as the leader knows. */
 export class FollowerDisks {
   readonly #new = new Set<NodeId>()
+  /** The end of the log when each follower was added. No earlier admission names a later entry. */
+  readonly #addedAt = new Map<NodeId, LogIndex>()
   readonly #blank = new Map<NodeId, BlankDisk>()
   /** The followers that refuse what they had acknowledged, since how many heartbeats. */
   readonly #denials = new Map<NodeId, number>()
   /** The followers whose refusal was counted since the last heartbeat. */
   readonly #counted = new Set<NodeId>()
 
-  /** Forgets everything: this node no longer leads, or a follower is added. */
-  forget(follower?: NodeId): void {
-    for (const notes of [this.#new, this.#blank, this.#denials, this.#counted]) {
-      if (follower === undefined) notes.clear()
-      else notes.delete(follower)
-    }
+  /** This node no longer leads. */
+  clear(): void {
+    for (const notes of this.#notes) notes.clear()
   }
 
-  /** This leader added a follower, so an empty disk is expected there. */
-  added(follower: NodeId): void {
-    this.#new.add(follower)
+  /** A node is a follower from now on. `last` ends the leader's log. A newcomer's disk may well be empty. */
+  add(follower: NodeId, last: LogIndex, isNew: boolean): void {
+    for (const notes of this.#notes) notes.delete(follower)
+    this.#addedAt.set(follower, last)
+    if (isNew) this.#new.add(follower)
+  }
+
+  get #notes(): readonly (Set<NodeId> | Map<NodeId, unknown>)[] {
+    return [this.#new, this.#addedAt, this.#blank, this.#denials, this.#counted]
   }
 
   /** A follower lost entries. If its disk is blank, it waits for `until`, which the leader appends now. */
@@ -74,8 +79,13 @@ export class FollowerDisks {
     return disk?.state === 'waiting' ? disk.until : undefined
   }
 
-  /** Whether a follower reported a blank disk, and has not caught up since. */
-  isCatchingUp(follower: NodeId): boolean {
+  /** Whether a follower with this match has the entry that its disk was admitted until, by whomever. */
+  hasCaughtUp(follower: NodeId, match: LogIndex): boolean {
+    const addedAt = this.#addedAt.get(follower) ?? noIndex
+    return match > noIndex && match >= addedAt && !this.#isCatchingUp(follower)
+  }
+
+  #isCatchingUp(follower: NodeId): boolean {
     return (this.#blank.get(follower)?.state ?? 'caught up') !== 'caught up'
   }
 
@@ -125,7 +135,7 @@ export class FollowerDisks {
   #isUnseen(follower: NodeId, match: LogIndex, result: Failure): boolean {
     const id = diskIn(result)
     if (id !== undefined) return id !== this.#blank.get(follower)?.id
-    if (match === noIndex) return !this.isCatchingUp(follower)
+    if (match === noIndex) return !this.#isCatchingUp(follower)
     return result.hintIndex === noIndex && result.rejected > match
   }
 }

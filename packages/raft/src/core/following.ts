@@ -75,6 +75,8 @@ export class Following {
   /** An admission counts only for the disk that it names. A leader of an older version names none. */
   #takeAdmission({ until, disk }: AppendEntries | InstallSnapshot): void {
     if (until === undefined || (disk !== undefined && disk !== this.#diskId)) return
+    // A late refusal can cause a second admission. It must not take the vote of a node that has caught up.
+    this.#diskId = undefined
     this.#persistent.admit(until)
   }
 

@@ -9,6 +9,7 @@ import type { Context, Milliseconds } from '@lockstep/process'
 import { drawFounding } from '@lockstep/process/replication'
 import type { Command } from './command.ts'
 import type { RaftOptions } from './config.ts'
+import { membersOf } from './configuration.ts'
 import type { ReplicaLimits } from './limits.ts'
 import type { RequestVote, Vote } from './messages.ts'
 import type { NodeState } from './node-state.ts'
@@ -58,6 +59,13 @@ export class Founding {
   get isFounder(): boolean {
     const { bootstrap, nodes } = this.#options
     return bootstrap !== false && nodes.includes(this.#context.id)
+  }
+
+  /** Whether the founders are the only members of this node's cluster. */
+  get hasFirstMembers(): boolean {
+    const members = membersOf(this.#state.log.configuration)
+    const { nodes } = this.#options
+    return members.length === nodes.length && members.every((id) => nodes.includes(id))
   }
 
   /** Whether this node has no log, and gives an existing cluster time to reach it before it bootstraps. */

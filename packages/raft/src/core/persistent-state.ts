@@ -23,10 +23,10 @@ export type WalEntry =
       readonly joins?: true
       /** This node led two voters under a committed configuration, and has voted for no other node since. */
       readonly wasLastLeader?: true
-      /** The leader of another cluster, which has this node as a member. This node must not serve. */
+      /** A node of another cluster, which has this node as a member. This node must not serve. */
       readonly rival?: NodeId
-      /** The cluster that an operator gave up, to recover from this disk. */
-      readonly former?: number
+      /** This node voted to bootstrap its cluster, which an operator did not restore or recover. */
+      readonly hasBootstrapped?: true
       /** The settings under which this node applies the entries of an older version. */
       readonly settings?: ReplicaLimits
     }
@@ -59,7 +59,7 @@ export class PersistentState {
   #joins = false
   #wasLastLeader = false
   #rival: NodeId | undefined
-  #former: number | undefined
+  #hasBootstrapped = false
   #settings: ReplicaLimits | undefined
   #end = 0
   /** The position of the last vote that is not on disk yet. */
@@ -108,14 +108,14 @@ export class PersistentState {
     return this.#unsyncedVote === undefined
   }
 
-  /** The leader of another cluster that has this node as a member. */
+  /** A node of another cluster that has this node as a member. */
   get rival(): NodeId | undefined {
     return this.#rival
   }
 
-  /** The cluster that was given up when this disk was recovered. */
-  get former(): number | undefined {
-    return this.#former
+  /** Whether this node voted to bootstrap its cluster, which an operator did not restore or recover. */
+  get hasBootstrapped(): boolean {
+    return this.#hasBootstrapped
   }
 
   /** Whether this node has a log, and lost no entry that it ever acknowledged. */
@@ -148,7 +148,7 @@ export class PersistentState {
         this.#joins = record.joins ?? false
         this.#wasLastLeader = record.wasLastLeader ?? false
         this.#rival = record.rival
-        this.#former = record.former
+        this.#hasBootstrapped = record.hasBootstrapped ?? false
         this.#settings = record.settings
       } else if (!isKnownEntry(record)) throw this.#newer()
       else if (record.index > this.#log.base) {
@@ -175,6 +175,7 @@ export class PersistentState {
     this.#term = term
     this.#votedFor = votedFor
     if (votedFor !== undefined && votedFor !== this.#context.id) this.#wasLastLeader = false
+    this.#hasBootstrapped ||= founding !== undefined
     if (founding !== undefined && !this.#foundings.includes(founding)) {
       this.#foundings = [...this.#foundings, founding].slice(-foundingsMax)
     }
@@ -185,6 +186,7 @@ export class PersistentState {
   join(): void {
     if (this.#joins) return
     this.#joins = true
+    this.#hasBootstrapped = false
     this.writeVote()
   }
 
@@ -194,15 +196,15 @@ export class PersistentState {
     this.writeVote()
   }
 
-  /** The leader of another cluster has this node as a member. */
+  /** A node of another cluster has this node as a member. */
   yieldTo(rival: NodeId): void {
     this.#rival = rival
     this.writeVote()
   }
 
   /** An operator gives a cluster up, and keeps this disk. The next vote writes that down. */
-  abandon(former: number | undefined): void {
-    this.#former = former
+  abandon(): void {
+    this.#hasBootstrapped = false
     this.#rival = undefined
     this.#wasLastLeader = false
     this.#until = noIndex
@@ -234,7 +236,7 @@ export class PersistentState {
       ...(this.#log.last < this.#until && { until: this.#until }),
       ...(this.#log.last === noIndex && this.#joins && { joins: true as const }),
       ...(this.#rival !== undefined && { rival: this.#rival }),
-      ...(this.#former !== undefined && { former: this.#former }),
+      ...(this.#hasBootstrapped && { hasBootstrapped: true as const }),
       ...(this.#settings !== undefined && { settings: this.#settings }),
     })
     return this.#unsyncedVote

@@ -62,7 +62,7 @@ export function refound(
     addresses: configuration.addresses.filter((one) => one.id === id),
     founding,
   }
-  persistent.abandon(configuration.founding)
+  persistent.abandon()
   persistent.adopt(term, id)
   persistent.append({
     type: 'entry',

@@ -63,8 +63,6 @@ export class Replication {
   readonly #state: NodeState & { readonly snapshot: Snapshot | undefined }
   readonly #disks = new FollowerDisks()
   #followers: readonly Progress[] = []
-  /** The first entry of this leader's term. */
-  #first: LogIndex = noIndex
   /** The entries that were sent last. Another follower at the same place gets the same object. */
   #sent: { readonly next: LogIndex; readonly last: LogIndex; readonly entries: readonly Entry[] } =
     {
@@ -111,7 +109,6 @@ export class Replication {
   /** This node leads from now on. */
   lead(ids: readonly NodeId[]): void {
     const { log, commit } = this.#state
-    this.#first = asIndex(log.last + 1)
     this.#uncommittedBytes = log.bytesBetween(commit, log.last)
     this.setFollowers(ids)
   }
@@ -129,8 +126,7 @@ export class Replication {
   }
 
   #add(id: NodeId, isNew: boolean): Progress {
-    this.#disks.forget(id)
-    if (isNew) this.#disks.added(id)
+    this.#disks.add(id, this.#state.log.last, isNew)
     this.#contact.awaits(id)
     return new Progress(id, asIndex(this.#state.log.last + 1), this.#limits)
   }
@@ -140,15 +136,15 @@ export class Replication {
     return this.#disks.awaitedBy(id) !== undefined
   }
 
-  /** Whether a follower's vote is known to count. An earlier leader's `until` comes before this term. */
+  /** Whether a follower's vote is known to count. */
   hasCaughtUp(id: NodeId): boolean {
-    return this.matchOf(id) >= this.#first && !this.#disks.isCatchingUp(id)
+    return this.#disks.hasCaughtUp(id, this.matchOf(id))
   }
 
   /** This node no longer leads. */
   close(): void {
     this.#followers = []
-    this.#disks.forget()
+    this.#disks.clear()
     this.#sent = { next: noIndex, last: noIndex, entries: none }
     this.#hasNews = false
     if (this.#isTimed) this.#context.clearTimer(commitTimer)

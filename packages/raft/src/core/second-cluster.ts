@@ -3,7 +3,7 @@
  *
  * A founder that lost its disk cannot tell its restart from its very first start. If it may bootstrap, and
  * its old cluster does not reach it in time, it creates an empty cluster beside the real one. It finds that
- * out when the old leader, who is no member of the new cluster, sends it the log.
+ * out when an old node, which is no member of the new cluster, sends it the log or asks for its vote.
  */
 import { type NodeId, Refusal } from '@lockstep/process'
 import { isMember } from './configuration.ts'
@@ -12,10 +12,11 @@ import type { Marking } from './marks.ts'
 import type { PeerMessage } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
+import { noIndex } from './term.ts'
 
 type Out = { readonly id: NodeId } & Marking
 
-/** Watches for a leader of another cluster that counts this node as its member. */
+/** Watches for a node of another cluster that counts this node as its member. */
 export class SecondCluster {
   readonly #context: Out
   readonly #persistent: PersistentState
@@ -31,15 +32,27 @@ export class SecondCluster {
 
   /** Looks at a message of a peer. What it finds is written down, so that a restart serves nothing. */
   heard(from: NodeId, message: PeerMessage): void {
-    if (message.type !== 'AppendEntries' && message.type !== 'InstallSnapshot') return
-    const { founding } = message.type === 'AppendEntries' ? message : message.configuration
     const { id: own, isFounder } = this.#founding
-    const { rival, former } = this.#persistent
-    if (!isFounder || own === undefined || rival !== undefined) return
-    if (founding === undefined || founding === own || founding === former) return
+    const { rival, hasBootstrapped } = this.#persistent
+    if (!isFounder || !hasBootstrapped || own === undefined || rival !== undefined) return
+    const founding = this.#claimOf(message)
+    if (founding === undefined || founding === own) return
     if (isMember(this.#state.log.configuration, from)) return
     this.#context.mark('met another cluster', { from, founding, own })
     this.#persistent.yieldTo(from)
+  }
+
+  /**
+   * The cluster that counts this node as a member, by a message. A lone candidate may only have a wrong
+   * disk, so it is not believed once this cluster has changed its members.
+   */
+  #claimOf(message: PeerMessage): number | undefined {
+    if (message.type === 'AppendEntries') return message.founding
+    if (message.type === 'InstallSnapshot') return message.configuration.founding
+    if (message.type !== 'RequestVote' && message.type !== 'RequestPreVote') return undefined
+    return message.lastIndex > noIndex && this.#founding.hasFirstMembers
+      ? message.founding
+      : undefined
   }
 
   /** @throws {Refusal} once the disk says that another cluster claims this node. */
@@ -49,7 +62,7 @@ export class SecondCluster {
     const { id } = this.#context
     throw new Refusal(
       'second-cluster',
-      `${rival} leads another cluster that has ${id} as a member, so ${id} has probably lost its disk and bootstrapped a second cluster: move the directory of ${id} away, which holds the writes that it accepted since, and start ${id} empty without bootstrapping`,
+      `${rival} belongs to another cluster that has ${id} as a member, so ${id} has probably lost its disk and bootstrapped a second cluster: move the directory of ${id} away, which holds the writes that it accepted since, and start ${id} empty without bootstrapping`,
     )
   }
 }

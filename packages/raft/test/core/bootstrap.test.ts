@@ -71,6 +71,14 @@ describe('a founder that has bootstrapped a second cluster', () => {
     expect(() => cluster.restart('n1')).toThrow(refusal)
   })
 
+  it('ends when an old voter asks for its vote, which cannot be elected without it', () => {
+    const cluster = withWipedFounder()
+    cluster.campaign('n1')
+    cluster.isolate('n2')
+    cluster.pass(1000)
+    expect(() => cluster.campaign('n3')).toThrow(refusal)
+  })
+
   it('does not end the nodes of the real cluster by adding them', () => {
     const cluster = withWipedFounder()
     cluster.campaign('n1')

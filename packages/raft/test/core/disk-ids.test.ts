@@ -43,6 +43,15 @@ describe('an admission', () => {
     expect(taken).toEqual([true, false])
   })
 
+  it('is taken once, so a late refusal does not cost a node its vote', () => {
+    const cluster = healthy()
+    cluster.wipe('n2')
+    const [{ message }] = admissionsOf(cluster)
+    cluster.beat('n1')
+    cluster.at('n2').receive('n1', { ...message, until: 9 } as never)
+    expect(cluster.at('n2').raft.hasCaughtUp).toBe(true)
+  })
+
   it('of a later disk needs a later commit', () => {
     const cluster = healthy()
     const untils = [1, 2].map(() => {

@@ -17,6 +17,15 @@ describe('a change whose quorum needs a newcomer', () => {
     expect(cluster.replies.at(-1)?.result.type).toBe('changed')
   })
 
+  it('waits for a former learner that got only a part of the log', () => {
+    const cluster = clusterOf(1, 2, { ...options, config: { ...config, batchEntriesMax: 1 } })
+    cluster.cut(({ message }) => 'entries' in message && message.entries[0]?.index === 2)
+    for (const words of ['l2', 'r2']) change(cluster, words)
+    change(cluster, 'v2', { force: true })
+    for (let beat = 0; beat < 3; beat++) cluster.beat('n1')
+    expect(cluster.inspect('n1')).toMatchObject({ voters: ['n1'], followers: [{ match: 1 }] })
+  })
+
   it('dials the newcomer meanwhile', () => {
     const { node, raft } = clusterOf(1, 1, options).at('n1')
     raft.change({ steps: [{ type: 'add-voter', id: 'n2', address: 'db2:1' }], force: true })
