@@ -86,3 +86,15 @@ test('a supervisor does not let its wiped founder bootstrap again', async () => 
   const { stdout } = await lockstep(['cluster', 'raft', '--nodes=1', '--dir', directory], { input })
   expect(stdout).toMatch(/put x = 1[^]*waits for its cluster/)
 })
+
+test('a supervisor does not restart a node that has refused to go on', async () => {
+  const lab = join(import.meta.dirname, 'refusing-lab.ts')
+  const cluster = start(['cluster', lab, '--nodes=1', '--restart', '--dir', await scratch()])
+  const ask = (): string => {
+    cluster.child.stdin?.write('request\n')
+    return cluster.log()
+  }
+  await expect.poll(ask, patiently).toMatch(/exit code 78\): it belongs elsewhere\nn1 stays down/)
+  cluster.child.kill('SIGTERM')
+  expect((await cluster.finished).stderr).not.toContain('is back')
+})

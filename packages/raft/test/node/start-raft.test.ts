@@ -112,6 +112,12 @@ describe('nodes that one call starts', () => {
     }
   })
 
+  it('bootstrap no cluster during their delay', async () => {
+    const config = { electionTimeoutMinMs: 10, electionTimeoutMaxMs: 20, heartbeatMs: 5 }
+    const node = await (await site(1)).start('n1', { config, bootstrapDelayMs: 600_000 })
+    await expect(node.ready({ timeoutMs: 150 })).rejects.toThrow('its disk is empty')
+  })
+
   it('give the events of a namespace, and throw when they are compacted', async () => {
     const { store } = await (await site(1)).start('n1')
     const app = store.namespace('app/')
