@@ -156,7 +156,9 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     const { nodes, attemptTimeoutMs = 500, backoffMs = 20, signal } = options
     const complete = completeFormat(format)
     this.#timeoutMs = options.timeoutMs ?? 5000
-    this.nodes = new KnownNodes(nodes, port, this.#timeoutMs, () => this.members())
+    // A read must be able to find new members before its timeout, even right after the last search.
+    const doubtEveryMs = Math.min(this.#timeoutMs, 5000) / 4
+    this.nodes = new KnownNodes(nodes, port, doubtEveryMs, () => this.members())
     this.obstacles = new Obstacles(port, this.nodes, signal)
     const asking: Asking = {
       attemptTimeoutMs,

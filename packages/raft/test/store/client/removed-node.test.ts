@@ -6,9 +6,14 @@ it.each(['not-leader', 'overloaded'])(
   'a read finds the new members when the only node that it knows keeps answering %s',
   async (refusal) => {
     let now = 0
-    const configuration = { voters: ['n2'], outgoing: [], learners: [], addresses: [] }
+    let searches = 0
     const resultOf = (node: string, { type }: Message) => {
-      if (type === 'Members') return { type: 'members', configuration, committed: true }
+      if (type === 'Members') {
+        // The first search comes just before n1 is removed.
+        const voters = [searches++ === 0 ? 'n1' : 'n2']
+        const configuration = { voters, outgoing: [], learners: [], addresses: [] }
+        return { type: 'members', configuration, committed: true }
+      }
       if (node === 'n1') return { type: refusal, ...(refusal === 'not-leader' && { leader: null }) }
       return { type: 'applied', value: { type: 'value', value: 'new' } }
     }
