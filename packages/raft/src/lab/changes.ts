@@ -43,7 +43,8 @@ export function drawChanges(
   const { changes, changeShare, setShare, voters, clients, thinkMs } = work
   if (draw('changes') >= changeShare) return []
   let expected = ids.slice(0, voters)
-  const pauseMs = thinkMs * 6 * (draw('spread') < 0.5 ? 1 : 3)
+  // A few changes either follow each other closely, or are spread over the whole run.
+  const pauseMs = thinkMs * 6 * (draw('spread') < 0.5 ? 1 : Math.max(1, 24 / changes))
   let learner: NodeId | undefined
   let at = 0
   return Array.from({ length: changes }, (): ScriptedOperation<ChangeOp> => {

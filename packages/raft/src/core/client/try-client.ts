@@ -157,7 +157,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     const complete = completeFormat(format)
     this.#timeoutMs = options.timeoutMs ?? 5000
     // A read must be able to find new members before its timeout, even right after the last search.
-    const doubtEveryMs = Math.min(this.#timeoutMs, 5000) / 4
+    const doubtEveryMs = Math.min(this.#timeoutMs, 5000) / 2
     this.nodes = new KnownNodes(nodes, port, doubtEveryMs, () => this.members())
     this.obstacles = new Obstacles(port, this.nodes, signal)
     const asking: Asking = {
