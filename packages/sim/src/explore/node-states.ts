@@ -41,6 +41,8 @@ export interface NodeState {
   /** By the number of the input, twice: with a disk that works, and with one that stalls. */
   next: Map<number, NodeState> | undefined
   interned: InternedState | undefined
+  /** The first state of the cluster that had a round end in this one. */
+  reachedFrom: number
 }
 
 /** A state in which a round has ended. Equal ones are the same object. */
@@ -284,7 +286,7 @@ export class NodeStates {
 
 function stateAfter(from: NodeState | Origin, input: Input): NodeState {
   const look = 'input' in from ? from.look : undefined
-  const unknown = { thrown: undefined, next: undefined, interned: undefined }
+  const unknown = { thrown: undefined, next: undefined, interned: undefined, reachedFrom: Infinity }
   return { from, input, syncs: 0, sends: none, sightings: none, look, is: 'up', ...unknown }
 }
 

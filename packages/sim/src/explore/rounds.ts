@@ -31,6 +31,8 @@ export class Rounds {
   /** How much of each bound is used, in the order of `counted`. */
   readonly used: Uint8Array
   readonly counted: readonly string[]
+  /** The number of the cluster's state after which the rounds are tried. */
+  from = -1
   /** The round so far. */
   readonly moves: Move[] = []
   readonly #servers: readonly NodeStates[]
@@ -162,7 +164,8 @@ export class Rounds {
     const from = states[input.place] as NodeState
     const queued = queue.length
     const past = this.#judged(before, to)
-    states[input.place] = to.interned?.state ?? to
+    // Only what was interned before counts, so the rounds after a state are the same when they are repeated.
+    states[input.place] = (to.reachedFrom < this.from && to.interned?.state) || to
     for (const sent of to.sends) queue.push(sent)
     if (typeof past === 'number' ? this.#talk(head, past) : this.#onEnd(past)) return true
     while (queue.length > queued) queue.pop()

@@ -132,6 +132,7 @@ export class Search {
 
   #roundsAfter(state: number, onEnd: OnEnd): void {
     const rounds = this.#rounds
+    rounds.from = state
     if (state < 0) return rounds.first(onEnd)
     const row = this.states.row(state)
     for (const [place, { interned }] of this.#servers.entries()) {
@@ -147,6 +148,7 @@ export class Search {
     for (let place = 0; place < servers.length; place++) {
       const state = this.#rounds.states[place] as NodeState
       row[place] = (servers[place] as NodeStates).intern(state).number
+      state.reachedFrom = Math.min(state.reachedFrom, this.#rounds.from)
     }
     row[servers.length] = past
     return row
