@@ -2,7 +2,7 @@
 import type { Process } from '@lockstep/process'
 import { majority } from '@lockstep/process/replication'
 import type { Exploring, InvariantViolation, Observation, PossibleRequest } from '@lockstep/sim'
-import { decideTimer, voteTimer } from '../core/election.ts'
+import { voteTimer } from '../core/election.ts'
 import type { Place } from '../core/history.ts'
 import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
 import type { LabServer, Submit } from './lab-server.ts'
@@ -14,13 +14,15 @@ export interface ZabLook {
   readonly incarnation: number
   readonly voters: readonly string[]
   readonly acceptedEpoch: number
-  readonly round: number
+  readonly elections: number
   /** The epoch that it leads as an established leader, or 0. */
   readonly leads: number
   readonly isServing: boolean
   /** The history is the transactions `zxids`, after the first `compacted` ones. */
   readonly compacted: number
   readonly zxids: readonly Zxid[]
+  /** The index up to which its disk has the history. */
+  readonly durable: number
   readonly applied: Place
   /** The state of the machine, as text. */
   readonly state: string
@@ -30,17 +32,18 @@ type Seen = Observation<ZabLook>
 type Past = Map<string, unknown>
 
 function look(process: Process): ZabLook {
-  const { zab, replica, incarnation } = process as LabServer
-  const { history, acceptedEpoch } = zab.storage
+  const { zab, replica, incarnation, elections } = process as LabServer
+  const { history, acceptedEpoch, durable } = zab.storage
   return {
     incarnation,
     voters: zab.election.voters,
     acceptedEpoch,
-    round: zab.election.round,
+    elections: Math.max(elections, zab.election.round),
     leads: zab.leading?.phase === 'broadcast' ? zab.leading.epoch : 0,
     isServing: zab.isServing,
     compacted: history.base.index,
     zxids: history.after(history.base.index).map(({ zxid }) => zxid),
+    durable,
     applied: replica.applied,
     state: JSON.stringify(replica.state.parts),
   }
@@ -48,15 +51,17 @@ function look(process: Process): ZabLook {
 
 function judge(seen: Seen, past: Past): InvariantViolation | undefined {
   if (!isPromised(seen, past)) return undefined
-  return leadership(seen, past) ?? delivery(seen, past)
+  return leadership(seen, past) ?? delivery(seen, past) ?? durability(seen, past)
 }
 
 /** Nothing is promised once half of the voters are without their disks at the same time. */
 function isPromised({ node, look: now, before }: Seen, past: Past): boolean {
   if (past.has('beyond')) return false
   const key = `has its disk ${node}`
-  if (before === undefined && now.incarnation === 1) past.set(key, !past.has(key))
-  else if (now.isServing) past.set(key, true)
+  if (before === undefined && now.incarnation === 1) {
+    if (past.has(key)) past.set(`lost a disk ${node}`, true)
+    past.set(key, !past.has(key))
+  } else if (now.isServing) past.set(key, true)
   const keeping = now.voters.filter((id) => past.get(`has its disk ${id}`) !== false)
   if (keeping.length < majority(now.voters.length)) past.set('beyond', true)
   return !past.has('beyond')
@@ -128,20 +133,42 @@ function deliver(node: string, own: Zxid, index: number, past: Past): InvariantV
   return { invariant: 'integrity', ...english.stated(fact) }
 }
 
+/** What the disk of a server has of the history. */
+type Stored = Pick<ZabLook, 'compacted' | 'zxids'>
+
+/**
+ * A transaction is on the disks of a majority when it is delivered (step l.3.2). Clients notice a breach only
+ * after further crashes, which would take the search four more rounds. A lost disk may have had it.
+ */
+function durability({ node, look: now, before }: Seen, past: Past): InvariantViolation | undefined {
+  const { compacted, durable, voters, applied } = now
+  const own: Stored = { compacted, zxids: now.zxids.slice(0, Math.max(0, durable - compacted)) }
+  past.set(`disk ${node}`, own)
+  if (before === undefined || applied.index <= before.applied.index) return undefined
+  const holders = voters.filter((id) => {
+    const disk = past.get(`disk ${id}`) as Stored | undefined
+    if (past.has(`lost a disk ${id}`) || applied.index <= (disk?.compacted ?? 0)) return true
+    return disk?.zxids.some((zxid) => isSameZxid(zxid, applied.zxid))
+  })
+  if (holders.length >= majority(voters.length)) return undefined
+  const fact = { say: 'not-durable', node, zxid: zxidText(applied.zxid) }
+  return { invariant: 'durability', ...english.stated(fact) }
+}
+
 /** Each write has a key of its own, so a state shows every write that went into it. */
 function requests(process: Process): readonly PossibleRequest[] {
   const { zab } = process as LabServer
-  if (!zab.isOpen || (zab.leading === undefined && false)) return []
+  if (!zab.isOpen) return []
   const key = `x${zab.storage.currentEpoch}.${zab.storage.history.last.index}`
   const message: Submit = { type: 'Submit', op: { type: 'put', key, value: '1' } }
-  return [{ name: 'write', message, counts: 'writes' }]
+  return [{ name: 'write', message, counts: zab.leading === undefined ? 'forwards' : 'writes' }]
 }
 
 /** After one tick that takes so long, a server gives up its leader or its followers. */
 const silenceMs = 1001
 
 export const exploring: Exploring<ZabLabConfig, ZabLook> = {
-  bounds: { epochs: 2, elections: 2, writes: 1, timeouts: 0, crashes: 1, hangUps: 1 },
+  bounds: { epochs: 2, elections: 2, writes: 1, forwards: 0, timeouts: 0, crashes: 1, hangUps: 1 },
   // A vote is repeated at a fixed interval, so that the repetition leaves no trace.
   config: { initLimitMs: silenceMs - 1, voteMs: 100, voteMaxMs: 100 },
   look,
@@ -149,9 +176,9 @@ export const exploring: Exploring<ZabLabConfig, ZabLook> = {
   requests,
   timer: (name) => {
     if (name === 'tick') return { counts: 'timeouts', passesMs: silenceMs }
-    return name === voteTimer ? { counts: 'timeouts' } : name === decideTimer ? {} : {}
+    return name === voteTimer ? { counts: 'timeouts' } : {}
   },
-  levels: ({ acceptedEpoch, round }) => ({ epochs: acceptedEpoch, elections: round }),
+  levels: ({ acceptedEpoch, elections }) => ({ epochs: acceptedEpoch, elections }),
   marks: ['became leader', 'became up to date'],
   leavesOut: ['reads, and the connections of clients', 'packets that a channel sends again'],
 }

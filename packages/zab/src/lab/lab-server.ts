@@ -19,6 +19,8 @@ export type ShownMachine = StateMachine & { view?(): unknown }
 export class LabServer extends ZabNode {
   readonly incarnation: number
   readonly #machine: ShownMachine
+  #isLooking = false
+  #elections = 0
 
   constructor(
     context: NodeContext,
@@ -29,6 +31,18 @@ export class LabServer extends ZabNode {
     super(context, config, rules, machine)
     this.incarnation = context.incarnation
     this.#machine = machine
+  }
+
+  /** How often this incarnation has looked for a leader. Its round does not tell, because it can go back. */
+  get elections(): number {
+    return this.#elections
+  }
+
+  override flush(): void {
+    super.flush()
+    const isLooking = this.zab.standing === 'looking'
+    if (isLooking && !this.#isLooking) this.#elections++
+    this.#isLooking = isLooking
   }
 
   override receive(from: NodeId, message: Message): void {

@@ -65,6 +65,7 @@ export const sentences: Sentences = {
   'two-leaders': '{@nodes} both led epoch {epoch}',
   'went-back': '{@node} had delivered {before} transactions, and went back to {applied}',
   'out-of-order': '{@node} delivered transaction {zxid} after {previous}',
+  'not-durable': '{@node} delivered {zxid}, which no majority has on disk',
   'no-leader': '{@node} delivered {zxid}, but epoch {epoch} had no leader',
   'other-state': '{@node} has another state after {index} transactions than others had',
   'other-txn': '{@node} delivered {zxid} as number {index}, and others delivered {first}',

@@ -122,6 +122,7 @@ const judges: Phrases = [
   ['client order', '客户端顺序'],
   ['primary integrity', '主进程完整性'],
   ['one leader for each epoch', '每个 epoch 只有一个 Leader'],
+  ['durability', '持久性'],
   ['integrity', '完整性'],
   ['local primary order', '局部主序'],
   ['global primary order', '全局主序'],

@@ -62,6 +62,7 @@ export const sentences: Sentences = {
   'two-leaders': '{@nodes} 都担任过 epoch {epoch} 的 Leader',
   'went-back': '{@node} 已交付 {before} 个事务，却退回到 {applied} 个',
   'out-of-order': '{@node} 在 {previous} 之后交付了事务 {zxid}',
+  'not-durable': '{@node} 交付了 {zxid}，但它还没有写入多数节点的磁盘',
   'no-leader': '{@node} 交付了 {zxid}，但 epoch {epoch} 没有 Leader',
   'other-state': '应用 {index} 个事务之后，{@node} 的状态与其他节点不同',
   'other-txn': '{@node} 交付的第 {index} 个事务是 {zxid}，其他节点交付的却是 {first}',
