@@ -67,7 +67,7 @@ export async function explore<Config, Op, Value>(
     turn: platformTurn(),
     fingerprints: (data) => insight && new Fingerprints(insight, data),
   })
-  const limit = await limitOf(search, options)
+  const limit = await limitOf(search, options).finally(() => insight?.close())
   const { finding, common } = search
   const report = {
     ...progressOf(search),

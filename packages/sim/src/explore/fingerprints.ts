@@ -1,15 +1,15 @@
 /**
- * Fingerprints of the objects of a node: 128 bits over every field, private ones too, and over which objects
- * are the same one. Data that was sent or stored counts by its value.
+ * Fingerprints of the objects of a node: 128 bits over every field, private ones too, over the variables of
+ * closures, and over which objects are the same one. Data that was sent or stored counts by its value.
  *
  * Two different states with one fingerprint would make a search skip states, and that looks like a pass. So
- * whatever cannot be seen, such as the variables of a closure or a suspended `async` function, gives no
+ * whatever cannot be seen, such as a weak map or a suspended `async` function, gives no
  * fingerprint at all. The search then tells that state from all others by the inputs that led to it.
  */
 import { brokenParts } from '../kit/broken-context.ts'
-import { classSourcesOf, sourceOf, usesOnlyThis } from './closures.ts'
 import type { PlainData } from './plain-data.ts'
 import type { Introspection } from './platform.ts'
+import { capturesThis, classSourcesOf, sourceOf, usesOnlyThis } from './source-texts.ts'
 
 /** What is known of the objects of one prototype. */
 interface Kind {
@@ -18,7 +18,7 @@ interface Kind {
   readonly sources: readonly string[] | undefined
 }
 
-/** A function or a prototype. It is a constant once two incarnations have had it. */
+/** A function, a prototype or a captured object. It is a constant once two incarnations have had it. */
 interface Code {
   readonly number: number
   readonly firstOwner: number
@@ -38,7 +38,12 @@ const tags = {
   arrow: 10,
   numbers: 11,
   broken: 12,
+  accessor: 13,
+  closure: 14,
 }
+
+/** Each closure takes a tenth of a millisecond to read. */
+const closuresMax = 200
 
 const plain: Kind = { privateKeys: [], sources: [] }
 
@@ -50,12 +55,13 @@ export class Fingerprints {
   readonly #atoms = new Map<unknown, number>()
   readonly #kinds = new WeakMap<object, Kind>()
   readonly #codes = new WeakMap<object, Code>()
-  readonly #usesOnlyThis = new Map<string, boolean>()
+  readonly #sources = new Map<string, { usesOnlyThis: boolean; capturesThis: boolean }>()
   #seen = new Map<object, number>()
   /** The kinds of the objects that lead to the one that is being read. */
   readonly #path: Kind[] = []
   #lastCode = 0
   #owner = 0
+  #closures = 0
   readonly #lanes = new Int32Array(4)
 
   constructor(introspection: Introspection, data: PlainData) {
@@ -72,6 +78,7 @@ export class Fingerprints {
     lanes.set([0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344])
     this.hidden = undefined
     this.#owner = owner
+    this.#closures = 0
     this.#seen = new Map([[context, 0]])
     this.#value(state)
     if (this.hidden !== undefined) return undefined
@@ -173,26 +180,49 @@ export class Fingerprints {
       const field = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor
       this.#atom(tags.atom, key)
       if ('value' in field) this.#value(field.value)
-      else this.hidden ??= `the accessor ${String(key)}`
+      else this.#items(tags.accessor, Object.values(field))
     }
     for (const key of privateKeys) this.#value((object as Readonly<Record<symbol, unknown>>)[key])
   }
 
   #function(code: object): void {
+    const place = this.#seen.get(code)
+    if (place !== undefined) return this.#add(tags.seen, place)
     if (this.#isConstant(code)) return
+    this.#seen.set(code, this.#seen.size)
     const source = sourceOf(code)
-    let isPlain = this.#usesOnlyThis.get(source)
-    if (isPlain === undefined) {
-      isPlain = usesOnlyThis(source)
-      this.#usesOnlyThis.set(source, isPlain)
+    let read = this.#sources.get(source)
+    if (read === undefined) {
+      read = { usesOnlyThis: usesOnlyThis(source), capturesThis: capturesThis(source) }
+      this.#sources.set(source, read)
     }
-    // Its `this` is the object on the path in whose class it is written, and that object is being read.
+    // Nothing shows the `this` of an arrow. It is the object on the path in whose class the arrow is written.
     const isOf = ({ sources = [] }: Kind): boolean => sources.some((one) => one.includes(source))
-    if (isPlain && this.#path.some(isOf)) this.#atom(tags.arrow, source)
-    else this.hidden ??= `the closure ${source.replaceAll(/\s+/g, ' ').slice(0, 60)}`
+    if (!read.capturesThis || this.#path.some(isOf)) {
+      for (const value of Object.values(code)) this.#value(value)
+      if (read.usesOnlyThis) return this.#atom(tags.arrow, source)
+      if (this.#closure(code)) return
+    }
+    this.hidden ??= `the function ${source.replaceAll(/\s+/g, ' ').slice(0, 60)}`
   }
 
-  /** Adds code that incarnations share, and says whether it is such. No volatile state can be in it. */
+  /** Adds the variables of a closure, and says whether they can be seen. */
+  #closure(code: object): boolean {
+    if (++this.#closures > closuresMax) return false
+    const captured = this.#introspection.capturedBy(code)
+    if (captured === undefined) return false
+    this.#atom(tags.closure, captured.place)
+    this.#add(tags.array, captured.values.length)
+    // Some loaders run a module as a function. Then each closure captures all imports, which are constants.
+    for (const value of captured.values) {
+      const isObject = typeof value === 'object' && value !== null
+      const isData = !isObject || this.#data.frozenNumberOf(value) !== undefined
+      if (isData || !this.#isConstant(value)) this.#value(value)
+    }
+    return true
+  }
+
+  /** Adds what incarnations share, and says whether this is such. No volatile state can be in it. */
   #isConstant(object: object): boolean {
     let code = this.#codes.get(object)
     if (code === undefined) {

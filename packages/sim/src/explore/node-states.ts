@@ -249,8 +249,9 @@ export class NodeStates {
     }
     const fingerprint = fingerprints.of(node.state, this.#live?.number ?? 0, node)
     const reason = fingerprints.hidden
-    if (reason === undefined || hidden.has(reason) || hidden.size >= hiddenMax) return fingerprint
-    // Code that is met for the first time may be shared. A second incarnation shows that.
+    const isNews = reason !== undefined && !hidden.has(reason) && hidden.size < hiddenMax
+    if (this.interned.length > 0 && !isNews) return fingerprint
+    // What is met for the first time may be a constant. A second incarnation shows that.
     this.#live = undefined
     const twin = yield* this.#nodeIn(state)
     const second = fingerprints.of(twin.state, this.#common.counts.incarnations, twin)

@@ -1,6 +1,9 @@
 /** What a search uses of Node. Elsewhere it sees no private fields, and keeps to no limit of memory. */
+import { type Captured, ClosureReader, type InspectorSession } from './closure-reader.ts'
 
 interface NodeProcess {
+  readonly features: { readonly inspector: boolean }
+  getBuiltinModule(name: 'node:inspector'): { readonly Session: new () => InspectorSession }
   memoryUsage: { rss(): number }
   getBuiltinModule(name: 'node:util'): { readonly types: { isProxy(value: unknown): boolean } }
   getBuiltinModule(name: 'node:v8'): {
@@ -30,6 +33,9 @@ export interface Introspection {
   /** The keys under which an object holds its private fields, those of its base classes too. */
   privateKeys(object: object): readonly symbol[]
   isProxy(value: object): boolean
+  /** `undefined` if the function cannot be seen. */
+  capturedBy(code: object): Captured | undefined
+  close(): void
 }
 
 /** The values of V8's filter `PRIVATE_NAMES_ONLY`, in newer and in older versions. */
@@ -71,9 +77,16 @@ export function introspection(): Introspection | undefined {
   })
   if (filter === undefined) return undefined
   const { types } = process.getBuiltinModule('node:util')
+  let reader: ClosureReader | undefined
   return {
     privateKeys: (object) => keysOf(process, object, filter),
     isProxy: (value) => types.isProxy(value),
+    capturedBy(code) {
+      if (!process.features.inspector) return undefined
+      reader ??= new ClosureReader(new (process.getBuiltinModule('node:inspector').Session)())
+      return reader.read(code)
+    },
+    close: () => reader?.close(),
   }
 }
 

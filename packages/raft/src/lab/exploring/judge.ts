@@ -158,7 +158,9 @@ function reads({ node, request, replies }: Seen, past: Past): Found {
     if (result.value.type !== 'value') continue
     const least = (past.get(`read ${node}`) as number | undefined) ?? 0
     if (Number(result.value.value) < least) {
-      return broken('linearizability', { say: 'read-missed-put', node, value: least })
+      const value = result.value.value ?? 'nothing'
+      const text = `Not linearizable: key x: get by c0 returned ${value} after put ${least} by c0`
+      return { invariant: 'linearizability', text }
     }
     past.delete(`read ${node}`)
   }

@@ -220,7 +220,6 @@ const verdicts: Sentences = {
   'state-differs': '{@node} has another state after entry {index} than others had',
   'leader-incomplete':
     '{@node} led term {term} without entry {index}, which was committed in term {since}',
-  'read-missed-put': '{@node} read an older value, although put x {value} had been acknowledged',
   'watches-complete':
     'Watches are complete: {answers} {answers?answer|answers} with {revisions} {revisions?revision|revisions}',
   'watch-disordered': 'Watches: a watcher saw revisions out of order',

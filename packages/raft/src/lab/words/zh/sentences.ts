@@ -203,7 +203,6 @@ const verdicts: Sentences = {
   'state-differs': '{@node} 在应用条目 {index} 之后的状态与其他节点不同',
   'leader-incomplete':
     '{@node} 成为任期 {term} 的领导者，却缺少在任期 {since} 已提交的条目 {index}',
-  'read-missed-put': 'put x {value} 已经得到确认，{@node} 却读到了更旧的值',
   'watches-complete': '监听完整：{answers} 次应答，包含 {revisions} 个版本',
   'watch-disordered': '监听：有监听者看到的版本顺序不对',
   'watchers-differ': '监听：两个监听者看到的版本 {revision} 不一样',

@@ -26,6 +26,11 @@ export function usesOnlyThis(source: string): boolean {
   return namesIn(body).every((name) => keywords.has(name) || parameters.includes(name))
 }
 
+/** Whether a function takes `this` from the place where it was made. */
+export function capturesThis(source: string): boolean {
+  return /^(?:async\s*)?(?:\(|[\w$]+\s*=>)/.test(source) && /\b(?:this|super)\b/.test(source)
+}
+
 /**
  * The sources of an object's class and of its base classes. `undefined` if one of them keeps state outside
  * of the object's fields: it is built in, or a compiler has turned its private fields into weak maps.

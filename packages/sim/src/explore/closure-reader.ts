@@ -1,0 +1,102 @@
+/** Reads the variables that a closure has captured, through the inspector of this very process. It opens no port. */
+
+/** A session of `node:inspector`. Within one thread, it answers before `post` returns. */
+export interface InspectorSession {
+  connect(): void
+  disconnect(): void
+  post(method: string, parameters: object, done: (error: unknown, result: unknown) => void): void
+}
+
+/** What a function consists of. */
+export interface Captured {
+  /** Where its code is written; `bound` for the result of `bind`. */
+  readonly place: string
+  readonly values: readonly unknown[]
+}
+
+interface Remote {
+  readonly objectId?: string
+  readonly value?: unknown
+}
+
+interface Scope {
+  readonly description: string
+  readonly object: object
+}
+
+/** Variables of these scopes belong to no incarnation. */
+const outerScopes = new Set(['Module', 'Script', 'Global'])
+const objectGroup = 'closure'
+
+export class ClosureReader {
+  readonly #session: InspectorSession
+  /** Carries values to the inspector and back. */
+  readonly #box: { value?: unknown } = {}
+  readonly #boxId: string | undefined
+
+  constructor(session: InspectorSession) {
+    this.#session = session
+    session.connect()
+    const name = 'lockstep closure reader'
+    Reflect.set(globalThis, name, this.#box)
+    const expression = `this[${JSON.stringify(name)}]`
+    this.#boxId = this.#post<{ result: Remote }>('Runtime.evaluate', { expression })?.result.objectId
+    Reflect.deleteProperty(globalThis, name)
+  }
+
+  /** `undefined` if the inspector does not say, as for a function that is built in. */
+  read(code: object): Captured | undefined {
+    this.#box.value = code
+    const { objectId } = this.#call('function () { return this.value }', []) ?? {}
+    const { internalProperties = [] } =
+      this.#post<{ internalProperties?: readonly { name: string; value: Remote }[] }>(
+        'Runtime.getProperties',
+        { objectId, ownProperties: true },
+      ) ?? {}
+    const parts = new Map(internalProperties.map(({ name, value }) => [name, value]))
+    const captured = this.#capturedIn(parts)
+    this.#post('Runtime.releaseObjectGroup', { objectGroup })
+    this.#box.value = undefined
+    return captured
+  }
+
+  close(): void {
+    this.#session.disconnect()
+  }
+
+  #capturedIn(parts: ReadonlyMap<string, Remote>): Captured | undefined {
+    if (parts.has('[[TargetFunction]]')) {
+      const values = this.#fetch(parts, ['[[TargetFunction]]', '[[BoundThis]]', '[[BoundArgs]]'])
+      return values && { place: 'bound', values }
+    }
+    const place = JSON.stringify(parts.get('[[FunctionLocation]]')?.value) as string | undefined
+    const [scopes] = this.#fetch(parts, ['[[Scopes]]']) ?? []
+    if (place === undefined || scopes === undefined) return undefined
+    const values = Array.from(scopes as ArrayLike<Scope>)
+      .filter(({ description }) => !outerScopes.has(description))
+      .flatMap(({ object }) => Object.values(object) as unknown[])
+    return { place, values }
+  }
+
+  /** The values themselves; `undefined` if one is missing. */
+  #fetch(parts: ReadonlyMap<string, Remote>, names: readonly string[]): readonly unknown[] | undefined {
+    const remotes = names.flatMap((name) => parts.get(name) ?? [])
+    this.#box.value = undefined
+    if (remotes.length === names.length) this.#call('function (...all) { this.value = all }', remotes)
+    return this.#box.value as readonly unknown[] | undefined
+  }
+
+  #call(functionDeclaration: string, values: readonly Remote[]): Remote | undefined {
+    const parameters = { objectId: this.#boxId, objectGroup, functionDeclaration, arguments: values }
+    return this.#post<{ result: Remote }>('Runtime.callFunctionOn', parameters)?.result
+  }
+
+  /** `undefined` after an error. */
+  #post<Result>(method: string, parameters: object): Result | undefined {
+    let answer: unknown
+    this.#session.post(method, parameters, (_, result) => {
+      answer = result
+    })
+    return answer as Result | undefined
+  }
+}
