@@ -63,7 +63,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     readsFrom: 'leader',
     voters: 0,
     spares: 0,
-    bootstraps: 'once',
+    bootstrapMode: 'once',
     foundedBy: 'all',
     limitsChange: false,
     attemptTimeoutMs: 150,
@@ -127,7 +127,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   role: (name, views) => (name === 'leader' ? leaderOf(views) : undefined),
   roles: ['leader'],
   invariants: (scenario) =>
-    new RaftInvariants(foundersOf(scenario), scenario.config.bootstraps === 'always'),
+    new RaftInvariants(foundersOf(scenario), scenario.config.bootstrapMode === 'always'),
   exploring,
   strangers,
   effort: (_, message) =>
