@@ -4,11 +4,13 @@ import {
   type Exploring,
   type InvariantViolation,
   type Observation,
+  type Bounds,
   type PossibleRequest,
   Speaker,
 } from '@lockstep/sim'
 import { BankServer, type Outcomes } from './bank.ts'
 import type { TxLabConfig } from './config.ts'
+import { flaws } from './flaws.ts'
 import type { Booking, Read, Statement, Transfer, Transferred } from './messages.ts'
 import { TxNode } from './tx-node.ts'
 import { sentences } from './words/en/sentences.ts'
@@ -92,8 +94,29 @@ function requests(process: Process): readonly PossibleRequest[] {
   return [transfer('west', 'transfers'), transfer('east', 'onePhase')]
 }
 
+/** Where a flaw shows, or shows sooner than within the default bounds. */
+const flawBounds: Readonly<Record<string, Bounds>> = {
+  'no-vote-ignored': { stalls: 0 },
+  'running-rolled-back': { crashes: 0, cuts: 0 },
+  'abort-after-decision': { cuts: 2, stalls: 0 },
+  'reused-xid-trusted': { transfers: 0, onePhase: 2, cuts: 0 },
+  'read-uncommitted': { reads: 1, timeouts: 0, crashes: 0, stalls: 0 },
+  'service-in-one-phase': { timeouts: 0, stalls: 0 },
+  'missing-vote-ignored': { crashes: 0, cuts: 0, stalls: 0 },
+  'answer-before-prepare': { timeouts: 0, cuts: 0 },
+}
+
+/** A flaw keeps the settings that it has in a swarm. So one of another mode is refused, and not just missed. */
+const flawSpaces = Object.fromEntries(
+  flaws.map(({ name, where }) => [
+    name,
+    { bounds: flawBounds[name] ?? {}, config: where?.config ?? {} },
+  ]),
+)
+
+/** How `explore` searches two-phase commit. `onePhase` counts transfers within one bank. */
 export const exploring: Exploring<TxLabConfig, TxLook> = {
-  bounds: { nodes: 1, transfers: 1, onePhase: 0, reads: 0, timeouts: 2, crashes: 1, cuts: 1, stalls: 1 },
+  bounds: { nodes: 1, transfers: 1, onePhase: 0, reads: 0, timeouts: 1, crashes: 1, cuts: 1, stalls: 1 },
   look: (process) => (process instanceof BankServer ? process.outcomes : null),
   judge,
   requests,
@@ -102,6 +125,7 @@ export const exploring: Exploring<TxLabConfig, TxLook> = {
     mode === 'xa' && log === 'disk'
       ? undefined
       : "Only two-phase commit with a log on disk can be searched. Set mode to 'xa' and log to 'disk'.",
-  marks: ['promised', 'decided', 'committed'],
+  flaws: flawSpaces,
+  marks: ['committed'],
   leavesOut: ['branches that stay prepared for ever', 'TCC, AT, sagas, and the log in Raft'],
 }

@@ -1,7 +1,7 @@
 /** What `lockstep explore zab` needs: bounds, stimuli, and the paper's properties (§3) as pure functions. */
 import type { Process } from '@lockstep/process'
 import { majority } from '@lockstep/process/replication'
-import type { Exploring, InvariantViolation, Observation, PossibleRequest } from '@lockstep/sim'
+import type { Exploring, InvariantViolation, Observation, PossibleRequest, SearchSpace } from '@lockstep/sim'
 import { voteTimer } from '../core/election.ts'
 import type { Place } from '../core/history.ts'
 import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
@@ -167,6 +167,44 @@ function requests(process: Process): readonly PossibleRequest[] {
 /** After one tick that takes so long, a server gives up its leader or its followers. */
 const silenceMs = 1001
 
+/** One leader, and a disk that is late. */
+const stalling: SearchSpace<ZabLabConfig> = {
+  bounds: { epochs: 1, elections: 1, crashes: 0, hangUps: 0, stalls: 1 },
+}
+
+/** A leader that has forgotten the start of its history. */
+const forgetful = { snapshotTxns: 1, keepTxns: 0, logSizeFactor: 0 }
+
+/** A follower comes late, and each transaction begins an epoch without an election. */
+const late: SearchSpace<ZabLabConfig> = {
+  bounds: { epochs: 3, elections: 1, writes: 2, hangUps: 0 },
+  config: { ...forgetful, counterMax: 1 },
+}
+
+const flaws: Readonly<Record<string, SearchSpace<ZabLabConfig>>> = {
+  'enter-before-sync': { bounds: { hangUps: 0, stalls: 1 } },
+  'ack-from-memory': stalling,
+  'apply-before-commit': stalling,
+  'commit-alone': {
+    bounds: { ...stalling.bounds, writes: 0, forwards: 1 },
+    config: { commitsEarly: true },
+  },
+  'counter-runs-over': {
+    bounds: { elections: 1, writes: 2, crashes: 0, hangUps: 0 },
+    config: { counterMax: 1 },
+  },
+  'diff-for-empty': late,
+  'diff-with-a-gap': late,
+  'enter-during-snapshot': { bounds: { ...late.bounds, epochs: 1 }, config: forgetful },
+  'snapshot-in-memory': {
+    bounds: { epochs: 1, elections: 1, writes: 3, crashes: 2, hangUps: 0 },
+    config: { ...forgetful, snapshotTxns: 2 },
+  },
+  'snapshot-goes-back': { bounds: { hangUps: 0, stalls: 1 } },
+  'lost-disk-counts': { bounds: { crashes: 0, lostDisks: 1 } },
+}
+
+/** How `explore` searches ZAB. The default bounds allow one change of the leader. */
 export const exploring: Exploring<ZabLabConfig, ZabLook> = {
   bounds: { epochs: 2, elections: 2, writes: 1, forwards: 0, timeouts: 0, crashes: 1, hangUps: 1 },
   // A vote is repeated at a fixed interval, so that the repetition leaves no trace.
@@ -179,6 +217,7 @@ export const exploring: Exploring<ZabLabConfig, ZabLook> = {
     return name === voteTimer ? { counts: 'timeouts' } : {}
   },
   levels: ({ acceptedEpoch, elections }) => ({ epochs: acceptedEpoch, elections }),
+  flaws,
   marks: ['became leader', 'became up to date'],
   leavesOut: ['reads, and the connections of clients', 'packets that a channel sends again'],
 }
