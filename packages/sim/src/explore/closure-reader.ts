@@ -40,7 +40,9 @@ export class ClosureReader {
     const name = 'lockstep closure reader'
     Reflect.set(globalThis, name, this.#box)
     const expression = `this[${JSON.stringify(name)}]`
-    this.#boxId = this.#post<{ result: Remote }>('Runtime.evaluate', { expression })?.result.objectId
+    this.#boxId = this.#post<{ result: Remote }>('Runtime.evaluate', {
+      expression,
+    })?.result.objectId
     Reflect.deleteProperty(globalThis, name)
   }
 
@@ -79,15 +81,24 @@ export class ClosureReader {
   }
 
   /** The values themselves; `undefined` if one is missing. */
-  #fetch(parts: ReadonlyMap<string, Remote>, names: readonly string[]): readonly unknown[] | undefined {
+  #fetch(
+    parts: ReadonlyMap<string, Remote>,
+    names: readonly string[],
+  ): readonly unknown[] | undefined {
     const remotes = names.flatMap((name) => parts.get(name) ?? [])
     this.#box.value = undefined
-    if (remotes.length === names.length) this.#call('function (...all) { this.value = all }', remotes)
+    if (remotes.length === names.length)
+      this.#call('function (...all) { this.value = all }', remotes)
     return this.#box.value as readonly unknown[] | undefined
   }
 
   #call(functionDeclaration: string, values: readonly Remote[]): Remote | undefined {
-    const parameters = { objectId: this.#boxId, objectGroup, functionDeclaration, arguments: values }
+    const parameters = {
+      objectId: this.#boxId,
+      objectGroup,
+      functionDeclaration,
+      arguments: values,
+    }
     return this.#post<{ result: Remote }>('Runtime.callFunctionOn', parameters)?.result
   }
 

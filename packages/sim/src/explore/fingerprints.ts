@@ -18,11 +18,9 @@ interface Kind {
   readonly sources: readonly string[] | undefined
 }
 
-/** A function, a prototype or a captured object. It is a constant once two incarnations have had it. */
-interface Code {
-  readonly number: number
-  readonly firstOwner: number
-  isShared: boolean
+/** A node. Its process may refer to it as its context. */
+interface Subject {
+  readonly state: unknown
 }
 
 const tags = {
@@ -34,12 +32,13 @@ const tags = {
   map: 6,
   set: 7,
   fields: 8,
-  code: 9,
+  constant: 9,
   arrow: 10,
   numbers: 11,
   broken: 12,
   accessor: 13,
   closure: 14,
+  flag: 15,
 }
 
 /** Each closure takes a tenth of a millisecond to read. */
@@ -54,13 +53,12 @@ export class Fingerprints {
   readonly #data: PlainData
   readonly #atoms = new Map<unknown, number>()
   readonly #kinds = new WeakMap<object, Kind>()
-  readonly #codes = new WeakMap<object, Code>()
+  /** What incarnations share, such as settings and rules. No volatile state can be in it. */
+  readonly #constants = new Map<object, number>()
   readonly #sources = new Map<string, { usesOnlyThis: boolean; capturesThis: boolean }>()
   #seen = new Map<object, number>()
   /** The kinds of the objects that lead to the one that is being read. */
   readonly #path: Kind[] = []
-  #lastCode = 0
-  #owner = 0
   #closures = 0
   readonly #lanes = new Int32Array(4)
 
@@ -69,18 +67,26 @@ export class Fingerprints {
     this.#data = data
   }
 
-  /**
-   * The fingerprint of `state`, or `undefined` if a part of it is hidden. `owner` numbers the incarnation,
-   * and `context` is its context, which is not read.
-   */
-  of(state: unknown, owner: number, context: object): string | undefined {
+  /** Notes what two incarnations have in common, and says whether some of that is new. */
+  learnConstants(one: Subject, other: Subject): boolean {
+    const known = this.#constants.size
+    this.of(one)
+    const first = this.#seen
+    this.of(other)
+    for (const object of this.#seen.keys()) {
+      if (first.has(object)) this.#constants.set(object, this.#constants.size)
+    }
+    return this.#constants.size > known
+  }
+
+  /** The fingerprint of a node, or `undefined` if a part of its state is hidden. */
+  of(node: Subject): string | undefined {
     const lanes = this.#lanes
     lanes.set([0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344])
     this.hidden = undefined
-    this.#owner = owner
     this.#closures = 0
-    this.#seen = new Map([[context, 0]])
-    this.#value(state)
+    this.#seen = new Map([[node, 0]])
+    this.#value(node.state)
     if (this.hidden !== undefined) return undefined
     return String.fromCharCode(...new Uint16Array(lanes.buffer))
   }
@@ -108,9 +114,11 @@ export class Fingerprints {
   }
 
   #value(value: unknown): void {
-    if (typeof value === 'function') this.#function(value)
+    if (typeof value === 'number' && value === (value | 0)) this.#add(tags.whole, value)
     else if (typeof value === 'object' && value !== null) this.#object(value)
-    else if (typeof value === 'number' && value === (value | 0)) this.#add(tags.whole, value)
+    else if (typeof value === 'function') this.#object(value)
+    else if (typeof value === 'boolean') this.#add(tags.flag, value ? 1 : 0)
+    else if (value === undefined) this.#add(tags.flag, 2)
     else this.#atom(tags.atom, value)
   }
 
@@ -119,8 +127,11 @@ export class Fingerprints {
     if (place !== undefined) return this.#add(tags.seen, place)
     const frozen = this.#data.frozenNumberOf(object)
     if (frozen !== undefined) return this.#add(tags.frozen, frozen)
+    const constant = this.#constants.get(object)
+    if (constant !== undefined) return this.#add(tags.constant, constant)
     this.#seen.set(object, this.#seen.size)
     if (this.#introspection.isProxy(object)) return this.#proxy(object)
+    if (typeof object === 'function') return this.#function(object)
     const prototype = Object.getPrototypeOf(object) as object | null
     if (prototype === Object.prototype || prototype === null) this.#fields(object, plain)
     else if (prototype === Array.prototype) this.#items(tags.array, object as readonly unknown[])
@@ -164,7 +175,11 @@ export class Fingerprints {
       kind = { sources, privateKeys: sources ? this.#introspection.privateKeys(object) : [] }
       this.#kinds.set(prototype, kind)
     }
-    if (kind.sources === undefined || !this.#isConstant(prototype)) {
+    // The methods of a class that an incarnation defines for itself may capture variables.
+    const constant = this.#constants.get(prototype)
+    if (constant === undefined) this.#seen.set(prototype, this.#seen.size)
+    else this.#add(tags.constant, constant)
+    if (kind.sources === undefined || constant === undefined) {
       this.hidden ??= `an object of the class ${prototype.constructor.name || '(anonymous)'}`
       if (kind.sources === undefined) return
     }
@@ -186,10 +201,6 @@ export class Fingerprints {
   }
 
   #function(code: object): void {
-    const place = this.#seen.get(code)
-    if (place !== undefined) return this.#add(tags.seen, place)
-    if (this.#isConstant(code)) return
-    this.#seen.set(code, this.#seen.size)
     const source = sourceOf(code)
     let read = this.#sources.get(source)
     if (read === undefined) {
@@ -212,25 +223,7 @@ export class Fingerprints {
     const captured = this.#introspection.capturedBy(code)
     if (captured === undefined) return false
     this.#atom(tags.closure, captured.place)
-    this.#add(tags.array, captured.values.length)
-    // Some loaders run a module as a function. Then each closure captures all imports, which are constants.
-    for (const value of captured.values) {
-      const isObject = typeof value === 'object' && value !== null
-      const isData = !isObject || this.#data.frozenNumberOf(value) !== undefined
-      if (isData || !this.#isConstant(value)) this.#value(value)
-    }
+    this.#items(tags.array, captured.values)
     return true
-  }
-
-  /** Adds what incarnations share, and says whether this is such. No volatile state can be in it. */
-  #isConstant(object: object): boolean {
-    let code = this.#codes.get(object)
-    if (code === undefined) {
-      code = { number: ++this.#lastCode, firstOwner: this.#owner, isShared: false }
-      this.#codes.set(object, code)
-    }
-    code.isShared ||= code.firstOwner !== this.#owner
-    if (code.isShared) this.#add(tags.code, code.number)
-    return code.isShared
   }
 }

@@ -58,11 +58,11 @@ export interface Common extends Surroundings {
   readonly inputs: Inputs
   readonly judging: Judging
   readonly promises: Promises
-  readonly fingerprints: Pick<Fingerprints, 'of' | 'hidden'> | undefined
+  readonly fingerprints: Pick<Fingerprints, 'of' | 'hidden' | 'learnConstants'> | undefined
   /** Why states had no fingerprint. */
   readonly hidden: Set<string>
-  /** How many incarnations were built, and how many steps of real code they took. */
-  readonly counts: { incarnations: number; steps: number }
+  /** How many steps of real code were taken. */
+  readonly counts: { steps: number }
 }
 
 /** A process that writes after each of so many syncs in a row will never stop. */
@@ -78,7 +78,7 @@ export class NodeStates {
   readonly #byFingerprint = new Map<string, InternedState>()
   readonly #starts = new Map<number, NodeState>()
   /** The incarnation that took the last step, and its state. */
-  #live: { readonly node: LoneNode; readonly number: number; state: NodeState } | undefined
+  #live: { readonly node: LoneNode; readonly state: NodeState } | undefined
 
   constructor(server: Server, common: Common) {
     this.#server = server
@@ -132,7 +132,8 @@ export class NodeStates {
 
   /** An incarnation in that state. */
   *#nodeIn(state: NodeState): Work<LoneNode> {
-    if (this.#live?.state === state) return this.#live.node
+    const live = this.#live
+    if (live?.state === state || live?.state.interned?.state === state) return live.node
     const path: NodeState[] = []
     let at: NodeState | Origin = state
     for (; 'input' in at; at = at.from) path.push(at)
@@ -152,7 +153,7 @@ export class NodeStates {
       }
     }
     node.sent = []
-    this.#live = { node, state, number: ++this.#common.counts.incarnations }
+    this.#live = { node, state }
     return node
   }
 
@@ -164,8 +165,7 @@ export class NodeStates {
     stalls: boolean,
   ): Work<NodeState> {
     const state = stateAfter(from, input)
-    const number = this.#live?.number ?? ++this.#common.counts.incarnations
-    this.#live = { node, state, number }
+    this.#live = { node, state }
     for (let cause: Input | undefined = input; ; cause = undefined) {
       this.#guarded(node, state, cause, () => this.#step(node, cause))
       if (state.is === 'up' && node.process.leavesPromises === true) {
@@ -247,16 +247,16 @@ export class NodeStates {
       hidden.add('the promises of an async node')
       return undefined
     }
-    const fingerprint = fingerprints.of(node.state, this.#live?.number ?? 0, node)
+    const fingerprint = fingerprints.of(node)
     const reason = fingerprints.hidden
     const isNews = reason !== undefined && !hidden.has(reason) && hidden.size < hiddenMax
     if (this.interned.length > 0 && !isNews) return fingerprint
     // What is met for the first time may be a constant. A second incarnation shows that.
     this.#live = undefined
     const twin = yield* this.#nodeIn(state)
-    const second = fingerprints.of(twin.state, this.#common.counts.incarnations, twin)
+    while (fingerprints.learnConstants(node, twin));
     if (fingerprints.hidden !== undefined) hidden.add(fingerprints.hidden)
-    return second
+    return fingerprints.of(twin)
   }
 
   #stimuliOf({ id: node, process, timers, disk }: LoneNode, state: NodeState): readonly Stimulus[] {

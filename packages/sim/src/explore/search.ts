@@ -59,7 +59,7 @@ export class Search {
       fingerprints: fingerprints(data),
       marks: new Set(),
       hidden: new Set(),
-      counts: { incarnations: 0, steps: 0 },
+      counts: { steps: 0 },
     }
     this.#servers = servers.map((server) => new NodeStates(server, this.common))
     this.#rounds = new Rounds(this.#servers, this.common.judging, bounds)

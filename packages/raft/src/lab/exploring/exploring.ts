@@ -1,14 +1,32 @@
-import type { Exploring } from '@lockstep/sim'
+import type { Process } from '@lockstep/process'
+import type { Exploring, TimerRule } from '@lockstep/sim'
+import { electionTimer } from '../../core/elections.ts'
+import { noIndex } from '../../core/term.ts'
+import type { StoreNode } from '../../store/node.ts'
 import type { RaftLabConfig } from '../work.ts'
 import { flawSpaces } from './flaw-spaces.ts'
 import { judge } from './judge.ts'
 import { look, type RaftLook } from './look.ts'
 import { requests } from './requests.ts'
 
+/**
+ * Counts the attempts to bootstrap, those of n1 and those of the other founders. Founders differ only in
+ * their names, and each failed attempt multiplies all later states.
+ */
+function timer(name: string, process: Process): TimerRule {
+  const { id, raft, config } = process as StoreNode
+  const mayBootstrap =
+    raft.log.last === noIndex && config.bootstrap !== false && config.nodes.includes(id)
+  if (name !== electionTimer || !mayBootstrap) return {}
+  return { counts: id === 'n1' ? 'bootstraps' : 'rivalBootstraps' }
+}
+
 /** How `explore` searches Raft. */
 export const exploring: Exploring<RaftLabConfig, RaftLook> = {
   bounds: {
     terms: 2,
+    bootstraps: 1,
+    rivalBootstraps: 0,
     changes: 1,
     jointChanges: 0,
     learners: 0,
@@ -23,6 +41,7 @@ export const exploring: Exploring<RaftLabConfig, RaftLook> = {
   look,
   judge,
   requests,
+  timer,
   levels: ({ term }) => ({ terms: term }),
   refuses: ({ reads }) =>
     reads === 'lease'
