@@ -34,8 +34,10 @@ function judge({ node, look, replies }: Observation<TxLook>, past: Past): Invari
       const { transaction, isCommitted } = reply as Transferred
       past.set('told', { ...toldIn(past), [transaction]: isCommitted })
     }
-    const seen = reply.type === 'Statement' ? (reply as Statement).transactions : []
-    if (seen.some((one) => !has(look?.committed ?? [], one))) {
+    if (reply.type !== 'Statement') continue
+    // A read changes no bank. Without this trace, a search would report that it never read.
+    past.set('was read', true)
+    if ((reply as Statement).transactions.some((one) => !has(look?.committed ?? [], one))) {
       return violated('anomalies', { say: 'saw-uncommitted' })
     }
   }
@@ -96,7 +98,7 @@ function requests(process: Process): readonly PossibleRequest[] {
 
 /** Where a flaw shows, or shows sooner than within the default bounds. */
 const flawBounds: Readonly<Record<string, Bounds>> = {
-  'no-vote-ignored': { stalls: 0 },
+  'no-vote-ignored': { timeouts: 2, crashes: 0, stalls: 0 },
   'running-rolled-back': { crashes: 0, cuts: 0 },
   'abort-after-decision': { cuts: 2, stalls: 0 },
   'reused-xid-trusted': { transfers: 0, onePhase: 2, cuts: 0 },

@@ -28,7 +28,8 @@ test.runIf(isLong).each([...spaces])(
   'without a flaw, every run holds within %j',
   async (space) => {
     const search = await explore(zabLab, { ...space, timeoutMs })
-    expect(search).toMatchObject({ end: 'exhausted', verdict: { is: 'holds' } })
+    // The verdict can be `unknown`: with a lost disk, only the flaw reaches a second epoch.
+    expect(search).toMatchObject({ end: 'exhausted', counterexample: undefined })
   },
   2 * timeoutMs,
 )
