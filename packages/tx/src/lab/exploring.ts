@@ -27,7 +27,10 @@ function violated(invariant: string, fact: Fact): InvariantViolation {
   return { invariant, ...english.stated(fact) }
 }
 
-function judge({ node, look, replies }: Observation<TxLook>, past: Past): InvariantViolation | undefined {
+function judge(
+  { node, look, replies }: Observation<TxLook>,
+  past: Past,
+): InvariantViolation | undefined {
   if (look !== null) past.set(node, look)
   for (const reply of replies) {
     if (reply.type === 'Transferred') {
@@ -62,7 +65,10 @@ function atomicity(
   kept: readonly Booking[],
 ): InvariantViolation | undefined {
   for (const { transaction } of committed) {
-    const sum = kept.reduce((all, one) => all + (one.transaction === transaction ? one.amount : 0), 0)
+    const sum = kept.reduce(
+      (all, one) => all + (one.transaction === transaction ? one.amount : 0),
+      0,
+    )
     if (sum === 0) continue
     const say = sum < 0 ? 'only-debited' : 'only-credited'
     return violated('atomicity', { say, amount: Math.abs(sum) })
@@ -118,7 +124,16 @@ const flawSpaces = Object.fromEntries(
 
 /** How `explore` searches two-phase commit. `onePhase` counts transfers within one bank. */
 export const exploring: Exploring<TxLabConfig, TxLook> = {
-  bounds: { nodes: 1, transfers: 1, onePhase: 0, reads: 0, timeouts: 1, crashes: 1, cuts: 1, stalls: 1 },
+  bounds: {
+    nodes: 1,
+    transfers: 1,
+    onePhase: 0,
+    reads: 0,
+    timeouts: 1,
+    crashes: 1,
+    cuts: 1,
+    stalls: 1,
+  },
   look: (process) => (process instanceof BankServer ? process.outcomes : null),
   judge,
   requests,

@@ -16,11 +16,14 @@ const found = [
   ['answer-before-prepare', 'atomicity', 2],
 ] as const
 
-test.each(found)('a search finds the flaw %s, which violates %s, in %i rounds', async (flaw, by, rounds) => {
-  const { verdict, counterexample } = await explore(txLab, { flaws: [flaw] })
-  expect(verdict).toMatchObject({ is: 'violated', by })
-  expect(counterexample?.rounds).toHaveLength(rounds)
-})
+test.each(found)(
+  'a search finds the flaw %s, which violates %s, in %i rounds',
+  async (flaw, by, rounds) => {
+    const { verdict, counterexample } = await explore(txLab, { flaws: [flaw] })
+    expect(verdict).toMatchObject({ is: 'violated', by })
+    expect(counterexample?.rounds).toHaveLength(rounds)
+  },
+)
 
 test('two-phase commit holds in every run with a crash, a cut and a stalled disk', async () => {
   const search = await explore(txLab, { bounds: { timeouts: 0 } })

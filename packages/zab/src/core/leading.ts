@@ -474,7 +474,9 @@ export class Leading {
     if (last.index <= this.#committed) return
     const follower = this.#followers.get(history.after(last.index - 1)[0]?.origin?.server ?? '')
     if (follower?.isVoter !== true) return
-    const others = this.#config.voters.filter((id) => id !== follower.id).map((id) => this.#ackedBy(id))
+    const others = this.#config.voters
+      .filter((id) => id !== follower.id)
+      .map((id) => this.#ackedBy(id))
     if (this.#rules.committedWithOneMore(others) >= last.index) follower.feed?.entrust(last)
   }
 

@@ -1,7 +1,13 @@
 /** What `lockstep explore zab` needs: bounds, stimuli, and the paper's properties (§3) as pure functions. */
 import type { Process } from '@lockstep/process'
 import { majority } from '@lockstep/process/replication'
-import type { Exploring, InvariantViolation, Observation, PossibleRequest, SearchSpace } from '@lockstep/sim'
+import type {
+  Exploring,
+  InvariantViolation,
+  Observation,
+  PossibleRequest,
+  SearchSpace,
+} from '@lockstep/sim'
 import { voteTimer } from '../core/election.ts'
 import type { Place } from '../core/history.ts'
 import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
@@ -109,13 +115,20 @@ function delivery({ node, look: now, before }: Seen, past: Past): InvariantViola
   return { invariant: 'equal states', ...english.stated({ say: 'other-state', node, index }) }
 }
 
-function deliver(node: string, own: Zxid, index: number, past: Past): InvariantViolation | undefined {
+function deliver(
+  node: string,
+  own: Zxid,
+  index: number,
+  past: Past,
+): InvariantViolation | undefined {
   const delivered = deliveredIn(past)
   const zxid = zxidText(own)
   const first = delivered[index - 1]
   if (first) {
     const fact = { say: 'other-txn', node, zxid, index, first: zxidText(first) }
-    return isSameZxid(first, own) ? undefined : { invariant: 'total order', ...english.stated(fact) }
+    return isSameZxid(first, own)
+      ? undefined
+      : { invariant: 'total order', ...english.stated(fact) }
   }
   const length = Math.max(index, delivered.length)
   past.set(

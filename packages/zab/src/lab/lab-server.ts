@@ -46,8 +46,7 @@ export class LabServer extends ZabNode {
   }
 
   override receive(from: NodeId, message: Message): void {
-    if (message.type === 'Submit')
-      this.zab.submit((message as Submit).op, 0)
+    if (message.type === 'Submit') this.zab.submit((message as Submit).op, 0)
     else super.receive(from, message)
   }
 

@@ -18,15 +18,15 @@ test.each([
 
 const oneLeader = { epochs: 1, elections: 1, crashes: 0, hangUps: 0 }
 
-test.each([
-  { stalls: 1, forwards: 1 },
-  { lostDisks: 1 },
-])('one leader holds in every run with %j', async (more) => {
-  const bounds = { ...oneLeader, ...more }
-  const search = await explore(zabLab, { bounds, config: { commitsEarly: true } })
-  expect(search).toMatchObject({ end: 'exhausted', verdict: { is: 'holds' } })
-  expect(search.hidden).toEqual([])
-})
+test.each([{ stalls: 1, forwards: 1 }, { lostDisks: 1 }])(
+  'one leader holds in every run with %j',
+  async (more) => {
+    const bounds = { ...oneLeader, ...more }
+    const search = await explore(zabLab, { bounds, config: { commitsEarly: true } })
+    expect(search).toMatchObject({ end: 'exhausted', verdict: { is: 'holds' } })
+    expect(search.hidden).toEqual([])
+  },
+)
 
 test('a search promises nothing to a single voter that loses its disk', async () => {
   const search = await explore(zabLab, { bounds: { ...oneLeader, nodes: 1, lostDisks: 1 } })
