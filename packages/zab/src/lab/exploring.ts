@@ -38,13 +38,13 @@ type Seen = Observation<ZabLook>
 type Past = Map<string, unknown>
 
 function look(process: Process): ZabLook {
-  const { zab, replica, incarnation, elections } = process as LabServer
+  const { zab, replica, search } = process as LabServer
   const { history, acceptedEpoch, durable } = zab.storage
   return {
-    incarnation,
+    incarnation: search.incarnation,
     voters: zab.election.voters,
     acceptedEpoch,
-    elections: Math.max(elections, zab.election.round),
+    elections: Math.max(search.elections, zab.election.round),
     leads: zab.leading?.phase === 'broadcast' ? zab.leading.epoch : 0,
     isServing: zab.isServing,
     compacted: history.base.index,

@@ -1,10 +1,10 @@
 import { brokenContext, type Flaw } from '@lockstep/sim'
 import { completeConfig, type ZabOptions } from '../core/config.ts'
-import type { ZabNode } from '../core/node.ts'
+import { ZabNode } from '../core/node.ts'
 import type { NodeContext } from '../core/node-context.ts'
 import { type Rules, zab } from '../core/rules.ts'
 import { compareZxids, isSameZxid, noZxid } from '../core/zxid.ts'
-import { LabServer, type ShownMachine } from './lab-server.ts'
+import { labServer, type ShownMachine } from './lab-server.ts'
 
 /**
  * A deliberate mistake, which shows that the judges find such a mistake. Nearly all of them were in
@@ -214,9 +214,9 @@ export function serversWith(
   for (const flaw of broken) rules = { ...rules, ...flaw.rules }
   return (context) => {
     const world = broken.length === 0 ? context : brokenContext(context, {})
-    const node = new LabServer(world, config, rules, machine())
+    const node = new ZabNode(world, config, rules, machine())
     for (const flaw of broken) flaw.spoils?.(node, world)
-    return node
+    return labServer(node)
   }
 }
 

@@ -1,9 +1,8 @@
 import type { Message, NodeId } from '@lockstep/process'
-import type { ZabConfig, ZabOptions } from '../core/config.ts'
+import type { Backstage, Front } from '../core/front.ts'
 import { ZabNode } from '../core/node.ts'
-import type { NodeContext } from '../core/node-context.ts'
-import type { Rules } from '../core/rules.ts'
 import type { StateMachine } from '../core/state-machine.ts'
+import type { Zab } from '../core/zab.ts'
 import { type LabView, labViewOf } from './shown-state.ts'
 
 /** A write of a systematic search. It needs no connection, which would cost the search a round. */
@@ -15,22 +14,30 @@ export interface Submit extends Message {
 /** A machine that can show a part of its state. */
 export type ShownMachine = StateMachine & { view?(): unknown }
 
-/** A server of the lab. It holds no closure, so the fingerprints of a search see all of it. */
-export class LabServer extends ZabNode {
+/** A server of the lab. */
+export type LabServer = ZabNode & { readonly search: SearchFront }
+
+/** Adds what pictures and searches need to a server. It adds no closure, which would slow fingerprints down. */
+export function labServer(node: ZabNode): LabServer {
+  return Object.assign(node, { view, search: node.addFront((stage) => new SearchFront(stage)) })
+}
+
+function view(this: ZabNode): LabView {
+  const machine: ShownMachine = this.replica.machine
+  return labViewOf(this, ZabNode.prototype.view.call(this), machine.view?.())
+}
+
+/** Takes the writes of a search, and counts what its bounds limit. Nobody waits for an answer. */
+class SearchFront implements Front {
+  readonly open = 0
   readonly incarnation: number
-  readonly #machine: ShownMachine
+  readonly #zab: Zab
   #isLooking = false
   #elections = 0
 
-  constructor(
-    context: NodeContext,
-    config: ZabConfig & ZabOptions,
-    rules: Rules,
-    machine: ShownMachine,
-  ) {
-    super(context, config, rules, machine)
+  constructor({ context, zab }: Backstage) {
     this.incarnation = context.incarnation
-    this.#machine = machine
+    this.#zab = zab
   }
 
   /** How often this incarnation has looked for a leader. Its round does not tell, because it can go back. */
@@ -38,19 +45,21 @@ export class LabServer extends ZabNode {
     return this.#elections
   }
 
-  override flush(): void {
-    super.flush()
-    const isLooking = this.zab.standing === 'looking'
+  receive(_from: NodeId, message: Message): boolean {
+    if (message.type !== 'Submit') return false
+    this.#zab.submit((message as Submit).op, 0)
+    return true
+  }
+
+  flush(): void {
+    const isLooking = this.#zab.standing === 'looking'
     if (isLooking && !this.#isLooking) this.#elections++
     this.#isLooking = isLooking
   }
 
-  override receive(from: NodeId, message: Message): void {
-    if (message.type === 'Submit') this.zab.submit((message as Submit).op, 0)
-    else super.receive(from, message)
-  }
+  answer(): void {}
 
-  override view(): LabView {
-    return labViewOf(this, super.view(), this.#machine.view?.())
-  }
+  settle(): void {}
+
+  leave(): void {}
 }
