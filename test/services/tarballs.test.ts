@@ -259,6 +259,20 @@ describe('the toy protocol in the README of the simulator', () => {
     expect(code.trim().split('\n').length).toBeLessThanOrEqual(40)
   })
 
+  test('is searched as the page about explore says, and so is the installed Raft', async () => {
+    await project.write('toy/package.json', '{ "type": "commonjs" }')
+    await project.write('toy/my-lab.ts', code)
+    const [own = ''] = /^`searched\.ts`$[^]*?^## /m.exec(textOf('docs/explore.md')) ?? []
+    const [file, search] = stepsOf(own)
+    if (file?.does !== 'write' || search?.does !== 'run') throw new Error('the page has changed')
+    await project.write('toy/searched.ts', file.text)
+    const output = await printedBy(search.command)
+    expect(output).toSatisfy((text: string) => isAsPrinted(text, search.printed))
+    const raft = await printedBy('npx lockstep explore raft --flaw vote-without-sync')
+    expect(raft).toContain('violated by election safety, as expected')
+    expect(output + raft).not.toContain('Not seen')
+  })
+
   test.skipIf(!findChromium())(
     'is found broken by a swarm and by a campaign, and both failures open on the page',
     { timeout: 400_000 },

@@ -20,6 +20,10 @@ export const benches: Readonly<Record<string, Bench>> = {
     const { benchGuidance } = await import('./campaigns/guidance.ts')
     return benchGuidance(30)
   },
+  explore: async () => {
+    const { benchExplore, lostDiskFlaws } = await import('./explore.ts')
+    return benchExplore(labNamed('raft'), lostDiskFlaws, { swarmSecondsMax: 150 })
+  },
   patterns: async () => {
     const { benchPatterns } = await import('./patterns/patterns.ts')
     return benchPatterns({ rounds: 31, roundMs: 8 })

@@ -27,12 +27,15 @@ interface Scope {
 /** Variables of these scopes belong to no incarnation. */
 const outerScopes = new Set(['Module', 'Script', 'Global'])
 const objectGroup = 'closure'
+/** The inspector keeps what it has shown alive until it is told otherwise. */
+const readsPerRelease = 32
 
 export class ClosureReader {
   readonly #session: InspectorSession
   /** Carries values to the inspector and back. */
   readonly #box: { value?: unknown } = {}
   readonly #boxId: string | undefined
+  #reads = 0
 
   constructor(session: InspectorSession) {
     this.#session = session
@@ -57,7 +60,8 @@ export class ClosureReader {
       ) ?? {}
     const parts = new Map(internalProperties.map(({ name, value }) => [name, value]))
     const captured = this.#capturedIn(parts)
-    this.#post('Runtime.releaseObjectGroup', { objectGroup })
+    if (++this.#reads % readsPerRelease === 0)
+      this.#post('Runtime.releaseObjectGroup', { objectGroup })
     this.#box.value = undefined
     return captured
   }

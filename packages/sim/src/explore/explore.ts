@@ -8,7 +8,7 @@ import type { Exploration, ExploreProgress } from './exploration.ts'
 import { Fingerprints } from './fingerprints.ts'
 import { introspection, isHeapFull, residentBytes } from './platform.ts'
 import { Search } from './search.ts'
-import { spaceOf } from './space.ts'
+import { type Space, spaceOf } from './space.ts'
 
 /** What `explore` searches, and when it gives up. Bounds and settings replace those of the lab. */
 export interface ExploreOptions<Config = object> extends SearchSpace<Config> {
@@ -57,37 +57,50 @@ export async function explore<Config, Op, Value>(
   options: ExploreOptions<Config> = {},
 ): Promise<Exploration<Config, Op>> {
   checkOptions(options as ExploreOptions, rules)
-  const { exploring, bounds, scenario, servers } = spaceOf(lab, options.flaws ?? [], options)
+  const space = spaceOf(lab, options.flaws ?? [], options)
   const insight = introspection()
   const search = new Search({
-    exploring: exploring as Exploring,
-    servers,
-    bounds,
-    seed: scenario.seed,
+    exploring: space.exploring as Exploring,
+    servers: space.servers,
+    bounds: space.bounds,
+    seed: space.scenario.seed,
     turn: platformTurn(),
     fingerprints: (data) => insight && new Fingerprints(insight, data),
   })
-  const limit = await limitOf(search, options).finally(() => insight?.close())
-  const { finding, common } = search
+  try {
+    return await resultOf(lab, space, search, await limitOf(search, options))
+  } finally {
+    insight?.close()
+  }
+}
+
+async function resultOf<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+  { exploring, bounds, scenario }: Space<Config, Op>,
+  search: Search,
+  limit: Exploration['limit'],
+): Promise<Exploration<Config, Op>> {
+  const { finding, reached } = search
+  const { fingerprints, hidden, marks } = search.common
+  const finite = Object.entries(bounds).filter(([, bound]) => bound !== Infinity)
   const report = {
     ...progressOf(search),
     limit,
-    bounds,
+    bounds: Object.fromEntries(finite),
     config: scenario.config ?? {},
     leavesOut: [...leavesOut, ...(exploring.leavesOut ?? [])],
-    hidden: insight === undefined ? ['private fields, on this platform'] : [...common.hidden],
-    marks: [...common.marks].sort(),
+    hidden: fingerprints === undefined ? ['private fields, on this platform'] : [...hidden],
+    marks: [...marks].sort(),
   }
   if (finding !== undefined) {
     const found = await confirmed(lab, scenario, await search.pathTo(finding), finding.violation)
     return { end: 'counterexample', ...found, ...report }
   }
-  const { reached } = search
   const missed = [
-    ...Object.entries(bounds)
+    ...finite
       .filter(([name, bound]) => name !== 'nodes' && (reached[name] ?? 0) < bound)
-      .map(([name, bound]) => `${name} ${bound} (only ${reached[name] ?? 0})`),
-    ...(exploring.marks ?? []).filter((mark) => !common.marks.has(mark)).map((mark) => `'${mark}'`),
+      .map(([name, bound]) => `${name}=${bound} (only ${reached[name] ?? 0})`),
+    ...(exploring.marks ?? []).filter((mark) => !marks.has(mark)).map((mark) => `'${mark}'`),
   ]
   const end = limit === undefined ? 'exhausted' : 'complete'
   return { end, verdict: verdictOf(report, missed), counterexample: undefined, ...report }

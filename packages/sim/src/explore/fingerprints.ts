@@ -16,6 +16,8 @@ interface Kind {
   readonly privateKeys: readonly symbol[]
   /** `undefined` if such objects cannot be seen. */
   readonly sources: readonly string[] | undefined
+  /** Whether a function is written in these sources, by its own source. */
+  readonly declared: Map<string, boolean>
 }
 
 /** A node. Its process may refer to it as its context. */
@@ -44,7 +46,7 @@ const tags = {
 /** Each closure takes a tenth of a millisecond to read. */
 const closuresMax = 200
 
-const plain: Kind = { privateKeys: [], sources: [] }
+const plain: Kind = { privateKeys: [], sources: [], declared: new Map() }
 
 export class Fingerprints {
   /** What could not be seen in the last state; `undefined` if it has a fingerprint. */
@@ -57,8 +59,14 @@ export class Fingerprints {
   readonly #constants = new Map<object, number>()
   readonly #sources = new Map<string, { usesOnlyThis: boolean; capturesThis: boolean }>()
   #seen = new Map<object, number>()
-  /** The kinds of the objects that lead to the one that is being read. */
+  /** The kinds of all objects so far, and of those that lead to the one that is being read. */
+  #met: Kind[] = []
   readonly #path: Kind[] = []
+  /**
+   * Nothing shows the `this` of an arrow function. It counts as the object on the path in whose class the
+   * arrow is written. These arrows have no such object, so the state must have exactly one of that class.
+   */
+  #strays: string[] = []
   #closures = 0
   readonly #lanes = new Int32Array(4)
 
@@ -86,7 +94,12 @@ export class Fingerprints {
     this.hidden = undefined
     this.#closures = 0
     this.#seen = new Map([[node, 0]])
+    this.#met = []
+    this.#strays = []
     this.#value(node.state)
+    for (const source of this.#strays) {
+      if (this.#met.filter((kind) => declares(kind, source)).length !== 1) this.#hide(source)
+    }
     if (this.hidden !== undefined) return undefined
     return String.fromCharCode(...new Uint16Array(lanes.buffer))
   }
@@ -172,7 +185,11 @@ export class Fingerprints {
     let kind = this.#kinds.get(prototype)
     if (kind === undefined) {
       const sources = classSourcesOf(prototype)
-      kind = { sources, privateKeys: sources ? this.#introspection.privateKeys(object) : [] }
+      kind = {
+        sources,
+        declared: new Map(),
+        privateKeys: sources ? this.#introspection.privateKeys(object) : [],
+      }
       this.#kinds.set(prototype, kind)
     }
     // The methods of a class that an incarnation defines for itself may capture variables.
@@ -183,6 +200,7 @@ export class Fingerprints {
       this.hidden ??= `an object of the class ${prototype.constructor.name || '(anonymous)'}`
       if (kind.sources === undefined) return
     }
+    this.#met.push(kind)
     this.#path.push(kind)
     this.#fields(object, kind)
     this.#path.pop()
@@ -207,13 +225,14 @@ export class Fingerprints {
       read = { usesOnlyThis: usesOnlyThis(source), capturesThis: capturesThis(source) }
       this.#sources.set(source, read)
     }
-    // Nothing shows the `this` of an arrow. It is the object on the path in whose class the arrow is written.
-    const isOf = ({ sources = [] }: Kind): boolean => sources.some((one) => one.includes(source))
-    if (!read.capturesThis || this.#path.some(isOf)) {
-      for (const value of Object.values(code)) this.#value(value)
-      if (read.usesOnlyThis) return this.#atom(tags.arrow, source)
-      if (this.#closure(code)) return
-    }
+    if (read.capturesThis && !this.#path.some((kind) => declares(kind, source)))
+      this.#strays.push(source)
+    for (const value of Object.values(code)) this.#value(value)
+    if (read.usesOnlyThis) this.#atom(tags.arrow, source)
+    else if (!this.#closure(code)) this.#hide(source)
+  }
+
+  #hide(source: string): void {
     this.hidden ??= `the function ${source.replaceAll(/\s+/g, ' ').slice(0, 60)}`
   }
 
@@ -226,4 +245,13 @@ export class Fingerprints {
     this.#items(tags.array, captured.values)
     return true
   }
+}
+
+function declares({ sources = [], declared }: Kind, source: string): boolean {
+  let isDeclared = declared.get(source)
+  if (isDeclared === undefined) {
+    isDeclared = sources.some((one) => one.includes(source))
+    declared.set(source, isDeclared)
+  }
+  return isDeclared
 }

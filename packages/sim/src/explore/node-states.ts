@@ -68,6 +68,7 @@ export interface Common extends Surroundings {
 /** A process that writes after each of so many syncs in a row will never stop. */
 const syncsMax = 100
 const hiddenMax = 5
+const viewsMax = 200
 const none: readonly never[] = []
 
 export class NodeStates {
@@ -76,6 +77,8 @@ export class NodeStates {
   readonly #server: Server
   readonly #common: Common
   readonly #byFingerprint = new Map<string, InternedState>()
+  /** The views of the first interned states. */
+  readonly #views: string[] = []
   readonly #starts = new Map<number, NodeState>()
   /** The incarnation that took the last step, and its state. */
   #live: { readonly node: LoneNode; readonly state: NodeState } | undefined
@@ -235,8 +238,20 @@ export class NodeStates {
       this.interned.push(interned)
       if (fingerprint !== undefined) this.#byFingerprint.set(fingerprint, interned)
     }
+    if (fingerprint !== undefined && state.is === 'up') this.#audit(node, state, interned)
     state.interned = interned
     return interned
+  }
+
+  /** States with one fingerprint must look the same. Otherwise the process keeps state outside of itself. */
+  #audit({ id, process }: LoneNode, { look }: NodeState, { number, state }: InternedState): void {
+    const view = number < viewsMax ? viewText(process.view()) : undefined
+    const first = view === undefined ? undefined : (this.#views[number] ??= view)
+    if (look === state.look && view === first) return
+    throw new ExploreError(
+      'bad-search',
+      `Two states of ${id} have the same fields, but differ in look() or view(). Keep all state in the process.`,
+    )
   }
 
   *#fingerprintOf(node: LoneNode, state: NodeState): Work<string | undefined> {
@@ -281,6 +296,12 @@ export class NodeStates {
     if (this.#server.is === 'node') add({ do: 'lose-disk', node }, 'lostDisks')
     return stimuli
   }
+}
+
+function viewText(view: unknown): string {
+  return JSON.stringify([view], (_, value: unknown) =>
+    typeof value === 'bigint' ? `${value}` : value,
+  )
 }
 
 function stateAfter(from: NodeState | Origin, input: Input): NodeState {

@@ -101,7 +101,8 @@ export class Rounds {
   }
 
   #use(bound: number, amount: number): void {
-    if (bound >= 0) this.used[bound] = (this.used[bound] as number) + amount
+    if (bound >= 0 && this.#limits[bound] !== Infinity)
+      this.used[bound] = (this.used[bound] as number) + amount
   }
 
   #hasLeft(bound: number): boolean {
@@ -162,7 +163,8 @@ export class Rounds {
     const from = states[input.place] as NodeState
     const queued = queue.length
     const past = this.#judged(before, to)
-    states[input.place] = to.interned?.state ?? to
+    // A state that has steps of its own keeps them, so that a round always takes the same way.
+    states[input.place] = (to.next === undefined ? to.interned?.state : to) ?? to
     for (const sent of to.sends) queue.push(sent)
     if (typeof past === 'number' ? this.#talk(head, past) : this.#onEnd(past)) return true
     while (queue.length > queued) queue.pop()

@@ -122,14 +122,6 @@ export class Search {
     return path
   }
 
-  /** What the lab saw of each server in a state. */
-  looksIn(state: number): readonly unknown[] {
-    const row = this.states.row(state)
-    return this.#servers.map(
-      ({ interned }, place) => interned[row[place] as number]?.state.look?.value,
-    )
-  }
-
   #roundsAfter(state: number, onEnd: OnEnd): void {
     const rounds = this.#rounds
     if (state < 0) return rounds.first(onEnd)

@@ -72,7 +72,7 @@ function checkBounds(bounds: Bounds, known: readonly string[]): void {
         `This lab has no bound '${name}'. It has: ${known.join(', ')}.`,
       )
     }
-    if (!Number.isInteger(bound) || bound < 0 || bound > boundMax) {
+    if (bound !== Infinity && !(Number.isInteger(bound) && bound >= 0 && bound <= boundMax)) {
       throw new ExploreError(
         'bad-search',
         `The bound '${name}' must be a whole number from 0 to ${boundMax}.`,

@@ -3,7 +3,7 @@ import type { InvariantViolation } from './lab.ts'
 
 /**
  * The bounds of a systematic search, by name. Every search has `nodes`, `crashes`, `lostDisks`, `cuts`,
- * `stalls` and `hangUps`. A lab adds its own, such as `terms`.
+ * `stalls` and `hangUps`. A lab adds its own, such as `terms`. `Infinity` bounds nothing.
  */
 export type Bounds = Readonly<Record<string, number>>
 

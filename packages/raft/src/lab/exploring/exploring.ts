@@ -10,14 +10,16 @@ import { look, type RaftLook } from './look.ts'
 import { requests } from './requests.ts'
 
 /**
- * Counts the attempts to bootstrap, those of n1 and those of the other founders. Founders differ only in
- * their names, and each failed attempt multiplies all later states.
+ * The attempts to bootstrap have bounds of their own, for n1 and for the other founders. Founders differ
+ * only in their names, and each failed attempt multiplies all later states.
  */
 function timer(name: string, process: Process): TimerRule {
   const { id, raft, config } = process as StoreNode
+  if (name === 'heartbeat') return { counts: 'heartbeats' }
+  if (name !== electionTimer) return {}
   const mayBootstrap =
     raft.log.last === noIndex && config.bootstrap !== false && config.nodes.includes(id)
-  if (name !== electionTimer || !mayBootstrap) return {}
+  if (!mayBootstrap) return { counts: 'elections' }
   return { counts: id === 'n1' ? 'bootstraps' : 'rivalBootstraps' }
 }
 
@@ -27,12 +29,14 @@ export const exploring: Exploring<RaftLabConfig, RaftLook> = {
     terms: 2,
     bootstraps: 1,
     rivalBootstraps: 0,
+    elections: Infinity,
+    heartbeats: Infinity,
     changes: 1,
     jointChanges: 0,
     learners: 0,
     transfers: 0,
     writes: 0,
-    reads: 0,
+    gets: 0,
     crashes: 0,
     lostDisks: 1,
   },

@@ -16,7 +16,7 @@ export function requests(process: Process, nodes: readonly NodeId[]): readonly P
   const { role, leader, log } = node.raft
   if (role !== 'leader') {
     const read = { type: 'ClientRead', id: plainId, op: get, from: 'any' } as const
-    return leader === undefined ? [] : [request('get x', 'reads', read)]
+    return leader === undefined ? [] : [request('get x', 'gets', read)]
   }
   const others = log.configuration.voters.filter((id) => id !== node.id)
   return [
@@ -43,7 +43,7 @@ function operations({ raft, node }: StoreNode): readonly PossibleRequest[] {
   const put = { type: 'put', key: 'x', value: String(index) }
   return [
     request(`put x ${index}`, 'writes', { ...asked, id: index, op: put }),
-    request('get x', 'reads', { ...asked, id: plainId, op: get }),
+    request('get x', 'gets', { ...asked, id: plainId, op: get }),
   ]
 }
 

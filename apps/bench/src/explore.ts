@@ -1,0 +1,69 @@
+/** How soon a systematic search finds a flaw, beside a swarm. Both run on one thread, in processor time. */
+import { explore, type Lab, swarm } from '@lockstep/sim'
+
+/** Four mistakes that Raft's rules for lost disks once had. */
+export const lostDiskFlaws: readonly string[] = [
+  'blank-vote-after-adding',
+  'blank-vote-after-removing',
+  'admit-without-commit',
+  'blank-vote-in-joint',
+]
+
+export interface ExploreRow {
+  readonly flaw: string
+  readonly rounds: number
+  readonly states: number
+  readonly exploreSeconds: number
+  readonly swarmRuns: number
+  /** 'at least' if the swarm was ended before it found the flaw. Its time and the ratio are lower bounds then. */
+  readonly swarmTook: 'exactly' | 'at least'
+  readonly swarmSeconds: number
+  readonly timesSooner: number
+}
+
+/**
+ * The search has the bounds that the flaw names. The swarm runs the lab's own scenario from seed 0, as it
+ * does at night. Each is timed once, so one lucky or unlucky seed can move a ratio far.
+ *
+ * @throws {Error} if the search misses a flaw.
+ */
+export async function benchExplore(
+  lab: Lab,
+  flaws: readonly string[],
+  { swarmSecondsMax }: { readonly swarmSecondsMax: number },
+): Promise<readonly ExploreRow[]> {
+  const rows: ExploreRow[] = []
+  for (const flaw of flaws) {
+    const searching = stopwatch()
+    const { counterexample, states, verdict } = await explore(lab, { flaws: [flaw] })
+    const exploreSeconds = searching()
+    if (counterexample === undefined) throw new Error(`the search missed ${flaw}: ${verdict.text}`)
+    const swarming = stopwatch()
+    const { runs, violation } = await swarm(
+      lab,
+      { ...lab.scenario, flaws: [flaw] },
+      { firstSeed: 0, runs: 2 ** 32, onRun: () => swarming() < swarmSecondsMax },
+    )
+    const swarmSeconds = swarming()
+    rows.push({
+      flaw,
+      rounds: counterexample.rounds.length,
+      states,
+      exploreSeconds,
+      swarmRuns: runs,
+      swarmTook: violation === undefined ? 'at least' : 'exactly',
+      swarmSeconds,
+      timesSooner: Math.floor((10 * swarmSeconds) / exploreSeconds) / 10,
+    })
+  }
+  return rows
+}
+
+/** Returns what reads the seconds of processor time since now. */
+function stopwatch(): () => number {
+  const began = process.cpuUsage()
+  return () => {
+    const { user, system } = process.cpuUsage(began)
+    return (user + system) / 1e6
+  }
+}

@@ -1,0 +1,33 @@
+import { inDirectory } from '@lockstep/servers'
+import { describe, expect, test } from 'vitest'
+import { lockstep } from '../command.ts'
+
+describe('explore', () => {
+  test('a counterexample replays to the same violation from its file and its link', async () => {
+    await inDirectory(async (cwd) => {
+      const args = ['explore', 'raft', '--flaw', 'heal-as-follower', '--json']
+      const { code, stdout } = await lockstep(args, { cwd })
+      const { verdict, found, ...report } = JSON.parse(stdout)
+      expect(code).toBe(0)
+      expect(report).toMatchObject({ end: 'counterexample', asExpected: true, bounds: { nodes: 2 } })
+      for (const target of [found.file, `#${found.link}`]) {
+        const replay = await lockstep(['run', target, '--json'], { cwd })
+        expect(JSON.parse(replay.stdout).verdict).toEqual(verdict)
+      }
+    })
+  })
+
+  test.for<[string, number, RegExp]>([
+    ['--changes 0 --lost-disks 0 --set voters=2', 0, /Exhausted[^]*lostDisks=0[^]*voters=2[^]*Left out/],
+    ['--depth 2', 0, /Complete up to depth 2/],
+    ['--flaw vote-twice --bound cuts=0', 1, /holds, but it should be: violated/],
+    ['--bound bootstraps=0', 1, /unknown by explore[^]*never reached.*'became leader'/],
+    ['--bound laps=1', 2, /no bound 'laps'. It has: nodes/],
+    ['--nodes 0', 2, /nodes: expected at least 1/],
+    ['--set voter=2', 2, /config.voter/],
+  ])('with %s ends with the code %i', async ([args, code, said]) => {
+    const ended = await lockstep(['explore', 'raft', ...args.split(' ')])
+    expect(ended.stdout + ended.stderr).toMatch(said)
+    expect(ended.code).toBe(code)
+  })
+})

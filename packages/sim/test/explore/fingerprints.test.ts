@@ -1,0 +1,153 @@
+import { fc, test as property } from '@fast-check/vitest'
+import { brokenContext, type Exploring, platformTurn } from '@lockstep/sim'
+import type { Context } from '@lockstep/process'
+import { afterAll, describe, expect, test } from 'vitest'
+import { Fingerprints } from '../../src/explore/fingerprints.ts'
+import type { LoneNode } from '../../src/explore/lone-node.ts'
+import { PlainData } from '../../src/explore/plain-data.ts'
+import { type Introspection, introspection } from '../../src/explore/platform.ts'
+import { Search, type SearchParts } from '../../src/explore/search.ts'
+import { spaceOf } from '../../src/explore/space.ts'
+import { backupLab, exploring } from './backup-lab.ts'
+
+const insight = introspection() as Introspection
+afterAll(() => insight.close())
+
+/** The fingerprints of `make(value)` for each value. */
+function fingerprintsOf<Value>(
+  make: (value: Value) => unknown,
+  values: readonly Value[],
+): readonly unknown[] {
+  const fingerprints = new Fingerprints(insight, new PlainData())
+  const subject = (at: number) => ({ state: make(values[at] as Value) })
+  while (fingerprints.learnConstants(subject(0), subject(0)));
+  return values.map((_, at) => fingerprints.of(subject(at)))
+}
+
+class Base {
+  readonly #value: unknown
+
+  constructor(value: unknown) {
+    this.#value = value
+  }
+
+  reader(): () => unknown {
+    return () => this.#value
+  }
+}
+
+class Derived extends Base {
+  readonly #value = 0
+  readonly read = (): unknown => this.#own()
+
+  #own(): unknown {
+    return this.#value
+  }
+}
+
+describe('a fingerprint', () => {
+  test.for<[string, (value: number) => unknown]>([
+    ['a private field', (value) => new Base(value)],
+    ['a private field of a base class, of the same name', (value) => new Derived(value)],
+    ['a key of a map', (value) => new Map([[value, 0]])],
+    ['the order of a set', (value) => new Set([value, 3 - value])],
+    ['a typed array', (value) => new Int32Array([value])],
+    ['a field that is not enumerable', (value) => Object.defineProperty({}, 'x', { value })],
+    ['the variable of a closure', (value) => () => value],
+    ['the variable of a getter', (value) => Object.defineProperty({}, 'x', { get: () => value })],
+    ['a bound argument', (value) => Math.max.bind(undefined, value)],
+    ['a broken context', (value) => brokenContext({} as Context, { incarnation: value })],
+    ['which objects are the same one', (value) => ((one) => [one, value === 1 ? one : {}])({})],
+  ])('sees %s', ([, make]) => {
+    const [first, other, again] = fingerprintsOf(make, [1, 2, 1])
+    expect([typeof first, typeof other]).toEqual(['string', 'string'])
+    expect(other).not.toBe(first)
+    expect(again).toBe(first)
+  })
+
+  test.for<[string, (value: number) => unknown]>([
+    ['a promise', (value) => Promise.resolve(value)],
+    ['a weak map', () => new WeakMap()],
+    ['a date', (value) => new Date(value)],
+    ['an iterator', (value) => [value].values()],
+    ['a proxy', (value) => new Proxy({}, { get: () => value })],
+    ['an arrow whose object is nowhere else', (value) => new Base(value).reader()],
+    [
+      'a class that is made for one object',
+      (value) =>
+        new (class {
+          get = (): unknown => this
+          read(): number {
+            return value
+          }
+        })(),
+    ],
+  ])('is missing for %s', ([, make]) => {
+    expect(fingerprintsOf(make, [1])).toEqual([undefined])
+  })
+
+  property.prop([fc.jsonValue({ maxDepth: 2 }), fc.jsonValue({ maxDepth: 2 })])(
+    'of data is equal only for equal data',
+    (a, b) => {
+      const texts = [a, b, a].map((value) => JSON.stringify(value))
+      const data = new PlainData()
+      const copies = (text: string): unknown => JSON.parse(text)
+      for (const [first, other, again] of [
+        fingerprintsOf(copies, texts),
+        texts.map((text) => data.freeze(copies(text))),
+      ]) {
+        expect(again).toBe(first)
+        expect(other === first).toBe(texts[0] === texts[1])
+      }
+    },
+  )
+})
+
+/** All that the judge sees within five rounds. The judge's past stays empty. */
+async function reachedWith(fingerprints: SearchParts['fingerprints']): Promise<readonly string[]> {
+  const reached = new Set<string>()
+  const judge: Exploring['judge'] = (seen) => void reached.add(JSON.stringify(seen))
+  const { servers, bounds } = spaceOf(backupLab, [], {})
+  const search = new Search({
+    exploring: { ...exploring, judge },
+    servers,
+    bounds,
+    seed: 1,
+    turn: platformTurn(),
+    fingerprints,
+  })
+  while (!search.isExhausted && search.depth < 5)
+    await search.common.promises.complete(search.advance)
+  return [...reached].sort()
+}
+
+describe('a search with fingerprints', () => {
+  const byInputs = (): undefined => undefined
+
+  test('sees all that a search by inputs sees', async () => {
+    expect(await reachedWith((data) => new Fingerprints(insight, data))).toEqual(
+      await reachedWith(byInputs),
+    )
+  })
+
+  test.for<[string, (node: LoneNode) => unknown]>([
+    [
+      'the private fields',
+      ({ process, disk, timers, origin }) => [process.view(), disk, timers, origin],
+    ],
+    ['the disk', ({ process, timers, origin }) => [process, timers, origin.incarnation]],
+    ['the timers', (node) => (node.state as readonly unknown[]).slice(1)],
+  ])('sees less if they leave out %s', async ([, part]) => {
+    const mistaken = await reachedWith((data) => {
+      const sound = new Fingerprints(insight, data)
+      const of = (node: object): string | undefined => {
+        Object.defineProperty(node, 'state', { value: part(node as LoneNode), configurable: true })
+        const fingerprint = sound.of(node as LoneNode)
+        Reflect.deleteProperty(node, 'state')
+        return fingerprint
+      }
+      return { hidden: undefined, of, learnConstants: (a, b) => sound.learnConstants(a, b) }
+    })
+    expect(mistaken.length).toBeLessThan((await reachedWith(byInputs)).length)
+  })
+})
