@@ -31,8 +31,6 @@ export class Rounds {
   /** How much of each bound is used, in the order of `counted`. */
   readonly used: Uint8Array
   readonly counted: readonly string[]
-  /** The number of the cluster's state after which the rounds are tried. */
-  from = -1
   /** The round so far. */
   readonly moves: Move[] = []
   readonly #servers: readonly NodeStates[]
@@ -103,7 +101,8 @@ export class Rounds {
   }
 
   #use(bound: number, amount: number): void {
-    if (bound >= 0) this.used[bound] = (this.used[bound] as number) + amount
+    if (bound >= 0 && this.#limits[bound] !== Infinity)
+      this.used[bound] = (this.used[bound] as number) + amount
   }
 
   #hasLeft(bound: number): boolean {
@@ -164,8 +163,8 @@ export class Rounds {
     const from = states[input.place] as NodeState
     const queued = queue.length
     const past = this.#judged(before, to)
-    // Only what was interned before counts, so the rounds after a state are the same when they are repeated.
-    states[input.place] = (to.reachedFrom < this.from && to.interned?.state) || to
+    // A state that has steps of its own keeps them, so that a round always takes the same way.
+    states[input.place] = (to.next === undefined ? to.interned?.state : to) ?? to
     for (const sent of to.sends) queue.push(sent)
     if (typeof past === 'number' ? this.#talk(head, past) : this.#onEnd(past)) return true
     while (queue.length > queued) queue.pop()
