@@ -58,16 +58,17 @@ export interface Common extends Surroundings {
   readonly inputs: Inputs
   readonly judging: Judging
   readonly promises: Promises
-  readonly fingerprints: Pick<Fingerprints, 'of' | 'hidden'> | undefined
+  readonly fingerprints: Pick<Fingerprints, 'of' | 'hidden' | 'learnConstants'> | undefined
   /** Why states had no fingerprint. */
   readonly hidden: Set<string>
-  /** How many incarnations were built, and how many steps of real code they took. */
-  readonly counts: { incarnations: number; steps: number }
+  /** How many steps of real code were taken. */
+  readonly counts: { steps: number }
 }
 
 /** A process that writes after each of so many syncs in a row will never stop. */
 const syncsMax = 100
 const hiddenMax = 5
+const viewsMax = 200
 const none: readonly never[] = []
 
 export class NodeStates {
@@ -76,9 +77,11 @@ export class NodeStates {
   readonly #server: Server
   readonly #common: Common
   readonly #byFingerprint = new Map<string, InternedState>()
+  /** The views of the first interned states. */
+  readonly #views: string[] = []
   readonly #starts = new Map<number, NodeState>()
   /** The incarnation that took the last step, and its state. */
-  #live: { readonly node: LoneNode; readonly number: number; state: NodeState } | undefined
+  #live: { readonly node: LoneNode; readonly state: NodeState } | undefined
 
   constructor(server: Server, common: Common) {
     this.#server = server
@@ -132,7 +135,8 @@ export class NodeStates {
 
   /** An incarnation in that state. */
   *#nodeIn(state: NodeState): Work<LoneNode> {
-    if (this.#live?.state === state) return this.#live.node
+    const live = this.#live
+    if (live?.state === state || live?.state.interned?.state === state) return live.node
     const path: NodeState[] = []
     let at: NodeState | Origin = state
     for (; 'input' in at; at = at.from) path.push(at)
@@ -152,7 +156,7 @@ export class NodeStates {
       }
     }
     node.sent = []
-    this.#live = { node, state, number: ++this.#common.counts.incarnations }
+    this.#live = { node, state }
     return node
   }
 
@@ -164,8 +168,7 @@ export class NodeStates {
     stalls: boolean,
   ): Work<NodeState> {
     const state = stateAfter(from, input)
-    const number = this.#live?.number ?? ++this.#common.counts.incarnations
-    this.#live = { node, state, number }
+    this.#live = { node, state }
     for (let cause: Input | undefined = input; ; cause = undefined) {
       this.#guarded(node, state, cause, () => this.#step(node, cause))
       if (state.is === 'up' && node.process.leavesPromises === true) {
@@ -235,8 +238,20 @@ export class NodeStates {
       this.interned.push(interned)
       if (fingerprint !== undefined) this.#byFingerprint.set(fingerprint, interned)
     }
+    if (fingerprint !== undefined && state.is === 'up') this.#audit(node, state, interned)
     state.interned = interned
     return interned
+  }
+
+  /** States with one fingerprint must look the same. Otherwise the process keeps state outside of itself. */
+  #audit({ id, process }: LoneNode, { look }: NodeState, { number, state }: InternedState): void {
+    const view = number < viewsMax ? viewText(process.view()) : undefined
+    const first = view === undefined ? undefined : (this.#views[number] ??= view)
+    if (look === state.look && view === first) return
+    throw new ExploreError(
+      'bad-search',
+      `Two states of ${id} have the same fields, but differ in look() or view(). Keep all state in the process.`,
+    )
   }
 
   *#fingerprintOf(node: LoneNode, state: NodeState): Work<string | undefined> {
@@ -247,15 +262,16 @@ export class NodeStates {
       hidden.add('the promises of an async node')
       return undefined
     }
-    const fingerprint = fingerprints.of(node.state, this.#live?.number ?? 0, node)
+    const fingerprint = fingerprints.of(node)
     const reason = fingerprints.hidden
-    if (reason === undefined || hidden.has(reason) || hidden.size >= hiddenMax) return fingerprint
-    // Code that is met for the first time may be shared. A second incarnation shows that.
+    const isNews = reason !== undefined && !hidden.has(reason) && hidden.size < hiddenMax
+    if (this.interned.length > 0 && !isNews) return fingerprint
+    // What is met for the first time may be a constant. A second incarnation shows that.
     this.#live = undefined
     const twin = yield* this.#nodeIn(state)
-    const second = fingerprints.of(twin.state, this.#common.counts.incarnations, twin)
+    while (fingerprints.learnConstants(node, twin));
     if (fingerprints.hidden !== undefined) hidden.add(fingerprints.hidden)
-    return second
+    return fingerprints.of(twin)
   }
 
   #stimuliOf({ id: node, process, timers, disk }: LoneNode, state: NodeState): readonly Stimulus[] {
@@ -280,6 +296,12 @@ export class NodeStates {
     if (this.#server.is === 'node') add({ do: 'lose-disk', node }, 'lostDisks')
     return stimuli
   }
+}
+
+function viewText(view: unknown): string {
+  return JSON.stringify([view], (_, value: unknown) =>
+    typeof value === 'bigint' ? `${value}` : value,
+  )
 }
 
 function stateAfter(from: NodeState | Origin, input: Input): NodeState {

@@ -59,7 +59,7 @@ export class Search {
       fingerprints: fingerprints(data),
       marks: new Set(),
       hidden: new Set(),
-      counts: { incarnations: 0, steps: 0 },
+      counts: { steps: 0 },
     }
     this.#servers = servers.map((server) => new NodeStates(server, this.common))
     this.#rounds = new Rounds(this.#servers, this.common.judging, bounds)
@@ -120,14 +120,6 @@ export class Search {
       path.unshift([...rounds.moves])
     }
     return path
-  }
-
-  /** What the lab saw of each server in a state. */
-  looksIn(state: number): readonly unknown[] {
-    const row = this.states.row(state)
-    return this.#servers.map(
-      ({ interned }, place) => interned[row[place] as number]?.state.look?.value,
-    )
   }
 
   #roundsAfter(state: number, onEnd: OnEnd): void {
