@@ -119,7 +119,7 @@ export const lostDisk: RaftExperiment = {
   knobs: [ruleSwitch('count-lost-disks')],
   minutes: 4,
   after: ['raft-election-restriction'],
-  windowMs: [270, 560],
+  windowMs: [270, 470],
   steps: [
     { id: 'committed', when: 'nodes.n1.log.commit > 3', look: ['logs'] },
     { id: 'lost', when: { kind: 'start', node: 'n2' }, look: ['n2', 'logs'] },

@@ -174,7 +174,7 @@ export const rollingRestart: RaftExperiment = {
   id: 'raft-rolling-restart',
   chapter: 'leadership',
   pictures: ['ring', 'logs'],
-  code: 'packages/raft/src/core/raft.ts#transfer',
+  code: 'packages/raft/src/core/leadership-transfer.ts#begin',
   minutes: 3,
   after: ['raft-leader-crash'],
   compare: ['raft-leader-crash'],
