@@ -1,28 +1,28 @@
 /**
- * Fingerprints of the objects of a node: 128 bits over every field, private ones too, and over which objects
- * are the same one. Data that was sent or stored counts by its value.
+ * Fingerprints of the objects of a node: 128 bits over every field, private ones too, over the variables of
+ * closures, and over which objects are the same one. Data that was sent or stored counts by its value.
  *
  * Two different states with one fingerprint would make a search skip states, and that looks like a pass. So
- * whatever cannot be seen, such as the variables of a closure or a suspended `async` function, gives no
+ * whatever cannot be seen, such as a weak map or a suspended `async` function, gives no
  * fingerprint at all. The search then tells that state from all others by the inputs that led to it.
  */
 import { brokenParts } from '../kit/broken-context.ts'
-import { classSourcesOf, sourceOf, usesOnlyThis } from './closures.ts'
 import type { PlainData } from './plain-data.ts'
 import type { Introspection } from './platform.ts'
+import { capturesThis, classSourcesOf, sourceOf, usesOnlyThis } from './source-texts.ts'
 
 /** What is known of the objects of one prototype. */
 interface Kind {
   readonly privateKeys: readonly symbol[]
   /** `undefined` if such objects cannot be seen. */
   readonly sources: readonly string[] | undefined
+  /** Whether a function is written in these sources, by its own source. */
+  readonly declared: Map<string, boolean>
 }
 
-/** A function or a prototype. It is a constant once two incarnations have had it. */
-interface Code {
-  readonly number: number
-  readonly firstOwner: number
-  isShared: boolean
+/** A node. Its process may refer to it as its context. */
+interface Subject {
+  readonly state: unknown
 }
 
 const tags = {
@@ -34,13 +34,19 @@ const tags = {
   map: 6,
   set: 7,
   fields: 8,
-  code: 9,
+  constant: 9,
   arrow: 10,
   numbers: 11,
   broken: 12,
+  accessor: 13,
+  closure: 14,
+  flag: 15,
 }
 
-const plain: Kind = { privateKeys: [], sources: [] }
+/** Each closure takes a tenth of a millisecond to read. */
+const closuresMax = 200
+
+const plain: Kind = { privateKeys: [], sources: [], declared: new Map() }
 
 export class Fingerprints {
   /** What could not be seen in the last state; `undefined` if it has a fingerprint. */
@@ -49,13 +55,19 @@ export class Fingerprints {
   readonly #data: PlainData
   readonly #atoms = new Map<unknown, number>()
   readonly #kinds = new WeakMap<object, Kind>()
-  readonly #codes = new WeakMap<object, Code>()
-  readonly #usesOnlyThis = new Map<string, boolean>()
+  /** What incarnations share, such as settings and rules. No volatile state can be in it. */
+  readonly #constants = new Map<object, number>()
+  readonly #sources = new Map<string, { usesOnlyThis: boolean; capturesThis: boolean }>()
   #seen = new Map<object, number>()
-  /** The kinds of the objects that lead to the one that is being read. */
+  /** The kinds of all objects so far, and of those that lead to the one that is being read. */
+  #met: Kind[] = []
   readonly #path: Kind[] = []
-  #lastCode = 0
-  #owner = 0
+  /**
+   * Nothing shows the `this` of an arrow function. It counts as the object on the path in whose class the
+   * arrow is written. These arrows have no such object, so the state must have exactly one of that class.
+   */
+  #strays: string[] = []
+  #closures = 0
   readonly #lanes = new Int32Array(4)
 
   constructor(introspection: Introspection, data: PlainData) {
@@ -63,17 +75,31 @@ export class Fingerprints {
     this.#data = data
   }
 
-  /**
-   * The fingerprint of `state`, or `undefined` if a part of it is hidden. `owner` numbers the incarnation,
-   * and `context` is its context, which is not read.
-   */
-  of(state: unknown, owner: number, context: object): string | undefined {
+  /** Notes what two incarnations have in common, and says whether some of that is new. */
+  learnConstants(one: Subject, other: Subject): boolean {
+    const known = this.#constants.size
+    this.of(one)
+    const first = this.#seen
+    this.of(other)
+    for (const object of this.#seen.keys()) {
+      if (first.has(object)) this.#constants.set(object, this.#constants.size)
+    }
+    return this.#constants.size > known
+  }
+
+  /** The fingerprint of a node, or `undefined` if a part of its state is hidden. */
+  of(node: Subject): string | undefined {
     const lanes = this.#lanes
     lanes.set([0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344])
     this.hidden = undefined
-    this.#owner = owner
-    this.#seen = new Map([[context, 0]])
-    this.#value(state)
+    this.#closures = 0
+    this.#seen = new Map([[node, 0]])
+    this.#met = []
+    this.#strays = []
+    this.#value(node.state)
+    for (const source of this.#strays) {
+      if (this.#met.filter((kind) => declares(kind, source)).length !== 1) this.#hide(source)
+    }
     if (this.hidden !== undefined) return undefined
     return String.fromCharCode(...new Uint16Array(lanes.buffer))
   }
@@ -101,9 +127,11 @@ export class Fingerprints {
   }
 
   #value(value: unknown): void {
-    if (typeof value === 'function') this.#function(value)
+    if (typeof value === 'number' && value === (value | 0)) this.#add(tags.whole, value)
     else if (typeof value === 'object' && value !== null) this.#object(value)
-    else if (typeof value === 'number' && value === (value | 0)) this.#add(tags.whole, value)
+    else if (typeof value === 'function') this.#object(value)
+    else if (typeof value === 'boolean') this.#add(tags.flag, value ? 1 : 0)
+    else if (value === undefined) this.#add(tags.flag, 2)
     else this.#atom(tags.atom, value)
   }
 
@@ -112,8 +140,11 @@ export class Fingerprints {
     if (place !== undefined) return this.#add(tags.seen, place)
     const frozen = this.#data.frozenNumberOf(object)
     if (frozen !== undefined) return this.#add(tags.frozen, frozen)
+    const constant = this.#constants.get(object)
+    if (constant !== undefined) return this.#add(tags.constant, constant)
     this.#seen.set(object, this.#seen.size)
     if (this.#introspection.isProxy(object)) return this.#proxy(object)
+    if (typeof object === 'function') return this.#function(object)
     const prototype = Object.getPrototypeOf(object) as object | null
     if (prototype === Object.prototype || prototype === null) this.#fields(object, plain)
     else if (prototype === Array.prototype) this.#items(tags.array, object as readonly unknown[])
@@ -154,13 +185,22 @@ export class Fingerprints {
     let kind = this.#kinds.get(prototype)
     if (kind === undefined) {
       const sources = classSourcesOf(prototype)
-      kind = { sources, privateKeys: sources ? this.#introspection.privateKeys(object) : [] }
+      kind = {
+        sources,
+        declared: new Map(),
+        privateKeys: sources ? this.#introspection.privateKeys(object) : [],
+      }
       this.#kinds.set(prototype, kind)
     }
-    if (kind.sources === undefined || !this.#isConstant(prototype)) {
+    // The methods of a class that an incarnation defines for itself may capture variables.
+    const constant = this.#constants.get(prototype)
+    if (constant === undefined) this.#seen.set(prototype, this.#seen.size)
+    else this.#add(tags.constant, constant)
+    if (kind.sources === undefined || constant === undefined) {
       this.hidden ??= `an object of the class ${prototype.constructor.name || '(anonymous)'}`
       if (kind.sources === undefined) return
     }
+    this.#met.push(kind)
     this.#path.push(kind)
     this.#fields(object, kind)
     this.#path.pop()
@@ -173,34 +213,45 @@ export class Fingerprints {
       const field = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor
       this.#atom(tags.atom, key)
       if ('value' in field) this.#value(field.value)
-      else this.hidden ??= `the accessor ${String(key)}`
+      else this.#items(tags.accessor, Object.values(field))
     }
     for (const key of privateKeys) this.#value((object as Readonly<Record<symbol, unknown>>)[key])
   }
 
   #function(code: object): void {
-    if (this.#isConstant(code)) return
     const source = sourceOf(code)
-    let isPlain = this.#usesOnlyThis.get(source)
-    if (isPlain === undefined) {
-      isPlain = usesOnlyThis(source)
-      this.#usesOnlyThis.set(source, isPlain)
+    let read = this.#sources.get(source)
+    if (read === undefined) {
+      read = { usesOnlyThis: usesOnlyThis(source), capturesThis: capturesThis(source) }
+      this.#sources.set(source, read)
     }
-    // Its `this` is the object on the path in whose class it is written, and that object is being read.
-    const isOf = ({ sources = [] }: Kind): boolean => sources.some((one) => one.includes(source))
-    if (isPlain && this.#path.some(isOf)) this.#atom(tags.arrow, source)
-    else this.hidden ??= `the closure ${source.replaceAll(/\s+/g, ' ').slice(0, 60)}`
+    if (read.capturesThis && !this.#path.some((kind) => declares(kind, source)))
+      this.#strays.push(source)
+    for (const value of Object.values(code)) this.#value(value)
+    if (read.usesOnlyThis) this.#atom(tags.arrow, source)
+    else if (!this.#closure(code)) this.#hide(source)
   }
 
-  /** Adds code that incarnations share, and says whether it is such. No volatile state can be in it. */
-  #isConstant(object: object): boolean {
-    let code = this.#codes.get(object)
-    if (code === undefined) {
-      code = { number: ++this.#lastCode, firstOwner: this.#owner, isShared: false }
-      this.#codes.set(object, code)
-    }
-    code.isShared ||= code.firstOwner !== this.#owner
-    if (code.isShared) this.#add(tags.code, code.number)
-    return code.isShared
+  #hide(source: string): void {
+    this.hidden ??= `the function ${source.replaceAll(/\s+/g, ' ').slice(0, 60)}`
   }
+
+  /** Adds the variables of a closure, and says whether they can be seen. */
+  #closure(code: object): boolean {
+    if (++this.#closures > closuresMax) return false
+    const captured = this.#introspection.capturedBy(code)
+    if (captured === undefined) return false
+    this.#atom(tags.closure, captured.place)
+    this.#items(tags.array, captured.values)
+    return true
+  }
+}
+
+function declares({ sources = [], declared }: Kind, source: string): boolean {
+  let isDeclared = declared.get(source)
+  if (isDeclared === undefined) {
+    isDeclared = sources.some((one) => one.includes(source))
+    declared.set(source, isDeclared)
+  }
+  return isDeclared
 }
