@@ -24,7 +24,7 @@ test('a founder that bootstrapped a second cluster exits with 78, and rejoins on
   const [a = '', b = ''] = ports.map((port) => `127.0.0.1:${port}`)
   const node = (id: string, ...more: readonly string[]) =>
     start(['node', 'raft', '--id', id, '--dir', join(directory, id), ...more])
-  const founder = (...flags: readonly string[]) => node('n1', `--peers=n1=${a}`, ...flags)
+  const founder = (flag = '--bootstrap-delay=0') => node('n1', `--peers=n1=${a}`, flag)
   const other = () => node('n2', `--peers=n1=${a},n2=${b}`, '--join')
   const kv = (line: string) =>
     lockstep(['kv', ...line.split(' '), `--peers=n1=${a}`, '--timeout=60000'])

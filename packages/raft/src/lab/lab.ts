@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import { defineLab, type Lab, nodeIds, withServers } from '@lockstep/sim'
+import { withElection } from '../bootstrap-delay.ts'
 import { raftDefaults } from '../core/config.ts'
 import { marks } from '../core/marks.ts'
 import type { AppendEntries } from '../core/messages.ts'
@@ -161,6 +162,10 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
       heartbeatMs: 100,
       attemptTimeoutMs: 1_000,
     },
+    bootstrapping: (config, options) => ({
+      ...config,
+      ...withElection(options, config.electionTimeoutMaxMs),
+    }),
     membership: {
       next: (nodes) => nodeIds(nodesMax).find((id) => !nodes.includes(id)),
       newcomer,
