@@ -60,8 +60,10 @@ export class Schedule {
   beside(own: Invariants): Invariants {
     return {
       stepped: (process, id, incarnation) => {
-        const judged = this.#judge(process, id, incarnation)
-        return own.stepped(process, id, incarnation) ?? judged
+        const broken =
+          own.stepped(process, id, incarnation) ?? this.#judge(process, id, incarnation)
+        if (broken !== undefined) this.#isJudging = false
+        return broken
       },
       starting: (state, id) => own.starting?.(state, id),
       given: (id, disk) => own.given?.(id, disk),
@@ -208,9 +210,7 @@ export class Schedule {
     this.#looks.set(incarnation, look)
     this.#replies.delete(node)
     if (isSame && request === undefined && replies.length === 0) return undefined
-    const broken = this.#exploring.judge({ node, look, before, request, replies }, this.#past)
-    if (broken !== undefined) this.#isJudging = false
-    return broken
+    return this.#exploring.judge({ node, look, before, request, replies }, this.#past)
   }
 }
 

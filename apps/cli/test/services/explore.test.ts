@@ -9,7 +9,11 @@ describe('explore', () => {
       const { code, stdout } = await lockstep(args, { cwd })
       const { verdict, found, ...report } = JSON.parse(stdout)
       expect(code).toBe(0)
-      expect(report).toMatchObject({ end: 'counterexample', asExpected: true, bounds: { nodes: 2 } })
+      expect(report).toMatchObject({
+        end: 'counterexample',
+        asExpected: true,
+        bounds: { nodes: 2 },
+      })
       for (const target of [found.file, `#${found.link}`]) {
         const replay = await lockstep(['run', target, '--json'], { cwd })
         expect(JSON.parse(replay.stdout).verdict).toEqual(verdict)
@@ -18,7 +22,11 @@ describe('explore', () => {
   })
 
   test.for<[string, number, RegExp]>([
-    ['--changes 0 --lost-disks 0 --set voters=2', 0, /Exhausted[^]*lostDisks=0[^]*voters=2[^]*Left out/],
+    [
+      '--changes 0 --lost-disks 0 --set voters=2',
+      0,
+      /Exhausted[^]*lostDisks=0[^]*voters=2[^]*Left out/,
+    ],
     ['--depth 2', 0, /Complete up to depth 2/],
     ['--flaw vote-twice --bound cuts=0', 1, /holds, but it should be: violated/],
     ['--bound bootstraps=0', 1, /unknown by explore[^]*never reached.*'became leader'/],

@@ -19,6 +19,12 @@ interface Remote {
   readonly value?: unknown
 }
 
+/** The parts of the inspector's answers that are read here. */
+interface Answer {
+  readonly result?: Remote
+  readonly internalProperties?: readonly { readonly name: string; readonly value: Remote }[]
+}
+
 interface Scope {
   readonly description: string
   readonly object: object
@@ -43,9 +49,9 @@ export class ClosureReader {
     const name = 'lockstep closure reader'
     Reflect.set(globalThis, name, this.#box)
     const expression = `this[${JSON.stringify(name)}]`
-    this.#boxId = this.#post<{ result: Remote }>('Runtime.evaluate', {
+    this.#boxId = this.#post('Runtime.evaluate', {
       expression,
-    })?.result.objectId
+    })?.result?.objectId
     Reflect.deleteProperty(globalThis, name)
   }
 
@@ -54,10 +60,7 @@ export class ClosureReader {
     this.#box.value = code
     const { objectId } = this.#call('function () { return this.value }', []) ?? {}
     const { internalProperties = [] } =
-      this.#post<{ internalProperties?: readonly { name: string; value: Remote }[] }>(
-        'Runtime.getProperties',
-        { objectId, ownProperties: true },
-      ) ?? {}
+      this.#post('Runtime.getProperties', { objectId, ownProperties: true }) ?? {}
     const parts = new Map(internalProperties.map(({ name, value }) => [name, value]))
     const captured = this.#capturedIn(parts)
     if (++this.#reads % readsPerRelease === 0)
@@ -103,15 +106,15 @@ export class ClosureReader {
       functionDeclaration,
       arguments: values,
     }
-    return this.#post<{ result: Remote }>('Runtime.callFunctionOn', parameters)?.result
+    return this.#post('Runtime.callFunctionOn', parameters)?.result
   }
 
   /** `undefined` after an error. */
-  #post<Result>(method: string, parameters: object): Result | undefined {
+  #post(method: string, parameters: object): Answer | undefined {
     let answer: unknown
     this.#session.post(method, parameters, (_, result) => {
       answer = result
     })
-    return answer as Result | undefined
+    return answer as Answer | undefined
   }
 }

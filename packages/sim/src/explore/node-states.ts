@@ -141,7 +141,7 @@ export class NodeStates {
     let at: NodeState | Origin = state
     for (; 'input' in at; at = at.from) path.push(at)
     const node = this.#build(at)
-    for (const { input, syncs, is } of path.reverse()) {
+    for (const { input, syncs, is } of path.toReversed()) {
       try {
         for (let step = 0; step <= syncs; step++) {
           this.#step(node, step === 0 ? input : undefined)

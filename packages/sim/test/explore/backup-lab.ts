@@ -7,12 +7,11 @@ interface Note extends Message {
 }
 
 /** n1 counts additions, and answers once its own disk and that of a backup have one. */
-export class Replica implements Process<Note, number> {
+class Replica implements Process<Note, number> {
   readonly #context: Context<Note, number>
   readonly #backups: readonly NodeId[]
   readonly #isEarly: boolean
   #count = 0
-  /** The only field that `view` leaves out. */
   #answered = 0
 
   constructor(context: Context<Note, number>, nodes: readonly NodeId[], isEarly: boolean) {
@@ -75,4 +74,4 @@ export const backupLab: Lab = defineLab({
   client: () => Promise.resolve(),
   judges: [],
   exploring,
-}) as Lab
+})

@@ -1,14 +1,12 @@
 import { fc, test as property } from '@fast-check/vitest'
 import { brokenContext, type Exploring, platformTurn } from '@lockstep/sim'
-import type { Context } from '@lockstep/process'
+import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
 import { afterAll, describe, expect, test } from 'vitest'
 import { Fingerprints } from '../../src/explore/fingerprints.ts'
 import type { LoneNode } from '../../src/explore/lone-node.ts'
 import { PlainData } from '../../src/explore/plain-data.ts'
 import { type Introspection, introspection } from '../../src/explore/platform.ts'
 import { Search, type SearchParts } from '../../src/explore/search.ts'
-import { spaceOf } from '../../src/explore/space.ts'
-import { backupLab, exploring } from './backup-lab.ts'
 
 const insight = introspection() as Introspection
 afterAll(() => insight.close())
@@ -103,21 +101,58 @@ describe('a fingerprint', () => {
   )
 })
 
-/** All that the judge sees within five rounds. The judge's past stays empty. */
+/** Each request changes one part of the state, which shows only in a later round. */
+class Delayed implements Process {
+  readonly #context: Context
+  #isSet = false
+  #shown = ''
+
+  constructor(context: Context) {
+    this.#context = context
+  }
+
+  start({ entries }: RecoveredState<unknown, unknown>): void {
+    this.#shown = `${entries.length} entries`
+  }
+
+  receive(_: NodeId, { type }: Message): void {
+    if (type === 'set') this.#isSet = true
+    if (type === 'show') this.#shown = `set: ${this.#isSet}`
+    if (type === 'write') this.#context.append(0)
+    if (type === 'wait') this.#context.setTimer('wait', 1)
+  }
+
+  timeout(): void {
+    this.#shown = 'fired'
+  }
+
+  view(): string {
+    return this.#shown
+  }
+}
+
+/** All that the judge sees in an exhaustive search. */
 async function reachedWith(fingerprints: SearchParts['fingerprints']): Promise<readonly string[]> {
   const reached = new Set<string>()
-  const judge: Exploring['judge'] = (seen) => void reached.add(JSON.stringify(seen))
-  const { servers, bounds } = spaceOf(backupLab, [], {})
+  const exploring: Exploring = {
+    requests: () =>
+      ['set', 'show', 'write', 'wait'].map((name) => ({
+        name,
+        message: { type: name },
+        counts: 'requests',
+      })),
+    look: (process) => process.view(),
+    judge: (seen) => void reached.add(JSON.stringify(seen)),
+  }
   const search = new Search({
-    exploring: { ...exploring, judge },
-    servers,
-    bounds,
+    exploring,
+    servers: [{ id: 'n1', is: 'node', build: (context) => new Delayed(context) }],
+    bounds: { requests: 3, crashes: 1, lostDisks: 0, cuts: 0, stalls: 0 },
     seed: 1,
     turn: platformTurn(),
     fingerprints,
   })
-  while (!search.isExhausted && search.depth < 5)
-    await search.common.promises.complete(search.advance)
+  while (!search.isExhausted) await search.common.promises.complete(search.advance)
   return [...reached].sort()
 }
 

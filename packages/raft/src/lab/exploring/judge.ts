@@ -105,8 +105,10 @@ function commitment({ look, before }: Seen, past: Past): Found {
 
 /** Each leader had all entries that earlier terms commit, whichever of the two happens first. */
 function completeness(past: Past): Found {
-  for (const [term, { node, base, terms }] of byTerm<Leader>(past, 'leader ')) {
-    for (const [since, { index, entryTerm }] of byTerm<Committed>(past, 'commit ')) {
+  for (const [term, leader] of byTerm(past, 'leader ')) {
+    const { node, base, terms } = leader as Leader
+    for (const [since, committed] of byTerm(past, 'commit ')) {
+      const { index, entryTerm } = committed as Committed
       if (since >= term || index < base || terms[index - base] === entryTerm) continue
       return broken('leader completeness', { say: 'leader-incomplete', node, term, index, since })
     }
@@ -114,10 +116,10 @@ function completeness(past: Past): Found {
   return undefined
 }
 
-function byTerm<Value>(past: Past, prefix: string): readonly (readonly [number, Value])[] {
+function byTerm(past: Past, prefix: string): readonly (readonly [number, unknown])[] {
   return [...past]
     .filter(([key]) => key.startsWith(prefix))
-    .map(([key, value]) => [Number(key.slice(prefix.length)), value as Value])
+    .map(([key, value]) => [Number(key.slice(prefix.length)), value])
 }
 
 function logMatching({ node, look }: Seen, past: Past): Found {
