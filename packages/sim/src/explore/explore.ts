@@ -42,6 +42,7 @@ const leavesOut = [
 ]
 
 const progressEveryMs: Milliseconds = 100
+const roundsPerClock = 16
 /** More states than a search adds between two looks at its memory. */
 const statesAhead = 200_000
 
@@ -115,18 +116,29 @@ async function limitOf(
   const { promises } = search.common
   const turn = platformTurn()
   const began = systemClock.elapsed()
-  let reportAt = began
+  let lookAt = began
+  let rounds = 0
+  let hasLooked = false
+  let limit: Exploration['limit']
+  const mustEnd = (): boolean => {
+    const now = ++rounds % roundsPerClock === 0 ? systemClock.elapsed() : -Infinity
+    if (now < lookAt) return false
+    lookAt = Math.min(now + progressEveryMs, began + timeoutMs)
+    hasLooked = true
+    const bytes = residentBytes() + search.states.growthBytes(statesAhead)
+    if (now - began >= timeoutMs) limit = 'time'
+    else if (bytes > memoryBytesMax || isHeapFull()) limit = 'memory'
+    else onProgress?.(progressOf(search))
+    return limit !== undefined
+  }
+  const advance = (): void => search.advance(mustEnd)
   while (search.finding === undefined && !search.isExhausted) {
     if (search.depth >= depthMax) return 'depth'
-    if (!promises.attempt(search.advance)) await promises.complete(search.advance)
-    const now = systemClock.elapsed()
-    if (now < reportAt || search.finding !== undefined || search.isExhausted) continue
-    reportAt = Math.min(now + progressEveryMs, began + timeoutMs)
-    if (now - began >= timeoutMs) return 'time'
-    const bytes = residentBytes() + search.states.growthBytes(statesAhead)
-    if (bytes > memoryBytesMax || isHeapFull()) return 'memory'
-    onProgress?.(progressOf(search))
-    await turn()
+    if (!promises.attempt(advance)) await promises.complete(advance)
+    if (limit !== undefined) return limit
+    // Others need the event loop too.
+    if (hasLooked) await turn()
+    hasLooked = false
   }
   return undefined
 }

@@ -109,6 +109,7 @@ export class LoneNode implements Context {
   }
 
   send(to: NodeId, message: Message): void {
+    this.#around.data.freeze(message)
     this.sent.push({ to, message })
   }
 

@@ -83,8 +83,12 @@ export class Search {
     return Object.fromEntries(reached)
   }
 
-  /** Tries all rounds after the next state. `Promises` may interrupt and repeat this. */
-  readonly advance = (): void => {
+  /**
+   * Tries all rounds after the next state. `Promises` may interrupt and repeat this. A large cluster has very
+   * many, so `mustEnd` is asked after each, and leaves the state unfinished.
+   */
+  advance(mustEnd: () => boolean): void {
+    let isEnded = false
     const from = this.#at
     const { used, moves } = this.#rounds
     const before = from < 0 ? undefined : this.states.row(from)
@@ -93,6 +97,8 @@ export class Search {
         this.finding = { violation: past, from, moves: [...moves] }
         return true
       }
+      isEnded = mustEnd()
+      if (isEnded) return true
       const row = this.#rowOf(past)
       if (before !== undefined && areEqual(row, before)) return false
       for (let i = 0; i < used.length; i++) {
@@ -101,7 +107,7 @@ export class Search {
       this.states.add(row, used, from)
       return false
     })
-    if (this.finding !== undefined || ++this.#at < this.#depthEnd) return
+    if (isEnded || this.finding !== undefined || ++this.#at < this.#depthEnd) return
     if (from >= 0 && !this.isExhausted) this.depth++
     this.#depthEnd = this.states.size
   }

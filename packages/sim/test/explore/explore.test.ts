@@ -110,6 +110,11 @@ describe('a search without a violation', () => {
     expect(await explore(endless, options)).toMatchObject({ end: 'complete', limit })
   })
 
+  test('keeps to its time among the rounds of one state', async () => {
+    const { end, depth } = await explore(backupLab, { bounds: { nodes: 25 }, timeoutMs: 50 })
+    expect({ end, depth }).toEqual({ end: 'complete', depth: 0 })
+  })
+
   test('is complete up to the depth that it names, and no further', async () => {
     const lab = labOf([{ id: 'n1', build: (context) => ticking(context, (ticks) => ticks === 5) }])
     expect(await explore(lab, { depthMax: 4 })).toMatchObject({ end: 'complete', depth: 4 })

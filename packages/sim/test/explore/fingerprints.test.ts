@@ -152,7 +152,7 @@ async function reachedWith(fingerprints: SearchParts['fingerprints']): Promise<r
     turn: platformTurn(),
     fingerprints,
   })
-  while (!search.isExhausted) await search.common.promises.complete(search.advance)
+  while (!search.isExhausted) await search.common.promises.complete(() => search.advance(() => false))
   return [...reached].sort()
 }
 
