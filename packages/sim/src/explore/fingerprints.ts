@@ -5,6 +5,9 @@
  * Two different states with one fingerprint would make a search skip states, and that looks like a pass. So
  * whatever cannot be seen, such as a weak map or a suspended `async` function, gives no
  * fingerprint at all. The search then tells that state from all others by the inputs that led to it.
+ *
+ * The inspector shows the values of a closure's variables, but not which closures share a variable. Two
+ * states that differ in nothing else get one fingerprint.
  */
 import { brokenParts } from '../kit/broken-context.ts'
 import type { PlainData } from './plain-data.ts'

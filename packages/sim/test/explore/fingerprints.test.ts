@@ -152,7 +152,8 @@ async function reachedWith(fingerprints: SearchParts['fingerprints']): Promise<r
     turn: platformTurn(),
     fingerprints,
   })
-  while (!search.isExhausted) await search.common.promises.complete(() => search.advance(() => false))
+  while (!search.isExhausted)
+    await search.common.promises.complete(() => search.advance(() => false))
   return [...reached].sort()
 }
 
