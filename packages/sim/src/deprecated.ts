@@ -1,5 +1,6 @@
 /** Names of earlier releases. `docs/upgrading.md` says what to write instead. */
-import type { GeneratedSettings, InvariantViolation } from './lab/lab.ts'
+import type { InvariantViolation } from './lab/invariant-violation.ts'
+import type { GeneratedSettings } from './lab/lab.ts'
 import type {
   ClockSettings,
   DiskSettings,

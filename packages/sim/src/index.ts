@@ -57,6 +57,7 @@ export type {
   TimerRule,
 } from './lab/exploring.ts'
 export type { EventMoment, Moment, Question, Step, Task } from './lab/guide.ts'
+export type { InvariantViolation } from './lab/invariant-violation.ts'
 export type { Journal } from './lab/journal.ts'
 export { evenly, type Knob, knobPosition, withKnob } from './lab/knob.ts'
 export type {
@@ -67,7 +68,6 @@ export type {
   GeneratedSettings,
   GivenDisk,
   Invariants,
-  InvariantViolation,
   Judge,
   Lab,
   Stranger,

@@ -14,7 +14,8 @@ import { Draws } from './draws.ts'
 import { decodedCopy } from './encoding.ts'
 import { deepFreeze } from './freeze.ts'
 import { type Due, Heap } from './heap.ts'
-import type { GivenDisk, InvariantViolation } from './lab/lab.ts'
+import type { InvariantViolation } from './lab/invariant-violation.ts'
+import type { GivenDisk } from './lab/lab.ts'
 import { Network, type Wires } from './network.ts'
 import {
   type Alarm,

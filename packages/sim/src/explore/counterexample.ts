@@ -1,5 +1,6 @@
 import { type NodeId, unreachable, type Verdict } from '@lockstep/process'
-import type { InvariantViolation, Lab } from '../lab/lab.ts'
+import type { InvariantViolation } from '../lab/invariant-violation.ts'
+import type { Lab } from '../lab/lab.ts'
 import { execute } from '../execution.ts'
 import type { Scenario, ScheduledEvent } from '../scenario.ts'
 import { scheduleEndMs } from '../schedule.ts'

@@ -2,7 +2,7 @@ import type { Message, NodeId, Process } from '@lockstep/process'
 import { decodedCopy } from '../encoding.ts'
 import { deepFreeze } from '../freeze.ts'
 import type { Bounds, Exploring, Observation } from '../lab/exploring.ts'
-import type { InvariantViolation } from '../lab/lab.ts'
+import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { ExploreError } from './explore-error.ts'
 import type { PlainData } from './plain-data.ts'
 

@@ -9,7 +9,7 @@ import { type Message, type NodeId, Refusal, unreachable } from '@lockstep/proce
 import { messageOf } from '@lockstep/process/async'
 import { SimDisk } from '../disk.ts'
 import type { Exploring } from '../lab/exploring.ts'
-import type { InvariantViolation } from '../lab/lab.ts'
+import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { type Server, scheduledClientId } from '../lab/participant.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Fingerprints } from './fingerprints.ts'

@@ -41,21 +41,16 @@ export interface Introspection {
 /** The values of V8's filter `PRIVATE_NAMES_ONLY`, in newer and in older versions. */
 const filters = [32, 64]
 
-class Base {
-  readonly #field = 'base'
+class Probe {
+  readonly #first = 'first'
+  readonly #second = 'second'
+
   read(): string {
-    return this.#field
-  }
-}
-
-class Probe extends Base {
-  readonly #field = 'own'
-  override read(): string {
-    return `${super.read()} ${this.#own()}`
+    return this.#both()
   }
 
-  #own(): string {
-    return this.#field
+  #both(): string {
+    return `${this.#first} ${this.#second}`
   }
 }
 

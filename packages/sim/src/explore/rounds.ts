@@ -7,7 +7,7 @@
  * some point on, and `stalls` keep a disk from syncing for the rest of the round.
  */
 import type { Bounds } from '../lab/exploring.ts'
-import type { InvariantViolation } from '../lab/lab.ts'
+import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Input } from './inputs.ts'
 import { boundOf, type Judging } from './judging.ts'

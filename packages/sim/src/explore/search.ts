@@ -1,5 +1,5 @@
 import type { Bounds, Exploring } from '../lab/exploring.ts'
-import type { InvariantViolation } from '../lab/lab.ts'
+import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import type { Server } from '../lab/participant.ts'
 import type { Turn } from '../turn.ts'
 import { ClusterStates } from './cluster-states.ts'

@@ -1,5 +1,5 @@
 import type { Message, Milliseconds, NodeId, Process } from '@lockstep/process'
-import type { InvariantViolation } from './lab.ts'
+import type { InvariantViolation } from './invariant-violation.ts'
 
 /**
  * The bounds of a systematic search, by name. Every search has `nodes`, `crashes`, `lostDisks`, `cuts`,

@@ -1,5 +1,4 @@
 import type {
-  Fact,
   Fault,
   History,
   Message,
@@ -23,6 +22,7 @@ import type {
 } from '../scenario.ts'
 import type { Experiment } from './experiment.ts'
 import type { Exploring } from './exploring.ts'
+import type { InvariantViolation } from './invariant-violation.ts'
 import type { LiveSupport } from './live.ts'
 import type { Participant, PlannedOperation } from './participant.ts'
 import type { Views } from './views.ts'
@@ -48,14 +48,6 @@ export interface Stranger {
   /** One sentence: what the stranger claims. */
   readonly text: string
   readonly message: (from: NodeId, to: NodeId) => Message
-}
-
-/** A broken invariant. */
-export interface InvariantViolation {
-  readonly invariant: string
-  readonly text: string
-  /** The same as a code with fields, for other languages. */
-  readonly fact?: Fact
 }
 
 /**
