@@ -9,7 +9,7 @@ import { type Message, type NodeId, Refusal, unreachable } from '@lockstep/proce
 import { messageOf } from '@lockstep/process/async'
 import { SimDisk } from '../disk.ts'
 import type { Exploring } from '../lab/exploring.ts'
-import type { InvariantViolation } from '../lab/lab.ts'
+import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { type Server, scheduledClientId } from '../lab/participant.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Fingerprints } from './fingerprints.ts'
@@ -141,7 +141,7 @@ export class NodeStates {
     let at: NodeState | Origin = state
     for (; 'input' in at; at = at.from) path.push(at)
     const node = this.#build(at)
-    for (const { input, syncs, is } of path.reverse()) {
+    for (const { input, syncs, is } of path.toReversed()) {
       try {
         for (let step = 0; step <= syncs; step++) {
           this.#step(node, step === 0 ? input : undefined)
