@@ -16,6 +16,8 @@ export function foundingOf(
     const nodes = Object.keys(options.peers)
     return { nodes, ...withElection(bootstrapOf(options), electionTimeoutMaxMs) }
   }
-  if (options.bootstrap !== true) return { nodes: [], bootstrap: false }
+  // A node that joins starts no bootstrap, but votes for that of an initial node which lists it.
+  if (options.bootstrap === undefined) return { nodes: [] }
+  if (!options.bootstrap) return { nodes: [], bootstrap: false }
   throw new InvalidOptionError('a node cannot both join a cluster and bootstrap one')
 }

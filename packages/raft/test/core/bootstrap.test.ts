@@ -39,7 +39,7 @@ describe('a node with an empty disk', () => {
     const host = alone({ bootstrapDelayMs: 1000 })
     host.now = 900
     const asked = { type: 'RequestPreVote', term: 5, lastIndex: 9, lastTerm: 4, founding: 7 }
-    host.receive('n2', asked as never)
+    host.receive('n2', asked)
     const roles = [1899, 1900].map((now) => {
       host.now = now
       host.fire('election')
