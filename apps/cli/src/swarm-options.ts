@@ -14,6 +14,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import { checkFlaws } from './flaws.ts'
 import { repeated, seed, wholeNumber } from './terminal/arguments.ts'
 import { setOption } from './terminal/live-options.ts'
+import { note } from './terminal/output.ts'
 import { UsageError } from './terminal/usage.ts'
 
 export interface SwarmChoices {
@@ -73,7 +74,7 @@ export async function chosenSwarm(
   }
   const usual = swarmScenario(lab, flaws, options.fault)
   if (options.fault !== undefined && !('kinds' in usual.faults)) {
-    throw new UsageError('This scenario lists its faults and draws none. Leave out --fault.')
+    note('--fault has no effect: this scenario lists its faults, and draws none.')
   }
   const { nodes, set } = options
   if (nodes === undefined && set === undefined) return { lab, scenario: usual }

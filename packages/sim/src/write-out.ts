@@ -61,7 +61,7 @@ function withDefaults<Config, Op, Value>(
   const { faults, work, guide, schedule } = scenario
   const isSwarmed = isProfile(faults) && faults.settings
   const drawn: GeneratedSettings<Config> = isSwarmed
-    ? lab.settings((label) => draw(`settings/${label}`))
+    ? lab.settings((label) => draw(`settings/${label}`), scenario.config)
     : {}
   const encodedShare = isProfile(faults) ? (faults.encodedShare ?? 0) : 0
   const encodes = scenario.encodes ?? draw('encodes') < encodedShare

@@ -2,6 +2,9 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Draw, GeneratedSettings } from '@lockstep/sim'
 import type { LockLabConfig } from './config.ts'
 
+/** Whoever gives one of these has chosen the store. */
+const storeSettings = ['store', 'masters', 'hasReplica', 'waitsForReplica'] as const
+
 /** The stores that promise one holder. A single Redis is the fastest to simulate, so it has half of the runs. */
 function storeOf(drawn: number): Partial<LockLabConfig> {
   if (drawn < 0.5) return {}
@@ -13,7 +16,10 @@ function storeOf(drawn: number): Partial<LockLabConfig> {
  * Draws a store, short locks, long work, shared names, slow networks and disks, and clocks that drift as far
  * as they may.
  */
-export function settings(draw: Draw): GeneratedSettings<LockLabConfig> {
+export function settings(
+  draw: Draw,
+  given: Partial<LockLabConfig> = {},
+): GeneratedSettings<LockLabConfig> {
   const between = (label: string, least: Milliseconds, most: Milliseconds): Milliseconds =>
     Math.round(least + (most - least) * draw(label) ** 2)
   const workMs = between('work', 0, 150)
@@ -24,7 +30,7 @@ export function settings(draw: Draw): GeneratedSettings<LockLabConfig> {
   const queueMs = 5 * (workMs + syncSpreadMs + 9 * delaySpreadMs)
   return {
     config: {
-      ...storeOf(draw('store')),
+      ...(storeSettings.some((name) => name in given) ? {} : storeOf(draw('store'))),
       ttlMs: between('ttl', 300, 1_000),
       waitMs: Math.max(queueMs, between('wait', 1_500, 2_500)),
       workMs,

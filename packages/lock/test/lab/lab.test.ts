@@ -32,3 +32,10 @@ describe('the lab of the locks', () => {
     expect(report).toMatchObject({ violation: undefined, unknown: undefined })
   }, 600_000)
 })
+
+test('a swarm draws no store if its scenario has chosen one', () => {
+  const stores = [{}, { masters: 3 }].map(
+    (given) => lockLab.settings(() => 0.9, given).config?.store,
+  )
+  expect(stores).toEqual(['raft', undefined])
+})

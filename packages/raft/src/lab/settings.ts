@@ -19,12 +19,15 @@ import type { RaftLabConfig } from './work.ts'
  * - Limits that change at a restart find a node that applies entries by its own settings.
  * - Few founders and spare nodes find a node that trusts outdated members after a disk was lost.
  */
-export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
+export function settings(
+  draw: Draw,
+  given: Partial<RaftLabConfig> = {},
+): GeneratedSettings<RaftLabConfig> {
   const isChanging = draw('members change') < 0.35
   const hasMore = isChanging || draw('beyond figure 2') < 0.5
   const checkQuorum = isChanging || (hasMore && draw('check quorum') < 0.6)
   const reads = draw('reads')
-  const isLeased = checkQuorum && reads < 0.5
+  const isLeased = (given.checkQuorum ?? checkQuorum) && reads < 0.5
   const delaySpreadMs = Math.round(2 + 30 * draw('delay') ** 2)
   const isSlow = draw('slow disk') < 0.7
   const syncMinMs = isSlow ? 5 : 1
@@ -37,7 +40,7 @@ export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
       electionTimeoutMinMs,
       electionTimeoutMaxMs: Math.round(electionTimeoutMinMs + roundMs * (1 + draw('span'))),
       preVote: isChanging || (hasMore && draw('pre-vote') < 0.5),
-      checkQuorum,
+      checkQuorum: checkQuorum || given.reads === 'lease',
       handOverOnStall: hasMore && draw('hand over') < 0.7,
       reads: reads > 0.85 ? 'log' : isLeased ? 'lease' : 'index',
       readsFrom: draw('reads from') < 0.3 ? 'any' : 'leader',
@@ -60,7 +63,7 @@ export function settings(draw: Draw): GeneratedSettings<RaftLabConfig> {
       ...(draw('read in parts') < 0.2 ? { answerBytesMax: 120 } : {}),
       limitsChange: draw('limits change') < 0.25,
       losesQuorum: draw('loses quorum') < 0.1,
-      ...members(draw, isChanging),
+      ...(given.voters === undefined && members(draw, isChanging)),
       ...(draw('compaction') < 0.5 ? compaction(draw) : {}),
     },
     net: {

@@ -141,8 +141,8 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   readonly marks: readonly string[]
   /** The most messages per client operation that a quiet run may need. */
   readonly messagesPerOperationMax: number
-  /** Draws settings for one run of a swarm. */
-  settings(draw: Draw): GeneratedSettings<Config>
+  /** Draws settings for one run of a swarm. Those that are `given` win, so the drawn ones must fit them. */
+  settings(draw: Draw, given?: Partial<Config>): GeneratedSettings<Config>
   /** What `generate` reads of the work beside the common fields, with defaults. Other knobs are refused. */
   readonly knobs: Readonly<Record<string, number>>
   /** Writes generated work out. Pure. `nodes` are the names of the nodes, and `config` their settings. */
