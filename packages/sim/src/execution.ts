@@ -307,7 +307,7 @@ export class Execution<Config, Op, Value> {
   /** Runs another cluster of this lab for as long as this one has faults, and takes its disks. */
   async #foundAnotherCluster(): Promise<void> {
     const { nodes, config, net, disk, clocks, seed, healMs } = this.scenario
-    const quiet = { nodes, config, net, disk, clocks, healMs, faults: [] }
+    const quiet = { nodes, config, net: { ...net, loss: 0 }, disk, clocks, healMs, faults: [] }
     const work = commonWork(this.#lab.scenario.work)
     const scenario = { ...this.#lab.scenario, ...quiet, work, seed: (seed + 1) >>> 0 }
     const options = { keeping: { rows: 'none', hash: 'none' }, invariants: false } as const

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { Journey } from '../../src/page/app/journey.ts'
 
 const end = 1_000_000
@@ -8,8 +8,8 @@ const ms = fc.nat({ max: 3_000 })
 test('a journey only goes forward, stays on its way, and ends', () => {
   fc.assert(
     fc.property(fc.nat({ max: end - 1 }), fc.nat({ max: end }), ms, ms, (from, delay, a, b) => {
-      const begun = performance.now()
       const journey = new Journey(0, from, end, delay)
+      const begun = performance.now()
       const [early, late] = [Math.min(a, b), Math.max(a, b)].map(
         (passed) => journey.timeAt(begun + passed + 1) ?? end,
       )
@@ -22,8 +22,9 @@ test('a journey only goes forward, stays on its way, and ends', () => {
 })
 
 test('the last part of a long way passes slowly', () => {
+  const begun = 0
+  vi.spyOn(performance, 'now').mockReturnValueOnce(begun)
   const journey = new Journey(0, 0, end, 5_000)
-  const begun = performance.now()
   expect(journey.timeAt(begun + 1_000)).toBeGreaterThan(end - 10_000)
   expect(journey.timeAt(begun + 2_000)).toBeLessThan(end)
 })

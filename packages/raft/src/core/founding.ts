@@ -9,7 +9,7 @@ import type { Context, Milliseconds } from '@lockstep/process'
 import { drawFounding } from '@lockstep/process/replication'
 import type { Command } from './command.ts'
 import type { RaftOptions } from './config.ts'
-import { membersOf } from './configuration.ts'
+import { votersOf } from './configuration.ts'
 import type { ReplicaLimits } from './limits.ts'
 import type { RequestVote, Vote } from './messages.ts'
 import type { NodeState } from './node-state.ts'
@@ -24,7 +24,7 @@ import type { VoterDisk } from './voter-disk.ts'
  */
 export const unnumbered = 1
 
-type Out = Pick<Context, 'id' | 'random' | 'elapsed'>
+type Out = Pick<Context, 'random' | 'elapsed'>
 
 /** The founding that one node belongs to, or would begin. */
 export class Founding {
@@ -55,17 +55,11 @@ export class Founding {
     this.#persistent = parts.persistent
   }
 
-  /** Whether this node would bootstrap a cluster if it started with an empty disk. */
-  get isFounder(): boolean {
-    const { bootstrap, nodes } = this.#options
-    return bootstrap !== false && nodes.includes(this.#context.id)
-  }
-
-  /** Whether the founders are the only members of this node's cluster. */
-  get hasFirstMembers(): boolean {
-    const members = membersOf(this.#state.log.configuration)
+  /** Whether the founders are the voters of this node's cluster. */
+  get hasFirstVoters(): boolean {
+    const voters = votersOf(this.#state.log.configuration)
     const { nodes } = this.#options
-    return members.length === nodes.length && members.every((id) => nodes.includes(id))
+    return voters.length === nodes.length && voters.every((id) => nodes.includes(id))
   }
 
   /** Whether this node has no log, and gives an existing cluster time to reach it before it bootstraps. */

@@ -85,6 +85,8 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
 
   #hearPeer(from: NodeId, message: PeerMessage | VersionMessage): void {
     this.#stopping.heard(from)
+    // A node that shuts down would depose its leader, and then never commit as the next one.
+    if (message.type === 'TimeoutNow' && this.#stopping.hasBegun) return
     if (message.type === 'RequestVersion' || message.type === 'Version') {
       this.#upgrade.receive(from, message)
     } else if (this.#upgrade.isTooOld(from, message)) this.#upgrade.refuse(from)

@@ -3,10 +3,10 @@
  *
  * A founder that lost its disk cannot tell its restart from its very first start. If it may bootstrap, and
  * its old cluster does not reach it in time, it creates an empty cluster beside the real one. It finds that
- * out when an old node, which is no member of the new cluster, sends it the log or asks for its vote.
+ * out when an old node, which is no voter of the new cluster, sends it the log or asks for its vote.
  */
 import { type NodeId, Refusal } from '@lockstep/process'
-import { isMember } from './configuration.ts'
+import { isVoter } from './configuration.ts'
 import type { Founding } from './founding.ts'
 import type { Marking } from './marks.ts'
 import type { PeerMessage } from './messages.ts'
@@ -32,25 +32,26 @@ export class SecondCluster {
 
   /** Looks at a message of a peer. What it finds is written down, so that a restart serves nothing. */
   heard(from: NodeId, message: PeerMessage): void {
-    const { id: own, isFounder } = this.#founding
+    const { id: own } = this.#founding
     const { rival, hasBootstrapped } = this.#persistent
-    if (!isFounder || !hasBootstrapped || own === undefined || rival !== undefined) return
+    if (!hasBootstrapped || own === undefined || rival !== undefined) return
     const founding = this.#claimOf(message)
     if (founding === undefined || founding === own) return
-    if (isMember(this.#state.log.configuration, from)) return
+    // A voter was a part of this cluster, so it is the one with the wrong disk. A learner may never have been.
+    if (isVoter(this.#state.log.configuration, from)) return
     this.#context.mark('met another cluster', { from, founding, own })
     this.#persistent.yieldTo(from)
   }
 
   /**
    * The cluster that counts this node as a member, by a message. A lone candidate may only have a wrong
-   * disk, so it is not believed once this cluster has changed its members.
+   * disk, so it is not believed once this cluster has changed its voters.
    */
   #claimOf(message: PeerMessage): number | undefined {
     if (message.type === 'AppendEntries') return message.founding
     if (message.type === 'InstallSnapshot') return message.configuration.founding
     if (message.type !== 'RequestVote' && message.type !== 'RequestPreVote') return undefined
-    return message.lastIndex > noIndex && this.#founding.hasFirstMembers
+    return message.lastIndex > noIndex && this.#founding.hasFirstVoters
       ? message.founding
       : undefined
   }

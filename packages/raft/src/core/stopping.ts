@@ -38,6 +38,11 @@ export class Stopping {
     this.#present.delete(peer)
   }
 
+  /** Whether the node was asked to stop. */
+  get hasBegun(): boolean {
+    return this.#finished !== undefined
+  }
+
   /** The node was asked to stop. */
   begin(finished: () => void): void {
     this.#finished = finished

@@ -50,6 +50,8 @@ export class DiskFaults {
     const { node, from } = fault
     // A copy of an empty disk names no owner. The node would use it, and later get an outdated disk back.
     if (from !== undefined) return this.#keepsLog(from)
+    // The other cluster has only its founders, so all its other disks are empty too.
+    if (!this.#founders.includes(node)) return false
     const { length } = this.#founders
     const foreign = this.#founders.filter((id) => id === node || this.#swapped.has(id))
     // One of two voters can heal the other, and so needs no majority.

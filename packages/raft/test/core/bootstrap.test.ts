@@ -9,9 +9,9 @@ function alone(options: Partial<RaftOptions>): Host {
 }
 
 /** n1 founded the cluster alone. It has grown to three voters, n1 has lost its disk, and n2 leads. */
-function withWipedFounder(): Cluster {
+function withWipedFounder(settings = config): Cluster {
   let draws = 0
-  const cluster = clusterOf(1, 3, { config, rules: paper, random: () => ++draws / 1000 })
+  const cluster = clusterOf(1, 3, { config: settings, rules: paper, random: () => ++draws / 1000 })
   for (const words of ['l2', 'p2', 'l3', 'p3']) change(cluster, words)
   cluster.wipe('n1')
   cluster.isolate('n1')
@@ -77,6 +77,17 @@ describe('a founder that has bootstrapped a second cluster', () => {
     cluster.isolate('n2')
     cluster.pass(1000)
     expect(() => cluster.campaign('n3')).toThrow(refusal)
+  })
+
+  it('ends although it has added the old voters as learners, and may no longer bootstrap', () => {
+    const settings = { ...config }
+    const cluster = withWipedFounder(settings)
+    cluster.campaign('n1')
+    change(cluster, 'l2 l3')
+    Object.assign(settings, { bootstrap: false })
+    cluster.restart('n1')
+    cluster.heal()
+    expect(() => cluster.beat('n2')).toThrow(refusal)
   })
 
   it('does not end the nodes of the real cluster by adding them', () => {

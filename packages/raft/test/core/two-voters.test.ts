@@ -44,6 +44,18 @@ describe('of two voters', () => {
     expect(serves(cluster, 'n2')).toBe(true)
   })
 
+  it('the leader stays the last one if both shut down together', () => {
+    const cluster = pair()
+    cluster.at('n2').autoSync = false
+    for (const id of ['n1', 'n2']) cluster.at(id).stop()
+    cluster.deliver()
+    expect(cluster.inspect('n2').term).toBe(1)
+    cluster.at('n2').autoSync = true
+    cluster.restart('n1')
+    cluster.wipe('n2')
+    expect(serves(cluster, 'n1')).toBe(true)
+  })
+
   it('an earlier leader does not heal the one for which it has voted since', () => {
     const cluster = pair()
     cluster.ask('n1', 'admin', { type: 'TransferLeadership', id: 1, to: 'n2' } as never)

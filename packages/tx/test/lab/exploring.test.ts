@@ -31,7 +31,8 @@ test('two-phase commit holds in every run with a crash, a cut and a stalled disk
   expect(search.marks).toContain('committed a part after a failure')
 })
 
-test.runIf(process.env['LOCKSTEP_LONG'] === '1').each(found)(
+// A quick test takes only the first of these searches.
+test.each(process.env['LOCKSTEP_LONG'] === '1' ? found : found.slice(0, 1))(
   'without the flaw %s, every run within its bounds holds',
   async (flaw) => {
     const search = await explore(txLab, { ...txLab.exploring?.flaws?.[flaw], timeoutMs: 300_000 })
