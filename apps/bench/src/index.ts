@@ -22,7 +22,7 @@ export const benches: Readonly<Record<string, Bench>> = {
   },
   explore: async () => {
     const { benchExplore, lostDiskFlaws } = await import('./explore.ts')
-    return benchExplore(labNamed('raft'), lostDiskFlaws, { swarmSecondsMax: 150 })
+    return benchExplore(labNamed('raft'), lostDiskFlaws, { swarmSecondsMax: 240 })
   },
   patterns: async () => {
     const { benchPatterns } = await import('./patterns/patterns.ts')
