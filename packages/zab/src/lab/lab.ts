@@ -95,7 +95,10 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   operation: operationText,
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
   // Real disks stall sometimes, and a busy machine answers late.
-  live: { config: { ...zabDefaults, attemptTimeoutMs: 2000 } },
+  live: {
+    config: { ...zabDefaults, attemptTimeoutMs: 2000 },
+    bootstrapping: (config, options) => ({ ...config, ...options }),
+  },
   views: { ...serverViews, glyph, log: logRows, portrait },
 })
 

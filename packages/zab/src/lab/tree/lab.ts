@@ -62,7 +62,10 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   words,
   operation: operationText,
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
-  live: { config: { ...live?.config, sessionTimeoutMs: 10_000 } },
+  live: {
+    config: { ...live?.config, sessionTimeoutMs: 10_000 },
+    bootstrapping: (given, options) => ({ ...given, ...options }),
+  },
   views: {
     ...serverViews,
     glyph,
