@@ -1,5 +1,5 @@
 /** Which nodes of a live cluster may bootstrap it, and what a node runs if it must not. */
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { reachedWithinMs } from '@lockstep/host'
 import type { Build, NodeId } from '@lockstep/process'
@@ -15,7 +15,7 @@ export class Bootstrap {
   readonly #applies: boolean
 
   /**
-   * A cluster without any disk is new. Otherwise a node without a folder has lost its disk, and a roster
+   * A cluster without any disk is new. Otherwise a node without files has lost its disk, and a roster
    * that `isStored` proves that the bootstrap is over.
    */
   constructor(
@@ -25,14 +25,16 @@ export class Bootstrap {
   ) {
     const { lab, directory, flaws = [], settings = {} } = options
     const ids = nodes.map(({ id }) => id)
-    const lost = ids.filter((id) => !existsSync(join(directory, id)))
+    const lost = ids.filter((id) => !hasFiles(join(directory, id)))
     const isNew = lost.length === ids.length
     this.#forbidden = new Set(isNew ? [] : isStored ? ids : lost)
     this.#applies = hasBootstrap(lab, liveScenario(lab, { nodes: founders, flaws, settings }))
   }
 
-  lostDisk(id: NodeId): void {
-    this.#forbidden.add(id)
+  /** A node lost its disk. If no `others` are left, the cluster is gone, and the node may start a new one. */
+  lostDisk(id: NodeId, others: number): void {
+    if (others > 0) this.#forbidden.add(id)
+    else this.#forbidden.delete(id)
   }
 
   isForbidden(id: NodeId): boolean {
@@ -43,17 +45,18 @@ export class Bootstrap {
 /** What a node runs. Throws an `OptionError` if the lab has no such node, or no use for an option. */
 export function buildOf(lab: Lab, scenario: ResolvedScenario, options: LiveNodeOptions): Build {
   const { id, joins, bootstrap = true, listen } = options
-  const newcomer = joins === true ? lab.live?.membership?.newcomer(scenario) : undefined
-  if (newcomer !== undefined) return newcomer
   const { bootstrapDelayMs = reachedWithinMs(listen?.port ?? 0) } = options
+  const config = lab.live?.bootstrapping?.(scenario.config, { bootstrap, bootstrapDelayMs })
+  const own = { ...scenario, config: config ?? scenario.config }
+  const newcomer = joins === true ? lab.live?.membership?.newcomer(own) : undefined
+  if (newcomer !== undefined) return newcomer
   if (!bootstrap && !hasBootstrap(lab, scenario)) {
     throw new OptionError('bootstrap', `The nodes of the lab '${lab.name}' have no bootstrap.`)
   }
   if (options.bootstrapDelayMs !== undefined && lab.live?.bootstrapping === undefined) {
     throw new OptionError('bootstrapDelayMs', `The lab '${lab.name}' cannot delay a bootstrap.`)
   }
-  const own = lab.live?.bootstrapping?.(scenario.config, { bootstrap, bootstrapDelayMs })
-  const servers = serversOf(lab, { ...scenario, config: own ?? scenario.config })
+  const servers = serversOf(lab, own)
   const found = servers.find((one) => one.id === id)
   if (found !== undefined) return bootstrap ? found.build : (found.replacement ?? found.build)
   const ids = servers.map((one) => one.id).join(', ')
@@ -67,4 +70,8 @@ export function buildOf(lab: Lab, scenario: ResolvedScenario, options: LiveNodeO
 function hasBootstrap(lab: Lab, scenario: ResolvedScenario): boolean {
   if (lab.live?.bootstrapping !== undefined) return true
   return serversOf(lab, scenario).some(({ replacement }) => replacement !== undefined)
+}
+
+function hasFiles(folder: string): boolean {
+  return existsSync(folder) && readdirSync(folder).length > 0
 }

@@ -292,7 +292,7 @@ export class Cluster {
   }
 
   async #wipe(id: NodeId): Promise<void> {
-    this.#bootstrap.lostDisk(id)
+    this.#bootstrap.lostDisk(id, this.#places.size - 1)
     await rm(this.#directoryOf(id), { recursive: true, force: true })
   }
 

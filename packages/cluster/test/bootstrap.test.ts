@@ -27,11 +27,14 @@ test.each<[string, readonly string[], boolean, readonly string[]]>([
   ['a cluster whose members have changed', ids, true, ids],
 ])('who must not bootstrap after %s', async (_, folders, isStored, forbidden) => {
   await inDirectory(async (directory) => {
-    for (const id of folders) await mkdir(join(directory, id))
+    for (const id of ids) await mkdir(join(directory, id))
+    for (const id of folders) await mkdir(join(directory, id, 'log'))
     const bootstrap = new Bootstrap({ lab, directory, nodes: 2 }, roster, isStored)
     expect(ids.filter((id) => bootstrap.isForbidden(id))).toEqual(forbidden)
-    bootstrap.lostDisk('n2')
+    bootstrap.lostDisk('n2', 1)
     expect(bootstrap.isForbidden('n2')).toBe(true)
+    bootstrap.lostDisk('n2', 0)
+    expect(bootstrap.isForbidden('n2')).toBe(false)
   })
 })
 

@@ -166,6 +166,7 @@ export function etcdOptionsOf(flags: EtcdFlags): StartEtcdOptions & { readonly d
     peers: Object.fromEntries(Array.from(peers, ([id, one]) => [id, linkOf(one)])),
     listen: linkOf(listenPeerUrls ?? own),
     join: flags.initialClusterState === 'existing',
+    bootstrap: flags.initialClusterState !== 'existing',
     bootstrapDelayMs: flags.bootstrapDelay,
     tls,
     clientUrls: flags.listenClientUrls,

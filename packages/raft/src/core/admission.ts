@@ -7,7 +7,7 @@ import { Leaps } from '@lockstep/process/replication'
 import { isMember } from './configuration.ts'
 import type { Founding } from './founding.ts'
 import type { Marking } from './marks.ts'
-import type { PeerMessage } from './messages.ts'
+import type { Members, PeerMessage } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import type { Refusal } from './refusals.ts'
@@ -30,10 +30,11 @@ const ofMembers: ReadonlySet<string> = new Set<PeerMessage['type']>([
   'ReadIndex',
 ])
 
-type Out = Pick<Context, 'id' | 'elapsed'> & Marking
+type Out = Pick<Context<Members>, 'id' | 'elapsed' | 'send'> & Marking
 
 /** The gate of one node. */
 export class Admission {
+  readonly secondCluster: SecondCluster
   readonly #context: Out
   readonly #rules: Rules
   readonly #founding: Founding
@@ -42,7 +43,6 @@ export class Admission {
   /** The nodes of other clusters that were noted already. */
   readonly #noted = new Set<NodeId>()
   readonly #leaps: Leaps
-  readonly #secondCluster: SecondCluster
 
   constructor(
     context: Out,
@@ -60,18 +60,13 @@ export class Admission {
     this.#replication = parts.replication
     this.#state = parts.state
     this.#leaps = new Leaps(context, rules)
-    this.#secondCluster = new SecondCluster(context, parts.persistent, parts.founding, parts.state)
-  }
-
-  /** @throws {Refusal} if the disk says that this node has bootstrapped a second cluster. */
-  checkCluster(): void {
-    this.#secondCluster.check()
+    this.secondCluster = new SecondCluster(context, parts.persistent, parts.founding, parts.state)
   }
 
   /** Why a message is refused; `undefined` if it is not. */
   refusalOf(from: NodeId, message: PeerMessage): Refusal | undefined {
     if (this.#isUsual(from, message)) return undefined
-    this.#secondCluster.heard(from, message)
+    this.secondCluster.heard(from, message)
     if (!this.#mayHear(from, message)) return 'not a member'
     if (this.#isForeign(from, message)) return 'of another cluster'
     if (!this.#leaps.believes(message.term, this.#state.term)) return 'a leap in terms'

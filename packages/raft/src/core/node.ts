@@ -1,4 +1,10 @@
-import { type Message, type NodeId, type Process, type RecoveredState } from '@lockstep/process'
+import {
+  type Message,
+  type NodeId,
+  type Process,
+  type RecoveredState,
+  type Reply,
+} from '@lockstep/process'
 import { completeConfig, type RaftConfig, type RaftOptions } from './config.ts'
 import type { Configuration } from './configuration.ts'
 import { Deadline, deadlineTimer } from './deadline.ts'
@@ -14,7 +20,7 @@ import { assertSound } from './soundness.ts'
 import type { StateMachine } from './state-machine.ts'
 import { Stopping } from './stopping.ts'
 import { Upgrade } from './upgrade.ts'
-import { isForPeer, isWellFormed, refusalOf } from './validate.ts'
+import { isForPeer, isWellFormed, refusalOf, resultIn } from './validate.ts'
 import { isChunkOfVersion1 } from './versions.ts'
 import { type RaftView, viewOf } from './view.ts'
 
@@ -78,7 +84,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   }
 
   receive(from: NodeId, message: Message): void {
-    if (!isWellFormed(message, this.replica.format)) this.#refuse(from, message)
+    if (!isWellFormed(message, this.replica.format)) this.#hearOther(from, message)
     else if (isForPeer(message)) this.#hearPeer(from, message)
     else this.requests.receive(from, message)
   }
@@ -93,9 +99,13 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
     else this.raft.receive(from, message)
   }
 
-  /** A client that waits for an answer hears what is wrong. Peers get no answer. */
-  #refuse(from: NodeId, message: Message): void {
+  /** A message that is no request and none of the protocol's. A client hears what is wrong; peers do not. */
+  #hearOther(from: NodeId, message: Message): void {
     if (isChunkOfVersion1(message)) return this.#upgrade.refuse(from)
+    const result =
+      message.type === 'ClientReply' ? resultIn(message as Reply, this.replica.format) : undefined
+    if (result?.type === 'members')
+      return this.raft.admission.secondCluster.heardMembers(from, result.configuration)
     this.raft.refusals.refuse('malformed')
     const refusal = refusalOf(message, this.replica.format)
     if (refusal !== undefined) this.#context.send(from, refusal)

@@ -59,6 +59,7 @@ import { asIndex, asTerm, type LogIndex, noIndex, type Term } from './term.ts'
 export class Raft implements NodeState {
   readonly log: Log
   readonly refusals: Refusals
+  readonly admission: Admission
   readonly #persistent: PersistentState
   readonly #context: NodeContext
   readonly #config: RaftConfig
@@ -67,7 +68,6 @@ export class Raft implements NodeState {
   readonly #commitment: Commitment
   readonly #contact: Contact
   readonly #founding: Founding
-  readonly #admission: Admission
   readonly #elections: Elections
   readonly #reads: Reads
   readonly #forwarded: ForwardedReads
@@ -109,7 +109,7 @@ export class Raft implements NodeState {
     this.#transfer = transfer
     this.#commitment = commitment
     this.#membership = membership
-    this.#admission = new Admission(context, rules, parts)
+    this.admission = new Admission(context, rules, parts)
     this.#elections = new Elections(context, config, rules, parts)
     this.#forwarded = new ForwardedReads(context, rules, this, config.electionTimeoutMinMs)
     this.#reads = new Reads(context, config, rules, parts)
@@ -176,13 +176,13 @@ export class Raft implements NodeState {
 
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
     this.#commitment.start(saved)
-    this.#admission.checkCluster()
+    this.admission.secondCluster.check()
     this.#elections.drawTimeout()
     this.#elections.awaitLeader()
   }
 
   receive(from: NodeId, message: m.PeerMessage): void {
-    const refusal = this.#admission.refusalOf(from, message)
+    const refusal = this.admission.refusalOf(from, message)
     if (refusal !== undefined) return this.refusals.refuse(refusal)
     switch (message.type) {
       case 'RequestPreVote':
@@ -234,7 +234,7 @@ export class Raft implements NodeState {
 
   synced(position: number): void {
     this.#persistent.synced(position)
-    this.#admission.checkCluster()
+    this.admission.secondCluster.check()
     if (this.#role === 'leader') this.#advanceCommit()
     else this.#counted(this.#elections.synced(position))
     this.#appendPlanned()

@@ -5,16 +5,16 @@
  * its old cluster does not reach it in time, it creates an empty cluster beside the real one. It finds that
  * out when an old node, which is no voter of the new cluster, sends it the log or asks for its vote.
  */
-import { type NodeId, Refusal } from '@lockstep/process'
-import { isVoter } from './configuration.ts'
+import { type Context, type NodeId, Refusal } from '@lockstep/process'
+import { type Configuration, isVoter } from './configuration.ts'
 import type { Founding } from './founding.ts'
 import type { Marking } from './marks.ts'
-import type { PeerMessage } from './messages.ts'
+import type { Members, PeerMessage } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import { noIndex } from './term.ts'
 
-type Out = { readonly id: NodeId } & Marking
+type Out = Pick<Context<Members>, 'id' | 'send'> & Marking
 
 /** Watches for a node of another cluster that counts this node as its member. */
 export class SecondCluster {
@@ -30,30 +30,45 @@ export class SecondCluster {
     this.#state = state
   }
 
-  /** Looks at a message of a peer. What it finds is written down, so that a restart serves nothing. */
+  /**
+   * Looks at a message of a peer. A candidate asks only its voters, but may merely have a wrong disk, so it
+   * is not believed once this cluster has changed its voters. A leader is asked for its members first.
+   */
   heard(from: NodeId, message: PeerMessage): void {
-    const { id: own } = this.#founding
-    const { rival, hasBootstrapped } = this.#persistent
-    if (!hasBootstrapped || own === undefined || rival !== undefined) return
-    const founding = this.#claimOf(message)
-    if (founding === undefined || founding === own) return
-    // A voter was a part of this cluster, so it is the one with the wrong disk. A learner may never have been.
-    if (isVoter(this.#state.log.configuration, from)) return
-    this.#context.mark('met another cluster', { from, founding, own })
-    this.#persistent.yieldTo(from)
+    if (message.type === 'RequestVote' || message.type === 'RequestPreVote') {
+      const isBelieved = message.lastIndex > noIndex && this.#founding.hasFirstVoters
+      if (isBelieved && this.#isRival(from, message.founding)) this.#yieldTo(from, message.founding)
+    } else if (message.type === 'AppendEntries' || message.type === 'InstallSnapshot') {
+      const { founding } = message.type === 'AppendEntries' ? message : message.configuration
+      if (this.#isRival(from, founding)) this.#context.send(from, { type: 'Members', id: 0 })
+    }
   }
 
   /**
-   * The cluster that counts this node as a member, by a message. A lone candidate may only have a wrong
-   * disk, so it is not believed once this cluster has changed its voters.
+   * A leader named its members. A learner that it has added with an address is no founder: somebody has
+   * given that cluster a wrong address, which must not end this one.
    */
-  #claimOf(message: PeerMessage): number | undefined {
-    if (message.type === 'AppendEntries') return message.founding
-    if (message.type === 'InstallSnapshot') return message.configuration.founding
-    if (message.type !== 'RequestVote' && message.type !== 'RequestPreVote') return undefined
-    return message.lastIndex > noIndex && this.#founding.hasFirstVoters
-      ? message.founding
-      : undefined
+  heardMembers(from: NodeId, configuration: Configuration): void {
+    const { id } = this.#context
+    const { founding, learners, addresses } = configuration
+    const isFounder = learners.includes(id) && !addresses.some((one) => one.id === id)
+    if ((isFounder || isVoter(configuration, id)) && this.#isRival(from, founding))
+      this.#yieldTo(from, founding)
+  }
+
+  /** A voter was a part of this cluster, so it is the one with the wrong disk. A learner may never have been. */
+  #isRival(from: NodeId, founding: number | undefined): boolean {
+    const { id: own } = this.#founding
+    const { rival, hasBootstrapped } = this.#persistent
+    if (!hasBootstrapped || rival !== undefined) return false
+    if (own === undefined || founding === undefined || founding === own) return false
+    return !isVoter(this.#state.log.configuration, from)
+  }
+
+  /** Writes the rival down, so that a restart serves nothing. */
+  #yieldTo(from: NodeId, founding: number | undefined): void {
+    this.#context.mark('met another cluster', { from, founding, own: this.#founding.id })
+    this.#persistent.yieldTo(from)
   }
 
   /** @throws {Refusal} once the disk says that another cluster claims this node. */
@@ -63,7 +78,7 @@ export class SecondCluster {
     const { id } = this.#context
     throw new Refusal(
       'second-cluster',
-      `${rival} belongs to another cluster that has ${id} as a member, so ${id} has probably lost its disk and bootstrapped a second cluster: move the directory of ${id} away, which holds the writes that it accepted since, and start ${id} empty without bootstrapping`,
+      `${rival} belongs to another cluster that has ${id} as a member, so ${id} has probably lost its disk and bootstrapped a second cluster: move the directory of ${id} away, which holds the writes that it accepted since, and start ${id} empty without bootstrapping; if instead the other cluster has the address of ${id} by mistake, correct that, and keep this data with 'lockstep kv recover'`,
     )
   }
 }

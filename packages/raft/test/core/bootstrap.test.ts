@@ -20,6 +20,25 @@ function withWipedFounder(settings = config): Cluster {
   return cluster
 }
 
+/** The old leader reaches n1, which asks for its members. A scripted cluster keeps responses to itself. */
+function meet(cluster: Cluster, change: object = {}): void {
+  cluster.heal()
+  cluster.beat('n2')
+  const reply = cluster.replies.at(-1)
+  if (reply?.result.type !== 'members') throw new Error('n1 has not asked for the members')
+  const configuration = { ...reply.result.configuration, ...change }
+  cluster.at('n1').receive('n2', { ...reply, result: { ...reply.result, configuration } } as never)
+}
+
+function throws(act: () => void): boolean {
+  try {
+    act()
+    return false
+  } catch (error) {
+    return (error as { code?: string }).code === 'second-cluster'
+  }
+}
+
 describe('a node with an empty disk', () => {
   it('neither stands nor counts for a bootstrap if it is told so', () => {
     const host = alone({ bootstrap: false })
@@ -66,8 +85,7 @@ describe('a founder that has bootstrapped a second cluster', () => {
     const cluster = withWipedFounder()
     cluster.campaign('n1')
     expect(cluster.inspect('n1').role).toBe('leader')
-    cluster.heal()
-    expect(() => cluster.beat('n2')).toThrow(refusal)
+    expect(() => meet(cluster)).toThrow(refusal)
     expect(() => cluster.restart('n1')).toThrow(refusal)
   })
 
@@ -86,8 +104,21 @@ describe('a founder that has bootstrapped a second cluster', () => {
     change(cluster, 'l2 l3')
     Object.assign(settings, { bootstrap: false })
     cluster.restart('n1')
-    cluster.heal()
-    expect(() => cluster.beat('n2')).toThrow(refusal)
+    expect(() => meet(cluster)).toThrow(refusal)
+  })
+
+  it.each([
+    ['ends for a cluster that has demoted it', [], true],
+    [
+      'goes on if another cluster has only added its address',
+      [{ id: 'n1', address: 'a:1' }],
+      false,
+    ],
+  ])('%s', (_, addresses, ends) => {
+    const cluster = withWipedFounder()
+    cluster.campaign('n1')
+    const meeting = () => meet(cluster, { voters: ['n2', 'n3'], learners: ['n1'], addresses })
+    expect(throws(meeting)).toBe(ends)
   })
 
   it('does not end the nodes of the real cluster by adding them', () => {

@@ -38,6 +38,7 @@ const leavesOut = [
   'messages that are doubled, overtake others, or arrive in a later round',
   'the passing of time: any timer that is set may fire',
   'crashes within a step, and other random draws',
+  'state outside of the processes, such as the variables of a module',
   'liveness',
 ]
 

@@ -10,7 +10,7 @@
  * states that differ in nothing else get one fingerprint.
  */
 import { brokenParts } from '../kit/broken-context.ts'
-import type { PlainData } from './plain-data.ts'
+import { isDense, type PlainData } from './plain-data.ts'
 import type { Introspection } from './platform.ts'
 import { capturesThis, classSourcesOf, sourceOf, usesOnlyThis } from './source-texts.ts'
 
@@ -130,7 +130,8 @@ export class Fingerprints {
   }
 
   #value(value: unknown): void {
-    if (typeof value === 'number' && value === (value | 0)) this.#add(tags.whole, value)
+    if (Object.is(value, -0)) this.#add(tags.flag, 3)
+    else if (typeof value === 'number' && value === (value | 0)) this.#add(tags.whole, value)
     else if (typeof value === 'object' && value !== null) this.#object(value)
     else if (typeof value === 'function') this.#object(value)
     else if (typeof value === 'boolean') this.#add(tags.flag, value ? 1 : 0)
@@ -150,12 +151,22 @@ export class Fingerprints {
     if (typeof object === 'function') return this.#function(object)
     const prototype = Object.getPrototypeOf(object) as object | null
     if (prototype === Object.prototype || prototype === null) this.#fields(object, plain)
-    else if (prototype === Array.prototype) this.#items(tags.array, object as readonly unknown[])
+    else if (prototype === Array.prototype) this.#array(object as readonly unknown[])
     else if (prototype === Map.prototype) this.#entries(object as ReadonlyMap<unknown, unknown>)
-    else if (prototype === Set.prototype)
-      this.#items(tags.set, [...(object as ReadonlySet<unknown>)])
+    else if (prototype === Set.prototype) this.#set(object as ReadonlySet<unknown>)
     else if (ArrayBuffer.isView(object)) this.#bytes(object)
     else this.#instance(object, prototype)
+  }
+
+  /** An array with holes or named properties counts by its keys. */
+  #array(array: readonly unknown[]): void {
+    if (isDense(array)) this.#items(tags.array, array)
+    else this.#fields(array, plain)
+  }
+
+  #set(set: ReadonlySet<unknown>): void {
+    this.#items(tags.set, [...set])
+    this.#fields(set, plain)
   }
 
   #proxy(proxy: object): void {
@@ -175,9 +186,13 @@ export class Fingerprints {
       this.#value(key)
       this.#value(value)
     }
+    this.#fields(map, plain)
   }
 
-  #bytes({ buffer, byteOffset, byteLength, constructor }: ArrayBufferView): void {
+  #bytes(view: ArrayBufferView): void {
+    const { buffer, byteOffset, byteLength, constructor } = view
+    const { length = 0 } = view as { readonly length?: number }
+    if (Reflect.ownKeys(view).length > length) this.hidden ??= 'a property of a typed array'
     if (byteLength !== buffer.byteLength) this.hidden ??= 'a part of a buffer'
     this.#atom(tags.atom, constructor)
     this.#add(tags.numbers, byteLength)
@@ -230,7 +245,9 @@ export class Fingerprints {
     }
     if (read.capturesThis && !this.#path.some((kind) => declares(kind, source)))
       this.#strays.push(source)
-    for (const value of Object.values(code)) this.#value(value)
+    // The static private fields of a class that an incarnation defines for itself cannot be read.
+    if (/^class\b/.test(source)) return this.#hide(source)
+    this.#fields(code, plain)
     if (read.usesOnlyThis) this.#atom(tags.arrow, source)
     else if (!this.#closure(code)) this.#hide(source)
   }

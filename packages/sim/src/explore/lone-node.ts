@@ -50,6 +50,8 @@ export class LoneNode implements Context {
   readonly #clock = new SimClock(1, 0)
   readonly #draws: Draws
   readonly #drawn = new Map<string, number>()
+  /** How many properties this context has of its own. A process may add more. */
+  readonly #keys: number
   /** The messages that wait for the next sync. */
   #held: Sent[] = []
 
@@ -61,6 +63,7 @@ export class LoneNode implements Context {
     this.#draws = new Draws(around.seed)
     this.#clock.pass(origin.clock)
     this.disk.hold(origin.saved)
+    this.#keys = Reflect.ownKeys(this).length
     this.process = build(this)
   }
 
@@ -69,7 +72,10 @@ export class LoneNode implements Context {
     const { disks, incarnation, clock } = this.origin
     const drawn = [...this.#drawn].map(([label, count]) => `${count} ${label}`).sort()
     const world = [disks, incarnation, clock, this.#clock.local(0), [...this.timers].sort(), drawn]
-    return [world, this.#held, this.disk, this.process]
+    const added = Reflect.ownKeys(this)
+      .slice(this.#keys)
+      .map((key): unknown => [key, Reflect.get(this, key)])
+    return [world, this.#held, this.disk, this.process, added]
   }
 
   /** What the next incarnation begins with, after a crash or a lost disk. */

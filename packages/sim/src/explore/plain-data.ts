@@ -39,6 +39,7 @@ export class PlainData {
   #textOf(value: unknown, freezes: boolean): string {
     if (typeof value !== 'object' || value === null) return this.#partOf(value, freezes)
     if (Array.isArray(value)) {
+      if (!isDense(value)) throw notPlain('sparse array, or one with named properties')
       let text = '['
       for (const item of value as readonly unknown[]) text += `${this.#partOf(item, freezes)},`
       return text
@@ -56,10 +57,17 @@ export class PlainData {
     if (typeof value === 'string') return `"${value.length}:${value}`
     if (typeof value === 'function' || typeof value === 'symbol') throw notPlain(typeof value)
     if (typeof value !== 'object' || value === null) {
+      if (Object.is(value, -0)) return '=-0'
       return typeof value === 'bigint' ? `=${value}n` : `=${value as number}`
     }
     return `#${freezes ? this.freeze(value) : (this.#frozen.get(value) ?? this.numberOf(value))}`
   }
+}
+
+/** Whether an array has an item at each index, and no other property. */
+export function isDense(array: readonly unknown[]): boolean {
+  const keys = Reflect.ownKeys(array)
+  return keys.length === array.length + 1 && keys.at(-1) === 'length'
 }
 
 function notPlain(what: string): ExploreError {

@@ -50,6 +50,12 @@ describe('a fingerprint', () => {
     ['a key of a map', (value) => new Map([[value, 0]])],
     ['the order of a set', (value) => new Set([value, 3 - value])],
     ['a typed array', (value) => new Int32Array([value])],
+    ['a named property of an array', (value) => Object.assign([], { n1: value })],
+    ['a hole in an array', (value) => Object.assign([], { length: 3, [value]: undefined })],
+    ['a property of a map', (value) => Object.assign(new Map(), { value })],
+    ['a property of a set', (value) => Object.assign(new Set(), { value })],
+    ['a key of a function', (value) => Object.assign(() => 0, { [value]: 0 })],
+    ['the sign of zero', (value) => (value === 1 ? 0 : -0)],
     ['a field that is not enumerable', (value) => Object.defineProperty({}, 'x', { value })],
     ['the variable of a closure', (value) => () => value],
     ['the variable of a getter', (value) => Object.defineProperty({}, 'x', { get: () => value })],
@@ -65,6 +71,7 @@ describe('a fingerprint', () => {
 
   test.for<[string, (value: number) => unknown]>([
     ['a promise', (value) => Promise.resolve(value)],
+    ['a property of a typed array', (value) => Object.assign(new Int32Array(1), { value })],
     ['a weak map', () => new WeakMap()],
     ['a date', (value) => new Date(value)],
     ['an iterator', (value) => [value].values()],
