@@ -19,7 +19,7 @@ import { exit, flagOf, UsageError } from './terminal/usage.ts'
 /** The bounds that have flags of their own. */
 const flagged = {
   nodes: 'how many nodes',
-  terms: 'the highest term or epoch',
+  terms: 'the highest term of Raft',
   changes: 'the most membership changes of a run',
   crashes: 'the most crashes of a run',
   lostDisks: 'the most lost disks of a run',

@@ -31,6 +31,7 @@ import {
   type Configuration,
   groupsOf,
   isJoint,
+  isMember,
   isSame,
   isVoter,
   leave,
@@ -120,7 +121,7 @@ export class Membership {
 
   /** Accepts a change in place of one that is held back, or returns the reason for a refusal. */
   plan(change: MembershipChange): ChangeRefusal | undefined {
-    const to = this.#plan(change)
+    const to = this.#cancel(change) ?? this.#plan(change)
     if ('code' in to) {
       this.#context.mark('refused a change', to)
       return to
@@ -143,6 +144,19 @@ export class Membership {
     const promoted = this.#state.log.configuration.learners.filter((id) => to.voters.includes(id))
     if (promoted.length > 0) this.#context.mark('promoted a learner', { promoted })
     return to
+  }
+
+  /** The removal of a node that only the planned configuration has drops that plan. */
+  #cancel({ steps }: MembershipChange): ChangeRefusal | undefined {
+    const { planned } = this
+    const { configuration } = this.#state.log
+    const isPlanned = (id: NodeId): boolean =>
+      planned !== undefined && isMember(planned, id) && !isMember(configuration, id)
+    const step = steps.find(({ type, id }) => type === 'remove' && isPlanned(id))
+    if (step === undefined) return undefined
+    this.#planned = undefined
+    this.#replication.setFollowers(this.#receivers)
+    return refusal('unknown-node', `${step.id} is not a member, and will no longer become one`)
   }
 
   /** The future voters that have not caught up; none if the others are a quorum. */

@@ -176,17 +176,23 @@ export class Requests {
         if (to !== undefined) return { type: 'transferring', to }
         // The change before this one may have been committed earlier in this turn.
         for (const one of raft.takeApplied()) this.#answer(one)
-        const isHeldBack = raft.planned !== undefined
+        const { planned } = raft
         const refusal = raft.change(request.change)
+        if (planned !== undefined && planned !== raft.planned) this.#supersede()
         if (refusal !== undefined) return { type: 'change-refused', ...refusal }
-        if (isHeldBack && this.#changing !== undefined)
-          this.#reply(this.#changing.client, this.#changing.id, superseded)
         this.#changing = { client, id: request.id, text }
         return undefined
       }
       default:
         return unreachable(request)
     }
+  }
+
+  /** The change that was held back will not take place. */
+  #supersede(): void {
+    if (this.#changing !== undefined)
+      this.#reply(this.#changing.client, this.#changing.id, superseded)
+    this.#changing = undefined
   }
 
   /** Answers the client of the open change. */

@@ -1,7 +1,8 @@
 import { bootstrapOf, type EmbeddedOptions } from '@lockstep/host'
+import type { Clock } from '@lockstep/process'
 import { InvalidOptionError } from '@lockstep/process/async'
 import { withElection } from '../bootstrap-delay.ts'
-import type { RaftOptions } from '../index.ts'
+import type { RaftNode, RaftOptions } from '../index.ts'
 
 /**
  * The initial voters of a node's cluster, and whether and when the node bootstraps it.
@@ -20,4 +21,23 @@ export function foundingOf(
   if (options.bootstrap === undefined) return { nodes: [] }
   if (!options.bootstrap) return { nodes: [], bootstrap: false }
   throw new InvalidOptionError('a node cannot both join a cluster and bootstrap one')
+}
+
+/** A bootstrap delay of this length leaves a first call enough of its default timeout. */
+const harmlessDelayMs = 2500
+const lookEveryMs = 50
+
+/** Waits out a default delay that long election timeouts have stretched, unless a leader comes first. */
+export async function outlastDelay(
+  clock: Pick<Clock, 'elapsed' | 'sleep'>,
+  { raft }: Pick<RaftNode, 'raft'>,
+  { bootstrap, bootstrapDelayMs = 0 }: Pick<RaftOptions, 'bootstrap' | 'bootstrapDelayMs'>,
+  given: Pick<EmbeddedOptions, 'bootstrapDelayMs'>,
+): Promise<void> {
+  if (given.bootstrapDelayMs !== undefined) return
+  if (bootstrap === false || bootstrapDelayMs <= harmlessDelayMs) return
+  const until = clock.elapsed() + bootstrapDelayMs
+  while (raft.log.last === 0 && raft.leader === undefined && clock.elapsed() < until) {
+    await clock.sleep(lookEveryMs)
+  }
 }

@@ -11,7 +11,7 @@ import {
   type StoreConfig,
   storeDefaults,
 } from '../index.ts'
-import { foundingOf } from './bootstrap.ts'
+import { foundingOf, outlastDelay } from './bootstrap.ts'
 import { clientOptionsOf, type ConnectRaftOptions, storeProtocol } from './connect-raft.ts'
 import { RunningRaft } from './running-raft.ts'
 
@@ -37,7 +37,8 @@ const rules = {
 
 /**
  * Runs one node of a cluster in this process, with a client of the cluster: `store`, or `client` for
- * a machine of your own. Resolves when the node listens. `ready` waits for the other nodes.
+ * a machine of your own. Resolves when the node listens, and a long default bootstrap delay is over.
+ * `ready` waits for the other nodes.
  *
  * @throws `InvalidOptionError` if the options cannot work, and the `HostError`s of `startNode`.
  */
@@ -61,10 +62,12 @@ export async function startRaft(
   if (machine === undefined) {
     const started = await embed(options, storeProtocol, replicatedStore(config))
     const node = new RunningRaft({ ...started, process: started.process.node })
+    await outlastDelay(started.port, started.process.node, config, options)
     return Object.assign(node, { store: new StoreClient(started.port, asking) })
   }
   const build = replicated(() => machine, config)
   const started = await embed(options, { ...storeProtocol, shapes: [] }, build)
   const client = new RaftClient(started.port, asking, machine.format)
+  await outlastDelay(started.port, started.process, config, options)
   return Object.assign(new RunningRaft(started), { client })
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { foundingOf } from '../../src/node/bootstrap.ts'
+import { Host } from '../../src/core/testing/index.ts'
+import { foundingOf, outlastDelay } from '../../src/node/bootstrap.ts'
 
 test.each<[string, object, object]>([
   ['a fixed port', {}, { nodes: ['n1'], bootstrap: true, bootstrapDelayMs: 1550 }],
@@ -15,4 +16,15 @@ test.each<[string, object, object]>([
 test('a node that joins may vote for the bootstrap of another one', () => {
   const node = { id: 'n1', peers: { n1: '127.0.0.1:7101' }, directory: 'data', join: true }
   expect(foundingOf(node, 300)).toEqual({ nodes: [] })
+})
+
+test.each<[string, number, object, number]>([
+  ['the usual delay', 1550, {}, 0],
+  ['a delay that long election timeouts have stretched', 5250, {}, 5250],
+  ['a delay that was asked for', 5250, { bootstrapDelayMs: 5000 }, 0],
+])('a start waits for %s only if a first call would time out', async (_, delay, given, waited) => {
+  let now = 0
+  const clock = { elapsed: () => now, sleep: async (ms: number) => void (now += ms) }
+  await outlastDelay(clock, new Host('n1', ['n1']).node, { bootstrapDelayMs: delay }, given)
+  expect(now).toBe(waited)
 })

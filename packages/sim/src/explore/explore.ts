@@ -36,10 +36,11 @@ const rules: OptionRules<ExploreOptions> = {
 
 const leavesOut = [
   'messages that are doubled, overtake others, or arrive in a later round',
+  'single lost messages and one-way cuts: a node hears all of a round or nothing, until a cut',
   'the passing of time: any timer that is set may fire',
   'crashes within a step, and other random draws',
   'state outside of the processes, such as the variables of a module',
-  'liveness',
+  "liveness, and the lab's invariants and checkers of histories: a search has its own judge",
 ]
 
 const progressEveryMs: Milliseconds = 100

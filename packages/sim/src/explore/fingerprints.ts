@@ -62,14 +62,13 @@ export class Fingerprints {
   readonly #constants = new Map<object, number>()
   readonly #sources = new Map<string, { usesOnlyThis: boolean; capturesThis: boolean }>()
   #seen = new Map<object, number>()
-  /** The kinds of all objects so far, and of those that lead to the one that is being read. */
+  /** The kinds of all objects so far. */
   #met: Kind[] = []
-  readonly #path: Kind[] = []
   /**
-   * Nothing shows the `this` of an arrow function. It counts as the object on the path in whose class the
-   * arrow is written. These arrows have no such object, so the state must have exactly one of that class.
+   * Nothing shows the `this` of an arrow function. So the state must have exactly one object of the class in
+   * which each of these arrows is written.
    */
-  #strays: string[] = []
+  #arrows: string[] = []
   #closures = 0
   readonly #lanes = new Int32Array(4)
 
@@ -98,9 +97,9 @@ export class Fingerprints {
     this.#closures = 0
     this.#seen = new Map([[node, 0]])
     this.#met = []
-    this.#strays = []
+    this.#arrows = []
     this.#value(node.state)
-    for (const source of this.#strays) {
+    for (const source of this.#arrows) {
       if (this.#met.filter((kind) => declares(kind, source)).length !== 1) this.#hide(source)
     }
     if (this.hidden !== undefined) return undefined
@@ -219,9 +218,7 @@ export class Fingerprints {
       if (kind.sources === undefined) return
     }
     this.#met.push(kind)
-    this.#path.push(kind)
     this.#fields(object, kind)
-    this.#path.pop()
   }
 
   #fields(object: object, { privateKeys }: Kind): void {
@@ -243,8 +240,7 @@ export class Fingerprints {
       read = { usesOnlyThis: usesOnlyThis(source), capturesThis: capturesThis(source) }
       this.#sources.set(source, read)
     }
-    if (read.capturesThis && !this.#path.some((kind) => declares(kind, source)))
-      this.#strays.push(source)
+    if (read.capturesThis) this.#arrows.push(source)
     // The static private fields of a class that an incarnation defines for itself cannot be read.
     if (/^class\b/.test(source)) return this.#hide(source)
     this.#fields(code, plain)

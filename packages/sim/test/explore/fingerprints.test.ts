@@ -76,6 +76,10 @@ describe('a fingerprint', () => {
     ['a date', (value) => new Date(value)],
     ['an iterator', (value) => [value].values()],
     ['a proxy', (value) => new Proxy({}, { get: () => value })],
+    [
+      'an arrow that may belong to either of two objects',
+      (value) => [new Derived(value), new Derived(0)],
+    ],
     ['an arrow whose object is nowhere else', (value) => new Base(value).reader()],
     [
       'a class that is made for one object',

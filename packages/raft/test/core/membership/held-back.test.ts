@@ -43,6 +43,20 @@ describe('a change whose quorum needs a newcomer', () => {
     expect(cluster.inspect('n1').followers.map(({ id }) => id)).toEqual(['n2'])
   })
 
+  it('is cancelled by the removal of that node', () => {
+    const cluster = clusterOf(1, 2, options)
+    cluster.crash('n2')
+    change(cluster, 'v2', { force: true })
+    change(cluster, 'r2')
+    expect(cluster.replies.map(({ result }) => result)).toMatchObject([
+      { code: 'change-under-way' },
+      { code: 'unknown-node' },
+    ])
+    cluster.restart('n2')
+    cluster.beat('n1')
+    expect(cluster.inspect('n1')).toMatchObject({ voters: ['n1'], followers: [] })
+  })
+
   it('also waits if it removes the voter that made the newcomer needless', () => {
     const cluster = clusterOf(2, 3, options)
     cluster.isolate('n3')

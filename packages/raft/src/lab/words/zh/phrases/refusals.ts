@@ -6,6 +6,10 @@ const members: Phrases = [
     'another change came while this one waited for its voters to catch up; ask again once that is done',
     '这次变更还在等投票成员追上日志，另一次变更就来了；请等它完成后再试',
   ],
+  [
+    '{node} is not a member, and will no longer become one',
+    '{node} 不是成员，等待中的加入也已取消',
+  ],
   ['a change of the members needs preVote and checkQuorum', '成员变更需要开启预投票和多数派检查'],
   [
     'the leader is new and has committed nothing yet; ask again soon',
