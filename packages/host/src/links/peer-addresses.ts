@@ -20,9 +20,12 @@ export class PeerAddresses {
     this.#id = id
   }
 
-  /** The address of this node, if its process has learnt one. */
+  /**
+   * The address of this node, if its process learns addresses. An initial node has only a given one, and
+   * must name it too: a node that does not know it would drop its messages, and bootstrap another cluster.
+   */
   get own(): string | undefined {
-    return this.#learnt?.get(this.#id)
+    return this.#learnt && (this.#learnt.get(this.#id) ?? this.#given.get(this.#id))
   }
 
   /** Whether the node was given this peer or has learnt of it. A peer's own claim does not count. */

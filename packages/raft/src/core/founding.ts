@@ -57,7 +57,10 @@ export class Founding {
 
   /** Whether the founders are the voters of this node's cluster. */
   get hasFirstVoters(): boolean {
-    const voters = votersOf(this.#state.log.configuration)
+    const { configuration, configurationIndex } = this.#state.log
+    // A founder that was started to join has no list of the founders.
+    if (configurationIndex === 1) return true
+    const voters = votersOf(configuration)
     const { nodes } = this.#options
     return voters.length === nodes.length && voters.every((id) => nodes.includes(id))
   }

@@ -66,6 +66,17 @@ test.each([
   for (const node of back) expect(await node.store.get('x')).toBe('old')
 })
 
+test('a wiped node that knows no peer rejoins under a leader that is a founder', async () => {
+  const { nodes, optionsOf, start, wipe } = await grown(1, 3)
+  await nodes[2]?.stop()
+  await nodes[0]?.store.transferLeadership('n1')
+  await wipe(2)
+  const peers = { n3: optionsOf(2).peers.n3 }
+  const n3 = await start(2, { peers, join: false, bootstrapDelayMs: 50_000 })
+  await n3.ready()
+  expect(n3.view().voters).toHaveLength(3)
+})
+
 test('a founder that must not bootstrap waits for its cluster, and says so', async () => {
   const { nodes, start, wipe } = await grown(1, 3)
   await Promise.all(nodes.map((node) => node.stop()))

@@ -20,7 +20,11 @@ function timer(name: string, process: Process): TimerRule {
   const mayBootstrap =
     raft.log.last === noIndex && config.bootstrap !== false && config.nodes.includes(id)
   if (!mayBootstrap) return { counts: 'elections' }
-  return { counts: id === 'n1' ? 'bootstraps' : 'rivalBootstraps' }
+  const { bootstrapDelayMs: passesMs = 0 } = config
+  return {
+    counts: id === 'n1' ? 'bootstraps' : 'rivalBootstraps',
+    ...(passesMs > 0 && { passesMs }),
+  }
 }
 
 /** How `explore` searches Raft. */
@@ -52,6 +56,9 @@ export const exploring: Exploring<RaftLabConfig, RaftLook> = {
       ? "A search cannot judge reads 'lease', because its clocks stand still."
       : undefined,
   marks: ['became leader'],
-  leavesOut: ['operations other than put and get, retries of clients, leases and watches'],
+  leavesOut: [
+    'operations other than put and get, retries of clients, leases and watches',
+    'with preVote or checkQuorum, a vote for a rival before the election timer of the voter has fired',
+  ],
   flaws: flawSpaces,
 }
