@@ -21,12 +21,12 @@ function withWipedFounder(settings = config): Cluster {
 }
 
 /** The old leader reaches n1, which asks for its members. A scripted cluster keeps responses to itself. */
-function meet(cluster: Cluster, change: object = {}): void {
+function meet(cluster: Cluster, members: object = {}): void {
   cluster.heal()
   cluster.beat('n2')
   const reply = cluster.replies.at(-1)
   if (reply?.result.type !== 'members') throw new Error('n1 has not asked for the members')
-  const configuration = { ...reply.result.configuration, ...change }
+  const configuration = { ...reply.result.configuration, ...members }
   cluster.at('n1').receive('n2', { ...reply, result: { ...reply.result, configuration } } as never)
 }
 
