@@ -82,8 +82,8 @@ test('without autocreate, a ZooKeeper server bootstraps only at the start that f
 
 test('a supervisor does not let its wiped founder bootstrap again', async () => {
   const directory = await scratch()
-  const input = 'put x 1\nkill n1\nrestart n1 wipe\nlog n1\n'
-  const { stdout } = await lockstep(['cluster', 'raft', '--nodes=1', '--dir', directory], { input })
+  const input = 'put x 1\nkill n1\nkill n2\nrestart n1 wipe\nlog n1\n'
+  const { stdout } = await lockstep(['cluster', 'raft', '--nodes=2', '--dir', directory], { input })
   expect(stdout).toMatch(/put x = 1[^]*waits for its cluster/)
 })
 
