@@ -5,26 +5,29 @@ import { zabLab } from '../../src/lab/lab.ts'
 const timeoutMs = 300_000
 const isLong = process.env['LOCKSTEP_LONG'] === '1'
 
-const finds = async (flaw: string, by: string): Promise<void> => {
-  const { verdict } = await explore(zabLab, { flaws: [flaw], timeoutMs })
-  expect(verdict).toMatchObject({ is: 'violated', by })
-}
-
-test.each([
+const quick = [
   ['lost-disk-counts', 'primary integrity'],
   ['diff-for-empty', 'equal states'],
   ['enter-during-snapshot', 'equal states'],
-])('a search finds the flaw %s, which violates %s', finds, 2 * timeoutMs)
-
-test.runIf(isLong).each([
+]
+const slow = [
   ['leader-without-history', 'primary integrity'],
   ['snapshot-goes-back', 'integrity'],
   ['snapshot-in-memory', 'no process throws'],
-])('a long search finds the flaw %s, which violates %s', finds, 2 * timeoutMs)
+]
 
-const spaces = new Set([{}, ...Object.values(zabLab.exploring?.flaws ?? {})])
+test.each(isLong ? [...quick, ...slow] : quick)(
+  'a search finds the flaw %s, which violates %s',
+  async (flaw, by) => {
+    const { verdict } = await explore(zabLab, { flaws: [flaw], timeoutMs })
+    expect(verdict).toMatchObject({ is: 'violated', by })
+  },
+  2 * timeoutMs,
+)
 
-test.runIf(isLong).each([...spaces])(
+const spaces = new Set([{}, ...(isLong ? Object.values(zabLab.exploring?.flaws ?? {}) : [])])
+
+test.each([...spaces])(
   'without a flaw, every run holds within %j',
   async (space) => {
     const search = await explore(zabLab, { ...space, timeoutMs })
