@@ -1,3 +1,4 @@
+// Over 450 lines: each fault stands beside the code that undoes it.
 import {
   type Fault,
   linkSilenceMs,

@@ -463,7 +463,7 @@ export class SimWorld implements Machinery, Wires {
     else if (!this.isScheduled) this.beginSync(node, running)
   }
 
-  /** Begins a sync, if there is something to write and none is under way. */
+  /** Begins a sync, if there is something to write and none is in flight. */
   beginSync(node: SimNode, running: Incarnation): void {
     if (node.disk.unsynced === 0 || node.disk.syncing) return
     const { syncMinMs, syncSpreadMs } = this.#options.disk

@@ -73,7 +73,7 @@ export class Founding {
   }
 
   /**
-   * Whether this node leaves a candidate's request to bootstrap unanswered for now. A candidate with a log
+   * Whether this node ignores a candidate that would bootstrap, during its delay. A candidate with a log
    * makes it wait longer, because that cluster may soon have a leader.
    */
   defers({ lastIndex }: { readonly lastIndex: LogIndex }): boolean {

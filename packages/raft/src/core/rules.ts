@@ -155,7 +155,7 @@ export interface Rules {
    *
    * - The configuration is committed. Otherwise the others may go on under the one before.
    * - The node committed an entry of its own term, which ends the changes that earlier leaders began.
-   * - It was the leader. A leader can remove its only follower, which may never hear of that.
+   * - It was the leader. A leader can remove its only follower, which may never learn that.
    *
    * Without this rule, no node is irreplaceable.
    */

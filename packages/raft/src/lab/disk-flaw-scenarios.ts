@@ -45,7 +45,7 @@ function apart(
   return { do: 'partition', groups: [one, other], at, for: until - at }
 }
 
-/** n1 begins to remove n3, and is paused before anybody hears of it. Later it meets only the blank n2. */
+/** n1 begins to remove n3, and is paused before any follower has the entry. Later it meets only the blank n2. */
 const uncommittedRemoval = place({
   script: [
     [0, 400, put('x', '1')],

@@ -97,6 +97,20 @@ describe('a founder that has bootstrapped a second cluster', () => {
     expect(() => cluster.campaign('n3')).toThrow(refusal)
   })
 
+  it('ends a node that was started to join, and voted for that bootstrap', () => {
+    const host = new Host('n2', [], { rules: paper })
+    const asked = { type: 'RequestVote', term: 1, lastIndex: 0, lastTerm: 0, founding: 7 }
+    host.receive('n1', asked)
+    const members = { voters: ['n1', 'n2'], outgoing: [], learners: [], addresses: [] }
+    const command = { type: 'configure', configuration: { ...members, founding: 7 } }
+    const entries = [{ type: 'entry', index: 1, term: 1, time: 0, command }]
+    const append = { type: 'AppendEntries', term: 1, prevIndex: 0, prevTerm: 0, commit: 0 }
+    const first = { ...append, entries, founding: 7 }
+    host.receive('n1', first)
+    const old = { type: 'RequestPreVote', term: 5, lastIndex: 9, lastTerm: 4, founding: 8 }
+    expect(() => host.receive('n4', old)).toThrow(refusal)
+  })
+
   it('ends although it has added the old voters as learners, and may no longer bootstrap', () => {
     const settings = { ...config }
     const cluster = withWipedFounder(settings)

@@ -3,10 +3,11 @@ import { Host } from '../../src/core/testing/index.ts'
 import { flaws, storeWith } from '../../src/lab/flaws.ts'
 
 describe('a flaw', () => {
-  it.each(flaws)('$name breaks one rule, or a promise from outside', (flaw) => {
-    const { rules = {}, spoils, options } = flaw
-    expect(Object.keys(rules)).toHaveLength('rules' in flaw ? 1 : 0)
-    expect(flaw.rules ?? spoils ?? options).toBeDefined()
+  it.each(flaws)('$name breaks at most one rule, and changes something', (flaw) => {
+    const rules = Object.keys(flaw.rules ?? {})
+    const others = [flaw.spoils, flaw.options].filter((part) => part !== undefined)
+    expect(rules.length).toBeLessThanOrEqual(1)
+    expect(rules.length + others.length).toBeGreaterThan(0)
   })
 
   it('joins another one', () => {

@@ -19,7 +19,7 @@ export interface Move {
   readonly to: NodeState
 }
 
-/** Hears of the end of each round. The arrays of `Rounds` say how things stand. It returns `true` to stop. */
+/** Called at the end of each round, whose state is in the arrays of `Rounds`. It returns `true` to stop. */
 export type OnEnd = (past: number | InvariantViolation) => boolean
 
 /** The most inputs of one round. */

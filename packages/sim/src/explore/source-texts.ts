@@ -2,7 +2,7 @@
 
 const keywords = new Set(['this', 'return', 'if', 'else', 'true', 'false', 'null', 'undefined'])
 
-/** The names in a text, without those of members. */
+/** The identifiers in source code, without property names. */
 function namesIn(text: string): readonly string[] {
   return (
     text

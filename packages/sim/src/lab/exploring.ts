@@ -20,7 +20,7 @@ export interface PossibleRequest {
 export interface TimerRule {
   /** The bound that counts its firings. Without one it may fire any number of times. */
   readonly counts?: string
-  /** How far the node's own clocks advance when it fires. They stand still by default. */
+  /** How far the node's own clocks advance when it fires. 0 by default. */
   readonly passesMs?: Milliseconds
 }
 
