@@ -18,8 +18,8 @@
  * configuration (Ongaro's correction of 2015).
  *
  * A blank disk counts in no quorum. A configuration that needs one could commit nothing, and so never
- * admit it. Therefore the leader holds a change back until a quorum of the future voters has caught up, and
- * sends them the log meanwhile (thesis §4.2.1).
+ * admit it. One that needs a node far behind would commit nothing for long. Therefore the leader holds a change
+ * back until a quorum of the future voters has caught up, and sends them the log meanwhile (thesis §4.2.1).
  */
 import type { Context, NodeId } from '@lockstep/process'
 import { hasQuorum } from '@lockstep/process/replication'

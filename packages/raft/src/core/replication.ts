@@ -136,9 +136,13 @@ export class Replication {
     return this.#disks.awaitedBy(id) !== undefined
   }
 
-  /** Whether a follower's vote is known to count. */
+  /**
+   * Whether a follower's vote is known to count, and every committed entry is on its disk or on its way
+   * there. A commit that needs such a follower waits for one round trip.
+   */
   hasCaughtUp(id: NodeId): boolean {
-    return this.#disks.hasCaughtUp(id, this.matchOf(id))
+    const { match = noIndex, inFlight = noIndex } = this.follower(id) ?? {}
+    return this.#disks.hasCaughtUp(id, match) && Math.max(match, inFlight) >= this.#state.commit
   }
 
   /** This node no longer leads. */

@@ -26,6 +26,21 @@ describe('a change whose quorum needs a newcomer', () => {
     expect(cluster.inspect('n1')).toMatchObject({ voters: ['n1'], followers: [{ match: 1 }] })
   })
 
+  it('waits for the entries that were committed while the newcomer caught up', () => {
+    const limits = { batchEntriesMax: 1, inFlightMessagesMax: 1 }
+    const cluster = clusterOf(1, 2, { ...options, config: { ...config, ...limits } })
+    let lost = 1
+    cluster.cut(({ message }) => 'entries' in message && message.entries[0]?.index === lost)
+    change(cluster, 'v2', { force: true })
+    for (let entry = 0; entry < 8; entry++) cluster.propose('n1')
+    lost = 4
+    for (let beat = 0; beat < 3; beat++) cluster.beat('n1')
+    expect(cluster.inspect('n1')).toMatchObject({ voters: ['n1'], followers: [{ match: 3 }] })
+    cluster.heal()
+    for (let beat = 0; beat < 3; beat++) cluster.beat('n1')
+    expect(used(cluster, 'n1', 'n2')).toEqual(['(1 2)', '(1 2)'])
+  })
+
   it('dials the newcomer meanwhile', () => {
     const { node, raft } = clusterOf(1, 1, options).at('n1')
     raft.change({ steps: [{ type: 'add-voter', id: 'n2', address: 'db2:1' }], force: true })
