@@ -1,9 +1,15 @@
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { ModuleReader } from '../../apps/site/src/declarations.ts'
-import { exportsOf, lacking, merged, recorded, routesIn, surface } from './surface.ts'
+import { documentsOf } from '../../apps/site/src/guides.ts'
+import { read } from '../sources.ts'
+import { newlyRequired } from './required-members.ts'
+import { exportsOf, gone, lacking, merged, recorded, routesIn, surface } from './surface.ts'
+import { undocumented } from './undocumented.ts'
+
+const [record, now] = [recorded(), surface()]
 
 test('no public name has disappeared', () => {
-  const record = recorded()
   const kinds = new Set(record.map((line) => line.split(' ')[0]))
   expect([...kinds]).toEqual([
     'code',
@@ -11,11 +17,34 @@ test('no public name has disappeared', () => {
     'entry',
     'flag',
     'member',
+    'requires',
     'route',
     'type',
     'value',
   ])
-  expect(lacking(record, surface()), 'keep each old name as a deprecated alias').toEqual([])
+  expect(gone(record, now), 'keep each old name as a deprecated alias').toEqual([])
+})
+
+test('no interface has gained a required member', () => {
+  expect(newlyRequired(record, now), 'make each optional, or add it to a new interface').toEqual([])
+})
+
+test('a document names every new public value', () => {
+  const texts = read(...documentsOf(join(import.meta.dirname, '../..')))
+    .filter(({ path }) => !/CHANGELOG|upgrading/.test(path))
+    .map(({ source }) => source)
+  const released = read('test/surface/undocumented.txt').flatMap(({ source }) =>
+    source.split(/\r?\n/),
+  )
+  expect(
+    lacking(undocumented(now, texts), released),
+    'document each, or export it from ./internal',
+  ).toEqual([])
+})
+
+test('an internal entry point is no part of the surface', () => {
+  expect(now).toContain('entry @lockstep/host')
+  expect(now.filter((line) => line.includes('/internal'))).toEqual([])
 })
 
 describe('a planted mistake is found:', () => {
@@ -43,8 +72,29 @@ describe('a planted mistake is found:', () => {
     ['own?', 'mine?', 'member p Options.own'],
     [' extends Base', '', 'member p Options.inherited'],
     [" | 'gone'", '', "code p ErrorCode 'gone'"],
-  ])('`%s` becomes `%s`', (before, after, gone) => {
-    expect(lacking(surfaceOf(source), surfaceOf(source.replace(before, after)))).toContain(gone)
+  ])('`%s` becomes `%s`', (before, after, line) => {
+    expect(gone(surfaceOf(source), surfaceOf(source.replace(before, after)))).toContain(line)
+  })
+
+  test.each([
+    ['call(): void', 'call(): void; ring(): void', ['p Port.ring']],
+    ['own?', 'own', ['p Options.own']],
+    ['inherited: number', 'inherited: number; more: 1', ['p Options.more']],
+    ['interface Port', 'interface Port extends AsyncDisposable', ['p Port.AsyncDisposable']],
+    ['call(): void', 'call(): void; [Symbol.dispose](): void', ['p Port.Symbol.dispose']],
+    ['call(): void', 'call(): void; ring?(): void', []],
+    ['get(): void {}', 'get(): void {} put(): void {}', []],
+    ['export const', 'export interface Fresh { a: 1 }\nexport const', []],
+  ])('`%s` becomes `%s`, which requires %j', (before, after, members) => {
+    const changed = surfaceOf(source.replace(before, after))
+    expect(newlyRequired(surfaceOf(source), changed)).toEqual(members)
+    expect(gone(surfaceOf(source), changed)).toEqual([])
+  })
+
+  test('a value that only prose names, or only a longer name', () => {
+    const lines = ['value p run', 'value p Port', 'value p make', 'value p seen', 'type p Options']
+    const text = 'We run `Ports` and `make(x)`.\n```ts\nseen()\n```'
+    expect(undocumented(lines, [text])).toEqual(['p run', 'p Port'])
   })
 
   test('a route that only a comment still names', () => {

@@ -1,15 +1,17 @@
 /**
  * The public surface of the repository: what a program, a script or a dashboard may rely on. Each
- * name is one line. The lines say nothing of parameters, types or behaviour.
+ * name is one line, and so are the required members of an interface. The lines say nothing of parameters,
+ * types or behaviour.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { readerOf } from '../../apps/site/src/api.ts'
-import type { ModuleReader } from '../../apps/site/src/declarations.ts'
-import { packageOf } from '../../apps/site/src/entry-points.ts'
+import type { Declaration, ModuleReader } from '../../apps/site/src/declarations.ts'
+import { isInternal, packageOf } from '../../apps/site/src/entry-points.ts'
 import { published } from '../published.ts'
 import { read } from '../sources.ts'
+import { isRequirement, requirementOf } from './required-members.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -36,7 +38,7 @@ export function surface(): readonly string[] {
   // An entry point outside of `src` serves the tests of this repository, and is not published.
   const entryPoints = packages
     .flatMap((one) => one.entryPoints)
-    .filter(({ file }) => file.includes('/src/'))
+    .filter(({ specifier, file }) => file.includes('/src/') && !isInternal(specifier))
   const routes = Object.entries(servers).flatMap(([server, glob]) =>
     read(glob).flatMap(({ source }) => routesIn(source).map((path) => `route ${server} ${path}`)),
   )
@@ -70,11 +72,22 @@ export function exportsOf(
     return [
       `${kind === 'type' || kind === 'interface' ? 'type' : 'value'} ${specifier} ${name}`,
       ...(kind === 'class' ? [`type ${specifier} ${name}`] : []),
+      ...(kind === 'interface'
+        ? [requirementOf(specifier, name, requiredOf(reader, declaration))]
+        : []),
       ...members.map((member) => `member ${specifier} ${name}.${member.name}`),
       ...(literals ?? []).map((code) => `code ${specifier} ${name} ${code}`),
     ]
   })
   return [`entry ${specifier}`, ...lines]
+}
+
+function requiredOf(reader: ModuleReader, declaration: Declaration): readonly string[] {
+  const members = reader.membersOf(declaration).filter(({ isOptional }) => !isOptional)
+  return merged(
+    members.map(({ name }) => name || '()'),
+    reader.externalParentsOf(declaration),
+  )
 }
 
 /** The paths in a source: texts that begin with a slash, and patterns such as `/^\/v1\/(a|b)`. */
@@ -87,6 +100,11 @@ export function routesIn(source: string): readonly string[] {
       names.split('|').map((name) => `${prefix.replaceAll('\\', '')}/${name}`),
     ),
   )
+}
+
+/** The recorded names that the surface lacks. An interface may require less than it did. */
+export function gone(record: readonly string[], now: readonly string[]): readonly string[] {
+  return lacking(record, now).filter((line) => !isRequirement(line))
 }
 
 /** The lines of the first list that the second one lacks. */

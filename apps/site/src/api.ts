@@ -1,7 +1,7 @@
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { type ModuleDocs, ModuleReader } from './declarations.ts'
-import { holdsDeprecated, type Package, packagesOf } from './entry-points.ts'
+import { holdsDeprecated, isInternal, type Package, packagesOf } from './entry-points.ts'
 import { guidesOf } from './guides.ts'
 import { type DocumentedPackage, pagesOf } from './pages.ts'
 import { passagesOf } from './passages.ts'
@@ -21,7 +21,9 @@ export function documentedPackages(root: string): readonly DocumentedPackage[] {
   const packages = packagesOf(root)
   const reader = readerOf(root, packages)
   return packages.map((one) => {
-    const entryPoints = one.entryPoints.filter(({ file }) => !holdsDeprecated(file))
+    const entryPoints = one.entryPoints.filter(
+      ({ specifier, file }) => !holdsDeprecated(file) && !isInternal(specifier),
+    )
     const modules = entryPoints.map(
       ({ specifier, file }) => [specifier, current(reader.docsOf(file))] as const,
     )

@@ -30,6 +30,7 @@ export interface Member {
   /** Empty for a call signature or an index signature. */
   readonly name: string
   readonly signature: string
+  readonly isOptional: boolean
   readonly comment: DocComment | undefined
 }
 
@@ -74,16 +75,29 @@ export class ModuleReader {
   }
 
   /** The members of a declaration, with those that it inherits from our own classes and interfaces. */
-  membersOf({ file, members, parents }: Declaration): readonly Member[] {
+  membersOf(declaration: Declaration): readonly Member[] {
+    return this.#ancestryOf(declaration).flatMap((one) =>
+      typeof one === 'string' ? [] : one.members,
+    )
+  }
+
+  /** The types outside of the repository from which a declaration inherits, such as `AsyncDisposable`. */
+  externalParentsOf(declaration: Declaration): readonly string[] {
+    return this.#ancestryOf(declaration).filter((one) => typeof one === 'string')
+  }
+
+  /** A declaration and all its ancestors. Of an external one, only the name is known. */
+  #ancestryOf(declaration: Declaration): readonly (Declaration | string)[] {
+    const { file, parents } = declaration
     const { own, imported } = this.#parsed(file)
-    const inherited = parents.flatMap((name) => {
+    const ancestors = parents.flatMap((name) => {
       const from = imported.get(name)
       const target = from && this.#targetOf(file, from.specifier)
       const parent =
         from && target !== undefined ? this.#declaration(target, from.name) : own.get(name)
-      return parent === undefined ? [] : this.membersOf(parent)
+      return parent === undefined ? [name] : this.#ancestryOf(parent)
     })
-    return [...members, ...inherited]
+    return [declaration, ...ancestors]
   }
 
   #targetOf(file: string, specifier: string): string | undefined {
@@ -270,12 +284,12 @@ function classMember(context: Context, member: ESTree.ClassElement): readonly Me
 
 function memberOf(
   { source, before }: Context,
-  node: ESTree.Span & { readonly key?: ESTree.Span },
+  node: ESTree.Span & { readonly key?: ESTree.Span; readonly optional?: boolean },
   end: number,
 ): Member {
   const lines = source.slice(node.start, end).trim().split('\n')
   // Members are indented in their file, but not on their page.
   const signature = lines.map((line) => line.replace(/^ {2}/, '')).join('\n')
   const name = node.key === undefined ? '' : source.slice(node.key.start, node.key.end)
-  return { name, signature, comment: before(node.start) }
+  return { name, signature, isOptional: node.optional === true, comment: before(node.start) }
 }

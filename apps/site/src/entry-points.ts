@@ -29,6 +29,11 @@ export function holdsDeprecated(file: string): boolean {
   return file.endsWith('/deprecated.ts')
 }
 
+/** Whether an entry point serves only our own packages. Its names may change in any release. */
+export function isInternal(specifier: string): boolean {
+  return specifier.endsWith('/internal')
+}
+
 /** The packages below `packages/` of a repository, by name. */
 export function packagesOf(root: string): readonly Package[] {
   return readdirSync(join(root, 'packages'))

@@ -1,7 +1,7 @@
 /** Which nodes of a live cluster may bootstrap it, and what a node runs if it must not. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { reachedWithinMs } from '@lockstep/host'
+import { reachedWithinMs } from '@lockstep/host/internal'
 import type { Build, NodeId } from '@lockstep/process'
 import type { Lab, ResolvedScenario } from '@lockstep/sim'
 import { type LiveOptions, liveScenario, serversOf } from './live-scenario.ts'

@@ -3,7 +3,8 @@ import { mkdir } from 'node:fs/promises'
 import type { NodeId } from '@lockstep/process'
 import { endsWithin, withDeadline } from '@lockstep/process/async'
 import type { OutsideReport } from './outside-clients.ts'
-import { exitCodeOfRefusal, exitCodeOfSignal } from './signals.ts'
+import { exitCodeOfRefusal } from './refusal.ts'
+import { exitCodeOfSignal } from './signals.ts'
 import {
   asArgument,
   endNow,

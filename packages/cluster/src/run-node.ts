@@ -14,7 +14,8 @@ import { type LoadGateway, type NodeGateway, openGateway } from './node-gateway.
 import { OptionError } from './option-error.ts'
 import type { OutsideReport } from './outside-clients.ts'
 import { readSecret } from './secret.ts'
-import { type EndingSignal, endingSignal, exitCodeOfRefusal, exitCodeOfSignal } from './signals.ts'
+import { exitCodeOfRefusal } from './refusal.ts'
+import { type EndingSignal, endingSignal, exitCodeOfSignal } from './signals.ts'
 import {
   endNow,
   fromArgument,

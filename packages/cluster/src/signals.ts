@@ -6,12 +6,6 @@ export type EndingSignal = (typeof endingSignals)[number]
 
 const numbers: Readonly<Record<EndingSignal, number>> = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 }
 
-/**
- * The exit code of a node whose process refused to go on. A restart does not help then. It is `EX_CONFIG` of
- * sysexits(3).
- */
-export const exitCodeOfRefusal = 78
-
 /** The exit code that a shell reports for a command that this signal ended. */
 export function exitCodeOfSignal(signal: EndingSignal): number {
   return 128 + numbers[signal]

@@ -128,11 +128,7 @@ export function checkEmbedded(
   }
 }
 
-/**
- * Fills in the defaults of the options that decide on a bootstrap.
- *
- * @internal
- */
+/** Fills in the defaults of the options that decide on a bootstrap. */
 export function bootstrapOf(options: EmbeddedOptions): {
   readonly bootstrap: boolean
   readonly bootstrapDelayMs: Milliseconds

@@ -1,10 +1,8 @@
-export { emptyDisk, reachedWithinMs } from './bootstrap.ts'
 export { type ClientOptions, connectClient, type LiveClient } from './client.ts'
 export { type Control, connectControl } from './control/connect.ts'
 export type { NodeState } from './control/protocol.ts'
 export { EmbeddedNode, type ReadyOptions } from './embedded-node.ts'
 export {
-  bootstrapOf,
   checkEmbedded,
   connectPeers,
   embed,

@@ -75,7 +75,7 @@ export interface Run<Config = object, Op = unknown, Value = unknown> {
   readonly steps: number
   readonly marks: ReadonlyMap<string, number>
   /** The faults that were planned and not injected, by kind; `liveness` if progress was not judged. */
-  readonly skipped: ReadonlyMap<string, number>
+  readonly skipped?: ReadonlyMap<string, number>
   /** Messages that were sent, and operations that were invoked. */
   readonly messages: number
   readonly operations: number

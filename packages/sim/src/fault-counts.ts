@@ -23,7 +23,7 @@ const none: FaultCount = { injected: 0, skipped: 0, runsWithoutTarget: 0 }
 
 /** Counts the faults of one run. `named` says for each kind of its profile whether it had a target. */
 export function countFaults(
-  { scenario, skipped }: Pick<Run<unknown>, 'scenario' | 'skipped'>,
+  { scenario, skipped = new Map() }: Pick<Run<unknown>, 'scenario' | 'skipped'>,
   named: ReadonlyMap<string, boolean>,
 ): FaultCounts {
   const planned = scenario.faults.map(kindOf)

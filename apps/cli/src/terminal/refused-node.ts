@@ -1,4 +1,4 @@
-import { exitCodeOfRefusal } from '@lockstep/cluster/signals'
+import { exitCodeOfRefusal } from '@lockstep/cluster/internal'
 import { refusalIn } from '@lockstep/host'
 import { messageOf } from '@lockstep/process/async'
 import { note } from './output.ts'

@@ -1,4 +1,5 @@
-import { bootstrapOf, type EmbeddedOptions } from '@lockstep/host'
+import type { EmbeddedOptions } from '@lockstep/host'
+import { bootstrapOf } from '@lockstep/host/internal'
 import type { Clock } from '@lockstep/process'
 import { InvalidOptionError } from '@lockstep/process/async'
 import { withElection } from '../bootstrap-delay.ts'

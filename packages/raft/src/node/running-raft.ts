@@ -1,4 +1,5 @@
-import { EmbeddedNode, type Embedding, emptyDisk, type ReadyOptions } from '@lockstep/host'
+import { EmbeddedNode, type Embedding, type ReadyOptions } from '@lockstep/host'
+import { emptyDisk } from '@lockstep/host/internal'
 import type { NodeId } from '@lockstep/process'
 import { RaftError, type RaftNode, type RaftView } from '../index.ts'
 

@@ -1,4 +1,5 @@
-import { EmbeddedNode, type Embedding, emptyDisk, type ReadyOptions } from '@lockstep/host'
+import { EmbeddedNode, type Embedding, type ReadyOptions } from '@lockstep/host'
+import { emptyDisk } from '@lockstep/host/internal'
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import { type TreeClient, ZabError, type ZabNode, type ZabView } from '../index.ts'

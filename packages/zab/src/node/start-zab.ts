@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
-import { bootstrapOf, checkEmbedded, embed, type EmbeddedOptions } from '@lockstep/host'
+import { checkEmbedded, embed, type EmbeddedOptions } from '@lockstep/host'
+import { bootstrapOf } from '@lockstep/host/internal'
 import type { NodeId } from '@lockstep/process'
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
 import { clientRules } from '../core/client.ts'
