@@ -1,0 +1,83 @@
+import { join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
+import { eventually, type Format, type Version } from '../format.ts'
+
+type Tx = typeof import('@lockstep/tx')
+type SqlSagas = typeof import('@lockstep/tx/sql-sagas')
+
+async function shopOf(version: Version, directory: string) {
+  const { Saga } = await version.load<Tx>('@lockstep/tx')
+  const { SqlSagas } = await version.load<SqlSagas>('@lockstep/tx/sql-sagas')
+  const order = Saga.named<number>('order')
+    .step('reserve', { run: ({ input }) => ({ shelf: '货架', article: input }), undo: () => {} })
+    .waitFor('payment')
+    .step('ship', { run: () => 'shipped' })
+  const database = join(directory, 'shop.db')
+  return {
+    order,
+    sagas: await SqlSagas.open({ name: 'shop', sagas: [order], database, pollMs: 10 }),
+  }
+}
+
+/** The tables of `SqlSagas` in SQLite: one saga is done, and one waits for a signal. */
+export const sagaTables: Format = {
+  name: 'saga-tables',
+  needs: 'packages/tx/src/sql-sagas',
+  async write(version, directory) {
+    const shop = await shopOf(version, directory)
+    await using sagas = shop.sagas
+    await sagas.start(shop.order, 7, { id: 'done' })
+    await sagas.signal('done', 'payment', { cents: 500 })
+    await sagas.result('done')
+    await sagas.start(shop.order, 8, { id: '订单 8' })
+    await eventually(
+      'the wait',
+      async () => (await sagas.status('订单 8'))?.state === 'waiting' || undefined,
+    )
+  },
+  async read(version, directory) {
+    await using sagas = (await shopOf(version, directory)).sagas
+    const before = (await sagas.list()).map(({ id, state }) => ({ id, state }))
+    await sagas.signal('订单 8', 'payment', { cents: 1 })
+    const [done, resumed] = [await sagas.result('done'), await sagas.result('订单 8')]
+    return { before, done: done.results, resumed: resumed.results }
+  },
+}
+
+/** The tables of an outbox in SQLite, with a dead letter and a message that waits. */
+export const outboxTables: Format = {
+  name: 'outbox-tables',
+  needs: 'packages/tx/src/outbox/relay.ts',
+  async write(version, directory) {
+    const { Outbox } = await version.load<Tx>('@lockstep/tx')
+    using database = new DatabaseSync(join(directory, 'shop.db'))
+    const outbox = new Outbox(database)
+    await outbox.create()
+    const add = (id: string): Promise<unknown> =>
+      outbox.transaction(30_000, (_, send) => send({ id, topic: '订单', body: { id } }))
+    await add('dead')
+    const stop = new AbortController()
+    await outbox.relay({
+      publish: () => Promise.reject(new Error('the broker refuses it')),
+      attempts: 1,
+      deadLettered: () => stop.abort(),
+      signal: stop.signal,
+    })
+    await add('waiting')
+  },
+  async read(version, directory) {
+    const { Outbox } = await version.load<Tx>('@lockstep/tx')
+    using database = new DatabaseSync(join(directory, 'shop.db'))
+    const outbox = new Outbox(database)
+    await outbox.create()
+    const letters = await outbox.deadLetters()
+    for (const letter of letters) await outbox.resolve(letter, 'retry')
+    const published: unknown[] = []
+    const stop = new AbortController()
+    const publish = async (message: unknown): Promise<void> => {
+      if (published.push(message) === 2) stop.abort()
+    }
+    await outbox.relay({ publish, signal: stop.signal })
+    return { letters, published }
+  },
+}
