@@ -17,7 +17,7 @@ describe.each(published)('$name', (one) => {
   test('has the licence, keywords, and a changelog with its version', () => {
     expect(read('LICENSE')).toBe(read('../../LICENSE'))
     expect(one.keywords?.length).toBeGreaterThan(2)
-    expect(read('CHANGELOG.md')).toContain(`\n## ${one.version}\n`)
+    expect(read('../../CHANGELOG.md')).toContain(`\n## ${one.version}\n`)
   })
 
   test('has a README with the install line, its limits, and an example if it can be imported', () => {

@@ -4,6 +4,7 @@ import { globSync } from 'node:fs'
 import { basename, delimiter, dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect, onTestFinished, test } from 'vitest'
+import { commitAt } from '../../apps/cli/src/version.ts'
 import { published } from '../published.ts'
 import { machineNode, type OutsideProject } from './outside-project.ts'
 
@@ -37,6 +38,14 @@ export function oneLineCases(project: OutsideProject): void {
   test('lets a program import a library by its own name', async () => {
     const code = "import('@lockstep/raft/node').then((raft) => console.log(typeof raft.startRaft))"
     expect(await project.run(machineNode, '-e', code)).toBe('function')
+  })
+
+  test('prints its version, and the commit from which it was packed', async () => {
+    const commit = commitAt(new URL('../..', import.meta.url))?.replace('-dirty', '')
+    const printed = await project.run('node_modules/.bin/lockstep', '--version')
+    expect(printed.replace('-dirty', '')).toBe(
+      [published[0]?.version, commit ?? []].flat().join('+'),
+    )
   })
 
   test('serves the page', async () => {

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { isSource } from '@lockstep/playground/node'
 import { Command } from 'commander'
+import { versionOf } from './version.ts'
 
 /**
  * Loads the function that adds each command. Only the called command is loaded, because loading
@@ -34,7 +34,6 @@ export async function program(called: string | undefined): Promise<Command> {
     .description(
       'A distributed systems workshop: watch real protocols, inject faults, and check the results.',
     )
-    .version(version(), '-V, --version', 'print the version of Lockstep')
     .addHelpText('after', '\nExample:\n  lockstep play')
     // Options after a command belong to that command, even if its parent has one of the same name.
     .enablePositionalOptions()
@@ -43,14 +42,12 @@ export async function program(called: string | undefined): Promise<Command> {
     .configureOutput({
       outputError: (text, write) => write(text.replace(/^error: /, 'lockstep: ')),
     })
-  if (called === '--version' || called === '-V') return root
   const one =
     called === undefined || !Object.hasOwn(commands, called) ? undefined : commands[called]
+  // The version asks git, which a command need not wait for.
+  if (one === undefined)
+    root.version(versionOf(isSource), '-V, --version', 'print the version and the commit')
+  if (called === '--version' || called === '-V') return root
   for (const load of one === undefined ? Object.values(commands) : [one]) (await load())(root)
   return root
-}
-
-function version(): string {
-  const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8')
-  return (JSON.parse(manifest) as { readonly version: string }).version
 }
