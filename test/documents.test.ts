@@ -105,9 +105,9 @@ test('a planted mistake is found', () => {
 })
 
 describe('the map of the code', () => {
-  const [map = '', dependencies = ''] = read('ARCHITECTURE.md').split('\n## Dependencies\n')
+  const [map, dependencies] = [read('ARCHITECTURE.md'), read('docs/dependencies.md')]
 
-  test('has at most 2,000 words before the table of dependencies', () => {
+  test('has at most 2,000 words', () => {
     expect(map.split(/\s+/).length).toBeLessThanOrEqual(2000)
   })
 
@@ -124,4 +124,25 @@ describe('the map of the code', () => {
     const named = rows.flatMap((packages) => found(packages, /`([^`]+)`/g))
     expect(named.toSorted()).toEqual([...new Set(others)].toSorted())
   })
+})
+
+/** The rows of tables whose column `ratio` is not the quotient of the two columns before it, within rounding. */
+function wrongRatios(text: string): readonly string[] {
+  const numbersIn = (cell = ''): number[] =>
+    found(cell, /(\d[\d,.]*)/g).map((one) => Number(one.replaceAll(',', '')))
+  return found(text, /^(\|.*\| ratio \|\n(?:\|.*\n)+)/gm)
+    .flatMap((table) => table.trim().split('\n').slice(2))
+    .filter((row) => {
+      const [ours = [], theirs = [], ratios = []] = row.split('|').slice(-4, -1).map(numbersIn)
+      return (
+        ours.length !== ratios.length ||
+        ours.some((one, at) => !(Math.abs(one / (theirs[at] ?? 0) - (ratios[at] ?? 0)) < 0.0051))
+      )
+    })
+}
+
+test('each ratio in the figures follows from the numbers beside it', () => {
+  expect(wrongRatios(read('docs/figures.md'))).toEqual([])
+  const rows = ['| a | 2,200 | 2,315 | 1.11 |', '| b | 1, 3 MB | 2, 4 MB | 0.50, 0.75 |']
+  expect(wrongRatios(`| | we | they | ratio |\n|---|\n${rows.join('\n')}\n`)).toEqual([rows[0]])
 })
