@@ -70,7 +70,7 @@ function layersOf(rooms: readonly Room[]): readonly Layer[] {
     ...whole(names),
     ...names.filter((name) => areas.includes(name)).map(nodePartOf),
   ]
-  const layers = rooms.flatMap(({ name, folder, dependencies, hasLab }): readonly Layer[] => {
+  const ofRooms = rooms.flatMap(({ name, folder, dependencies, hasLab }): readonly Layer[] => {
     const area = general[name] ?? dependencies.filter((one) => !worlds.includes(one))
     const inner = Object.entries(within[name] ?? {}).map(
       ([part, may]): Layer => ({
@@ -106,22 +106,27 @@ function layersOf(rooms: readonly Room[]): readonly Layer[] {
     return [...(hasLab ? [lab] : []), ...(hasNodePart ? [nodePart] : []), ...inner, rest]
   })
   return [
-    ...layers,
+    ...ofRooms,
     { name: 'nothing', holds: ['@lockstep/**', 'packages/**', 'apps/**'], may: [] },
   ]
 }
 
 const rooms = [...roomsIn('packages'), ...roomsIn('apps')]
 
+const layers = layersOf(rooms)
+
 /** Imports of a file that its room may not have. */
-function forbidden(path: string, source: string, all: readonly Room[] = rooms): readonly string[] {
-  return forbiddenImports(layersOf(all), [moduleOf(path, source)]).map(({ specifier }) => specifier)
+function forbidden(path: string, source: string, all = layers): readonly string[] {
+  return forbiddenImports(all, [moduleOf(path, source)]).map(({ specifier }) => specifier)
 }
 
 describe('arrows', () => {
   test.for(rooms)('$folder imports only what it may', ({ folder }) => {
-    const found = read(`${folder}/src/**/*.{ts,tsx}`).flatMap(({ path, source }) =>
-      forbidden(path, source).map((specifier) => `${path} imports ${specifier}`),
+    const modules = read(`${folder}/src/**/*.{ts,tsx}`).map(({ path, source }) =>
+      moduleOf(path, source),
+    )
+    const found = forbiddenImports(layers, modules).map(
+      ({ path, specifier }) => `${path} imports ${specifier}`,
     )
     expect(found).toEqual([])
   })
@@ -161,7 +166,7 @@ describe('arrows', () => {
       .map((room) => `import '@lockstep/${room}'`)
       .join('\n')
     const found = (file: string): readonly string[] =>
-      forbidden(`${folder}/src/${file}`, source, [...rooms, area])
+      forbidden(`${folder}/src/${file}`, source, layersOf([...rooms, area]))
     expect(found('area.ts')).toEqual(['@lockstep/sim', '@lockstep/host', '@lockstep/raft'])
     expect(found('node/log.ts')).toEqual(['@lockstep/sim', '@lockstep/raft'])
     expect(found('lab.ts')).toEqual(['@lockstep/raft'])

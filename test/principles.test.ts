@@ -24,7 +24,14 @@ const rooms = roomsIn('packages')
   .map(({ name }) => name)
   .filter((name) => name !== 'patterns')
 
-const sources = (room: string): readonly Source[] => read(`packages/${room}/src/**/*.ts`)
+/** The classes of each package, with their files. */
+const classesIn = new Map(
+  rooms.map((room) => [room, read(`packages/${room}/src/**/*.ts`).flatMap(parsedClassesOf)]),
+)
+
+function parsedClassesOf({ path, source }: Source) {
+  return classesOf(path, source).map((one) => ({ ...one, path }))
+}
 
 describe('single responsibility', () => {
   /**
@@ -32,18 +39,17 @@ describe('single responsibility', () => {
    * because the users of the interface decide how it is cut. A method alone is a question and not a
    * responsibility.
    */
-  const several = (path: string, source: string): string[] =>
-    classesOf(path, source)
+  const several = (classes: ReturnType<typeof parsedClassesOf>): string[] =>
+    classes
       .filter((one) => one.extends.length + one.implements.length === 0)
       .filter(({ methods }) => {
         const { clusters } = cohesionOf(methods)
         return clusters.filter(({ length }) => length > 1).length > 1
       })
-      .map(({ name }) => `${path}: ${name}`)
+      .map(({ path, name }) => `${path}: ${name}`)
 
   test('every class is one', () => {
-    const found = rooms.flatMap(sources).flatMap(({ path, source }) => several(path, source))
-    expect(found).toEqual([])
+    expect(several([...classesIn.values()].flat())).toEqual([])
   })
 
   test('a class that is two is found', () => {
@@ -54,16 +60,14 @@ describe('single responsibility', () => {
       count(by) { this.#sum += by }
       total() { return this.#sum }
     }`
-    expect(several('a.ts', two)).toEqual(['a.ts: Two'])
+    expect(several(parsedClassesOf({ path: 'a.ts', source: two }))).toEqual(['a.ts: Two'])
   })
 })
 
 describe('composite reuse', () => {
-  test.for(rooms)('in %s only errors extend a class of ours', (room) => {
+  test.for([...classesIn])('in %s only errors extend a class of ours', ([, all]) => {
     // A class gets the methods of an earlier release by inheritance, so that they stay out of its file.
-    const classes = sources(room)
-      .filter(({ path }) => !path.endsWith('/deprecated.ts'))
-      .flatMap(({ path, source }) => classesOf(path, source))
+    const classes = all.filter(({ path }) => !path.endsWith('/deprecated.ts'))
     const { depths, diamonds } = inheritanceReport(classes)
     const heirs = classes.filter((one) => one.extends.some((parent) => depths.has(parent)))
     expect(heirs.map(({ name }) => name).filter((name) => !/(Error|Refusal)$/.test(name))).toEqual(

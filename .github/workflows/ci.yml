@@ -14,7 +14,8 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    # Twice the time that `.ci/run` takes on two cores.
+    timeout-minutes: 45
     # Debian 12 with Node 20. With --init, the child processes of killed nodes are reaped.
     container:
       image: node:20-bookworm
@@ -40,3 +41,4 @@ jobs:
       - run: npm ci
       - run: npm run build:pages
       - run: npm test
+      - run: npm run test:slow

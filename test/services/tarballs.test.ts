@@ -93,17 +93,31 @@ const promising = published.flatMap((one) =>
   ),
 )
 
-test.each(promising)('example $place in the README of $name does what it says', async (one) => {
-  const folder = `${basename(one.folder)}-${one.place}`
-  // An example may need other files. Such a file has its name in its first line.
-  for (const code of examplesOf(one)) {
-    const [, name] = /^\/\/ ([\w-]+\.ts)\n/.exec(code) ?? []
-    if (name !== undefined) await project.write(join(folder, name), code)
-  }
-  const file = await project.write(join(folder, 'example.ts'), one.code)
-  expect(await typeErrorsOf('--skipLibCheck', '--allowImportingTsExtensions', file)).toBe('')
-  const printed = await outputOf(dirname(file), process.execPath, [file])
-  expect(printed.split('\n')).toEqual(promisedBy(one.code))
+describe('the examples in the READMEs', () => {
+  const fileOf = ({ folder, place }: (typeof promising)[number], name = 'example.ts'): string =>
+    join(`${basename(folder)}-${place}`, name)
+
+  beforeAll(async () => {
+    for (const one of promising) {
+      // An example may need other files. Such a file has its name in its first line.
+      for (const code of examplesOf(one)) {
+        const [, name] = /^\/\/ ([\w-]+\.ts)\n/.exec(code) ?? []
+        if (name !== undefined) await project.write(fileOf(one, name), code)
+      }
+      await project.write(fileOf(one), one.code)
+    }
+  })
+
+  test('have types that a strict compiler accepts', async () => {
+    const files = promising.map((one) => fileOf(one))
+    expect(await typeErrorsOf('--skipLibCheck', '--allowImportingTsExtensions', ...files)).toBe('')
+  })
+
+  test.each(promising)('example $place of $name does what it says', async (one) => {
+    const file = join(project.path, fileOf(one))
+    const printed = await outputOf(dirname(file), process.execPath, [file])
+    expect(printed.split('\n')).toEqual(promisedBy(one.code))
+  })
 })
 
 describe('what only labs need is not installed', () => {

@@ -76,7 +76,7 @@ describe('a new package is found by', () => {
   })
 
   test('the tests', async () => {
-    const found = await complaintsOf('vitest', 'run', '--project', '@lockstep/planted')
+    const found = await complaintsOf('vitest', 'run', 'packages/planted')
     expect(found).toContain('0 passed, 1 failed, 0 skipped')
     const services = ['--config', 'test/config/services.ts', '--filesOnly']
     expect(await complaintsOf('vitest', 'list', ...services)).toContain(
@@ -90,7 +90,7 @@ describe('a new package is found by', () => {
   })
 
   test('the arrows and the documentation', async () => {
-    const found = await complaintsOf('vitest', 'run', '--project', 'repository', 'arrows', 'api')
+    const found = await complaintsOf('vitest', 'run', 'test/arrows', 'site/test/api')
     expect(found).toContain('packages/planted/src/index.ts imports @lockstep/sim')
     expect(found).toContain('startedAt at packages/planted/src/index.ts')
   })

@@ -46,6 +46,9 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
     await page.close()
   })
 
+  // The other flows differ between the languages only in texts, which `test/texts` and `test/page` read.
+  if (language === 'en') return
+
   test('does the task of a guide: crashes the leader, and a new one is found', async () => {
     const { page, errors } = await open(`experiment=${election}&step=6`)
     await page.locator('[data-node="n3"][data-role="leader"]').click({ button: 'right' })

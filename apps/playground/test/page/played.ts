@@ -15,3 +15,5 @@ export async function played(scenario: Scenario) {
   }
   return { page, run, verdicts: judged.verdicts }
 }
+
+export type Played = Awaited<ReturnType<typeof played>>

@@ -67,7 +67,7 @@ function indexed(states: States, row: number): Picture {
   }
 }
 
-function agrees(make: () => States): void {
+function agrees(make: () => States, parameters = {}): void {
   fc.assert(
     fc.property(traces, (rows) => {
       const trace = new Trace()
@@ -77,7 +77,7 @@ function agrees(make: () => States): void {
       for (let row = -1; row < rows.length; row++)
         expect(indexed(states, row)).toEqual(replayed(rows.slice(0, row + 1)))
     }),
-    { numRuns: 60 },
+    { numRuns: 60, ...parameters },
   )
 }
 
@@ -103,7 +103,9 @@ describe('the state of nodes and links', () => {
   it.each(['crash', 'disarm', 'sync', 'mend', 'resume'])(
     'is noticed to be wrong when %s is not heard',
     (kind) => {
-      expect(() => agrees(() => new Deaf(kind))).toThrow('Property failed')
+      expect(() => agrees(() => new Deaf(kind), { seed: 1, endOnFailure: true })).toThrow(
+        'Property failed',
+      )
     },
   )
 })

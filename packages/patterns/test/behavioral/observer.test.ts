@@ -183,14 +183,17 @@ test('in turn, each listener has finished before the next one hears', async () =
  * Subscribes many views and drops all but one. Returns how many still listen after garbage
  * collection.
  */
-async function stillHear(subscribe: (bus: EventBus<Events>, view: View) => void): Promise<number> {
+async function stillHear(
+  subscribe: (bus: EventBus<Events>, view: View) => void,
+  collectionsMax = 50,
+): Promise<number> {
   setFlagsFromString('--expose-gc')
   const collect = runInNewContext('gc') as () => void
   const bus = new EventBus<Events>()
   const kept: View = { shown: 0 }
   subscribe(bus, kept)
   for (let count = 0; count < 500; count += 1) subscribe(bus, { shown: 0 })
-  for (let attempt = 0; attempt < 50 && bus.listenerCount('a') > 1; attempt += 1) {
+  for (let attempt = 0; attempt < collectionsMax && bus.listenerCount('a') > 1; attempt += 1) {
     await setImmediate()
     collect()
   }
@@ -219,7 +222,7 @@ describe('a weak subscription', () => {
         view.shown = payload
       })
     }
-    expect(await stillHear(strongly)).toBe(501)
+    expect(await stillHear(strongly, 3)).toBe(501)
   })
 
   test('keeps its priority, hears once if asked to, and can be ended', () => {

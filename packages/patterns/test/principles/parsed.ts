@@ -12,8 +12,19 @@ function programOf(path: string, source: string): ESTree.Program {
   return program
 }
 
+/** Several tests read the imports of every source file. The syntax trees are too large to keep. */
+const modules = new Map<string, { readonly source: string; readonly module: Module }>()
+
 /** Parses a module for `forbiddenImports`. */
 export function moduleOf(path: string, source: string): Module {
+  const known = modules.get(path)
+  if (known?.source === source) return known.module
+  const module = parseModule(path, source)
+  modules.set(path, { source, module })
+  return module
+}
+
+function parseModule(path: string, source: string): Module {
   const imports: Import[] = []
   const add = (node: ESTree.Node | null | undefined, isTypeOnly: boolean): void => {
     if (node?.type === 'Literal' && typeof node.value === 'string') {

@@ -72,6 +72,10 @@ export function labCases<Config, Op, Value>(
       name: `the flaw ${name} is found and shrinks`,
       run: () => cases.finds(name, flawRuns, shrinkRuns),
     })),
+    ...placesOf(lab).map((flaw) => ({
+      name: `without the flaw ${flaw}, its scenario holds`,
+      run: () => cases.isSoundAt(flaw, Math.ceil(flawRuns / 20)),
+    })),
     ...cases.participants.map((id) => ({
       name: `${id} can be crashed, paused and cut off`,
       run: () => cases.breaks(id),
@@ -83,10 +87,18 @@ export function labCases<Config, Op, Value>(
   ]
 }
 
+/** One flaw for each scenario that flaws have. The others use that of the swarm. */
+function placesOf({ flaws }: Pick<Lab, 'flaws'>): readonly string[] {
+  return flaws
+    .filter(
+      ({ where }, at) =>
+        where !== undefined && flaws.findIndex((one) => one.where === where) === at,
+    )
+    .map(({ name }) => name)
+}
+
 class Cases<Config, Op, Value> {
   readonly #lab: Lab<Config, Op, Value>
-  /** The places of flaws that hold without them. The others are those of the swarm, which holds too. */
-  readonly #sound = new Set<object>()
 
   constructor(lab: Lab<Config, Op, Value>) {
     this.#lab = lab
@@ -225,14 +237,9 @@ class Cases<Config, Op, Value> {
     const again = await run(this.#lab, scenario)
     must(again.verdict.is === 'violated', `the shrunk scenario holds: ${again.verdict.text}`)
     mustBeProven(again)
-    await this.#isSoundAt(flaw, Math.ceil(runs / 20))
   }
 
-  /** Without its flaw, the place of a flaw holds. Several flaws may share a place. */
-  async #isSoundAt(flaw: string, runs: number): Promise<void> {
-    const where = this.#lab.flaws.find(({ name }) => name === flaw)?.where
-    if (where === undefined || this.#sound.has(where)) return
-    this.#sound.add(where)
+  async isSoundAt(flaw: string, runs: number): Promise<void> {
     const sound = { ...swarmScenario(this.#lab, [flaw]), flaws: [] }
     const { violation } = await swarm(this.#lab, sound, { firstSeed: 0, runs })
     must(violation === undefined, `without the flaw: ${violation?.verdict.text}`)

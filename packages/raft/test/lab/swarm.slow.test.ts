@@ -1,12 +1,31 @@
 import { readFileSync } from 'node:fs'
 import { parseScenario, run, swarm, swarmScenario, swarmVerdict } from '@lockstep/sim'
 import { describe, expect, it } from 'vitest'
+import { casesOf } from '../../../../test/flaws/cases.ts'
+import type { Mark } from '../../src/index.ts'
 import { raftLab } from '../../src/lab/lab.ts'
 import { isLong } from '../depth.ts'
-import { quickCases } from './cases.ts'
+
+/**
+ * Marks that few runs have, so they have their own tests. A voter that answers has written its log, so it
+ * starts an election as soon as the leader tells it to. A transfer only fails if the leader's disk stalls
+ * and all these messages are lost, for a whole election timeout. Few runs
+ * promote a learner, or cut a configuration from a log. Few disks are swapped. All nodes of a run have one
+ * version.
+ */
+const rareMarks: readonly Mark[] = [
+  'stepped down for its stalled disk',
+  'found its disk stalled',
+  'found the disk of another node',
+  'promoted a learner',
+  'fell back to an earlier configuration',
+  'met another cluster',
+  'waits for an upgrade',
+  'met an older version',
+]
 
 describe('the lab of Raft', () => {
-  it.each(quickCases)('$name', (one) => one.run(), 600_000)
+  it.each(casesOf(raftLab, { runs: 120, rareMarks }))('$name', (one) => one.run(), 600_000)
 
   it('holds when a read index for a lost disk reaches the new one', async () => {
     const text = readFileSync(new URL('late-read-index.json', import.meta.url), 'utf8')

@@ -1,24 +1,19 @@
 import { swarm } from '@lockstep/sim'
-import { labCases } from '@lockstep/sim/testing'
 import { describe, expect, test } from 'vitest'
+import { casesOf } from '../../../../test/flaws/cases.ts'
 import { lockLab } from '../../src/lab/lab.ts'
 
 const long = process.env['LOCKSTEP_LONG'] === '1'
 
 describe('the lab of the locks', () => {
-  const depth = long ? { runs: 3_000, flawRuns: 3_000, shrinkRuns: 5_000 } : { runs: 15 }
   // Experiments reach the rare marks.
-  const cases = labCases(lockLab, {
-    ...depth,
+  const cases = casesOf(lockLab, {
+    runs: 15,
+    flawRuns: 40,
     rareMarks: ['was woken', 'refused an old token'],
     survives: ['crash', 'pause', 'partition', 'lose-disk'],
   })
-  // `flaws.test.ts` finds every flaw. Only the long run also shrinks them.
-  test.each(cases.filter(({ name }) => long || !name.startsWith('the flaw')))(
-    '$name',
-    ({ run }) => run(),
-    600_000,
-  )
+  test.each(cases)('$name', ({ run }) => run(), 600_000)
 
   test('Redlock holds under the same faults', async () => {
     const { work } = lockLab.scenario

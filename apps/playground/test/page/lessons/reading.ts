@@ -1,15 +1,15 @@
-/** Plays every step of an area's lessons in both languages, and reads what a reader would see. */
-import { type Experiment, type Lab, pictureKinds, run as simulate, withKnob } from '@lockstep/sim'
-import { describe, expect, onTestFinished, test } from 'vitest'
+/** Reads what a reader would see at every step of a lesson. */
+import { type Experiment, type Lab, pictureKinds } from '@lockstep/sim'
+import { onTestFinished } from 'vitest'
 import { partsOf } from '../../../src/page/guide/parts.ts'
 import { placesOf } from '../../../src/page/guide/places.ts'
 import { kindsOf, settingOf, usualPictures } from '../../../src/page/pictures/shot.ts'
 import { sayIn, speakerOf } from '../../../src/page/speech.ts'
 import { setPhrases, speak } from '../../../src/page/texts.ts'
-import { played } from '../played.ts'
+import type { Played } from '../played.ts'
 import { seenIn } from './seen.ts'
 
-interface Exceptions {
+export interface Exceptions {
   /** By `lesson/step`: numbers that are no values of the run, such as the 8 of 'Figure 8'. */
   readonly general?: Readonly<Record<string, readonly string[]>>
   /** Types of messages that are the field's own words, such as `AppendEntries`. */
@@ -31,20 +31,20 @@ function valuesIn(text: string): readonly string[] {
 const markup = /\{@?[\w.?|-]+\}|\*\*|`|undefined|NaN|\[object/
 
 /** What is wrong with the steps of a lesson in one language. */
-async function problemsOf(
+export async function readingProblemsOf(
   lab: Lab,
   lesson: Experiment,
+  { page, run, verdicts }: Played,
   language: 'en' | 'zh',
   exceptions: Exceptions,
 ) {
-  const { id, scenario, steps, knobs = [] } = lesson
+  const { id, steps, knobs = [] } = lesson
   const { general = {}, terms = [] } = exceptions
   setPhrases(lab.words[language]?.phrases ?? [])
   // The files of a worker share the page's language.
   onTestFinished(() => speak('en'))
   await speak(language)
   const words = lab.words[language]?.experiments[id]
-  const { page, run, verdicts } = await played(scenario)
   const places = placesOf(run, steps)
   const lastAt = run.timeOf(places.at(-1)?.row ?? 0)
   const wireNames = [...new Set(run.flights.all.map(({ name }) => name))].filter(
@@ -107,41 +107,5 @@ async function problemsOf(
     'the event list',
     run.trace.sentences.map((sentence) => sayIn(run, sentence)),
   )
-  await page.end()
   return problems
-}
-
-/** What every lesson of a lab must show. */
-export function describeLessons(lab: Lab, exceptions: Exceptions = {}): void {
-  describe.each(lab.experiments)('$id', (lesson) => {
-    test.each(['en', 'zh'] as const)(
-      'shows in %s each value that it names, and nothing raw',
-      async (language) => {
-        expect(await problemsOf(lab, lesson, language, exceptions)).toEqual([])
-      },
-    )
-
-    test('has a chapter, a picture, code, topics, and three lines to remember', () => {
-      expect(lesson).toMatchObject({
-        chapter: expect.any(String),
-        pictures: expect.any(Array),
-        code: expect.any(String),
-      })
-      for (const area of [lab.words.en, lab.words.zh]) {
-        const { remember = [], elsewhere = [], topics = [] } = area?.experiments[lesson.id] ?? {}
-        expect([remember.length, elsewhere.length > 0, topics.length > 0]).toEqual([3, true, true])
-      }
-    })
-
-    if (lesson.expect.is !== 'violated') return
-    test('has a knob that makes the run hold', async () => {
-      const variants = (lesson.knobs ?? []).flatMap((knob) =>
-        knob.values.map((_, position) => withKnob(lesson.scenario, knob, position)),
-      )
-      let holds = false
-      for (const variant of variants)
-        holds ||= (await simulate(lab, variant)).verdict.is === 'holds'
-      expect(holds).toBe(true)
-    })
-  })
 }

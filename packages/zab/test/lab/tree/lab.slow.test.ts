@@ -1,5 +1,5 @@
-import { labCases } from '@lockstep/sim/testing'
 import { describe, it } from 'vitest'
+import { casesOf } from '../../../../../test/flaws/cases.ts'
 import { treeLab } from '../../../src/lab/tree/lab.ts'
 
 /** The lab of ZAB reaches every mark. These tests are about sessions and reads. */
@@ -8,7 +8,7 @@ const rareMarks = treeLab.marks
 const survives = ['crash', 'pause', 'partition', 'throttle', 'lose-disk'] as const
 
 describe('the lab of the tree', () => {
-  it.each(labCases(treeLab, { rareMarks, survives, runs: 40, flawRuns: 100 }))(
+  it.each(casesOf(treeLab, { rareMarks, survives, runs: 40, flawRuns: 100 }))(
     '$name',
     ({ run }) => run(),
     600_000,

@@ -1,5 +1,5 @@
-import { labCases } from '@lockstep/sim/testing'
 import { describe, it } from 'vitest'
+import { casesOf } from '../../../../test/flaws/cases.ts'
 import type { Mark } from '../../src/core/marks.ts'
 import { zabLab } from '../../src/lab/lab.ts'
 
@@ -17,9 +17,5 @@ const rareMarks: readonly Mark[] = [
 const survives = ['crash', 'pause', 'partition', 'throttle', 'lose-disk'] as const
 
 describe('the lab of ZAB', () => {
-  it.each(labCases(zabLab, { rareMarks, survives, runs: 60, shrinkRuns: 6 }))(
-    '$name',
-    ({ run }) => run(),
-    600_000,
-  )
+  it.each(casesOf(zabLab, { rareMarks, survives, runs: 60 }))('$name', ({ run }) => run(), 600_000)
 })

@@ -1,4 +1,0 @@
-import { labNamed } from '../../../src/areas.ts'
-import { describeLessons } from './lesson-cases.ts'
-
-describeLessons(labNamed('lock'))

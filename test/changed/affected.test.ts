@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { affectedBy, workspaces } from './affected.ts'
+
+const all = [
+  { name: 'c', folder: 'apps/c', dependencies: ['b'] },
+  { name: 'b', folder: 'packages/b', dependencies: ['a', 'ws'] },
+  { name: 'a', folder: 'packages/a', dependencies: [] },
+  { name: 'ab', folder: 'packages/ab', dependencies: [] },
+]
+
+test.each([
+  ['packages/a/src/a.ts', ['apps/c', 'packages/a', 'packages/b'], false],
+  ['packages/ab/src/a.ts', ['packages/ab'], false],
+  ['apps/c/README.md', ['apps/c'], true],
+  ['docs/operating.md', [], true],
+  ['package-lock.json', ['apps/c', 'packages/a', 'packages/ab', 'packages/b'], true],
+  ['test/config/base.ts', ['apps/c', 'packages/a', 'packages/ab', 'packages/b'], true],
+])('a change to %s affects %j', (file, folders, isRepository) => {
+  expect(affectedBy([file], all)).toEqual({ folders, isRepository })
+})
+
+test('what only tests and labs depend on counts too', () => {
+  const of = (name: string) => affectedBy([`packages/${name}/src/index.ts`], workspaces()).folders
+  expect(of('servers')).toContain('packages/drivers')
+  expect(of('zab')).toContain('packages/lock')
+  expect(of('zab')).not.toContain('packages/sim')
+})
