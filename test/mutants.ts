@@ -37,4 +37,6 @@ const testFiles =
   named.length > 0 ? named.flatMap((path) => filesAt(path, '.test.ts')) : [...testsOf(folder)]
 if (testFiles.length === 0) refuse(`There is no test for ${folder}.`)
 console.log(`Mutates ${mutate.length} files, and runs:\n  ${testFiles.join('\n  ')}`)
-await new Stryker({ mutate, testFiles }).runMutationTest()
+// With its own option `testFiles`, Stryker would activate a mutant only after its module has loaded.
+process.env['LOCKSTEP_MUTANT_TESTS'] = testFiles.join('\n')
+await new Stryker({ mutate }).runMutationTest()

@@ -16,12 +16,29 @@ const packagesOfCopy: Plugin = {
   },
 }
 
-/** `npm run test:mutants` chooses among all tests, including those with servers. */
+/**
+ * Stryker selects the tests that cover a mutant by name, with a space after each suite. Vitest writes ' > ' there.
+ * Without this plugin no test in a suite would run, and every mutant would survive.
+ */
+const namesOfSuites: Plugin = {
+  name: 'names-of-suites',
+  configureVitest({ project }) {
+    let pattern: RegExp | undefined
+    Object.defineProperty(project.config, 'testNamePattern', {
+      get: () => pattern,
+      set(next: RegExp | undefined) {
+        pattern = next && new RegExp(next.source.replaceAll(' ', '(?: > | )'))
+      },
+    })
+  },
+}
+
+/** `npm run test:mutants` names the test files. */
 export default {
   ...configOf({
-    include: ['{packages,apps}/*/test/**/*.test.ts'],
+    include: process.env['LOCKSTEP_MUTANT_TESTS']?.split('\n') ?? [],
     testTimeout: 120_000,
     isolate: false,
   }),
-  plugins: [packagesOfCopy],
+  plugins: [packagesOfCopy, namesOfSuites],
 }
