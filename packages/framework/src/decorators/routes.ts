@@ -25,16 +25,41 @@ interface Route {
   readonly name: string | symbol
 }
 
-/** The routes of the class that is being defined. Both kinds of decorators reach the class after its methods. */
-const pending: Route[] = []
+// A standard decorator of a method finds its class only by `context.metadata`, for which compilers need this symbol.
+if (!('metadata' in Symbol)) Reflect.set(Symbol, 'metadata', Symbol.for('Symbol.metadata'))
+
+/** By a class's metadata or, for `experimentalDecorators`, by its prototype. Both inherit from the base class's. */
+const routesByOwner = new WeakMap<object, readonly Route[]>()
+const ownersOfControllers = new WeakSet<object>()
 const controllers = new WeakMap<object, BeanDefinition>()
 
 function mappingOf(method: string): Mapping {
   return (path, parameters) =>
-    (_: unknown, second: string | symbol | ClassMethodDecoratorContext): void => {
-      const name = typeof second === 'object' ? second.name : second
-      pending.push({ method, path, parameters: parameters ?? [], name })
+    (first: object, second: string | symbol | ClassMethodDecoratorContext): void => {
+      const isStandard = typeof second === 'object'
+      const name = isStandard ? second.name : second
+      if (isStandard ? second.static || second.private : typeof first === 'function') {
+        const text = `${String(name)} is mapped to ${method} ${path}, but is not a public method of a RestController`
+        throw new TypeError(text)
+      }
+      const owner: object | undefined = isStandard ? second.metadata : first
+      if (owner === undefined) {
+        throw new TypeError('routes need decorator metadata, which TypeScript has since 5.2')
+      }
+      const route = { method, path, parameters: parameters ?? [], name }
+      routesByOwner.set(owner, [...(routesByOwner.get(owner) ?? []), route])
     }
+}
+
+/**
+ * A class's routes, and those of its base classes up to the nearest controller, which serves its own. The
+ * mappings of an overriding method replace the inherited ones.
+ */
+function routesAt(owner: object | null): readonly Route[] {
+  if (owner === null || ownersOfControllers.has(owner)) return []
+  const own = routesByOwner.get(owner) ?? []
+  const inherited = routesAt(Object.getPrototypeOf(owner) as object | null)
+  return [...own, ...inherited.filter(({ name }) => !own.some((route) => route.name === name))]
 }
 
 /** Maps `GET`, and `HEAD` too, to a method of a `RestController`. */
@@ -49,24 +74,23 @@ export const PatchMapping: Mapping = mappingOf('PATCH')
 export const DeleteMapping: Mapping = mappingOf('DELETE')
 
 /**
- * Makes a controller of a class with mapped methods. Each of their paths begins with `prefix`.
+ * Makes a controller of a class with mapped methods, which it may also inherit. Each of their paths begins with `prefix`.
  *
  * `controllerOf(Class)` gives the definition to a context, and a component scan finds it.
  */
 export function RestController(
   prefix = '',
 ): (type: BeanClass<object>, context?: ClassDecoratorContext) => void {
-  return (type) => {
-    const mappings = pending.splice(0).map(({ method, path, parameters, name }) => {
-      if (!Object.hasOwn(type.prototype as object, name)) {
-        const text = `${String(name)} is mapped to ${method} ${path}, but is not a public method of a RestController`
-        throw new TypeError(text)
-      }
+  return (type, context) => {
+    const owner = context?.metadata ?? (type.prototype as object)
+    ownersOfControllers.delete(owner)
+    const mappings = routesAt(owner).map(({ method, path, parameters, name }) => {
       const whole = prefix.replace(/\/$/, '') + path
       return requestMapping(method, whole || '/', parameters, (bean: object, ...values) =>
         Reflect.apply(Reflect.get(bean, name) as () => unknown, bean, values),
       )
     })
+    ownersOfControllers.add(owner)
     controllers.set(type, controller(type, mappings))
   }
 }

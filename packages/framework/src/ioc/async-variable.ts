@@ -6,10 +6,12 @@ export interface AsyncVariable<T> {
   run<R>(value: T, work: () => R): R
 }
 
+type Enter = <R>(work: () => R) => R
+
 interface Platform {
   readonly process?: {
     getBuiltinModule?(name: 'node:async_hooks'): {
-      readonly AsyncLocalStorage: new <T>() => AsyncVariable<T>
+      readonly AsyncLocalStorage: (new <T>() => AsyncVariable<T>) & { snapshot(): Enter }
     }
   }
 }
@@ -35,6 +37,12 @@ export function lastingVariable<T>(): AsyncVariable<T> {
   throw new Error(
     'this needs AsyncLocalStorage, which Node, Deno and Bun have, and browsers do not',
   )
+}
+
+/** Returns a function that runs work with the values that all variables of the platform have now. */
+export function snapshotOfVariables(): Enter {
+  const hooks = (globalThis as Platform).process?.getBuiltinModule?.('node:async_hooks')
+  return hooks?.AsyncLocalStorage.snapshot() ?? ((work) => work())
 }
 
 /** Keeps its value for the time of one call. */

@@ -31,6 +31,7 @@ import { HandlerExecutionChain, HandlerInterceptor } from './handler-interceptor
 import { ModelAndView } from './handler-result.ts'
 import { type Head, joinedHead, withHead } from './headers.ts'
 import { HttpMessageConverter, usualConverters } from './http-message-converter.ts'
+import { withNormalPath } from './normal-path.ts'
 import { Controller, RequestMappingHandlerMapping } from './request-mapping.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 import { adopt, release } from './streamed-body.ts'
@@ -76,7 +77,7 @@ export class DispatcherServlet {
    * server then answers with status 500. Streams that are not part of the answer are ended.
    */
   async service(request: WebRequest): Promise<WebAnswer> {
-    const exchange = new Exchange(request, this.strategies.converters)
+    const exchange = new Exchange(withNormalPath(request), this.strategies.converters)
     if (exchangeKey in request) request[exchangeKey] = exchange
     let answer: WebAnswer | undefined
     try {

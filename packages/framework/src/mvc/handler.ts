@@ -5,7 +5,7 @@ import type { WebAnswer } from './web-answer.ts'
 import type { Exchange } from './exchange.ts'
 import { ModelAndView, ResponseEntity } from './handler-result.ts'
 import { joinedHead, withHead } from './headers.ts'
-import { type HttpMessageConverter, written } from './http-message-converter.ts'
+import { type HttpMessageConverter, written, writtenAs } from './http-message-converter.ts'
 import { adopt } from './streamed-body.ts'
 
 /** What handles a request. A handler mapping finds it, and a handler adapter knows how to call it. */
@@ -124,12 +124,12 @@ export function answerOf(
   const isEntity = returned instanceof ResponseEntity
   const own = isEntity ? joinedHead(returned) : undefined
   // An entity that names its type leaves nothing to negotiate.
-  const isTyped = own?.headers['content-type'] !== undefined
-  const { headers, body } = written(
-    isEntity ? returned.body : returned,
-    isTyped ? undefined : exchange.request.headers['accept'],
-    converters,
-  )
+  const type = own?.headers['content-type']
+  const value = isEntity ? returned.body : returned
+  const { headers, body } =
+    type === undefined
+      ? written(value, exchange.request.headers['accept'], converters)
+      : writtenAs(value, type, converters)
   const status = isEntity ? returned.status : 200
   const answer = body === undefined ? { status, headers } : { status, headers, body }
   return own === undefined ? answer : withHead(answer, joinedHead(answer, own))

@@ -8,7 +8,7 @@ export type Head = Pick<WebAnswer, 'headers' | 'cookies'>
 
 /**
  * Joins headers under names in small letters. A later header replaces an earlier one of the same name, but
- * every cookie stays.
+ * every cookie stays, and so does every name in `vary`.
  */
 export function joinedHead(
   ...heads: readonly { readonly headers: GivenHeaders; readonly cookies?: readonly string[] }[]
@@ -21,12 +21,19 @@ export function joinedHead(
       const value = head.headers[given] as GivenHeaders[string]
       const name = given.toLowerCase()
       if (name === 'set-cookie') cookies.push(...[value].flat())
+      else if (name === 'vary') headers[name] = joinedVary(headers[name], value)
       else headers[name] = Array.isArray(value) ? value.join(', ') : (value as string)
     }
   }
   const last = cookies.pop()
   if (last !== undefined) headers['set-cookie'] = last
   return cookies.length === 0 ? { headers } : { headers, cookies }
+}
+
+function joinedVary(before: string | undefined, more: GivenHeaders[string]): string {
+  if (before === undefined && typeof more === 'string') return more
+  const names = [before ?? [], more].flat().flatMap((list) => list.match(/[^\s,]+/g) ?? [])
+  return [...new Map(names.map((name) => [name.toLowerCase(), name])).values()].join(', ')
 }
 
 /** Returns an answer with other headers and cookies. */

@@ -91,10 +91,38 @@ export function written(
   if (value === undefined) return { headers: {} }
   const able = converters.filter((converter) => converter.canWrite(value))
   const chosen = able[accept === undefined ? 0 : placeOfBest(accept, offersOf(able))]
-  if (chosen !== undefined) {
-    return { headers: { 'content-type': chosen.mediaType }, body: chosen.write(value) }
+  if (chosen === undefined) {
+    throw new ResponseStatusError(406, `the answer can be ${offersOf(able).join(' or ')}`)
   }
-  throw new ResponseStatusError(406, `the answer can be ${offersOf(able).join(' or ')}`)
+  const headers = { 'content-type': chosen.mediaType, ...(able.length > 1 && { vary: 'Accept' }) }
+  return { headers, body: chosen.write(value) }
+}
+
+/**
+ * Writes a value as the type that its handler has named. A string is JSON already, and is not quoted again. For a
+ * type that no converter has, the first one writes that can.
+ */
+export function writtenAs(
+  value: unknown,
+  type: string,
+  converters: readonly HttpMessageConverter[],
+): Pick<WebAnswer, 'headers' | 'body'> {
+  if (value === undefined) return { headers: {} }
+  const able = converters.filter((converter) => converter.canWrite(value))
+  const writerOf = (wanted: string): HttpMessageConverter | undefined =>
+    able.find(({ mediaType }) => essenceOf(mediaType) === wanted)
+  const named =
+    writerOf(essenceOf(type)) ?? writerOf(essenceOf(type).replace(/\/.+\+json$/, '/json'))
+  const isBody = typeof value === 'string' || isBinary(value)
+  if (isBody && named !== undefined && usualConverters.includes(named)) {
+    return { headers: {}, body: value as AnswerBody }
+  }
+  return written(value, undefined, named === undefined ? able.slice(0, 1) : [named])
+}
+
+/** A media type without its parameters. */
+function essenceOf(type: string): string {
+  return type.replace(/;.*/s, '').trim().toLowerCase()
 }
 
 function offersOf(converters: readonly HttpMessageConverter[]): readonly string[] {

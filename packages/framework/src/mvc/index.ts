@@ -25,6 +25,7 @@ export { exceptionHandler, HandlerExceptionResolver } from './handler-exception-
 export { HandlerInterceptor } from './handler-interceptor.ts'
 export { ModelAndView, redirect, ResponseEntity } from './handler-result.ts'
 export { HttpMessageConverter } from './http-message-converter.ts'
+export { type InterceptedPaths, mappedInterceptor } from './mapped-interceptor.ts'
 export { PathPattern } from './path-pattern.ts'
 export {
   Controller,

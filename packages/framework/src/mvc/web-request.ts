@@ -4,8 +4,10 @@ import type { AbortSignal } from '@lockstep/process'
 export interface WebRequest {
   /** In capitals, such as `GET`. */
   readonly method: string
-  /** The path as the client sent it: with percent signs, and without the query. */
+  /** The path without the query. It has escapes only where it needs them, and in capitals. */
   readonly path: string
+  /** The path as the client spelt it, for a signature or a log. Decide nothing by it. */
+  readonly rawPath?: string
   /** All values of each parameter in the query. */
   readonly query: ReadonlyMap<string, readonly string[]>
   /** The headers by their names in small letters. */

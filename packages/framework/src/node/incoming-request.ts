@@ -1,7 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { TextDecoder } from 'node:util'
 import { ResponseStatusError, type WebRequest } from '@lockstep/framework/mvc'
+import { decoderOf } from '../mvc/charset.ts'
 import { exchangeKey, type ServedRequest } from '../mvc/dispatcher-servlet.ts'
+import { normalPath } from '../mvc/normal-path.ts'
 
 /** A proxy sends the whole URL (RFC 9112, section 3.2.2). */
 const origin = /^https?:\/\/[^/?]*/i
@@ -30,18 +31,20 @@ export function requestOf(
   const url = incoming.url ?? ''
   const target = url.startsWith('/') ? url : url.replace(origin, '')
   const mark = target.indexOf('?')
+  const rawPath = (mark === -1 ? target : target.slice(0, mark)) || '/'
   let reading: Promise<Uint8Array> | undefined
   let signal: AbortSignal | undefined
   const bytes = (): Promise<Uint8Array> => (reading ??= bytesOf(incoming, bytesMax))
   const signalOf = (): AbortSignal => (signal ??= endOf(incoming, outgoing))
   const request: Omit<ServedRequest, 'signal'> & Signalling = {
     method: incoming.method ?? 'GET',
-    path: (mark === -1 ? target : target.slice(0, mark)) || '/',
+    path: normalPath(rawPath),
+    rawPath,
     query: mark === -1 ? new Map() : queryOf(target.slice(mark + 1)),
     headers: incoming.headers as WebRequest['headers'],
     remoteAddress: incoming.socket.remoteAddress,
     bytes,
-    text: async () => textOf(await bytes(), incoming.headers['content-type']),
+    text: () => bytes().then((body) => decoderOf(incoming.headers['content-type']).decode(body)),
     [exchangeKey]: undefined,
     [signalKey]: signalOf,
   }
@@ -85,22 +88,4 @@ async function bytesOf(incoming: IncomingMessage, bytesMax: number): Promise<Uin
   // The rest of the body is not worth reading, so the connection ends.
   const headers = { connection: 'close' }
   throw new ResponseStatusError(413, `a body has at most ${bytesMax} bytes`, { headers })
-}
-
-/** JSON is UTF-8 whatever its header says (RFC 8259, section 11). */
-function textOf(bytes: Uint8Array, type = ''): string {
-  const [, charset = 'UTF-8'] = /[/+]json\b/i.test(type)
-    ? []
-    : (/;\s*charset="?([\w.:-]{1,40})/i.exec(type) ?? [])
-  let decoder: TextDecoder
-  try {
-    decoder = new TextDecoder(charset, { fatal: true })
-  } catch (cause) {
-    throw new ResponseStatusError(415, `the charset ${charset} is not known`, { cause })
-  }
-  try {
-    return decoder.decode(bytes)
-  } catch (cause) {
-    throw new ResponseStatusError(400, `the body is not ${charset}`, { cause })
-  }
 }

@@ -47,7 +47,8 @@ async function fileIn(
   names: readonly string[],
   knownTags = '',
 ): Promise<ResponseEntity> {
-  if (names.some((name) => /^\.|[/\\]/.test(name))) refuse()
+  // An empty segment would give a file a second path, which an interceptor does not guard.
+  if (names.some((name) => /^\.|[/\\]/.test(name)) || names.slice(0, -1).includes('')) refuse()
   const asked = join(root, ...names, names.at(-1) === '' ? 'index.html' : '')
   const file = await realpath(asked).catch(refuse)
   const found = await stat(file).catch(refuse)

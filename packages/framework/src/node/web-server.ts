@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { createServer, type Server, type ServerResponse } from 'node:http'
+import { createServer, type IncomingMessage, type Server, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import program from 'node:process'
 import { type BeanDefinition, beanMethod, Lifecycle, Token } from '@lockstep/framework/ioc'
@@ -16,6 +16,8 @@ export interface WebServerOptions extends RequestListenerOptions {
   readonly host?: string
   /** How long requests in flight may take at shutdown, before their connections are cut. 20 s by default. */
   readonly graceMs?: Milliseconds
+  /** How long an idle connection stays open. It must exceed the idle timeout of a load balancer. 75 s by default. */
+  readonly keepAliveMs?: Milliseconds
 }
 
 /** The HTTP server of a context. */
@@ -37,10 +39,23 @@ export function webServer(options: WebServerOptions): BeanDefinition {
     port: option.required(option.count({ min: 0, max: 65_535 })),
     host: option.text,
     graceMs: option.duration({ min: 0 }),
+    keepAliveMs: option.duration(),
   })
   const create = (servlet: DispatcherServlet): WebServer =>
-    serverOf(createServer(requestListener(servlet, options)), options)
+    serverOf(httpServer(options).on('request', requestListener(servlet, options)), options)
   return beanMethod(WebServer, [DispatcherServlet], create, { provides: [Lifecycle] })
+}
+
+/** Once the shutdown has begun, each response tells its client to send nothing more on that connection. */
+function httpServer({ keepAliveMs = 75_000 }: WebServerOptions): Server {
+  class Response<Request extends IncomingMessage> extends ServerResponse<Request> {
+    override writeHead(status: number, ...rest: readonly unknown[]): this {
+      if (!server.listening) this.setHeader('connection', 'close')
+      return super.writeHead(status, ...(rest as []))
+    }
+  }
+  const server: Server = createServer({ ServerResponse: Response, keepAliveTimeout: keepAliveMs })
+  return server
 }
 
 function serverOf(

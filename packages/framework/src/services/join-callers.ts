@@ -1,3 +1,4 @@
+import { snapshotOfVariables } from '../ioc/async-variable.ts'
 import { type Configuration, existing } from '../ioc/index.ts'
 import {
   type Exchange,
@@ -8,6 +9,7 @@ import {
   type WebRequest,
   exchange as wholeExchange,
 } from '../mvc/index.ts'
+import { isStreamed } from '../mvc/web-answer.ts'
 import type { Transactions } from '../transactions/index.ts'
 
 /** What the framework uses of a `Service` of `@lockstep/tx/services`. */
@@ -31,11 +33,12 @@ export function joinCallers<T>(
   orderPath = '/lockstep',
 ): Configuration {
   const interceptor: HandlerInterceptor = {
-    aroundHandle: ({ request, headers }, proceed) => {
+    aroundHandle: <Result>({ request, headers }: Exchange, proceed: () => Promise<Result>) => {
       if (!service.hasTransaction(request)) return proceed()
       const response = { setHeader: (name: string, value: string) => (headers[name] = value) }
+      const handle = async (): Promise<Result> => withBodyInContext(await proceed())
       return service
-        .join(request, response, (transaction) => transactions.runIn(transaction as T, proceed))
+        .join(request, response, (transaction) => transactions.runIn(transaction as T, handle))
         .catch(withStatus)
     },
   }
@@ -52,6 +55,24 @@ export function joinCallers<T>(
       existing(HandlerMapping, mapping, { name: 'coordinatorsOrders' }),
     ],
   }
+}
+
+/**
+ * A streamed body is produced after the vote, in the context of whoever reads it. There it would find no
+ * transaction, and commit alone. In the handler's context it finds the caller's, which refuses further work.
+ */
+function withBodyInContext<Result>(result: Result): Result {
+  const { body } = result as { readonly body?: unknown }
+  if (!isStreamed(body)) return result
+  const enter = snapshotOfVariables()
+  const read = (): AsyncIterator<unknown> => {
+    const parts = enter(() => body[Symbol.asyncIterator]())
+    return {
+      next: () => enter(() => parts.next()),
+      return: async () => (await enter(() => parts.return?.())) ?? { done: true, value: undefined },
+    }
+  }
+  return { ...result, body: { [Symbol.asyncIterator]: read } }
 }
 
 /** The refusal of a token has a status of its own. */

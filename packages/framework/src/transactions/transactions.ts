@@ -94,12 +94,13 @@ export class Transactions<T> {
   /**
    * The transaction of the code that asks, or undefined.
    *
-   * @throws {TransactionError} `rolled-back` if the code belongs to work that was undone.
+   * @throws {TransactionError} `rolled-back` if the code belongs to work that was undone, and `no-transaction`
+   *   if it has outlived `runIn`.
    */
   current(): T | undefined {
     const unit = this.#unit()
     if (unit === undefined) return undefined
-    if (unit.state === 'undone') throw tooLate(unit)
+    if (unit.state !== 'open') throw tooLate(unit)
     unit.uses++
     return unit.transaction
   }
@@ -118,7 +119,7 @@ export class Transactions<T> {
         'afterCommit needs a transaction; begin one around it',
       )
     }
-    if (unit.state === 'undone') throw tooLate(unit)
+    if (unit.state !== 'open') throw tooLate(unit)
     if (unit.isForeign) {
       const message =
         'this transaction commits in another process, so no hook could run after it; use an outbox'
@@ -147,7 +148,7 @@ export class Transactions<T> {
       }
       return outside === 'begin' ? this.#begin(work, attributes, undoes) : work()
     }
-    if (outer.state === 'undone' && inside !== 'begin' && inside !== 'leave') throw tooLate(outer)
+    if (outer.state !== 'open' && inside !== 'begin' && inside !== 'leave') throw tooLate(outer)
     if (inside === 'join' || inside === 'nest') refuseWeaker(outer, attributes.isolation)
     switch (inside) {
       case 'join':
@@ -187,11 +188,15 @@ export class Transactions<T> {
     )
   }
 
-  /** Work may outlive its unit. If the unit was kept, the work belongs to the one around it, or to none. */
+  /**
+   * Work may outlive its unit. If the unit was kept, the work belongs to the one around it, or to none. But a
+   * caller's transaction may still roll back then, so work that outlives its vote stays with it, and is refused.
+   */
   #unit(): Unit<T> | undefined {
     let unit = this.#units.getStore()
     if (unit?.isLeftBehind === true) return undefined
-    while (unit?.state === 'kept') unit = unit.outer
+    while (unit?.state === 'kept' && !(unit.isForeign && unit.outer === undefined))
+      unit = unit.outer
     return unit
   }
 
@@ -290,7 +295,12 @@ async function runHooks({ afterCommit }: Unit<unknown>): Promise<void> {
  * 2. `debit` fails, and the transaction is undone.
  * 3. `credit` goes on, and writes.
  */
-function tooLate({ failures }: Unit<unknown>): TransactionError {
+function tooLate({ state, failures }: Unit<unknown>): TransactionError {
+  if (state === 'kept') {
+    const text =
+      "this service has voted in its caller's transaction, so no more work can join it; do the work before the handler returns, or use requires-new"
+    return new TransactionError('no-transaction', text)
+  }
   const message =
     'the transaction of this work was rolled back; for changes that must stay, use requires-new'
   return new TransactionError('rolled-back', message, { cause: failures[0] })

@@ -5,44 +5,12 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { ApplicationContext, component, existing, WorkScope } from '../../src/ioc/index.ts'
 import * as mvc from '../../src/mvc/index.ts'
 import { registerShutdownHook, staticFiles, WebServer, webServer } from '../../src/node/index.ts'
+import { Api, serve } from './serve.ts'
 
 const { getMapping, postMapping, ResponseEntity } = mvc
 const anything = { '~standard': { validate: (value) => ({ value }) } }
 const echo = postMapping('/', [mvc.requestBody(anything)], (_, body) => ({ body }))
 const intercepting = (preHandle) => existing(mvc.HandlerInterceptor, { preHandle })
-
-class Api {
-  readonly name = 'api'
-}
-
-async function serve(mappings, { beans = [], scopes, ...options } = {}) {
-  const errors = []
-  const server = webServer({ port: 0, onError: (error) => errors.push(error), ...options })
-  const context = new ApplicationContext({
-    imports: [mvc.webMvc],
-    scopes,
-    beans: [server, component(Api), mvc.controller(Api, mappings), ...beans],
-  })
-  await context.refresh()
-  onTestFinished(() => context.close())
-  const { port } = context.getBean(WebServer)
-  const open = async (line, headers = {}, body?, agent = false) => {
-    const [method, path] = line.split(' ')
-    const asked = request({ host: '127.0.0.1', port, method, path, headers, agent }).end(body)
-    return (await once(asked, 'response'))[0]
-  }
-  const ask = async (...all) => {
-    const reply = await open(...all)
-    const body = (await reply.setEncoding('utf8').toArray()).join('')
-    return {
-      status: reply.statusCode,
-      reason: reply.statusMessage,
-      headers: reply.headersDistinct,
-      body,
-    }
-  }
-  return { context, errors, open, ask, url: `http://127.0.0.1:${port}` }
-}
 
 describe('headers', () => {
   test('have one value, in whatever case they are written', async () => {
@@ -277,4 +245,21 @@ describe('at shutdown', () => {
     process.listeners('SIGTERM').at(-1)?.('SIGTERM')
     expect([closings, process.listeners('SIGINT')]).toEqual([1, before])
   })
+})
+
+test('a response during the shutdown says that its connection closes, and others name the idle time', async () => {
+  const [begun, released] = [Promise.withResolvers(), Promise.withResolvers()]
+  const slow = getMapping('/slow', [], () => (begun.resolve(undefined), released.promise))
+  const { ask, context } = await serve([slow, getMapping('/', [], () => 'tea')], {
+    keepAliveMs: 90_000,
+  })
+  const agent = new Agent({ keepAlive: true })
+  expect((await ask('GET /', {}, undefined, agent)).headers['keep-alive']).toEqual(['timeout=90'])
+  const last = ask('GET /slow', {}, undefined, agent)
+  await begun.promise
+  const closed = context.close()
+  await expect.poll(() => ask('GET /').catch(({ code }) => code)).toBe('ECONNREFUSED')
+  released.resolve('done')
+  expect(await last).toMatchObject({ body: 'done', headers: { connection: ['close'] } })
+  await closed
 })

@@ -265,9 +265,13 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
 
   protected async registerListeners(): Promise<void> {
     for (const { name, order } of this.beanFactory.definitionsFor(ApplicationListener)) {
+      // Only the bean knows its events, so the first event asks for it.
+      let eventType: ApplicationListener['eventType'] = Object
       this.#events.listen(async (event) => {
+        if (!(event instanceof eventType)) return
         const listener = await this.getBeanAsync(ApplicationListener, name)
-        if (event instanceof listener.eventType) await listener.onApplicationEvent(event)
+        eventType = listener.eventType
+        if (event instanceof eventType) await listener.onApplicationEvent(event)
       }, order)
     }
     await this.#events.open()

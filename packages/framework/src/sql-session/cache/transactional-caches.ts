@@ -1,5 +1,7 @@
+import { guarded } from '@lockstep/process/async'
 import { attemptAll } from '../../ioc/attempts.ts'
 import type { Row } from '../data-source.ts'
+import { SqlSessionError } from '../sql-session-error.ts'
 import type { SharedCache } from './cache.ts'
 
 /** What a transaction has yet to tell one cache. */
@@ -89,7 +91,9 @@ export class TransactionalCaches {
     if (clearsOnCommit) clearedAt.set(cache, ++clearings)
     await Promise.all([
       ...(clearsOnCommit ? [cache.clear()] : []),
-      ...(isCurrent ? Array.from(results, ([key, rows]) => cache.put(key, rows)) : []),
+      ...(isCurrent
+        ? Array.from(results, ([key, rows]) => cache.put(key, rows).catch(skipUncacheable))
+        : []),
     ])
   }
 
@@ -102,6 +106,16 @@ export class TransactionalCaches {
     this.#pending.set(cache, pending)
     return pending
   }
+}
+
+const warnOnce = guarded('a second-level cache', (error: unknown) => {
+  throw error
+})
+
+/** A result that a cache cannot copy is read from the database each time. No stale row can come of that. */
+function skipUncacheable(error: unknown): void {
+  if (!(error instanceof SqlSessionError && error.code === 'not-serializable')) throw error
+  warnOnce(error)
 }
 
 /** Rows are frozen, but the caller can still change a date, bytes or a JSON column. */

@@ -1,0 +1,44 @@
+import { checkOptions } from '@lockstep/process/async'
+import type { Exchange } from './exchange.ts'
+import type { HandlerInterceptor } from './handler-interceptor.ts'
+import { PathPattern, segmentsOf } from './path-pattern.ts'
+
+/** The paths of an interceptor, as patterns like those of routes. */
+export interface InterceptedPaths {
+  /** Default: all paths. */
+  readonly include?: readonly string[]
+  /** A path that fits one of these is not intercepted, even if it is included. */
+  readonly exclude?: readonly string[]
+}
+
+const somePatterns = (value: unknown): string | undefined =>
+  Array.isArray(value) && value.every((one) => typeof one === 'string')
+    ? undefined
+    : 'a list of path patterns'
+
+/**
+ * Limits an interceptor to some paths, like Spring's `addPathPatterns` and `excludePathPatterns`.
+ *
+ * @throws {SyntaxError} if a text is not a pattern, or if `include` is empty.
+ */
+export function mappedInterceptor(
+  paths: InterceptedPaths,
+  interceptor: HandlerInterceptor,
+): HandlerInterceptor {
+  checkOptions(paths, { include: somePatterns, exclude: somePatterns })
+  const included = (paths.include ?? ['/**']).map((text) => new PathPattern(text))
+  const excluded = (paths.exclude ?? []).map((text) => new PathPattern(text))
+  if (included.length === 0) throw new SyntaxError('include is empty; leave it out for all paths')
+  const at = ({ request }: Exchange): HandlerInterceptor | undefined => {
+    const segments = segmentsOf(request.path)
+    const fits = (pattern: PathPattern): boolean => pattern.match(segments) !== undefined
+    return included.some(fits) && !excluded.some(fits) ? interceptor : undefined
+  }
+  return {
+    preHandle: (exchange, handler) => at(exchange)?.preHandle?.(exchange, handler) ?? true,
+    aroundHandle: (exchange, proceed) =>
+      at(exchange)?.aroundHandle?.(exchange, proceed) ?? proceed(),
+    postHandle: (exchange, result) => at(exchange)?.postHandle?.(exchange, result),
+    afterCompletion: (exchange, error) => at(exchange)?.afterCompletion?.(exchange, error),
+  }
+}

@@ -1,0 +1,37 @@
+import type { WebRequest } from './web-request.ts'
+
+/** A character that a path in its normal form has only as an escape (RFC 3986, section 3.3). */
+const escaped = /[^\w\-.~!$&'()*+,;=:@/]/
+
+/** What `encodeURIComponent` escapes although a segment may have it. */
+const needless = /%(?:24|26|2B|2C|3A|3B|3D|40)/g
+
+/**
+ * The one spelling of all paths that routes take for the same (RFC 3986, section 6.2.2). Without it,
+ * `/%61dmin` would pass an interceptor that guards `/admin`, and still reach that route.
+ *
+ * A malformed path stays as it is, and routing refuses it.
+ */
+export function normalPath(path: string): string {
+  if (!escaped.test(path)) return path
+  const normal = (segment: string): string =>
+    encodeURIComponent(decodeURIComponent(segment)).replaceAll(needless, decodeURIComponent)
+  try {
+    return path.split('/').map(normal).join('/')
+  } catch {
+    return path
+  }
+}
+
+/** The same request with its path in the normal form. It may come from a server of the program's own. */
+export function withNormalPath(request: WebRequest): WebRequest {
+  const path = normalPath(request.path)
+  if (path === request.path) return request
+  const own: Readonly<Record<PropertyKey, unknown>> = { path, rawPath: request.path }
+  return new Proxy(Object.create(request) as WebRequest, {
+    get(_, name): unknown {
+      const found: unknown = Object.hasOwn(own, name) ? own[name] : Reflect.get(request, name)
+      return typeof found === 'function' ? found.bind(request) : found
+    },
+  })
+}
