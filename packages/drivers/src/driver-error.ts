@@ -4,7 +4,7 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
 export type DriverErrorCode =
   /** The object is not a client that Lockstep knows, or cannot do what was asked of it. */
   | 'unsupported-client'
-  /** The server is too old. */
+  /** The server is too old, or has a setting under which it can lose a write. */
   | 'unsupported-server'
   /** The server refuses the credentials, or is not trusted. The same request will fail again. */
   | 'refused'

@@ -11,6 +11,7 @@ export {
   type MysqlClient,
   type MysqlConnection,
   mysqlDriver,
+  type MysqlOptions,
   type MysqlPool,
 } from './sql/mysql.ts'
 export type { PgliteClient } from './sql/pglite.ts'
@@ -29,11 +30,11 @@ export type {
 export {
   type PostgresClient,
   postgresDriver,
-  postgresLiteral,
   type PostgresPool,
   type PostgresPoolClient,
   type PostgresResult,
 } from './sql/postgres.ts'
+export { postgresLiteral } from './sql/postgres-commit.ts'
 export { type SqlClient, sqlDriver } from './sql/sql-driver.ts'
 export { type SqliteClient, sqliteDriver, type SqliteOptions } from './sql/sqlite.ts'
 export type { SqlProduct, SqlServer, SqlVersions } from './sql/versions.ts'

@@ -13,5 +13,7 @@ export interface RedisAdapter {
     | ((channel: string, heard: (message: string) => void, ended: Signal) => Promise<void>)
     | undefined
   readonly wait: RedisDriver['wait']
+  /** Runs `CONFIG GET`, and resolves with the reply as the client library made it. */
+  readonly configGet: (name: string) => Promise<unknown>
   readonly connection: () => unknown
 }

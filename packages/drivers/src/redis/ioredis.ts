@@ -29,6 +29,7 @@ interface FullClient extends IoRedisClient {
   /** The socket. Each connection has a new one. */
   readonly stream?: unknown
   duplicate(options?: IoRedisSubscriberOptions): IoRedisSubscriber
+  config(verb: 'GET', name: string): Promise<unknown>
   wait(replicas: number, forMs: Milliseconds): Promise<number>
 }
 
@@ -61,6 +62,7 @@ export function ioRedisAdapter(given: IoRedisClient): RedisAdapter {
     byDigest: (digest, keys, values) => client.evalsha(digest, keys.length, ...keys, ...values),
     listen: hasMethods(client, 'duplicate') ? listen : undefined,
     wait: canWait ? (replicas, forMs) => client.wait(replicas, forMs) : undefined,
+    configGet: async (name) => client.config('GET', name),
     connection: () => client.stream,
   }
 }

@@ -29,6 +29,7 @@ interface FullClient extends NodeRedisClient {
   duplicate(): NodeRedisSubscriber
   /** Lends a client of a pool. */
   execute<Result>(work: (client: FullClient) => Result): Promise<Result>
+  configGet(name: string): Promise<unknown>
   wait(replicas: number, forMs: Milliseconds): Promise<number>
 }
 
@@ -60,6 +61,7 @@ export function nodeRedisAdapter(given: NodeRedisClient): RedisAdapter {
       client.evalSha(digest, { keys: [...keys], arguments: [...values] }),
     listen: isPool || has('duplicate') ? listen : undefined,
     wait: canWait ? (replicas, forMs) => client.wait(replicas, forMs) : undefined,
+    configGet: async (name) => client.configGet(name),
     connection: () => client.socketEpoch,
   }
 }

@@ -6,7 +6,7 @@ import type { RedisAdapter } from './adapter.ts'
 import { ioRedisAdapter, type IoRedisClient } from './ioredis.ts'
 import { nodeRedisAdapter, type NodeRedisClient } from './node-redis.ts'
 import type { RedisCommands, RedisDriver } from './port.ts'
-import { cachingScripts, checkingVersion, evictionPolicyBy } from './scripts.ts'
+import { cachingScripts, checkingVersion, evictionPolicyBy, syncPolicyBy } from './scripts.ts'
 
 /** What every package takes as a Redis: a driver, or the client that a program already has. */
 export type RedisClient = RedisCommands | IoRedisClient | NodeRedisClient
@@ -58,6 +58,7 @@ function driverOf(adapter: RedisAdapter, { checksVersion = true }: RedisOptions)
     ...(wait && { wait }),
     connection,
     evictionPolicy: (key) => evictionPolicyBy(byText, key),
+    syncPolicy: (key) => syncPolicyBy(adapter, key),
   }
 }
 

@@ -27,6 +27,22 @@ export async function evictionPolicyBy(
   return texts(await byText(evictionScript, [key], []))[0]
 }
 
+const appendOnlyScript = `
+local info = redis.pcall('INFO', 'persistence')
+return {type(info) == 'string' and string.match(info, 'aof_enabled:(%d)') or ''}`
+
+/** Only `CONFIG` tells how often the file is synced. Its reply is a list or a map, by client and protocol. */
+export async function syncPolicyBy(
+  { byText, configGet }: Pick<RedisAdapter, 'byText' | 'configGet'>,
+  key: string,
+): Promise<string | undefined> {
+  if (texts(await byText(appendOnlyScript, [key], []))[0] === '0') return 'off'
+  const reply = await configGet('appendfsync').catch(() => undefined)
+  const values: readonly unknown[] =
+    reply instanceof Map ? [...reply.values()] : Object.values(Object(reply) as object)
+  return values.map(String).at(-1)
+}
+
 /** Before version 5, a script that has read the time cannot write. */
 export function checkingVersion(byText: RunScript): RunScript {
   const guard = versionGuard('Redis', '5')

@@ -1,4 +1,6 @@
 import { type Milliseconds, orAborted, type Signal, systemClock } from '@lockstep/process'
+import { DriverError } from '../driver-error.ts'
+import type { ServerRisk } from '../server-risks.ts'
 import type { Probe, SqlAdapter } from './adapter.ts'
 import { SingleConnection } from './connections.ts'
 import { type SqlFailure, sqlFailureOf } from './failures.ts'
@@ -22,16 +24,22 @@ const duplicatesMax = 50
 /** A question without an answer may be on a dead connection, so later callers ask again after this time. */
 const probeSharedMs: Milliseconds = 1_000
 
+/** An operator can change a setting, and a failover the server. So an older answer is asked for again. */
+const risksKnownMs: Milliseconds = 10_000
+
 const usualDefaults: SqlDefaults = { isDurable: true, autocommits: true, completion: '' }
 
-const drivers = new WeakMap<object, SqlDriver>()
+const checking = new WeakMap<object, SqlDriver>()
+const accepting = new WeakMap<object, SqlDriver>()
 
 /** One driver for each client, so that the server is asked for its version once. */
 export function driverFor<Client>(
   client: object,
   adapt: () => SqlAdapter<Client>,
+  checksServer = true,
 ): SqlDriver<Client> {
-  const driver = drivers.get(client) ?? new CommonDriver(client, adapt())
+  const drivers = checksServer ? checking : accepting
+  const driver = drivers.get(client) ?? new CommonDriver(client, adapt(), checksServer)
   drivers.set(client, driver)
   return driver as SqlDriver<Client>
 }
@@ -42,17 +50,28 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
   readonly direct: SqlRunner
   readonly connectionsMax: number | undefined
   readonly isPool: boolean
+  /** The client that the application gave. */
+  readonly given: object
+  readonly checksServer: boolean
   readonly #adapter: SqlAdapter<Client>
   readonly #connections: { connect(signal: Signal | undefined): Promise<SqlConnection<Client>> }
   #probing: { readonly answer: Promise<Probe>; readonly until: Milliseconds } | undefined
   #probe: Probe | undefined
+  #probedAtMs: Milliseconds = 0
 
-  constructor(given: object, adapter: SqlAdapter<Client>) {
+  /** `undefined` for a driver of the application, and for a proxy, whose own `query` must be called. */
+  static of(driver: SqlDriver): CommonDriver<unknown> | undefined {
+    return #adapter in driver ? driver : undefined
+  }
+
+  constructor(given: object, adapter: SqlAdapter<Client>, checksServer = true) {
     const { direct, source } = adapter
     this.dialect = direct.dialect
     this.direct = direct
     this.connectionsMax = source.type === 'pool' ? source.size : 1
     this.isPool = source.type === 'pool'
+    this.given = given
+    this.checksServer = checksServer
     this.#adapter = adapter
     this.#connections =
       source.type === 'pool' ? source : new SingleConnection(given, direct, source.client)
@@ -70,12 +89,42 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
 
   async query(sql: string, values?: readonly string[]): Promise<SqlResult<TextRow>> {
     const defaults = defaultsOf(this.#probe ?? (await this.#probed()))
+    if (!defaults.isDurable) return this.write(sql, values, true)
     const work = (runner: SqlRunner): Promise<SqlResult<TextRow>> => runner.query(sql, values)
-    return repeated('conflict', conflictsMax, () => {
-      if (defaults.isDurable && defaults.autocommits) return this.#alone(work)
-      if (this.isPool) return this.#committed(defaults, work)
-      return this.#alone(defaults.isDurable ? work : (runner) => durably(runner, work))
-    })
+    return repeated('conflict', conflictsMax, () =>
+      defaults.autocommits || !this.isPool ? this.#alone(work) : this.#committed(defaults, work),
+    )
+  }
+
+  /**
+   * Like `query`, but trusts no setting of the session, which may have changed since the probe.
+   *
+   * @throws {DriverError} `unsupported-client` in a transaction of the application, unless it `mayJoin` one.
+   */
+  async write(
+    sql: string,
+    values: readonly string[] | undefined,
+    mayJoin: boolean,
+  ): Promise<SqlResult<TextRow>> {
+    const { autocommit, source } = this.#adapter
+    const { autocommits } = defaultsOf(this.#probe ?? (await this.#probed()))
+    if (autocommit === undefined || (this.isPool && !autocommits)) return this.query(sql, values)
+    const work = async (): Promise<SqlResult<TextRow>> => {
+      if (!mayJoin && source.type === 'single' && (await source.isInTransaction())) throw joined()
+      // The application can begin a transaction at any moment, so the reply has the last word.
+      const { result, isCommitted } = await autocommit(sql, values)
+      if (isCommitted || mayJoin) return result
+      throw joined()
+    }
+    return repeated('conflict', conflictsMax, () => this.#alone(work))
+  }
+
+  /** The risks of the server that `matter`. An answer with such a risk is not kept, so a repair counts at once. */
+  async risks(matter: (risk: ServerRisk) => boolean): Promise<readonly ServerRisk[]> {
+    if (this.#adapter.probe === undefined) return []
+    const isFresh = systemClock.elapsed() < this.#probedAtMs + risksKnownMs
+    if (isFresh && this.#probe?.risks?.some(matter) === false) return []
+    return (await this.#probed()).risks?.filter(matter) ?? []
   }
 
   async execute(sql: string, values?: readonly SqlValue[]): Promise<SqlResult> {
@@ -83,12 +132,8 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return this.#alone((runner) => runner.execute(sql, values))
   }
 
-  /**
-   * `if not exists` does not see an object that another program is creating. The loser fails once the winner
-   * has committed, so its next attempt finds the object.
-   */
   async create(...statements: readonly string[]): Promise<void> {
-    for (const sql of statements) await repeated('duplicate', duplicatesMax, () => this.query(sql))
+    await createAll(this, statements)
   }
 
   async server(): Promise<SqlServer | undefined> {
@@ -119,6 +164,7 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     const found = probe?.read(row) ?? { server: undefined }
     checkVersion(found.server, 'Lockstep', oldestVersions)
     this.#probe = found
+    this.#probedAtMs = systemClock.elapsed()
     return found
   }
 
@@ -133,14 +179,12 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
   }
 
   async #committed<Result>(
-    { isDurable, completion }: SqlDefaults,
+    { completion }: SqlDefaults,
     work: (runner: SqlRunner) => Promise<Result>,
   ): Promise<Result> {
     const connection = await this.#connections.connect(undefined)
     try {
-      await connection.query(
-        isDurable ? 'start transaction' : 'begin; set local synchronous_commit = on',
-      )
+      await connection.query('start transaction')
       const result = await work(connection)
       await connection.query(`commit${completion}`)
       return result
@@ -157,18 +201,21 @@ function defaultsOf({ defaults }: Probe): SqlDefaults {
   return { ...usualDefaults, ...defaults }
 }
 
-/** A `commit` on a single connection could end a transaction of the application, so this changes the session. */
-async function durably<Result>(
-  runner: SqlRunner,
-  work: (runner: SqlRunner) => Promise<Result>,
-): Promise<Result> {
-  await runner.query('set synchronous_commit = on')
-  try {
-    return await work(runner)
-  } finally {
-    // In a transaction that has failed, the rollback resets it.
-    await runner.query('set synchronous_commit = off').catch(() => undefined)
-  }
+function joined(): DriverError {
+  const text =
+    'this connection is in a transaction or has autocommit off, so a rollback would take the write back: give a pool or a connection of its own, or accept the risk with checksServer: false'
+  return new DriverError('unsupported-client', text)
+}
+
+/**
+ * `if not exists` does not see an object that another program is creating. The loser fails once the winner
+ * has committed, so its next attempt finds the object.
+ */
+export async function createAll(
+  runner: Pick<SqlRunner, 'query'>,
+  statements: readonly string[],
+): Promise<void> {
+  for (const sql of statements) await repeated('duplicate', duplicatesMax, () => runner.query(sql))
 }
 
 async function repeated<Result>(

@@ -9,6 +9,7 @@ interface Header {
   /** Text if a number would be rounded. */
   readonly insertId: number | string
   readonly info?: string
+  readonly serverStatus?: number
 }
 
 interface Field {
@@ -23,6 +24,15 @@ export function resultOf([result]: MysqlReply): SqlResult {
   // Without the client's flag FOUND_ROWS, `affectedRows` leaves out the rows that kept their values.
   const [, matched = affectedRows] = /^Rows matched: (\d+)/.exec(info) ?? []
   return { rows: [], insertId: String(insertId), changed: Number(matched) }
+}
+
+/** The bits of a header's status. */
+const [inTransaction, autocommitOn] = [1, 2]
+
+/** Whether the session waits for a commit after this statement. A reply with rows does not tell. */
+export function leavesTransaction([result]: MysqlReply): boolean {
+  const { serverStatus = autocommitOn } = result as Header
+  return (serverStatus & (inTransaction | autocommitOn)) !== autocommitOn
 }
 
 /** The rows by column name, whatever the client's `rowsAsArray` and `nestTables` are. */

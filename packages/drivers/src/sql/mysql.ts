@@ -1,8 +1,16 @@
+import { checkOptions, option } from '@lockstep/process/async'
 import { hasMethods } from '../methods.ts'
-import { type SqlAdapter, statementsOnly } from './adapter.ts'
+import { mysqlRisks } from '../server-risks.ts'
+import { type Autocommit, type SqlAdapter, statementsOnly } from './adapter.ts'
 import { driverFor } from './common-driver.ts'
 import { connectionOf, fromPool } from './connections.ts'
-import { type MysqlReply, plainResult, resultOf, safeValue } from './mysql-formats.ts'
+import {
+  leavesTransaction,
+  type MysqlReply,
+  plainResult,
+  resultOf,
+  safeValue,
+} from './mysql-formats.ts'
 import type { SqlConnection, SqlDriver, SqlRunner } from './port.ts'
 import { asText } from './text-rows.ts'
 import { serverOf } from './versions.ts'
@@ -25,39 +33,57 @@ export interface MysqlPool<Connection extends MysqlConnection = MysqlConnection>
   getConnection(): Promise<Connection>
 }
 
+/** Says what a driver of MySQL or MariaDB accepts. */
+export interface MysqlOptions {
+  /** Whether a server is refused if it could take back a commit. Default: true. */
+  readonly checksServer?: boolean
+}
+
 /** The driver for a pool or a connection of `mysql2`, to MySQL or MariaDB. */
 export function mysqlDriver<Connection extends MysqlConnection>(
   pool: MysqlPool<Connection>,
+  options?: MysqlOptions,
 ): SqlDriver<Connection>
-export function mysqlDriver(client: MysqlPool | MysqlClient): SqlDriver<MysqlClient>
-export function mysqlDriver(given: MysqlPool | MysqlClient): SqlDriver<MysqlClient> {
-  return driverFor(given, (): SqlAdapter<MysqlClient> => {
-    // The callback form of `mysql2` can make the promise form.
-    const client = (given as { promise?(): MysqlPool | MysqlClient }).promise?.() ?? given
-    const isMysql2 = hasMethods(client, 'escapeId')
-    if (!('getConnection' in client)) {
-      const direct = runnerOf(client)
-      return isMysql2
-        ? { direct, probe, source: { type: 'single', client } }
-        : statementsOnly(direct)
-    }
-    const connect = async (): Promise<SqlConnection<MysqlClient>> => {
-      const lent = await client.getConnection()
-      const release = (isBroken: boolean): void => (isBroken ? lent.destroy() : lent.release())
-      return connectionOf(runnerOf(lent), lent, release)
-    }
-    return {
-      probe: isMysql2 ? probe : undefined,
-      direct: hasMethods(client, 'query')
-        ? runnerOf(client as MysqlPool & MysqlClient)
-        : lending(connect),
-      source: {
-        type: 'pool',
-        size: sizeOf(client),
-        connect: (signal) => fromPool(connect(), signal),
-      },
-    }
-  })
+export function mysqlDriver(
+  client: MysqlPool | MysqlClient,
+  options?: MysqlOptions,
+): SqlDriver<MysqlClient>
+export function mysqlDriver(
+  given: MysqlPool | MysqlClient,
+  options?: MysqlOptions,
+): SqlDriver<MysqlClient> {
+  // As the callback of `map`, this function gets an index here.
+  if (typeof options === 'object') checkOptions(options, { checksServer: option.flag })
+  return driverFor(given, () => adapterOf(given), options?.checksServer)
+}
+
+function adapterOf(given: MysqlPool | MysqlClient): SqlAdapter<MysqlClient> {
+  // The callback form of `mysql2` can make the promise form.
+  const client = (given as { promise?(): MysqlPool | MysqlClient }).promise?.() ?? given
+  const isMysql2 = hasMethods(client, 'escapeId')
+  if (!('getConnection' in client)) {
+    const direct = runnerOf(client)
+    if (!isMysql2) return statementsOnly(direct)
+    const autocommit = autocommitOf(client)
+    const isInTransaction = async (): Promise<boolean> => !(await autocommit('do 0')).isCommitted
+    return { direct, probe, autocommit, source: { type: 'single', client, isInTransaction } }
+  }
+  const connect = async (): Promise<SqlConnection<MysqlClient>> => {
+    const lent = await client.getConnection()
+    const release = (isBroken: boolean): void => (isBroken ? lent.destroy() : lent.release())
+    return connectionOf(runnerOf(lent), lent, release)
+  }
+  const querying = hasMethods(client, 'query') ? (client as MysqlPool & MysqlClient) : undefined
+  return {
+    probe: isMysql2 ? probe : undefined,
+    autocommit: isMysql2 ? querying && autocommitOf(querying) : undefined,
+    direct: querying === undefined ? lending(connect) : runnerOf(querying),
+    source: {
+      type: 'pool',
+      size: sizeOf(client),
+      connect: (signal) => fromPool(connect(), signal),
+    },
+  }
 }
 
 /** The pool with promises wraps one with callbacks, whose limit of 0 means none. */
@@ -70,15 +96,24 @@ function sizeOf(pool: MysqlPool): number | undefined {
 }
 
 const probe: SqlAdapter<unknown>['probe'] = {
-  sql: 'select version() as version, cast(@@autocommit + 0 as char) as autocommit, concat(@@completion_type) as completion',
-  read: ({ version = null, autocommit, completion }) => ({
+  sql: `select version() as version, cast(@@autocommit + 0 as char) as autocommit, concat(@@completion_type) as completion,
+    concat(@@innodb_flush_log_at_trx_commit) as \`flush\`, concat(if(@@log_bin, @@sync_binlog, 1)) as \`binlog\``,
+  read: ({ version = null, autocommit, completion, ...settings }) => ({
     server: serverOf(version?.includes('MariaDB') === true ? 'MariaDB' : 'MySQL', version),
     defaults: {
       autocommits: autocommit !== '0',
       completion:
         completion === 'CHAIN' || completion === 'RELEASE' ? ' and no chain no release' : '',
     },
+    risks: mysqlRisks(settings),
   }),
+}
+
+function autocommitOf(client: MysqlClient): Autocommit {
+  return async (sql, values = []) => {
+    const reply = await client.query(sql, values.map(safeValue) as string[])
+    return { result: asText(plainResult(reply)), isCommitted: !leavesTransaction(reply) }
+  }
 }
 
 function runnerOf(client: MysqlClient): SqlRunner {

@@ -1,9 +1,19 @@
 import { hasMethods } from '../methods.ts'
-import { type SqlAdapter, statementsOnly } from './adapter.ts'
+import { postgresRisks } from '../server-risks.ts'
+import { type Autocommit, type SqlAdapter, statementsOnly } from './adapter.ts'
 import { driverFor } from './common-driver.ts'
 import { connectionOf, fromPool } from './connections.ts'
 import { type PgliteClient, pgliteClient } from './pglite.ts'
-import type { Row, SqlConnection, SqlDriver, SqlResult, SqlRunner, SqlValue } from './port.ts'
+import type {
+  Row,
+  SqlConnection,
+  SqlDriver,
+  SqlResult,
+  SqlRunner,
+  SqlValue,
+  TextRow,
+} from './port.ts'
+import { autocommitted } from './postgres-commit.ts'
 import { asText } from './text-rows.ts'
 import { serverOf } from './versions.ts'
 
@@ -57,22 +67,46 @@ export function postgresDriver(
     const client = isPglite ? pgliteClient(given as PgliteClient) : (given as PostgresClient)
     const direct = runnerOf(client)
     if (!isClient && !isPglite) return statementsOnly(direct)
-    return { direct, probe, source: { type: 'single', client } }
+    return {
+      direct,
+      probe: probeOf(isPglite),
+      autocommit: autocommitOf(client),
+      source: { type: 'single', client, isInTransaction: () => isInTransaction(given) },
+    }
   })
 }
 
-/** A string constant that means the same whatever `standard_conforming_strings` is. */
-export function postgresLiteral(text: string): string {
-  const quoted = `'${text.replaceAll("'", "''")}'`
-  return text.includes('\\') ? ` E${quoted.replaceAll('\\', '\\\\')}` : quoted
+/** PGlite never syncs, and leaves the fate of its files to the program that embeds it. */
+function probeOf(isPglite: boolean): SqlAdapter<unknown>['probe'] {
+  return {
+    sql: "select current_setting('server_version') as version, current_setting('synchronous_commit') as sync, current_setting('fsync') as fsync",
+    read: (row) => ({
+      server: serverOf('PostgreSQL', row['version']),
+      defaults: { isDurable: row['sync'] !== 'off' },
+      risks: isPglite ? [] : postgresRisks(row),
+    }),
+  }
 }
 
-const probe: SqlAdapter<unknown>['probe'] = {
-  sql: "select current_setting('server_version') as version, current_setting('synchronous_commit') as sync",
-  read: ({ version, sync }) => ({
-    server: serverOf('PostgreSQL', version),
-    defaults: { isDurable: sync !== 'off' },
-  }),
+/** Older versions of `pg` do not tell. Then only the reply to the statement does. */
+function isInTransaction(given: object): boolean {
+  const client = given as { getTransactionStatus?(): string | null; isInTransaction?(): boolean }
+  return client.isInTransaction?.() ?? (client.getTransactionStatus?.() ?? 'I') !== 'I'
+}
+
+function autocommitOf(client: PostgresClient): Autocommit {
+  const send = async (sql: string): Promise<readonly SqlResult<TextRow>[]> =>
+    resultsOf(await client.query(sql)).map(asText)
+  return (sql, values) => autocommitted(send, sql, values)
+}
+
+/** A text with several statements has a result for each. */
+function resultsOf(reply: PostgresResult): readonly SqlResult[] {
+  return [reply].flat().map(({ rows, affectedRows, rowCount }) => ({
+    rows: rows as readonly Row[],
+    insertId: '',
+    changed: affectedRows ?? rowCount ?? 0,
+  }))
 }
 
 function poolAdapter(pool: PostgresPool): SqlAdapter<PostgresClient> {
@@ -83,7 +117,7 @@ function poolAdapter(pool: PostgresPool): SqlAdapter<PostgresClient> {
   }
   return {
     direct: runnerOf({ query }),
-    probe: 'totalCount' in pool ? probe : undefined,
+    ...('totalCount' in pool && { probe: probeOf(false), autocommit: autocommitOf({ query }) }),
     source: {
       type: 'pool',
       size: pool.options?.max,
@@ -108,10 +142,7 @@ async function borrow(pool: PostgresPool): Promise<SqlConnection<PostgresClient>
 function runnerOf(client: PostgresClient): SqlRunner {
   const run = async (sql: string, values: readonly SqlValue[] | undefined): Promise<SqlResult> => {
     const reply = await client.query(sql, values && ([...values] as string[]))
-    // A text with several statements has a result for each.
-    const last = (Array.isArray(reply) ? reply.at(-1) : reply) as PostgresResult
-    const changed = last.affectedRows ?? last.rowCount ?? 0
-    return { rows: last.rows as readonly Row[], insertId: '', changed }
+    return resultsOf(reply).at(-1) as SqlResult
   }
   return {
     dialect: 'postgres',

@@ -1,10 +1,11 @@
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
 import { hasMethods } from '../methods.ts'
-import type { SqlAdapter } from './adapter.ts'
+import { sqliteRisks } from '../server-risks.ts'
+import type { Autocommit, SqlAdapter } from './adapter.ts'
 import { CommonDriver, driverFor } from './common-driver.ts'
 import { sqlFailureOf } from './failures.ts'
-import type { Row, SqlDriver, SqlResult, SqlRunner, SqlValue } from './port.ts'
+import type { Row, SqlDriver, SqlResult, SqlRunner, SqlValue, TextRow } from './port.ts'
 import { asText } from './text-rows.ts'
 import { serverOf } from './versions.ts'
 
@@ -43,20 +44,56 @@ export function sqliteDriver(
   client: SqliteClient,
   options?: SqliteOptions,
 ): SqlDriver<SqliteClient> {
-  const adapt = (): SqlAdapter<SqliteClient> => ({
-    direct: runnerOf(client, options ?? {}),
-    probe: hasMethods(client, 'exec', 'close') ? probe : undefined,
-    source: { type: 'single', client },
-  })
+  const adapt = (): SqlAdapter<SqliteClient> => {
+    const { direct, autocommit } = runnersOf(client, options ?? {})
+    const isKnown = hasMethods(client, 'exec', 'close')
+    return {
+      direct,
+      ...(isKnown && { probe, autocommit }),
+      source: { type: 'single', client, isInTransaction: () => isInTransaction(client) },
+    }
+  }
   return options === undefined ? driverFor(client, adapt) : new CommonDriver(client, adapt())
 }
 
 const probe: SqlAdapter<unknown>['probe'] = {
-  sql: 'select sqlite_version() as version',
-  read: ({ version }) => ({ server: serverOf('SQLite', version) }),
+  sql: `select sqlite_version() as version, (select journal_mode from pragma_journal_mode) as journal,
+    (select file from pragma_database_list where name = 'main') as file`,
+  read: (row) => ({ server: serverOf('SQLite', row['version']), risks: sqliteRisks(row) }),
 }
 
-function runnerOf(client: SqliteClient, options: SqliteOptions): SqlRunner {
+/** Before Node 22.16 the client does not tell, but it cannot begin a second transaction. */
+function isInTransaction(client: SqliteClient): boolean {
+  const told: unknown = Reflect.get(client, 'isTransaction')
+  if (typeof told === 'boolean') return told
+  try {
+    client.prepare('begin').all()
+  } catch {
+    return true
+  }
+  client.prepare('commit').all()
+  return false
+}
+
+/** `EXTRA` also syncs the removal of a rollback journal, which is the commit. */
+const extra = 3
+
+/** Does the work with every sync turned on. The application's own statements keep their setting. */
+function synced<Result>(client: SqliteClient, level: number, work: () => Result): Result {
+  if (level >= extra) return work()
+  // A pragma takes effect when it is prepared.
+  client.prepare(`pragma synchronous = ${extra}`).all()
+  try {
+    return work()
+  } finally {
+    client.prepare(`pragma synchronous = ${level}`).all()
+  }
+}
+
+function runnersOf(
+  client: SqliteClient,
+  options: SqliteOptions,
+): { readonly direct: SqlRunner; readonly autocommit: Autocommit } {
   checkOptions(options, {
     waitMaxMs: option.duration({ min: 0, max: Number.POSITIVE_INFINITY }),
     clock: option.having('elapsed', 'sleep'),
@@ -69,19 +106,27 @@ function runnerOf(client: SqliteClient, options: SqliteOptions): SqlRunner {
     const [changes] = own('select changes() as count').all() as readonly Row[]
     return { rows, insertId: '', changed: Number(changes?.['count'] ?? 0) }
   }
-  return {
-    dialect: 'sqlite',
-    async query(sql, values = []) {
-      const lastTryMs = clock.elapsed() + waitMaxMs
-      for (;;) {
-        try {
-          return asText(run(own(sql), values))
-        } catch (error) {
-          if (sqlFailureOf(error) !== 'busy' || clock.elapsed() >= lastTryMs) throw error
-        }
-        await clock.sleep(pauseMs)
+  const unlessBusy = async <Result>(attempt: () => Result): Promise<Result> => {
+    const lastTryMs = clock.elapsed() + waitMaxMs
+    for (;;) {
+      try {
+        return attempt()
+      } catch (error) {
+        if (sqlFailureOf(error) !== 'busy' || clock.elapsed() >= lastTryMs) throw error
       }
-    },
+      await clock.sleep(pauseMs)
+    }
+  }
+  const autocommit: Autocommit = (sql, values = []) =>
+    unlessBusy(() => {
+      const work = (): SqlResult<TextRow> => asText(run(own(sql), values))
+      if (isInTransaction(client)) return { result: work(), isCommitted: false }
+      const [row] = own('select synchronous from pragma_synchronous').all() as readonly Row[]
+      return { result: synced(client, Number(row?.['synchronous']), work), isCommitted: true }
+    })
+  const direct: SqlRunner = {
+    dialect: 'sqlite',
+    query: (sql, values = []) => unlessBusy(() => asText(run(own(sql), values))),
     async execute(sql, values = []) {
       readsBigInts ??=
         typeof Object.values(client.prepare('select 1').all()[0] ?? {})[0] === 'bigint'
@@ -93,6 +138,7 @@ function runnerOf(client: SqliteClient, options: SqliteOptions): SqlRunner {
       return result
     },
   }
+  return { direct, autocommit }
 }
 
 /** Prepares each of Lockstep's statements once, with settings of its own. */

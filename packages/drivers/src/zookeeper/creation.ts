@@ -1,5 +1,5 @@
 import { DriverError } from '../driver-error.ts'
-import type { NodeZooKeeperClient } from './client.ts'
+import type { NodeBuffer, NodeZooKeeperClient } from './client.ts'
 import { codeOf, noNode, type ZooKeeperRequests } from './requests.ts'
 
 const noAuth = -102
@@ -29,11 +29,11 @@ export class Creation {
   }
 
   /** `mkdirp` creates each level, which needs the right to create at the root. Without it, each level is looked at first. */
-  async ensure(path: string): Promise<void> {
+  async ensure(path: string, data: readonly NodeBuffer[]): Promise<void> {
     try {
-      await this.#ask('mkdirp', path)
+      await this.#ask('mkdirp', path, ...data)
     } catch (error) {
-      if (codeOf(error) === noAuth) return await this.#ensureMissing(path)
+      if (codeOf(error) === noAuth) return await this.#ensureMissing(path, data)
       if (codeOf(error) !== noNode || (await this.#exists('/'))) throw error
       throw new DriverError(
         'refused',
@@ -42,10 +42,10 @@ export class Creation {
     }
   }
 
-  async #ensureMissing(path: string): Promise<void> {
+  async #ensureMissing(path: string, data: readonly NodeBuffer[]): Promise<void> {
     if (path === '' || (await this.#exists(path))) return
-    await this.#ensureMissing(path.slice(0, path.lastIndexOf('/')))
-    await this.#ask('create', path).catch((error: unknown) => {
+    await this.#ensureMissing(path.slice(0, path.lastIndexOf('/')), data)
+    await this.#ask('create', path, ...data).catch((error: unknown) => {
       if (codeOf(error) !== nodeExists) throw error
     })
   }
@@ -54,9 +54,9 @@ export class Creation {
     return Boolean(await this.#requests.ask<unknown>((done) => this.#client.exists(path, done)))
   }
 
-  #ask(name: keyof Creating, path: string, ...mode: readonly number[]): Promise<string> {
+  #ask(name: keyof Creating, path: string, ...more: readonly unknown[]): Promise<string> {
     return this.#requests.ask((done) =>
-      (this.#client as Creating)[name](path, ...this.#acl, ...mode, done),
+      (this.#client as Creating)[name](path, ...this.#acl, ...more, done),
     )
   }
 }

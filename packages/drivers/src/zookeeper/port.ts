@@ -6,8 +6,8 @@ export interface ZooKeeperDriver {
   sessionMs(): Milliseconds
   /** Creates a znode that disappears with the session. Returns its path, with ten more digits. */
   createEphemeralSequential(path: string): Promise<string>
-  /** Creates a znode and its parents if they do not exist. */
-  ensure(path: string): Promise<void>
+  /** Creates a znode and its parents if they do not exist. Those that it creates hold `text`. */
+  ensure(path: string, text?: string): Promise<void>
   children(path: string): Promise<readonly string[]>
   /** Returns whether a znode exists. False if the session has expired. */
   exists(path: string): Promise<boolean>

@@ -71,7 +71,8 @@ function driverOf(
   return {
     sessionMs: () => client.getSessionTimeout(),
     createEphemeralSequential: (path) => creation.create(path, ephemeralSequential),
-    ensure: (path) => creation.ensure(path),
+    ensure: (path, text) =>
+      creation.ensure(path, text === undefined ? [] : [platform.Buffer.from(text)]),
     children: (path) => requests.ask((done) => client.getChildren(path, done)),
     async exists(path) {
       const stat = await requests.ifThere((done) => client.exists(path, done))

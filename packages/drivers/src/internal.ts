@@ -1,0 +1,12 @@
+/** What only Lockstep's own packages need. It may change in any release. */
+export { RedisCheck } from './redis/redis-check.ts'
+export {
+  evictionRisk,
+  mysqlRisks,
+  postgresRisks,
+  refuseRisks,
+  type ServerRisk,
+} from './server-risks.ts'
+export { checkSqlServer, DurableSql } from './sql/durable-sql.ts'
+export { forcedFlush } from './sql/postgres-commit.ts'
+export { ownDriver, standingInFor } from './sql/stand-in.ts'

@@ -1,0 +1,64 @@
+/** The settings under which a server can lose a write that it has acknowledged, and no client can prevent it. */
+import { DriverError } from './driver-error.ts'
+import type { TextRow } from './sql/port.ts'
+
+/** One such setting. */
+export interface ServerRisk {
+  /** Names the setting, and says what it loses. */
+  readonly problem: string
+  readonly remedy: string
+  /** Whether the write survives as long as the server's operating system does. */
+  readonly needsPowerLoss: boolean
+}
+
+/**
+ * Refuses a server that has any of these risks, and names them all.
+ *
+ * @throws {DriverError} `unsupported-server`.
+ */
+export function refuseRisks(risks: readonly ServerRisk[]): void {
+  if (risks.length === 0) return
+  const problems = risks.map(({ problem, remedy }) => `${problem}: ${remedy}`).join('; ')
+  const text = `${problems}, or accept the risk with checksServer: false`
+  throw new DriverError('unsupported-server', text)
+}
+
+function unflushed(setting: string, remedy: string, needsPowerLoss = true): ServerRisk {
+  const event = needsPowerLoss ? 'a power failure' : 'a crash'
+  return { problem: `with ${setting}, ${event} can take back a write`, remedy, needsPowerLoss }
+}
+
+/** `synchronous_commit` is no risk, because a statement can turn it on. */
+export function postgresRisks({ fsync }: TextRow): readonly ServerRisk[] {
+  return fsync === 'off' ? [unflushed('fsync = off', 'turn it on')] : []
+}
+
+/** Reads `flush` and `binlog`. With a binary log, recovery keeps only the commits that are in it. */
+export function mysqlRisks({ flush, binlog }: TextRow): readonly ServerRisk[] {
+  const log = `innodb_flush_log_at_trx_commit = ${flush}`
+  return [
+    ...(flush === '0' || flush === '2' ? [unflushed(log, 'set it to 1', flush === '2')] : []),
+    ...((binlog ?? '1') === '1' ? [] : [unflushed(`sync_binlog = ${binlog}`, 'set it to 1')]),
+  ]
+}
+
+/** `synchronous` is no risk, because a statement can raise it. A database in memory promises nothing. */
+export function sqliteRisks({ journal, file }: TextRow): readonly ServerRisk[] {
+  if (file === '' || (journal !== 'off' && journal !== 'memory')) return []
+  return [unflushed(`journal_mode = ${journal}`, 'set it to wal or delete', false)]
+}
+
+/** A `volatile-*` policy evicts only keys that expire. Lockstep gives no expiry to a key that it needs. */
+export function evictionRisk(policy: string | undefined): readonly ServerRisk[] {
+  if (policy?.startsWith('allkeys-') !== true) return []
+  const problem = `Redis evicts any key when it is full, because its maxmemory-policy is ${policy}`
+  return [{ problem, remedy: 'set noeviction or a volatile policy', needsPowerLoss: false }]
+}
+
+/** Reads the `syncPolicy` of a Redis. */
+export function persistenceRisk(policy: string | undefined): readonly ServerRisk[] {
+  if (policy === undefined || policy === 'always') return []
+  return policy === 'off'
+    ? [unflushed('appendonly no', 'set appendonly yes and appendfsync always', false)]
+    : [unflushed(`appendfsync ${policy}`, 'set it to always')]
+}

@@ -1,0 +1,55 @@
+import { DatabaseSync } from 'node:sqlite'
+import { systemClock } from '@lockstep/process'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { DurableSql } from '../src/internal.ts'
+import { withLiterals } from '../src/sql/postgres-commit.ts'
+
+test('only placeholders become literals, and a value is never read again', () => {
+  const kept = String.raw`'$1' 'it''s $1' E'\' $1' "$1" $$ $1 $$ $a$ $1 $$ $a$ /* $1 */ a$1 -- $1`
+  const values = ["$2 '", '$&', ...Array.from({ length: 8 }, (_, at) => `${at + 3}`)]
+  expect(withLiterals(`$1::text, $2, $10, $11 ${kept}`, values)).toBe(
+    `'$2 '''::text, '$&', '10', $11 ${kept}`,
+  )
+})
+
+test('SQLite syncs a durable write, and the application keeps its own setting', async () => {
+  const client = new DatabaseSync(':memory:')
+  client.exec('pragma synchronous = off')
+  const sql = 'select synchronous from pragma_synchronous'
+  expect((await new DurableSql(client, { table: 't' }).query(sql)).rows).toEqual([
+    { synchronous: '3' },
+  ])
+  expect(client.prepare(sql).get()).toEqual({ synchronous: 0 })
+})
+
+test.for([true, false])(
+  'a transaction is refused before the write; the client tells: %s',
+  async (tells) => {
+    const real = new DatabaseSync(':memory:')
+    const client = tells ? real : { prepare: real.prepare.bind(real), exec() {}, close() {} }
+    const write = (checksServer: boolean) =>
+      new DurableSql(client, { table: 't', checksServer }).query('insert into t values (1)')
+    real.exec('create table t (n); begin')
+    await expect(write(true)).rejects.toMatchObject({ code: 'unsupported-client' })
+    await write(false)
+    real.exec('commit')
+    await write(true)
+    expect(real.prepare('select count(*) as count from t').get()).toEqual({ count: 2 })
+  },
+)
+
+test('a write takes one round trip, and a setting that has changed is noticed after 10 s', async () => {
+  let [now, fsync, sent] = [0, 'on', 0]
+  const clock = vi.spyOn(systemClock, 'elapsed').mockImplementation(() => now)
+  onTestFinished(() => clock.mockRestore())
+  const query = async () => (sent++, { rows: [{ version: '15.1', fsync }] })
+  const database = new DurableSql({ totalCount: 0, query, connect: query }, { table: 't' })
+  await database.query('mine')
+  ;[now, fsync, sent] = [9_999, 'off', 0]
+  await database.query('mine')
+  expect(sent).toBe(1)
+  now = 10_000
+  await expect(database.query('mine')).rejects.toThrow('fsync = off')
+  fsync = 'on'
+  await database.query('mine')
+})
