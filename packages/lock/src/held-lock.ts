@@ -8,6 +8,7 @@ import {
   type Signal,
   throwIfAborted,
 } from '@lockstep/process'
+import { onAbort } from './abort-listeners.ts'
 import { LockError } from './lock-error.ts'
 import type { LockClaim, LockSession } from './lock-store.ts'
 import type { Lock } from './locks.ts'
@@ -153,9 +154,8 @@ export class HeldLock {
   #watchSession(ended: AbortSignal): void {
     const lose = (): void => this.#lose('the session with its store has ended')
     if (ended.aborted) lose()
-    ended.addEventListener('abort', lose)
     // A session can outlive very many locks.
-    this.#end.addEventListener('abort', () => ended.removeEventListener('abort', lose))
+    this.#end.addEventListener('abort', onAbort(ended, lose))
   }
 
   /** Sleeps, but not for longer than the lock is held. Resolves with whether it still is. */

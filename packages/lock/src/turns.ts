@@ -5,6 +5,7 @@ import {
   type InterruptibleClock,
   type Milliseconds,
 } from '@lockstep/process'
+import { onAbort } from './abort-listeners.ts'
 import type { Handover } from './lock-store.ts'
 
 /** The callers of a process that wait for locks. */
@@ -63,10 +64,10 @@ export class Turn {
       const sleep = new Cancellation()
       const leave = (): void => sleep.cancel()
       this.#sleep = sleep
-      signal?.addEventListener('abort', leave)
+      const unlisten = signal && onAbort(signal, leave)
       // The sleep rejects when it is ended early, which is what a wake does.
       await this.#clock.sleep(forMs, { signal: sleep }).catch(() => undefined)
-      signal?.removeEventListener('abort', leave)
+      unlisten?.()
     }
     this.#isWoken = false
     signal?.throwIfAborted()

@@ -62,7 +62,7 @@ export function addLock(program: Command): void {
     .option('--cacert <file>', 'the CA to trust, for etcds:// and rediss://')
     .option('--cert <file>', "the client's certificate")
     .option('--key <file>', "the key of the client's certificate")
-    .option('--no-server-check', 'accept a Redis that evicts held locks when it is full')
+    .option('--no-server-check', 'accept a server that can lose a held lock or a token')
     .addHelpText(
       'after',
       `

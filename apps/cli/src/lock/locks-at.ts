@@ -80,7 +80,7 @@ async function openZooKeeper(
   )
 }
 
-async function openPostgres({ url }: Address): Promise<OpenedLocks> {
+async function openPostgres({ url }: Address, { checksServer }: Opening): Promise<OpenedLocks> {
   const { Client } = await import('pg')
   const connect = (): InstanceType<typeof Client> =>
     new Client({ connectionString: url, connectionTimeoutMillis: answerMs })
@@ -91,7 +91,7 @@ async function openPostgres({ url }: Address): Promise<OpenedLocks> {
   } finally {
     client.end().catch(() => undefined)
   }
-  const locks = postgresLocks({ connect, answerMs })
+  const locks = postgresLocks({ connect, answerMs, checksServer })
   return { locks, close: () => locks.close() }
 }
 

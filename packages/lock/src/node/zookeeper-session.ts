@@ -14,7 +14,7 @@ export function zooKeeperSession(
       return session.sessionMs()
     },
     ended: session.ended,
-    ensure: (path) => unlessZnodeGone(session.ensure(path)),
+    ensure: (path, data) => unlessZnodeGone(session.ensure(path, data)),
     createEntry: (path) => unlessZnodeGone(session.createEphemeralSequential(path)),
     children: (path) => unlessZnodeGone(session.children(path)),
     createdBy: (path) => session.createdBy(path),

@@ -3,9 +3,9 @@ import {
   postgresDriver,
   type SqlClient,
   type SqlDriver,
-  sqlDriver,
   type SqlRunner,
 } from '@lockstep/drivers'
+import { ownDriver } from '@lockstep/drivers/internal'
 import { LockError } from '../lock-error.ts'
 
 /** The functions of a `Client` of `pg` that the locks use. */
@@ -47,7 +47,7 @@ export function newConnections(connect: () => PostgresConnection): OpenConnectio
 
 /** No connection returns to the pool, because its settings and its advisory locks would stay with it. */
 export function pooledConnections(database: SqlClient): OpenConnection {
-  const driver = sqlDriver(database)
+  const driver = ownDriver(database)
   if (driver.dialect !== 'postgres' || driver.connectionsMax === 1) {
     const text = 'each holder needs a connection of its own: give a Pool of pg, or connect'
     throw new LockError('invalid-option', text)

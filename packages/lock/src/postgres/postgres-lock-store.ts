@@ -39,6 +39,8 @@ export interface PostgresLockStoreOptions {
   readonly database?: SqlClient
   /** Makes a new `Client` of `pg` that is not connected yet. */
   readonly connect?: () => PostgresConnection
+  /** Whether `fsync = off` is refused for a role whose tokens cannot follow the clock. Default: true. */
+  readonly checksServer?: boolean
   /** Default: the clock of this machine. */
   readonly clock?: InterruptibleClock
 }
@@ -81,6 +83,7 @@ export class PostgresLockStore implements LockStore {
   readonly waitersMax = 2
   readonly #open: OpenConnection
   readonly #clock: InterruptibleClock
+  readonly #checksServer: boolean
   readonly #places = new Map<string, Place>()
   /** Ends each connection that is open or wanted. */
   readonly #connections = new Set<Cancellation>()
@@ -94,9 +97,11 @@ export class PostgresLockStore implements LockStore {
     checkLockOptions(options, {
       database: option.any,
       connect: option.callback,
+      checksServer: option.flag,
       clock: option.having('sleep'),
     })
-    const { database, connect, clock = systemClock } = options
+    const { database, connect, checksServer = true, clock = systemClock } = options
+    this.#checksServer = checksServer
     this.#clock = clock
     if (connect !== undefined) this.#open = newConnections(connect)
     else if (database !== undefined) this.#open = pooledConnections(database)
@@ -114,7 +119,7 @@ export class PostgresLockStore implements LockStore {
       if (place.failure !== undefined) throw place.failure as Error
       if (place.hasLock) {
         // The idle time of the server begins again here, and so does that of the holder.
-        const token = await drawToken(backend, nameOf(clientOf(claim.holder)))
+        const token = await drawToken(backend, nameOf(clientOf(claim.holder)), this.#checksServer)
         return { is: 'granted', token, session: { ttlMs: claim.ttlMs, ended: place.ended.signal } }
       }
     } catch (error) {

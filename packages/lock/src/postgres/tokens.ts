@@ -1,5 +1,6 @@
 /** The fencing tokens of the locks in PostgreSQL. */
-import { type SqlClient, sqlDriver } from '@lockstep/drivers'
+import type { SqlClient } from '@lockstep/drivers'
+import { forcedFlush, ownDriver, postgresRisks, refuseRisks } from '@lockstep/drivers/internal'
 import { LockError } from '../lock-error.ts'
 import { type Backend, inBackend, inOwnBackend, micros } from './backend.ts'
 
@@ -10,7 +11,7 @@ import { type Backend, inBackend, inOwnBackend, micros } from './backend.ts'
  * @param database A `Pool` or a connected `Client` of `pg`.
  */
 export async function createPostgresLocks(database: SqlClient): Promise<void> {
-  const driver = sqlDriver(database)
+  const driver = ownDriver(database)
   // Where the sequence exists, this needs no right to create one.
   const { rows } = await driver.query(
     `select to_regclass('lock_tokens') is not null as "isThere", ${micros}::text as start`,
@@ -27,6 +28,8 @@ const drawingKey = "hashtextextended('lockstep-tokens', 0)"
  * have an older value. So a draw moves the sequence up to the clock. Draws take turns, or a slow one could move
  * it back. A role that may not move it gets a token only while the database has one such sequence.
  *
+ * `setval` writes to the log. A value of `nextval` may rest on another backend's record, so that is flushed.
+ *
  * A holder shows its token and its client in the name of its connection, which keeps 63 characters.
  */
 const draw = `with turn as materialized (select pg_advisory_lock(${drawingKey}) ${inOwnBackend}),
@@ -35,13 +38,24 @@ const draw = `with turn as materialized (select pg_advisory_lock(${drawingKey}) 
     when has_sequence_privilege('lock_tokens', 'UPDATE') then
       case when clock > value then setval('lock_tokens', clock) else value end
     when (select count(*) from pg_class where relname = 'lock_tokens' and relkind = 'S') = 1 then value
-    end::text as token from next)
-  select token, pg_advisory_unlock(${drawingKey}), set_config('application_name', token || ' ' || $1, false)
+    end::text as token, clock from next)
+  select token, case when not has_sequence_privilege('lock_tokens', 'UPDATE') then current_setting('fsync') end as fsync,
+    case when token <> clock::text then ${forcedFlush} end,
+    pg_advisory_unlock(${drawingKey}), set_config('application_name', token || ' ' || $1, false)
   from drawn`
 
-/** Draws the token of a backend that has a lock. `client` must be ASCII. */
-export async function drawToken(backend: Backend, client: string): Promise<number> {
-  const { token } = await inBackend(backend, draw, client)
+/**
+ * Draws the token of a backend that has a lock. `client` must be ASCII.
+ *
+ * Tokens that follow the clock rise also after a lost write. Only the others need a server that syncs.
+ */
+export async function drawToken(
+  backend: Backend,
+  client: string,
+  checksServer: boolean,
+): Promise<number> {
+  const { token, ...settings } = await inBackend(backend, draw, client)
+  if (checksServer) refuseRisks(postgresRisks(settings))
   if (typeof token === 'string') return Number(token)
   const text =
     'several schemas have a sequence lock_tokens, so tokens could go back: grant the role UPDATE on its sequence, or keep only one'

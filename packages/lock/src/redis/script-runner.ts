@@ -1,8 +1,8 @@
-import { type RedisClient, type RedisDriver, redisDriver } from '@lockstep/drivers'
-import { LockError } from '../lock-error.ts'
+import { DriverError, type RedisClient, type RedisDriver, redisDriver } from '@lockstep/drivers'
+import { RedisCheck } from '@lockstep/drivers/internal'
+import { LockError, storeFailure } from '../lock-error.ts'
 import { type LockClaim, type LockStore } from '../lock-store.ts'
 import { textOf } from '../queue/names.ts'
-import { ServerCheck } from './server-check.ts'
 import { type LockScripts, soundScripts, usualValues, wordsOf } from './scripts.ts'
 import { subscribe, unsubscribe } from './subscriptions.ts'
 
@@ -32,7 +32,9 @@ export class ScriptRunner {
   /** The beginning of the name of each client's channel. */
   readonly #channels: string
   readonly #moreKeys: readonly string[]
-  readonly #check: ServerCheck
+  readonly #check: RedisCheck
+  /** Whether Redis evicts keys that have a time to live. */
+  #evictsExpiring = false
   readonly #subscribed = new Map<string, (message: string) => void>()
 
   constructor(options: ScriptRunnerOptions, kind: 'single' | 'redlock') {
@@ -41,9 +43,12 @@ export class ScriptRunner {
     this.#prefix = prefix
     this.#channels = `${prefix}:turn:`
     this.#moreKeys = kind === 'redlock' ? [`${prefix}:since`, `${prefix}:run`] : []
-    this.#check = new ServerCheck(this.#redis, {
-      refuses: checksServer,
-      needsInfo: kind === 'redlock',
+    this.#check = new RedisCheck(this.#redis, {
+      checksServer,
+      onPolicy: (policy) => {
+        this.#evictsExpiring = policy?.startsWith('volatile-') === true
+        if (checksServer && kind === 'redlock' && policy === undefined) throw withoutInfo()
+      },
     })
   }
 
@@ -85,8 +90,8 @@ export class ScriptRunner {
     const allows = Math.min(holdersMax, Number.MAX_SAFE_INTEGER)
     const key = `${this.#prefix}:{${resource}}`
     const checking = script === 'ask' ? this.#check.before(key) : undefined
-    if (checking !== undefined) await checking
-    const evicts = this.#check.evictsExpiring ? '1' : '0'
+    if (checking !== undefined) await checking.catch(refused)
+    const evicts = this.#evictsExpiring ? '1' : '0'
     const sent = [encodeURI(holder), String(ttlMs), String(allows), this.#channels, evicts]
     for (const value of values) sent.push(String(value))
     while (sent.at(-1) === usualValues[sent.length - 1]) sent.pop()
@@ -98,6 +103,18 @@ export class ScriptRunner {
       { kind: 'exhausted' },
     )
   }
+}
+
+function refused(error: unknown): never {
+  throw error instanceof DriverError
+    ? storeFailure('a lock could get a second holder', error)
+    : error
+}
+
+function withoutInfo(): LockError {
+  const text =
+    'Redlock cannot notice that a master has restarted from a snapshot: allow its user INFO, or turn snapshots off and give checksServer: false'
+  return new LockError('invalid-option', text)
 }
 
 /** Reads the messages of a channel: the name of a holder, and after a handover its token and stamp. */

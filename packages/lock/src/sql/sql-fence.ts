@@ -1,4 +1,5 @@
-import { type SqlClient, type SqlDialect, sqlDriver, type SqlResult } from '@lockstep/drivers'
+import type { SqlClient, SqlDialect, SqlResult } from '@lockstep/drivers'
+import { ownDriver } from '@lockstep/drivers/internal'
 import { LockError, storeFailure } from '../lock-error.ts'
 import type { Lock } from '../locks.ts'
 import { mayPass } from '../rules.ts'
@@ -33,8 +34,9 @@ const statements: Readonly<Record<SqlDialect, Statements>> = {
     pass: upsert('?', 'cast(? as integer)'),
   },
   mysql: {
-    // Binary names are compared byte by byte. Text would ignore spaces at the end.
-    create: `${table} (resource varbinary(2048) primary key, token bigint not null)`,
+    // Binary names are compared byte by byte. Text would ignore spaces at the end. The default engine
+    // may have no transactions, and so no row lock for later holders to wait at.
+    create: `${table} (resource varbinary(2048) primary key, token bigint not null) engine InnoDB`,
     pass: [
       [
         `insert into lock_fences (resource, token) values (?, ?)
@@ -51,7 +53,7 @@ const statements: Readonly<Record<SqlDialect, Statements>> = {
 
 /** Creates the table `lock_fences`, which keeps the highest token of each resource. */
 export async function createSqlFence(database: SqlClient): Promise<void> {
-  const driver = sqlDriver(database)
+  const driver = ownDriver(database)
   await run(driver.create(statements[driver.dialect].create), 'the table of fences was not created')
 }
 

@@ -37,10 +37,12 @@ export function zabSession(client: TreeClient): TreeSession {
       return client.sessionTimeoutMs ?? 0
     },
     ended: end.signal,
-    async ensure(path) {
+    async ensure(path, data = '') {
       // Requests keep their order, so each parent exists before its child.
       const names = path.split('/').slice(1)
-      const creating = names.map((_, i) => client.create(`/${names.slice(0, i + 1).join('/')}`))
+      const creating = names.map((_, i) =>
+        client.create(`/${names.slice(0, i + 1).join('/')}`, data),
+      )
       const last = (await Promise.all(creating)).at(-1)
       if (last === undefined) throw new Error(`a path begins with '/', and '${path}' does not`)
       if (last.type === 'ok' || (last.type === 'failed' && last.code === 'node-exists')) return

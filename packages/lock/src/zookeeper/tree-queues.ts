@@ -1,4 +1,4 @@
-import type { AbortSignal, Milliseconds } from '@lockstep/process'
+import { type AbortSignal, Cancellation, type Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { LockError, refusal } from '../lock-error.ts'
 import { checkLockOptions } from '../options.ts'
@@ -50,6 +50,12 @@ export const idleParentsMax = 64
 /** Another session can remove an empty parent just after this one has created it. */
 const parentAttempts = 3
 
+/** The data of a parent that the locks have created. Any other node is the application's, and stays. */
+const ownParent = 'lockstep lock'
+
+/** The name of no queue, because `nameOf` leaves no dot. */
+const absentName = '.lockstep-keep-alive'
+
 class TreeQueues implements QueueSession {
   readonly ttlMs: Milliseconds
   readonly ended: AbortSignal
@@ -58,6 +64,8 @@ class TreeQueues implements QueueSession {
   readonly #watches: TreeWatches
   /** The parents of the queues that this session has left, the oldest first. */
   readonly #idleParents = new Set<string>()
+  /** The parents that this session has created for entries that are still there. */
+  readonly #newParents = new Set<string>()
 
   constructor(tree: TreeSession, path: string) {
     this.ttlMs = tree.ttlMs
@@ -69,10 +77,12 @@ class TreeQueues implements QueueSession {
 
   /**
    * Writes, because a read proves nothing. A server that has lost its leader still answers reads for
-   * a while, and the leader may have ended the session.
+   * a while, and the leader may have ended the session. The node does not exist, so nothing changes,
+   * but only the leader can say so, through its log and after it has checked the session.
    */
   async keepAlive(): Promise<boolean> {
-    const isAlive = await this.#tree.write(this.#path, '')
+    await this.#tree.write(`${this.#path}/${absentName}`, '')
+    const isAlive = !this.ended.aborted
     if (!isAlive) await this.close()
     return isAlive
   }
@@ -82,7 +92,8 @@ class TreeQueues implements QueueSession {
     const path = `${parent}/${entryNameOf(entry)}-`
     let id = await this.#tree.createEntry(path)
     for (let left = parentAttempts; id === undefined && left > 0; left--) {
-      await this.#tree.ensure(parent)
+      await this.#tree.ensure(parent, ownParent)
+      this.#newParents.add(parent)
       id = await this.#tree.createEntry(path)
     }
     if (id === undefined) return false
@@ -112,8 +123,9 @@ class TreeQueues implements QueueSession {
   }
 
   async remove({ id }: QueueEntry): Promise<boolean> {
-    const wasThere = await this.#tree.remove(id)
     const parent = id.slice(0, id.lastIndexOf('/'))
+    const [wasThere, isOwn] = await Promise.all([this.#tree.remove(id), this.#isOwn(parent)])
+    if (!isOwn) return wasThere
     this.#idleParents.delete(parent)
     this.#idleParents.add(parent)
     this.#removeParents(idleParentsMax)
@@ -124,6 +136,14 @@ class TreeQueues implements QueueSession {
   close(): Promise<void> {
     if (!this.ended.aborted) this.#removeParents(0)
     return this.#tree.close()
+  }
+
+  async #isOwn(parent: string): Promise<boolean> {
+    if (this.#newParents.delete(parent) || this.#idleParents.has(parent)) return true
+    const onlyReads = new Cancellation()
+    onlyReads.cancel()
+    const reading = this.#tree.watch(parent, () => undefined, onlyReads.signal)
+    return (await reading.catch(() => undefined)) === ownParent
   }
 
   /** The tree refuses to remove a parent that has entries. The last session that leaves it tries again. */

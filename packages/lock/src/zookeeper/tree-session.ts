@@ -8,8 +8,8 @@ import type { LockSession } from '../lock-store.ts'
  * the second case it aborts `ended` first. A method that rejects may have done its work or not.
  */
 export interface TreeSession extends LockSession {
-  /** Creates a permanent node and its parents, unless they exist. */
-  ensure(path: string): Promise<void>
+  /** Creates a permanent node and its parents, unless they exist. Those that it creates hold `data`. */
+  ensure(path: string, data?: string): Promise<void>
   /** Creates an ephemeral sequential node. Resolves with its path, which ends in ten more digits. */
   createEntry(path: string): Promise<string | undefined>
   children(path: string): Promise<readonly string[] | undefined>

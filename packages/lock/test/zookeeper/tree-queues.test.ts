@@ -7,13 +7,17 @@ const holder = { holder: 'a/1', holdersMax: 1 }
 /** A session with a tree in memory. Like a client of ZooKeeper, it cannot take a watcher back. */
 async function opened() {
   const nodes = new Set<string>()
+  const data = new Map<string, string>()
   const watchers = new Set<() => void>()
   const below = (path: string) => [...nodes].filter((one) => one.startsWith(`${path}/`))
   let count = 0
   const tree: TreeSession = {
     ttlMs: 1_000,
     ended: new AbortController().signal,
-    ensure: async (path) => void nodes.add(path),
+    ensure: async (path, text = '') => {
+      if (!nodes.has(path)) data.set(path, text)
+      nodes.add(path)
+    },
     async createEntry(path) {
       if (!nodes.has(path.slice(0, path.lastIndexOf('/')))) return undefined
       const id = path + String(count++).padStart(10, '0')
@@ -22,10 +26,10 @@ async function opened() {
     },
     children: async (path) => below(path).map((one) => one.slice(path.length + 1)),
     createdBy: async () => 1,
-    write: async () => true,
+    write: async (path, text) => nodes.has(path) && data.set(path, text).has(path),
     async watch(path, changed, signal) {
       if (!signal.aborted) watchers.add(changed)
-      return nodes.has(path) ? '' : undefined
+      return nodes.has(path) ? (data.get(path) ?? '') : undefined
     },
     remove: async (path) =>
       below(path).length > 0 ? Promise.reject(new Error('not empty')) : nodes.delete(path),
@@ -36,14 +40,14 @@ async function opened() {
     await session.enter(queue, holder)
     return (await session.entries(queue)).at(-1)!
   }
-  return { tree, nodes, watchers, session, entered }
+  return { tree, nodes, data, watchers, session, entered }
 }
 
 test('names that are used once leave no parent, and one that is used often keeps its own', async () => {
   const { tree, nodes, session, entered } = await opened()
   const ensured: string[] = []
   const ensure = tree.ensure.bind(tree)
-  tree.ensure = (path) => (ensured.push(path), ensure(path))
+  tree.ensure = (path, text) => (ensured.push(path), ensure(path, text))
   const held = await entered('held')
   await session.remove(await entered('held'))
   for (let i = 0; i < 3 * idleParentsMax; i++) {
@@ -53,6 +57,33 @@ test('names that are used once leave no parent, and one that is used often keeps
   expect(ensured.filter((path) => path === '/locks/often')).toHaveLength(1)
   await session.close()
   expect([...nodes]).toEqual(['/locks', '/locks/held', held.id])
+})
+
+test.each(['', 'amount=7'])(
+  'znodes of the application that hold %j stay as they are',
+  async (text) => {
+    const { nodes, data, session, entered } = await opened()
+    nodes.add('/locks/stock')
+    data.set('/locks', 'currency=EUR').set('/locks/stock', text)
+    const before = new Map(data)
+    const entry = await entered('stock')
+    expect(await session.keepAlive()).toBe(true)
+    await session.remove(entry)
+    await session.close()
+    expect([[...nodes], data]).toEqual([['/locks', '/locks/stock'], before])
+  },
+)
+
+test('the last session removes a parent that another one has created', async () => {
+  const { tree, nodes, session, entered } = await opened()
+  const other = await treeQueues(() => tree, { path: '/locks' })(new AbortController().signal)
+  const first = await entered('r')
+  await other.enter('r', holder)
+  await session.remove(first)
+  await session.close()
+  await other.remove((await other.entries('r'))[0]!)
+  await other.close()
+  expect([...nodes]).toEqual(['/locks'])
 })
 
 test('an entry is made although other sessions remove its new parent twice', async () => {
