@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { mysqlDriver } from '@lockstep/drivers'
 import {
   type DecisionLog,
   LastResource,
@@ -14,6 +15,9 @@ import { openFileLog } from '@lockstep/tx/node'
 import { type PartInDoubt, partsInDoubt } from '@lockstep/tx/services'
 import { UsageError } from '../terminal/usage.ts'
 import { serviceOf } from './services.ts'
+
+/** The application has chosen its servers, and an operator must be able to repair what it wrote there. */
+const accepting = { checksServer: false }
 
 /** Databases that take part in transactions, by the names that the program gives them. */
 export interface Databases {
@@ -117,8 +121,9 @@ async function connect(url: string): Promise<Connected> {
   }
   const { createPool } = await import('mysql2/promise')
   const pool = createPool({ uri: url.replace(/^mariadb:/, 'mysql:'), connectionLimit: connections })
-  const last = new LastResource(pool)
-  const kinds = { xa: new MysqlResource(pool), at: mariadbAtResource(pool), last }
+  const driver = mysqlDriver(pool, accepting)
+  const last = new LastResource(driver)
+  const kinds = { xa: new MysqlResource(driver), at: mariadbAtResource(driver), last }
   return { kinds, end: () => pool.end() }
 }
 
@@ -130,7 +135,7 @@ export async function openLog(place: string, name: string): Promise<DecisionLog>
     return await openFileLog(place)
   }
   const pool = await postgresPool(place)
-  const log = new PostgresLog({ pool, name })
+  const log = new PostgresLog({ pool, name, ...accepting })
   return {
     begin: () => log.begin(),
     save: (decision) => log.save(decision),

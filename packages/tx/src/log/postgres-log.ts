@@ -1,4 +1,5 @@
-import type { PostgresClient, SqlDriver } from '@lockstep/drivers'
+import type { PostgresClient } from '@lockstep/drivers'
+import { DurableSql } from '@lockstep/drivers/internal'
 import { systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import type { Decision, DecisionLog, LeaseState, Remembered } from '../core/decision-log.ts'
@@ -6,12 +7,15 @@ import { checkTxOptions } from '../core/options.ts'
 import { Lease } from './lease.ts'
 import { readDecision } from './log-record.ts'
 import { answered } from '../sql/answered.ts'
+import { asInvalidOption } from '../sql/drivers.ts'
 import { type PostgresSource, statementsOn } from '../sql/postgres/postgres-client.ts'
 import { saveWithRetries, type SharedLogOptions, sharedLogRules } from './shared-log.ts'
 
 /** Says where a log is kept. */
 export interface PostgresLogOptions extends SharedLogOptions {
   readonly pool: PostgresSource | PostgresClient
+  /** Whether a database is refused if a crash or a rollback could take back a decision. Default: true. */
+  readonly checksServer?: boolean
 }
 
 const tables = `
@@ -59,15 +63,23 @@ const save = `
  */
 export class PostgresLog implements DecisionLog {
   readonly #options: PostgresLogOptions
-  readonly #driver: SqlDriver
+  readonly #database: DurableSql
   readonly #lease: Lease
   readonly #removing = new Set<Promise<unknown>>()
   #life = ''
 
   constructor(options: PostgresLogOptions) {
-    checkTxOptions(options, { ...sharedLogRules, pool: option.required(option.having('query')) })
+    checkTxOptions(options, {
+      ...sharedLogRules,
+      pool: option.required(option.having('query')),
+      checksServer: option.flag,
+    })
     this.#options = options
-    this.#driver = statementsOn(options.pool)
+    const { pool, checksServer } = options
+    this.#database = new DurableSql(statementsOn(pool), {
+      checksServer,
+      table: 'lockstep_decision',
+    })
     this.#lease = new Lease(options.clock ?? systemClock, options)
   }
 
@@ -127,8 +139,8 @@ export class PostgresLog implements DecisionLog {
     void removing.then(() => this.#removing.delete(removing))
   }
 
-  #query(sql: string, values: readonly string[]): ReturnType<SqlDriver['query']> {
-    return answered(this.#driver.query(sql, values))
+  #query(sql: string, values: readonly string[]): ReturnType<DurableSql['query']> {
+    return answered(this.#database.query(sql, values).catch(asInvalidOption))
   }
 
   /** Waits for what is being removed. The pool stays open. */

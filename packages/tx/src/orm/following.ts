@@ -1,3 +1,5 @@
+import type { SqlDriver } from '@lockstep/drivers'
+import { standingInFor } from '@lockstep/drivers/internal'
 import {
   asCurrent,
   type AsyncVariable,
@@ -71,11 +73,16 @@ export class Follower {
  *
  * It is no instance of the library's class. So Prisma takes it for settings, copies them, and meets a refusal.
  */
-export function inPlaceOf<Pool extends object>(pool: Pool, members: object): Pool & Following {
+export function inPlaceOf<Pool extends object>(
+  pool: Pool,
+  driver: SqlDriver,
+  members: object,
+): Pool & Following {
   // Drizzle knows a pool by the name of its class, which a minifier would change.
   const own = Object.assign(Object.create({ constructor: { name: 'OrmPool' } }) as object, members)
   Object.defineProperty(own, 'connectionString', { enumerable: true, get: refuseAsSettings })
-  return new Proxy(own, {
+  // Ids and locks must outlive a rollback, so their stores go to the real pool.
+  return new Proxy(standingInFor(driver, own), {
     get: (_, name): unknown => {
       if (name in own) return Reflect.get(own, name)
       const found: unknown = Reflect.get(pool, name)

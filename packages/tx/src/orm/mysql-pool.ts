@@ -1,4 +1,5 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
+import { standingInFor } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
 import { textIn } from '../sql/query-forms.ts'
@@ -46,9 +47,9 @@ export function mysqlOrmPool<Core extends object>(
     throw new TxError('invalid-option', 'an ORM needs a pool of mysql2/promise')
   const follower = new Follower(resource, nothing)
   const core = pool.pool as RealPool
-  return inPlaceOf(pool.pool, {
+  return inPlaceOf(pool.pool, driver, {
     ...withCallbacks(core, follower, {}),
-    promise: () => withPromises(pool as object as RealPool, follower),
+    promise: () => standingInFor(driver, withPromises(pool as object as RealPool, follower)),
     inSession: follower.inSession,
     module: {
       createPool: (settings: Options) => withCallbacks(core, follower, optionsIn(settings)),

@@ -53,7 +53,7 @@ export function postgresOrmPool<Pool extends PostgresPool>(
       types: typesOf(pool),
     },
   }
-  const following: Pool & Following = inPlaceOf(pool, members)
+  const following: Pool & Following = inPlaceOf(pool, driver, members)
   return following
 }
 

@@ -9,7 +9,8 @@ import { Key, type Use } from './token.ts'
 export type Secrets = Readonly<Record<string, string | readonly string[]>>
 
 const secretMin = 16
-const isSecret = (value: unknown): boolean => typeof value === 'string' && value.length >= secretMin
+const isSecret = (value: unknown): boolean =>
+  typeof value === 'string' && value.trim().length >= secretMin
 
 export const aSecret: OptionRule = (value) =>
   isSecret(value) ? undefined : `a random text of at least ${secretMin} characters`
@@ -43,7 +44,8 @@ export class Callers {
   constructor(service: string, secrets: Secrets) {
     const names = new Map<string, readonly string[]>()
     for (const [name, own] of Object.entries(secrets))
-      for (const secret of [own].flat()) names.set(secret, [...(names.get(secret) ?? []), name])
+      for (const secret of [own].flat().map((text) => text.trim()))
+        names.set(secret, [...(names.get(secret) ?? []), name])
     this.#service = service
     this.#callers = Array.from(names, ([secret, patterns]) => ({
       key: new Key(service, secret),

@@ -22,14 +22,14 @@ interface Platform {
 const platform = globalThis as unknown as Platform
 const tokenPattern = /^[\w-]+\.[\w-]{43}$/
 
-/** One secret of one service. */
+/** One secret of one service. White space around it, such as the line break of a file, does not count. */
 export class Key {
   readonly #service: string
   readonly #keyed: ReturnType<typeof hmac.create>
 
   constructor(service: string, secret: string) {
     this.#service = service
-    this.#keyed = hmac.create(sha256, utf8ToBytes(secret))
+    this.#keyed = hmac.create(sha256, utf8ToBytes(secret.trim()))
   }
 
   sign(use: Use, message: unknown): string {

@@ -22,6 +22,8 @@ export interface SqlSagasOptions {
   readonly sagas: readonly Definition[]
   /** A client of PostgreSQL, MariaDB, MySQL or SQLite, or the path of a SQLite file. Default: `NAME.sagas.db`. */
   readonly database?: SqlClient | string
+  /** Whether a database is refused if a crash or a rollback could take back a saga's progress. Default: true. */
+  readonly checksServer?: boolean
   /** Others take over the sagas of a process that has been silent for this time. Default: 10 s. */
   readonly leaseMs?: Milliseconds
   /** The time between two looks for work, for signals and for results of other processes. Default: 500 ms. */
@@ -40,6 +42,7 @@ export const sqlSagasRules: OptionRules<SqlSagasOptions> = {
   name: option.required(option.text),
   sagas: option.required(option.having('find')),
   database: (value) => (value === '' || value === null ? 'a client or a path' : undefined),
+  checksServer: option.flag,
   leaseMs: option.duration(),
   pollMs: option.duration(),
   keepMs: anyWait,

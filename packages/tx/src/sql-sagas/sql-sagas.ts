@@ -84,7 +84,7 @@ export class SqlSagas {
     const plans = plansOf(options.sagas)
     const database = await openDatabase(options.database ?? `${options.name}.sagas.db`)
     try {
-      const sql = new Statements(database.driver)
+      const sql = new Statements(database.driver, options.checksServer)
       await sql.create()
       const sagas = new SqlSagas(options, plans, database, sql)
       await sagas.#worker.start()

@@ -1,6 +1,8 @@
 import { type SqlDriver, sqlFailureOf, type SqlResult, type TextRow } from '@lockstep/drivers'
+import { DurableSql } from '@lockstep/drivers/internal'
 import { answered } from '../sql/answered.ts'
 import { transactionsOf } from '../sql/database.ts'
+import { asInvalidOption } from '../sql/drivers.ts'
 import { createTable, type SqlDialect } from '../sql/sql-database.ts'
 
 /** The milliseconds since 1970 by the server's clock, whatever the time zone of the session. */
@@ -16,19 +18,21 @@ export class Statements {
   readonly nowMs: string
   readonly isPostgres: boolean
   readonly #driver: SqlDriver
+  readonly #durable: DurableSql
 
-  constructor(driver: SqlDriver) {
+  constructor(driver: SqlDriver, checksServer: boolean | undefined) {
     this.dialect = transactionsOf(driver).dialect
     this.nowMs = nowMs[driver.dialect]
     this.isPostgres = driver.dialect === 'postgres'
-    this.#driver = driver
+    this.#durable = new DurableSql(driver, { checksServer, table: 'lockstep_saga' })
+    this.#driver = this.#durable.driver
   }
 
   /** A `?` stands for each value. */
   run(sql: string, values: readonly (string | number)[] = []): Promise<SqlResult<TextRow>> {
     let position = 0
     const own = sql.replaceAll('?', () => this.#driver.placeholder(++position))
-    return answered(this.#driver.query(own, values.map(String)))
+    return answered(this.#durable.query(own, values.map(String)).catch(asInvalidOption))
   }
 
   /** Creates the tables unless they exist, so that a role without that right can use them. */

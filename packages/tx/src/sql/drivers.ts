@@ -1,10 +1,12 @@
 import {
+  DriverError,
   type SqlClient,
   type SqlConnection,
   type SqlDialect,
   type SqlDriver,
   sqlDriver,
 } from '@lockstep/drivers'
+import { checkSqlServer } from '@lockstep/drivers/internal'
 import { type Signal, systemClock } from '@lockstep/process'
 import type { BranchOptions } from '../core/resource.ts'
 import { deadlineOf } from '../core/timeout.ts'
@@ -34,6 +36,22 @@ export function driverOf<Client>(client: SqlClient, dialect: SqlDialect): SqlDri
   if (dialect === 'mysql' && !driver.isPool)
     throw new TxError('invalid-option', 'transactions need a pool of mysql2, not one connection')
   return driver
+}
+
+/** Throws an error again, and a driver's refusal of the setup as `invalid-option`. */
+export function asInvalidOption(cause: unknown): never {
+  const isSetup = cause instanceof DriverError && cause.code.startsWith('unsupported-')
+  throw isSetup ? new TxError('invalid-option', cause.message, { cause }) : cause
+}
+
+/**
+ * Refuses a MySQL or MariaDB whose crash can take back a prepared or committed branch, while the other
+ * branches stay committed.
+ *
+ * @throws {TxError} `invalid-option`.
+ */
+export function checkMysqlServer(driver: SqlDriver): Promise<void> {
+  return checkSqlServer(driver, 'crash').catch(asInvalidOption)
 }
 
 /** What says how long the part of a global transaction may wait, and which transaction that is. */

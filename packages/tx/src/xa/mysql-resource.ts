@@ -1,8 +1,8 @@
 import { type SqlConnection, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
-import { type Milliseconds, systemClock } from '@lockstep/process'
+import { type Milliseconds, orAborted, systemClock } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { answered, answerMs } from '../sql/answered.ts'
-import { connectionTo, driverOf, within } from '../sql/drivers.ts'
+import { checkMysqlServer, connectionTo, driverOf, within } from '../sql/drivers.ts'
 import { interrupt } from '../sql/interrupt.ts'
 import { MysqlBranch, xidOf } from './mysql-branch.ts'
 import type { MysqlConnection, MysqlSession, MysqlSource } from '../sql/mysql/mysql-session.ts'
@@ -34,17 +34,19 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
     this.#driver = driverOf(pool, 'mysql')
   }
 
-  /** @throws {TxError} `invalid-option` if the user may not recover prepared parts. */
+  /** @throws {TxError} `invalid-option` if the user may not recover prepared parts, or a crash could lose them. */
   async check(): Promise<void> {
+    await checkMysqlServer(this.#driver)
     await preparedIn(this.#driver)
   }
 
   async begin(options: BranchOptions): Promise<Branch<MysqlSession<Connection>>> {
     const { id } = options
     await this.#driver.require('XA', { MariaDB: '10.5' })
-    const connection = await within(options, (deadline) =>
-      connectionTo(this.#driver, deadline, options),
-    )
+    const connection = await within(options, async (deadline) => {
+      await orAborted(checkMysqlServer(this.#driver), deadline)
+      return connectionTo(this.#driver, deadline, options)
+    })
     try {
       // The database may have been away when the coordinator opened.
       if (!this.#mayRecover) await preparedIn(connection)

@@ -330,3 +330,8 @@ test('repeated orders wait for a database that is stuck, and take no further con
   stuck.resolve()
   expect(asked).toEqual(['finish with commit', 'prepared'])
 })
+
+test('the line break of a file does not count in a secret', () => {
+  expect(key.hasSigned('join', new Key('stock', `${secret}\n`).sign('join', {}))).toBe(true)
+  expect(() => stockOf({ secrets: { shop: 'short'.padEnd(20) } })).toThrow('16 characters')
+})

@@ -64,7 +64,7 @@ async function depositInEachWay(pool, xa, at) {
 test.skipIf(!hasServer('postgres'))(
   'PostgreSQL: tables are created concurrently, and no type parser or asynchronous commit matters',
   async () => {
-    const settings = { max_prepared_transactions: '8', fsync: 'off', synchronous_commit: 'off' }
+    const settings = { max_prepared_transactions: '8', synchronous_commit: 'off' }
     const server = await startServer('postgres', { settings })
     const types = { getTypeParser: () => (text) => text }
     const pool = new Pool({ connectionString: server.url, types }).on('error', () => {})

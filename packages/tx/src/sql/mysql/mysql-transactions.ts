@@ -1,7 +1,7 @@
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, orAborted } from '@lockstep/process'
 import { answered } from '../answered.ts'
-import { connectionTo, driverOf, within } from '../drivers.ts'
+import { checkMysqlServer, connectionTo, driverOf, within } from '../drivers.ts'
 import { interrupt } from '../interrupt.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../sql-database.ts'
 import { StatementGuard } from '../statement-guard.ts'
@@ -52,6 +52,7 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
     { branch, heard }: LocalUse = {},
   ): Promise<Value> {
     return within(branch ?? { timeoutMs }, async (deadline) => {
+      await orAborted(checkMysqlServer(this.builtOn), deadline)
       const { completion } = await orAborted(this.builtOn.defaults(), deadline)
       const connection = await connectionTo(this.builtOn, deadline, branch)
       const guard = new StatementGuard()
