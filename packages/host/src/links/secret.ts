@@ -86,13 +86,15 @@ export const secretRules: SecretRules = {
 }
 
 /**
- * Turns a secret into a key that logs do not print.
+ * Turns a secret into a key that logs do not print. White space around it does not count, so a file's content
+ * means the same with or without its line break.
  *
  * @throws `HostError` with code `bad-secret` if the secret is empty.
  */
 export function secretKey(secret: string | undefined): KeyObject | undefined {
   if (secret === undefined) return undefined
-  if (secret !== '') return createSecretKey(secret, 'utf8')
+  const text = secret.trim()
+  if (text !== '') return createSecretKey(text, 'utf8')
   throw new HostError(
     'bad-secret',
     'the secret is empty. Give a secret that nobody can guess, such as 32 random bytes in hex, or give none.',

@@ -147,14 +147,15 @@ describe('two ends of a link', () => {
   ) as fc.Arbitrary<Hello>
 
   test('accept each other exactly when they have the same secret', () => {
+    const secret = text.filter((one) => one.trim() !== '')
     fc.assert(
-      fc.property(hello, text, text, (said, mine, other) => {
+      fc.property(hello, secret, secret, (said, mine, other) => {
         const [a, b] = [secretKey(mine), secretKey(other)]
         if (a === undefined || b === undefined) throw new Error('no key')
         const dials = new DiallerHandshake(said, a)
         const node = new ListenerHandshake(said.role === 'control' ? 'n1' : said.to, dials.hello, b)
         const proof = dials.answer(plain.decode(plain.encode(node.challenge)))
-        const isOne = mine === other
+        const isOne = mine.trim() === other.trim()
         expect(node.takes(plain.decode(plain.encode(proof)))).toBe(isOne)
         const welcome = { type: 'welcome', id: 'n1', incarnation: 1, proof: node.proof } as const
         expect(dials.isProven(welcome)).toBe(isOne)
@@ -344,3 +345,8 @@ function raw(url: string) {
   const closed = new Promise<number>((resolve) => socket.on('close', resolve))
   return { socket, frames, closed }
 }
+
+test('white space around a secret does not count, and is no secret by itself', () => {
+  expect(secretKey(' a secret\r\n')?.export()).toEqual(key?.export())
+  expect(() => secretKey('\n')).toThrow(expect.objectContaining({ code: 'bad-secret' }))
+})
