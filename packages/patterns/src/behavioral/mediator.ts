@@ -22,6 +22,7 @@
  * node the addresses of all others. No node searches for another.
  */
 
+import { onRejection } from '../answers.ts'
 import { roundRobin } from './balancing.ts'
 
 /** The time that the registry and its heartbeats use. */
@@ -88,7 +89,7 @@ interface Lease<Address> {
 
 interface Watcher<Address> {
   readonly service: string
-  readonly see: (change: Change<Address>) => void
+  readonly see: (change: Change<Address>) => unknown
   readonly onError: ((error: unknown) => void) | undefined
   active: boolean
 }
@@ -199,7 +200,7 @@ export class ServiceRegistry<Address> {
   /**
    * Shows a service to `see`: first the healthy instances as `up`, and then every change.
    *
-   * `onError` gets what `see` throws. The watch goes on after an error. `onError` itself must not
+   * `onError` gets what `see` throws or rejects with. The watch goes on after an error. `onError` itself must not
    * throw: nobody would hear of that. A watch without `onError` is deprecated: then the call that
    * causes a change throws.
    *
@@ -283,15 +284,18 @@ function show<Address>(
   { see, onError }: Watcher<Address>,
   unheard: unknown[],
 ): void {
-  try {
-    see(change)
-  } catch (error) {
+  const failed = (error: unknown): void => {
     try {
       if (onError === undefined) unheard.push(error)
       else onError(error)
     } catch {
       // A watcher that cannot bear its own errors must not end the heartbeats of others.
     }
+  }
+  try {
+    onRejection(see(change), onError && failed)
+  } catch (error) {
+    failed(error)
   }
 }
 

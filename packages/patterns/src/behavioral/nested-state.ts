@@ -28,6 +28,7 @@
  * Lockstep has the idea in `packages/sim/src/node.ts`: a node is down, up or paused. Its process
  * has a role only while the node is not down.
  */
+import { isAllowing } from '../answers.ts'
 import { TransitionRefused } from './state.ts'
 
 /** The states on one level of a chart. Targets of `on` are paths from the root of the chart. */
@@ -202,9 +203,13 @@ export class Chart<const C extends Region> {
     }
     const [guard, action] = [perEvent(behaviour.guard), perEvent(behaviour.action)]
     const [exit, entry] = [hooks(behaviour.exit), hooks(behaviour.entry)]
+    const isAllowed = (path: string, event: string): boolean => {
+      const own = guard(path, event)
+      return own === undefined || isAllowing(own(context))
+    }
     const chosen = (from: Place, event: string): readonly [Place, Place] => {
       const able = outwards(from).filter(({ on }) => on.has(event))
-      const source = able.find(({ path }) => guard(path, event)?.(context) ?? true)
+      const source = able.find(({ path }) => isAllowed(path, event))
       if (source !== undefined) return [source, this.#place(source.on.get(event) ?? '')]
       const code = able.length === 0 ? 'undefined' : 'guarded'
       const why =
@@ -216,7 +221,7 @@ export class Chart<const C extends Region> {
     return {
       may: ({ state }, event) => {
         const able = outwards(this.#place(state)).filter(({ on }) => on.has(event))
-        return able.some(({ path }) => guard(path, event)?.(context) ?? true)
+        return able.some(({ path }) => isAllowed(path, event))
       },
       take: ({ state, history }, event, stand) => {
         const from = this.#place(state)

@@ -16,6 +16,7 @@
  * Lockstep uses it in `packages/framework/src/ioc/context/events.ts`: beans hear the events of their
  * program.
  */
+import { onRejection } from '../answers.ts'
 
 /** Options of a subscription. */
 export interface SubscribeOptions {
@@ -23,7 +24,7 @@ export interface SubscribeOptions {
   readonly priority?: number
   /** Whether the subscription ends with the first event. */
   readonly once?: boolean
-  /** Gets what the listener throws. Without it, the error reaches the caller of `emit`. */
+  /** Gets what the listener throws or rejects with. Without it, a thrown error reaches the caller of `emit`. */
   readonly onError?: (error: unknown) => void
 }
 
@@ -153,7 +154,8 @@ export class EventBus<Events extends object> {
   }
 
   /**
-   * Calls every listener before it returns. Promises of listeners are not awaited.
+   * Calls every listener before it returns. Promises of listeners are not awaited: a rejection
+   * goes to `onError`, and is unhandled without one.
    *
    * @throws {ListenersFailed} if any listener threw, after all listeners were called.
    */
@@ -166,7 +168,7 @@ export class EventBus<Events extends object> {
       const subscription = list[at] as Subscription
       if (subscription.once && !this.#spend(subscription)) continue
       try {
-        subscription.hear(payload, event)
+        onRejection(subscription.hear(payload, event), subscription.onError)
       } catch (error) {
         errors = [...(errors ?? []), ...unheard(subscription, error)]
       }

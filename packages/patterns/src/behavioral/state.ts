@@ -17,6 +17,7 @@
  * Lockstep has the idea in `packages/raft/src/core/raft.ts`: the roles of a node and the transitions
  * between them.
  */
+import { isAllowing } from '../answers.ts'
 
 /** For each state its events, and for each event the next state. */
 export type Table = Readonly<Record<string, Readonly<Record<string, string>>>>
@@ -291,7 +292,8 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
   }
 
   #may(event: EventOf<T>, payload: unknown): boolean {
-    return this.#per(this.#behaviour.guard, event)?.(this.#context, payload) ?? true
+    const guard = this.#per(this.#behaviour.guard, event)
+    return guard === undefined || isAllowing(guard(this.#context, payload))
   }
 
   #per<Result>(

@@ -233,7 +233,29 @@ const classes = globalThis as unknown as Readonly<Record<string, unknown>>
 /** The name of the built-in class of an object, such as `Map`. Subclasses have the same one. */
 function kindOf(source: object): string {
   for (const Kind of [Map, Set, Date, RegExp, Promise]) if (source instanceof Kind) return Kind.name
-  return Object.prototype.toString.call(source).slice('[object '.length, -1)
+  if (!(Symbol.toStringTag in source)) {
+    return Object.prototype.toString.call(source).slice('[object '.length, -1)
+  }
+  // Any class can choose its tag, so only that of a built-in prototype counts.
+  for (let at: unknown = source; at !== null; at = Object.getPrototypeOf(at)) {
+    if (!Object.hasOwn(at as object, Symbol.toStringTag)) continue
+    const tag: unknown = Reflect.get(at as object, Symbol.toStringTag, source)
+    if (typeof tag === 'string' && isBuiltIn(at as object, tag)) return tag
+  }
+  return 'Object'
+}
+
+/** The prototype of a global class, or one with native functions, as those of another realm have. */
+function isBuiltIn(prototype: object, tag: string): boolean {
+  if (Reflect.get(Object(classes[tag]), 'prototype') === prototype) return true
+  return ['constructor', 'next'].some((name) => {
+    const own: unknown = Object.getOwnPropertyDescriptor(prototype, name)?.value
+    return (
+      typeof own === 'function' &&
+      own.name === (name === 'next' ? name : tag.split('.').at(-1)) &&
+      /\{\s*\[native code\]\s*\}$/.test(String(own))
+    )
+  })
 }
 
 /** Whether an object belongs to the platform. Its content may lie where no copy can reach it. */

@@ -26,6 +26,7 @@
  * that breaks their contract. The conformance cases of `@lockstep/process` are a contract for
  * worlds. The simulator and the host both keep it.
  */
+import { isAllowing } from '../answers.ts'
 
 type ErrorClass = abstract new (...args: never) => Error
 
@@ -127,10 +128,10 @@ export function breachOf<Model, Subject>(
   let model = start
   const calls: string[] = []
   const broken = (kind: BreachKind, saw: unknown): Breach => ({ kind, calls, saw })
-  const holds = (): boolean => invariant?.(model, subject) ?? true
+  const holds = (): boolean => invariant === undefined || isAllowing(invariant(model, subject))
   if (!holds()) return broken('broken-invariant', subject)
   for (const { name, requires, call, ensures, after, mayThrow } of program) {
-    if (requires?.(model) === false) continue
+    if (requires !== undefined && !isAllowing(requires(model))) continue
     calls.push(name)
     const outcome = attempt(() => call(subject))
     if (outcome.threw) {
@@ -140,7 +141,8 @@ export function breachOf<Model, Subject>(
         return broken(isRefusal ? 'stronger-precondition' : 'new-exception', error)
       }
     } else {
-      if (!ensures(model, outcome.answer)) return broken('weaker-postcondition', outcome.answer)
+      if (!isAllowing(ensures(model, outcome.answer)))
+        return broken('weaker-postcondition', outcome.answer)
       if (after !== undefined) model = after(model)
     }
     if (!holds()) return broken('broken-invariant', subject)

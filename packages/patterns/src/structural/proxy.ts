@@ -20,6 +20,7 @@
  * advice (`packages/framework/src/aop/stand-ins.ts`) and added methods
  * (`packages/framework/src/aop/introduction.ts`).
  */
+import { isAllowing } from '../answers.ts'
 
 /** One call on its way to the target. */
 export interface Invocation {
@@ -167,7 +168,7 @@ export class AccessError extends Error {
  * Returns a proxy that calls the target only if `allows` returns true. Otherwise it throws
  * `AccessError`.
  *
- * It guards method calls. Data properties stay open.
+ * A promise from `allows` is a `TypeError`. It guards method calls. Data properties stay open.
  *
  * @example
  * ```ts
@@ -182,7 +183,7 @@ export function guarded<T extends object>(
   allows: (method: PropertyKey, parameters: readonly unknown[]) => boolean,
 ): T {
   return proxied(target, ({ method, parameters, proceed }) => {
-    if (!allows(method, parameters)) throw new AccessError(method)
+    if (!isAllowing(allows(method, parameters))) throw new AccessError(method)
     return proceed()
   })
 }

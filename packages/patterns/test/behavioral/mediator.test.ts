@@ -220,6 +220,16 @@ describe('a registry', () => {
     expect(errors).toEqual([error, error])
   })
 
+  test('the rejection of an async watcher reaches its onError', async () => {
+    const registry = new ServiceRegistry<string>({ elapsed: () => 0 }, TTL_MS)
+    const error = new RangeError('no')
+    const heard = new Promise((onError) =>
+      registry.watch('cache', () => Promise.reject(error), onError),
+    )
+    registry.register('cache', 'c1', 'host')
+    expect(await heard).toBe(error)
+  })
+
   test('picks the instances in turn, and throws if there is none', () => {
     const registry = new ServiceRegistry<string>({ elapsed: () => 0 }, TTL_MS)
     expect(() => registry.pick('store')).toThrow(NoInstance)

@@ -231,6 +231,30 @@ test('objects of the platform are shared, and own classes with a tag are copied'
   expect(deepClone(point)).toEqual(point)
 })
 
+test.for(['Request', 'Event', 'Map', 'Date', 'Promise', 'Number', 'IdGenerator', 'Intl.Locale'])(
+  'an own class with the tag %s is copied',
+  (tag) => {
+    class Order {
+      items = [1]
+      get [Symbol.toStringTag](): string {
+        return tag
+      }
+    }
+    const order = new Order()
+    expect(deepClone(order).items).toEqual([1])
+    expect(deepClone(order).items).not.toBe(order.items)
+  },
+)
+
+test('a tag of its own does not hide that an object belongs to the platform', () => {
+  const url = Object.defineProperty(new URL('http://a/?b=1'), Symbol.toStringTag, { value: 'Link' })
+  const foreign = runInNewContext(
+    '[Promise.resolve(), new WeakMap(), [].values(), (function* () {})()]',
+  )
+  for (const part of [url, url.searchParams.keys(), new AbortController(), ...foreign])
+    expect(deepClone(part) === part).toBe(true)
+})
+
 test('functions, promises and weak collections are shared', () => {
   const source = { f: () => 1, p: Promise.resolve(), w: new WeakMap() }
   expect(

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest'
+import { Chart } from '../src/behavioral/nested-state.ts'
+import { EventBus } from '../src/behavioral/observer.ts'
+import { Machine } from '../src/behavioral/state.ts'
+import { breachOf } from '../src/principles/liskov-substitution.ts'
+import { guarded } from '../src/structural/proxy.ts'
+
+type Guard = () => boolean
+
+/** Each says whether its guard allows something. */
+const users: Record<string, (guard: Guard) => boolean> = {
+  machine: (pay) =>
+    new Machine('open', { open: { pay: 'paid' }, paid: {} })
+      .start({}, { guard: { open: { pay } } })
+      .can('pay'),
+  chart: (pay) =>
+    new Chart({ initial: 'open', states: { open: { on: { pay: 'paid' } }, paid: {} } })
+      .start({}, { guard: { open: { pay } } })
+      .can('pay'),
+  proxy: (allows) => {
+    try {
+      return guarded({ call: () => true }, allows).call()
+    } catch (error) {
+      if (error instanceof TypeError) throw error
+      return false
+    }
+  },
+  contract: (invariant) => breachOf({ start: 0, invariant, operations: [] }, {}, []) === undefined,
+}
+
+test.for(Object.entries(users))('only a truthy answer allows in a %s', ([, isAllowed]) => {
+  const answers = [true, 1, 'yes', {}, false, undefined, null, 0, '']
+  expect(answers.map((answer) => isAllowed(() => answer as boolean))).toEqual(answers.map(Boolean))
+  for (const guard of [
+    async () => true,
+    async () => false,
+    () => Promise.reject(new Error('late')),
+  ])
+    expect(() => isAllowed(guard as unknown as Guard)).toThrow(TypeError)
+})
+
+test('the rejection of a listener reaches its onError', async () => {
+  const bus = new EventBus<{ paid: number }>()
+  const error = new Error('no mail')
+  const heard = new Promise((onError) => bus.on('paid', () => Promise.reject(error), { onError }))
+  bus.emit('paid', 1)
+  expect(await heard).toBe(error)
+})
