@@ -17,6 +17,7 @@ import {
   type SqlStatements,
   type ZooKeeperDriver,
 } from '@lockstep/drivers'
+import { standingInFor } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import {
   type SegmentShape,
@@ -147,7 +148,10 @@ export function ioRedis(client: IoRedisClient): RedisCommands {
 export function postgresDatabase(client: PostgresClient): SqlDatabase {
   const bare: PostgresClient = { query: (sql, values) => client.query(sql, values) }
   const { direct } = postgresDriver(bare)
-  return { dialect: 'postgres', query: (sql, values) => direct.execute(sql, values) }
+  return standingInFor<SqlDatabase>(postgresDriver(client), {
+    dialect: 'postgres',
+    query: (sql, values) => direct.execute(sql, values),
+  })
 }
 
 /** @deprecated Give the client itself as `database`. */
@@ -163,7 +167,7 @@ export function mysqlDatabase(client: MysqlClient): SqlDatabase {
       }
     }
   }
-  return { dialect: 'mysql', query }
+  return standingInFor<SqlDatabase>(mysqlDriver(client), { dialect: 'mysql', query })
 }
 
 /** @deprecated Give the client itself as `database`, or `sqliteDriver(client, options)`. */
@@ -181,5 +185,6 @@ export function sqliteDatabase(
       }
     }
   }
-  return { dialect: 'sqlite', query }
+  const real = sqliteDriver(client, { waitMaxMs, clock })
+  return standingInFor<SqlDatabase>(real, { dialect: 'sqlite', query })
 }

@@ -68,7 +68,7 @@ export class IdError extends LockstepError<IdErrorCode> {
 /** The error for a request that a store or its driver has failed. `problem` says what did not work. */
 export function storeFailure(problem: string, cause: unknown): IdError {
   if (cause instanceof IdError) return cause
-  const isSetup = cause instanceof LockstepError && cause.code === 'unsupported-server'
+  const isSetup = cause instanceof LockstepError && cause.code.startsWith('unsupported-')
   const text = `${problem}: ${messageOf(cause)}`
   return new IdError(isSetup ? 'invalid-option' : 'unavailable', text, { cause })
 }

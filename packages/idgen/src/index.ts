@@ -7,10 +7,11 @@ export {
   systemRandomness,
 } from '@lockstep/process'
 export { batchMax, type IdGenerator, type NextOptions, type SyncIdGenerator } from './generator.ts'
-export type { HighWaterMark } from './high-water-mark.ts'
+export type { HighWaterMark, LayoutHistory } from './high-water-mark.ts'
 export { IdError, type IdErrorCode, type IdErrorDetails } from './id-error.ts'
 export type { IdObserver, WaitReason } from './observer.ts'
 export { ulid, uuidv4, uuidv7 } from './shared-generators.ts'
+export type { SqlStoreOptions } from './sql/statement.ts'
 export { UuidV4, type UuidV4Options } from './uuid/v4.ts'
 export type { WorkerLease } from './worker-lease.ts'
 export type { ClockBack } from './snowflake/clock-back.ts'

@@ -2,7 +2,6 @@ import {
   IdError,
   LeafSegments,
   LeasedSnowflake,
-  Snowflake,
   SqlSegmentStore,
   SqlWorkerLeases,
 } from '@lockstep/idgen'
@@ -24,6 +23,7 @@ interface ServeOptions {
   readonly database: string
   readonly tag: readonly Tag[]
   readonly worker?: number
+  readonly serverCheck: boolean
   readonly host: string
   readonly port: number
   readonly rate: number
@@ -47,9 +47,10 @@ export function addServe(id: Command): void {
     )
     .option(
       '--worker <number>',
-      'a fixed worker id for Snowflake ids; by default the database leases one, and prevents repeated ids after a restart',
+      'the worker id to lease from the database for Snowflake ids; by default any free one',
       wholeNumber(0, 1023),
     )
+    .option('--no-server-check', 'accept a database that can lose a commit, and so repeat ids')
     .option('--host <address>', 'where to listen', '127.0.0.1')
     .option('--port <number>', 'port 0 takes any free one', port, 7180)
     .option(
@@ -94,13 +95,17 @@ async function start(
   const metrics = new IdMetrics()
   const segments = await openSegments(options, database, metrics)
   running.push(async () => segments.close())
-  const { worker } = options
-  const settings = { observer: metrics.observer('snowflake'), randomStartMax }
-  const leased =
-    worker === undefined
-      ? await LeasedSnowflake.open({ ...settings, leases: await leasesIn(database) })
-      : undefined
-  const snowflake = leased ?? new Snowflake({ ...settings, worker: worker ?? 0 })
+  const snowflake = await LeasedSnowflake.open({
+    observer: metrics.observer('snowflake'),
+    randomStartMax,
+    leases: await leasesIn(database, options),
+  }).catch((error: unknown) => {
+    const isHeld = error instanceof IdError && error.code === 'exhausted'
+    if (!isHeld || options.worker === undefined) throw error
+    throw new UsageError(
+      `Another service of this database has worker id ${options.worker}. Choose another, or leave --worker out.`,
+    )
+  })
   running.push(() => snowflake.close())
   const service = await serveIds({
     segments,
@@ -116,15 +121,15 @@ async function start(
     )
   })
   running.push(() => service.close())
-  say(`ids are at ${service.url}/v1/ (worker ${leased?.workerId ?? worker})`)
+  say(`ids are at ${service.url}/v1/ (worker ${snowflake.workerId})`)
 }
 
 async function openSegments(
-  { tag }: ServeOptions,
+  { tag, serverCheck }: ServeOptions,
   database: IdDatabase['database'],
   metrics: IdMetrics,
 ): Promise<LeafSegments> {
-  const store = new SqlSegmentStore({ database })
+  const store = new SqlSegmentStore({ database, checksServer: serverCheck })
   for (const { name, step } of tag) await store.create(name, { step })
   try {
     return await LeafSegments.open({ store, observer: metrics.observer('segment') })
@@ -136,8 +141,15 @@ async function openSegments(
   }
 }
 
-async function leasesIn(database: IdDatabase['database']): Promise<SqlWorkerLeases> {
-  const leases = new SqlWorkerLeases({ database })
+async function leasesIn(
+  database: IdDatabase['database'],
+  { worker, serverCheck }: ServeOptions,
+): Promise<SqlWorkerLeases> {
+  const leases = new SqlWorkerLeases({
+    database,
+    checksServer: serverCheck,
+    ...(worker !== undefined && { workerId: worker }),
+  })
   await leases.create()
   return leases
 }

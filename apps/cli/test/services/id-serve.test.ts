@@ -52,6 +52,20 @@ describe('lockstep id serve', () => {
     })
   })
 
+  test('refuses a fixed worker id that another service has leased', async () => {
+    await inDirectory(async (directory) => {
+      const database = `sqlite:${join(directory, 'ids.db')}`
+      const args = ['id', 'serve', '--database', database, '--port', '0', '--tag', 'x:1']
+      const first = startLockstep([...args, '--worker', '7'])
+      const line = await first.line('ids are at ')
+      const second = await lockstep([...args, '--worker', '7'])
+      first.child.kill('SIGTERM')
+      await first.finished
+      expect(line).toContain('(worker 7)')
+      expect(second).toMatchObject({ code: 2, stderr: expect.stringContaining('worker id 7') })
+    })
+  })
+
   test('says how to mend how it was called', async () => {
     await inDirectory(async (cwd) => {
       const serve = (...args: string[]) =>

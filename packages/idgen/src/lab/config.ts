@@ -19,6 +19,15 @@ export interface IdLabConfig {
   readonly lentMarks: boolean
   /** How many ids the database gives at a time. */
   readonly step: number
+  /**
+   * When the database flushes a commit. `asynchronous` is `synchronous_commit = off`, which a request can override.
+   * `unflushed` is `innodb_flush_log_at_trx_commit = 0`, which none can.
+   */
+  readonly commits: 'synchronous' | 'asynchronous' | 'unflushed'
+  /** The share of requests before which a full Redis evicts one key. */
+  readonly evictShare: number
+  /** Whether the lease store is such a Redis too, with the policy `allkeys-random`. */
+  readonly evictsLeases: boolean
 }
 
 /** Small enough that ticks, worker ids and segments run out while one looks. */
@@ -35,4 +44,7 @@ export const idLabConfig: IdLabConfig = {
   leaseTtlMs: 600,
   lentMarks: true,
   step: 10,
+  commits: 'synchronous',
+  evictShare: 0,
+  evictsLeases: false,
 }

@@ -8,12 +8,28 @@ interface NameState {
   readonly last: string
 }
 
+/** The decision of the scripts on which it rests that a request that comes twice sets no counter back. */
+export interface CounterScriptRules {
+  isSameState(seen: string | undefined, identity: string): boolean
+}
+
+export const soundScripts: CounterScriptRules = {
+  isSameState: (seen, identity) => seen === identity,
+}
+
 /** The data of a Redis, as far as the scripts of `redis/scripts.ts` know it, and what they do to it. */
 export class CounterData {
   readonly #states: Map<string, NameState>
   readonly #counters: Map<string, string>
+  /** The field `born` of each state. */
+  readonly #born: Map<string, number>
+  readonly #rules: CounterScriptRules
+  #births: number
 
-  constructor(from?: CounterData) {
+  constructor(from?: CounterData, rules: CounterScriptRules = soundScripts) {
+    this.#rules = rules
+    this.#births = from === undefined ? 0 : from.#births
+    this.#born = new Map(from === undefined ? [] : from.#born)
     this.#states = new Map(from === undefined ? [] : from.#states)
     this.#counters = new Map(from === undefined ? [] : from.#counters)
   }
@@ -21,6 +37,10 @@ export class CounterData {
   /** The newest counter, or 0 if there is none. */
   get last(): number {
     return Number([...this.#counters.values()].at(-1) ?? 0)
+  }
+
+  evict(key: string): void {
+    for (const keys of [this.#states, this.#born, this.#counters]) keys.delete(key)
   }
 
   /** Runs a script on the server process of that name. */
@@ -36,6 +56,12 @@ export class CounterData {
       : this.#adopt(run, stateKey, counterKey, values)
   }
 
+  #identityOf(run: string, stateKey: string): string {
+    const born = this.#born.get(stateKey) ?? ++this.#births
+    this.#born.set(stateKey, born)
+    return `${run} ${born}`
+  }
+
   #take(
     run: string,
     stateKey: string,
@@ -43,17 +69,18 @@ export class CounterData {
     values: readonly string[],
   ): readonly string[] {
     const [day = '', count, highest, , known, era] = values
+    const identity = this.#identityOf(run, stateKey)
     const state = this.#states.get(stateKey)
-    if (state === undefined || state.run !== run) return ['unknown']
+    if (state === undefined || state.run !== run) return ['unknown', identity]
     if (Number(state.day) > Number(day)) return ['later', state.day]
     const counter = this.#counters.get(counterKey) ?? '0'
-    if (counter !== (state.day === day ? state.last : '0')) return ['unknown']
-    if (state.era === era && Number(counter) < Number(known)) return ['unknown']
+    if (counter !== (state.day === day ? state.last : '0')) return ['unknown', identity]
+    if (state.era === era && Number(counter) < Number(known)) return ['unknown', identity]
     const last = Number(counter) + Number(count)
     if (last > Number(highest)) return ['exhausted']
     this.#counters.set(counterKey, String(last))
     this.#states.set(stateKey, { ...state, day, last: String(last) })
-    return ['taken', String(last), state.era]
+    return ['taken', String(last), state.era, identity]
   }
 
   #adopt(
@@ -62,7 +89,8 @@ export class CounterData {
     counterKey: string,
     values: readonly string[],
   ): readonly string[] {
-    const [day = '', era = '', last = ''] = values
+    const [day = '', era = '', last = '', , seen] = values
+    if (!this.#rules.isSameState(seen, this.#identityOf(run, stateKey))) return ['late']
     const state = this.#states.get(stateKey)
     if (state !== undefined && Number(state.era) >= Number(era)) return ['late']
     this.#counters.set(counterKey, last)

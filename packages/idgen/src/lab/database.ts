@@ -1,6 +1,8 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
+import type { IdLabConfig } from './config.ts'
 import { type IndexCost, type IndexPage, IndexPages } from './index-pages.ts'
 import type {
+  DatabaseWrite,
   FloorReply,
   FloorRequest,
   Inserted,
@@ -45,19 +47,25 @@ export const soundDatabase: DatabaseRules = {
 /** The number of taken segments that are shown. */
 const shownMax = 6
 
-/** A database that counts the ids of each tag and keeps floors, in transactions that are durable when they are answered. */
+/** A database that counts the ids of each tag and keeps floors, in transactions. `commits` says when those are durable. */
 export class Database implements Process<Message, DatabaseEntry> {
   readonly #context: Context<Message, DatabaseEntry>
   readonly #step: number
+  readonly #commits: IdLabConfig['commits']
   readonly #rules: DatabaseRules
   #taken: readonly TakenIds[] = []
   readonly #ends = new Map<string, number>()
   readonly #floors = new Map<string, Floor>()
   readonly #indexes = new Map<4 | 7, IndexPages>()
 
-  constructor(context: Context<Message, DatabaseEntry>, step: number, rules: DatabaseRules) {
+  constructor(
+    context: Context<Message, DatabaseEntry>,
+    { step, commits }: IdLabConfig,
+    rules: DatabaseRules,
+  ) {
     this.#context = context
     this.#step = step
+    this.#commits = commits
     this.#rules = rules
   }
 
@@ -66,7 +74,16 @@ export class Database implements Process<Message, DatabaseEntry> {
   }
 
   receive(from: NodeId, message: Message): void {
-    const request = message as TakeSegment | FloorRequest | InsertKeys
+    const answer = this.#run(from, message as TakeSegment | FloorRequest | InsertKeys)
+    if (answer === undefined) return
+    if (this.#waitsForDisk(message as DatabaseWrite)) this.#context.sendOnceSynced(from, answer)
+    else this.#context.send(from, answer)
+  }
+
+  #run(
+    from: NodeId,
+    request: TakeSegment | FloorRequest | InsertKeys,
+  ): SegmentTaken | FloorReply | Inserted | undefined {
     switch (request.type) {
       case 'TakeSegment':
         return this.#take(from, request)
@@ -76,14 +93,14 @@ export class Database implements Process<Message, DatabaseEntry> {
         this.#context.append({ type: 'keys', version, keys })
         const written: IndexWrite = { version, keys: keys.length, ...cost }
         this.#context.mark('wrote pages of an index', written)
-        return this.#answer(from, { type: 'Inserted', re, cost })
+        return { type: 'Inserted', re, cost }
       }
       case 'BeginEra': {
         const { id: re, name } = request
         const { era, bound } = this.#floorOf(name)
         this.#write({ type: 'floor', name, era: era + 1, bound })
         const told = this.#rules.boundToTell(bound)
-        return this.#answer(from, { type: 'EraBegun', re, era: era + 1, bound: told })
+        return { type: 'EraBegun', re, era: era + 1, bound: told }
       }
       case 'RaiseFloor': {
         const { id: re, name, era, bound } = request
@@ -91,7 +108,7 @@ export class Database implements Process<Message, DatabaseEntry> {
         const isRaised = floor.era === era
         const isHigher = BigInt(bound) > BigInt(floor.bound)
         if (isRaised && isHigher) this.#write({ type: 'floor', name, era, bound })
-        return this.#answer(from, { type: 'FloorRaised', re, isRaised })
+        return { type: 'FloorRaised', re, isRaised }
       }
       default:
         return undefined
@@ -111,11 +128,11 @@ export class Database implements Process<Message, DatabaseEntry> {
     }
   }
 
-  #take(from: NodeId, { id, tag, size = this.#step }: TakeSegment): void {
+  #take(from: NodeId, { id, tag, size = this.#step }: TakeSegment): SegmentTaken {
     const first = this.#ends.get(tag) ?? 1
     const end = first + size
     this.#write({ type: 'taken', tag, first, end, by: from })
-    this.#answer(from, { type: 'SegmentTaken', re: id, first, end, step: this.#step })
+    return { type: 'SegmentTaken', re: id, first, end, step: this.#step }
   }
 
   #floorOf(name: string): Floor {
@@ -141,9 +158,9 @@ export class Database implements Process<Message, DatabaseEntry> {
     else this.#indexOf(entry.version).insert(entry.keys)
   }
 
-  #answer(to: NodeId, answer: SegmentTaken | FloorReply | Inserted): void {
-    if (this.#rules.whenToAnswer() === 'synced') this.#context.sendOnceSynced(to, answer)
-    else this.#context.send(to, answer)
+  #waitsForDisk({ flushes }: DatabaseWrite): boolean {
+    if (this.#rules.whenToAnswer() === 'now' || this.#commits === 'unflushed') return false
+    return this.#commits === 'synchronous' || flushes === true
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Flaw } from '@lockstep/sim'
+import type { IdLabConfig } from './config.ts'
 import { databaseId, lenderId } from './remote-stores.ts'
 
 type Place = NonNullable<Flaw['where']>
@@ -27,6 +28,17 @@ const crowded: Place = {
   },
   clocks: { skewMs: 0, drift: 0 },
   work: dense,
+}
+
+/** The database crashes while it has commits that are not on its slow disk. */
+function crashing(commits: IdLabConfig['commits'], segmentShare: number): Place {
+  return {
+    nodes: 2,
+    config: { workerIds: 'own', step: 10, commits },
+    disk: { syncMinMs: 40, loseAll: 1 },
+    work: { ...dense, clients: 2, operations: 30, segmentShare, countMax: 10 },
+    faults: [300, 500, 700].map((at) => ({ at, do: 'crash', node: databaseId, for: 20 })),
+  }
 }
 
 /** Where flaws show that hardly ever show elsewhere. */
@@ -83,12 +95,21 @@ export const places: Readonly<Record<string, Place>> = {
     work: { ...dense, counterShare: 1 },
     faults: { everyMs: 200, kinds: { crash: 1 }, settings: false },
   },
-  'segment-before-sync': {
-    nodes: 2,
-    config: { workerIds: 'own', step: 10 },
-    disk: { syncMinMs: 40, loseAll: 1 },
-    work: { ...dense, clients: 2, operations: 30, segmentShare: 1, countMax: 10 },
-    faults: [300, 500, 700].map((at) => ({ at, do: 'crash', node: databaseId, for: 20 })),
+  'segment-before-sync': crashing('synchronous', 1),
+  'async-commit-inherited': crashing('asynchronous', 1),
+  // Snowflake ids go on where the database is refused.
+  'unflushed-log-unchecked': crashing('unflushed', 0.7),
+  'eviction-unchecked': {
+    ...crowded,
+    config: { ...crowded.config, evictsLeases: true, evictShare: 0.2 },
+    work: { ...dense, segmentShare: 0.1 },
+    faults: [],
+  },
+  'counter-set-twice': {
+    config: { workerIds: 'own', evictShare: 0.05 },
+    net: { duplicate: 0.5, delaySpreadMs: 20, tailShare: 0.15 },
+    work: { ...dense, counterShare: 1, countMax: 5, timeoutMs: 2500 },
+    faults: [],
   },
   'loans-forgotten': {
     ...crowded,

@@ -3,8 +3,10 @@ import { segmentFlaws } from '../segment/flaws.ts'
 import { snowflakeFlaws } from '../snowflake/flaws.ts'
 import { type SnowflakeRules, sound } from '../snowflake/rules.ts'
 import { leaseFlaws, type LeaseRules, soundLease } from '../worker/rules.ts'
+import { type CounterScriptRules, soundScripts } from './counter-data.ts'
 import { type DatabaseRules, soundDatabase } from './database.ts'
 import { type LenderRules, soundLender } from './lender.ts'
+import { soundStores, type StoreRules } from './store-rules.ts'
 
 /** All decisions of a run, each part's own. */
 export interface LabRules {
@@ -13,6 +15,8 @@ export interface LabRules {
   readonly lease: LeaseRules
   readonly lender: LenderRules
   readonly database: DatabaseRules
+  readonly redis: CounterScriptRules
+  readonly stores: StoreRules
 }
 
 /** Decisions that replace the sound ones. */
@@ -54,6 +58,26 @@ export const labFlaws: readonly LabFlaw[] = [
     text: 'The database gives a segment before its disk has saved it. After a crash it gives the same segment again.',
     breaks: { database: { whenToAnswer: () => 'now' } },
   },
+  {
+    name: 'eviction-unchecked',
+    text: 'Leases worker ids from a Redis that evicts any key when it is full. An evicted lease is granted again.',
+    breaks: { stores: { evictionRisks: () => [] } },
+  },
+  {
+    name: 'async-commit-inherited',
+    text: 'Writes with the asynchronous commit of the session. A crash takes a segment back that is already in use.',
+    breaks: { stores: { asksForFlush: () => false } },
+  },
+  {
+    name: 'unflushed-log-unchecked',
+    text: 'Loads segments from a database that does not flush its log at a commit. A crash takes them back.',
+    breaks: { stores: { flushRisks: () => [] } },
+  },
+  {
+    name: 'counter-set-twice',
+    text: 'A repeated request sets up a counter again after Redis has evicted it, so its numbers come twice.',
+    breaks: { redis: { isSameState: () => true } },
+  },
 ]
 
 /** The rules with some of them broken. The names are known: the world has checked them. */
@@ -64,6 +88,8 @@ export function rulesWith(broken: readonly string[], own: ReplacedRules = {}): L
     lease: soundLease,
     lender: soundLender,
     database: soundDatabase,
+    redis: soundScripts,
+    stores: soundStores,
   }
   const chosen = labFlaws.filter(({ name }) => broken.includes(name))
   for (const breaks of [own, ...chosen.map((flaw) => flaw.breaks)]) {
@@ -72,6 +98,8 @@ export function rulesWith(broken: readonly string[], own: ReplacedRules = {}): L
     rules.lease = { ...rules.lease, ...breaks.lease }
     rules.lender = { ...rules.lender, ...breaks.lender }
     rules.database = { ...rules.database, ...breaks.database }
+    rules.redis = { ...rules.redis, ...breaks.redis }
+    rules.stores = { ...rules.stores, ...breaks.stores }
   }
   return rules
 }

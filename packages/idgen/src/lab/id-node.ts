@@ -29,6 +29,7 @@ import { layoutOf } from './layout.ts'
 import { refusals, waits } from './marks.ts'
 import type { Given, IdKind, Insert, Inserted, Next, NextReply } from './messages.ts'
 import { insertKeys, RemoteFloor, RemoteLeases, RemoteRedis, RemoteStore } from './remote-stores.ts'
+import { ServerChecks } from './store-rules.ts'
 import { replacedRules } from '../replaced-rules.ts'
 
 /** What stands on a node's disk: the mark of its worker id, where that is its own. */
@@ -58,6 +59,7 @@ export class IdNode implements Process<Message, MarkEntry> {
   readonly #config: IdLabConfig
   readonly #rules: LabRules
   readonly #port: ProcessPort
+  readonly #checks: ServerChecks
   readonly #own: number
   readonly #segment: SegmentIds
   readonly #counter: RedisSequence
@@ -93,6 +95,7 @@ export class IdNode implements Process<Message, MarkEntry> {
     this.#given = given
     const port = new ProcessPort(context)
     this.#port = port
+    this.#checks = new ServerChecks(config, rules.stores)
     this.#clock = {
       wall: () => this.#wall(),
       elapsed: () => port.elapsed(),
@@ -105,7 +108,7 @@ export class IdNode implements Process<Message, MarkEntry> {
     const randomness = randomnessOf(context)
     this.#segment = new SegmentIds({
       tag: 'orders',
-      store: new RemoteStore(port, config.step, (segment) => {
+      store: new RemoteStore(port, this.#checks, config.step, (segment) => {
         this.#segments = [...this.#segments.slice(1 - shownMax), segment]
       }),
       clock: this.#port,
@@ -117,7 +120,7 @@ export class IdNode implements Process<Message, MarkEntry> {
     this.#v7 = new UuidV7({ clock: port, randomness })
     this.#counter = new RedisSequence({
       redis: new RemoteRedis(port),
-      floor: new RemoteFloor(port),
+      floor: new RemoteFloor(port, this.#checks),
       name: 'orders',
       ahead: counterAhead,
       clock: port,
@@ -272,7 +275,7 @@ export class IdNode implements Process<Message, MarkEntry> {
 
   #lease(): Promise<LeasedWorker> {
     return LeasedWorker.open({
-      leases: new RemoteLeases(this.#port, this.#config),
+      leases: new RemoteLeases(this.#port, this.#checks, this.#config),
       clock: this.#port,
       [replacedRules]: this.#rules.lease,
     })

@@ -17,7 +17,7 @@ import { judges } from './judges.ts'
 import { Lender, type LoanEntry } from './lender.ts'
 import { marks } from './marks.ts'
 import { places } from './flaw-scenarios.ts'
-import { type EvalEntry, RedisServer } from './redis-server.ts'
+import { type RedisEntry, RedisServer } from './redis-server.ts'
 import { databaseId, lenderId, redisId } from './remote-stores.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { settings } from './settings.ts'
@@ -63,10 +63,12 @@ function servers(
   const asked = [...work.script.map(([, , op]) => op), ...hand.map(([, op]) => op)]
   // A live cluster has no planned work, so people may ask it for anything.
   const isOpen = asked.length === 0
-  const lender: Build<Message, LoanEntry> = (context) => new Lender(context, workers, rules.lender)
+  const lender: Build<Message, LoanEntry> = (context) =>
+    new Lender(context, workers, config.evictsLeases ? config.evictShare : 0, rules.lender)
   const database: Build<Message, DatabaseEntry> = (context) =>
-    new Database(context, config.step, rules.database)
-  const redis: Build<Message, EvalEntry> = (context) => new RedisServer(context)
+    new Database(context, config, rules.database)
+  const redis: Build<Message, RedisEntry> = (context) =>
+    new RedisServer(context, config.evictShare, rules.redis)
   const services = [
     { id: lenderId, build: lender, isUsed: config.workerIds === 'leased' },
     { id: databaseId, build: database, isUsed: isOpen || asked.some(needsDatabase) },

@@ -48,13 +48,21 @@ export const soundLender: LenderRules = {
 export class Lender implements Process<Message, LoanEntry> {
   readonly #context: Context<Message, LoanEntry>
   readonly #workers: number
+  readonly #evictShare: number
   readonly #rules: LenderRules
   readonly #lent = new Map<number, Lent>()
   #tokens = 0
 
-  constructor(context: Context<Message, LoanEntry>, workers: number, rules: LenderRules) {
+  /** `evictShare` is the share of requests before which it forgets a loan with its mark. */
+  constructor(
+    context: Context<Message, LoanEntry>,
+    workers: number,
+    evictShare: number,
+    rules: LenderRules,
+  ) {
     this.#context = context
     this.#workers = workers
+    this.#evictShare = evictShare
     this.#rules = rules
   }
 
@@ -69,6 +77,7 @@ export class Lender implements Process<Message, LoanEntry> {
 
   receive(from: NodeId, message: Message): void {
     const request = message as LenderRequest
+    if (this.#evictShare > 0 && this.#context.random('evicts') < this.#evictShare) this.#evict()
     switch (request.type) {
       case 'Lend':
         return this.#lend(from, request)
@@ -119,6 +128,14 @@ export class Lender implements Process<Message, LoanEntry> {
       return this.#reply(from, { type: 'Lent', re: id, workerId, token, markMs })
     }
     this.#reply(from, { type: 'AllLent', re: id })
+  }
+
+  #evict(): void {
+    const loans = [...this.#lent.values()]
+    const lent = loans[Math.floor(this.#context.random('evicted key') * loans.length)]
+    if (lent === undefined) return
+    this.#write({ ...lent, over: true, untilMs: ended, markMs: null })
+    this.#context.mark('evicted a key')
   }
 
   /** Changes a loan, if it is still the asker's. */

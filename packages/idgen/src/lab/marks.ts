@@ -14,6 +14,7 @@ export const refusals: Readonly<Partial<Record<IdErrorCode, string>>> = {
   exhausted: 'refused a caller because no worker id is free',
   unavailable: 'refused a caller because a service did not answer',
   'lease-lost': 'refused a caller because its lease is over',
+  'invalid-option': 'refused a caller because a server can lose writes',
 }
 
 /** Every mark of the lab's processes; each is a verb whose subject is the node. */
@@ -22,6 +23,7 @@ export const marks: readonly string[] = [
   'has a worker id',
   'lost its worker id',
   'loaded a segment',
+  'evicted a key',
   'wrote pages of an index',
   ...Object.values(waits),
   ...Object.values(refusals),

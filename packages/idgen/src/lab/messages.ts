@@ -107,8 +107,14 @@ export type LenderReply =
   /** Whether the loan was the asker's. */
   | { readonly type: 'Kept'; readonly re: number; readonly isOurs: boolean }
 
+/** What every write to the database may say. */
+export interface DatabaseWrite {
+  /** Set if the write turns `synchronous_commit` on for itself. */
+  readonly flushes?: true
+}
+
 /** What the database is asked: the next ids of a tag. */
-export interface TakeSegment extends Message {
+export interface TakeSegment extends Message, DatabaseWrite {
   readonly type: 'TakeSegment'
   readonly id: number
   readonly tag: string

@@ -8,6 +8,7 @@ import type { LentWorker, WorkerLeases } from '../worker/worker-leases.ts'
 import type { IdLabConfig } from './config.ts'
 import type { IndexCost } from './index-pages.ts'
 import type { Evaled, FloorReply, Inserted, LenderReply, SegmentTaken } from './messages.ts'
+import type { ServerChecks } from './store-rules.ts'
 
 /** A request, to which the port adds its id. */
 type Question = Message & Readonly<Record<string, unknown>>
@@ -25,17 +26,21 @@ export class RemoteLeases implements WorkerLeases {
   readonly #port: Port
   readonly #forMs: Milliseconds
   readonly #keepsMarks: boolean
+  readonly #checks: ServerChecks
 
   constructor(
     port: Port,
+    checks: ServerChecks,
     { leaseTtlMs, lentMarks }: Pick<IdLabConfig, 'leaseTtlMs' | 'lentMarks'>,
   ) {
     this.#port = port
+    this.#checks = checks
     this.#forMs = leaseTtlMs
     this.#keepsMarks = lentMarks
   }
 
   async lend(): Promise<LentWorker | undefined> {
+    this.#checks.beforeLease()
     const forMs = this.#forMs
     const reply = await this.#ask({ type: 'Lend', holder: this.#port.id, ttlMs: forMs })
     if (reply.type !== 'Lent') return undefined
@@ -73,12 +78,14 @@ export class RemoteLeases implements WorkerLeases {
 /** Loads segments from the lab's database. */
 export class RemoteStore implements SegmentStore {
   readonly #port: Port
+  readonly #checks: ServerChecks
   readonly #step: number
   readonly #loaded: (segment: Segment) => void
 
   /** `loaded` hears of every segment. */
-  constructor(port: Port, step: number, loaded: (segment: Segment) => void) {
+  constructor(port: Port, checks: ServerChecks, step: number, loaded: (segment: Segment) => void) {
     this.#port = port
+    this.#checks = checks
     this.#step = step
     this.#loaded = loaded
   }
@@ -89,7 +96,7 @@ export class RemoteStore implements SegmentStore {
 
   async load(tag: string, size?: number): Promise<Segment> {
     const request = { type: 'TakeSegment', tag, ...(size === undefined ? {} : { size }) }
-    const reply = answered(await this.#port.call(databaseId, request, answerMs))
+    const reply = await written(this.#port, this.#checks, request)
     const { first, end, step } = reply as Reply & SegmentTaken
     const segment = { first: BigInt(first), end: BigInt(end), step }
     this.#loaded(segment)
@@ -119,8 +126,10 @@ export class RemoteRedis implements RedisCommands {
 /** Keeps floors in the lab's database. */
 export class RemoteFloor implements RedisFloor {
   readonly #port: Port
+  readonly #checks: ServerChecks
 
-  constructor(port: Port) {
+  constructor(port: Port, checks: ServerChecks) {
+    this.#checks = checks
     this.#port = port
   }
 
@@ -136,7 +145,7 @@ export class RemoteFloor implements RedisFloor {
   }
 
   async #ask(question: Question): Promise<FloorReply> {
-    return answered(await this.#port.call(databaseId, question, answerMs)) as FloorReply
+    return (await written(this.#port, this.#checks, question)) as FloorReply
   }
 }
 
@@ -149,6 +158,11 @@ export async function insertKeys(
   const question: Question = { type: 'InsertKeys', version, keys }
   const reply = await port.call(databaseId, question, answerMs)
   return reply === undefined ? undefined : (reply as Reply & Inserted).cost
+}
+
+async function written(port: Port, checks: ServerChecks, request: Question): Promise<Reply> {
+  const question: Question = { ...request, ...checks.beforeWrite() }
+  return answered(await port.call(databaseId, question, answerMs))
 }
 
 function answered(reply: Reply | undefined): Reply {

@@ -12,6 +12,7 @@ const codes: ReadonlyMap<string | undefined, string> = new Map([
   ['lost its worker id', 'lost-worker'],
   ['lent a worker id', 'leased-out'],
   ['loaded a segment', 'loaded'],
+  ['evicted a key', 'evicted'],
   ['wrote pages of an index', 'wrote-pages'],
   [waits['clock-behind'], 'waited-for-clock'],
   [waits.unavailable, 'waited-for-mark'],
@@ -19,6 +20,7 @@ const codes: ReadonlyMap<string | undefined, string> = new Map([
   [refusals.exhausted, 'refused-exhausted'],
   [refusals.unavailable, 'refused-unavailable'],
   [refusals['lease-lost'], 'refused-expired'],
+  [refusals['invalid-option'], 'refused-risky'],
 ])
 
 /** What happened; `undefined` for what is not worth a sentence. The data of a mark are the fields. */

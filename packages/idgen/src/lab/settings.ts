@@ -2,13 +2,20 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Draw, GeneratedSettings } from '@lockstep/sim'
 import type { IdLabConfig } from './config.ts'
 
-/** Draws every policy, narrow fields, and marks and leases that end while the run goes on. */
+/** Draws every policy, narrow fields, marks and leases that end while the run goes on, and servers that lose writes. */
 export function settings(draw: Draw): GeneratedSettings<IdLabConfig> {
   const among = <Of>(label: string, all: readonly [Of, ...Of[]]): Of =>
     all[Math.floor(draw(label) * all.length)] ?? all[0]
   const upTo = (label: string, most: Milliseconds): Milliseconds =>
     Math.round(1 + (most - 1) * draw(label))
   const workerIds = among<IdLabConfig['workerIds']>('worker ids', ['own', 'leased'])
+  // A server that must be refused takes one kind of id out of the run, so few runs have one.
+  const risk = draw('risky server')
+  const evictsLeases = risk < 0.08
+  const commits =
+    risk > 0.92
+      ? 'unflushed'
+      : among<IdLabConfig['commits']>('commits', ['synchronous', 'asynchronous'])
   return {
     config: {
       workerIds,
@@ -22,6 +29,9 @@ export function settings(draw: Draw): GeneratedSettings<IdLabConfig> {
       markAheadMs: 150 + upTo('mark ahead', 300),
       leaseTtlMs: 100 + upTo('lease', 900),
       step: upTo('step', 20),
+      commits,
+      evictShare: evictsLeases || draw('evicts') < 0.5 ? 0.2 * draw('evict share') : 0,
+      evictsLeases,
     },
     net: {
       delaySpreadMs: Math.round(2 + 30 * draw('delay') ** 2),

@@ -93,7 +93,9 @@ const attemptMs: Milliseconds = 500
 
 /** Runs the operations of one client. */
 export async function runClient(seat: ClientSeat<IdLabConfig, IdOp, IdValue>): Promise<void> {
-  const { nodes, operations, port } = seat
+  const { nodes, operations, port, scenario } = seat
+  // Its reads need the database, and the nodes must refuse one that never flushes.
+  if (port.id === finalReaderId && scenario.config.commits === 'unflushed') return
   // Work that was written for more nodes fails where it asks them. The final reader must not.
   const known = operations.filter(
     ([, { node }]) => port.id !== finalReaderId || nodes.includes(node),

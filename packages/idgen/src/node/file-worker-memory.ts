@@ -36,11 +36,17 @@ function parsed(text: string): RememberedWorker | undefined {
     return undefined
   }
   if (typeof found !== 'object' || found === null) return undefined
-  const { node, workerId, markMs } = found as Partial<Record<keyof RememberedWorker, unknown>>
+  const { node, workerId, markMs, layouts } = found as Partial<
+    Record<keyof RememberedWorker, unknown>
+  >
   if (typeof node !== 'string' || !isCount(workerId)) return undefined
   if (markMs !== undefined && typeof markMs !== 'number') return undefined
-  return { node, workerId, markMs }
+  if (layouts === undefined) return { node, workerId, markMs }
+  return isTexts(layouts) ? { node, workerId, markMs, layouts } : undefined
 }
+
+const isTexts = (value: unknown): value is readonly string[] =>
+  Array.isArray(value) && value.every((item) => typeof item === 'string')
 
 const isCount = (value: unknown): value is number =>
   typeof value === 'number' && Number.isSafeInteger(value) && value >= 0

@@ -1,4 +1,10 @@
-import { type RedisClient, type RedisCommands, redisDriver } from '@lockstep/drivers'
+import {
+  type RedisClient,
+  type RedisCommands,
+  type RedisDriver,
+  redisDriver,
+} from '@lockstep/drivers'
+import { RedisCheck } from '@lockstep/drivers/internal'
 import { orAborted, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { CounterMemory, type IdRange } from '../counter-memory.ts'
@@ -11,6 +17,8 @@ export interface RedisCounterOptions {
   readonly redis: RedisClient
   /** Holds the last id. A missing key counts as 0. Other programs may use `INCR` on it. */
   readonly key: string
+  /** Whether a Redis is refused if it can evict the key, or lose a write in a crash. Default: true. */
+  readonly checksServer?: boolean
 }
 
 /**
@@ -23,24 +31,40 @@ local at, known = redis.call('GET', KEYS[1]) or '0', ARGV[2]
 if #at > #known or (#at == #known and at >= known) then redis.call('INCRBY', KEYS[1], ARGV[1]) end
 return at`
 
+/** The counters of one client share a check, so that their calls keep their order. */
+const checks = new WeakMap<RedisDriver, RedisCheck>()
+
+function checkOf(redis: RedisDriver): RedisCheck {
+  const check =
+    checks.get(redis) ?? new RedisCheck(redis, { checksServer: true, persistence: true })
+  checks.set(redis, check)
+  return check
+}
+
 /**
  * Gives 1, 2, 3 and so on from one key in Redis, with one round trip for each call.
  *
- * Ids repeat if Redis loses writes, by a restart or a failover. This object refuses with
+ * It needs a Redis that evicts only keys that expire, and syncs each write to its append-only file.
+ * Ids still repeat if a replica that lags takes over. This object refuses with
  * `store-behind` while the key is behind its own ids, but it knows nothing of other processes.
  * `RedisSequence` survives such a loss, and needs a SQL database for that.
  */
 export class RedisCounter implements IdGenerator<bigint> {
   readonly #redis: RedisCommands
   readonly #key: string
+  readonly #check: RedisCheck | undefined
   readonly #given = new CounterMemory()
 
   constructor(options: RedisCounterOptions) {
     checkIdOptions(options, {
       redis: option.required(option.any),
       key: option.required(option.text),
+      checksServer: option.flag,
     })
-    this.#redis = redisDriver(options.redis)
+    const { checksServer = true } = options
+    const redis = redisDriver(options.redis)
+    this.#redis = redis
+    this.#check = checksServer ? checkOf(redis) : undefined
     this.#key = options.key
   }
 
@@ -63,6 +87,9 @@ export class RedisCounter implements IdGenerator<bigint> {
 
   async #ask(count: number, after: bigint): Promise<IdRange> {
     const key = this.#key
+    await this.#check?.before(key)?.catch((cause: unknown) => {
+      throw storeFailure(`Redis cannot count '${key}'`, cause)
+    })
     try {
       const [at = 'nothing'] = await this.#redis.eval(
         take,

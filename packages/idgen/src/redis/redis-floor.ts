@@ -1,10 +1,5 @@
-import {
-  type SqlClient,
-  type SqlDialect,
-  type SqlDriver,
-  sqlDriver,
-  type SqlResult,
-} from '@lockstep/drivers'
+import type { SqlDialect, SqlResult } from '@lockstep/drivers'
+import { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
 import { untilWon } from '../contention.ts'
 import { IdError } from '../id-error.ts'
@@ -12,6 +7,7 @@ import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
+import { crashSafe, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
 
 /** An era of a counter, and the highest id that may have been given before it. */
 export interface FloorEra {
@@ -75,7 +71,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
       where name = ? and era = cast(? as integer) and bound < cast(? as integer) returning 1 as changed`,
   }),
   mysql: (table) => ({
-    createTable: createTable(table, 'varchar(128) character set utf8mb4 collate utf8mb4_bin'),
+    createTable: `${createTable(table, 'varchar(128) character set utf8mb4 collate utf8mb4_bin')} ${crashSafe}`,
     create: `insert ignore into ${table} (name, era, bound) values (?, 0, 0)`,
     look: `select cast(era as char) as era, cast(bound as char) as bound from ${table} where name = ?`,
     begin: `update ${table} set era = era + 1
@@ -89,17 +85,18 @@ const hasChanged = ({ rows, changed }: SqlResult): boolean => rows.length + chan
 
 /** Keeps the floors in a table with one row for each name. */
 export class SqlRedisFloor implements RedisFloor {
-  readonly #database: SqlDriver
+  readonly #database: DurableSql
   readonly #statements: Statements
 
-  constructor(options: {
-    readonly database: SqlClient
-    /** Default: `lockstep_redis_floors`. */
-    readonly table?: string
-  }) {
-    checkIdOptions(options, { database: option.required(option.any), table: option.text })
-    const { database, table = defaultTable } = options
-    this.#database = sqlDriver(database)
+  constructor(
+    options: SqlStoreOptions & {
+      /** Default: `lockstep_redis_floors`. */
+      readonly table?: string
+    },
+  ) {
+    checkIdOptions(options, { ...sqlStoreRules, table: option.text })
+    const { database, checksServer, table = defaultTable } = options
+    this.#database = new DurableSql(database, { checksServer, table })
     this.#statements = statements[this.#database.dialect](identifier(table))
   }
 
@@ -138,7 +135,7 @@ export class SqlRedisFloor implements RedisFloor {
   }
 
   #query(sql: string, values: readonly string[] = []): Promise<SqlResult> {
-    return this.#database.query(sql, values).catch(fail)
+    return runStatement(this.#database, sql, values).catch(fail)
   }
 }
 

@@ -150,16 +150,16 @@ export class RedisSequence implements IdGenerator<bigint> {
     let day = Math.max(dayOf(this.#clock.wall()), this.#known.day)
     let overEra: number | undefined
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
-      const [said, first = '', second = ''] = await this.#ask(day, count)
+      const [said, first = '', second = '', third = ''] = await this.#ask(day, count)
       if (said === 'taken') {
         const taken = { day, last: Number(first), era: Number(second) }
         if (await this.#isBelowBound(taken)) return idOf(taken.day, taken.last)
         // Another caller may have begun a later era and be about to set up its counter. If that
         // does not happen, this caller begins an era.
-        if (taken.era === overEra) day = await this.#beginEra(day)
+        if (taken.era === overEra) day = await this.#beginEra(day, third)
         overEra = taken.era
       } else if (said === 'later') day = Number(first)
-      else if (said === 'unknown') day = await this.#beginEra(day)
+      else if (said === 'unknown') day = await this.#beginEra(day, first)
       else {
         const text = `'${this.#name}' has fewer than ${count} ids left on day ${day}: there are more tomorrow`
         throw new IdError('exhausted', text)
@@ -230,7 +230,7 @@ export class RedisSequence implements IdGenerator<bigint> {
   }
 
   /** Sets up the counter after all ids that may have been given. Returns the day of the counter. */
-  async #beginEra(wantedDay: number): Promise<number> {
+  async #beginEra(wantedDay: number, identity: string): Promise<number> {
     const known = this.#raised
     const { era, bound } = await this.#floor.begin(this.#name)
     if (era <= known.era || bound < known.bound) {
@@ -238,7 +238,7 @@ export class RedisSequence implements IdGenerator<bigint> {
     }
     const day = Math.max(wantedDay, Number(bound / perDay))
     const behind = bound / perDay === BigInt(day) ? bound % perDay : 0n
-    await this.#run(adopt, day, [String(era), String(behind), this.#keepForSeconds])
+    await this.#run(adopt, day, [String(era), String(behind), this.#keepForSeconds, identity])
     return day
   }
 

@@ -5,6 +5,7 @@
  * | field | content |
  * |---|---|
  * | `run` | the server process on which the counters are known to be complete |
+ * | `born` | when this hash was created; an eviction or a flush changes it |
  * | `era` | the era of the floor in which this was found |
  * | `day` | the last day for which ids were taken |
  * | `last` | the counter of that day |
@@ -15,6 +16,15 @@
  * different.
  */
 const runOfServer = `local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')`
+
+/** Names this hash on this server process. Data that was lost cannot come back under the same name. */
+const identity = `${runOfServer}
+local state = redis.call('HMGET', KEYS[1], 'run', 'era', 'day', 'last', 'born')
+if not state[5] then
+  state[5] = table.concat(redis.call('TIME'), '.')
+  redis.call('HSET', KEYS[1], 'born', state[5])
+end
+local identity = run .. ' ' .. state[5]`
 
 /**
  * Takes ids of a day. Keys: the state, the counter of the day.
@@ -30,35 +40,35 @@ const runOfServer = `local run = string.match(redis.call('INFO', 'server'), 'run
  *
  * Answers:
  *
- * - `taken` with the last number and the era
- * - `unknown` if the counter may have lost something
+ * - `taken` with the last number, the era and the identity of the state
+ * - `unknown` with that identity, if the counter may have lost something
  * - `later` with the current day, if other callers are already in a later one
  * - `exhausted` if the day has too few numbers left
  */
-export const take: string = `${runOfServer}
-local state = redis.call('HMGET', KEYS[1], 'run', 'era', 'day', 'last')
-if state[1] ~= run then return {'unknown'} end
+export const take: string = `${identity}
+if state[1] ~= run then return {'unknown', identity} end
 if tonumber(state[3]) > tonumber(ARGV[1]) then return {'later', state[3]} end
 local counter = redis.call('GET', KEYS[2]) or '0'
-if counter ~= (state[3] == ARGV[1] and state[4] or '0') then return {'unknown'} end
-if state[2] == ARGV[6] and tonumber(counter) < tonumber(ARGV[5]) then return {'unknown'} end
+if counter ~= (state[3] == ARGV[1] and state[4] or '0') then return {'unknown', identity} end
+if state[2] == ARGV[6] and tonumber(counter) < tonumber(ARGV[5]) then return {'unknown', identity} end
 if tonumber(counter) + tonumber(ARGV[2]) > tonumber(ARGV[3]) then return {'exhausted'} end
 local last = string.format('%.0f', redis.call('INCRBY', KEYS[2], ARGV[2]))
 redis.call('EXPIRE', KEYS[2], ARGV[4])
 redis.call('HSET', KEYS[1], 'day', ARGV[1], 'last', last)
-return {'taken', last, state[2]}`
+return {'taken', last, state[2], identity}`
 
 /**
- * Sets up a counter in a new era. Does nothing if a later era is already set up.
+ * Sets up a counter in a new era. Does nothing if a later era is already set up, or if the state is
+ * no longer the one that the caller saw. A client sends a script again after a lost connection, and
+ * that must not set back a counter that was used and lost meanwhile.
  *
  * Keys: the state, the counter of the day.
  *
  * Values: the day, the era, the number before the first new one, the seconds that a counter is
- * kept.
+ * kept, the identity of the state.
  */
-export const adopt: string = `${runOfServer}
-local era = redis.call('HGET', KEYS[1], 'era')
-if era and tonumber(era) >= tonumber(ARGV[2]) then return {'late'} end
+export const adopt: string = `${identity}
+if identity ~= ARGV[5] or tonumber(state[2] or 0) >= tonumber(ARGV[2]) then return {'late'} end
 redis.call('SET', KEYS[2], ARGV[3], 'EX', ARGV[4])
 redis.call('HSET', KEYS[1], 'run', run, 'era', ARGV[2], 'day', ARGV[1], 'last', ARGV[3])
 return {'adopted'}`

@@ -1,19 +1,14 @@
-import {
-  type SqlClient,
-  type SqlDialect,
-  type SqlDriver,
-  sqlDriver,
-  type SqlResult,
-} from '@lockstep/drivers'
+import type { SqlDialect, SqlResult } from '@lockstep/drivers'
+import { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
 import { untilWon } from '../contention.ts'
 import { CounterMemory, type IdRange, storeBehind } from '../counter-memory.ts'
 import { IdError } from '../id-error.ts'
-import { checkIdOptions } from '../options.ts'
+import { checkExact, checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName, hasAtMost } from '../sql/name.ts'
-import { crashSafe, runStatement } from '../sql/statement.ts'
+import { crashSafe, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
 import type { Segment, SegmentStore } from './segment-store.ts'
 
 const defaultTable = 'leaf_alloc'
@@ -92,8 +87,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
 }
 
 /** Says which table holds the tags. */
-export interface SqlSegmentStoreOptions {
-  readonly database: SqlClient
+export interface SqlSegmentStoreOptions extends SqlStoreOptions {
   /** Default: `leaf_alloc`, the name that Leaf uses. */
   readonly table?: string
 }
@@ -113,7 +107,7 @@ interface LoadedSegment extends Segment, IdRange {}
 
 /** Keeps segments in Leaf's table. Each tag is a row, and each load is one `UPDATE` of that row. */
 export class SqlSegmentStore implements SegmentStore {
-  readonly #database: SqlDriver
+  readonly #database: DurableSql
   readonly #table: string
   readonly #statements: Statements
   /** The last known steps. A load succeeds only if the row still has the same step. */
@@ -122,9 +116,9 @@ export class SqlSegmentStore implements SegmentStore {
   readonly #given = new Map<string, CounterMemory>()
 
   constructor(options: SqlSegmentStoreOptions) {
-    checkIdOptions(options, { database: option.required(option.any), table: option.text })
-    const { database, table = defaultTable } = options
-    this.#database = sqlDriver(database)
+    checkIdOptions(options, { ...sqlStoreRules, table: option.text })
+    const { database, checksServer, table = defaultTable } = options
+    this.#database = new DurableSql(database, { checksServer, table })
     this.#table = identifier(table)
     this.#statements = statements[this.#database.dialect](this.#table)
   }
@@ -147,6 +141,7 @@ export class SqlSegmentStore implements SegmentStore {
         `a step cannot have ${step} ids: choose 1 to 2,147,483,647`,
       )
     }
+    checkExact({ start })
     if (start < 0n || start > idMax) {
       throw new IdError('invalid-option', `a tag cannot start at ${start}: choose 0 to 2^63 - 1`)
     }

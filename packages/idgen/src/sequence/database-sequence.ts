@@ -9,7 +9,8 @@
  * Each call costs one round trip and one synced write. If you need many ids, take them in batches
  * or use segments.
  */
-import { type SqlClient, type SqlDriver, sqlDriver, type SqlResult } from '@lockstep/drivers'
+import type { SqlResult } from '@lockstep/drivers'
+import { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
@@ -17,11 +18,11 @@ import { CounterMemory, type IdRange, storeBehind } from '../counter-memory.ts'
 import { untilWon } from '../contention.ts'
 import { IdError } from '../id-error.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
-import { checkIdOptions } from '../options.ts'
+import { checkExact, checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
-import { runStatement } from '../sql/statement.ts'
+import { runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
 import { type SequenceStatements, sequenceStatements } from './statements.ts'
 
 const defaultTable = 'lockstep_sequences'
@@ -32,8 +33,7 @@ const stepMax = 1_000_000n
 const remedy = 'create it with create(), and start above all ids in use'
 
 /** Says which sequence to use. */
-export interface DatabaseSequenceOptions {
-  readonly database: SqlClient
+export interface DatabaseSequenceOptions extends SqlStoreOptions {
   readonly name: string
   /** The table with the sequence. Default: `lockstep_sequences`. */
   readonly table?: string
@@ -59,7 +59,7 @@ interface TakenIds extends IdRange {
 
 /** Gives the ids of a sequence that is a row of a table. `create` makes the row. */
 export class DatabaseSequence implements IdGenerator<bigint> {
-  readonly #database: SqlDriver
+  readonly #database: DurableSql
   readonly #name: string
   readonly #table: string
   readonly #statements: SequenceStatements
@@ -71,14 +71,21 @@ export class DatabaseSequence implements IdGenerator<bigint> {
 
   constructor(options: DatabaseSequenceOptions) {
     checkIdOptions(options, {
-      database: option.required(option.any),
+      ...sqlStoreRules,
       name: option.required(option.text),
       table: option.text,
       clock: option.having('elapsed'),
       observer: option.any,
     })
-    const { database, name, table = defaultTable, clock = systemClock, observer } = options
-    this.#database = sqlDriver(database)
+    const {
+      database,
+      checksServer,
+      name,
+      table = defaultTable,
+      clock = systemClock,
+      observer,
+    } = options
+    this.#database = new DurableSql(database, { checksServer, table })
     this.#name = checkedName('a sequence', name)
     this.#table = identifier(table)
     this.#statements = sequenceStatements[this.#database.dialect](this.#table)
@@ -92,6 +99,7 @@ export class DatabaseSequence implements IdGenerator<bigint> {
    * @throws {IdError} `invalid-option` or `unavailable`.
    */
   async create({ start = 1n, step = 1n, highest = idMax }: SequenceShape = {}): Promise<void> {
+    checkExact({ start, step, highest })
     if (step < 1n || step > stepMax || start < 0n || highest > idMax || start > highest) {
       const text = `a sequence cannot go from ${start} to ${highest} in steps of ${step}`
       throw new IdError('invalid-option', `${text}: 0 <= start <= highest, 1 <= step <= ${stepMax}`)

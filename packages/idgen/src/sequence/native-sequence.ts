@@ -1,4 +1,5 @@
-import { type SqlClient, type SqlDriver, sqlDriver, type SqlResult } from '@lockstep/drivers'
+import type { SqlResult } from '@lockstep/drivers'
+import { DurableSql, forcedFlush } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
@@ -8,12 +9,10 @@ import { guardedIdObserver, type IdObserver } from '../observer.ts'
 import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { quotable } from '../sql/identifier.ts'
-import { runStatement } from '../sql/statement.ts'
+import { runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
 
-/** Says which sequence of the database to use. */
-export interface NativeSequenceOptions {
-  /** PostgreSQL or PGlite. */
-  readonly database: SqlClient
+/** Says which sequence to use. The database must be PostgreSQL or PGlite. */
+export interface NativeSequenceOptions extends SqlStoreOptions {
   /**
    * The name of the sequence, as in `CREATE SEQUENCE`. A name with capital letters needs quotes in
    * it, as in `'"User_id_seq"'`.
@@ -24,8 +23,10 @@ export interface NativeSequenceOptions {
   readonly observer?: IdObserver
 }
 
-/** Takes ids. Values: name, count. */
-const takeIds = 'select nextval($1::regclass)::text as value from generate_series(1, $2::int)'
+/** Takes ids, and then flushes the log that reserves them. Values: name, count. */
+const takeIds = `select unnest(ids)::text as value from (
+  select ids, ${forcedFlush} from (
+    select array_agg(nextval($1::regclass)) as ids from generate_series(1, $2::int)) taken) flushed`
 /** Returns the last id that any caller took. Values: name. */
 const lastId = 'select pg_sequence_last_value($1::regclass)::text as value'
 /**
@@ -38,7 +39,8 @@ const isGrowing = `select (seqcache = 1 and seqincrement > 0)::int::text as valu
 /**
  * Gives the ids of a native PostgreSQL sequence (`nextval`).
  *
- * This is PostgreSQL's fastest way: it locks no row, and it writes once for 32 ids. The ids of a
+ * This is PostgreSQL's fastest way: it locks no row, and it writes once for 32 ids. A call waits
+ * for the disk only while the log has records that are not on it. The ids of a
  * batch grow. There may be gaps between them if other callers take ids at the same time.
  *
  * If the sequence goes back, by a restored backup for example, callers get an error until it is set
@@ -49,7 +51,7 @@ const isGrowing = `select (seqcache = 1 and seqincrement > 0)::int::text as valu
  * sequence. SQLite and MySQL have no sequences.
  */
 export class NativeSequence implements IdGenerator<bigint> {
-  readonly #database: SqlDriver
+  readonly #database: DurableSql
   readonly #name: string
   readonly #clock: Pick<InterruptibleClock, 'elapsed'>
   readonly #observer: IdObserver | undefined
@@ -62,13 +64,13 @@ export class NativeSequence implements IdGenerator<bigint> {
   /** @throws {IdError} `invalid-option` for other databases and for names that are not valid. */
   constructor(options: NativeSequenceOptions) {
     checkIdOptions(options, {
-      database: option.required(option.any),
+      ...sqlStoreRules,
       name: option.required(option.text),
       clock: option.having('elapsed'),
       observer: option.any,
     })
-    const { database, name, clock = systemClock, observer } = options
-    this.#database = sqlDriver(database)
+    const { database, checksServer, name, clock = systemClock, observer } = options
+    this.#database = new DurableSql(database, { checksServer, table: name })
     const { dialect } = this.#database
     if (dialect !== 'postgres') {
       const text = `native sequences need PostgreSQL, not ${dialect}: use a DatabaseSequence`

@@ -1,3 +1,4 @@
+import { areBytes } from '../bytes.ts'
 import { IdError } from '../id-error.ts'
 
 /** Writes ids in one form and reads them back. */
@@ -19,15 +20,16 @@ export interface SnowflakeForms {
 const idMax = 2n ** 63n - 1n
 
 const bigint: SnowflakeForm<bigint> = {
-  write: (id) => id,
-  read: (id) => within(id, String(id)),
+  write: (id) => ofType(id, 'bigint'),
+  read: (id) => within(ofType(id, 'bigint'), String(id)),
 }
 
 /** Decimal digits without leading zeros, as in JSON and databases. */
 const decimal: SnowflakeForm<string> = {
-  write: String,
+  write: (id) => String(ofType(id, 'bigint')),
   read(text) {
-    if (!/^(?:0|[1-9]\d{0,18})$/.test(text)) throw notAnId(text, 'at most 19 decimal digits')
+    if (!/^(?:0|[1-9]\d{0,18})$/.test(ofType(text, 'string')))
+      throw notAnId(text, 'at most 19 decimal digits')
     return within(BigInt(text), text)
   },
 }
@@ -40,9 +42,10 @@ const width62 = 11
 
 /** Always eleven digits of base 62. The texts sort like the numbers. */
 const base62: SnowflakeForm<string> = {
-  write: (id) => inBase62(id, width62),
+  write: (id) => inBase62(ofType(id, 'bigint'), width62),
   read(text) {
-    if (!/^[0-9A-Za-z]{11}$/.test(text)) throw notAnId(text, '11 letters and digits')
+    if (!/^[0-9A-Za-z]{11}$/.test(ofType(text, 'string')))
+      throw notAnId(text, '11 letters and digits')
     let id = 0n
     for (const digit of text) id = id * 62n + BigInt(digits62.indexOf(digit))
     return within(id, text)
@@ -53,13 +56,13 @@ const base62: SnowflakeForm<string> = {
 const bytes: SnowflakeForm<Uint8Array> = {
   write(id) {
     const written = new Uint8Array(8)
-    new DataView(written.buffer).setBigUint64(0, id)
+    new DataView(written.buffer).setBigUint64(0, ofType(id, 'bigint'))
     return written
   },
   read(written) {
-    if (written.length !== 8) throw notAnId(`[${written.length} bytes]`, '8 bytes')
+    if (!areBytes(written, 8)) throw notAnId(`[${written?.length} bytes]`, '8 bytes')
     return within(
-      new DataView(written.buffer, written.byteOffset, 8).getBigUint64(0),
+      new DataView(Uint8Array.from(written).buffer).getBigUint64(0),
       `[${written.join()}]`,
     )
   },
@@ -77,6 +80,13 @@ export function inBase62(number: bigint, width: number): string {
     text = digits62.charAt(Number(rest % 62n)) + text
   }
   return text
+}
+
+/** A number from JSON may have been rounded to another id, so nothing is converted. */
+function ofType<Value>(value: Value, type: 'bigint' | 'string'): Value {
+  if (typeof value === type) return value
+  const text = `a value of the type ${typeof value} is not an id: expected a ${type}, because a number rounds ids above 2^53`
+  throw new IdError('not-an-id', text)
 }
 
 function within(id: bigint, shown: string): bigint {

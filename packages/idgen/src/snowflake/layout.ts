@@ -113,6 +113,10 @@ export class SnowflakeLayout {
    * @throws {IdError} `not-an-id` if the id is negative or has more bits than the layout.
    */
   fieldsOf(id: bigint): SnowflakeFields {
+    if (typeof id !== 'bigint') {
+      const text = `a value of the type ${typeof id} is not an id: expected a bigint`
+      throw new IdError('not-an-id', text)
+    }
     const tick = Number(id >> this.#tickShift)
     if (tick < 0 || tick > this.tickMax) {
       const bits = this.timeBits + this.turnBits + this.workerBits + this.sequenceBits

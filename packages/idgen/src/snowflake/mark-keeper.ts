@@ -14,10 +14,13 @@ import { storeDeadline } from '../deadline.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
 import type { IdObserver } from '../observer.ts'
+import type { SnowflakeLayout } from './layout.ts'
+import { adoptLayout } from './layout-change.ts'
 
 /** The options of a keeper. */
 interface KeeperOptions {
   readonly mark: HighWaterMark
+  readonly layout: SnowflakeLayout
   readonly clock: InterruptibleClock
   /**
    * How far ahead of the ids the mark is saved. The keeper saves a new one when half of this is
@@ -70,13 +73,15 @@ export class MarkKeeper {
    * If ids must wait for the clock, the old mark stays. Otherwise each start that fails would move
    * the mark further ahead.
    *
-   * @throws {IdError} `unavailable` if the mark cannot be loaded or saved.
+   * @throws {IdError} `invalid-layout`, or `unavailable` if the mark cannot be loaded or saved.
    */
   static async open(options: KeeperOptions): Promise<MarkMemory> {
     const keeper = new MarkKeeper(options)
     const loading = keeper.#timed('loaded', () => options.mark.load())
     const deadline = storeDeadline(options.clock, patienceMs, 'the high-water mark was not loaded')
     const loadedMs = await withDeadline(loading, deadline)
+    const { layouts } = options.mark
+    if (layouts !== undefined) await withDeadline(adoptLayout(layouts, options.layout), deadline)
     const earlierMs = loadedMs ?? Number.NEGATIVE_INFINITY
     keeper.#earlierMs = earlierMs
     keeper.savedMs = earlierMs

@@ -115,8 +115,7 @@ export function settingsOf(options: OpenSnowflakeOptions): SnowflakeSettings {
     mark: option.having('load', 'save'),
   })
   const { worker, clockBack = { policy: 'wait' }, smallStepMs = 5, waitMaxMs = 10_000 } = options
-  const layout =
-    options.layout instanceof SnowflakeLayout ? options.layout : new SnowflakeLayout(options.layout)
+  const layout = layoutOf(options)
   const lease = typeof worker === 'object' ? worker : undefined
   const workerId = typeof worker === 'object' ? worker.workerId : numberIn(worker)
   return {
@@ -136,6 +135,11 @@ export function settingsOf(options: OpenSnowflakeOptions): SnowflakeSettings {
     observer: guardedIdObserver(options.observer),
     rules: { ...sound, ...options[replacedRules] },
   }
+}
+
+/** @throws {IdError} `invalid-layout`. */
+export function layoutOf({ layout }: Pick<SnowflakeOptions, 'layout'>): SnowflakeLayout {
+  return layout instanceof SnowflakeLayout ? layout : new SnowflakeLayout(layout)
 }
 
 /** `Number` alone would take an empty variable for worker 0. */

@@ -26,6 +26,9 @@ const spinMsMax = 1
  */
 const spinReadsMax = 200_000
 
+/** A timer can fire before the wall clock shows its time, and a clock can stand still. */
+const sleepsMax = 5
+
 /** How far ahead `borrow` gives ids by default. */
 const borrowableMs: Milliseconds = 1_000
 
@@ -91,6 +94,15 @@ export class Pace {
     }
     this.#observer?.waited?.(this.#clock.elapsed() - start, why)
     throwIfAborted(signal)
+  }
+
+  /** Waits until the clock shows `untilMs`. A clock that is behind by more than `aheadMs` has gone back. */
+  async outlast(untilMs: Milliseconds, aheadMs: Milliseconds): Promise<void> {
+    for (let sleeps = 0; sleeps < sleepsMax; sleeps++) {
+      const leftMs = untilMs - this.#clock.wall()
+      if (leftMs <= 0 || leftMs > aheadMs) return
+      await this.#clock.sleep(leftMs)
+    }
   }
 
   /** Claims a second time, after a spin if a spin can help. */

@@ -8,7 +8,7 @@
  * - Ids of several workers are unique because no two workers have the same worker id at the same
  *   time. The caller or a lease must guarantee this.
  */
-import { throwIfAborted } from '@lockstep/process'
+import { type Milliseconds, throwIfAborted } from '@lockstep/process'
 import { checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
 import { IdError } from '../id-error.ts'
 import type { WorkerLease } from '../worker-lease.ts'
@@ -29,6 +29,8 @@ export class Snowflake implements SyncIdGenerator<bigint> {
   readonly #ticks: Ticks
   readonly #pace: Pace
   readonly #keeper: MarkKeeper | undefined
+  /** How far the end of the last tick can be ahead of a clock that has not gone back. */
+  readonly #aheadMs: Milliseconds
   readonly #words: Words
   readonly #writers: Writers
 
@@ -36,8 +38,9 @@ export class Snowflake implements SyncIdGenerator<bigint> {
    * Creates a generator that does not remember its last id over a restart. `open` creates one that
    * does, and passes `memory`.
    *
-   * This is safe in two cases: the worker id is never used again, or the clock never goes back by
-   * more than a restart takes.
+   * This is safe in two cases. Either the worker id is never used again. Or the clock never goes
+   * back, the layout never changes, and the next generator begins after `close` has resolved or
+   * after the tick of the last id.
    *
    * @throws {IdError} `invalid-layout` or `invalid-option`.
    */
@@ -49,6 +52,7 @@ export class Snowflake implements SyncIdGenerator<bigint> {
     this.#keeper = memory?.keeper
     this.#ticks = new Ticks(settings, memory)
     this.#pace = new Pace(this.#ticks, { clock, keeper: this.#keeper }, settings.patience, observer)
+    this.#aheadMs = (settings.aheadTicksMax + 1) * settings.layout.tickMs
     this.#words = new Words(this.#ticks)
     this.#writers = writersOf(this.#ticks, this.#words)
   }
@@ -57,8 +61,8 @@ export class Snowflake implements SyncIdGenerator<bigint> {
    * Creates a generator that remembers its last id over a restart. It loads the mark of the last
    * incarnation and keeps a new mark ahead of its ids.
    *
-   * @throws {IdError} `invalid-layout`, `invalid-option`, or `unavailable` if the mark cannot be
-   * loaded or saved.
+   * @throws {IdError} `invalid-layout` also if the mark knows a layout whose ids this one could
+   * repeat, `invalid-option`, or `unavailable` if the mark cannot be loaded or saved.
    */
   static async open(options: OpenSnowflakeOptions): Promise<Snowflake> {
     const { clock, observer, lease, layout, aheadTicksMax } = settingsOf(options)
@@ -77,6 +81,7 @@ export class Snowflake implements SyncIdGenerator<bigint> {
     }
     const memory = await MarkKeeper.open({
       mark,
+      layout,
       clock,
       aheadMs: markAheadMs,
       borrowMs: aheadTicksMax * layout.tickMs,
@@ -133,14 +138,14 @@ export class Snowflake implements SyncIdGenerator<bigint> {
 
   /**
    * Closes the generator. Saves the time of the last id, so that the next incarnation need not
-   * wait.
+   * wait. Without a mark, it waits until the clock has passed that time.
    *
    * @throws {IdError} `unavailable` if the time could not be saved. The next incarnation then waits
    * for a moment.
    */
   async close(): Promise<void> {
     const untilMs = this.#ticks.close()
-    await this.#keeper?.close(untilMs)
+    await (this.#keeper?.close(untilMs) ?? this.#pace.outlast(untilMs, this.#aheadMs))
   }
 
   /** Closes the generator at the end of an `await using` block. A failure is ignored, because it is safe. */

@@ -177,7 +177,7 @@ export class Ticks {
       throw this.#refusal(
         new IdError(
           'time-exhausted',
-          `the layout ends at ${end}: use more timeBits or a later epoch`,
+          `the layout ends at ${end}: raise timeBits if the id has bits to spare. Any other change, such as a later epoch, repeats ids unless the new ones are kept apart from the old`,
         ),
       )
     }

@@ -1,8 +1,23 @@
-import type { SqlDriver, SqlResult, TextRow } from '@lockstep/drivers'
+import type { SqlClient, SqlResult, TextRow } from '@lockstep/drivers'
+import type { DurableSql } from '@lockstep/drivers/internal'
 import { type Milliseconds, systemClock } from '@lockstep/process'
-import { withDeadline } from '@lockstep/process/async'
+import { option, type OptionRules, withDeadline } from '@lockstep/process/async'
 import { storeDeadline } from '../deadline.ts'
-import { IdError } from '../id-error.ts'
+
+/** Says which database a store uses. */
+export interface SqlStoreOptions {
+  readonly database: SqlClient
+  /**
+   * Whether a database is refused if a crash or a rollback could take back a write, which would repeat ids.
+   * Default: true.
+   */
+  readonly checksServer?: boolean
+}
+
+export const sqlStoreRules: OptionRules<SqlStoreOptions> = {
+  database: option.required(option.any),
+  checksServer: option.flag,
+}
 
 /** A row can stay locked, a pool empty, or a connection silent for ever. */
 const statementMsMax: Milliseconds = 60_000
@@ -13,24 +28,13 @@ export const crashSafe = 'engine InnoDB'
 /**
  * Runs a statement whose changes are durable once it resolves.
  *
- * @throws {IdError} `invalid-option` if nothing would commit them, or `unavailable` if it takes too long.
+ * @throws {IdError} `unavailable` if it takes too long.
  */
 export function runStatement(
-  database: SqlDriver,
+  database: DurableSql,
   sql: string,
   values: readonly string[],
 ): Promise<SqlResult<TextRow>> {
   const deadline = storeDeadline(systemClock, statementMsMax, 'the database did not answer')
-  return withDeadline(committed(database, sql, values), deadline)
-}
-
-async function committed(
-  database: SqlDriver,
-  sql: string,
-  values: readonly string[],
-): Promise<SqlResult<TextRow>> {
-  if (database.isPool || (await database.defaults()).autocommits) return database.query(sql, values)
-  const text =
-    'this connection has autocommit off, so a rollback or a crash would repeat ids: turn it on, or give a pool'
-  throw new IdError('invalid-option', text)
+  return withDeadline(database.query(sql, values), deadline)
 }

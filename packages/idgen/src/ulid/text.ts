@@ -4,6 +4,7 @@
  * The texts sort like the numbers. A UUID of version 7 has the same parts. So the bytes of one kind
  * can be written as the other.
  */
+import { areBytes } from '../bytes.ts'
 import { IdError } from '../id-error.ts'
 
 /** Without I, L, O and U, which look like other characters or form words. */
@@ -26,7 +27,7 @@ const form = /^[0-7][0-9A-HJKMNP-TV-Z]{25}$/i
 
 /** Returns whether a text is a ULID, in upper or lower case. */
 export function isUlid(text: string): boolean {
-  return form.test(text)
+  return typeof text === 'string' && form.test(text)
 }
 
 /**
@@ -35,7 +36,7 @@ export function isUlid(text: string): boolean {
  * @throws {IdError} `not-an-id` if there are not sixteen bytes.
  */
 export function ulidText(bytes: Uint8Array): string {
-  if (bytes.length !== 16) throw notAUlid(`[${bytes.length} bytes]`)
+  if (!areBytes(bytes, 16)) throw notAUlid(`[${bytes.length} bytes]`)
   const number = bytes.reduce((sum, byte) => (sum << 8n) | BigInt(byte), 0n)
   return Array.from({ length: 13 }, (_, pair) => {
     const bits = (number >> BigInt(120 - pair * 10)) & 1023n
@@ -69,7 +70,8 @@ function numberOf(text: string): bigint {
   return number
 }
 
-function notAUlid(shown: string): IdError {
+function notAUlid(value: unknown): IdError {
+  const shown = typeof value === 'string' ? value : `[${typeof value}]`
   const text = shown.length > 40 ? `${shown.slice(0, 40)}…` : shown
   const expected = '26 digits of base 32 without I, L, O and U, where the first one is 0 to 7'
   return new IdError('not-an-id', `'${text}' is not a ULID: expected ${expected}`)

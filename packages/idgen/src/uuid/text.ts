@@ -1,3 +1,4 @@
+import { areBytes } from '../bytes.ts'
 import { IdError } from '../id-error.ts'
 import { hex } from './hex.ts'
 
@@ -27,6 +28,7 @@ const form = /^[0-9a-f]{8}-[0-9a-f]{4}-[1-8][0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-
  * case are both fine.
  */
 export function isUuid(text: string): boolean {
+  if (typeof text !== 'string') return false
   if (form.test(text)) return true
   const lower = text.toLowerCase()
   return lower === nilUuid || lower === maxUuid
@@ -51,7 +53,7 @@ export function uuidBytes(text: string): Uint8Array {
  * @throws {IdError} `not-an-id` if there are not sixteen bytes.
  */
 export function uuidText(bytes: Uint8Array): string {
-  if (bytes.length !== 16) throw notAUuid(`[${bytes.length} bytes]`)
+  if (!areBytes(bytes, 16)) throw notAUuid(`[${bytes.length} bytes]`)
   const digits = Array.from(bytes, (byte) => hex[byte]).join('')
   return [
     digits.slice(0, 8),
@@ -80,7 +82,8 @@ export function uuidFields(text: string): UuidFields {
   }
 }
 
-function notAUuid(shown: string): IdError {
+function notAUuid(value: unknown): IdError {
+  const shown = typeof value === 'string' ? value : `[${typeof value}]`
   const text = shown.length > 40 ? `${shown.slice(0, 40)}…` : shown
   const expected = '8-4-4-4-12 hexadecimal digits with a version from 1 to 8'
   return new IdError('not-an-id', `'${text}' is not a UUID: expected ${expected}`)

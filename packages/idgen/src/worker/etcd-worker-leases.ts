@@ -48,10 +48,10 @@ export class EtcdWorkerLeases implements WorkerLeases {
     this.#leaseMs = leaseMs
   }
 
-  async lend(): Promise<LentWorker | undefined> {
+  async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const { lease, ttlMs } = await this.#etcd.grant(this.#leaseMs).catch(fail)
     const lent = await untilWon('the set of worker ids in etcd', async () => {
-      const workerId = await this.#free()
+      const workerId = await this.#free(Math.min(this.#workers, workersMax))
       if (workerId === undefined) return 'none'
       const key = this.#keyOf(`holder/${workerId}`)
       const isOurs = await this.#etcd.putIf({ key }, { key, value: lease, lease }).catch(fail)
@@ -63,10 +63,10 @@ export class EtcdWorkerLeases implements WorkerLeases {
     return undefined
   }
 
-  async #free(): Promise<number | undefined> {
+  async #free(workers: number): Promise<number | undefined> {
     const entries = await this.#etcd.list(this.#keyOf('')).catch(fail)
     const keys = new Map(entries.map(({ suffix, value }) => [suffix, value]))
-    return freeWorker(this.#workers, keys, latestMark(this.#settings))
+    return freeWorker(workers, keys, latestMark(this.#settings))
   }
 
   #lent(workerId: number, lease: string, forMs: Milliseconds): LentWorker {
@@ -90,6 +90,14 @@ export class EtcdWorkerLeases implements WorkerLeases {
         const holder = { key: this.#keyOf(`holder/${workerId}`), lease }
         const put = { key, value: String(Math.ceil(markMs)) }
         if (!(await this.#etcd.putIf(holder, put).catch(fail))) throw leaseLost(workerId)
+      },
+      layouts: {
+        list: async () =>
+          (await this.#etcd.list(this.#keyOf('layout/')).catch(fail)).map(({ suffix }) => suffix),
+        add: async (layout) => {
+          const own = this.#keyOf(`layout/${layout}`)
+          await this.#etcd.putIf({ key: own }, { key: own, value: '' }).catch(fail)
+        },
       },
     }
   }

@@ -11,7 +11,7 @@ import { guardedIdObserver } from '../observer.ts'
 import { checkIdOptions } from '../options.ts'
 import type { SnowflakeForms } from '../snowflake/forms.ts'
 import type { SnowflakeLayout } from '../snowflake/layout.ts'
-import { type OpenSnowflakeOptions, snowflakeOptionRules } from '../snowflake/options.ts'
+import { layoutOf, type OpenSnowflakeOptions, snowflakeOptionRules } from '../snowflake/options.ts'
 import { Snowflake } from '../snowflake/snowflake.ts'
 import { LeasedWorker } from './leased-worker.ts'
 import type { WorkerLeases } from './worker-leases.ts'
@@ -184,7 +184,8 @@ async function beginTenure(
   patience?: { readonly waitMaxMs: Milliseconds },
 ): Promise<Tenure> {
   const { leases, clock = systemClock } = options
-  const worker = await LeasedWorker.open({ leases, clock, ...patience })
+  const workersMax = layoutOf(options).workerMax + 1
+  const worker = await LeasedWorker.open({ leases, workersMax, clock, ...patience })
   try {
     return { worker, ids: await Snowflake.open({ ...options, worker, mark: worker.mark }) }
   } catch (error) {

@@ -16,6 +16,8 @@ import { replacedRules } from '../replaced-rules.ts'
 /** Says who lends the worker id. */
 export interface LeasedWorkerOptions {
   readonly leases: WorkerLeases
+  /** The number of worker ids that the layout has room for. Default: as many as the store has. */
+  readonly workersMax?: number
   /** Its `elapsed` measures the lease. Default: the clock of the system. */
   readonly clock?: InterruptibleClock
   /**
@@ -64,11 +66,12 @@ export class LeasedWorker implements WorkerLease {
   static async open(options: LeasedWorkerOptions): Promise<LeasedWorker> {
     checkIdOptions(options, {
       leases: option.required(option.having('lend')),
+      workersMax: option.count(),
       clock: option.having('elapsed', 'sleep'),
       waitMaxMs: anyDuration,
     })
-    const { leases, clock = systemClock, [replacedRules]: rules = soundLease } = options
-    const { asked, lent } = await lentBy(leases, clock, options.waitMaxMs ?? 60_000)
+    const { clock = systemClock, [replacedRules]: rules = soundLease } = options
+    const { asked, lent } = await lentBy(options, clock)
     const heldUntil = rules.heldUntil(asked, clock.elapsed(), lent.forMs)
     return new LeasedWorker(lent, heldUntil, options)
   }
@@ -128,15 +131,14 @@ export class LeasedWorker implements WorkerLease {
  * again at that time.
  */
 async function lentBy(
-  leases: WorkerLeases,
+  { leases, workersMax, waitMaxMs = 60_000 }: LeasedWorkerOptions,
   clock: InterruptibleClock,
-  waitMaxMs: Milliseconds,
 ): Promise<{ readonly asked: Milliseconds; readonly lent: LentWorker }> {
   const patientUntilMs = clock.elapsed() + waitMaxMs
   for (;;) {
     const asked = clock.elapsed()
     try {
-      const lent = await leases.lend()
+      const lent = await leases.lend(workersMax)
       if (lent !== undefined) return { asked, lent }
     } catch (error) {
       const retryAfterMs = error instanceof IdError ? error.retryAfterMs : undefined

@@ -87,10 +87,10 @@ export class RaftWorkerLeases implements WorkerLeases {
     this.#leaseMs = leaseMs
   }
 
-  async lend(): Promise<LentWorker | undefined> {
+  async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const { lease, ttlMs } = valueOf(await this.#raft.grant(this.#leaseMs))
     const lent = await untilWon('the set of worker ids in the store', async () => {
-      const workerId = await this.#free()
+      const workerId = await this.#free(Math.min(this.#workers, workersMax))
       if (workerId === undefined) return 'none'
       const key = this.#keyOf('holder', workerId)
       const isOurs = await this.#putIf(
@@ -105,13 +105,17 @@ export class RaftWorkerLeases implements WorkerLeases {
     return undefined
   }
 
-  async #free(): Promise<number | undefined> {
-    const start = `${this.#prefix}/`
+  async #free(workers: number): Promise<number | undefined> {
+    return freeWorker(workers, await this.#below(this.#prefix), latestMark(this.#settings))
+  }
+
+  /** The values of the keys below a path, by the rest of their key. */
+  async #below(path: string): Promise<ReadonlyMap<string, string>> {
+    const start = `${path}/`
     // The end of all keys with this prefix: '0' is the character after '/'.
-    const range = { key: start, end: `${this.#prefix}0` }
+    const range = { key: start, end: `${path}0` }
     const { kvs } = valueOf(await this.#raft.range(range))
-    const keys = kvs.map(({ key, value }) => [key.slice(start.length), value] as const)
-    return freeWorker(this.#workers, new Map(keys), latestMark(this.#settings))
+    return new Map(kvs.map(({ key, value }) => [key.slice(start.length), value]))
   }
 
   #lent(workerId: number, lease: number, forMs: Milliseconds): LentWorker {
@@ -140,6 +144,16 @@ export class RaftWorkerLeases implements WorkerLeases {
           { type: 'put', key, value: String(Math.ceil(markMs)) },
         )
         if (!isSaved) throw leaseLost(workerId)
+      },
+      layouts: {
+        list: async () => [...(await this.#below(`${this.#prefix}/layout`)).keys()],
+        add: async (layout) => {
+          const own = `${this.#prefix}/layout/${layout}`
+          await this.#putIf(
+            { key: own, target: 'createRevision', is: 'equal', than: 0 },
+            { type: 'put', key: own, value: '' },
+          )
+        },
       },
     }
   }

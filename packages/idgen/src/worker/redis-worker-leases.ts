@@ -1,4 +1,5 @@
 import { type RedisClient, type RedisCommands, redisDriver } from '@lockstep/drivers'
+import { RedisCheck } from '@lockstep/drivers/internal'
 import { type Milliseconds, type Randomness, systemRandomness } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
@@ -16,8 +17,8 @@ import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts
 /**
  * The first lines of every script.
  *
- * Keys: the end of each lease, the holders, the marks, and the server process. The last one also
- * holds the time at which that process was first seen.
+ * Keys: the end of each lease, the holders, the marks, the server process with the time at which it
+ * was first seen, and the layouts.
  *
  * A server that restarted or took over may have lost leases. So it lends nothing for the length of
  * one lease. During that time, holders that renew are entered again.
@@ -82,11 +83,18 @@ return {'saved'}`
 const load = `${head}
 return {redis.call('HGET', KEYS[3], ARGV[3]) or ''}`
 
+const listLayouts = "return redis.call('HKEYS', KEYS[5])"
+
+/** Values: the length of a lease, the layout. */
+const addLayout = "return {redis.call('HSET', KEYS[5], ARGV[2], '')}"
+
 /** Says where to keep the leases. */
 export interface RedisWorkerLeasesOptions extends LeaseSettings {
   readonly redis: RedisClient
   /** The start of every key. Default: `lockstep:workers`. */
   readonly prefix?: string
+  /** Whether a Redis is refused if it can evict a lease, whose worker id it would lend twice. Default: true. */
+  readonly checksServer?: boolean
   /** Draws the names of holders. Default: the system's secure source. */
   readonly randomness?: Randomness
 }
@@ -99,6 +107,7 @@ export interface RedisWorkerLeasesOptions extends LeaseSettings {
  */
 export class RedisWorkerLeases implements WorkerLeases {
   readonly #redis: RedisCommands
+  readonly #check: RedisCheck
   readonly #keys: readonly string[]
   readonly #workers: number
   readonly #leaseMs: Milliseconds
@@ -110,18 +119,23 @@ export class RedisWorkerLeases implements WorkerLeases {
       ...leaseSettingRules,
       redis: option.required(option.any),
       prefix: option.text,
+      checksServer: option.flag,
       randomness: option.having('draw'),
     })
     const {
       redis,
       prefix = 'lockstep:workers',
+      checksServer = true,
       randomness = systemRandomness,
       ...settings
     } = options
     const { workers, leaseMs } = leaseSettings(settings)
     this.#redis = redisDriver(redis)
+    this.#check = new RedisCheck(redisDriver(redis), { checksServer })
     // The braces keep all keys on the same node of a Redis cluster.
-    this.#keys = ['until', 'holders', 'marks', 'server'].map((key) => `{${prefix}}:${key}`)
+    this.#keys = ['until', 'holders', 'marks', 'server', 'layouts'].map(
+      (key) => `{${prefix}}:${key}`,
+    )
     this.#workers = workers
     this.#leaseMs = leaseMs
     this.#randomness = randomness
@@ -132,10 +146,15 @@ export class RedisWorkerLeases implements WorkerLeases {
    * Lends an id. Rejects with `unavailable` and `retryAfterMs` while a new server may have lost
    * leases.
    */
-  async lend(): Promise<LentWorker | undefined> {
+  async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
+    // Leases are rare, so each one asks. The policy may have changed since the last.
+    await this.#check.now(this.#keys[0] as string).catch((error: unknown) => {
+      throw storeFailure('Redis cannot lend worker ids', error)
+    })
     const holder = holderName(this.#randomness)
     const latestMs = String(latestMark(this.#settings))
-    const [said, value = ''] = await this.#run(lend, [holder, String(this.#workers), latestMs])
+    const workers = String(Math.min(this.#workers, workersMax))
+    const [said, value = ''] = await this.#run(lend, [holder, workers, latestMs])
     if (said === 'lent') return this.#lent(Number(value), holder)
     if (said === 'none') return undefined
     const text =
@@ -167,6 +186,10 @@ export class RedisWorkerLeases implements WorkerLeases {
       save: async (markMs) => {
         const [said] = await this.#run(save, [...own, String(Math.ceil(markMs))])
         if (said !== 'saved') throw leaseLost(workerId)
+      },
+      layouts: {
+        list: () => this.#run(listLayouts, []),
+        add: async (layout) => void (await this.#run(addLayout, [layout])),
       },
     }
   }

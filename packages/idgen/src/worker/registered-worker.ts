@@ -33,6 +33,8 @@ export interface RememberedWorker {
   readonly node: string
   readonly workerId: number
   readonly markMs: Milliseconds | undefined
+  /** The layouts with which the node has made ids. */
+  readonly layouts?: readonly string[]
 }
 
 /** Keeps the id and the mark of a node outside the registry, usually in a file of its machine. */
@@ -104,8 +106,22 @@ function markOf(
     },
     save: async (markMs) => {
       const told = registered?.save(markMs).catch(() => undefined)
-      await memory.save({ ...own, markMs })
+      await memory.save({ ...(await memory.load()), ...own, markMs })
       await told
+    },
+    layouts: {
+      list: async () => {
+        const inMemory = (await memory.load())?.layouts ?? []
+        const inRegistry = (await registered?.layouts?.list()) ?? inMemory
+        return [...new Set([...inMemory, ...inRegistry])]
+      },
+      add: async (layout) => {
+        await registered?.layouts?.add(layout)
+        const known = await memory.load()
+        if (known?.layouts?.includes(layout) === true) return
+        const layouts = [...(known?.layouts ?? []), layout]
+        await memory.save({ ...own, markMs: known?.markMs, layouts })
+      },
     },
   }
 }

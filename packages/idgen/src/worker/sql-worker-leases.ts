@@ -1,18 +1,15 @@
-import {
-  type SqlClient,
-  type SqlDialect,
-  type SqlDriver,
-  sqlDriver,
-  type SqlResult,
-} from '@lockstep/drivers'
+import type { SqlDialect, SqlResult } from '@lockstep/drivers'
+import { DurableSql } from '@lockstep/drivers/internal'
 import { type Milliseconds, type Randomness, systemRandomness } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { untilWon } from '../contention.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
+import { IdError } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
-import { crashSafe, runStatement } from '../sql/statement.ts'
+import { layoutRows } from '../sql/layout-rows.ts'
+import { crashSafe, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
 import {
   holderName,
   latestMark,
@@ -23,6 +20,7 @@ import {
 import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts'
 
 const defaultTable = 'lockstep_workers'
+const askAgainMs: Milliseconds = 200
 
 /** The parts of the statements that differ between dialects. Values are numbered from 1. */
 interface Words {
@@ -67,7 +65,18 @@ const words: Readonly<Record<SqlDialect, Words>> = {
 
 type Statements = Readonly<
   Record<
-    'createTable' | 'free' | 'unused' | 'add' | 'take' | 'renew' | 'release' | 'mark' | 'saveMark',
+    | 'createTable'
+    | 'free'
+    | 'unused'
+    | 'add'
+    | 'take'
+    | 'renew'
+    | 'release'
+    | 'mark'
+    | 'saveMark'
+    | 'end'
+    | 'layouts'
+    | 'addLayout',
     string
   >
 >
@@ -89,10 +98,18 @@ function statementsOf(
      * worker id that has been free for the longest time. Ids with later marks come last.
      */
     free: `select worker_id, mark_ms from ${table}
-      where worker_id < ${whole(1)} and until_ms <= ${nowMs}
+      where worker_id >= 0 and worker_id < ${whole(1)} and until_ms <= ${nowMs}
       order by case when mark_ms > ${whole(2)} then 1 else 0 end, until_ms limit 1`,
-    /** Returns the number after the highest one that was ever lent. */
-    unused: `select coalesce(max(worker_id) + 1, 0) as worker_id from ${table}`,
+    /** Returns the lowest number that was never lent. */
+    unused: `select min(n) as worker_id
+      from (select 0 as n union all select worker_id + 1 from ${table} where worker_id >= 0) candidates
+      where not exists (select 1 from ${table} where worker_id = n)`,
+    /** Values: worker. */
+    end: `select until_ms from ${table} where worker_id = ${whole(1)}`,
+    layouts: `select worker_id, holder as layout from ${table} where worker_id < 0`,
+    /** Values: a negative number, layout. The lease of such a row never ends. */
+    addLayout: `${insert} ${table} (worker_id, holder, until_ms)
+      values (${whole(1)}, ${text(2)}, ${Number.MAX_SAFE_INTEGER}) ${unlessThere}`,
     /** Values: worker, holder, length of the lease. */
     add: `${insert} ${table} (worker_id, holder, until_ms)
       values (${whole(1)}, ${text(2)}, ${nowMs} + ${whole(3)}) ${unlessThere} ${changed}`,
@@ -116,36 +133,52 @@ function statementsOf(
 const hasChanged = ({ rows, changed }: SqlResult): boolean => rows.length + changed > 0
 
 /** Says where to keep the leases. */
-export interface SqlWorkerLeasesOptions extends LeaseSettings {
-  readonly database: SqlClient
+export interface SqlWorkerLeasesOptions extends LeaseSettings, SqlStoreOptions {
   /** Default: `lockstep_workers`. */
   readonly table?: string
+  /**
+   * Lends only this worker id, so that a process with a fixed number and those that lease theirs exclude each other.
+   * Default: any free one.
+   */
+  readonly workerId?: number
   /** Draws the names of holders. Default: the system's secure source. */
   readonly randomness?: Randomness
 }
 
 /** Lends worker ids from a table with one row for each id, by the clock of the database. */
 export class SqlWorkerLeases implements WorkerLeases {
-  readonly #database: SqlDriver
+  readonly #database: DurableSql
   readonly #statements: Statements
   readonly #workers: number
   readonly #leaseMs: Milliseconds
+  readonly #fixedId: number | undefined
+  /** The end of another holder's lease of the fixed worker id, at the last attempt. */
+  #seenEndMs: number | undefined
   readonly #randomness: Randomness
   readonly #settings: LeaseSettings
 
   constructor(options: SqlWorkerLeasesOptions) {
     checkIdOptions(options, {
       ...leaseSettingRules,
-      database: option.required(option.any),
+      ...sqlStoreRules,
       table: option.text,
+      workerId: option.count({ min: 0, max: 2 ** 31 - 2 }),
       randomness: option.having('draw'),
     })
-    const { database, table = defaultTable, randomness = systemRandomness, ...settings } = options
+    const {
+      database,
+      checksServer,
+      table = defaultTable,
+      workerId,
+      randomness = systemRandomness,
+      ...settings
+    } = options
     const { workers, leaseMs } = leaseSettings(settings)
-    this.#database = sqlDriver(database)
+    this.#database = new DurableSql(database, { checksServer, table })
     this.#statements = statementsOf(words[this.#database.dialect], identifier(table))
     this.#workers = workers
     this.#leaseMs = leaseMs
+    this.#fixedId = workerId
     this.#randomness = randomness
     this.#settings = settings
   }
@@ -155,18 +188,17 @@ export class SqlWorkerLeases implements WorkerLeases {
     await this.#database.create(this.#statements.createTable).catch(fail)
   }
 
-  async lend(): Promise<LentWorker | undefined> {
+  async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const holder = holderName(this.#randomness)
+    if (this.#fixedId !== undefined) return this.#lendFixed(this.#fixedId, holder)
+    const workers = Math.min(this.#workers, workersMax)
     const lent = await untilWon('the table of worker leases', async () => {
       const latestMs = latestMark(this.#settings)
-      const { rows } = await this.#query(
-        this.#statements.free,
-        [this.#workers, latestMs].map(String),
-      )
+      const { rows } = await this.#query(this.#statements.free, [workers, latestMs].map(String))
       const [free] = rows
       const isReady = free !== undefined && Number(free['mark_ms'] ?? 0) <= latestMs
-      const unused = isReady ? this.#workers : await this.#unused()
-      const isNew = unused < this.#workers
+      const unused = isReady ? workers : await this.#unused()
+      const isNew = unused < workers
       if (!isNew && free === undefined) return 'none'
       const workerId = isNew ? unused : Number(free?.['worker_id'])
       const lease = String(this.#leaseMs)
@@ -177,6 +209,22 @@ export class SqlWorkerLeases implements WorkerLeases {
       return isOurs ? this.#lent(workerId, holder) : undefined
     })
     return lent === 'none' ? undefined : lent
+  }
+
+  /** The lease of a holder that has crashed is worth waiting for. One that is renewed is not. */
+  async #lendFixed(workerId: number, holder: string): Promise<LentWorker | undefined> {
+    const { add, take, end } = this.#statements
+    const [id, lease, seenMs] = [String(workerId), String(this.#leaseMs), this.#seenEndMs]
+    this.#seenEndMs = undefined
+    const isOurs =
+      (await this.#change(take, [holder, lease, id])) ||
+      (await this.#change(add, [id, holder, lease]))
+    if (isOurs) return this.#lent(workerId, holder)
+    const endMs = Number((await this.#query(end, [id])).rows[0]?.['until_ms'])
+    if (seenMs !== undefined && endMs > seenMs) return undefined
+    this.#seenEndMs = endMs
+    const text = `worker id ${workerId} is leased to another holder: wait until that lease expires`
+    throw new IdError('unavailable', text, { retryAfterMs: askAgainMs })
   }
 
   #lent(workerId: number, holder: string): LentWorker {
@@ -194,7 +242,7 @@ export class SqlWorkerLeases implements WorkerLeases {
   }
 
   #markOf(workerId: number, holder: string): HighWaterMark {
-    const { mark, saveMark } = this.#statements
+    const { mark, saveMark, layouts, addLayout } = this.#statements
     return {
       load: async () => {
         const { rows } = await this.#query(mark, [String(workerId)])
@@ -205,6 +253,10 @@ export class SqlWorkerLeases implements WorkerLeases {
         const values = [String(Math.ceil(markMs)), String(workerId), holder]
         if (!(await this.#change(saveMark, values))) throw leaseLost(workerId)
       },
+      layouts: layoutRows({
+        list: () => this.#query(layouts),
+        insert: (row, layout) => this.#query(addLayout, [String(row), layout]),
+      }),
     }
   }
 

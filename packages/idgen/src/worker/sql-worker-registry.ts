@@ -1,10 +1,5 @@
-import {
-  type SqlClient,
-  type SqlDialect,
-  type SqlDriver,
-  sqlDriver,
-  type SqlResult,
-} from '@lockstep/drivers'
+import type { SqlDialect, SqlResult } from '@lockstep/drivers'
+import { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { untilWon } from '../contention.ts'
@@ -12,8 +7,9 @@ import { IdError } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
+import { layoutRows } from '../sql/layout-rows.ts'
 import { checkedName } from '../sql/name.ts'
-import { crashSafe, runStatement } from '../sql/statement.ts'
+import { crashSafe, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
 import { leaseSettingRules } from './lease-settings.ts'
 import type { WorkerRegistry } from './registered-worker.ts'
 
@@ -30,16 +26,21 @@ interface Statements {
   readonly add: string
   /** Values: mark, node. */
   readonly saveMark: string
+  readonly layouts: string
+  /** Values: layout, a negative number. */
+  readonly addLayout: string
 }
 
 const createTable = (table: string, text: string): string =>
   `create table if not exists ${table} (
     node ${text} not null primary key, worker_id int not null unique, mark_ms bigint)`
+const layouts = (table: string): string =>
+  `select worker_id, node as layout from ${table} where worker_id < 0`
 const unused = (table: string): string =>
-  `select coalesce(max(worker_id) + 1, 0) as worker_id from ${table}`
+  `select coalesce(max(worker_id) + 1, 0) as worker_id from ${table} where worker_id >= 0`
 const adding = (table: string, node: string, workers: string): string =>
   `into ${table} (node, worker_id) select ${node}, coalesce(max(worker_id) + 1, 0) from ${table}
-    having coalesce(max(worker_id) + 1, 0) < ${workers}`
+    where worker_id >= 0 having coalesce(max(worker_id) + 1, 0) < ${workers}`
 
 const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = {
   postgres: (table) => ({
@@ -48,6 +49,8 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
     unused: unused(table),
     add: `insert ${adding(table, '$1', '$2::int')} on conflict do nothing`,
     saveMark: `update ${table} set mark_ms = $1::bigint where node = $2`,
+    layouts: layouts(table),
+    addLayout: `insert into ${table} (node, worker_id) values ($1, $2::int) on conflict do nothing`,
   }),
   sqlite: (table) => ({
     createTable: createTable(table, 'text'),
@@ -55,6 +58,8 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
     unused: unused(table),
     add: `insert ${adding(table, '?', 'cast(? as integer)')} on conflict do nothing`,
     saveMark: `update ${table} set mark_ms = cast(? as integer) where node = ?`,
+    layouts: layouts(table),
+    addLayout: `insert into ${table} (node, worker_id) values (?, cast(? as integer)) on conflict do nothing`,
   }),
   mysql: (table) => ({
     createTable: `${createTable(table, 'varchar(128) character set utf8mb4 collate utf8mb4_bin')} ${crashSafe}`,
@@ -62,12 +67,13 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
     unused: unused(table),
     add: `insert ignore ${adding(table, '?', 'cast(? as signed)')}`,
     saveMark: `update ${table} set mark_ms = cast(? as signed) where node = ?`,
+    layouts: layouts(table),
+    addLayout: `insert ignore into ${table} (node, worker_id) values (?, cast(? as signed))`,
   }),
 }
 
 /** Says where the nodes are kept. */
-export interface SqlWorkerRegistryOptions {
-  readonly database: SqlClient
+export interface SqlWorkerRegistryOptions extends SqlStoreOptions {
   /** Default: `lockstep_nodes`. */
   readonly table?: string
   /** The number of worker ids, counted from 0. Default: 1,024. */
@@ -76,18 +82,18 @@ export interface SqlWorkerRegistryOptions {
 
 /** Keeps worker ids forever, in a table with one row for each node. */
 export class SqlWorkerRegistry implements WorkerRegistry {
-  readonly #database: SqlDriver
+  readonly #database: DurableSql
   readonly #statements: Statements
   readonly #workers: number
 
   constructor(options: SqlWorkerRegistryOptions) {
     checkIdOptions(options, {
-      database: option.required(option.any),
+      ...sqlStoreRules,
       table: option.text,
       workers: leaseSettingRules.workers,
     })
-    const { database, table = defaultTable, workers = 1024 } = options
-    this.#database = sqlDriver(database)
+    const { database, checksServer, table = defaultTable, workers = 1024 } = options
+    this.#database = new DurableSql(database, { checksServer, table })
     this.#statements = statements[this.#database.dialect](identifier(table))
     this.#workers = workers
   }
@@ -125,6 +131,12 @@ export class SqlWorkerRegistry implements WorkerRegistry {
       save: async (markMs) => {
         await this.#query(this.#statements.saveMark, [String(Math.ceil(markMs)), node])
       },
+      layouts: layoutRows({
+        list: () => this.#query(this.#statements.layouts),
+        // No node has a name that begins with a space.
+        insert: (workerId, layout) =>
+          this.#query(this.#statements.addLayout, [` ${layout}`, String(workerId)]),
+      }),
     }
   }
 

@@ -6,8 +6,11 @@ import type { HighWaterMark } from '../high-water-mark.ts'
  * coordination service.
  */
 export interface WorkerLeases {
-  /** Lends a free id. Resolves with `undefined` if all ids are held. Rejects with an `IdError`. */
-  lend(): Promise<LentWorker | undefined>
+  /**
+   * Lends a free id below `workersMax`, which is the number of ids that the caller's layout has room for.
+   * Resolves with `undefined` if all are held. Rejects with an `IdError`.
+   */
+  lend(workersMax?: number): Promise<LentWorker | undefined>
 }
 
 /** A worker id that was lent. */

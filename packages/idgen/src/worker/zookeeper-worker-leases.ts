@@ -39,22 +39,30 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
     this.#path = path
   }
 
-  lend(): Promise<LentWorker | undefined> {
+  lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
+    const workers = Math.min(this.#workers, workersMax)
     return this.#asked(async () => {
       const leases = `${this.#path}/leases`
       await this.#zooKeeper.ensure(leases)
-      for (let attempt = 0; attempt <= this.#workers; attempt++) {
-        const path = await this.#zooKeeper.createEphemeralSequential(`${leases}/w-`)
+      for (let attempt = 0; attempt <= workers; attempt++) {
+        const path = await this.#zooKeeper.createEphemeralSequential(`${leases}/w${workers}-`)
         const number = numberOf(path)
-        const others = (await this.#zooKeeper.children(leases)).map(numberOf)
-        const workerId = number % this.#workers
+        const others = await this.#zooKeeper.children(leases)
+        const workerId = number % workers
         // If two nodes have the same id, the later one sees the earlier one and gives way.
-        const isOurs = !others.some((other) => other < number && other % this.#workers === workerId)
+        const isOurs = !others.some(
+          (other) => numberOf(other) < number && this.#workerOf(other) === workerId,
+        )
         if (isOurs) return this.#lent(workerId, path)
         await this.#zooKeeper.remove(path)
       }
       return undefined
     })
+  }
+
+  /** A name says by how many workers its number is divided. Those of earlier releases do not. */
+  #workerOf(name: string): number {
+    return numberOf(name) % Number(/^w(\d+)-/.exec(name)?.[1] ?? this.#workers)
   }
 
   #lent(workerId: number, path: string): LentWorker {
@@ -70,6 +78,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
 
   #markOf(workerId: number, holder: string): HighWaterMark {
     const path = `${this.#path}/marks/${workerId}`
+    const layouts = `${this.#path}/layouts`
     return {
       load: () =>
         this.#asked(async () => {
@@ -83,6 +92,14 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
           const mark = String(Math.ceil(markMs))
           if (!(await this.#zooKeeper.writeIf(holder, path, mark))) throw leaseLost(workerId)
         }),
+      layouts: {
+        list: () =>
+          this.#asked(async () => {
+            await this.#zooKeeper.ensure(layouts)
+            return this.#zooKeeper.children(layouts)
+          }),
+        add: (layout) => this.#asked(() => this.#zooKeeper.ensure(`${layouts}/${layout}`)),
+      },
     }
   }
 

@@ -9,7 +9,7 @@ const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])
 
 /** Ids, names, and what people type in every language. */
 const kept =
-  /\b(?:ids?|IDs?|UUIDs?|Redis|Snowflake|next|insert|clockBack|borrow|reserve|orders|snowflake|segment|counter|COUNT|NODE|lender|db|redis|final|you|v\d|\d*[a-z]\d*|[\da-f]+-[\da-f-]*)\b/g
+  /\b(?:maxmemory-policy|allkeys-random|noeviction|volatile|checksServer: false|innodb_flush_log_at_trx_commit|ids?|IDs?|UUIDs?|Redis|Snowflake|next|insert|clockBack|borrow|reserve|orders|snowflake|segment|counter|COUNT|NODE|lender|db|redis|final|you|v\d|\d*[a-z]\d*|[\da-f]+-[\da-f-]*)\b/g
 
 /** The texts in which English is left after the translation. */
 function english(texts: Iterable<string>): readonly string[] {
@@ -44,6 +44,15 @@ test('the legend and the broken rules are Chinese', () => {
 test.each([0, 1, 2, 3, 4])('what a run with many faults says is Chinese, seed %i', async (seed) => {
   expect(english(await saidIn({ ...idLab.scenario, seed }))).toEqual([])
 })
+
+test.each([{ evictsLeases: true }, { commits: 'unflushed' }] as const)(
+  'the refusal of a server with %j is Chinese',
+  async (config) => {
+    const said = await saidIn({ ...idLab.scenario, config, faults: [] })
+    expect(said.filter((text) => text.includes('checksServer'))).not.toEqual([])
+    expect(english(said)).toEqual([])
+  },
+)
 
 test.each(['next', 'next 3 snowflake n9'])('the refusal of %s is Chinese', (line) => {
   const refusal = (): string => {

@@ -40,6 +40,18 @@ export function registriesHold(database: () => SqlStatements): void {
     await expect(registry.register(node)).rejects.toMatchObject({ code: 'invalid-option' })
   })
 
+  test('all nodes share their layouts, which take no worker id', async () => {
+    const registry = new SqlWorkerRegistry({ database: database(), table: 'nodes_laid_out' })
+    await registry.create()
+    const { mark } = await registry.register('a')
+    await Promise.all(['1_1', '2_2', '1_1'].map((layout) => mark.layouts!.add(layout)))
+    const other = await registry.register('1_1')
+    expect([other.workerId, (await other.mark.layouts!.list()).toSorted()]).toEqual([
+      1,
+      ['1_1', '2_2'],
+    ])
+  })
+
   test('each node has its own mark', async () => {
     const registry = new SqlWorkerRegistry({ database: database() })
     await registry.create()

@@ -1,6 +1,7 @@
 import { systemClock } from '@lockstep/process'
 import { expect, test } from 'vitest'
 import { Snowflake } from '../../src/snowflake/snowflake.ts'
+import { LeasedSnowflake } from '../../src/worker/leased-snowflake.ts'
 import { LeasedWorker } from '../../src/worker/leased-worker.ts'
 import type { LentWorker, WorkerLeases } from '../../src/worker/worker-leases.ts'
 import { repeated } from '../uniqueness.ts'
@@ -62,6 +63,29 @@ export function leasesHold(open: OpenLeases): void {
     await expect(first.mark.save(1_764_000_000_456)).rejects.toMatchObject({ code: 'lease-lost' })
     await second.mark.save(1_764_000_000_789)
     expect(await second.mark.load()).toBe(1_764_000_000_789)
+  })
+
+  test('only ids that fit the layout are lent, also beside a holder with more room', async () => {
+    const leases = await open(8)
+    const other = await lent(leases)
+    for (let life = 0; life < 4; life++) {
+      const own = await leases.lend(2)
+      expect([other.workerId, own?.workerId]).toEqual([0, 1])
+      await other.renew()
+      expect(await leases.lend(2)).toBeUndefined()
+      await own?.release()
+    }
+  })
+
+  test('all worker ids of a store have one layout', async () => {
+    const leases = await open(4)
+    await using first = await LeasedSnowflake.open({ leases, layout: { workerBits: 1 } })
+    await expect(LeasedSnowflake.open({ leases })).rejects.toMatchObject({ code: 'invalid-layout' })
+    await using second = await LeasedSnowflake.open({
+      leases,
+      layout: { workerBits: 1, epochMs: -1 },
+    })
+    expect(second.workerId).not.toBe(first.workerId)
   })
 
   test('a Snowflake with a leased id continues after the last id of the earlier holder', async () => {

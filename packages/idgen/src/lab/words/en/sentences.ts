@@ -53,6 +53,7 @@ export const sentences: Sentences = {
   'lost-worker': '{@node} gives up worker ID {workerId}',
   'leased-out': 'Worker ID {workerId} is leased to {@holder}',
   loaded: '{@node} has loaded a segment',
+  evicted: '{@node} is full, and evicts a key',
   'wrote-pages':
     '{@node} writes {touched} of {leaves} index pages for {keys} UUIDs of version {version}',
   'waited-for-clock': '{@node} has waited for its clock to catch up',
@@ -61,6 +62,7 @@ export const sentences: Sentences = {
   'refused-exhausted': '{@node} rejects a request, because no worker ID is free',
   'refused-unavailable': '{@node} rejects a request, because a service has not responded',
   'refused-expired': '{@node} rejects a request, because its lease has expired',
+  'refused-risky': '{@node} rejects a request, because the server is set up to lose writes',
 
   // Verdicts.
   unique: 'Unique: {count} {count?ID|IDs}',

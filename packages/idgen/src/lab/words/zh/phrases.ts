@@ -99,11 +99,35 @@ const flaws: Phrases = [
     'The database gives a segment before its disk has saved it. After a crash it gives the same segment again.',
     '数据库在磁盘保存之前就给出号段。崩溃后，它再次给出同一个号段。',
   ],
+  [
+    'Leases worker ids from a Redis that evicts any key when it is full. An evicted lease is granted again.',
+    '向内存满时会淘汰任意键的 Redis 租用机器号。租约被淘汰后，同一个机器号会再次租出。',
+  ],
+  [
+    'Writes with the asynchronous commit of the session. A crash takes a segment back that is already in use.',
+    '写入时沿用会话的异步提交。数据库崩溃后，已在使用的号段被回滚。',
+  ],
+  [
+    'Loads segments from a database that does not flush its log at a commit. A crash takes them back.',
+    '从提交时不刷日志的数据库加载号段。数据库崩溃后，这些号段被回滚。',
+  ],
+  [
+    'A repeated request sets up a counter again after Redis has evicted it, so its numbers come twice.',
+    'Redis 淘汰计数器后，重复的请求又把它初始化了一次，于是号码重复。',
+  ],
 ]
 
 /** Why a client got no ids. */
 const refusals: Phrases = [
   ['no answer', '没有回答'],
+  [
+    'the server could repeat ids: Redis evicts any key when it is full, because its maxmemory-policy is allkeys-random: set noeviction or a volatile policy, or accept the risk with checksServer: false',
+    '服务器可能导致 id 重复：Redis 的 maxmemory-policy 为 allkeys-random，内存满时会淘汰任意键。请改用 noeviction 或 volatile 策略，或用 checksServer: false 接受风险',
+  ],
+  [
+    'the server could repeat ids: with innodb_flush_log_at_trx_commit = 0, a crash can take back a write: set it to 1, or accept the risk with checksServer: false',
+    '服务器可能导致 id 重复：innodb_flush_log_at_trx_commit = 0 时，崩溃可能丢失已提交的写入。请把它设为 1，或用 checksServer: false 接受风险',
+  ],
   [
     'the clock is behind the last id: try again in {#ms} ms, or set clockBack to borrow or reserve',
     '时钟落后于上一个 id：请在 {ms} 毫秒后重试，或把 clockBack 设为 borrow 或 reserve',

@@ -53,6 +53,7 @@ export const sentences: Sentences = {
   'lost-worker': '{@node} 放弃机器号 {workerId}',
   'leased-out': '机器号 {workerId} 租给了 {@holder}',
   loaded: '{@node} 加载了一个号段',
+  evicted: '{@node} 内存已满，淘汰了一个键',
   'wrote-pages': '{@node} 插入 {keys} 个 v{version} UUID，写了 {leaves} 个索引页中的 {touched} 个',
   'waited-for-clock': '{@node} 等到时钟追了上来',
   'waited-for-mark': '{@node} 等到高水位保存完成',
@@ -60,6 +61,7 @@ export const sentences: Sentences = {
   'refused-exhausted': '没有空闲的机器号，{@node} 拒绝了请求',
   'refused-unavailable': '依赖的服务没有响应，{@node} 拒绝了请求',
   'refused-expired': '{@node} 的租约已过期，拒绝了请求',
+  'refused-risky': '服务器的配置可能丢失写入，{@node} 拒绝了请求',
 
   // Verdicts.
   unique: '全局唯一：共 {count} 个 ID',

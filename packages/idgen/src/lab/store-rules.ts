@@ -1,0 +1,54 @@
+import { evictionRisk, mysqlRisks, refuseRisks, type ServerRisk } from '@lockstep/drivers/internal'
+import { storeFailure } from '../id-error.ts'
+import type { IdLabConfig } from './config.ts'
+
+/** The decisions of the drivers on which it rests that no server takes back what it has acknowledged. */
+export interface StoreRules {
+  /** The risks of a Redis with this `maxmemory-policy`. */
+  evictionRisks(policy: string): readonly ServerRisk[]
+  /** The risks of a database with this `innodb_flush_log_at_trx_commit`. */
+  flushRisks(flush: string): readonly ServerRisk[]
+  /** Whether a write turns `synchronous_commit` on for itself. */
+  asksForFlush(): boolean
+}
+
+export const soundStores: StoreRules = {
+  evictionRisks: evictionRisk,
+  flushRisks: (flush) => mysqlRisks({ flush }),
+  asksForFlush: () => true,
+}
+
+/** What a node does before it uses a server. The settings never change in a run, so it need not ask for them. */
+export class ServerChecks {
+  readonly #config: IdLabConfig
+  readonly #rules: StoreRules
+
+  constructor(config: IdLabConfig, rules: StoreRules) {
+    this.#config = config
+    this.#rules = rules
+  }
+
+  /** @throws {IdError} `invalid-option`. */
+  beforeLease(): void {
+    refuse(this.#rules.evictionRisks(this.#config.evictsLeases ? 'allkeys-random' : 'noeviction'))
+  }
+
+  /**
+   * Returns what a write adds to its request.
+   *
+   * @throws {IdError} `invalid-option`.
+   */
+  beforeWrite(): { readonly flushes?: true } {
+    const { commits } = this.#config
+    refuse(this.#rules.flushRisks(commits === 'unflushed' ? '0' : '1'))
+    return commits !== 'synchronous' && this.#rules.asksForFlush() ? { flushes: true } : {}
+  }
+}
+
+function refuse(risks: readonly ServerRisk[]): void {
+  try {
+    refuseRisks(risks)
+  } catch (error) {
+    throw storeFailure('the server could repeat ids', error)
+  }
+}
