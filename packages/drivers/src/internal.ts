@@ -9,4 +9,5 @@ export {
 } from './server-risks.ts'
 export { checkSqlServer, DurableSql } from './sql/durable-sql.ts'
 export { forcedFlush } from './sql/postgres-commit.ts'
-export { ownDriver, standingInFor } from './sql/stand-in.ts'
+export { withReserve } from './sql/reserve.ts'
+export { isStandIn, ownDriver, standingInFor } from './sql/stand-in.ts'

@@ -35,6 +35,8 @@ export interface SqlAdapter<Client> {
         readonly type: 'pool'
         readonly size: number | undefined
         connect(signal: Signal | undefined): Promise<SqlConnection<Client>>
+        /** The `autocommit` of one lent client. */
+        autocommitOn?(this: void, client: Client): Autocommit
       }
     | {
         readonly type: 'single'

@@ -2,7 +2,7 @@ import { type Milliseconds, orAborted, type Signal, systemClock } from '@lockste
 import { DriverError } from '../driver-error.ts'
 import type { ServerRisk } from '../server-risks.ts'
 import type { Probe, SqlAdapter } from './adapter.ts'
-import { SingleConnection } from './connections.ts'
+import { lending, onConnection, SingleConnection } from './connections.ts'
 import { type SqlFailure, sqlFailureOf } from './failures.ts'
 import type {
   SqlConnection,
@@ -76,6 +76,23 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     this.#connections =
       source.type === 'pool' ? source : new SingleConnection(given, direct, source.client)
     if (adapter.probe === undefined) this.#probe = { server: undefined }
+  }
+
+  /** A driver like this one, whose connections all come from `connect`. A single connection has no other source. */
+  connectingBy(connect: (signal?: Signal) => Promise<SqlConnection<Client>>): SqlDriver<Client> {
+    const { probe, autocommit, source } = this.#adapter
+    if (source.type === 'single') return this
+    const { autocommitOn } = source
+    const adapter: SqlAdapter<Client> = {
+      probe,
+      direct: lending(this.dialect, connect),
+      autocommit:
+        autocommit &&
+        autocommitOn &&
+        ((sql, values) => onConnection(connect, ({ client }) => autocommitOn(client)(sql, values))),
+      source: { ...source, connect },
+    }
+    return new CommonDriver(this.given, adapter, this.checksServer)
   }
 
   placeholder(position: number): string {

@@ -1,7 +1,7 @@
 import { orAborted, type Signal } from '@lockstep/process'
 import { Deadline, type Release, Semaphore } from '@lockstep/process/async'
 import { DriverError } from '../driver-error.ts'
-import type { SqlConnection, SqlRunner } from './port.ts'
+import type { SqlConnection, SqlDialect, SqlRunner } from './port.ts'
 
 /** Makes a connection whose second `release` does nothing, because by then it may serve another caller. */
 export function connectionOf<Client>(
@@ -34,6 +34,31 @@ export function fromPool<Client>(
     )
     throw error
   })
+}
+
+/** Does work on a connection of its own. After a failure nobody knows the connection's state, so it is closed. */
+export async function onConnection<Client, Result>(
+  connect: () => Promise<SqlConnection<Client>>,
+  work: (connection: SqlConnection<Client>) => Promise<Result>,
+): Promise<Result> {
+  const connection = await connect()
+  try {
+    return await work(connection)
+  } catch (error) {
+    connection.release(true)
+    throw error
+  } finally {
+    connection.release()
+  }
+}
+
+/** Runs each statement on a connection of its own. */
+export function lending(dialect: SqlDialect, connect: () => Promise<SqlConnection>): SqlRunner {
+  return {
+    dialect,
+    query: (sql, values) => onConnection(connect, (runner) => runner.query(sql, values)),
+    execute: (sql, values) => onConnection(connect, (runner) => runner.execute(sql, values)),
+  }
 }
 
 const waitMsMax = 30_000

@@ -3,7 +3,7 @@ import { hasMethods } from '../methods.ts'
 import { mysqlRisks } from '../server-risks.ts'
 import { type Autocommit, type SqlAdapter, statementsOnly } from './adapter.ts'
 import { driverFor } from './common-driver.ts'
-import { connectionOf, fromPool } from './connections.ts'
+import { connectionOf, fromPool, lending } from './connections.ts'
 import {
   leavesTransaction,
   type MysqlReply,
@@ -77,11 +77,12 @@ function adapterOf(given: MysqlPool | MysqlClient): SqlAdapter<MysqlClient> {
   return {
     probe: isMysql2 ? probe : undefined,
     autocommit: isMysql2 ? querying && autocommitOf(querying) : undefined,
-    direct: querying === undefined ? lending(connect) : runnerOf(querying),
+    direct: querying === undefined ? lending('mysql', connect) : runnerOf(querying),
     source: {
       type: 'pool',
       size: sizeOf(client),
       connect: (signal) => fromPool(connect(), signal),
+      autocommitOn: autocommitOf,
     },
   }
 }
@@ -132,18 +133,5 @@ function runnerOf(client: MysqlClient): SqlRunner {
       const prepared = given.length === 0 ? undefined : client.execute?.(statement, given)
       return resultOf(await (prepared ?? client.query(statement, given)))
     },
-  }
-}
-
-/** Runs each statement on a connection of its own, for a pool that has only `getConnection`. */
-function lending(connect: () => Promise<SqlConnection>): SqlRunner {
-  const using = async <Result>(work: (runner: SqlRunner) => Promise<Result>): Promise<Result> => {
-    const connection = await connect()
-    return work(connection).finally(() => connection.release())
-  }
-  return {
-    dialect: 'mysql',
-    query: (sql, values) => using((runner) => runner.query(sql, values)),
-    execute: (sql, values) => using((runner) => runner.execute(sql, values)),
   }
 }

@@ -44,7 +44,7 @@ export interface PostgresPoolClient extends PostgresClient {
 export interface PostgresPool<Client extends PostgresPoolClient = PostgresPoolClient> {
   readonly options?: { readonly max?: number | undefined }
   connect(): Promise<Client>
-  /** Nobody calls this form. Without it, TypeScript does not find the client of a `Pool`. */
+  /** The form with a callback. Without it, TypeScript does not find the client of a `Pool`. */
   connect(callback: never): void
   query?(sql: string, values?: string[]): Promise<PostgresResult>
 }
@@ -122,16 +122,33 @@ function poolAdapter(pool: PostgresPool): SqlAdapter<PostgresClient> {
       type: 'pool',
       size: pool.options?.max,
       connect: (signal) => fromPool(borrow(pool), signal),
+      autocommitOn: autocommitOf,
     },
   }
 }
 
+/**
+ * Without a listener, a connection that breaks between two statements ends the program. A new connection can do
+ * so in the very read in which it becomes ready, so a pool of `pg` is asked with a callback.
+ */
+function listenedClient(pool: PostgresPool, lost: () => void): Promise<PostgresPoolClient> {
+  const listened = (client: PostgresPoolClient): PostgresPoolClient => {
+    client.on('error', lost)
+    return client
+  }
+  if (!hasMethods(pool, 'listeners') || !('totalCount' in pool))
+    return pool.connect().then(listened)
+  return new Promise((resolve, reject) => {
+    const lent = (error: unknown, client: PostgresPoolClient | undefined): void =>
+      client === undefined ? reject(error) : resolve(listened(client))
+    pool.connect(lent as never)
+  })
+}
+
 async function borrow(pool: PostgresPool): Promise<SqlConnection<PostgresClient>> {
-  const client = await pool.connect()
   let isLost = false
-  // Without a listener, a connection that breaks between two statements ends the program.
   const lost = (): void => void (isLost = true)
-  client.on('error', lost)
+  const client = await listenedClient(pool, lost)
   return connectionOf(runnerOf(client), client, (isBroken) => {
     if (client.removeListener === undefined) client.off?.('error', lost)
     else client.removeListener('error', lost)

@@ -11,6 +11,11 @@ export function standingInFor<StandIn extends object>(real: SqlClient, standIn: 
   return Object.defineProperty(standIn, realClient, { value: real })
 }
 
+/** Whether a client's statements take part in the global transaction of their caller. */
+export function isStandIn(driver: SqlDriver): boolean {
+  return ownDriver(driver) !== driver
+}
+
 /** The driver whose statements take no part in the global transaction of their caller. */
 export function ownDriver(client: SqlClient): SqlDriver {
   const driver = sqlDriver(client)
