@@ -25,7 +25,8 @@
  * Lockstep has the three caches of Spring here. A `BeanStore` keeps the finished beans. Each `Creation`
  * keeps its early reference, and the factory of this reference.
  */
-import { type AsyncVariable, asyncVariable } from './async-variable.ts'
+import type { AsyncVariable } from '@lockstep/process/internal'
+import { asyncVariable } from './async-variable.ts'
 import { BeanError } from './bean-error.ts'
 import type { BeanDefinition } from './definition.ts'
 import { Ending } from './steps.ts'

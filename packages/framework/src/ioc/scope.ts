@@ -1,4 +1,5 @@
-import { type AsyncVariable, asyncVariable } from './async-variable.ts'
+import type { AsyncVariable } from '@lockstep/process/internal'
+import { asyncVariable } from './async-variable.ts'
 import { BeanStore } from './bean-store.ts'
 
 /** Says in which store the beans of a scope live at this moment. */

@@ -1,4 +1,4 @@
-import { snapshotOfVariables } from '../ioc/async-variable.ts'
+import { asyncLocalStorage } from '@lockstep/process/internal'
 import { type Configuration, existing } from '../ioc/index.ts'
 import {
   type Exchange,
@@ -64,7 +64,7 @@ export function joinCallers<T>(
 function withBodyInContext<Result>(result: Result): Result {
   const { body } = result as { readonly body?: unknown }
   if (!isStreamed(body)) return result
-  const enter = snapshotOfVariables()
+  const enter = asyncLocalStorage()?.snapshot() ?? ((work) => work())
   const read = (): AsyncIterator<unknown> => {
     const parts = enter(() => body[Symbol.asyncIterator]())
     return {

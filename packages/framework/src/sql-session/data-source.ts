@@ -6,6 +6,7 @@ import {
   sqlDriver,
   type SqlValue,
 } from '@lockstep/drivers'
+import { isStandIn } from '@lockstep/drivers/internal'
 import { waitFor, type WaitOptions } from './key-locks.ts'
 
 export type { Row, SqlValue } from '@lockstep/drivers'
@@ -41,9 +42,16 @@ export function dataSourceOf(given: DataSource | SqlClient, wait: WaitOptions): 
   return isOwn ? (given as DataSource) : sourceOf(sqlDriver(given as SqlClient), wait)
 }
 
+const plainSources = new WeakSet<DataSource>()
+
+/** Whether a source is known to ignore global transactions. One of the program's own may follow them. */
+export function commitsAlone(source: DataSource): boolean {
+  return plainSources.has(source)
+}
+
 /** Sessions wait for the only connection of a database within `wait`. A pool has its own limit. */
 export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
-  return {
+  const source: DataSource = {
     dialect: driver.dialect,
     placeholder: (position) => driver.placeholder(position),
     async connect() {
@@ -61,4 +69,6 @@ export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
       }
     },
   }
+  if (!isStandIn(driver)) plainSources.add(source)
+  return source
 }

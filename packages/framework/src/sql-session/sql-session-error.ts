@@ -11,6 +11,7 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
  * - `timed-out`: another session kept a connection or a cache key for too long. Nothing was sent.
  * - `not-serializable`: a cache cannot copy a row.
  * - `cache-failed`: the transaction has committed, but a second-level cache may hold old rows.
+ * - `global-transaction`: the statement cannot be part of the current global transaction. Nothing was sent.
  * - `closed`: the session is closed.
  */
 export type SqlSessionErrorCode =
@@ -22,6 +23,7 @@ export type SqlSessionErrorCode =
   | 'timed-out'
   | 'not-serializable'
   | 'cache-failed'
+  | 'global-transaction'
   | 'closed'
 
 const kinds: Readonly<Record<SqlSessionErrorCode, ErrorKind>> = {
@@ -33,6 +35,7 @@ const kinds: Readonly<Record<SqlSessionErrorCode, ErrorKind>> = {
   'timed-out': 'timeout',
   'not-serializable': 'invalid',
   'cache-failed': 'unavailable',
+  'global-transaction': 'invalid',
   closed: 'closed',
 }
 

@@ -1,11 +1,13 @@
 import type { SqlClient } from '@lockstep/drivers'
 import { checkOptions, option, type OptionRules, Semaphore } from '@lockstep/process/async'
+import { followTransactions } from '@lockstep/process/internal'
 import { isolations } from '../transactions/isolation.ts'
 import { BaseExecutor, type Executor, type LocalCacheScope } from './base-executor.ts'
 import { CachingExecutor } from './caching-executor.ts'
 import { type DataSource, dataSourceOf, type SqlResult } from './data-source.ts'
+import { admitInGlobalTransaction } from './global-transaction.ts'
 import { type WaitOptions, waitRules } from './key-locks.ts'
-import type { SelectStatement, UpdateStatement } from './mapped-statement.ts'
+import type { MappedStatement, SelectStatement, UpdateStatement } from './mapped-statement.ts'
 import { boundSql, cacheKeyOf, type RowBounds } from './query.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 import { shapeOf } from './statement-shape.ts'
@@ -43,6 +45,7 @@ export class SqlSessionFactory {
       cacheEnabled: option.flag,
       localCacheScope: option.oneOf('session', 'statement'),
     })
+    followTransactions()
     const dataSource = dataSourceOf(configuration.dataSource, configuration)
     this.#configuration = { ...configuration, dataSource }
   }
@@ -91,11 +94,11 @@ export class SqlSession {
         `${statement.id}: offset and limit must be at least 0`,
       )
     const { writes, locks } = shapeOf(statement, dataSource.dialect)
-    if (writes) this.#refuseIfReadOnly(statement.id)
+    const isUndecided = this.#admit(statement, writes, true)
     const query = {
       statement,
       bounds,
-      isCacheable: !writes && !locks,
+      isCacheable: !writes && !locks && !isUndecided,
       flushCache: statement.flushCache || writes,
       ...boundSql(statement, parameters, dataSource),
     }
@@ -119,7 +122,7 @@ export class SqlSession {
 
   /** Runs an `insert`, `update` or `delete`, and clears the first-level cache. */
   async update<P>(statement: UpdateStatement<P>, parameters: P): Promise<SqlResult> {
-    this.#refuseIfReadOnly(statement.id)
+    this.#admit(statement, true, statement.flushCache)
     const sql = boundSql(statement, parameters, this.#configuration.dataSource)
     return this.#inTurn(() => {
       this.#isDirty = this.#options.isAutoCommit !== true
@@ -170,9 +173,17 @@ export class SqlSession {
     return this.close()
   }
 
-  #refuseIfReadOnly(id: string): void {
-    if (this.#options.isReadOnly !== true) return
-    throw new SqlSessionError('read-only', `${id} writes; use a session that is not read-only`)
+  /** Returns whether the statement may see changes of a global transaction. */
+  #admit(statement: MappedStatement<never>, writes: boolean, flushes: boolean): boolean {
+    if (writes && this.#options.isReadOnly === true) {
+      throw new SqlSessionError(
+        'read-only',
+        `${statement.id} writes; use a session that is not read-only`,
+      )
+    }
+    const { dataSource, cacheEnabled = true } = this.#configuration
+    const clearsCache = flushes && cacheEnabled && statement.cache !== undefined
+    return admitInGlobalTransaction(statement, { writes, clearsCache }, dataSource)
   }
 
   #ending(end: (isDirty: boolean) => Promise<void>): Promise<void> {

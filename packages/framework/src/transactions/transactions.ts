@@ -1,5 +1,6 @@
 import { checkOptions, messageOf, option, type OptionRules } from '@lockstep/process/async'
-import { type AsyncVariable, lastingVariable } from '../ioc/async-variable.ts'
+import { type AsyncVariable, followTransactions } from '@lockstep/process/internal'
+import { lastingVariable } from '../ioc/async-variable.ts'
 import { attemptAll } from '../ioc/attempts.ts'
 import { type Isolation, isolations } from './isolation.ts'
 import { TransactionError } from './transaction-error.ts'
@@ -87,6 +88,7 @@ export class Transactions<T> {
       run(value: unknown, work: () => unknown): unknown
     } = lastingVariable(),
   ) {
+    followTransactions()
     this.#manager = manager
     this.#units = variable as AsyncVariable<Unit<T> | undefined>
   }

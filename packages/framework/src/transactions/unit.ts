@@ -1,4 +1,5 @@
 import { endsWithin, Semaphore } from '@lockstep/process/async'
+import { transactionVariables } from '@lockstep/process/internal'
 import { type Creation, runningCreation } from '../ioc/creation.ts'
 import type { Isolation } from './isolation.ts'
 import { TransactionError } from './transaction-error.ts'
@@ -24,6 +25,7 @@ export class Unit<T> {
   state: 'open' | 'kept' | 'undone' = 'open'
   readonly #parts = new Set<Promise<unknown>>()
   readonly #begunIn: Creation | undefined = runningCreation.getStore()
+  readonly #scope: object | undefined = transactionVariables()?.scope.getStore()
 
   constructor(transaction: T, isolation: Isolation | undefined, outer?: Unit<T>) {
     this.transaction = transaction
@@ -33,10 +35,11 @@ export class Unit<T> {
   }
 
   /**
-   * Whether the code that asks was only started by a singleton that happened to be created in this unit,
-   * such as its timer. That code belongs to the singleton, and not to its first caller's transaction.
+   * Whether the code that asks was only started in this unit, and does not belong to it: the step of a saga, or
+   * the timer of a singleton that happened to be created here.
    */
   get isLeftBehind(): boolean {
+    if (transactionVariables()?.scope.getStore() !== this.#scope) return true
     const creation = runningCreation.getStore()
     if (creation === undefined || creation === this.#begunIn) return false
     const { holder } = creation

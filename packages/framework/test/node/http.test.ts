@@ -1,10 +1,10 @@
 /** HTTP as real clients speak it, against a server that a context starts and stops. */
-import { EventEmitter, on, once } from 'node:events'
-import { Agent, request } from 'node:http'
+import { EventEmitter, on } from 'node:events'
+import { Agent } from 'node:http'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { ApplicationContext, component, existing, WorkScope } from '../../src/ioc/index.ts'
 import * as mvc from '../../src/mvc/index.ts'
-import { registerShutdownHook, staticFiles, WebServer, webServer } from '../../src/node/index.ts'
+import { registerShutdownHook, staticFiles } from '../../src/node/index.ts'
 import { Api, serve } from './serve.ts'
 
 const { getMapping, postMapping, ResponseEntity } = mvc

@@ -12,7 +12,9 @@ const { getMapping, postMapping, ResponseEntity } = mvc
 const anything = { '~standard': { validate: (value) => ({ value }) } }
 
 describe('a path', () => {
-  const segments = fc.array(fc.array(fc.tuple(fc.constantFrom(...'a@%/+ .中'), fc.nat(2))))
+  const segments = fc.array(
+    fc.array(fc.tuple(fc.constantFrom('a', '@', '%', '/', '+', ' ', '.', '中'), fc.nat(2))),
+  )
   const escape = (one) => [...Buffer.from(one)].map((byte) => `%${byte.toString(16)}`).join('')
   const spellings = [encodeURIComponent, escape, (one) => ('%/'.includes(one) ? escape(one) : one)]
 

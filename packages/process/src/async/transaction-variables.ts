@@ -1,0 +1,55 @@
+/** The async context by which packages that do not import each other learn of the transaction around some code. */
+
+/** An `AsyncLocalStorage`. */
+export interface AsyncVariable<Value> {
+  /** The value of the work that asks. */
+  getStore(): Value | undefined
+  /** Runs work with a value. */
+  run<Result>(value: Value, work: () => Result): Result
+}
+
+interface AsyncLocalStorageClass {
+  new <Value>(): AsyncVariable<Value>
+  /** Returns a function that runs work with the values that all variables have now. */
+  snapshot(): <Result>(work: () => Result) => Result
+}
+
+interface Platform {
+  readonly process?: {
+    getBuiltinModule?(name: 'node:async_hooks'): {
+      readonly AsyncLocalStorage: AsyncLocalStorageClass
+    }
+  }
+}
+
+/** Node, Deno and Bun have this class, and browsers do not. */
+export function asyncLocalStorage(): AsyncLocalStorageClass | undefined {
+  return (globalThis as Platform).process?.getBuiltinModule?.('node:async_hooks').AsyncLocalStorage
+}
+
+interface TransactionVariables {
+  /** The global transaction of `@lockstep/tx`. */
+  readonly global: AsyncVariable<{ readonly id: string; readonly isOpen: boolean } | undefined>
+  /** A local transaction counts only while this has the value that it had at the transaction's beginning. */
+  readonly scope: AsyncVariable<object>
+}
+
+let variables: TransactionVariables | undefined
+
+/** They exist only in programs that need them, because in Node 20 they slow down every promise of the process. */
+export function transactionVariables(): TransactionVariables | undefined {
+  return variables
+}
+
+/** Creates the variables for all work that begins from now on, if the platform can. */
+export function followTransactions(): TransactionVariables | undefined {
+  const Storage = asyncLocalStorage()
+  return (variables ??= Storage && { global: new Storage(), scope: new Storage() })
+}
+
+/** Runs work in none of its caller's transactions. A rollback of these must not take its changes back. */
+export function leavingTransactions<Result>(work: () => Result): Result {
+  if (variables === undefined) return work()
+  const { global, scope } = variables
+  return global.run(undefined, () => scope.run({}, work))
+}

@@ -1,0 +1,8 @@
+/** What only Lockstep's own packages use. These names may change in any release. */
+export {
+  type AsyncVariable,
+  asyncLocalStorage,
+  followTransactions,
+  leavingTransactions,
+  transactionVariables,
+} from './async/transaction-variables.ts'
