@@ -27,6 +27,7 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { endsWithin, guardedObserver, messageOf, Semaphore } from '@lockstep/process/async'
+import { leavingTransactions } from '@lockstep/process/internal'
 import {
   type Committed,
   coordinatorOptionRules,
@@ -400,14 +401,16 @@ export class Coordinator<All extends Resources> {
       observer: this.#observer,
       tracer: this.#options.tracer,
     }
-    return recoverOnce(recovery, {
+    const known = {
       coordinator: this.#options.name,
       life: this.#life,
       lives: this.#lives,
       next: this.#next,
       active: new Set(this.#active.keys()),
       committed: new Set(this.#decided.ids),
-    })
+    }
+    // Confirms and compensations run code of the program, which belongs to no caller of `open` or `recover`.
+    return leavingTransactions(() => recoverOnce(recovery, known))
   }
 
   #resource(name: string): Resource {

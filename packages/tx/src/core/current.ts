@@ -1,4 +1,5 @@
 /** Lets code that is not handed the transaction, such as the pool of an ORM, find it after any `await`. */
+import { transactionVariables } from '@lockstep/process/internal'
 import { TxError } from './tx-error.ts'
 
 /** What such code may do with the transaction that it finds. */
@@ -27,33 +28,9 @@ export class Vetoes {
   }
 }
 
-/** An `AsyncLocalStorage`. */
-export interface AsyncVariable<Value> {
-  getStore(): Value | undefined
-  run<Result>(value: Value | undefined, work: () => Result): Result
-}
-
-interface Platform {
-  readonly process?: {
-    getBuiltinModule?(name: 'node:async_hooks'): {
-      readonly AsyncLocalStorage: new <Value>() => AsyncVariable<Value>
-    }
-  }
-}
-
-/** Exists only in programs that need it, because in Node 20 it slows down every promise of the process. */
-let current: AsyncVariable<CurrentTransaction> | undefined
-
-/**
- * Returns the variable that holds the transaction of all work that begins from now on.
- *
- * @throws {TxError} `invalid-option` on a platform without `AsyncLocalStorage`.
- */
-export function followTransactions(): AsyncVariable<CurrentTransaction> {
-  const hooks = (globalThis as Platform).process?.getBuiltinModule?.('node:async_hooks')
-  if (hooks === undefined)
-    throw new TxError('invalid-option', 'this needs AsyncLocalStorage, which browsers lack')
-  return (current ??= new hooks.AsyncLocalStorage())
+/** The transaction of the code that asks, in a program that follows transactions. */
+export function currentTransaction(): CurrentTransaction | undefined {
+  return transactionVariables()?.global.getStore() as CurrentTransaction | undefined
 }
 
 /**
@@ -64,5 +41,6 @@ export function asCurrent<Value>(
   transaction: CurrentTransaction | undefined,
   work: () => Promise<Value>,
 ): Promise<Value> {
+  const current = transactionVariables()?.global
   return current === undefined ? work() : current.run(transaction, async () => await work())
 }

@@ -12,8 +12,8 @@ export function jitterOf(clock: Clock & Partial<Random>): number {
 }
 
 /** Ten letters and digits that no other draw has. They are no secret. */
-export function uniqueText(clock: Clock & Partial<Random>): string {
-  return Math.floor(drawOf(clock, 'tx name') * 36 ** 10)
+export function uniqueText(clock: Clock & Partial<Random>, label = 'tx name'): string {
+  return Math.floor(drawOf(clock, label) * 36 ** 10)
     .toString(36)
     .padStart(10, '0')
 }

@@ -17,7 +17,7 @@ interface FoundBranch extends BranchKey {
 export interface Recovered {
   readonly committed: number
   readonly rolledBack: number
-  /** Parts that the resource could not end now. Recovery tries again. */
+  /** Parts that the resource could not end now, and resources behind it that did not answer. Recovery tries again. */
   readonly failed: number
 }
 
@@ -44,7 +44,10 @@ export async function recoverOnce(
   { name, resource, names, decided, rules, observer, tracer }: Recovery,
   known: Knowledge,
 ): Promise<Recovered> {
-  const found = await resource.prepared(prefixOf(known.coordinator))
+  const unreached: unknown[] = []
+  const found = await resource.prepared(prefixOf(known.coordinator), (error) =>
+    unreached.push(error),
+  )
   const isLeftBehind = ({ transaction }: FoundBranch): boolean =>
     known.committed.has(transaction) && !known.active.has(transaction)
   const ended = { committed: 0, 'rolled-back': 0 }
@@ -79,7 +82,7 @@ export async function recoverOnce(
     return [{ id, evidence: '', transaction: parsed.transaction }]
   })
   const backward = await failuresOf(left, (branch) => finish(branch, 'rollback'))
-  const failures = [...lasts, ...forward, ...backward]
+  const failures = [...unreached, ...lasts, ...forward, ...backward]
   for (const error of failures) observer.failed(name, error)
   return { committed: ended.committed, rolledBack: ended['rolled-back'], failed: failures.length }
 }

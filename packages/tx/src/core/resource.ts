@@ -106,8 +106,11 @@ export interface Resource<Session = unknown> {
    */
   check?(): Promise<void>
   begin(options: BranchOptions): Promise<Branch<Session>>
-  /** The names of all prepared parts that begin with the prefix. */
-  prepared(prefix: string): Promise<readonly string[]>
+  /**
+   * The names of all prepared parts that begin with the prefix. A resource that stands for several calls `unreached`
+   * for each of them that has not answered.
+   */
+  prepared(prefix: string, unreached?: (error: unknown) => void): Promise<readonly string[]>
   /** How long each of these parts has waited, by its name, if the database notes that. */
   ages?(prefix: string): Promise<ReadonlyMap<string, Milliseconds>>
   /** Ends a prepared part, and says how it truly ended. */

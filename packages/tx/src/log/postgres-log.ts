@@ -1,5 +1,5 @@
 import type { PostgresClient } from '@lockstep/drivers'
-import { DurableSql } from '@lockstep/drivers/internal'
+import { DurableSql, withReserve } from '@lockstep/drivers/internal'
 import { systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import type { Decision, DecisionLog, LeaseState, Remembered } from '../core/decision-log.ts'
@@ -76,7 +76,7 @@ export class PostgresLog implements DecisionLog {
     })
     this.#options = options
     const { pool, checksServer } = options
-    this.#database = new DurableSql(statementsOn(pool), {
+    this.#database = new DurableSql(withReserve(statementsOn(pool)), {
       checksServer,
       table: 'lockstep_decision',
     })

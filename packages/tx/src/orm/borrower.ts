@@ -60,7 +60,7 @@ export class Borrower {
       return void transaction.veto('a transaction of the ORM was rolled back')
     if (!transaction.isOpen)
       throw new TxError('transaction-over', `${transaction.id} has ended already`)
-    if (control === 'begin-with-mode' || control === 'set-mode') {
+    if (control === 'begin-with-mode' || control === 'set-mode' || control === 'set-default-mode') {
       const text =
         'a transaction of the ORM shares the branch of the global one, so it cannot choose an isolation level or READ ONLY'
       throw new TxError('invalid-option', text)

@@ -9,6 +9,8 @@ export type Control =
   /** Begins a transaction with an isolation level or an access mode. */
   | 'begin-with-mode'
   | 'set-mode'
+  /** Sets the mode of all later transactions. */
+  | 'set-default-mode'
 
 const mayBeControl = /^\s*(?:\/\*|--|begin|start|commit|end|rollback|abort|savepoint|release|set)/i
 const comments = /\/\*[\s\S]*?(?:\*\/|$)|--[^\n]*/g
@@ -24,7 +26,8 @@ const patterns: readonly (readonly [Control, string])[] = [
   ['savepoint', `(?:savepoint|release(?: savepoint)?) ${name}`],
   ['rollback-to', `rollback${noise} to(?: savepoint)? ${name}`],
   ['begin-with-mode', `(?:begin(?! not atomic)|start transaction) .*`],
-  ['set-mode', 'set (?:session |global )?(?:characteristics as )?transaction .*'],
+  ['set-mode', 'set transaction .*'],
+  ['set-default-mode', 'set (?:session |global )(?:characteristics as )?transaction .*'],
 ]
 const controls = patterns.map(([kind, text]) => [kind, new RegExp(`^(?:${text})$`, 'i')] as const)
 

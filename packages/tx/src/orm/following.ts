@@ -1,18 +1,15 @@
 import type { SqlDriver } from '@lockstep/drivers'
 import { standingInFor } from '@lockstep/drivers/internal'
-import {
-  asCurrent,
-  type AsyncVariable,
-  type CurrentTransaction,
-  followTransactions,
-  Vetoes,
-} from '../core/current.ts'
+import { followTransactions } from '@lockstep/process/internal'
+import { asCurrent, currentTransaction, Vetoes } from '../core/current.ts'
 import { checkResourceName } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import { Borrower } from './borrower.ts'
 
-/** Made on import, so that a pool which is created in the middle of a transaction finds that transaction too. */
-const current: AsyncVariable<CurrentTransaction> = followTransactions()
+// On import, so that a pool which is created in the middle of a transaction finds that transaction too.
+if (followTransactions() === undefined) {
+  throw new TxError('invalid-option', 'this needs AsyncLocalStorage, which browsers lack')
+}
 
 /** Runs work whose statements commit by themselves, even if it is called in a global transaction. */
 export function outsideTransaction<Value>(work: () => Promise<Value>): Promise<Value> {
@@ -46,7 +43,7 @@ export class Follower {
 
   /** `undefined` outside of a transaction. */
   borrow(): Borrower | undefined {
-    const transaction = current.getStore()
+    const transaction = currentTransaction()
     return transaction && new Borrower(transaction, this.#resource, this.#nothing)
   }
 

@@ -14,6 +14,7 @@ type Options = Readonly<Record<string, unknown>>
 
 /** What this file uses of a pool of `mysql2`, with callbacks or with promises. */
 interface RealPool extends Record<Method, Send> {
+  readonly config?: { readonly connectionConfig?: { readonly timezone?: string } }
   getConnection(callback?: (error: unknown, connection: Record<Method, Send>) => void): unknown
 }
 
@@ -52,7 +53,10 @@ export function mysqlOrmPool<Core extends object>(
     promise: () => standingInFor(driver, withPromises(pool as object as RealPool, follower)),
     inSession: follower.inSession,
     module: {
-      createPool: (settings: Options) => withCallbacks(core, follower, optionsIn(settings)),
+      createPool: (settings: Options) => {
+        refuseOtherZone(core, settings['timezone'])
+        return withCallbacks(core, follower, optionsIn(settings))
+      },
       createConnection: (settings: Options) =>
         sequelizeConnection(driver, follower, optionsIn(settings)),
     },
@@ -95,6 +99,18 @@ function withPromises(pool: RealPool, follower: Follower): object {
     },
     end: () => Promise.resolve(),
   }
+}
+
+/** `mysql2` reads dates in the zone of the statement, but writes them in that of the connection. */
+function refuseOtherZone(core: RealPool, wanted: unknown): void {
+  const own = core.config?.connectionConfig?.timezone ?? 'local'
+  const instantsIn = (zone: string): string =>
+    ['01', '07']
+      .map((month) => Date.parse(`2026-${month}-01T00:00${zone === 'local' ? '' : zone}`))
+      .join()
+  if (typeof wanted !== 'string' || instantsIn(wanted) === instantsIn(own)) return
+  const text = `the ORM has the timezone ${wanted} and the pool ${own}, so dates would shift. Give the pool that timezone too`
+  throw new TxError('invalid-option', text)
 }
 
 function optionsIn(settings: Options): Options {
@@ -154,6 +170,7 @@ function connectionOn(run: Run, options: Options): Record<Method, Send> & { prom
       query: promising('query'),
       execute: promising('execute'),
       release,
+      destroy: release,
       connection,
     }),
   }

@@ -1,4 +1,5 @@
 import type { SqlDriver } from '@lockstep/drivers'
+import { TxError } from '../core/tx-error.ts'
 import { textIn } from '../sql/query-forms.ts'
 import type { Borrower, Method } from './borrower.ts'
 import { controlIn } from './control.ts'
@@ -16,6 +17,8 @@ export class RoutedClient {
   #borrower: Borrower | undefined
   /** The connection of a local transaction. */
   #local: ReturnType<SqlDriver['connect']> | undefined
+  /** Whether that connection has only had a `SET TRANSACTION`, which no `BEGIN` may ever follow. */
+  #awaitsBegin = false
 
   constructor(driver: SqlDriver, follower: Follower) {
     this.#driver = driver
@@ -23,6 +26,7 @@ export class RoutedClient {
   }
 
   run(method: Method, statement: readonly unknown[]): Promise<unknown> {
+    if (this.#awaitsBegin && this.#follower.borrow() !== undefined) void this.end()
     if (this.#borrower?.hasBegun !== true)
       this.#borrower = this.#local === undefined ? this.#follower.borrow() : undefined
     return this.#borrower?.run(method, statement) ?? this.#runOutside(method, statement)
@@ -32,6 +36,7 @@ export class RoutedClient {
   async end(): Promise<void> {
     const local = this.#local
     this.#local = undefined
+    this.#awaitsBegin = false
     this.#borrower = undefined
     await local?.then(
       (connection) => connection.release(true),
@@ -41,11 +46,18 @@ export class RoutedClient {
 
   async #runOutside(method: Method, statement: readonly unknown[]): Promise<unknown> {
     const control = controlIn(textIn(statement))
+    if (control === 'set-default-mode') {
+      const text =
+        "this setting would reach only one of the pool's connections. Make it on the real pool's event for new connections"
+      throw new TxError('invalid-option', text)
+    }
+    const hadOnlyMode = this.#awaitsBegin
+    this.#awaitsBegin = control === 'set-mode' && (this.#local === undefined || hadOnlyMode)
     const ends = control === 'commit' || control === 'rollback'
     // In MySQL the isolation level comes before the BEGIN, on the same connection.
     const begins = control === 'begin' || control === 'begin-with-mode' || control === 'set-mode'
     const lent = this.#local ?? this.#driver.connect()
-    const stays = !ends && (begins || this.#local !== undefined)
+    const stays = !ends && (begins || (this.#local !== undefined && !hadOnlyMode))
     this.#local = stays ? lent : undefined
     const connection = await lent
     try {

@@ -6,6 +6,7 @@
  * `idempotentConsumer`.
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
+import { leavingTransactions } from '@lockstep/process/internal'
 import type { Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type Database, type SessionIn, transactionsOf } from '../sql/database.ts'
@@ -97,7 +98,7 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
    * letter. Several programs with a pool can run a relay: one works, and the others wait.
    */
   relay(options: RelayOptions): Promise<void> {
-    return relayFrom(this.#database, options)
+    return leavingTransactions(() => relayFrom(this.#database, options))
   }
 
   /** Hands on the first messages. Returns how many. Rejects with the error of `publish`. */

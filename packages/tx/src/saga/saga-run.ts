@@ -26,7 +26,8 @@ export interface SagaWorld {
   readonly closing: Signal
 }
 
-const backoff: BackoffOptions = { firstMs: 100, longestMs: 60_000 }
+/** The pauses between the attempts of a step or a compensation. */
+export const retryBackoff: BackoffOptions = { firstMs: 100, longestMs: 60_000 }
 
 /** How the steps of a saga went. */
 type Forward = { readonly isDone: true } | { readonly isDone: false; readonly error: unknown }
@@ -214,7 +215,7 @@ export class SagaRun {
 
   #pause(attempt: number, signal: Signal): Promise<void> {
     const { clock } = this.#world
-    const pauseMs = backoffMs(backoff, attempt - 1, jitterOf(clock))
+    const pauseMs = backoffMs(retryBackoff, attempt - 1, jitterOf(clock))
     return clock.sleep(pauseMs, { signal, background: true })
   }
 }

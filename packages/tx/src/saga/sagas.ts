@@ -17,13 +17,18 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/process/async'
-import { asCurrent } from '../core/current.ts'
+import { leavingTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { aClock, anyWait, atLeast, checkTxOptions } from '../core/options.ts'
 import { asStored } from '../core/stored-value.ts'
 import { deadlineOf, mistakeIn } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
-import { checkCoordinatorName, transactionIn, transactionText } from '../core/transaction-id.ts'
+import {
+  checkCoordinatorName,
+  isOfSqlSagas,
+  transactionIn,
+  transactionText,
+} from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { Saga } from './definition.ts'
 import type { SagaObserver } from './observer.ts'
@@ -148,7 +153,12 @@ export class Sagas {
   hasEnded(key: string): boolean {
     const id = transactionIn(key, this.#options.name)
     // After a close or a failure, this engine does not know what its successor has begun.
-    return this.#refusal === undefined && id !== undefined && !this.#world.log.has(id)
+    return (
+      this.#refusal === undefined &&
+      id !== undefined &&
+      !isOfSqlSagas(id) &&
+      !this.#world.log.has(id)
+    )
   }
 
   /**
@@ -214,8 +224,8 @@ export class Sagas {
   ): Promise<UnfinishedSaga['results']> {
     const { log, tracer } = this.#world
     const about = { transaction: id, saga: log.saga(id).saga }
-    // A saga outlives the global transaction of whoever has started it.
-    return asCurrent(undefined, () =>
+    // A saga outlives the transactions of whoever has started it.
+    return leavingTransactions(() =>
       traced(tracer, 'saga', about, () => this.#forwardOrBackward(id, steps, start)),
     )
   }

@@ -6,7 +6,8 @@ import type { BranchEnd, BranchKey, Resource } from '../core/resource.ts'
 import { branchText, parseBranch, prefixOf } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from './rules.ts'
-import { type Scan, ServiceResource } from './service-resource.ts'
+import { hasHopsLeft, passedOn, type Scan, Scans } from './scans.ts'
+import { ServiceResource } from './service-resource.ts'
 import { type End, type Ending, itemsMax, type Listed, pageMax, reasonMax } from './wire.ts'
 
 /** What the orders of one service work with. */
@@ -22,9 +23,11 @@ export class Orders {
   readonly #options: OrdersOptions
   /** What the resources are working on, by task. */
   readonly #inFlight = new Map<string, Promise<unknown>>()
+  readonly #scans: Scans
 
   constructor(options: OrdersOptions) {
     this.#options = options
+    this.#scans = new Scans(options.clock)
   }
 
   /** Ends the named parts, and no others. Those of one resource end in turn, and a rollback begins with the latest. */
@@ -44,9 +47,21 @@ export class Orders {
     return together(await Promise.all(ends))
   }
 
+  /** The prepared branches of a coordinator, here and further on. */
+  list(coordinator: string, after: string, scan: Scan): Promise<Listed> {
+    return this.#scans.once(coordinator, scan, { parts: [], silent: [] }, () =>
+      this.#list(coordinator, after, scan),
+    )
+  }
+
+  /** Rolls back whatever a transaction has left here and further on. */
+  sweep(tx: string, scan: Scan): Promise<End> {
+    return this.#scans.once<End>(tx, scan, 'rolled-back', () => this.#sweep(tx, scan))
+  }
+
   /** A resource that does not answer must not hide the others, or one dead service would stop all recovery. */
-  async list(coordinator: string, after: string, scan: Scan): Promise<Listed> {
-    const further = this.#further(scan)
+  async #list(coordinator: string, after: string, scan: Scan): Promise<Listed> {
+    const further = passedOn(scan, this.#options.name)
     const answers = await this.#askAll(further, scan.ms, async (resource, name) =>
       resource instanceof ServiceResource
         ? await resource.list(coordinator, after, further)
@@ -58,9 +73,8 @@ export class Orders {
     return { parts: page.slice(0, pageMax), silent: [...silent].slice(0, itemsMax) }
   }
 
-  /** Rolls back whatever a transaction has left here and further on. */
-  async sweep(tx: string, scan: Scan): Promise<End> {
-    const further = this.#further(scan)
+  async #sweep(tx: string, scan: Scan): Promise<End> {
+    const further = passedOn(scan, this.#options.name)
     const ends = await this.#askAll(further, scan.ms, async (resource, name) => {
       if (resource instanceof ServiceResource) return await resource.sweep(tx, further)
       // The names of one resource differ first in their time.
@@ -95,10 +109,6 @@ export class Orders {
     return running as Promise<Value>
   }
 
-  #further({ via, ms }: Scan): Scan {
-    return { via: [...via, this.#options.name], ms }
-  }
-
   /** Other services, and other resources of this one, may have parts in the same database. */
   async #ownIn(resource: Resource, name: string, prefix: string): Promise<readonly string[]> {
     const { name: service, resources } = this.#options
@@ -110,13 +120,15 @@ export class Orders {
   }
 
   #askAll<Answer>(
-    { via }: Scan,
+    scan: Scan,
     ms: Milliseconds,
     ask: (resource: Resource, name: string) => Promise<Answer>,
   ): Promise<readonly (Answer | { readonly failed: string })[]> {
     const { resources, rules } = this.#options
     const asked = [...resources].filter(
-      ([, one]) => !(one instanceof ServiceResource) || rules.passesOn(one.name, via),
+      ([, one]) =>
+        !(one instanceof ServiceResource) ||
+        (hasHopsLeft(scan) && rules.passesOn(one.name, scan.via)),
     )
     return Promise.all(asked.map(([name]) => this.#ask(name, ms, (one) => ask(one, name))))
   }

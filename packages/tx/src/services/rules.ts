@@ -1,5 +1,3 @@
-import { hopsMax } from './wire.ts'
-
 /** What a caller knows of one call when it has ended. */
 interface CallEnd {
   /** Whether the service answered with success. */
@@ -33,5 +31,5 @@ export const soundServiceRules: ServiceRules = {
     if (isOk) return vote === 'yes' ? 'count' : 'doom'
     return vote === 'missing' ? 'doom' : 'discard'
   },
-  passesOn: (next, via) => !via.includes(next) && via.length < hopsMax,
+  passesOn: (next, via) => !via.includes(next),
 }

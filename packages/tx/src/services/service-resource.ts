@@ -6,6 +6,7 @@ import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../c
 import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type ServiceRules, soundServiceRules } from './rules.ts'
+import { newScan, type Scan } from './scans.ts'
 import { type BranchHome, type Call, ServiceBranch } from './service-branch.ts'
 import { Key, messageIn } from './token.ts'
 import {
@@ -38,12 +39,6 @@ export interface ServiceResourceOptions extends WithLabRules<ServiceRules> {
   /** The longest wait for the answer to a commit, a rollback or a scan. Default: 10 s. */
   readonly orderTimeoutMs?: Milliseconds
   readonly clock?: InterruptibleClock
-}
-
-/** How a scan has come to a service. */
-export interface Scan {
-  readonly via: readonly string[]
-  readonly ms: Milliseconds
 }
 
 /** In MariaDB only one replica can end a part. Each attempt may reach another one. */
@@ -90,8 +85,11 @@ export class ServiceResource<Session> implements Resource<Session> {
   }
 
   /** One name for each transaction of a coordinator that has parts in this service, or behind it. */
-  async prepared(prefix: string): Promise<readonly string[]> {
-    const { parts } = await this.inDoubt(prefix.split('/')[1] ?? '')
+  async prepared(prefix: string, unreached?: (error: unknown) => void): Promise<readonly string[]> {
+    const { parts, silent } = await this.inDoubt(prefix.split('/')[1] ?? '')
+    for (const reason of silent) {
+      unreached?.(new TxError('outcome-unknown', `branches may be prepared in ${reason}`))
+    }
     const names = parts.map((part) => `${part.slice(0, part.lastIndexOf('/'))}/*`)
     return [...new Set(names)].filter((name) => name.startsWith(prefix))
   }
@@ -101,7 +99,11 @@ export class ServiceResource<Session> implements Resource<Session> {
     const parts: string[] = []
     const silent = new Set<string>()
     for (let pages = 0; pages < pagesMax; pages++) {
-      const page = await this.list(coordinator, parts.at(-1) ?? '', { via: [], ms: this.#ms })
+      const page = await this.list(
+        coordinator,
+        parts.at(-1) ?? '',
+        newScan(this.#home.clock, this.#ms),
+      )
       parts.push(...page.parts)
       for (const one of page.silent) silent.add(one)
       if (page.parts.length < pageMax) break
@@ -113,7 +115,7 @@ export class ServiceResource<Session> implements Resource<Session> {
   async finish({ id, evidence }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
     const tx = id.slice(0, id.lastIndexOf('/'))
     if (evidence === '' && decision === 'rollback')
-      return await this.sweep(tx, { via: [], ms: this.#ms })
+      return await this.sweep(tx, newScan(this.#home.clock, this.#ms))
     const parts = readStored('the decision log', partsSchema, JSON.parse(evidence))
     return await this.#end({ tx, decision, parts })
   }

@@ -1,13 +1,20 @@
-import { Cancellation, type InterruptibleClock, type Milliseconds } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
+import {
+  Cancellation,
+  type InterruptibleClock,
+  type Milliseconds,
+  type Signal,
+} from '@lockstep/process'
+import { backoffMs, messageOf } from '@lockstep/process/async'
+import { jitterOf } from '../core/jitter.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { SagaObserver } from '../saga/observer.ts'
 import type { PlannedStep, StepCall } from '../saga/planned-step.ts'
 import { soundSagaRules } from '../saga/rules.ts'
 import { changed, type LoggedSaga, type SagaRecord } from '../saga/saga-log.ts'
-import { SagaRun, type SagaWorld } from '../saga/saga-run.ts'
+import { retryBackoff, SagaRun, type SagaWorld } from '../saga/saga-run.ts'
 import { Bell } from './bell.ts'
+import { afterCrash, crashesMax, isCrash, parkedDue } from './crashes.ts'
 import { OwnedRow, type RowHome } from './owned-row.ts'
 import type { Plan } from './plan.ts'
 import type { Progress, SagaFailure, SagaRow, Standing } from './row.ts'
@@ -40,15 +47,19 @@ export class Execution {
   readonly #waiting = new Set<string>()
   /** The waits that were ended from outside. */
   readonly #interrupted = new Set<string>()
+  readonly #isEngineFull: () => boolean
+  /** The calls of steps and compensations that have not returned, without those that wait. */
+  #calls = 0
   #saga: LoggedSaga
   #failure: SagaFailure | undefined
 
-  constructor(row: SagaRow, plan: Plan, home: ExecutionHome) {
+  constructor(row: SagaRow, plan: Plan, home: ExecutionHome, isEngineFull: () => boolean) {
     const { wakes, failure, startedAt: _, ...saga } = row.progress
     const { clock } = home
     this.owned = new OwnedRow(row, home, (before) => this.#poked(before))
     this.#plan = plan
     this.#home = home
+    this.#isEngineFull = isEngineFull
     this.#signals = new Bell(clock)
     this.#retries = new Bell(clock)
     this.#wakes = new Map(wakes)
@@ -59,15 +70,35 @@ export class Execution {
   }
 
   /** Resolves when this process is finished with the saga. The row says how it stands then. */
-  async run(): Promise<void> {
+  async run(isTakeover: boolean): Promise<void> {
     const { id, run: transaction, origin } = this.owned.row
     const { tracer, observer, stalled } = this.#home
     try {
+      if (isTakeover) await this.#countCrash()
+      else if (this.#forgetCrashes()) await this.#save()
       const about = { transaction, saga: origin.saga }
       observer.ended(id, await traced(tracer, 'saga', about, () => this.#carryOut()))
     } catch (error) {
       if (!this.owned.stopping.aborted) stalled(error)
+      // A process that shuts down gracefully has not crashed.
+      if (this.#forgetCrashes()) await this.#save().catch(() => undefined)
     }
+  }
+
+  /** Stores the count before any step runs. @throws if that parks the saga. */
+  async #countCrash(): Promise<void> {
+    const { undoing, inFlight = [] } = this.#saga
+    this.#failure = afterCrash(this.#failure, (undoing?.left ?? inFlight).join())
+    if (this.#failure.attempts < crashesMax) return void (await this.#save())
+    await this.owned.save(() => ({ state: 'waiting', due: parkedDue, progress: this.#progress() }))
+    throw this.owned.stopping.reason
+  }
+
+  /** Returns whether there were any. */
+  #forgetCrashes(): boolean {
+    if (!isCrash(this.#failure)) return false
+    this.#failure = undefined
+    return true
   }
 
   /** The engine calls this regularly. No timer lasts as long as a saga may. */
@@ -84,7 +115,7 @@ export class Execution {
 
   async #carryOut(): Promise<'done' | 'undone'> {
     const { definition } = this.#plan
-    const steps = definition.steps.map((step) => this.#withWaits(step))
+    const steps = definition.steps.map((step) => this.#withWaits(this.#counted(step)))
     const run = new SagaRun(this.#saga.id, steps, this.#saga.inFlight ?? [], this.#world())
     let cause: unknown
     if (this.#saga.undoing === undefined) {
@@ -116,7 +147,7 @@ export class Execution {
     const pausing: InterruptibleClock = {
       wall: () => clock.wall(),
       elapsed: () => clock.elapsed(),
-      sleep: (ms, options) => this.#retries.sleep(ms, options?.signal),
+      sleep: (ms, options) => this.#pause(ms, options?.signal),
     }
     return {
       log: { saga: () => this.#saga, write: (record) => this.#write(record) },
@@ -137,6 +168,7 @@ export class Execution {
     const short =
       record.type === 'undoing' ? { ...record, why: record.why.slice(0, messageMax) } : record
     this.#saga = changed(this.#saga, short)
+    if (record.type === 'done' || record.type === 'undone') this.#forgetCrashes()
     // The last result is stored together with the end.
     const isLast =
       record.type === 'done' && Object.keys(this.#saga.results).length === this.#plan.steps.length
@@ -170,6 +202,7 @@ export class Execution {
   #failed(step: string, error: unknown): void {
     // A step that was only told to stop has not failed.
     if (this.owned.stopping.aborted || this.#interrupted.has(step)) return
+    this.#forgetCrashes()
     const attempts = this.#failure?.step === step ? this.#failure.attempts + 1 : 1
     this.#failure = { step, error: messageOf(error).slice(0, messageMax), attempts }
     this.#home.observer.failed(this.owned.row.id, step, error)
@@ -181,6 +214,61 @@ export class Execution {
     if (inbox.isCancelled) this.#over.cancel(new TxError('rolled-back', 'the saga was cancelled'))
     if (inbox.retries !== before.inbox.retries) this.#retries.ring()
     this.#signals.ring()
+  }
+
+  #counted(step: PlannedStep): PlannedStep {
+    const counting = async (call: () => Promise<unknown>): Promise<unknown> => {
+      this.#calls++
+      try {
+        return await call()
+      } finally {
+        this.#calls--
+      }
+    }
+    const { run, undo, waitsFor } = step
+    return {
+      ...step,
+      run: waitsFor === undefined ? (call) => counting(() => run(call)) : run,
+      ...(undo && { undo: (call, result) => counting(() => undo(call, result)) }),
+    }
+  }
+
+  /** The pause between two attempts. In a full engine, a saga that may retry for ever pauses in the database. */
+  async #pause(ms: Milliseconds, signal: Signal | undefined): Promise<void> {
+    const { clock, pollMs } = this.#home
+    const { retries } = this.owned.row.inbox
+    const isHurried = (): boolean => this.owned.row.inbox.retries !== retries
+    const endsAt = clock.elapsed() + ms
+    const asleep = (): Standing | undefined => {
+      if (!this.#mayPauseElsewhere() || isHurried()) return undefined
+      // The next owner counts attempts from 1, so the stored count keeps the pauses growing.
+      const pauseMs = backoffMs(retryBackoff, (this.#failure?.attempts ?? 1) - 1, jitterOf(clock))
+      const wakes =
+        this.#saga.undoing === undefined
+          ? [this.#deadline, ...[...this.#waiting].map((step) => this.#wakes.get(step) ?? 0)]
+          : []
+      return {
+        state: 'waiting',
+        due: Math.min(clock.wall() + pauseMs, ...wakes),
+        progress: this.#progress(),
+      }
+    }
+    do {
+      if (this.#isEngineFull()) await this.owned.save(asleep)
+      if (!isHurried())
+        await this.#retries.sleep(Math.min(pollMs, Math.max(0, endsAt - clock.elapsed())), signal)
+    } while (!isHurried() && clock.elapsed() < endsAt)
+  }
+
+  /** A limited number of attempts would begin anew with each owner, and ends by itself. */
+  #mayPauseElsewhere(): boolean {
+    const { inFlight = [], undoing } = this.#saga
+    if (this.#calls > 0 || this.owned.stopping.aborted) return false
+    if (undoing !== undefined) return true
+    const isIdle = ({ name, attempts }: PlannedStep): boolean =>
+      !inFlight.includes(name) ||
+      (this.#waiting.has(name) ? this.#signalFor(name) === undefined : attempts === Infinity)
+    return !this.#over.aborted && this.#plan.definition.steps.every(isIdle)
   }
 
   #withWaits(step: PlannedStep): PlannedStep {

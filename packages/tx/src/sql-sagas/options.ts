@@ -8,7 +8,7 @@ import type { Definition } from './plan.ts'
 
 /** Hears what the sagas of one process do. It knows each saga by its id. Its errors are ignored. */
 export interface SqlSagaObserver extends SagaObserver {
-  /** No running process has the definition with which this saga began. */
+  /** No running process has the definition with which this saga began, or its processes keep ending. */
   parked?(saga: string): void
   /** The database failed, or holds a saga that cannot be read. The engine tries again. */
   stalled?(error: unknown): void

@@ -76,6 +76,11 @@ export function hasEnded({ state }: Pick<Standing, 'state'>): boolean {
   return state === 'done' || state === 'undone'
 }
 
+/** A time that is past by every clock, and keeps waiting sagas in the order of their arrival. */
+export function dueAtOnce(arrivedAt: Milliseconds): Milliseconds {
+  return Math.max(0, arrivedAt - 2 ** 40)
+}
+
 const idMax = 191
 
 /**

@@ -6,13 +6,15 @@ import type { TextRow } from '@lockstep/drivers'
 import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
 import { Batches } from '../core/batches.ts'
 import { asciiJson } from '../core/stored-value.ts'
+import { parkedDue } from './crashes.ts'
 import { idOf, type Inbox, readRow, type SagaRow, type StoredState, storedId } from './row.ts'
 import { listOf, type Statements } from './statements.ts'
 
 /** Says which sagas to list. */
 export interface Filter {
   readonly states: readonly StoredState[]
-  readonly plans?: { readonly are: 'in' | 'not in'; readonly list: readonly string[] }
+  /** Only the parked sagas, or only the others. `plans` are those that any running process has. */
+  readonly parking?: { readonly isParked: boolean; readonly plans: readonly string[] }
   readonly after: string | undefined
   readonly limit: number
 }
@@ -112,10 +114,13 @@ export class SagaTable {
     return { ...row, owner: this.#life, state, due: 0, version: row.version + 1 }
   }
 
-  /** Replaces the inbox, and makes a waiting saga due. Returns false if the inbox has changed, or the saga ended. */
+  /**
+   * Replaces the inbox, and makes a waiting saga due. Returns false if the inbox has changed, or if the saga has
+   * ended or begun to compensate since it was read.
+   */
   poke(row: SagaRow, inbox: Inbox): Promise<boolean> {
     const sql = `update lockstep_saga set inbox = ?, pokes = pokes + 1, due = 0
-      where app = ? and id = ? and run = ? and pokes = ? and state not in ('done', 'undone')`
+      where app = ? and id = ? and run = ? and pokes = ? and state not in ('done', 'undone'${row.progress.undoing === undefined ? ", 'compensating'" : ''})`
     return this.#changes(sql, [asciiJson(inbox), ...this.#keyOf(row), row.pokes])
   }
 
@@ -166,11 +171,13 @@ export class SagaTable {
   }
 
   /** In the order of their stored ids. */
-  async list({ states, plans, after, limit }: Filter): Promise<readonly SagaRow[]> {
-    const hasPlan = plans === undefined ? '' : `and plan ${plans.are} ${listOf(plans.list)}`
+  async list({ states, parking, after, limit }: Filter): Promise<readonly SagaRow[]> {
+    const { isParked, plans = [] } = parking ?? {}
+    const mayRun = `(plan in ${listOf(plans)} and due <> ${parkedDue})`
+    const parked = isParked === undefined ? '' : `and ${isParked ? 'not' : ''} ${mayRun}`
     const rows = await this.#select(
-      `state in ${listOf(states)} ${hasPlan} and id > ? order by id limit ${limit}`,
-      [...states, ...(plans?.list ?? []), after === undefined ? '' : storedId(after)],
+      `state in ${listOf(states)} ${parked} and id > ? order by id limit ${limit}`,
+      [...states, ...plans, after === undefined ? '' : storedId(after)],
     )
     return rows.map(readRow)
   }

@@ -10,12 +10,18 @@
  *
  * Left out: replay of code, queues with priorities, and schedules.
  */
+import { withReserve } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { guardedObserver, messageOf, option } from '@lockstep/process/async'
 import { uniqueText } from '../core/jitter.ts'
 import { checkTxOptions } from '../core/options.ts'
 import { asStored } from '../core/stored-value.ts'
-import { checkCoordinatorName, transactionIn, transactionText } from '../core/transaction-id.ts'
+import {
+  checkCoordinatorName,
+  isOfSqlSagas,
+  transactionIn,
+  transactionText,
+} from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { Saga } from '../saga/definition.ts'
 import { soundSagaRules } from '../saga/rules.ts'
@@ -31,6 +37,7 @@ import {
 } from './options.ts'
 import { type Plan, plansOf } from './plan.ts'
 import {
+  dueAtOnce,
   emptyInbox,
   hasEnded,
   type Inbox,
@@ -119,7 +126,11 @@ export class SqlSagas {
     this.#database = database
     this.#stalled = (error) => observer.stalled(error)
     this.#table = new SagaTable(sql, name, life, clock)
-    this.#engines = new Engines(sql, name)
+    // The steps may use the same pool, and the lease must not wait behind them.
+    this.#engines = new Engines(
+      new Statements(withReserve(database.driver), options.checksServer),
+      name,
+    )
     this.#worker = new Worker({
       table: this.#table,
       engines: this.#engines,
@@ -204,25 +215,26 @@ export class SqlSagas {
     const states = storedStates.filter((one) =>
       isParked ? !hasEnded({ state: one }) : one === (state ?? one),
     )
-    const anyPlan = state === undefined || state === 'done' || state === 'undone'
-    const plans = anyPlan ? {} : ({ plans: { are: isParked ? 'not in' : 'in', list } } as const)
-    const rows = await this.#table.list({ states, after, limit, ...plans })
+    const isEither = state === undefined || state === 'done' || state === 'undone'
+    const parking = isEither ? {} : { parking: { isParked, plans: list } }
+    const rows = await this.#table.list({ states, after, limit, ...parking })
     return rows.map((row) => statusOf(row, list))
   }
 
   /**
    * Gives a value to the step `waitFor(name)` of a saga, now or when it is reached. Returns false if the saga has
-   * ended, or has this signal already: the first value counts.
+   * ended, is cancelled or compensates, or has this signal already: the first value counts.
    *
    * @throws {TxError} `no-such-transaction`, or `invalid-option` if the saga has no such step.
    */
   async signal(id: string, name: string, value?: unknown): Promise<boolean> {
     const stored = asStored(value)
-    return await this.#poke(id, ({ inbox, origin }) => {
+    return await this.#poke(id, ({ inbox, origin, progress }) => {
       if (!origin.signals.includes(name)) {
         const text = `'${origin.saga}' waits for no signal '${name}'; it has: ${origin.signals.join(', ') || 'none'}`
         throw new TxError('invalid-option', text)
       }
+      if (inbox.isCancelled || progress.undoing !== undefined) return undefined
       if (inbox.signals.some(([step]) => step === name)) return undefined
       return { ...inbox, signals: [...inbox.signals, [name, stored]] }
     })
@@ -238,20 +250,31 @@ export class SqlSagas {
   }
 
   /**
-   * Runs a compensated saga again from its first step, with new keys. In a saga that has not ended, a failing step
-   * or compensation is tried at once. Returns false if the saga is done.
+   * Tries a failing step or compensation at once, and resumes a saga that was parked after crashes. Returns false if
+   * the saga has ended.
    *
    * @throws {TxError} `no-such-transaction`.
    */
-  retry(id: string): Promise<boolean> {
+  retryNow(id: string): Promise<boolean> {
+    return this.#poke(id, ({ inbox }) => ({ ...inbox, retries: inbox.retries + 1 }))
+  }
+
+  /**
+   * Runs a compensated saga again from its first step, with new keys. Returns false for any other saga, and for
+   * one that was cancelled.
+   *
+   * @throws {TxError} `no-such-transaction`.
+   */
+  restart(id: string): Promise<boolean> {
     return this.#change(id, async (row) => {
-      if (row.state === 'done') return false
-      const { inbox, origin, plan } = row
-      const isWritten = hasEnded(row)
-        ? await this.#table.replace(row, this.#unowned(id, plan, origin))
-        : await this.#table.poke(row, { ...inbox, retries: inbox.retries + 1 })
-      return isWritten || undefined
+      if (row.state !== 'undone' || row.inbox.isCancelled) return false
+      return (await this.#table.replace(row, this.#unowned(id, row.plan, row.origin))) || undefined
     })
+  }
+
+  /** @deprecated Use `retryNow` or `restart`. Here the timing decides which of them is done. */
+  async retry(id: string): Promise<boolean> {
+    return (await this.retryNow(id)) || (await this.restart(id))
   }
 
   /**
@@ -271,7 +294,7 @@ export class SqlSagas {
   async hasEnded(key: string): Promise<boolean> {
     this.#throwIfClosed()
     const run = transactionIn(key, this.#name)
-    return run !== undefined && !(await this.#table.isOpen(run))
+    return run !== undefined && isOfSqlSagas(run) && !(await this.#table.isOpen(run))
   }
 
   /** Waits for the steps that are running. Other processes then take over at once. */
@@ -307,7 +330,7 @@ export class SqlSagas {
     const run = transactionText({ coordinator: this.#name, life: this.#life, number: this.#next++ })
     const startedAt = this.#clock.wall()
     const progress = { startedAt, results: {}, inFlight: [], wakes: [] }
-    const standing = { state: 'waiting', due: 0, progress } as const
+    const standing = { state: 'waiting', due: dueAtOnce(startedAt), progress } as const
     return {
       id: id ?? run,
       run,
@@ -346,6 +369,7 @@ export class SqlSagas {
     const owned = {
       ...row,
       state: 'running',
+      due: 0,
       owner: this.#life,
       progress: { ...progress, inFlight },
     } as const

@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import { parkedDue } from './crashes.ts'
 import { hasEnded, type SagaFailure, type SagaRow, type StoredState } from './row.ts'
 
 export type { SagaFailure } from './row.ts'
@@ -11,7 +12,7 @@ export type { SagaFailure } from './row.ts'
  * | `running` | a process runs its steps |
  * | `waiting` | it sleeps, waits for a signal, or waits for a process with room |
  * | `compensating` | a process undoes its steps |
- * | `parked` | it has not ended, and no running process has the definition with which it began |
+ * | `parked` | no running process has the definition with which it began, or five of its processes in a row have ended |
  * | `done` | all steps are done |
  * | `undone` | all steps that may have begun are compensated |
  */
@@ -49,7 +50,8 @@ export interface ListOptions {
 export function statusOf(row: SagaRow, plans: readonly string[]): SagaStatus {
   const { saga, steps, input } = row.origin
   const { results, startedAt, undoing, failure } = row.progress
-  const state = hasEnded(row) || plans.includes(row.plan) ? row.state : 'parked'
+  const state =
+    hasEnded(row) || (plans.includes(row.plan) && row.due !== parkedDue) ? row.state : 'parked'
   return {
     id: row.id,
     saga,

@@ -1,5 +1,5 @@
 import { Cancellation, type Milliseconds } from '@lockstep/process'
-import { asCurrent } from '../core/current.ts'
+import { asyncLocalStorage, leavingTransactions } from '@lockstep/process/internal'
 import { Bell } from './bell.ts'
 import type { Engines } from './engines.ts'
 import { Execution, type ExecutionHome } from './execution.ts'
@@ -21,6 +21,9 @@ export interface WorkerOptions extends ExecutionHome {
 
 /** The most sagas that one statement looks for. */
 const pageMax = 100
+
+/** A saga sees no async context of its starter, just as after a takeover. */
+const inFirstContext = asyncLocalStorage()?.snapshot() ?? ((work) => work())
 
 /** Runs sagas in this process, and takes up those that are due or have lost their owner. */
 export class Worker {
@@ -74,16 +77,26 @@ export class Worker {
   }
 
   /** Runs the saga that `own` makes this life's, if it returns one. Resolves as soon as that is known. */
-  async admit(id: string, own: () => Promise<SagaRow | undefined>): Promise<void> {
+  async admit(
+    id: string,
+    own: () => Promise<SagaRow | undefined>,
+    isTakeover = false,
+  ): Promise<void> {
     this.#present.set(id, 'arriving')
     let execution: Execution | undefined
     try {
       const row = await this.#task(own())
       const plan = this.#options.plans.get(row?.plan ?? '')
-      if (row && plan && !this.closing.aborted) execution = new Execution(row, plan, this.#options)
+      if (row && plan && !this.closing.aborted)
+        execution = new Execution(
+          row,
+          plan,
+          this.#options,
+          () => this.#present.size >= this.#options.runningMax,
+        )
     } finally {
       if (execution === undefined) this.#present.delete(id)
-      else void this.#task(this.#run(id, execution))
+      else void this.#task(this.#run(id, execution, isTakeover))
     }
   }
 
@@ -97,10 +110,9 @@ export class Worker {
     await engines.leave(life).catch(stalled)
   }
 
-  async #run(id: string, execution: Execution): Promise<void> {
+  async #run(id: string, execution: Execution, isTakeover: boolean): Promise<void> {
     this.#present.set(id, execution)
-    // A saga outlives the global transaction of whoever has started it.
-    await asCurrent(undefined, () => execution.run())
+    await inFirstContext(() => leavingTransactions(() => execution.run(isTakeover)))
     this.#present.delete(id)
     this.#options.left(execution.owned.row)
   }
@@ -130,27 +142,42 @@ export class Worker {
     if (room <= 0) return
     let claimed = 0
     for (const found of await table.free(this.#hashes, clock.wall(), room))
-      if (await this.#claim(idOf(String(found['id'])), async () => readRow(found))) claimed++
+      if (
+        await this.#claim(
+          idOf(String(found['id'])),
+          async () => readRow(found),
+          found['state'] !== 'waiting',
+        )
+      )
+        claimed++
     if (claimed === room) this.ask()
   }
 
   /** One saga that cannot be read or claimed must not hold up the others. */
-  async #claim(id: string, read: () => Promise<SagaRow | undefined>): Promise<boolean> {
+  async #claim(
+    id: string,
+    read: () => Promise<SagaRow | undefined>,
+    isTakeover = false,
+  ): Promise<boolean> {
     if (!this.hasRoomFor(id)) return false
     let claimed: SagaRow | undefined
-    await this.admit(id, async () => {
-      const row = await read()
-      return (claimed = row && (await this.#options.table.claim(row)))
-    }).catch(this.#options.stalled)
+    await this.admit(
+      id,
+      async () => {
+        const row = await read()
+        return (claimed = row && (await this.#options.table.claim(row)))
+      },
+      isTakeover,
+    ).catch(this.#options.stalled)
     return claimed !== undefined
   }
 
   async #tidy(): Promise<void> {
     const { table, engines, clock, keepMs, parked } = this.#options
     await engines.removeExpired()
-    const plans = { are: 'not in', list: await engines.plans() } as const
+    const parking = { isParked: true, plans: await engines.plans() }
     const states = ['running', 'waiting', 'compensating'] as const
-    const ids = (await table.list({ states, plans, after: undefined, limit: pageMax })).map(
+    const ids = (await table.list({ states, parking, after: undefined, limit: pageMax })).map(
       ({ id }) => id,
     )
     for (const id of ids) if (!this.#parked.has(id)) parked(id)

@@ -1,4 +1,5 @@
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
+import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 
@@ -35,7 +36,7 @@ export async function interrupt(driver: SqlDriver, connection: SqlConnection): P
 }
 
 async function stopStatement(driver: SqlDriver, id: number): Promise<void> {
-  const other = await driver.connect()
+  const other = await withReserve(driver).connect()
   try {
     // Behind a proxy, this number may belong to somebody else on the server.
     if (await isProxied(other)) return

@@ -23,7 +23,7 @@ const pageRows = 500
 export interface CleanupOptions {
   /**
    * Whether the saga of a step's key has ended, such as `(key) => sagas.hasEnded(key)`. The compensation of
-   * a step needs its fence, and a saga can be open for any time. So by default these fences stay.
+   * a step needs its fence, and a saga can be open for any time. So by default all fences of a `Barrier` stay.
    */
   readonly hasEnded?: (key: string) => boolean | Promise<boolean>
 }

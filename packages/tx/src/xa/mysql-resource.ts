@@ -1,4 +1,5 @@
 import { type SqlConnection, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
+import { withReserve } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted, systemClock } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { answered, answerMs } from '../sql/answered.ts'
@@ -116,7 +117,10 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
     this.#owners.delete(id)
   }
 
+  /** The waiters of a prepared branch may have taken all connections of the pool. */
   #connect(): Promise<SqlConnection> {
-    return within({ timeoutMs: answerMs }, (deadline) => this.#driver.connect(deadline))
+    return within({ timeoutMs: answerMs }, (deadline) =>
+      withReserve(this.#driver).connect(deadline),
+    )
   }
 }

@@ -1,6 +1,9 @@
 import { postgresLiteral, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
+import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
+import { TxError } from '../core/tx-error.ts'
 import { answered } from '../sql/answered.ts'
 import { driverOf, within } from '../sql/drivers.ts'
 import { endByEvidence, selectEvidence, withEvidence } from '../sql/postgres/evidence.ts'
@@ -12,6 +15,14 @@ import type {
   PostgresSource,
 } from '../sql/postgres/postgres-client.ts'
 import { WriteWatch } from '../sql/postgres/write-watch.ts'
+
+/**
+ * A prepared transaction belongs to the current role, and the pool's role could not end one of another. So the
+ * role of the work ends before the prepare. Its deferred triggers still run under it.
+ */
+const noteRole = "select set_config('lockstep.pool_role', current_setting('role'), true)"
+const restoreRole =
+  "set constraints all immediate; select set_config('role', current_setting('lockstep.pool_role'), false)"
 
 /** The connections that wait for the decision on their promise, by the name of the part. */
 type KeptConnections = Map<string, Pick<LocalTransaction, 'releaseAfter'>>
@@ -38,10 +49,13 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   implements Resource<PostgresSession<Connection>>
 {
   readonly #driver: SqlDriver<Connection>
+  /** Ends and finds prepared branches, whose waiters may have taken all connections. */
+  readonly #urgent: SqlDriver
   readonly #kept: KeptConnections = new Map()
 
   constructor(database: PostgresSource<Connection>) {
     this.#driver = driverOf(database, 'postgres')
+    this.#urgent = withReserve(this.#driver)
   }
 
   async begin(options: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
@@ -53,6 +67,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
         id,
         timeoutMs,
         branch: options,
+        settings: [noteRole],
       })
       const home = { resource: this, kept: this.#kept, isPooled, isDetached }
       return new PostgresBranch(local, id, home)
@@ -62,7 +77,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   async prepared(prefix: string): Promise<readonly string[]> {
     // The view shows the prepared transactions of all databases of the server.
     const { rows } = await answered(
-      this.#driver.query(
+      this.#urgent.query(
         'select gid from pg_prepared_xacts where database = current_database() and starts_with(gid, $1)',
         [prefix],
       ),
@@ -73,7 +88,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   async ages(prefix: string): Promise<ReadonlyMap<string, Milliseconds>> {
     const sql = `select gid, round(extract(epoch from now() - prepared) * 1000)::text as age
       from pg_prepared_xacts where database = current_database() and starts_with(gid, $1)`
-    const { rows } = await answered(this.#driver.query(sql, [prefix]))
+    const { rows } = await answered(this.#urgent.query(sql, [prefix]))
     return new Map(rows.map(({ gid, age }) => [String(gid), Number(age)]))
   }
 
@@ -83,16 +98,16 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
     this.#kept.delete(branch.id)
     try {
       // `query` may open a transaction, in which this statement cannot run.
-      await (kept === undefined ? answered(this.#driver.execute(sql)) : kept.releaseAfter(sql))
+      await (kept === undefined ? answered(this.#urgent.execute(sql)) : kept.releaseAfter(sql))
       return decision === 'commit' ? 'committed' : 'rolled-back'
     } catch (error) {
       if (sqlFailureOf(error) !== 'missing-transaction') throw error
-      return endByEvidence(this.#driver, branch.evidence, 'prepared')
+      return endByEvidence(this.#urgent, branch.evidence, 'prepared')
     }
   }
 
   endOf({ evidence }: BranchKey): Promise<BranchEnd> {
-    return endByEvidence(this.#driver, evidence, 'unprepared')
+    return endByEvidence(this.#urgent, evidence, 'unprepared')
   }
 }
 
@@ -146,8 +161,8 @@ class PostgresBranch<Connection extends PostgresConnection>
     const wanted = isPooled ? 'pin' : wish
     // Without a spare connection, the log might find all of them kept.
     const then = this.#local.leavesSpare && !isDetached ? wanted : 'release'
-    const prepare = `${sql}prepare transaction ${postgresLiteral(this.#id)}`
-    const xid = await this.#local.end(prepare, 'PREPARE', then)
+    const prepare = `${sql}${restoreRole}; prepare transaction ${postgresLiteral(this.#id)}`
+    const xid = await this.#local.end(prepare, 'PREPARE', then).catch(withRemedy)
     if (then !== 'release') kept.set(this.#id, this.#local)
     return xid
   }
@@ -168,4 +183,10 @@ class PostgresBranch<Connection extends PostgresConnection>
       .finish({ id: this.#id, evidence: '' }, 'rollback')
       .catch(() => undefined)
   }
+}
+
+function withRemedy(cause: unknown): never {
+  if (!/PREPARE.*temporary/.test(messageOf(cause))) throw cause
+  const text = `${messageOf(cause)}. Sequelize's findOrCreate makes such an object; use findCreateFind`
+  throw new TxError('rolled-back', text, { cause })
 }

@@ -13,6 +13,7 @@ import {
 import { type Following, mysqlOrmPool, postgresOrmPool } from '../../src/orm/index.ts'
 import { sqlSagasHold } from '../sql-sagas/cases.ts'
 import { failuresHold, replicasHold, smallPoolsHold, type Stage } from './across-cases.ts'
+import { onePoolHolds } from './one-pool-cases.ts'
 import { ormsHold } from './orm-cases.ts'
 import { sequelizeOn } from './orms.ts'
 import { sharedServer } from './shared-servers.ts'
@@ -74,6 +75,35 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     })
   })
 
+  describe('on one small pool', () => {
+    let small: Pool
+    beforeAll(async () => void (small = await create('small', 3)))
+    onePoolHolds('postgres', () => ({
+      pool: small,
+      ormPool: postgresOrmPool(small, 'db'),
+      resource: new PostgresResource(small),
+    }))
+
+    test("a branch that has switched its role is prepared as the pool's, after its deferred triggers", async () => {
+      await small.query(`create role tenant; create table seen (role text); grant all on stock, seen to tenant;
+        create function note() returns trigger language plpgsql as 'begin insert into seen values (current_user); return null; end';
+        create constraint trigger note after update on stock initially deferred for each row execute function note()`)
+      const resource = new PostgresResource(small)
+      const branch = await resource.begin({ id: 'role/1', timeoutMs: 60_000 })
+      await branch.session.query('set local role tenant; update stock set free = 1')
+      const evidence = await branch.changes()
+      await branch.prepare()
+      const { rows } = await small.query(
+        "select owner = current_user as own from pg_prepared_xacts where gid = 'role/1'",
+      )
+      await resource.finish({ id: 'role/1', evidence }, 'commit')
+      expect([rows, (await small.query('select role from seen')).rows]).toEqual([
+        [{ own: true }],
+        [{ role: 'tenant' }],
+      ])
+    })
+  })
+
   const days = "select date '2026-01-02' as day, array[date '2026-01-02'] as days"
   sequelizeSettingsHold('postgres', () => postgresOrmPool(pool, 'db'), days, {
     day: '2026-01-02',
@@ -99,6 +129,22 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
     const stage = (): Stage => ({ pools, resourceOf: (one: MysqlPool) => new MysqlResource(one) })
     replicasHold(stage)
     smallPoolsHold(stage, 4)
+  })
+
+  describe('on one small pool', () => {
+    let small: MysqlPool
+    beforeAll(async () => void (small = await create('small', 3)))
+    onePoolHolds('mysql', () => ({
+      pool: small,
+      ormPool: mysqlOrmPool(small, 'db'),
+      resource: new MysqlResource(small),
+    }))
+
+    test('an ORM with another timezone than the pool is refused', () => {
+      const { createPool } = mysqlOrmPool(small, 'db').module
+      expect(() => createPool({ timezone: '+13:37' })).toThrow('dates would shift')
+      expect(createPool({ timezone: 'local' })).toHaveProperty('getConnection')
+    })
   })
 
   const modes = [

@@ -1,67 +1,17 @@
 /** What durable sagas must do in every database. */
-import { type SqlClient, type SqlDriver, sqlDriver } from '@lockstep/drivers'
+import type { SqlClient } from '@lockstep/drivers'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import fc from 'fast-check'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { Saga } from '../../src/index.ts'
-import { SqlSagas, type SqlSagasOptions } from '../../src/sql-sagas/index.ts'
+import { applicationOn, away, noted, patiently, reached } from './application.ts'
+import { fairnessHolds } from './fairness-cases.ts'
 
 const dayMs = 86_400_000
-const patiently = { timeout: 30_000, interval: 5 }
-let applications = 0
-
-/** What a test does to the statements of one process. `send` lets a statement through. */
-type Fault = <Result>(sql: string, send: () => Promise<Result>) => Promise<Result>
-const away: Fault = () => Promise.reject(new Error('the database is away'))
-
-/** The processes of one application. Their wall clock can be moved forward. */
-function applicationOn(database: SqlClient) {
-  const name = `app${++applications}`
-  const time = { aheadMs: 0 }
-  const clock: InterruptibleClock = {
-    ...systemClock,
-    wall: () => systemClock.wall() + time.aheadMs,
-  }
-  const real = sqlDriver(database)
-  const open = async (sagas: SqlSagasOptions['sagas'], options: Partial<SqlSagasOptions> = {}) => {
-    const link: { fault?: Fault | undefined } = {}
-    const query: SqlDriver['query'] = (sql, values) =>
-      link.fault?.(sql, () => real.query(sql, values)) ?? real.query(sql, values)
-    const driver = new Proxy(real, {
-      get: (_, key): unknown => {
-        const found: unknown = key === 'query' ? query : Reflect.get(real, key)
-        return typeof found === 'function' ? found.bind(real) : found
-      },
-    })
-    const engine = await SqlSagas.open({
-      name,
-      sagas,
-      database: driver,
-      pollMs: 10,
-      leaseMs: 600_000,
-      clock,
-      ...options,
-    })
-    onTestFinished(() => engine.close())
-    return Object.assign(engine, { link })
-  }
-  const expireLeases = () => real.query(`delete from lockstep_saga_engine where app = '${name}'`)
-  return { open, time, expireLeases }
-}
-
-/** A step that notes its calls. */
-function noted(calls: string[], name: string, run: (key: string) => unknown = () => name) {
-  return {
-    run: async ({ key }: { readonly key: string }) => (calls.push(name), await run(key)),
-    undo: async () => void calls.push(`undo ${name}`),
-  }
-}
-
-async function reached(engine: SqlSagas, id: string, state: string): Promise<void> {
-  await expect.poll(async () => (await engine.status(id))?.state, patiently).toBe(state)
-}
 
 export function sqlSagasHold(database: () => SqlClient, runs: number): void {
+  fairnessHolds(database)
+
   test('an id runs once, and any process gets its result', async () => {
     const { open } = applicationOn(database())
     const calls: string[] = []
@@ -134,7 +84,7 @@ export function sqlSagasHold(database: () => SqlClient, runs: number): void {
       await expect
         .poll(() => operator.status('1'), patiently)
         .toMatchObject({ state: 'compensating', failure: { error: 'locked', attempts } })
-      await operator.retry('1')
+      await operator.retryNow('1')
     }
     await reached(operator, '1', 'undone')
   })

@@ -128,5 +128,5 @@ test('a MySQL user without the right to recover is refused before its first bran
       code: 'invalid-option',
       message: expect.stringContaining('XA_RECOVER_ADMIN'),
     })
-  expect(closed).toBe(1)
+  expect(closed).toBe(2)
 })

@@ -115,9 +115,9 @@ function fencesHold(fences: () => SqlFences<unknown>, run): void {
     await age(2)
     await barrier.run('young', async () => 1)
     await fences().removeOlderThan(dayMs)
-    expect(await left()).toEqual([open, ended, 'trying', 'young'])
+    expect(await left()).toEqual([open, ended, 'request', 'trying', 'young'])
     await fences().removeOlderThan(dayMs, { hasEnded: async (key) => key === ended })
-    expect(await left()).toEqual([open, 'trying', 'young'])
+    expect(await left()).toEqual([open, 'request', 'trying', 'young'])
     await expect(fences().removeOlderThan(Number.NaN)).rejects.toMatchObject({
       code: 'invalid-option',
     })
@@ -126,10 +126,9 @@ function fencesHold(fences: () => SqlFences<unknown>, run): void {
   test('a cleanup keeps the fence of a step whose key is hashed, until its saga has ended', async () => {
     const barrier = new Barrier(fences())
     const sagaKey = 'lockstep/web/life/1/debit'
-    const digest = createHash('sha256').update(sagaKey).digest('hex')
+    const digest = `charge-${createHash('sha256').update(sagaKey).digest('hex')}`
     await barrier.run(digest, async () => 1)
     await barrier.run('short', async () => 1, { sagaKey })
-    await barrier.run('1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed', async () => 1)
     await age(2)
     await fences().removeOlderThan(dayMs)
     expect(await left()).toEqual([digest, 'short'])

@@ -1,0 +1,84 @@
+/**
+ * A scan of recovery floods the services. Each one works on a scan once, however many ways lead to it, so a scan
+ * takes one request for each pair of a service and a service that it calls.
+ *
+ * The id of a scan travels as the first item of `via`. An earlier release takes it for a name, and passes it on.
+ */
+import type { Clock, Milliseconds } from '@lockstep/process'
+import { uniqueText } from '../core/jitter.ts'
+import { TxError } from '../core/tx-error.ts'
+import { hopsMax } from './wire.ts'
+
+/** How a scan has come to a service. */
+export interface Scan {
+  readonly via: readonly string[]
+  readonly ms: Milliseconds
+}
+
+/** An id is longer than the name of any service. */
+const idLength = 64
+const shortestMs: Milliseconds = 5
+const rememberedMax = 10_000
+
+export function newScan(clock: Clock, ms: Milliseconds): Scan {
+  return { via: [uniqueText(clock, 'tx scan').padStart(idLength, '-')], ms }
+}
+
+function idOf({ via: [first] }: Scan): string | undefined {
+  return first?.length === idLength ? first : undefined
+}
+
+/** A scan as a service passes it on. One with an id may take any number of hops, and keeps the last ones. */
+export function passedOn(scan: Scan, service: string): Scan {
+  const via = [...scan.via, service]
+  const isFull = idOf(scan) !== undefined && via.length > hopsMax
+  return { via: isFull ? via.toSpliced(1, 1) : via, ms: scan.ms }
+}
+
+/** Whether a scan may go one hop further. Each hop has less time. The scan of an earlier release has no id. */
+export function hasHopsLeft(scan: Scan): boolean {
+  return idOf(scan) === undefined ? scan.via.length < hopsMax : scan.ms > shortestMs
+}
+
+interface Seen {
+  readonly sender: string | undefined
+  readonly answer: Promise<unknown>
+  readonly untilMs: Milliseconds
+}
+
+/** The scans that have reached one service lately. */
+export class Scans {
+  readonly #clock: Clock
+  readonly #seen = new Map<string, Seen>()
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /**
+   * Works on a scan unless another service has brought it before: that one gets the findings, and this one
+   * `nothing`. A repeated request of the same sender gets the same answer.
+   */
+  once<Answer>(
+    subject: string,
+    scan: Scan,
+    nothing: Answer,
+    work: () => Promise<Answer>,
+  ): Promise<Answer> {
+    const id = idOf(scan)
+    if (id === undefined) return work()
+    const now = this.#clock.elapsed()
+    for (const [other, { untilMs }] of this.#seen) if (untilMs < now) this.#seen.delete(other)
+    const sender = scan.via.at(-1)
+    const seen = this.#seen.get(id + subject)
+    if (seen !== undefined) {
+      return seen.sender === sender ? (seen.answer as Promise<Answer>) : Promise.resolve(nothing)
+    }
+    if (this.#seen.size >= rememberedMax) {
+      return Promise.reject(new TxError('overloaded', `${rememberedMax} scans have come at once`))
+    }
+    const answer = work()
+    this.#seen.set(id + subject, { sender, answer, untilMs: now + scan.ms })
+    return answer
+  }
+}

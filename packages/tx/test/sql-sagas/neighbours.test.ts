@@ -1,0 +1,50 @@
+/** Sagas beside the transaction of their starter, and beside the other engine. */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { DatabaseSync } from 'node:sqlite'
+import { Transactions } from '@lockstep/framework/transactions'
+import { temporaryDirectory } from '@lockstep/servers'
+import { expect, onTestFinished, test } from 'vitest'
+import { Saga, Sagas } from '../../src/index.ts'
+import { openSagaStore } from '../../src/node/index.ts'
+import { SqlSagas } from '../../src/sql-sagas/index.ts'
+
+async function enginesOf(run) {
+  const directory = await temporaryDirectory('sagas')
+  const saga = Saga.named('order').step('ship', { run })
+  const options = { name: 'shop', sagas: [saga] }
+  const inFiles = new Sagas({ ...options, store: await openSagaStore(directory.path) })
+  const inSql = await SqlSagas.open({ ...options, database: new DatabaseSync(':memory:') })
+  onTestFinished(() => Promise.all([inFiles.close(), inSql.close()]).then(() => directory.remove()))
+  return { saga, inFiles, inSql }
+}
+
+test("a step is in none of its starter's transactions, and a durable one in none of its contexts", async () => {
+  const end = async () => undefined
+  const transactions = new Transactions({
+    begin: async () => "starter's",
+    commit: end,
+    rollback: end,
+  })
+  const request = new AsyncLocalStorage()
+  const { saga, inFiles, inSql } = await enginesOf(() => [
+    transactions.current() ?? null,
+    request.getStore() ?? null,
+  ])
+  const seenBy = async (engine) =>
+    (await request.run('request', () => transactions.run(() => engine.run(saga, null)))).results
+      .ship
+  expect([await seenBy(inFiles), await seenBy(inSql)]).toEqual([
+    [null, 'request'],
+    [null, null],
+  ])
+})
+
+test('two engines with one name each answer for their own sagas', async () => {
+  const { saga, inFiles, inSql } = await enginesOf(({ key }) => key)
+  const keys = [
+    (await inFiles.run(saga, null)).results.ship,
+    (await inSql.run(saga, null)).results.ship,
+  ]
+  expect(keys.map((key) => inFiles.hasEnded(key))).toEqual([true, false])
+  expect(await Promise.all(keys.map((key) => inSql.hasEnded(key)))).toEqual([false, true])
+})
