@@ -39,14 +39,12 @@ async function servicesOf(calls: readonly (readonly number[])[]) {
   return { network, root, counted, found }
 }
 
-const graphs = fc
-  .integer({ min: 1, max: 12 })
-  .chain((size) =>
-    fc.array(fc.uniqueArray(fc.nat(size - 1), { maxLength: 4 }), {
-      minLength: size,
-      maxLength: size,
-    }),
-  )
+const graphs = fc.integer({ min: 1, max: 12 }).chain((size) =>
+  fc.array(fc.uniqueArray(fc.nat(size - 1), { maxLength: 4 }), {
+    minLength: size,
+    maxLength: size,
+  }),
+)
 const ring = Array.from({ length: 12 }, (_, at) => [(at + 1) % 12])
 
 test('a scan reaches every service that a path leads to, with one request for each call', () =>

@@ -5,10 +5,12 @@ import type { Pool as MysqlPool } from 'mysql2/promise'
 import type { Pool } from 'pg'
 import { beforeAll, describe, expect, test } from 'vitest'
 import {
+  Barrier,
   mariadbAtResource,
   MysqlResource,
   PostgresAtResource,
   PostgresResource,
+  SqlFences,
 } from '../../src/index.ts'
 import { type Following, mysqlOrmPool, postgresOrmPool } from '../../src/orm/index.ts'
 import { sqlSagasHold } from '../sql-sagas/cases.ts'
@@ -27,6 +29,18 @@ async function chainIn<One extends Pool | MysqlPool>(create: (name: string) => P
     await sqlDriver(pool).query(`insert into account values ${accounts}`)
   }
   return pools
+}
+
+async function inXa(pool: Pool, sql: string): Promise<void> {
+  const branch = await new PostgresResource(pool).begin({
+    id: 'lockstep/mixed/xa/1/xa',
+    timeoutMs: 60_000,
+  })
+  try {
+    await branch.session.query(sql)
+  } finally {
+    await branch.rollback()
+  }
 }
 
 const items = 'create table item (id int primary key, amount int not null)'
@@ -72,6 +86,37 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
         ormPool: postgresOrmPool(pool, 'db'),
         resource: resourceOf(pool, lockWait),
       }))
+    })
+  })
+
+  describe.each([
+    ['xa', (one: Pool, sql: string) => inXa(one, sql)],
+    [
+      'a saga step',
+      (one: Pool, sql: string) =>
+        new Barrier(new SqlFences(one)).run(sql, (db) => db.query(sql).then(() => 1)),
+    ],
+  ])('%s beside AT', (mode, write) => {
+    test.each([
+      'update item set amount = 7',
+      'update item set id = 3 where id = 1',
+      'insert into item values (2, 7)',
+    ])('cannot run `%s` on locked rows, so that their rollback succeeds', async (sql) => {
+      await new SqlFences(pool).create()
+      await pool.query('delete from item; insert into item values (1, 10), (2, 20)')
+      const at = await new PostgresAtResource(pool).begin({
+        id: `lockstep/mixed/${mode.length}/${sql.length}/at`,
+        timeoutMs: 60_000,
+      })
+      await at.session.query(
+        'update item set amount = 0 where id = 1; delete from item where id = 2',
+      )
+      await at.changes()
+      await at.prepare()
+      await expect(write(pool, sql)).rejects.toThrow('has the global lock')
+      await at.rollback()
+      expect((await pool.query('select sum(amount)::int from item')).rows).toEqual([{ sum: 30 }])
+      await write(pool, 'update item set amount = amount + 1')
     })
   })
 

@@ -1,4 +1,5 @@
 import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
+import { ownerSetting } from '../../sql/postgres/local-transaction.ts'
 import { jsonRows } from '../../sql/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { hiddenRows, schema, sqlStates, triggerName, withImageSettings } from './schema.ts'
@@ -13,7 +14,7 @@ interface TableFacts {
   readonly fixed: readonly string[]
   /** Tables with the same of these columns share a trigger function. */
   readonly routine: string
-  /** Whether both triggers are there and up to date. */
+  /** Whether our triggers are there and up to date. */
   readonly isReady: boolean
   /** The present role, if a policy applies to it. */
   readonly restrictedRole: string | null
@@ -36,9 +37,10 @@ select lockstep.full_name(c.oid) as name,
   c.relhasrules as "hasRules",
   key, fixed, routine,
   (
-    select count(*) = 2 from pg_trigger join pg_proc p on p.oid = tgfoid where tgrelid = c.oid and (
+    select count(*) = 3 from pg_trigger join pg_proc p on p.oid = tgfoid where tgrelid = c.oid and (
       tgname = '${triggerName}' and tgenabled = 'A' and proname = routine
       or tgname = '${triggerName}_truncate' and tgenabled = 'O'
+      or tgname = '${triggerName}_guard' and tgenabled = 'A' and proname = 'guard_' || routine
     )
   ) as "isReady",
   case when row_security_active(c.oid) then current_user end as "restrictedRole",
@@ -100,16 +102,36 @@ export async function enableTables(driver: SqlDriver, tables: readonly string[])
   }
   // A table at a time, because a transaction that holds one and waits for the next would block both.
   await driver.create(
-    ...facts.map((table) => routineText(table) + (table.isReady ? '' : triggersText(table))),
+    ...facts.map(
+      (table) => routineText(table) + guardText(table) + (table.isReady ? '' : triggersText(table)),
+    ),
   )
+}
+
+/** An expression for the text of some columns of a row, such as `old`. */
+function textOf(row: string, columns: readonly string[]): string {
+  // PL/pgSQL reserves more words than SQL, such as `by` and `loop`.
+  const quoted = (column: string): string => (column.startsWith('"') ? column : `"${column}"`)
+  return `row(${columns.map((column) => `${row}.${quoted(column)}`).join(', ')})::text`
+}
+
+/**
+ * Lets the other modes respect the global locks. Their change of a locked row would keep its rollback from undoing
+ * anything. It runs as its owner, because their role may have no rights in our schema.
+ */
+function guardText({ key, routine }: TableFacts): string {
+  const body = `
+begin
+  if tg_op <> 'INSERT' then perform lockstep.await_row(tg_relid, ${textOf('old', key)}); end if;
+  if tg_op <> 'DELETE' then perform lockstep.await_row(tg_relid, ${textOf('new', key)}); end if;
+  return null;
+end`
+  return `create or replace function lockstep.guard_${routine}() returns trigger language plpgsql security definer
+    set search_path = pg_catalog, pg_temp ${withImageSettings} as ${postgresLiteral(body)};`
 }
 
 /** Notes the images of each changed row, and takes its global lock. */
 function routineText({ key, fixed, routine }: TableFacts): string {
-  // PL/pgSQL reserves more words than SQL, such as `by` and `loop`.
-  const quoted = (column: string): string => (column.startsWith('"') ? column : `"${column}"`)
-  const textOf = (row: string, columns: readonly string[]): string =>
-    `row(${columns.map((column) => `${row}.${quoted(column)}`).join(', ')})::text`
   const refuse = (text: string): string =>
     `raise exception '${text}', row_key, lockstep.full_name(tg_relid) using errcode = '${sqlStates.final}'`
   const keepsIdentity = `
@@ -139,7 +161,14 @@ end`
 /** This locks the table against everybody, so a table that is ready does not get it again. */
 function triggersText({ name, routine }: TableFacts): string {
   const inBranch = "when (current_setting('lockstep.branch', true) <> '')"
+  const inOtherMode = `when (current_setting('${ownerSetting}', true) <> ''
+    and coalesce(current_setting('lockstep.branch', true), '') = ''
+    and current_setting('${quiet}', true) is distinct from 'true')`
   return `
+drop trigger if exists ${triggerName}_guard on ${name};
+create trigger ${triggerName}_guard after insert or update or delete on ${name}
+  for each row ${inOtherMode} execute function lockstep.guard_${routine}();
+alter table ${name} enable always trigger ${triggerName}_guard;
 drop trigger if exists ${triggerName} on ${name};
 create trigger ${triggerName} after insert or update or delete on ${name}
   for each row ${inBranch} execute function lockstep.${routine}();

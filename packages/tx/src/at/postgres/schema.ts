@@ -1,3 +1,5 @@
+import { ownerSetting } from '../../sql/postgres/local-transaction.ts'
+
 /** Errors of our functions in the database, by their SQLSTATE. */
 export const sqlStates = {
   /** Another transaction has changed the row, and has not ended. */
@@ -93,6 +95,24 @@ create or replace function lockstep.check_row(relation oid, key record) returns 
 language plpgsql ${withImageSettings} as $$
 begin
   return lockstep.check_row(relation, key::text);
+end $$;
+
+-- Waits up to a second until no other global transaction has the lock of a row. The locks of one that has
+-- committed go within that time. The caller keeps the row locked meanwhile, so it must not wait for a rollback.
+create or replace function lockstep.await_row(relation oid, row_key text) returns void
+language plpgsql set enable_seqscan = off as $$
+declare
+  own constant text := regexp_replace(current_setting('${ownerSetting}'), '[^/]*$', '');
+  holder text;
+begin
+  for attempt in 1..50 loop
+    select c.branch into holder from lockstep.change c
+    where c.relation = await_row.relation and c.key = row_key and (own = '' or not starts_with(c.branch, own)) limit 1;
+    if not found then return; end if;
+    perform pg_sleep(0.02);
+  end loop;
+  raise exception '% has the global lock of the row % of %', holder, row_key, lockstep.full_name(relation)
+    using errcode = '${sqlStates.locked}';
 end $$;
 
 create or replace function lockstep.refuse_truncate() returns trigger language plpgsql as $$

@@ -1,4 +1,4 @@
-import type { SqlDriver } from '@lockstep/drivers'
+import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, orAborted, type Signal } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import { TxError } from '../../core/tx-error.ts'
@@ -27,6 +27,9 @@ export interface LocalOptions {
   /** Statements that follow `begin` at once. */
   readonly settings?: readonly string[]
 }
+
+/** Holds the `id` in each of these transactions, so that the triggers of AT can tell them from other programs. */
+export const ownerSetting = 'lockstep.owner'
 
 /** A rollback that takes longer stands behind a statement that is still running. */
 const rollbackMs: Milliseconds = 500
@@ -71,6 +74,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
       isolation === undefined ? 'begin' : `begin isolation level ${isolation}`,
       `set local statement_timeout = ${limit}`,
       `set local idle_in_transaction_session_timeout = ${limit}`,
+      `set local ${ownerSetting} = ${postgresLiteral(id)}`,
       // Others act on this commit, so a crash must not take it back.
       ...(isDurable ? [] : ['set local synchronous_commit = on']),
       ...settings,
