@@ -79,13 +79,16 @@ async function exploreCommand(source: string, choices: ExploreChoices): Promise<
   const file = choices.out ?? `lockstep-${lab.name}-explored.json`
   const replay = counterexample && writeReplay(source, file, counterexample.scenario)
   const expected = expectationOf(flaws)
-  const asExpected = verdict.is === expected.is
+  // Most searches end at a limit. That decides nothing, but is no failure if the search reached all bounds.
+  const isClean = counterexample === undefined && result.unreached.length === 0
+  const asExpected = expected.is === 'holds' ? isClean : verdict.is === expected.is
   if (choices.json === true) {
     const speed = { seconds, statesPerSecond: Math.round(result.states / seconds) }
     const found = replay && { verdict, rounds: counterexample.rounds, ...replay }
     document({ lab: lab.name, flaws, ...search, verdict, expected, asExpected, speed, found })
   } else {
-    const judged = asExpected ? 'as expected' : `but it should be: ${expected.is}`
+    const met = verdict.is === 'unknown' ? 'no violation found' : 'as expected'
+    const judged = asExpected ? met : `but it should be: ${expected.is}`
     for (const line of table(rowsOf(result, judged, seconds, replay))) say(line)
   }
   process.exitCode = asExpected ? exit.expected : exit.unexpected

@@ -27,7 +27,7 @@ describe('explore', () => {
       0,
       /Exhausted[^]*lostDisks=0[^]*voters=2[^]*Left out/,
     ],
-    ['--depth 2', 0, /Complete up to depth 2/],
+    ['--depth 2', 0, /unknown by explore, no violation found[^]*Complete up to depth 2/],
     ['--flaw vote-twice --bound cuts=0', 1, /holds, but it should be: violated/],
     ['--bound bootstraps=0', 1, /unknown by explore[^]*never reached.*'became leader'/],
     ['--bound laps=1', 2, /no bound 'laps'. It has: nodes/],

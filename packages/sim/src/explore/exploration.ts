@@ -24,10 +24,12 @@ export interface Counterexample<Config = object, Op = unknown> {
 export interface Exploration<Config = object, Op = unknown> extends ExploreProgress {
   /** `exhausted` if no state within the bounds is left, and `complete` if a limit ended it after `depth`. */
   readonly end: 'counterexample' | 'exhausted' | 'complete'
-  readonly limit: 'depth' | 'time' | 'memory' | undefined
-  /** `unknown` if there is no violation, but the search never reached a bound or a mark of the lab. */
+  readonly limit: 'depth' | 'rounds' | 'time' | 'memory' | undefined
+  /** `holds` only if the search was exhausted, and reached every bound and every mark of the lab. */
   readonly verdict: Verdict
   readonly counterexample: Counterexample<Config, Op> | undefined
+  /** The bounds and marks that the search never reached, in words. Empty if there is a counterexample. */
+  readonly unreached: readonly string[]
   readonly bounds: Bounds
   /** The settings that differ from the lab's defaults. */
   readonly config: Partial<Config>

@@ -16,6 +16,8 @@ export interface ExploreOptions<Config = object> extends SearchSpace<Config> {
   readonly flaws?: readonly string[]
   /** The most rounds of a run. No limit by default. */
   readonly depthMax?: number
+  /** The most rounds that the search tries in all. Unlike a time, this ends it alike on every machine. */
+  readonly roundsMax?: number
   /** 60,000 by default. */
   readonly timeoutMs?: Milliseconds
   /** The most resident memory of the whole process. 2 GiB by default. */
@@ -29,6 +31,7 @@ const rules: OptionRules<ExploreOptions> = {
   config: option.any,
   flaws: option.any,
   depthMax: option.number({ min: 1 }),
+  roundsMax: option.number({ min: 1 }),
   timeoutMs: option.duration({ min: 1, max: Number.POSITIVE_INFINITY }),
   memoryBytesMax: option.number({ min: 1 }),
   onProgress: option.callback,
@@ -97,16 +100,22 @@ async function resultOf<Config, Op, Value>(
   }
   if (finding !== undefined) {
     const found = await confirmed(lab, scenario, await search.pathTo(finding), finding.violation)
-    return { end: 'counterexample', ...found, ...report }
+    return { end: 'counterexample', ...found, unreached: [], ...report }
   }
-  const missed = [
+  const unreached = [
     ...finite
       .filter(([name, bound]) => name !== 'nodes' && (reached[name] ?? 0) < bound)
       .map(([name, bound]) => `${name}=${bound} (only ${reached[name] ?? 0})`),
     ...(exploring.marks ?? []).filter((mark) => !marks.has(mark)).map((mark) => `'${mark}'`),
   ]
   const end = limit === undefined ? 'exhausted' : 'complete'
-  return { end, verdict: verdictOf(report, missed), counterexample: undefined, ...report }
+  return {
+    end,
+    verdict: verdictOf(report, unreached),
+    counterexample: undefined,
+    unreached,
+    ...report,
+  }
 }
 
 /** Takes a search to its end, and returns the limit that ended it. */
@@ -114,7 +123,8 @@ async function limitOf(
   search: Search,
   options: Omit<ExploreOptions, 'config'>,
 ): Promise<Exploration['limit']> {
-  const { depthMax = Infinity, timeoutMs = 60_000, memoryBytesMax = 2 ** 31, onProgress } = options
+  const { depthMax = Infinity, roundsMax = Infinity, onProgress } = options
+  const { timeoutMs = 60_000, memoryBytesMax = 2 ** 31 } = options
   const { promises } = search.common
   const turn = platformTurn()
   const began = systemClock.elapsed()
@@ -123,7 +133,11 @@ async function limitOf(
   let hasLooked = false
   let limit: Exploration['limit']
   const mustEnd = (): boolean => {
-    const now = ++rounds % roundsPerClock === 0 ? systemClock.elapsed() : -Infinity
+    if (++rounds > roundsMax) {
+      limit = 'rounds'
+      return true
+    }
+    const now = rounds % roundsPerClock === 0 ? systemClock.elapsed() : -Infinity
     if (now < lookAt) return false
     lookAt = Math.min(now + progressEveryMs, began + timeoutMs)
     hasLooked = true
@@ -151,16 +165,13 @@ function progressOf({ depth, states, common }: Search): ExploreProgress {
 
 function verdictOf(
   { limit, depth, states }: Pick<Exploration, 'limit' | 'depth' | 'states'>,
-  missed: readonly string[],
+  unreached: readonly string[],
 ): Verdict {
   const text =
     limit === undefined
-      ? `Exhausted: all ${states} states within the bounds hold`
-      : `Complete up to depth ${depth}: ${states} states hold, and the limit of ${limit} ended the search`
-  if (missed.length === 0) return { is: 'holds', text }
-  return {
-    is: 'unknown',
-    by: 'explore',
-    text: `${text}. But it never reached ${missed.join(', ')}`,
-  }
+      ? `Exhausted: no violation in all ${states} states within the bounds`
+      : `Complete up to depth ${depth}: no violation found in ${states} states. The limit of ${limit} ended the search, so longer runs are not decided`
+  if (limit === undefined && unreached.length === 0) return { is: 'holds', text }
+  const but = unreached.length === 0 ? '' : `. It never reached ${unreached.join(', ')}`
+  return { is: 'unknown', by: 'explore', text: text + but }
 }

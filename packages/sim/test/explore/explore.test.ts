@@ -104,11 +104,19 @@ describe('a search without a violation', () => {
 
   test.for<[string, ExploreOptions]>([
     ['depth', { depthMax: 4 }],
+    ['rounds', { roundsMax: 50 }],
     ['time', { timeoutMs: 30 }],
     ['memory', { memoryBytesMax: 1 }],
-  ])('ends at its limit of %s', async ([limit, options]) => {
-    expect(await explore(endless, options)).toMatchObject({ end: 'complete', limit })
-  })
+  ])(
+    'ends at its limit of %s, and then does not say that the lab holds',
+    async ([limit, options]) => {
+      expect(await explore(endless, options)).toMatchObject({
+        end: 'complete',
+        limit,
+        verdict: { is: 'unknown' },
+      })
+    },
+  )
 
   test('keeps to its time among the rounds of one state', async () => {
     const { end, depth } = await explore(backupLab, { bounds: { nodes: 25 }, timeoutMs: 50 })
