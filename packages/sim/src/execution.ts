@@ -13,6 +13,7 @@ import { microseconds } from './clock.ts'
 import { Faults } from './faults.ts'
 import { type ClientRecorder, HistoryLog } from './history.ts'
 import type { Invariants, Lab } from './lab/lab.ts'
+import { noInvariants } from './lab/no-invariants.ts'
 import { finalReaderId, type PlannedOperation } from './lab/participant.ts'
 import type { LooseDisk, SimNode } from './node.ts'
 import type { GeneratedWork, ResolvedScenario, Scenario, ScriptedWork } from './scenario.ts'
@@ -106,6 +107,7 @@ export class Execution<Config, Op, Value> {
   readonly #world: SimWorld
   readonly #faults: Faults
   readonly #invariants: Invariants
+  readonly #hasInvariants: boolean
   readonly #schedule: Schedule | undefined
   readonly #history: HistoryLog
   readonly #clients: RunningClient<Op>[] = []
@@ -139,6 +141,7 @@ export class Execution<Config, Op, Value> {
     this.#invariants = lab.invariants(full)
     this.#schedule = full.schedule && new Schedule(full.schedule, lab.exploring)
     const invariants = this.#schedule?.beside(this.#invariants) ?? this.#invariants
+    this.#hasInvariants = options.invariants !== false && invariants !== noInvariants
     this.#world = new SimWorld({
       seed: full.seed,
       forced: full.forced,
@@ -245,6 +248,7 @@ export class Execution<Config, Op, Value> {
       messages: world.network.sent,
       violations: world.violations,
       steps: world.steps,
+      hasInvariants: this.#hasInvariants,
       escaped: this.#escaped,
       limit: this.#limit,
       impossible: this.#schedule?.impossible,

@@ -139,6 +139,7 @@ function earlier(
 export function swarmVerdict(report: SwarmReport): Verdict {
   const { violation, unknown, runs, operations, steps } = report
   if (violation !== undefined) return violation.verdict
+  if (runs === 0) return { is: 'unknown', by: 'swarm', text: 'There is nothing to judge yet.' }
   if (unknown !== undefined) {
     return { is: 'unknown', by: 'swarm', text: `${unknown.runs} of ${runs} runs: ${unknown.text}` }
   }

@@ -13,6 +13,8 @@ export interface Evidence {
   readonly messages: number
   readonly violations: readonly Seen[]
   readonly steps: number
+  /** Whether the lab has invariants, and the run checked them. */
+  readonly hasInvariants: boolean
   /** A client that waits for something outside of the world. */
   readonly escaped: NodeId | undefined
   /** The limit at which the run was ended before its time. */
@@ -35,12 +37,19 @@ export function judge<Config, Op, Value>(
   evidence: Evidence,
 ): Verdict[] {
   const { scenario, messages } = evidence
-  return [
-    ...judgeHistory(lab, history),
+  const judged = judgeHistory(lab, history)
+  const others = [
     ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
     ...[ofLiveness(history, evidence) ?? []].flat(),
-    ofInvariants(evidence),
   ]
+  // The first verdict stands for a run that holds, so it must not hide that safety was not judged.
+  return judged.length === 0 && !evidence.hasInvariants
+    ? [ofInvariants(evidence, 'nothing-judged'), ...others]
+    : [
+        ...judged,
+        ...others,
+        ofInvariants(evidence, evidence.hasInvariants ? 'invariants-held' : 'nothing-threw'),
+      ]
 }
 
 /** The verdicts of the lab's judges that had something to examine. */
@@ -65,10 +74,10 @@ export function worstOf(verdicts: readonly Verdict[]): Verdict {
   )
 }
 
-function ofInvariants({ violations, steps }: Evidence): Verdict {
+function ofInvariants({ violations, steps }: Evidence, say: string): Verdict {
   const first = violations[0]
   if (first === undefined) {
-    return { is: 'holds', ...english.stated({ say: 'invariants-held', steps }) }
+    return { is: 'holds', ...english.stated({ say, steps }) }
   }
   const { invariant: by, text, fact, step } = first
   return { is: 'violated', by, text, ...(fact && { fact }), step }
@@ -110,6 +119,7 @@ function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
     const said = english.stated({ say: 'reads-failed', reads: failed.length, all: reads.length })
     return { is: 'violated', by, ...said, operations: failed.map(({ id }) => id) }
   }
+  if (reads.length === 0) return { is: 'holds', ...english.stated({ say: 'clients-finished' }) }
   return { is: 'holds', ...english.stated({ say: 'live', reads: reads.length, all: reads.length }) }
 }
 

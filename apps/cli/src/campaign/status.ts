@@ -14,7 +14,7 @@ const cardsMax = 20
 /** The verdict on the runs so far. */
 function verdictOn({ failures, report }: Campaign): Verdict['is'] {
   if (failures.length > 0) return 'violated'
-  return report.runs === 0 ? 'unknown' : swarmVerdict(report).is
+  return swarmVerdict(report).is
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Context, NodeId, Process } from '@lockstep/process'
 import * as v from 'valibot'
 import type { Experiment } from '../lab/experiment.ts'
 import type { Draw, GeneratedSettings, Lab } from '../lab/lab.ts'
+import { noInvariants } from '../lab/no-invariants.ts'
 import {
   type Client,
   finalReaderId,
@@ -226,7 +227,7 @@ export function defineLab<Config extends object, Op, Value>(
     knobs: {},
     roles: [],
     role: () => undefined,
-    invariants: () => ({ stepped: () => undefined }),
+    invariants: () => noInvariants,
     ...given,
     title,
     finalReads,

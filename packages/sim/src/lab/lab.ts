@@ -89,7 +89,7 @@ export interface Demand<Op = unknown, Value = unknown> {
   /** `messages` is how many were sent. */
   judge(
     history: History<Op, Value>,
-    scenario: Pick<ResolvedScenario, 'healMs' | 'work'>,
+    scenario: Pick<ResolvedScenario, 'healMs' | 'work'> & Partial<Pick<ResolvedScenario, 'faults'>>,
     messages: number,
   ): Verdict
 }

@@ -35,6 +35,11 @@ const post = (node: string, value: string, answer: unknown = null): Step => [
 test.for<readonly [judge: Judge<never, never>, say: string, steps: readonly Step[]]>([
   [uniqueAnswers, 'answers-unique', [read('n1', 1), read('n1', '1'), read('n1', unknown)]],
   [uniqueAnswers, 'answered-twice', [read('n1', 1), read('n2', 2), read('n2', 1)]],
+  [uniqueAnswers, 'answered-twice', [read('n1', { a: 1, b: [2] }), read('n2', { b: [2], a: 1 })]],
+  [uniqueAnswers, 'answers-unique', [read('n1', { a: 1 }), read('n2', { a: '1' })]],
+  [counterBounds, 'count-impossible', [add('n1', 2), add('n2', 5), read('n1', 4)]],
+  [counterConvergence, 'count-impossible', [add('n1', 5, unknown), add('n1', 3), last('n1', 5)]],
+  [deliveryIntegrity, 'deliveries-true', [post('n1', 'a'), read('n1', ['a']), post('n1', 'a')]],
   [agreement, 'agreed', [post('n1', 'A', unknown), post('n2', 'B', 'A'), post('n2', 'C', 'A')]],
   [agreement, 'disagreed', [post('n1', 'A', 'A'), post('n2', 'B', 'B')]],
   [agreement, 'never-proposed', [post('n1', 'A', 'B'), post('n2', 'B', 'B')]],
@@ -84,3 +89,31 @@ test.for<readonly [judge: Judge<never, never>, say: string, steps: readonly Step
 ])('history %# gets its verdict', ([judge, say, steps]) => {
   expect(judge.judge(historyOf(steps) as never)?.fact?.say).toBe(say)
 })
+
+const ofReads = [
+  countedOnce,
+  counterBounds,
+  counterConvergence,
+  deliveryIntegrity,
+  eventualDelivery,
+  causalOrder,
+]
+
+test.for<Judge<never, never>>([uniqueAnswers, agreement, ...ofReads])(
+  '$name has no verdict if nothing was answered',
+  (one) => {
+    expect(one.judge(historyOf([last('n1', unknown)]) as never)).toBeUndefined()
+  },
+)
+
+test.for<Judge<never, never>>(ofReads)(
+  '$name neither passes nor blames an answer of another type',
+  (one) => {
+    for (const value of [null, '0', { count: 0 }, [{}]]) {
+      expect(one.judge(historyOf([last('n1', value)]) as never)).toMatchObject({
+        is: 'unknown',
+        fact: { say: 'not-understood', id: 0 },
+      })
+    }
+  },
+)

@@ -1,6 +1,13 @@
 import type { History, NodeId } from '@lockstep/process'
 import type { Judge } from '../../lab/lab.ts'
-import { type Answered, holds, type Invoked, operationsIn, violated } from './operations.ts'
+import {
+  type Answered,
+  holds,
+  type Invoked,
+  notUnderstood,
+  operationsIn,
+  violated,
+} from './operations.ts'
 
 /** Broadcasts a unique `value` from a node. Without one it reads the list of values that the node has delivered. */
 export interface BroadcastOperation {
@@ -17,8 +24,11 @@ function partsOf(history: History<BroadcastOperation>): {
 } {
   const { invoked, answered } = operationsIn(history)
   return {
+    // Of a value that was broadcast again, the first request counts.
     sent: new Map(
-      invoked.flatMap((one) => (one.op.value === undefined ? [] : [[one.op.value, one]])),
+      invoked
+        .toReversed()
+        .flatMap((one) => (one.op.value === undefined ? [] : [[one.op.value, one]])),
     ),
     acknowledged: answered.filter(({ op }) => op.value !== undefined),
     reads: answered.filter((one): one is Read => one.op.value === undefined),
@@ -30,6 +40,9 @@ export const deliveryIntegrity: Judge<BroadcastOperation, unknown> = {
   name: 'integrity',
   judge(history) {
     const { sent, reads } = partsOf(history)
+    if (reads.length === 0) return undefined
+    const odd = notUnderstood('integrity', reads, 'string[]')
+    if (odd !== undefined) return odd
     for (const read of reads) {
       for (const [at, value] of read.value.entries()) {
         const isSent = (sent.get(value)?.began ?? read.ended) < read.ended
@@ -50,6 +63,8 @@ export const eventualDelivery: Judge<BroadcastOperation, unknown> = {
     const finals = reads.filter(({ isFinal }) => isFinal)
     const from = finals[0]?.began
     if (from === undefined) return undefined
+    const odd = notUnderstood('delivery', reads, 'string[]')
+    if (odd !== undefined) return odd
     const due = new Set([
       ...acknowledged.flatMap(({ op, ended }) => (ended < from ? (op.value ?? []) : [])),
       ...reads.flatMap(({ value, isFinal, ended }) => (isFinal || ended < from ? value : [])),
@@ -71,6 +86,9 @@ export const causalOrder: Judge<BroadcastOperation, unknown> = {
   name: 'causal order',
   judge(history) {
     const { sent, acknowledged, reads } = partsOf(history)
+    if (reads.length === 0) return undefined
+    const odd = notUnderstood('causal order', reads, 'string[]')
+    if (odd !== undefined) return odd
     const before = <One extends Answered<BroadcastOperation, unknown>>(
       all: readonly One[],
       { op, began }: Invoked<BroadcastOperation>,

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import type { Judge } from '../../lab/lab.ts'
-import { holds, type Invoked, operationsIn, violated } from './operations.ts'
+import { holds, type Invoked, notUnderstood, operationsIn, violated } from './operations.ts'
 
 /** Adds a positive `amount` at a node. Without one it reads the counter there. */
 export interface CounterOperation {
@@ -11,21 +11,44 @@ export interface CounterOperation {
 const sumOf = (adds: readonly Invoked<CounterOperation>[]): number =>
   adds.reduce((sum, { op }) => sum + (op.amount ?? 0), 0)
 
-/** A read returns at least what its own node has acknowledged, and at most all that clients have asked to add. */
+/** Larger or fractional amounts are judged only by their bounds. */
+const sumMax = 100_000
+
+/** Whether a count is the sum of all `certain` additions and of some of the others that were `asked`. */
+function isSum(
+  count: number,
+  certain: readonly Invoked<CounterOperation>[],
+  asked: readonly Invoked<CounterOperation>[],
+): boolean {
+  const amounts = asked.map(({ op }) => op.amount ?? 0)
+  if (sumOf(asked) > sumMax || !amounts.every((one) => Number.isInteger(one) && one >= 0))
+    return true
+  const ids = new Set(certain.map(({ id }) => id))
+  // Bit n says that n is a possible sum.
+  let sums = 1n << BigInt(sumOf(certain))
+  for (const { id, op } of asked) if (!ids.has(id)) sums |= sums << BigInt(op.amount ?? 0)
+  return Number.isInteger(count) && count >= 0 && ((sums >> BigInt(count)) & 1n) === 1n
+}
+
+/** A read returns the sum of all additions that its own node has acknowledged, and of some of the others. */
 export const counterBounds: Judge<CounterOperation, unknown> = {
   name: 'bounds',
   judge(history) {
     const { invoked, answered } = operationsIn(history)
     const reads = answered.filter(({ op }) => op.amount === undefined)
+    if (reads.length === 0) return undefined
+    const odd = notUnderstood('bounds', reads, 'number')
+    if (odd !== undefined) return odd
     for (const read of reads) {
       const { node } = read.op
-      const least = sumOf(
-        answered.filter(({ op, ended }) => op.node === node && ended < read.began),
-      )
-      const most = sumOf(invoked.filter(({ began }) => began < read.ended))
-      const value = Number(read.value)
-      if (value >= least && value <= most) continue
-      return violated('bounds', { say: 'out-of-bounds', node, value, least, most }, read)
+      const own = answered.filter(({ op, ended }) => op.node === node && ended < read.began)
+      const asked = invoked.filter(({ began }) => began < read.ended)
+      const [least, most, value] = [sumOf(own), sumOf(asked), Number(read.value)]
+      if (!(value >= least && value <= most)) {
+        return violated('bounds', { say: 'out-of-bounds', node, value, least, most }, read)
+      }
+      if (isSum(value, own, asked)) continue
+      return violated('bounds', { say: 'count-impossible', node, value }, read)
     }
     return holds({ say: 'within-bounds', count: reads.length })
   },
@@ -35,14 +58,20 @@ export const counterBounds: Judge<CounterOperation, unknown> = {
 export const counterConvergence: Judge<CounterOperation, unknown> = {
   name: 'convergence',
   judge(history) {
-    const { answered } = operationsIn(history)
+    const { invoked, answered } = operationsIn(history)
     const reads = answered.filter(({ op, isFinal }) => isFinal && op.amount === undefined)
     const [first] = reads
     if (first === undefined) return undefined
-    const least = sumOf(answered.filter(({ ended }) => ended < first.began))
+    const strange = notUnderstood('convergence', reads, 'number')
+    if (strange !== undefined) return strange
+    const acknowledged = answered.filter(({ ended }) => ended < first.began)
+    const least = sumOf(acknowledged)
     const [node, value] = [first.op.node, Number(first.value)]
     if (value < least) {
       return violated('convergence', { say: 'count-short', node, value, least }, first)
+    }
+    if (!isSum(value, acknowledged, invoked)) {
+      return violated('convergence', { say: 'count-impossible', node, value }, first)
     }
     const odd = reads.find((read) => read.value !== value)
     if (odd === undefined) return holds({ say: 'converged', value })
@@ -59,12 +88,15 @@ export const countedOnce: Judge<{ readonly node: NodeId }, number> = {
   name: 'bounds',
   judge(history) {
     const { invoked, answered } = operationsIn(history)
+    if (answered.length === 0) return undefined
+    const odd = notUnderstood('bounds', answered, 'number')
+    if (odd !== undefined) return odd
     for (const one of answered) {
       const { op, value } = one
       const earlier = answered.filter(({ ended }) => ended < one.began)
       const least = 1 + Math.max(0, ...earlier.map((other) => other.value))
       const most = invoked.filter(({ began }) => began < one.ended).length
-      if (value >= least && value <= most) continue
+      if (Number.isInteger(value) && value >= least && value <= most) continue
       return violated('bounds', { say: 'out-of-bounds', node: op.node, value, least, most }, one)
     }
     return holds({ say: 'within-bounds', count: answered.length })

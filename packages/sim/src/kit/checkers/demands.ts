@@ -1,6 +1,6 @@
 import { microseconds } from '../../clock.ts'
 import type { Demand } from '../../lab/lab.ts'
-import { holds, operationsIn, violated } from './operations.ts'
+import { holds, operationsIn, unknown, violated } from './operations.ts'
 
 /** No operation waits for a whole timeout after the heal without an answer. */
 export const answersAfterHeal: Demand = {
@@ -35,6 +35,7 @@ export function answersDespiteFaults<Value = unknown>(
     judge(history, scenario) {
       const early = history.filter(({ at }) => at < microseconds(scenario.healMs))
       const { invoked, answered } = operationsIn(early)
+      if (invoked.length === 0) return unknown('availability', { say: 'nothing-asked' })
       const done = new Set(answered.flatMap(({ id, value }) => (isSuccess(value) ? [id] : [])))
       const failed = invoked.filter(({ id }) => !done.has(id))
       if (failed.length === 0) return holds({ say: 'available', count: invoked.length })

@@ -1,6 +1,7 @@
 import type { Fact, History, Verdict } from '@lockstep/process'
 import { finalReaderId } from '../../lab/participant.ts'
 import { Speaker } from '../../lab/speaker.ts'
+import { briefly } from '../protocols/envelope.ts'
 
 /** One operation of a history, from its request to its end. */
 export interface Invoked<Op> {
@@ -43,6 +44,27 @@ const english = new Speaker()
 
 export function holds(fact: Fact): Verdict {
   return { is: 'holds', ...english.stated(fact) }
+}
+
+export function unknown(by: string, fact: Fact): Verdict {
+  return { is: 'unknown', by, ...english.stated(fact) }
+}
+
+const types: Readonly<Record<'number' | 'string[]', (value: unknown) => boolean>> = {
+  number: (value) => Number.isFinite(value),
+  'string[]': (value) => Array.isArray(value) && value.every((one) => typeof one !== 'object'),
+}
+
+/** The verdict on the first answer of another type: a checker can neither pass nor blame what it cannot compare. */
+export function notUnderstood(
+  by: string,
+  answers: readonly Answered<unknown, unknown>[],
+  type: keyof typeof types,
+): Verdict | undefined {
+  const odd = answers.find(({ value }) => !types[type](value))
+  if (odd === undefined) return undefined
+  const value = typeof odd.value === 'object' ? briefly(odd.value, 60) || '{}' : String(odd.value)
+  return unknown(by, { say: 'not-understood', id: odd.id, value, type })
 }
 
 export function violated(by: string, fact: Fact, ...culprits: { readonly id: number }[]): Verdict {

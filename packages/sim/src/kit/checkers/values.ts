@@ -1,19 +1,38 @@
 import type { Judge } from '../../lab/lab.ts'
 import { type Answered, holds, operationsIn, violated } from './operations.ts'
 
+/** Equal data has equal text. Two equal objects are never the same object, so `===` cannot compare answers. */
+function textOf(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value)
+  if (typeof value !== 'object' || value === null) return String(value)
+  if (Symbol.iterator in value) return `[${Array.from(value as Iterable<unknown>, textOf).join()}]`
+  if (value instanceof Date) return String(value.getTime())
+  const fields = Object.entries(value).map(([name, one]) => `${textOf(name)}:${textOf(one)}`)
+  return `{${fields.sort().join()}}`
+}
+
+const said = (value: string | number): string | number =>
+  typeof value === 'string' || typeof value === 'number' ? value : textOf(value)
+
 /** No two operations return the same value. */
 export const uniqueAnswers: Judge<unknown, string | number> = {
   name: 'uniqueness',
   judge(history) {
-    const first = new Map<string | number, Answered<unknown, unknown>>()
+    const first = new Map<string, Answered<unknown, unknown>>()
     for (const one of operationsIn(history).answered) {
-      const before = first.get(one.value)
+      const text = textOf(one.value)
+      const before = first.get(text)
       if (before !== undefined) {
-        return violated('uniqueness', { say: 'answered-twice', value: one.value }, before, one)
+        return violated(
+          'uniqueness',
+          { say: 'answered-twice', value: said(one.value) },
+          before,
+          one,
+        )
       }
-      first.set(one.value, one)
+      first.set(text, one)
     }
-    return holds({ say: 'answers-unique', count: first.size })
+    return first.size === 0 ? undefined : holds({ say: 'answers-unique', count: first.size })
   },
 }
 
@@ -24,12 +43,13 @@ export const agreement: Judge<{ readonly value: string }, string> = {
     const { invoked, answered } = operationsIn(history)
     const [first] = answered
     if (first === undefined) return undefined
-    if (!invoked.some(({ op, began }) => op.value === first.value && began < first.ended)) {
-      return violated('agreement', { say: 'never-proposed', value: first.value }, first)
+    const [chosen, value] = [textOf(first.value), said(first.value)]
+    if (!invoked.some(({ op, began }) => textOf(op.value) === chosen && began < first.ended)) {
+      return violated('agreement', { say: 'never-proposed', value }, first)
     }
-    const other = answered.find(({ value }) => value !== first.value)
-    if (other === undefined) return holds({ say: 'agreed', value: first.value })
-    const fact = { say: 'disagreed', one: first.value, other: other.value }
+    const other = answered.find((one) => textOf(one.value) !== chosen)
+    if (other === undefined) return holds({ say: 'agreed', value })
+    const fact = { say: 'disagreed', one: value, other: said(other.value) }
     return violated('agreement', fact, first, other)
   },
 }

@@ -67,6 +67,10 @@ export const commonSentencesEn: Sentences = {
 
   // The verdicts on every run.
   'invariants-held': 'Invariants: held through {steps} steps',
+  'nothing-threw': 'No process threw in {steps} steps; no invariants were checked',
+  'nothing-judged':
+    'Safety was not judged: no checker had anything to examine. No process threw in {steps} steps',
+  'clients-finished': 'Live: every client finished',
   live: 'Live: {reads} of {all} final reads answered after the heal',
   'reads-failed': 'Not live: {reads} of {all} final reads failed after the heal',
   unanswered: 'Not live: {@clients} got no answer in time after the heal',
@@ -74,6 +78,8 @@ export const commonSentencesEn: Sentences = {
   // The kit's protocols and checkers.
   'on-disk': 'On disk',
   'in-memory': 'In memory',
+  'not-understood': 'Operation {id} returned {value}, but this checker needs the type {type}',
+  'nothing-asked': 'Availability was not judged: no operation began before the heal',
   'answers-unique': 'Unique: {count} different answers',
   'answered-twice': 'Two operations returned {value}',
   agreed: 'Agreement: every client learned {value}',
@@ -81,6 +87,9 @@ export const commonSentencesEn: Sentences = {
   disagreed: 'One client learned {one}, and another one {other}',
   'within-bounds': 'Within bounds: {count} reads of the counter',
   'out-of-bounds': '{@node} returned {value}, but the count had to be between {least} and {most}',
+  'count-impossible': '{@node} returned {value}, which no choice of the additions sums to',
+  'count-grew': 'Growth: none of {count} reads returned less than an earlier one of its node',
+  'count-shrank': 'The counter shrank: {@node} returned {before}, and later {value}',
   converged: 'Converged: every node counts {value}',
   'count-short': 'In the end {@node} counts {value}, although {least} was acknowledged',
   diverged: 'In the end {@node} counts {value}, and {@peer} counts {other}',

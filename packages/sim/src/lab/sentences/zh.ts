@@ -67,12 +67,17 @@ export const commonSentencesZh: Sentences = {
 
   // The verdicts on every run.
   'invariants-held': '不变式：在 {steps} 步中始终成立',
+  'nothing-threw': '{steps} 步中没有进程抛出异常；没有检查不变式',
+  'nothing-judged': '未判定安全性：检查器没有可检查的内容。{steps} 步中没有进程抛出异常',
+  'clients-finished': '活性：所有客户端都已完成',
   live: '满足活性：故障恢复后，{all} 次最终读取中有 {reads} 次得到响应',
   'reads-failed': '不满足活性：故障恢复后，{all} 次最终读取中有 {reads} 次失败',
   unanswered: '不满足活性：故障恢复后，{@clients} 没有按时得到响应',
 
   'on-disk': '磁盘',
   'in-memory': '内存',
+  'not-understood': '操作 {id} 返回了 {value}，但这个检查器需要的类型是 {type}',
+  'nothing-asked': '未判定可用性：故障结束之前没有任何操作开始',
   'answers-unique': '唯一：{count} 个回答各不相同',
   'answered-twice': '两个操作都返回了 {value}',
   agreed: '达成一致：所有客户端得到的都是 {value}',
@@ -80,6 +85,9 @@ export const commonSentencesZh: Sentences = {
   disagreed: '一个客户端得到 {one}，另一个却得到 {other}',
   'within-bounds': '未越界：计数器的 {count} 次读取',
   'out-of-bounds': '{@node} 返回了 {value}，但计数应当在 {least} 到 {most} 之间',
+  'count-impossible': '{@node} 返回了 {value}，但这些增量无论怎样组合都得不到这个数',
+  'count-grew': '只增不减：{count} 次读取都不小于同一节点之前返回的值',
+  'count-shrank': '计数器变小了：{@node} 先返回 {before}，后来却返回 {value}',
   converged: '已收敛：每个节点的计数都是 {value}',
   'count-short': '最终 {@node} 的计数是 {value}，而已确认的总数是 {least}',
   diverged: '最终 {@node} 的计数是 {value}，{@peer} 却是 {other}',
