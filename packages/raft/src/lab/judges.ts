@@ -64,7 +64,15 @@ export const judges: readonly Judge<LabOp, LabValue>[] = [
 function judgeStore(history: History<LabOp, LabValue>): Verdict | undefined {
   const ops = opsOf(history)
   const keys = new Set<string>()
-  for (const op of ops.values()) if (isOfOneKey(op)) keys.add(op.key)
+  for (const event of history) for (const key of keysIn(event)) if (!isLeased(key)) keys.add(key)
+  const [unclear] = [...ops].find(([, op]) => op.type === 'txn' && !isUnderstood(op)) ?? []
+  if (unclear !== undefined) {
+    return {
+      is: 'unknown',
+      by: 'linearizability',
+      ...stated({ say: 'txn-not-judged', id: unclear }),
+    }
+  }
   const judged = new Map<number, SeveralKeysOp>()
   for (const [id, op] of ops) {
     const known = judgedOp(op, [...keys])
@@ -91,9 +99,34 @@ function opsOf(history: History<LabOp, LabValue>): Map<number, LabOp> {
   )
 }
 
+function isLeased(key: string): boolean {
+  return key.startsWith(leasedPrefix)
+}
+
+/** The keys that an operation names, and those that a range returned, which nobody may have written. */
+function keysIn(event: HistoryEvent<LabOp, LabValue>): readonly string[] {
+  if (event.type === 'ok')
+    return event.value.type === 'range' ? event.value.kvs.map(({ key }) => key) : []
+  if (event.type !== 'invoke') return []
+  const { op } = event
+  if (op.type === 'txn')
+    return op.success.flatMap((step) => (step.type === 'put' ? [step.key] : []))
+  return isOfOneKey(op) ? [op.key] : []
+}
+
+/** Whether `judgedTxn` says all that a transaction does to the keys without leases. */
+function isUnderstood({ compare, success, failure }: TxnOp): boolean {
+  if (failure.length > 0 || success.some(({ type }) => type !== 'put')) return false
+  const writesNone = success.every((step) => step.type === 'put' && isLeased(step.key))
+  return compare.every(({ key, target, is, than }) => {
+    if (isLeased(key)) return writesNone
+    return is === 'equal' && (target === 'value' || (target === 'version' && than === 0))
+  })
+}
+
 function isOfOneKey(op: LabOp): op is KvOp {
   const isSimple = ['get', 'put', 'delete', 'cas'].includes(op.type)
-  return isSimple && 'key' in op && !op.key.startsWith(leasedPrefix)
+  return isSimple && 'key' in op && !isLeased(op.key)
 }
 
 function judgedOp(op: LabOp, keys: readonly string[]): SeveralKeysOp | undefined {
@@ -107,11 +140,11 @@ function judgedOp(op: LabOp, keys: readonly string[]): SeveralKeysOp | undefined
  * leases.
  */
 function judgedTxn({ compare, success }: TxnOp): SeveralKeysOp | undefined {
-  const writes: KeyContent[] = []
-  for (const step of success) {
-    if (step.type !== 'put' || step.key.startsWith(leasedPrefix)) return undefined
-    writes.push({ key: step.key, value: step.value ?? '' })
-  }
+  const writes = success.flatMap((step): readonly KeyContent[] =>
+    step.type === 'put' && !isLeased(step.key) ? [{ key: step.key, value: step.value ?? '' }] : [],
+  )
+  if (compare.some(({ key }) => isLeased(key)) || compare.length + writes.length === 0)
+    return undefined
   const holds = compare.map(({ key, target, than }) => ({
     key,
     value: target === 'value' ? than : null,
@@ -171,7 +204,7 @@ function judgeWatches(history: History<LabOp, LabValue>): Verdict | undefined {
     }
     for (const [revision, facts] of written) {
       if (revision < watched.from || revision >= watched.next) continue
-      const missed = facts.find(({ text }) => by.get(revision)?.includes(text) !== true)
+      const missed = facts.find(({ text }) => !`;${by.get(revision) ?? ''}`.includes(`;${text}`))
       if (missed === undefined) continue
       return violated({ say: 'watch-missed', revision, change: listOf(missed) }, [missed.id, id])
     }

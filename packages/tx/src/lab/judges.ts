@@ -75,6 +75,7 @@ function judgeTruth(history: TxHistory): Verdict | undefined {
   if (last === undefined) return undefined
   const booked = sumsOf(last.audit.bookings)
   const told = toldIn(history)
+  if (told.length === 0) return undefined
   const lie = told.find(({ transaction, isCommitted, at }) =>
     isCommitted ? at < last.from && !booked.has(transaction) : booked.has(transaction),
   )
@@ -105,8 +106,8 @@ function judgeReservations(history: TxHistory): Verdict | undefined {
 /** No transaction changes what another one may still undo. */
 function judgeIsolation(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
-  if (last === undefined) return undefined
-  const { overwritten } = last.audit
+  const overwritten = last?.audit.overwritten
+  if (last === undefined || overwritten === undefined) return undefined
   if (overwritten === 0) return holds({ say: 'isolated-writes' })
   return violated('isolation', { say: 'overwritten', count: overwritten }, [last.operation])
 }

@@ -182,7 +182,8 @@ export interface Audit {
   readonly money: number
   readonly reserved?: number
   readonly deposited: number
-  readonly overwritten: number
+  /** Only the banks of AT count this. */
+  readonly overwritten?: number
   readonly bookings: readonly Booking[]
   readonly prepared: readonly string[]
 }

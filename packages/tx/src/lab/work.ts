@@ -214,7 +214,9 @@ async function count(port: Port, programs: readonly NodeId[]): Promise<Audit | u
       ? {}
       : { reserved: counts.reduce((sum, { reserved = 0 }) => sum + reserved, 0) }),
     deposited: counts.reduce((sum, { deposited = 0 }) => sum + deposited, 0),
-    overwritten: counts.reduce((sum, { overwritten = 0 }) => sum + overwritten, 0),
+    ...(counts.some(({ overwritten }) => overwritten !== undefined) && {
+      overwritten: counts.reduce((sum, { overwritten = 0 }) => sum + overwritten, 0),
+    }),
     bookings: counts.flatMap(({ bookings }) => bookings),
     prepared: [...sagas, ...counts.flatMap(({ prepared }) => prepared)],
   }

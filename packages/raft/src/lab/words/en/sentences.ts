@@ -222,6 +222,7 @@ const verdicts: Sentences = {
     '{@node} led term {term} without entry {index}, which was committed in term {since}',
   'watches-complete':
     'Watches are complete: {answers} {answers?answer|answers} with {revisions} {revisions?revision|revisions}',
+  'txn-not-judged': 'Linearizability was not judged: the checker cannot express transaction {id}',
   'watch-disordered': 'Watches: a watcher saw revisions out of order',
   'watchers-differ': 'Watches: two watchers saw revision {revision} differently',
   'watch-skipped': 'Watches: a watcher skipped revision {revision}: {change}',

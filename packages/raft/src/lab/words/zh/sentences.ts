@@ -204,6 +204,7 @@ const verdicts: Sentences = {
   'leader-incomplete':
     '{@node} 成为任期 {term} 的领导者，却缺少在任期 {since} 已提交的条目 {index}',
   'watches-complete': '监听完整：{answers} 次应答，包含 {revisions} 个版本',
+  'txn-not-judged': '未判定线性一致性：检查器无法表达事务 {id}',
   'watch-disordered': '监听：有监听者看到的版本顺序不对',
   'watchers-differ': '监听：两个监听者看到的版本 {revision} 不一样',
   'watch-skipped': '监听：有监听者漏掉了版本 {revision}：{change}',
