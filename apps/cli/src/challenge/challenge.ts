@@ -36,7 +36,9 @@ export function addChallenge(program: Command): void {
     .option('--from <file>', "take a teacher's challenges from a file")
     .option('--seed <number>', 'the first of the fresh seeds; random by default', seed)
     .addOption(
-      new Option('--lang <language>', 'the language of tasks').choices(['en', 'zh']).default('en'),
+      new Option('--lang <language>', 'the language of tasks and explanations')
+        .choices(['en', 'zh'])
+        .default('en'),
     )
     .addOption(new Option('--hints', 'print the hints').conflicts(['solution', 'json', 'seed']))
     .addOption(
@@ -116,12 +118,17 @@ async function begin(challenge: Challenge, { json = false, lang, from }: Options
 }
 
 async function grade(challenge: Challenge, file: string, options: Options): Promise<void> {
-  const { json = false, from, seed: firstSeed = randomInt(2 ** 32) } = options
+  const { json = false, from, lang, seed: firstSeed = randomInt(2 ** 32) } = options
   const code = (await readText(file)).replaceAll(/\r\n?/g, '\n')
   const report = await gradeInThread({ id: challenge.id, code, firstSeed, from })
   if (report.result !== 'passed') process.exitCode = exit.unexpected
-  if (json) document(reportDocument(challenge, report))
+  if (json) document(reportDocument(challenge, report, lang))
   else
-    for (const line of reportLines(challenge, report, { file, code, isOnPage: from === undefined }))
+    for (const line of reportLines(challenge, report, {
+      file,
+      code,
+      lang,
+      isOnPage: from === undefined,
+    }))
       say(line)
 }

@@ -15,9 +15,9 @@ const headlines: Readonly<Record<Report['result'], string>> = {
 const stepsShown = 8
 
 /** A report for programs. The recording is for the page. */
-export function reportDocument({ id }: Challenge, report: Report): unknown {
+export function reportDocument({ id }: Challenge, report: Report, lang: 'en' | 'zh'): unknown {
   const { recording: _recording, note, ...rest } = report
-  return { id, ...rest, ...(note && { note: { ...note, text: sayNote(note.fact, 'en') } }) }
+  return { id, ...rest, ...(note && { note: { ...note, text: sayNote(note.fact, lang) } }) }
 }
 
 /** A report for people. */
@@ -28,29 +28,41 @@ export function reportLines(
     file,
     code,
     isOnPage,
-  }: { readonly file: string; readonly code: string; readonly isOnPage: boolean },
+    lang,
+  }: {
+    readonly file: string
+    readonly code: string
+    readonly isOnPage: boolean
+    readonly lang: 'en' | 'zh'
+  },
 ): readonly string[] {
-  const { result, goal, verdict, note, found, tried, recording, output } = report
+  const { result, goal, verdict, note, why, found, tried, recording, output } = report
+  const { title, goals } = words[lang] ?? words.en
+  const states = tried.states === undefined ? '' : `${counted(tried.states, 'state')} of a search, `
   const place = note?.line === undefined ? '' : `${file}:${note.line}: `
-  const all = `${counted(tried.scenarios, 'stored scenario')}, ${counted(tried.inputs, 'input')}, ${counted(tried.seeds, 'seed')} from ${tried.firstSeed}`
+  const all = `${counted(tried.scenarios, 'stored scenario')}, ${counted(tried.inputs, 'input')}, ${states}${counted(tried.seeds, 'seed')} from ${tried.firstSeed}`
   const shrunk = found && recording && `; shrunk from ${found.steps} steps to ${recording.steps}`
   const isWatchable = result !== 'passed' && recording !== undefined && isOnPage
   const rows: readonly (readonly [string, readonly (string | false | undefined)[]])[] = [
     ['Result', [headlines[result]]],
-    ['Missed', [goal && words.en.goals[goal]]],
+    ['Missed', [goal && goals[goal]]],
     ['Verdict', [verdict?.text]],
-    ['Code', [note && place + sayNote(note.fact, 'en')]],
+    ['Code', [note && place + sayNote(note.fact, lang)]],
+    ['Why', [why?.[lang] ?? why?.en]],
     ['Steps', stepsOf(report)],
     ['Output', output],
     ['Tried', [result === 'passed' ? `${all}. That is evidence, not a proof.` : all]],
     [
       'Found',
-      [found && `by seed ${found.seed}${shrunk ?? ''}. Repeat it with --seed ${found.seed}`],
+      [
+        report.isFoundBySearch && 'by the systematic search',
+        found && `by seed ${found.seed}${shrunk ?? ''}. Repeat it with --seed ${found.seed}`,
+      ],
     ],
     ['Watch', [isWatchable && `${challengeUrl(id, encodeLink({ code }))} (after: lockstep play)`]],
   ]
   return [
-    `${words.en.title} (${id})`,
+    `${title} (${id})`,
     ...rows.flatMap(([name, lines]) =>
       lines
         .filter((line) => typeof line === 'string')

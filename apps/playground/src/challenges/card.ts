@@ -19,6 +19,12 @@ export interface ChallengeWords {
   readonly explanation: string
 }
 
+/** One sentence without its full stop, in English and perhaps in Chinese. */
+export interface Bilingual {
+  readonly en: string
+  readonly zh?: string
+}
+
 /** One thing that an answer must achieve. */
 export interface Goal {
   readonly id: string

@@ -1,12 +1,14 @@
 import type { Demand, Lab, Scenario, Staging } from '@lockstep/sim'
 import type { Call, Program } from './answer/program.ts'
-import type { ChallengeCard } from './card.ts'
+import type { Bilingual, ChallengeCard } from './card.ts'
 
 /** A stored scenario that catches a known mistake. */
 export interface Trial extends Pick<Staging, 'cast' | 'windowMs'> {
   readonly scenario: Scenario
   /** What this run must achieve beside the checks of the lab. */
   readonly demands?: readonly Demand[]
+  /** What this scenario does to an answer. It is shown if the answer is unsafe in it. */
+  readonly why?: Bilingual
 }
 
 /** The runs that an answer must survive. */
@@ -16,6 +18,8 @@ export interface Runs {
   readonly seeded: readonly Scenario[]
   /** How many fresh seeds are tried. */
   readonly seeds: number
+  /** How many rounds a systematic search of the lab tries. Without it there is no search. */
+  readonly searchRounds?: number
 }
 
 /** A challenge with its grading. `ruleChallenge` and `protocolChallenge` make one. */

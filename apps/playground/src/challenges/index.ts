@@ -1,10 +1,17 @@
 /** Challenges in which people write a rule or a protocol, and what a teacher needs to define more of them. */
-export { type ChallengeCard, type ChallengeWords, type Goal, starterOf } from './card.ts'
+export {
+  type Bilingual,
+  type ChallengeCard,
+  type ChallengeWords,
+  type Goal,
+  starterOf,
+} from './card.ts'
 export { type Challenge, lessonTrial, type Runs, type Trial } from './challenge.ts'
 export { gradeInThread, type GradingRequest } from './grading/in-thread.ts'
 export type { Report } from './grading/report.ts'
 export { type ProtocolExam, protocolChallenge } from './kinds/protocol-challenge.ts'
 export { type ResultType, resultTypes } from './kinds/result-type.ts'
 export { combinations, type RuleExam, ruleChallenge } from './kinds/rule-challenge.ts'
+export type { ProtocolSearch } from './kinds/searching.ts'
 export { loadChallenges } from './load.ts'
 export { sayNote } from './sentences.ts'

@@ -3,8 +3,15 @@ import { type Sentences, Speaker } from '@lockstep/sim'
 
 const en = {
   syntax: 'Syntax error: {message}',
+  'full-width':
+    'column {column} has the full-width or typographic character “{found}”, where code needs the ASCII “{wanted}”. Switch your input method to English punctuation',
+  java: '“{found}” is Java, and answers are TypeScript. Write it like this: {wanted}',
   threw: 'The code threw: {message}',
   'endless-loop': 'This loop does not end',
+  'endless-calls':
+    'This function keeps being called: {count} calls within one step. Look for a recursion without an end',
+  'too-much-work':
+    'The code made a billion calls and rounds of loops, and was ended. Do less in each step',
   impure:
     '{name} would make two runs of one seed differ. A rule uses only its arguments, and a node uses self.random and self.sleep',
   'unknown-module': 'There is no module {name} here. You can import {known}',
@@ -15,18 +22,30 @@ const en = {
   'not-deterministic':
     'Two runs of one seed differ. The code must keep nothing outside of its own variables',
   undecided: 'A checker could not decide: {text}',
+  'nothing-tried':
+    'Nothing was judged, so nothing can pass. There must be a checker, and a run or an input for it',
+  'node-stopped':
+    'A node stopped, because the rule had led it into a state that the protocol rules out',
+  livelock:
+    'Livelock: after the faults had ended, the nodes kept starting new attempts, with {messages} messages and {writes} disk writes. If they outbid each other, back off: wait for a random time whose limit grows with every attempt',
   returned: '{call} returned {result}',
   replied: '{node} answered {request} with {result}',
   restless: 'The run does not come to rest: it was ended after {steps} steps. Send fewer messages',
-  silent: 'The code stopped responding, and was ended. Look for an endless loop or a growing list',
-  'too-slow': 'Grading took more than two minutes, and was ended',
+  silent:
+    'The grader stopped responding, and was ended. Look for a list that keeps growing, or a built-in call that never returns. If the machine was very busy, try again',
+  'too-slow': 'Grading took more than ten minutes, and was ended',
   unreadable: 'The grader sent something that is no report, and was ended',
 } as const
 
 const zh: Readonly<Record<keyof typeof en, string>> = {
   syntax: '语法错误：{message}',
+  'full-width':
+    '第 {column} 列是全角（中文）字符「{found}」，代码里要用半角的「{wanted}」。请把输入法切换到英文标点',
+  java: '“{found}”是 Java 的写法，而答案要用 TypeScript。请这样写：{wanted}',
   threw: '代码抛出了异常：{message}',
   'endless-loop': '这个循环不会结束',
+  'endless-calls': '这个函数被不停地调用：一步之内就有 {count} 次调用。请检查递归是否缺少终止条件',
+  'too-much-work': '代码的调用和循环累计达到十亿次，已被终止。请减少每一步的计算量',
   impure:
     '{name} 会让同一个种子的两次运行不同。规则只能使用它的参数，节点请使用 self.random 和 self.sleep',
   'unknown-module': '这里没有模块 {name}。可以导入的有 {known}',
@@ -36,11 +55,17 @@ const zh: Readonly<Record<keyof typeof en, string>> = {
   'wrong-type': '{call} 返回了 {result}，但它的类型应为 {type}',
   'not-deterministic': '同一个种子的两次运行不同。代码不能在自己的变量之外保存任何状态',
   undecided: '检查器无法判定：{text}',
+  'nothing-tried':
+    '没有检查任何内容，因此不能判为通过。至少要有一个检查器，以及供它检查的运行或输入',
+  'node-stopped': '这条规则让一个节点进入了协议不允许的状态，该节点因此停止运行',
+  livelock:
+    '活锁：故障结束后，各节点仍在不断发起新的尝试，共发送 {messages} 条消息、写盘 {writes} 次。如果是它们在互相抢占，请在重试之前退避：随机等待一段时间，并让等待的上限随重试次数增长',
   returned: '{call} 返回了 {result}',
   replied: '{node} 对 {request} 的回答是 {result}',
   restless: '运行始终没有平静下来，已在 {steps} 步后终止。请减少消息数量',
-  silent: '代码不再响应，已被终止。请检查是否有死循环或不断增长的列表',
-  'too-slow': '评测超过了两分钟，已被终止',
+  silent:
+    '评测器不再响应，已被终止。请检查是否有不断增长的列表，或永不返回的内置调用。如果机器刚才很忙，请再试一次',
+  'too-slow': '评测超过了十分钟，已被终止',
   unreadable: '评测器发来的内容不是评测报告，已被终止',
 }
 

@@ -1,3 +1,4 @@
+import type { Report } from '../challenges/grading/report.ts'
 import { numbersIn } from './numbers.ts'
 
 const { count } = numbersIn('en')
@@ -60,6 +61,7 @@ export const challenge = {
   stages: {
     scenarios: 'Stored scenarios…',
     inputs: 'Inputs…',
+    search: 'Systematic search…',
     seeds: 'Fresh seeds…',
     shrinking: 'Shrinking…',
   },
@@ -75,14 +77,17 @@ export const challenge = {
   missed: (goal: string) => `Missed goal: ${goal}.`,
   note: (sentence: string, line: number | undefined) =>
     line === undefined ? `${sentence}.` : `Line ${line}: ${sentence}.`,
-  tried: ({ scenarios, inputs, seeds }: { scenarios: number; inputs: number; seeds: number }) =>
-    `Tried ${counted(scenarios, 'stored scenario')}${inputs === 0 ? '' : `, ${counted(inputs, 'input')}`} and ${counted(seeds, 'fresh seed')}. That is evidence, not a proof.`,
+  tried: ({ scenarios, inputs, states = 0, seeds }: Report['tried']) =>
+    `Tried ${counted(scenarios, 'stored scenario')}${inputs === 0 ? '' : `, ${counted(inputs, 'input')}`}${states === 0 ? '' : `, ${counted(states, 'state')} of a systematic search`} and ${counted(seeds, 'fresh seed')}. That is evidence, not a proof.`,
   bySeed: (seed: number, before: number, after: number) =>
     after < before
       ? `Found by seed ${seed}, and shrunk from ${count.format(before)} steps to ${count.format(after)}.`
       : `Found by seed ${seed}.`,
   byScenario: 'Found by a stored scenario.',
-  byInput: 'Found in the table of inputs.',
+  bySearch: 'Found by a systematic search, so no run that it tries fails in fewer rounds.',
+  byInput: 'Found in the table of inputs. None of the runs that were tried makes this call.',
+  byCall: 'The run below makes this call, although no checker saw any damage in it.',
+  notSearched: 'There was no systematic search, because these nodes never fall quiet.',
   stale: 'This result is for other code than the editor shows now.',
   noPicture: 'This run cannot be drawn.',
   output: 'Output of this run',

@@ -5,8 +5,22 @@ import { Mistake } from './mistake.ts'
 
 type SyntaxNode = ReturnType<typeof parser.parse>['topNode']
 
-/** The calls that compiled code makes: `looped(line)` in each round of a loop, `returned(line, value)` at each return. */
-export const probes = { looped: '$looped', returned: '$returned' } as const
+/**
+ * The calls that compiled code makes: `looped(line)` in each round of a loop, `called(line)` at the start of each
+ * function, and `returned(line, value)` at each return.
+ */
+export const probes = { looped: '$looped', called: '$called', returned: '$returned' } as const
+
+/** What stands before and after a node of each role. */
+const wrappers = {
+  loop: (line: number) => [`{${probes.looped}(${line});`, '}'],
+  brace: (line: number) => ['', `${probes.called}(${line});`],
+  result: (line: number) => [` ${probes.returned}(${line},(`, '))'],
+  'arrow-result': (line: number) => [
+    ` ${probes.returned}(${line},(${probes.called}(${line}),`,
+    '))',
+  ],
+} as const
 
 /**
  * Turns a TypeScript module into the body of a function that fills `exports`, with probes. Lines keep their
@@ -14,19 +28,6 @@ export const probes = { looped: '$looped', returned: '$returned' } as const
  */
 export function compile(source: string): string {
   return withProbes(withoutTypes(source))
-}
-
-/**
- * The first line with a name that has punctuation in it, such as the full-width brackets of an input method.
- * Both parsers take these for letters, and the engine refuses them without naming a line.
- */
-export function lineOfStrayCharacter(code: string): number | undefined {
-  for (const cursor = parser.parse(code).cursor(); cursor.next(); ) {
-    const isName = /^(Variable|Property)(Name|Definition)$/.test(cursor.name)
-    if (isName && /[^\p{ID_Continue}$]/u.test(code.slice(cursor.from, cursor.to)))
-      return code.slice(0, cursor.from).split('\n').length
-  }
-  return undefined
 }
 
 function withoutTypes(source: string): string {
@@ -57,13 +58,13 @@ function withProbes(code: string): string {
       const role = roleOf(node)
       if (role === undefined) return
       copyTo(node.from)
-      pieces.push(role === 'body' ? `{${probes.looped}(${line});` : ` ${probes.returned}(${line},(`)
+      pieces.push(wrappers[role](line)[0] ?? '')
     },
     leave: ({ node }) => {
       const role = roleOf(node)
       if (role === undefined) return
       copyTo(node.to)
-      pieces.push(role === 'body' ? '}' : '))')
+      pieces.push(wrappers[role](line)[1] ?? '')
     },
   })
   copyTo(code.length)
@@ -71,20 +72,24 @@ function withProbes(code: string): string {
   return isParsed ? pieces.join('') : code
 }
 
-/** Whether a node is the body of a loop, or the value that a function returns. */
-function roleOf(node: SyntaxNode): 'body' | 'result' | undefined {
+/** Whether a node is the body of a loop, the brace that opens a function, or the value that one returns. */
+function roleOf(node: SyntaxNode): keyof typeof wrappers | undefined {
   if (node.type.isSkipped) return undefined
   const before = neighbour(node, 'prevSibling')?.name
   switch (node.parent?.name ?? '') {
     case 'WhileStatement':
     case 'ForStatement':
-      return neighbour(node, 'nextSibling') === undefined ? 'body' : undefined
+      return neighbour(node, 'nextSibling') === undefined ? 'loop' : undefined
     case 'DoStatement':
-      return before === 'do' ? 'body' : undefined
+      return before === 'do' ? 'loop' : undefined
     case 'ReturnStatement':
       return before === 'return' && node.name !== ';' ? 'result' : undefined
     case 'ArrowFunction':
-      return before === 'Arrow' && node.name !== 'Block' ? 'result' : undefined
+      return before === 'Arrow' && node.name !== 'Block' ? 'arrow-result' : undefined
+    case 'Block':
+      return node.name === '{' && /Function|Method|^Property$/.test(node.parent?.parent?.name ?? '')
+        ? 'brace'
+        : undefined
     default:
       return undefined
   }

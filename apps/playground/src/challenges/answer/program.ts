@@ -1,13 +1,13 @@
 import type { Fact, NodeId } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
-import { codeLengthMax } from '../card.ts'
-import { compile, lineOfStrayCharacter, probes } from './compile.ts'
+import { type Bilingual, codeLengthMax } from '../card.ts'
+import { compile, probes } from './compile.ts'
 import { Mistake } from './mistake.ts'
 import { scopeOf } from './scope.ts'
 import { clipped, shown } from './shown.ts'
+import { javaCallIn, syntaxSlipIn } from './slips.ts'
+import { Work } from './work.ts'
 
-/** How many rounds the loops of one instance may make together. That takes some milliseconds. */
-const roundsMax = 3_000_000
 const outputLinesMax = 200
 const fileName = 'answer.ts'
 
@@ -21,6 +21,8 @@ export interface Note {
 export interface Call extends Note {
   /** The goal that this result misses. */
   readonly goal?: string
+  /** Why it misses that goal. */
+  readonly why?: Bilingual
   /** The client that got this result as a reply. */
   readonly client?: NodeId
 }
@@ -40,10 +42,16 @@ export class Program {
   /** The line of the `return` that ran last. */
   returnLine: number | undefined
   observer: Observer | undefined
+  /** Called after every few milliseconds of work. */
+  onWork: (() => void) | undefined
   readonly #source: string
   readonly #scope = scopeOf(
     (mistake) => this.#fail(mistake),
     (...values) => this.#log(values),
+  )
+  readonly #work = new Work(
+    (mistake) => this.#fail(mistake),
+    () => this.onWork?.(),
   )
   #factory: Factory | undefined
 
@@ -54,17 +62,21 @@ export class Program {
   /** Runs the module anew, so that no variable of it survives, and returns one of its exports. */
   load(name: string): unknown {
     const exports: Record<string, unknown> = {}
-    let rounds = 0
-    const looped = (line: number): void => {
-      if (++rounds > roundsMax) this.#fail(new Mistake({ say: 'endless-loop' }, line))
-    }
+    const looped = (line: number): void => this.#work.looped(line)
+    const called = (line: number): void => this.#work.called(line)
     const returned = (line: number, value: unknown): unknown => {
       this.returnLine = line
       return value
     }
     this.#factory ??= this.#compile()
-    this.#factory(exports, looped, returned, ...Object.values(this.#scope))()
+    this.stepped()
+    this.#factory(exports, looped, called, returned, ...Object.values(this.#scope))()
     return exports[name]
+  }
+
+  /** A new step begins, with a new allowance of rounds and calls. */
+  stepped(): void {
+    this.#work.stepped()
   }
 
   /** Like `load`, for an export that must be a function. */
@@ -85,9 +97,12 @@ export class Program {
   /** Keeps an error as the mistake of the code, unless there is one already. */
   report(error: unknown): void {
     if (this.mistake !== undefined) return
-    const isOurs = error instanceof Mistake
-    const line = (isOurs ? error.line : undefined) ?? lineOf(error)
-    const fact = isOurs ? error.fact : { say: 'threw', message: clipped(messageOf(error), 500) }
+    const known =
+      error instanceof Mistake
+        ? error
+        : javaCallIn(this.#source, lineOf(error) ?? 0, messageOf(error))
+    const line = known?.line ?? lineOf(error)
+    const fact = known?.fact ?? { say: 'threw', message: clipped(messageOf(error), 500) }
     this.mistake = { fact, ...(line !== undefined && { line }) }
   }
 
@@ -100,15 +115,16 @@ export class Program {
     if (this.#source.length > codeLengthMax) {
       throw new Mistake({ say: 'too-long', max: codeLengthMax })
     }
-    const names = ['exports', probes.looped, probes.returned, ...Object.keys(this.#scope)]
-    const body = compile(this.#source)
+    const names = ['exports', ...Object.values(probes), ...Object.keys(this.#scope)]
     try {
+      const body = compile(this.#source)
       // oxlint-disable-next-line no-eval -- Unlike `Function`, this keeps the numbers of the lines.
       return globalThis.eval(
         `(${names.join()})=>function(){${body}\n}\n//# sourceURL=${fileName}`,
       ) as Factory
     } catch (error) {
-      throw new Mistake({ say: 'syntax', message: messageOf(error) }, lineOfStrayCharacter(body))
+      const unknown = new Mistake({ say: 'syntax', message: messageOf(error) })
+      throw syntaxSlipIn(this.#source) ?? (error instanceof Mistake ? error : unknown)
     }
   }
 

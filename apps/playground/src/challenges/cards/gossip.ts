@@ -54,7 +54,7 @@ export const reliableBroadcast: ChallengeCard = {
       hints: [
         'A message that is sent once may never arrive.',
         'A crash also ends all retries. What must a node do when it restarts?',
-        'Anti-entropy needs no acknowledgements: tell the others all that you know, now and then.',
+        'Anti-entropy needs no acknowledgements: tell the others all that you know, about every 300 ms.',
       ],
       explanation:
         'A node syncs a value before it acknowledges it, and gossips its whole set periodically. Merging sets is idempotent, so lost and duplicated messages do no harm, and a restart needs no special code.',
@@ -76,7 +76,7 @@ export const reliableBroadcast: ChallengeCard = {
       hints: [
         '只发一次的消息可能永远到不了。',
         '崩溃也会终止所有重试。节点重启后必须做什么？',
-        '反熵（anti-entropy）不需要确认：每隔一段时间把自己知道的一切告诉别人。',
+        '反熵（anti-entropy）不需要确认：大约每隔 300 ms 把自己知道的一切告诉别人。',
       ],
       explanation:
         '节点先把值刷盘再确认，并定期把整个集合传播（gossip）出去。集合的合并是幂等的，所以消息丢失和重复都无妨，重启也不需要专门的代码。',
@@ -90,6 +90,7 @@ export const growOnlyCounter: ChallengeCard = {
   lessons: ['zab-cap'],
   goals: [
     { id: 'bounds', is: 'safety', by: ['bounds'] },
+    { id: 'grows', is: 'safety', by: ['growth'] },
     { id: 'converges', is: 'safety', by: ['convergence'] },
     { id: 'available', is: 'progress' },
   ],
@@ -126,10 +127,11 @@ export const growOnlyCounter: ChallengeCard = {
       summary: 'Count on both sides of a partition, and converge afterwards.',
       task: [
         'Three nodes share a counter. `Add` increases it by `amount`, and `Read` returns it. A client’s request arrives at most once.',
-        'Messages between nodes get lost and duplicated, and nodes crash. A read may be stale, but three seconds after the faults end all nodes must agree.',
+        'Messages between nodes get lost, duplicated and reordered, and nodes crash. A read may be stale, but three seconds after the faults end all nodes must agree.',
       ],
       goals: {
         bounds: 'A read includes its own node’s additions, and counts none twice',
+        grows: 'The count of a node never shrinks, unless that node crashes',
         converges: 'In the end every node has every acknowledged addition',
         available: 'A node answers during a partition',
       },
@@ -137,6 +139,7 @@ export const growOnlyCounter: ChallengeCard = {
       hints: [
         'Merging the same message twice must change nothing.',
         'The maximum of two totals loses additions. Of which numbers is the maximum right?',
+        'A crash can take back an addition that is not synced. What if the others have heard of it already?',
       ],
       explanation:
         'Each node counts only its own additions, and remembers the highest count that it has heard of every other node. That merge is idempotent, commutative and associative, so messages may come in any order and any number of times.',
@@ -146,10 +149,11 @@ export const growOnlyCounter: ChallengeCard = {
       summary: '在网络分区的两侧都能计数，之后再收敛。',
       task: [
         '三个节点共享一个计数器。`Add` 把它增加 `amount`，`Read` 返回它的值。客户端的请求最多到达一次。',
-        '节点之间的消息会丢失和重复，节点会崩溃。读到的值可以是旧的，但故障结束三秒后所有节点必须一致。',
+        '节点之间的消息会丢失、重复和乱序，节点会崩溃。读到的值可以是旧的，但故障结束三秒后所有节点必须一致。',
       ],
       goals: {
         bounds: '读到的值包含本节点的增量，且没有重复计数',
+        grows: '只要节点不崩溃，它的计数就不会变小',
         converges: '最终每个节点都包含每个已确认的增量',
         available: '网络分区期间节点仍然响应',
       },
@@ -157,6 +161,7 @@ export const growOnlyCounter: ChallengeCard = {
       hints: [
         '把同一条消息合并两次，结果必须不变。',
         '对两个总数取最大值会丢失增量。对哪些数取最大值才是对的？',
+        '崩溃会让还没刷盘的增量消失。如果别的节点已经听说了它，会怎样？',
       ],
       explanation:
         '每个节点只累计自己的增量，并记住它听说过的其他每个节点的最大计数。这种合并满足幂等律、交换律和结合律，所以消息以任何顺序到达任意多次都可以。',

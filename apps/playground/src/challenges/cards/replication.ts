@@ -157,7 +157,7 @@ export const abd: ChallengeCard = {
       comment: ['This function runs at every start of each node.'],
       hints: [
         'Give each value a timestamp. A writer must first learn the highest one from a majority.',
-        'Two writers can choose the same timestamp. All nodes must order them alike.',
+        'Two writes can choose the same timestamp, even on one node, or before and after its crash. All nodes must order them alike.',
         'A read can see a write that has reached only one node. What may the next read return?',
       ],
       explanation:
@@ -174,7 +174,7 @@ export const abd: ChallengeCard = {
       comment: ['每个节点每次启动都会执行这个函数。'],
       hints: [
         '给每个值加上时间戳。写入方必须先从多数派得知最大的时间戳。',
-        '两个写入方可能选中同一个时间戳。所有节点必须以同样的方式给它们排序。',
+        '两次写入可能选中同一个时间戳，即使它们在同一个节点上，或者分别发生在它崩溃的前后。所有节点必须以同样的方式给它们排序。',
         '一次读可能看到只到达了一个节点的写。下一次读可以返回什么？',
       ],
       explanation:
@@ -252,7 +252,7 @@ export const paxos: ChallengeCard = {
         'Number the attempts with ballots that no other attempt has, also after a restart.',
         'Phase 1: a majority promises to accept no lower ballot, and reports what it has accepted.',
         'Phase 2: if the promises report several accepted values, which one may already be chosen?',
-        'Two proposers can outbid each other for ever. Wait for a random time before a retry.',
+        'Two proposers can outbid each other for ever. Wait for a random time before a retry, and let its limit grow: up to 300 ms times the number of the attempt.',
       ],
       explanation:
         'A proposer must adopt the accepted value with the highest ballot among its promises. If a value is chosen, every later majority includes an acceptor that has it, and all higher ballots carry it too. A value with a lower ballot may be left over from an attempt that failed.',
@@ -273,7 +273,7 @@ export const paxos: ChallengeCard = {
         '给每次尝试一个独一无二的提案编号，重启之后也不能重复。',
         '第一阶段：多数派承诺不再接受编号更小的提案，并报告自己已接受的提案。',
         '第二阶段：如果承诺中有多个已接受的值，哪一个可能已被选定？',
-        '两个提议者可能永远互相抬高编号。重试之前请随机等待一段时间。',
+        '两个提议者可能永远互相抬高编号。重试之前请随机等待一段时间，并让上限逐次增长：最多等 300 ms 乘以尝试的次数。',
       ],
       explanation:
         '提议者必须采用所得承诺中编号最大的已接受值。如果某个值已被选定，以后的每个多数派里都有接受过它的节点，而且所有编号更大的提案也都带着它。编号较小的值可能只是某次失败尝试的残留。',

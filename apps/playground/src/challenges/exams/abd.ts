@@ -2,22 +2,90 @@ import { abd } from '../cards/replication.ts'
 import type { Challenge } from '../challenge.ts'
 import { protocolChallenge } from '../kinds/protocol-challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
+import { situations } from '../reasons/protocols.ts'
 import { linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
 import {
   apart,
   available,
   crash,
   cut,
+  delay,
+  lose,
   once,
+  powerLoss,
   read,
   readsAt,
   scenariosOf,
+  searchRounds,
   slowDisk,
+  tornAt,
   twoDown,
 } from './scenarios.ts'
 
-const { steady, stormy } = scenariosOf(abd, { nodes: 3, timeoutMs: 1_500, quietMs: 500 })
+const { steady, brisk, stormy } = scenariosOf(abd, { nodes: 3, timeoutMs: 1_500, quietMs: 500 })
 const faults = { crash: 3, partition: 3, 'cut-one-way': 2, slow: 2 }
+const all = ['n1', 'n2', 'n3']
+
+/** Only n1 keeps a write. One read meets n1 while the disk of n2 stalls, and the next one does not meet n1. */
+const readBeforeWriteBack = (reader: string) => ({
+  why: situations.halfWritten,
+  scenario: brisk(
+    [
+      [0, 100, write('n1', 7)],
+      [1, 450, read(reader)],
+      [2, 1_100, read('n3')],
+    ],
+    [
+      ...powerLoss(['n2', 'n3'], 0, 300),
+      crash('n1', 300),
+      apart(['n1 n2', 'n3'], 400, 1_000),
+      ...powerLoss(['n2'], 400, 1_000),
+      apart(['n1', 'n2 n3'], 1_000, 1_999),
+    ],
+  ),
+})
+
+/** The first of two writes misses n2 and n3 at first, so they get it last. */
+const crossed = (first: number, second: number, node: string) => ({
+  why: situations.sameTimestamp,
+  scenario: brisk(
+    [
+      [0, 100, write('n1', first)],
+      [1, 130, write(node, second)],
+      [2, 700, read('n2')],
+    ],
+    lose('n1', ['n2', 'n3'], 157, 168),
+  ),
+})
+
+/** Two writes complete with n2 and without each other's node. Then the first one reaches n3, which is read with n1. */
+const latePut = (first: number, second: number, at: number, reader: string) => ({
+  why: situations.overtaken,
+  scenario: brisk(
+    [
+      [0, 100, write('n1', first)],
+      [1, at, write('n3', second)],
+      [2, 650, read('n3')],
+      [2, 1_300, read(reader)],
+    ],
+    [
+      delay('n1', 'n3', 1_000, 0, 900),
+      ...lose('n3', ['n1'], 0, 900),
+      apart(['n1 n3', 'n2'], 900, 1_999),
+    ],
+  ),
+})
+
+/** A read meets one node that has a completed write, and one that has not. */
+const oneStale = (reader: string) => ({
+  scenario: brisk(
+    [
+      [0, 100, write('n1', 7)],
+      [1, 700, read(reader)],
+    ],
+    [apart(['n1 n2', 'n3'], 0, 600), apart(['n1', 'n2 n3'], 600, 1_999)],
+  ),
+})
 
 export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd, {
   operation: readOrWrite,
@@ -29,6 +97,7 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
   trials: [
     // A write reaches only n1. One read meets n1, and the next one does not.
     {
+      why: situations.halfWritten,
       scenario: steady(
         [
           [0, 100, write('n1', 7)],
@@ -63,11 +132,81 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
         [2, 100, write('n3', 6)],
       ]),
     },
+    oneStale('n2'),
+    oneStale('n3'),
+    latePut(5, 4, 400, 'n1'),
+    latePut(4, 5, 110, 'n1'),
+    latePut(5, 4, 110, 'n3'),
+    crossed(4, 5, 'n1'),
+    crossed(5, 4, 'n1'),
+    crossed(4, 5, 'n3'),
+    readBeforeWriteBack('n1'),
+    readBeforeWriteBack('n2'),
+    // Only the writer's own disk works, and the others get the write several times.
+    {
+      why: situations.retryBeforeSync,
+      scenario: brisk(
+        [
+          [0, 100, write('n1', 7)],
+          [1, 1_100, read('n2')],
+        ],
+        [...powerLoss(['n2', 'n3'], 0, 1_000), apart(['n1', 'n2 n3'], 1_000, 1_999)],
+      ),
+    },
+    // Only the writer's own disk fails, and only n2 gets the write.
+    {
+      why: situations.powerLoss,
+      scenario: brisk(
+        [
+          [0, 100, write('n1', 7)],
+          [1, 1_100, read('n3')],
+        ],
+        [
+          ...powerLoss(['n1'], 150, 1_000),
+          apart(['n1 n2', 'n3'], 0, 1_000),
+          apart(['n1 n3', 'n2'], 1_000, 1_999),
+        ],
+      ),
+    },
+    // A read finds the same copy everywhere, but on no disk.
+    {
+      why: situations.powerLoss,
+      scenario: brisk(
+        [
+          [0, 100, write('n1', 7)],
+          [1, 300, read('n2')],
+        ],
+        powerLoss(all, 150, 900),
+      ),
+    },
+    // Only n2 keeps a write. Its writer forgets it, and writes again without n2.
+    {
+      why: situations.forgottenAttempt,
+      scenario: brisk(
+        [
+          [0, 100, write('n1', 7)],
+          [1, 400, write('n1', 8)],
+          [2, 1_000, read('n2')],
+        ],
+        [...powerLoss(['n1', 'n3'], 150, 300), apart(['n1 n3', 'n2'], 300, 900)],
+      ),
+    },
+    ...tornAt('n1').flatMap((torn) =>
+      [[], lose('n1', ['n2', 'n3'], 155, 300)].map((lost) => ({
+        why: situations.torn,
+        scenario: brisk(
+          [[0, 100, write('n1', 7)]],
+          [...powerLoss(['n1'], 150, 300), ...lost],
+          torn,
+        ),
+      })),
+    ),
     // All nodes lose power right after an answer that did not wait for the disks.
     {
+      why: situations.powerLoss,
       scenario: steady(
         [[0, 100, write('n1', 3)]],
-        ['n1', 'n2', 'n3'].map((node) => crash(node, 280)),
+        all.map((node) => crash(node, 280)),
         slowDisk,
       ),
     },
@@ -93,6 +232,15 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
       ),
     },
   ],
+  search: {
+    operations: [
+      [write('n1', 1), 1],
+      [read('n2'), 1],
+      [read('n3'), 1],
+    ],
+    bounds: { crashes: 0, cuts: 2 },
+  },
+  searchRounds,
   seeded: [stormy(faults), stormy(faults), stormy(faults, { nodes: 5 })],
   seeds: 80,
 })

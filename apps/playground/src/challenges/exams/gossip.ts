@@ -13,16 +13,20 @@ import { causalDelivery, growOnlyCounter, reliableBroadcast } from '../cards/gos
 import type { Challenge } from '../challenge.ts'
 import { protocolChallenge } from '../kinds/protocol-challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
+import { situations } from '../reasons/protocols.ts'
+import { neverShrinks } from './never-shrinks.ts'
 import {
   apart,
   available,
   crash,
   cut,
+  delay,
   once,
+  powerLoss,
   read,
   readsAt,
   scenariosOf,
-  slowDisk,
+  searchRounds,
 } from './scenarios.ts'
 
 /** Nodes have three seconds to converge, of which the clients' last retries take some. */
@@ -49,12 +53,32 @@ function reliableBroadcastChallenge(): Challenge {
     trials: [
       { scenario: steady(one, [apart(['n1 n2', 'n3'], 50, 700)], short) },
       { scenario: steady(one, [allApart], short), demands: available },
-      { scenario: steady(one, [allApart, crash('n1', 500)], short) },
-      { scenario: steady(one, [allApart, crash('n1', 200)], { ...short, ...slowDisk }) },
-      { scenario: steady(one, [crash('n2', 450)], { ...short, ...slowDisk }) },
+      { why: situations.restart, scenario: steady(one, [allApart, crash('n1', 500)], short) },
+      {
+        why: situations.powerLoss,
+        scenario: steady(one, [allApart, ...powerLoss(['n1'], 0, 200)], short),
+      },
+      {
+        why: situations.retryBeforeSync,
+        scenario: steady(one, [allApart, ...powerLoss(['n1'], 0, 800)], short),
+      },
+      { why: situations.powerLoss, scenario: steady(one, powerLoss(['n2'], 0, 1_500)) },
+      { why: situations.powerLoss, scenario: steady(one, powerLoss(['n1', 'n2', 'n3'], 0, 1_500)) },
+      { why: situations.restart, scenario: steady(one, [crash('n2', 1_500)]) },
+      // Each node hears of one value only from its source.
+      { scenario: steady(many.slice(0, 3), [allApart], short) },
       { scenario: steady(one, cut('n1', ['c1'], 110, 300), short) },
       { scenario: steady(many, [], short), demands: [messageBudget(30)] },
     ],
+    search: {
+      operations: [
+        [broadcast('n1', 'a'), 2],
+        [read('n1'), 1],
+        [read('n2'), 1],
+      ],
+      bounds: { crashes: 1, timeouts: 2 },
+    },
+    searchRounds,
     seeded: [stormy({ crash: 3, partition: 2, 'cut-one-way': 1 })],
     seeds: 80,
   })
@@ -68,6 +92,7 @@ function growOnlyCounterChallenge(): Challenge {
     [1, 100, add('n2', 3)],
     [0, 700, read('n1')],
   ] as const
+  const watched = Array.from({ length: 30 }, (_, at) => [2, 1_300 + 60 * at, read('n2')] as const)
   return protocolChallenge<NodeOperation & CounterOperation>(growOnlyCounter, {
     operation: ({ node, draw }) =>
       draw('kind') < 0.6 ? add(node, 1 + Math.floor(5 * draw('amount'))) : read(node),
@@ -76,13 +101,57 @@ function growOnlyCounterChallenge(): Challenge {
     finalReads: readsAt(3),
     replies: { Read: resultTypes.number },
     judges: [counterBounds, counterConvergence],
+    demands: [neverShrinks],
     trials: [
       { scenario: steady(two, [], short) },
       { scenario: steady(two, [allApart], short), demands: available },
-      { scenario: steady(two, [allApart, crash('n1', 200)], { ...short, ...slowDisk }) },
+      {
+        why: situations.powerLoss,
+        scenario: steady(two, [allApart, ...powerLoss(['n1'], 0, 600)], short),
+      },
       { scenario: steady(two, cut('n2', ['n1'], 110, 600), short) },
+      { why: situations.restart, scenario: steady(two, [crash('n1', 1_500), crash('n2', 1_500)]) },
+      {
+        why: situations.sameNode,
+        scenario: steady([two[0], [1, 100, add('n1', 3)], [2, 100, add('n1', 3)]], [], short),
+      },
+      // What n1 says after its first addition reaches n2 after what it says after its second one.
+      {
+        why: situations.overtaken,
+        scenario: steady(
+          [two[0], [0, 1_200, add('n1', 3)], ...watched],
+          [delay('n1', 'n2', 1_700, 0, 1_200)],
+          { healMs: 3_200 },
+        ),
+      },
+      // The others may hear of an addition that n1 forgets. Its next one must count all the same.
+      ...[
+        [5, 3],
+        [3, 5],
+      ].map(([lost = 0, next = 0]) => ({
+        why: situations.powerLoss,
+        scenario: steady(
+          [
+            [0, 100, add('n1', lost)],
+            [1, 1_300, add('n1', next)],
+          ],
+          [...powerLoss(['n1'], 0, 1_200), apart(['n1', 'n2 n3'], 1_200, 1_999)],
+        ),
+      })),
     ],
-    seeded: [stormy({ crash: 2, partition: 2, 'cut-one-way': 1 })],
+    search: {
+      operations: [
+        [add('n1', 1), 1],
+        [add('n2', 2), 1],
+        [read('n1'), 1],
+      ],
+      bounds: { crashes: 1, stalls: 1, timeouts: 2 },
+    },
+    searchRounds,
+    seeded: [
+      stormy({ crash: 2, partition: 2, 'cut-one-way': 1 }),
+      stormy({ partition: 1, slow: 3 }),
+    ],
     seeds: 80,
   })
 }
@@ -111,7 +180,27 @@ function causalDeliveryChallenge(): Challenge {
       { scenario: steady(answered, cut('n1', ['n3'], 50, 1_400), { healMs: 1_500 }) },
       { scenario: steady(inTurn, cut('n1', ['n2', 'n3'], 50, 180), short) },
       { scenario: steady(inTurn, [allApart], short), demands: available },
+      // The acknowledgement is lost, so the client repeats its request.
+      { scenario: steady(inTurn, cut('n1', ['c1'], 110, 300), short) },
+      // The replies between the nodes are lost, so whatever is sent again arrives twice.
+      {
+        scenario: steady(
+          inTurn,
+          [...cut('n2', ['n1'], 0, 900), ...cut('n3', ['n1'], 0, 900)],
+          short,
+        ),
+      },
     ],
+    search: {
+      operations: [
+        [broadcast('n1', 'question'), 1],
+        [broadcast('n2', 'answer'), 1],
+        [read('n2'), 1],
+        [read('n3'), 1],
+      ],
+      bounds: { crashes: 0, timeouts: 2 },
+    },
+    searchRounds,
     seeded: [stormy({ partition: 2, 'cut-one-way': 2, slow: 2, pause: 1 })],
     seeds: 80,
   })

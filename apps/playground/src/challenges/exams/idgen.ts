@@ -4,6 +4,7 @@ import { idsClock } from '../cards/idgen.ts'
 import { type Challenge, lessonTrial } from '../challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
 import { combinations, ruleChallenge } from '../kinds/rule-challenge.ts'
+import { whyClock } from '../reasons/idgen.ts'
 
 export const idChallenges: readonly Challenge[] = [
   ruleChallenge<readonly [clockTick: number, lastTick: number], ClockPosition>(idsClock, {
@@ -18,6 +19,7 @@ export const idChallenges: readonly Challenge[] = [
       if (standing === 'same') return clockTick === lastTick ? undefined : 'true-time'
       return clockTick < lastTick ? undefined : 'flows'
     },
+    why: (_ticks, standing) => whyClock[standing],
     trials: [
       lessonTrial(idLab, 'ids-clock-followed-back'),
       lessonTrial(idLab, 'ids-tick-used-up', answersDespiteFaults()),

@@ -4,9 +4,22 @@ import { paxos } from '../cards/replication.ts'
 import type { Challenge } from '../challenge.ts'
 import { protocolChallenge } from '../kinds/protocol-challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
-import { apart, available, crash, cut, scenariosOf, slowDisk, twoDown } from './scenarios.ts'
+import { situations } from '../reasons/protocols.ts'
+import {
+  apart,
+  available,
+  crash,
+  cut,
+  delay,
+  lose,
+  powerLoss,
+  scenariosOf,
+  searchRounds,
+  tornAt,
+  twoDown,
+} from './scenarios.ts'
 
-const { steady, stormy } = scenariosOf(paxos, { nodes: 3, timeoutMs: 20_000, quietMs: 500 })
+const { steady, brisk, stormy } = scenariosOf(paxos, { nodes: 3, timeoutMs: 20_000, quietMs: 500 })
 const propose = (node: string, value: string) => ({ type: 'Propose', node, value })
 const rivals = [
   [0, 100, propose('n1', 'A')],
@@ -19,12 +32,72 @@ const third = (node: string, value: string) =>
     [...rivals, [2, 1_100, propose(node, value)]],
     [...halfAccepted, crash('n1', 350), apart(['n1 n3', 'n2'], 1_000, 1_999)],
   )
-const chosenBy = (more: readonly TimedFault[], disk = {}) =>
-  steady(
+const chosenBy = (more: readonly TimedFault[]) =>
+  brisk(
     [rivals[0], [1, 1_000, propose('n3', 'B')]],
     [apart(['n1 n2', 'n3'], 0, 900), apart(['n1', 'n2 n3'], 900, 1_999), ...more],
-    disk,
   )
+
+/** n2 promises `first`, serves all of `second`, and only then gets the Accept of `first`. */
+const heldAccept = (first: string, second: string) => ({
+  why: situations.overtaken,
+  scenario: brisk(
+    [
+      [0, 100, propose(first, 'A')],
+      [1, 400, propose(second, 'B')],
+    ],
+    [apart([first, second], 0, 1_999), ...lose(first, ['n2'], 155, 1_300)],
+  ),
+})
+
+/** n2 promises `high` and forgets it. Then the Accept of `low` reaches n2, and last that of `high`. */
+const forgottenPromise = (low: string, high: string) => ({
+  why: situations.powerLoss,
+  scenario: brisk(
+    [
+      [0, 100, propose(low, 'A')],
+      [1, 400, propose(high, 'B')],
+    ],
+    [
+      apart([low, high], 0, 1_999),
+      ...lose(low, ['n2'], 155, 700),
+      ...powerLoss(['n2'], 300, 550),
+      ...lose(high, ['n2'], 455, 1_300),
+    ],
+  ),
+})
+
+/** n3 misses the Prepare of `high`, accepts its B, and then gets the Accept of `low`. */
+const lateAccept = (low: string, high: string) => ({
+  why: situations.lateAccept,
+  scenario: brisk(
+    [
+      [0, 100, propose(low, 'A')],
+      [1, 160, propose(high, 'B')],
+    ],
+    [
+      ...lose(high, [low], 130, 170),
+      delay('n3', low, 130, 130, 155),
+      ...lose(high, ['n3'], 170, 200),
+      ...lose(high, [low], 210, 285),
+      apart([`${low} n3`, high], 285, 1_999),
+    ],
+  ),
+})
+
+/** Only n2 accepts the A of n1, which forgets all and has B chosen without n2. Then n2 meets n3. */
+const reusedBallot = (last: string) => ({
+  why: situations.forgottenAttempt,
+  scenario: brisk(
+    [rivals[0], [1, 400, propose('n1', 'B')], [2, 1_100, propose(last, 'C')]],
+    [
+      ...powerLoss(['n1'], 0, 300),
+      ...lose('n1', ['n3'], 155, 300),
+      apart(['n1 n3', 'n2'], 300, 1_000),
+      apart(['n1', 'n2 n3'], 1_000, 1_999),
+    ],
+  ),
+})
 const faults = { crash: 3, partition: 3, 'cut-one-way': 3, slow: 1 }
 const work = { clients: 3, operations: 6, thinkMs: 150, timeoutMs: 20_000 }
 
@@ -32,7 +105,8 @@ export const paxosChallenge: Challenge = protocolChallenge<
   NodeOperation & { readonly value: string }
 >(paxos, {
   operation: ({ index, node }) => propose(node, String.fromCharCode(65 + ((index * 7) % 26))),
-  attemptMs: 1_500,
+  // Every attempt starts another proposer, and too many of them outbid each other whatever their backoff is.
+  attemptMs: 6_000,
   finalReads: [propose('n1', 'X'), propose('n3', 'Y')],
   replies: { Propose: resultTypes.string },
   judges: [agreement],
@@ -41,12 +115,39 @@ export const paxosChallenge: Challenge = protocolChallenge<
     { scenario: third('n3', 'C') },
     // The requests of the first proposer arrive after the second one has finished.
     { scenario: steady(rivals, halfAccepted) },
-    { scenario: chosenBy([crash('n2', 800)]) },
-    ...[480, 700].map((at) => ({ scenario: chosenBy([crash('n2', at)], slowDisk) })),
+    { why: situations.restart, scenario: chosenBy([crash('n2', 800)]) },
+    { why: situations.powerLoss, scenario: chosenBy(powerLoss(['n2'], 170, 800)) },
+    ...tornAt('n2').map((torn) => ({
+      why: situations.torn,
+      scenario: brisk(rivals, powerLoss(['n2'], 170, 300), torn),
+    })),
+    heldAccept('n1', 'n3'),
+    heldAccept('n3', 'n1'),
+    forgottenPromise('n1', 'n3'),
+    forgottenPromise('n3', 'n1'),
+    lateAccept('n1', 'n2'),
+    lateAccept('n2', 'n1'),
+    reusedBallot('n2'),
+    reusedBallot('n3'),
+    { why: situations.sameNode, scenario: brisk([rivals[0], [1, 100, propose('n1', 'B')]]) },
+    { scenario: brisk([rivals[0], [1, 100, propose('n3', 'B')]]) },
+    // The second ballot of one node may equal the first one of another.
+    ...['n2', 'n3'].map((rival) => ({
+      scenario: brisk([rivals[0], [1, 100, propose('n1', 'B')], [2, 100, propose(rival, 'C')]]),
+    })),
     { scenario: steady([rivals[0], [1, 100, propose('n2', 'B')], [2, 100, propose('n2', 'C')]]) },
     { scenario: steady([rivals[0]], twoDown, { nodes: 5 }), demands: available },
     { scenario: steady(rivals, [apart(['n1 n3', 'n2 n4'], 0, 1_999)], { nodes: 4 }) },
   ],
+  search: {
+    operations: [
+      [propose('n1', 'A'), 1],
+      [propose('n2', 'B'), 1],
+      [propose('n3', 'C'), 1],
+    ],
+    bounds: { crashes: 0, cuts: 1, timeouts: 1 },
+  },
+  searchRounds,
   seeded: [stormy(faults, { work }), stormy(faults, { work }), stormy(faults, { work, nodes: 5 })],
   seeds: 150,
 })

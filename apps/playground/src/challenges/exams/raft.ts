@@ -1,9 +1,19 @@
 import { raftLab, raftLabWith } from '@lockstep/raft/lab'
 import { answersDespiteFaults, type Scenario } from '@lockstep/sim'
+import type { Bilingual } from '../card.ts'
 import { raftCommit, raftTruncate, raftUpToDate, raftVote } from '../cards/raft.ts'
 import { type Challenge, lessonTrial, type Trial } from '../challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
 import { combinations, ruleChallenge } from '../kinds/rule-challenge.ts'
+import {
+  whyDivision,
+  whyMajority,
+  whyNoMajority,
+  whyOlderTerm,
+  whyTruncate,
+  whyUpToDate,
+  whyVote,
+} from '../reasons/raft.ts'
 
 type Rules = Required<Parameters<typeof raftLabWith>[0]>
 type Index = ReturnType<Rules['survives']>
@@ -102,6 +112,42 @@ const longStaleLog: Trial = {
   },
 }
 
+const change = (type: string) => ({
+  type: 'change',
+  change: { steps: [{ type, id: 'n4' }], force: true },
+})
+
+/** n1 makes n4 the fourth voter while both are cut off. The other two are still a majority of the old three. */
+const evenSplit: Trial = {
+  scenario: {
+    ...steady,
+    nodes: 4,
+    config: { ...steady.config, preVote: true, checkQuorum: true, voters: 3 },
+    forced: { 'n1/election#0': 0, 'c1/first node#0': 0 },
+    work: {
+      script: [
+        [0, 250, change('add-learner')],
+        [0, 410, change('promote')],
+        [0, 440, put(1)],
+      ],
+      timeoutMs: 3_000,
+    },
+    faults: [
+      {
+        do: 'partition',
+        groups: [
+          ['n1', 'n4'],
+          ['n2', 'n3'],
+        ],
+        at: 400,
+        for: 600,
+      },
+    ],
+    healMs: 1_100,
+    quietMs: 300,
+  },
+}
+
 const servers = ['n1', 'n2', 'n3']
 const logEnds = [
   { lastTerm: 0, lastIndex: 0 },
@@ -127,6 +173,20 @@ function replicatedBy(rule: (...args: CommitArgs) => boolean): Rules['replicated
   }
 }
 
+function whyCommit(
+  [entry, leader, copies]: CommitArgs,
+  commits: boolean,
+  rule: (...args: CommitArgs) => boolean,
+): Bilingual {
+  const { voters } = leader
+  if (commits) return copies > voters / 2 ? whyOlderTerm(entry.term) : whyNoMajority(copies, voters)
+  // `copies >= voters / 2 + 1` takes the smallest majority of an even number, and not that of an odd one.
+  const takes = (some: number, all: number): boolean =>
+    rule(entry, { ...leader, voters: all }, some)
+  const isFraction = 2 * copies - 1 === voters && takes(3, 4) && takes(4, 6) && !takes(3, 5)
+  return (isFraction ? whyDivision : whyMajority)(copies, voters)
+}
+
 export const raftChallenges: readonly Challenge[] = [
   ruleChallenge<readonly [candidate: string, votedFor: string | undefined], boolean>(raftVote, {
     rule: 'mayVoteFor',
@@ -138,6 +198,7 @@ export const raftChallenges: readonly Challenge[] = [
       if (votedFor === candidate) return votes ? undefined : 'repeats'
       return votes ? 'one-leader' : undefined
     },
+    why: whyVote,
     trials: [lesson('raft-split-vote'), minorityDown],
     ...seeded,
   }),
@@ -155,6 +216,11 @@ export const raftChallenges: readonly Challenge[] = [
         (candidate.lastTerm - own.lastTerm || candidate.lastIndex - own.lastIndex) < 0
       if (isBehind) return votes ? 'complete' : undefined
       return votes ? undefined : 'elects'
+    },
+    why: ([candidate, own], votes) => {
+      if (candidate.lastTerm === own.lastTerm)
+        return whyUpToDate[votes ? 'shorter' : 'atLeastAsLong']
+      return whyUpToDate[votes ? 'earlierTerm' : 'laterTerm']
     },
     trials: [lesson('raft-election-restriction'), longStaleLog, minorityDown],
     ...seeded,
@@ -179,6 +245,7 @@ export const raftChallenges: readonly Challenge[] = [
         if (kept < (conflict === undefined ? last : agreed)) return 'keeps'
         return conflict !== undefined && kept >= conflict ? 'matches' : undefined
       },
+      why: whyTruncate,
       trials: [reordered, lesson('raft-figure-8-safe'), minorityDown],
       ...seeded,
     },
@@ -206,7 +273,8 @@ export const raftChallenges: readonly Challenge[] = [
       // §5.4.2: an older entry that every server has is safe too, but need not be committed.
       return commits && copies < voters ? 'durable' : undefined
     },
-    trials: [lesson('raft-figure-8'), lesson('raft-partitioned-leader'), minorityDown],
+    why: whyCommit,
+    trials: [lesson('raft-figure-8'), lesson('raft-partitioned-leader'), evenSplit, minorityDown],
     ...seeded,
   }),
 ]

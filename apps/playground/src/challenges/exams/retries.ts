@@ -3,11 +3,21 @@ import { atMostOnce, uniqueIds } from '../cards/retries.ts'
 import type { Challenge } from '../challenge.ts'
 import { protocolChallenge } from '../kinds/protocol-challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
-import { apart, available, crash, cut, scenariosOf } from './scenarios.ts'
+import { situations } from '../reasons/protocols.ts'
+import {
+  apart,
+  available,
+  crash,
+  cut,
+  delay,
+  powerLoss,
+  scenariosOf,
+  searchRounds,
+  tornAt,
+} from './scenarios.ts'
 
 /** A sync outlasts the time after which a client asks again. */
 const slowerDisk = { disk: { syncMinMs: 500, syncSpreadMs: 0, loseAll: 1 } }
-
 function atMostOnceChallenge(): Challenge {
   const { steady, stormy } = scenariosOf(atMostOnce, { nodes: 1, timeoutMs: 4_000, quietMs: 500 })
   const increment = (client: string, seq: number) => ({
@@ -25,18 +35,44 @@ function atMostOnceChallenge(): Challenge {
     replies: { Increment: resultTypes.number },
     judges: [countedOnce, uniqueAnswers],
     trials: [
-      steady([first], lostReply),
-      steady([first], [...lostReply, crash('n1', 250)]),
-      steady([first, [1, 200, increment('c2', 1)]], lostReply),
-      steady([first, other], [crash('n1', 200)], slowerDisk),
-      // The repeated request arrives while the first one still waits for the disk.
-      steady([first, other], [crash('n1', 500)], slowerDisk),
-      // The first attempt arrives after the client's next request.
-      steady(
-        [first, [0, 500, increment('c1', 2)]],
-        [{ do: 'slow', from: 'c1', to: 'n1', by: 700, at: 50, for: 100 }],
-      ),
-    ].map((scenario) => ({ scenario })),
+      { scenario: steady([first], lostReply) },
+      { why: situations.restart, scenario: steady([first], [...lostReply, crash('n1', 250)]) },
+      { scenario: steady([first, [1, 200, increment('c2', 1)]], lostReply) },
+      {
+        why: situations.sameNode,
+        scenario: steady([first, [1, 100, increment('c2', 1)]], lostReply),
+      },
+      {
+        why: situations.powerLoss,
+        scenario: steady([first, other], [crash('n1', 200)], slowerDisk),
+      },
+      {
+        why: situations.retryBeforeSync,
+        scenario: steady([first, other], [crash('n1', 500)], slowerDisk),
+      },
+      { scenario: steady([first, other], [], slowerDisk) },
+      // One write is on disk, and a second one is not.
+      {
+        why: situations.powerLoss,
+        scenario: steady([first, other], [crash('n1', 700)], slowerDisk),
+      },
+      {
+        why: situations.overtaken,
+        scenario: steady([first, [0, 500, increment('c1', 2)]], [delay('c1', 'n1', 700, 50, 150)]),
+      },
+      ...tornAt('n1').map((torn) => ({
+        why: situations.torn,
+        scenario: steady([first, other], powerLoss(['n1'], 0, 200), torn),
+      })),
+    ],
+    search: {
+      operations: [
+        [increment('c1', 1), 3],
+        [increment('c2', 1), 2],
+      ],
+      bounds: { crashes: 2, stalls: 2, timeouts: 2 },
+    },
+    searchRounds,
     seeded: [stormy({ crash: 3, pause: 1, stall: 1 })],
     seeds: 100,
   })
@@ -62,8 +98,21 @@ function uniqueIdsChallenge(): Challenge {
         scenario: steady(everywhere, [apart(['n1', 'n2', 'n3'], 0, 1_999)]),
         demands: available,
       },
-      { scenario: steady(twice, [crash('n1', 300)], slowerDisk) },
-      { scenario: steady([...twice, [2, 150, next('n1')]], [crash('n1', 300)], slowerDisk) },
+      {
+        scenario: steady([], [], {
+          nodes: 5,
+          work: { clients: 5, operations: 40, thinkMs: 1, timeoutMs: 4_000 },
+        }),
+      },
+      {
+        why: situations.restart,
+        scenario: steady(twice, [crash('n1', 300), crash('n1', 700)]),
+      },
+      { why: situations.powerLoss, scenario: steady(twice, [crash('n1', 300)], slowerDisk) },
+      {
+        why: situations.powerLoss,
+        scenario: steady([...twice, [2, 150, next('n1')]], [crash('n1', 300)], slowerDisk),
+      },
       // With so many ids, random ones collide, and small fixed ranges run out.
       {
         scenario: steady([], [], {
@@ -71,6 +120,11 @@ function uniqueIdsChallenge(): Challenge {
         }),
       },
     ],
+    search: {
+      operations: [next('n1'), next('n1'), next('n1'), next('n2')].map((op) => [op, 1]),
+      bounds: { crashes: 2, stalls: 2, timeouts: 1 },
+    },
+    searchRounds,
     seeded: [stormy({ crash: 4, partition: 1, stall: 1 }), stormy({ crash: 1 }, { nodes: 5 })],
     seeds: 100,
   })

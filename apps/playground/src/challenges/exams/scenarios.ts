@@ -19,6 +19,11 @@ export interface Scenarios {
     faults?: readonly TimedFault[],
     more?: Partial<Scenario>,
   ) => Scenario
+  /**
+   * As `steady`, but a sync takes almost no time. So the n-th message of an exchange leaves at the same time in
+   * every answer, however often that answer syncs, and a fault can aim at it.
+   */
+  readonly brisk: Scenarios['steady']
   /** Messages are lost, duplicated and reordered, and faults of these kinds come at random. */
   readonly stormy: (kinds: FaultProfile['kinds'], more?: Partial<Scenario>) => Scenario
 }
@@ -28,15 +33,19 @@ export function scenariosOf(
   { nodes, timeoutMs, quietMs }: { nodes: number; timeoutMs: number; quietMs: number },
 ): Scenarios {
   const common = { v: 1, lab: id, seed: 1, nodes, healMs: 2_000, quietMs } as const
-  return {
-    steady: (script, faults = [], more = {}) => ({
+  const even =
+    (syncMinMs: number): Scenarios['steady'] =>
+    (script, faults = [], more = {}) => ({
       ...common,
       net: { delayMinMs: 20, delaySpreadMs: 0, tailShare: 0 },
-      disk: { syncMinMs: 10, syncSpreadMs: 0, loseAll: 1 },
+      disk: { syncMinMs, syncSpreadMs: 0, loseAll: 1 },
       work: { script, timeoutMs },
       faults,
       ...more,
-    }),
+    })
+  return {
+    steady: even(10),
+    brisk: even(1),
     stormy: (kinds, more = {}) => ({
       ...common,
       net: { delaySpreadMs: 30, tailShare: 0.05, tailMs: 400, loss: 0.1, duplicate: 0.15 },
@@ -60,6 +69,45 @@ export const crash = (node: NodeId, at: number, forMs = 50): TimedFault => ({
 export const cut = (from: NodeId, to: readonly NodeId[], at: number, until: number): TimedFault[] =>
   to.map((other) => ({ do: 'cut', from, to: other, at, for: until - at }))
 
+/** Loses what one participant sends to others in this time. Unlike a cut, this spares what is in flight. */
+export const lose = (
+  from: NodeId,
+  to: readonly NodeId[],
+  at: number,
+  until: number,
+): TimedFault[] =>
+  to.map((other) => ({ do: 'lose', from, to: other, share: 1, at, for: until - at }))
+
+/** Delays what one participant sends to another in this time. */
+export const delay = (
+  from: NodeId,
+  to: NodeId,
+  by: number,
+  at: number,
+  until: number,
+): TimedFault => ({
+  do: 'slow',
+  from,
+  to,
+  by,
+  at,
+  for: until - at,
+})
+
+/** No sync of these nodes ends from `at` on, and at `until` they crash. */
+export const powerLoss = (nodes: readonly NodeId[], at: number, until: number): TimedFault[] =>
+  nodes.flatMap((node) => [
+    { do: 'stall', node, by: until - at, at, for: until - at },
+    crash(node, until),
+  ])
+
+/** The first crash of a node keeps only the first of its unsynced writes, or in the second variant one more. */
+export const tornAt = (node: NodeId): readonly Partial<Scenario>[] =>
+  [0.4, 0.6].map((share) => ({
+    disk: { syncMinMs: 1, syncSpreadMs: 0, loseAll: 0 },
+    forced: { [`crash ${node}#1`]: share },
+  }))
+
 /** Separates groups of servers, such as 'n1 n2' and 'n3'. Clients reach them all. */
 export const apart = (groups: readonly string[], at: number, until: number): TimedFault => ({
   do: 'partition',
@@ -72,6 +120,9 @@ export const apart = (groups: readonly string[], at: number, until: number): Tim
 export const twoDown: readonly TimedFault[] = [crash('n4', 0, 1_999), crash('n5', 0, 1_999)]
 
 export const slowDisk: Partial<Scenario> = { disk: { syncMinMs: 200, syncSpreadMs: 0, loseAll: 1 } }
+
+/** A search of this many rounds takes some tenths of a second. */
+export const searchRounds = 60_000
 
 export const available: readonly Demand[] = [answersDespiteFaults()]
 

@@ -4,6 +4,7 @@ import { txAt, txRecovery, txSaga, txTcc } from '../cards/tx.ts'
 import { type Challenge, lessonTrial, type Trial } from '../challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
 import { combinations, ruleChallenge } from '../kinds/rule-challenge.ts'
+import { whyRecovery, whySaga, whyTry, whyUndo } from '../reasons/tx.ts'
 
 interface SagaStep {
   readonly name: string
@@ -50,11 +51,17 @@ function slowVote(): Trial {
   }
 }
 
+/** Every message arrives twice. */
+function doubled(id: string): Trial {
+  const trial = lesson(id)
+  return { ...trial, scenario: { ...trial.scenario, net: { ...trial.scenario.net, duplicate: 1 } } }
+}
+
 const stepStates = ['succeeded', 'started', 'not-started'] as const
 const images = [null, '90', '100', '105']
 const maybe = [[], ['t7'], ['t1', 't7', 't9'], ['t1', 't70']]
 
-const missedByTry: Readonly<Record<FenceState, Partial<Record<Handling, string>>>> = {
+const missedByTry: Readonly<Record<FenceState, Partial<Record<Handling, keyof typeof whyTry>>>> = {
   none: { repeat: 'honest', refuse: 'commits' },
   tried: { run: 'once', refuse: 'commits' },
   confirmed: { run: 'once' },
@@ -85,6 +92,13 @@ export const txChallenges: readonly Challenge[] = [
       if (due.some((name) => !names.includes(name))) return 'atomic'
       return names.some((name) => !due.includes(name)) ? 'sparing' : undefined
     },
+    why: ([steps], names) => {
+      const left = steps.find(({ name, state }) => state !== 'not-started' && !names.includes(name))
+      if (left !== undefined) return whySaga(left.name, left.state)
+      const stateOf = (name: string) => steps.find((step) => step.name === name)?.state
+      const spare = names.find((name) => (stateOf(name) ?? 'not-started') === 'not-started') ?? ''
+      return whySaga(spare.slice(0, 80), stateOf(spare))
+    },
     trials: [lesson('tx-saga-lost-answer'), lesson('tx-saga-backward')],
     ...stormy('saga'),
   }),
@@ -102,7 +116,8 @@ export const txChallenges: readonly Challenge[] = [
       }),
     inputs: combinations(['none', 'tried', 'confirmed', 'cancelled']),
     missed: ([state], handling) => missedByTry[state][handling],
-    trials: [lessonTrial(txLab, 'tx-tcc', commits), lesson('tx-late-try')],
+    why: ([state], handling) => whyTry[missedByTry[state][handling] ?? 'commits'],
+    trials: [lessonTrial(txLab, 'tx-tcc', commits), lesson('tx-late-try'), doubled('tx-tcc')],
     ...stormy('tcc'),
   }),
   ruleChallenge<RecoveryArgs, boolean>(txRecovery, {
@@ -132,6 +147,11 @@ export const txChallenges: readonly Challenge[] = [
       if (mayCommit) return rollsBack ? 'atomic' : undefined
       return rollsBack ? undefined : 'released'
     },
+    why: ([{ transaction, coordinator }, { name, committed, running }]) => {
+      if (coordinator !== name) return whyRecovery.foreign
+      if (committed.includes(transaction)) return whyRecovery.committed
+      return running.includes(transaction) ? whyRecovery.running : whyRecovery.ended
+    },
     trials: [slowVote(), lesson('tx-blocked'), lesson('tx-half-told')],
     ...stormy('xa'),
   }),
@@ -150,6 +170,7 @@ export const txChallenges: readonly Challenge[] = [
         if (todo === 'keep') return isUndone ? undefined : 'atomic'
         return isForeign && !isUndone ? undefined : 'alone'
       },
+      why: (_images, todo) => whyUndo[todo],
       trials: [lesson('tx-dirty-write'), lesson('tx-global-lock')],
       ...stormy('at'),
     },

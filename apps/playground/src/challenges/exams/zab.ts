@@ -4,6 +4,7 @@ import { zabVote } from '../cards/zab.ts'
 import { type Challenge, lessonTrial, type Trial } from '../challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
 import { combinations, ruleChallenge } from '../kinds/rule-challenge.ts'
+import { whyVote } from '../reasons/zab.ts'
 
 interface Vote {
   readonly server: string
@@ -30,6 +31,13 @@ function missed(vote: Vote, than: Vote, isBetter: boolean, rule: Rule): string |
     (server) => isBetter && rule(than, { ...vote, server }) && rule({ ...vote, server }, vote),
   )
   return isBetter === rule(than, vote) || isCircle ? 'ends' : undefined
+}
+
+function firstDifference(vote: Vote, than: Vote): keyof typeof whyVote {
+  if (vote.epoch !== than.epoch) return 'epoch'
+  if (vote.zxid.epoch !== than.zxid.epoch) return 'zxidEpoch'
+  if (vote.zxid.counter !== than.zxid.counter) return 'counter'
+  return vote.server === than.server ? 'nothing' : 'server'
 }
 
 /** The first election. It is short, because one that never ends has many steps. */
@@ -74,6 +82,7 @@ export const zabChallenges: readonly Challenge[] = [
       }),
     inputs: combinations(votes, votes),
     missed: ([vote, than], isBetter, rule) => missed(vote, than, isBetter, rule),
+    why: ([vote, than]) => whyVote[firstDifference(vote, than)],
     trials: [
       equalHistories(),
       lessonTrial(zabLab, 'zab-surplus'),

@@ -1,4 +1,4 @@
-import type { Verdict } from '@lockstep/process'
+import type { Fact, Verdict } from '@lockstep/process'
 import { type ExecutionOptions, execute, type Lab, type Run, type Scenario } from '@lockstep/sim'
 import { Mistake } from '../answer/mistake.ts'
 import type { Call, Program } from '../answer/program.ts'
@@ -8,6 +8,9 @@ import type { Report } from './report.ts'
 
 /** A right answer needs a few thousand steps. A run that reaches these limits does not come to rest. */
 export const limits = { stepsMax: 40_000, rowsMax: 200_000 } as const satisfies ExecutionOptions
+
+/** Nodes that are stuck only repeat their messages. Those that outbid each other also keep writing. */
+const livelockWritesMin = 100
 
 /** A call with its step in a run. */
 type Placed = Call & { readonly step: number }
@@ -19,10 +22,15 @@ export interface Examined {
   readonly output: readonly string[]
 }
 
-export async function examine(program: Program, lab: Lab, scenario: Scenario): Promise<Examined> {
+export async function examine(
+  program: Program,
+  lab: Lab,
+  scenario: Scenario,
+  stepsMax: number,
+): Promise<Examined> {
   const calls: Placed[] = []
   const output: string[] = []
-  const execution = execute(lab, scenario, limits)
+  const execution = execute(lab, scenario, { ...limits, stepsMax, onStep: () => program.stepped() })
   program.observer = { output, called: (call) => calls.push({ ...call, step: execution.steps }) }
   try {
     await execution.advance()
@@ -40,23 +48,29 @@ export function isFailure(verdict: Verdict): verdict is Verdict & { readonly by:
   return verdict.is !== 'holds'
 }
 
-export type Diagnosis = Pick<Report, 'result' | 'goal' | 'note'>
+export type Diagnosis = Pick<Report, 'result' | 'goal' | 'note' | 'why'>
 
 /** What a call that misses a goal says about the answer. */
 export function diagnosisOfCall(goals: readonly Goal[], call: Call): Diagnosis {
-  const { goal, client: _client, ...note } = call
+  const { goal, why, client: _client, ...note } = call
   const isSafety = goals.find(({ id }) => id === goal)?.is === 'safety'
-  return { result: isSafety ? 'unsafe' : 'too-careful', ...(goal && { goal }), note }
+  return {
+    result: isSafety ? 'unsafe' : 'too-careful',
+    ...(goal && { goal }),
+    ...(why && { why }),
+    note,
+  }
 }
 
-/** Which goal a failing run misses, and which call is to blame. */
-export function diagnose(goals: readonly Goal[], { run, calls }: Examined, by: string): Diagnosis {
+/** Which goal a run misses, and which call is to blame. `undefined` if the run holds and no call is wrong. */
+export function diagnose(goals: readonly Goal[], { run, calls }: Examined): Diagnosis | undefined {
   const { verdict } = run
   const until = (verdict.is === 'violated' ? verdict.step : undefined) ?? run.steps
   const wrong = calls.filter(({ goal, step }) => goal !== undefined && step <= until)
   const diagnoses = wrong.map((call) => diagnosisOfCall(goals, call))
   const blamed = diagnoses.findLast(({ result }) => result === 'unsafe') ?? diagnoses[0]
-  if (blamed !== undefined) return blamed
+  if (blamed !== undefined || !isFailure(verdict)) return blamed
+  const { by } = verdict
   const isProgress = ['liveness', 'progress', 'availability', 'budget'].includes(by)
   const goal =
     goals.find((one) => one.by?.includes(by)) ??
@@ -69,9 +83,30 @@ export function diagnose(goals: readonly Goal[], { run, calls }: Examined, by: s
   }
 }
 
+/** Why a run made no progress, if its nodes kept working after the heal. */
+export function stallOf({ trace, scenario, steps, verdict }: Run): Fact | undefined {
+  let writes = 0
+  let messages = 0
+  for (let row = trace.length - 1; row >= 0; row--) {
+    const { kind, at } = trace.event(row)
+    if (at < scenario.healMs * 1_000) break
+    if (kind === 'append') writes++
+    if (kind === 'send') messages++
+  }
+  const isCut = steps >= limits.stepsMax || trace.length >= limits.rowsMax
+  const isWaiting = verdict.is !== 'holds' && ['progress', 'liveness'].includes(verdict.by)
+  if (isWaiting && scenario.nodes > 1 && writes >= livelockWritesMin)
+    return { say: 'livelock', messages, writes }
+  return isCut ? { say: 'restless', steps } : undefined
+}
+
 /** The reply that completed the contradiction which the checker found. */
 function lastReply({ verdict, trace }: Run, calls: readonly Placed[]): Placed | undefined {
-  const culprits = (verdict.is === 'violated' ? verdict.operations : undefined) ?? []
+  if (verdict.is !== 'violated') return undefined
+  const { operations: culprits = [], step: seenAt } = verdict
+  // The judge of a search names the step of the reply.
+  if (seenAt !== undefined)
+    return calls.findLast(({ client, step }) => client !== undefined && step <= seenAt)
   for (let row = trace.length - 1; row >= 0; row--) {
     const { kind, value, node, cause } = trace.event(row)
     if (kind !== 'ok' || !culprits.includes(value) || cause < 0) continue

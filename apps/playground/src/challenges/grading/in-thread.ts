@@ -15,6 +15,11 @@ export interface GradingRequest {
 
 const heapMegabytesMax = 512
 
+function cpuSeconds(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1e6
+}
+
 /**
  * Grades an answer in a thread, which is ended if the code hangs or fills the memory. The thread is no sandbox:
  * the code can do whatever this process can.
@@ -34,7 +39,7 @@ export async function gradeInThread(request: GradingRequest): Promise<Report> {
       // The first message says that the labs are loaded. Until then no code of the answer has run.
       worker.on('message', (report: Report | undefined) => {
         if (report !== undefined) resolve(report)
-        watchdog ??= new Watchdog(giveUp)
+        watchdog ??= new Watchdog(giveUp, cpuSeconds)
         watchdog.feed()
       })
       worker.on('error', (error) => (watchdog === undefined ? reject(error) : giveUp('silent')))

@@ -190,10 +190,18 @@ const message = v.union([
   v.object({
     report: v.object({
       result: v.picklist(results),
-      tried: v.object({ scenarios: count, inputs: count, seeds: count, firstSeed: number }),
+      tried: v.object({
+        scenarios: count,
+        inputs: count,
+        states: maybe(count),
+        seeds: count,
+        firstSeed: number,
+      }),
       goal: maybe(name),
       note: maybe(v.object({ fact, line: maybe(count), step: maybe(count) })),
+      why: maybe(v.object({ en: text, zh: maybe(text) })),
       verdict: maybe(verdict),
+      isFoundBySearch: flag,
       found: maybe(v.object({ seed: number, steps: count })),
       recording: maybe(v.unknown()),
       output: listOf(text, 200),

@@ -1,5 +1,6 @@
 import type { Verdict } from '@lockstep/process'
 import type { Note } from '../answer/program.ts'
+import type { Bilingual } from '../card.ts'
 import type { Recording } from './recording.ts'
 
 /**
@@ -16,7 +17,7 @@ import type { Recording } from './recording.ts'
 export const results = ['passed', 'unsafe', 'too-careful', 'no-progress', 'error'] as const
 
 /** The stages of grading, in their order. */
-export const stages = ['scenarios', 'inputs', 'seeds', 'shrinking'] as const
+export const stages = ['inputs', 'scenarios', 'search', 'seeds', 'shrinking'] as const
 
 /** How far grading is. */
 export interface Progress {
@@ -32,6 +33,8 @@ export interface Report {
   readonly tried: {
     readonly scenarios: number
     readonly inputs: number
+    /** The states of the systematic search, if there was one. 0 if the answer could not be searched. */
+    readonly states?: number
     readonly seeds: number
     readonly firstSeed: number
   }
@@ -39,10 +42,14 @@ export interface Report {
   readonly goal?: string
   /** The mistake, or the call that went wrong. `step` is its step in the recording. */
   readonly note?: Note & { readonly step?: number }
-  /** What the checker said of the failing run. */
+  /** Why the call is wrong, or what the stored scenario did. */
+  readonly why?: Bilingual
+  /** What the checker said of the failing run. A run in which a wrong call did no damage has none. */
   readonly verdict?: Verdict
   /** The seed of the failing run, and its steps before it was shrunk. Stored scenarios have none. */
   readonly found?: { readonly seed: number; readonly steps: number }
+  /** Whether the systematic search found the failing run. */
+  readonly isFoundBySearch?: boolean
   /** The failing run, or after a pass the first one. */
   readonly recording?: Recording
   /** What the code logged in that run. */

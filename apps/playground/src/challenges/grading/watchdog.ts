@@ -1,17 +1,28 @@
-/** A run takes milliseconds, and says so when it ends. */
+/** A grader shows a sign of life after some milliseconds of work. */
 const silentSecondsMax = 8
-const secondsMax = 120
+const secondsMax = 600
+/** A grader that waits for something uses no CPU, so a second counts for at least this much. */
+const shareMin = 0.1
 
-/** Notices that a grader hangs. It counts its own ticks, so a machine that slept is no alarm. */
+/**
+ * Notices a grader that hangs where no step is counted, such as in a regular expression. It counts its own ticks,
+ * so a machine that slept is no alarm. With `cpuSeconds`, a tick counts only as far as the grader got to run in it.
+ */
 export class Watchdog {
   readonly #ticking: ReturnType<typeof setInterval>
   #silentSeconds = 0
   #seconds = 0
 
-  constructor(alarm: (why: 'silent' | 'too-slow') => void) {
+  constructor(alarm: (why: 'silent' | 'too-slow') => void, cpuSeconds?: () => number) {
+    let before = cpuSeconds?.() ?? 0
     this.#ticking = setInterval(() => {
-      if (++this.#silentSeconds >= silentSecondsMax) alarm('silent')
-      else if (++this.#seconds >= secondsMax) alarm('too-slow')
+      const now = cpuSeconds?.() ?? before + 1
+      const share = Math.min(1, Math.max(shareMin, now - before))
+      before = now
+      this.#silentSeconds += share
+      this.#seconds += share
+      if (this.#silentSeconds >= silentSecondsMax) alarm('silent')
+      else if (this.#seconds >= secondsMax) alarm('too-slow')
     }, 1000)
   }
 

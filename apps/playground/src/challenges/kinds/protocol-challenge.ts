@@ -6,6 +6,7 @@ import {
   asyncViews,
   type CallingOptions,
   calling,
+  type Demand,
   defineLab,
   drawnOperations,
   type Judge,
@@ -23,6 +24,7 @@ import type { ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
 import { reporting } from './reporting.ts'
 import type { ResultType } from './result-type.ts'
+import { type ProtocolSearch, searching } from './searching.ts'
 
 /** How a whole protocol is graded. The `lab` of its scenarios is the id of the challenge. */
 export interface ProtocolExam<Op extends NodeOperation> extends Runs, CallingOptions<Op> {
@@ -32,6 +34,10 @@ export interface ProtocolExam<Op extends NodeOperation> extends Runs, CallingOpt
   /** The type of the reply, by the type of the operation. Other replies are only acknowledgements. */
   readonly replies: Readonly<Record<string, ResultType<unknown>>>
   readonly judges: readonly Judge<Op, never>[]
+  /** What every run must achieve beside them. */
+  readonly demands?: readonly Demand<Op, never>[]
+  /** What the systematic search tries, in `searchRounds` rounds. */
+  readonly search?: ProtocolSearch<Op>
   /** Whether the duplicates of a client's request are dropped before the answer sees them. */
   readonly dropsDuplicates?: boolean
   /** Servers beside the nodes, by their ids. */
@@ -45,6 +51,9 @@ export function protocolChallenge<Op extends NodeOperation>(
   card: ChallengeCard,
   exam: ProtocolExam<Op>,
 ): Challenge {
+  if ((exam.search === undefined) !== (exam.searchRounds === undefined)) {
+    throw new RangeError(`The challenge ${card.id} needs both search and searchRounds, or neither`)
+  }
   return {
     ...card,
     runsOf: () => exam,
@@ -61,11 +70,26 @@ function labOf<Op extends NodeOperation>(
   /** The line that gave each client its last reply. */
   const lines = new Map<NodeId, number | undefined>()
   const client = calling<Op>(exam)
+  const ids = new WeakMap<Process, NodeId>()
+  const { search, judges, demands = [] } = exam
   return defineLab<object, Op>({
     name: card.id,
     title: card.words.en.title,
     ...drawnOperations((drawn) => exam.operation(drawn)),
-    servers: ({ nodes }) => serversOf(exam, nodeIds(nodes), program, lines),
+    servers: ({ nodes, net }) => {
+      // A search replays its requests, and its network doubles none.
+      const dropsDuplicates = exam.dropsDuplicates === true && net.duplicate > 0
+      return serversOf({ ...exam, dropsDuplicates }, nodeIds(nodes), program, lines).map(
+        (server) => ({
+          ...server,
+          build: (context) => {
+            const process = server.build(context)
+            ids.set(process, server.id)
+            return process
+          },
+        }),
+      )
+    },
     client: (seat) => {
       const record = typeChecked(seat.record, exam, (fact) =>
         program.report(new Mistake(fact, lines.get(seat.port.id))),
@@ -73,8 +97,9 @@ function labOf<Op extends NodeOperation>(
       return client({ ...seat, record })
     },
     finalReads: () => exam.finalReads,
-    judges: exam.judges,
-    demands: [answersAfterHeal],
+    judges,
+    demands: [...demands, answersAfterHeal],
+    ...(search && { exploring: searching(search, judges, (process) => ids.get(process)) }),
     views: asyncViews,
   })
 }

@@ -15,6 +15,7 @@ export function reporting(lab: Lab, program: Program): Lab {
       const step: unknown = Reflect.get(process, name)
       if (typeof step !== 'function') continue
       Reflect.set(process, name, (...args: readonly unknown[]): unknown => {
+        program.stepped()
         try {
           return Reflect.apply(step, process, args)
         } catch (error) {

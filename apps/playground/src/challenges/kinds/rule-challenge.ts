@@ -2,7 +2,7 @@ import type { Lab } from '@lockstep/sim'
 import { Mistake } from '../answer/mistake.ts'
 import { type Call, Program } from '../answer/program.ts'
 import { shown } from '../answer/shown.ts'
-import type { ChallengeCard } from '../card.ts'
+import type { Bilingual, ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
 import type { ResultType } from './result-type.ts'
 
@@ -20,6 +20,8 @@ export interface RuleExam<Args extends readonly unknown[], Result> extends Runs 
    * what the answer returns for other inputs.
    */
   missed(args: Args, result: Result, rule: (...args: Args) => Result): string | undefined
+  /** One sentence on why a result that misses a goal is wrong. */
+  why?(args: Args, result: Result, rule: (...args: Args) => Result): Bilingual
 }
 
 /** A challenge in which the reader writes one rule, and the rest of the protocol is given. */
@@ -62,7 +64,13 @@ export function ruleChallenge<Args extends readonly unknown[], Result>(
       throw new RangeError(`The challenge ${card.id} has no goal '${goal}'`)
     }
     const fact = { say: 'returned', call: textOf(args), result: shown(result) }
-    return { fact, ...(line !== undefined && { line }), ...(goal !== undefined && { goal }) }
+    const why = goal === undefined ? undefined : exam.why?.(args, result, ruleOf(program))
+    return {
+      fact,
+      ...(line !== undefined && { line }),
+      ...(goal !== undefined && { goal }),
+      ...(why && { why }),
+    }
   }
   return {
     ...card,

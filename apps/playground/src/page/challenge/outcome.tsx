@@ -2,7 +2,7 @@ import { Speaker } from '@lockstep/sim'
 import { For, Index, type JSX, Show } from 'solid-js'
 import type { ChallengeCard } from '../../challenges/card.ts'
 import type { Progress, Report } from '../../challenges/grading/report.ts'
-import { sayNote } from '../../challenges/sentences.ts'
+import { noteSentences, sayNote } from '../../challenges/sentences.ts'
 import { language, say, texts } from '../texts.ts'
 import type { Attempt } from './attempts.ts'
 import { wordsOf } from '../app/challenge-words.ts'
@@ -16,7 +16,9 @@ export function Strip(props: {
     const { done = 0, of = 0 } = props.progress.find((one) => one.stage === stage) ?? {}
     const { report } = props
     const isFailed =
-      report?.verdict !== undefined && (stage === 'seeds') === (report.found !== undefined)
+      report?.verdict !== undefined &&
+      report.isFoundBySearch !== true &&
+      (stage === 'seeds') === (report.found !== undefined)
     return Array.from({ length: Math.min(of, 200) }, (_, at) => {
       if (isFailed && at === done - 1) return 'failed'
       return at < done ? 'done' : 'open'
@@ -50,15 +52,21 @@ export function Outcome(props: {
     const { fact, line } = report().note ?? {}
     return fact && texts.challenge.note(sayNote(fact, language()), line)
   }
+  const why = (): string | undefined => report().why?.[language()] ?? report().why?.en
   return (
     <div class="graded" data-testid="graded" data-result={report().result}>
       <h2>{texts.challenge.results[report().result]}</h2>
       <Show when={goal()}>{(line) => <p>{texts.challenge.missed(line())}</p>}</Show>
       <Show when={verdictOf(report())}>{(line) => <p>{texts.challenge.stop(line())}</p>}</Show>
-      {/* The editor shows a note that has a line, for as long as the code is the same. */}
-      <p classList={{ 'for-ears': report().note?.line !== undefined && !props.isStale }}>
+      {/* The editor shows a note that has a line, for as long as the code is the same. The reason refers to it. */}
+      <p
+        classList={{
+          'for-ears': report().note?.line !== undefined && !props.isStale && why() === undefined,
+        }}
+      >
         {note()}
       </p>
+      <Show when={why()}>{(line) => <p data-testid="why">{texts.challenge.stop(line())}</p>}</Show>
       <p class="hint">
         {originOf(report())} {props.attempt.isPictureLost === true && texts.challenge.noPicture}{' '}
         {props.isStale && texts.challenge.stale}
@@ -77,16 +85,21 @@ function verdictOf({ verdict, recording }: Report): string | undefined {
   if (verdict === undefined) return undefined
   if (verdict.fact === undefined || recording === undefined) return say(verdict.text)
   const { names, sentences } = recording.speech
-  const options = { language: language(), sentences: sentences[language()], names: new Map(names) }
+  const known = { ...noteSentences[language()], ...sentences[language()] }
+  const options = { language: language(), sentences: known, names: new Map(names) }
   return new Speaker(options).say(verdict.fact)
 }
 
-function originOf({ result, tried, found, recording, verdict }: Report): string {
-  if (result === 'passed') return texts.challenge.tried(tried)
+function originOf({ result, tried, found, recording, verdict, isFoundBySearch }: Report): string {
+  if (result === 'passed') {
+    return (
+      texts.challenge.tried(tried) + (tried.states === 0 ? ` ${texts.challenge.notSearched}` : '')
+    )
+  }
+  if (isFoundBySearch === true) return texts.challenge.bySearch
   if (found !== undefined)
     return texts.challenge.bySeed(found.seed, found.steps, recording?.steps ?? found.steps)
   if (result === 'error') return ''
-  return verdict === undefined && tried.inputs > 0
-    ? texts.challenge.byInput
-    : texts.challenge.byScenario
+  if (verdict !== undefined || tried.inputs === 0) return texts.challenge.byScenario
+  return recording === undefined ? texts.challenge.byInput : texts.challenge.byCall
 }

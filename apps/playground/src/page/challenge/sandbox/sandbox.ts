@@ -13,8 +13,8 @@ export interface Answer {
 export type Graded = Extract<GraderMessage, { readonly report: unknown }>
 
 const startMsMax = 60_000
-/** A grader sends one message for each run. */
-const messagesMax = 2_000
+/** A grader sends one message for each run, and some thousand signs of life. */
+const messagesMax = 50_000
 
 let graderText: string | undefined
 

@@ -1,0 +1,121 @@
+/** Explains code that failed because of an input method's punctuation, or because it is Java. */
+import type { Fact } from '@lockstep/process'
+import { Mistake } from './mistake.ts'
+
+const literal = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/g
+
+/** The characters of a Chinese input method that Unicode does not map to ASCII. */
+const lookAlikes: Readonly<Record<string, string>> = {
+  '‘': "'",
+  '’': "'",
+  '“': '"',
+  '”': '"',
+  '。': '.',
+  '、': ',',
+  '【': '[',
+  '】': ']',
+  '「': '{',
+  '」': '}',
+  '『': '{',
+  '』': '}',
+  '《': '<',
+  '》': '>',
+  '〈': '<',
+  '〉': '>',
+  '—': '-',
+  '–': '-',
+  '−': '-',
+  '…': '...',
+  '≥': '>=',
+  '≤': '<=',
+  '≠': '!==',
+  '×': '*',
+  '÷': '/',
+}
+const stray = new RegExp(`[！-～${Object.keys(lookAlikes).join('')}]`)
+
+const javaType = String.raw`(?:boolean|int|long|short|float|double|void|var|[A-Z]\w*(?:<[\w<>,? ]*>)?)(?:\[\])?`
+const valueType = javaType.replace('void|var|', '')
+
+type Idiom = readonly [java: RegExp, typescript: string]
+
+/** Java that is no TypeScript. The order matters where a line has several. */
+const javaSyntax: readonly Idiom[] = [
+  [/\b(?:package|import(?: static)?) +\w+(?:\.[\w*]+)+ *;/, "import { … } from '…'"],
+  [/\b(?:public|final) +(?:final +)?class +\w+/, 'export function name(…) { … }'],
+  [
+    new RegExp(String.raw`\b(?:(?:public|private|protected|static) +)+${javaType} +\w+ *\(`),
+    'export function name(a: number): boolean',
+  ],
+  [new RegExp(String.raw`^ *${javaType} +\w+ *\(`), 'export function name(a: number): boolean'],
+  [/\bfor *\([\w<> ]+ \w+ *:/, 'for (const item of items)'],
+  [new RegExp(String.raw`\b(?:final +)?${valueType} +\w+ *[=;]`), 'let name = …'],
+  [new RegExp(String.raw`(?<=[(,] *)${valueType} +\w+(?= *[,)])`), 'name: type'],
+  [/\((?:int|long)\) *(?=[\w(])/, 'Math.trunc(…)'],
+  [/\((?:double|float)\) *(?=[\w(])/, 'Number(…)'],
+  [/(?:\w+|\)) *->/, '(x) => …'],
+  [/\w+::\w+/, '(x) => x.name'],
+  [/\bnew \w+<>/, '[], new Map(), new Set()'],
+  [/\b\d+(?:\.\d+)?[LlFfDd]\b/, '100, 0.99'],
+]
+
+/** Java that parses, and fails when it runs. The error's message names the first group. */
+const javaCalls: readonly Idiom[] = [
+  [/\b(Objects)\.equals\(/, 'a === b'],
+  [/\.(equals)\(/, 'a === b'],
+  [/\.(compareTo)\(/, 'a < b, a > b'],
+  [/\.(contains)\(/, 'list.includes(x), set.has(x)'],
+  [/\.(containsKey)\(/, 'map.has(key)'],
+  [/\.(getOrDefault)\(/, 'map.get(key) ?? fallback'],
+  [/\.(put)\(/, 'map.set(key, value)'],
+  [/\.(add)\(/, 'list.push(x)'],
+  [/\.(size|length)\(\)/, 'list.length, map.size'],
+  [/\.(isEmpty)\(\)/, 'list.length === 0'],
+  [/\.(stream)\(\)/, 'list.filter(…).map(…)'],
+  [/\.(get[A-Z]\w*)\(\)/, 'object.field'],
+  [/\bMath\.(floorDiv)\(/, 'Math.floor(a / b)'],
+  [/\b(System)\.out\.\w+/, 'console.log(…)'],
+  [/\b(Thread)\.sleep/, 'await self.sleep(ms)'],
+  [/\b(Integer|Long|Double)\.\w+/, 'Number, Math'],
+  [/\b(ArrayList|LinkedList|HashMap|HashSet|List|Arrays)\b/, '[], new Map(), new Set()'],
+]
+
+/** The lines of the code, with strings and comments blanked. */
+function bareLines(source: string): readonly string[] {
+  return source.replace(literal, (text) => text.replace(/[^\n]/g, ' ')).split('\n')
+}
+
+function syntaxError(message: Fact, line: number): Mistake {
+  return new Mistake({ say: 'syntax', message }, line)
+}
+
+/** Why code does not parse, if it has a full-width character or Java's syntax. */
+export function syntaxSlipIn(source: string): Mistake | undefined {
+  const lines = bareLines(source)
+  for (const [at, line] of lines.entries()) {
+    const { 0: found = '', index = 0 } = stray.exec(line) ?? {}
+    if (found === '') continue
+    const wanted = lookAlikes[found] ?? found.normalize('NFKC')
+    return syntaxError({ say: 'full-width', found, wanted, column: index + 1 }, at + 1)
+  }
+  for (const [at, line] of lines.entries()) {
+    for (const [java, wanted] of javaSyntax) {
+      const found = java.exec(line.slice(0, 500))?.[0].trim()
+      if (found !== undefined) return syntaxError({ say: 'java', found, wanted }, at + 1)
+    }
+  }
+  return undefined
+}
+
+/** Why a line threw an error with this message, if it calls something of Java's. */
+export function javaCallIn(source: string, line: number, message: string): Mistake | undefined {
+  if (!/is not (?:a function|defined)|find variable/.test(message)) return undefined
+  const text = bareLines(source)[line - 1] ?? ''
+  for (const [java, wanted] of javaCalls) {
+    const [found, name = ''] = java.exec(text) ?? []
+    if (found !== undefined && new RegExp(String.raw`\b${name}\b(?!\(\.\.\.\)|\.)`).test(message)) {
+      return new Mistake({ say: 'java', found, wanted }, line)
+    }
+  }
+  return undefined
+}

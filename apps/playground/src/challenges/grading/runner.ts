@@ -1,0 +1,159 @@
+import {
+  ExploreError,
+  explore,
+  type Lab,
+  platformTurn,
+  type Run,
+  run,
+  type Scenario,
+  shrink,
+} from '@lockstep/sim'
+import { Mistake } from '../answer/mistake.ts'
+import { Program } from '../answer/program.ts'
+import type { Challenge, Trial } from '../challenge.ts'
+import { sayNote } from '../sentences.ts'
+import { diagnose, type Examined, examine, isFailure, limits, stallOf } from './examine.ts'
+import { record } from './recording.ts'
+import type { Progress, Report } from './report.ts'
+
+/** People wait for these runs. */
+const shrinkRunsMax = 80
+const briefTimeoutMs = 300
+const briefStepsMax = 10_000
+
+export type Outcome = Omit<Report, 'tried'>
+
+/** Runs one answer in the lab of its challenge, and turns a run into what a report says of it. */
+export class Runner {
+  /** Whether a checker or an invariant had something to judge in any run. */
+  hasJudged = false
+  readonly #challenge: Challenge
+  readonly #program: Program
+  readonly #onProgress: (progress: Progress) => void
+  readonly #quick = {
+    ...limits,
+    keeping: { rows: 'none', hash: 'none' },
+    turn: platformTurn(),
+    onStep: () => this.#program.stepped(),
+  } as const
+
+  constructor(challenge: Challenge, program: Program, onProgress: (progress: Progress) => void) {
+    this.#challenge = challenge
+    this.#program = program
+    this.#onProgress = onProgress
+  }
+
+  /** A run that keeps only its verdict. */
+  async run(scenario: Scenario): Promise<Run> {
+    return this.#noted(await run(this.#lab({ scenario }), scenario, this.#quick))
+  }
+
+  async examine(trial: Trial, stepsMax: number = limits.stepsMax): Promise<Examined> {
+    const examined = await examine(this.#program, this.#lab(trial), trial.scenario, stepsMax)
+    this.#noted(examined.run)
+    return examined
+  }
+
+  /** Searches breadth first, for a number of rounds and not for a time, so every machine finds the same. */
+  async search(roundsMax: number): Promise<{ states: number; scenario: Scenario | undefined }> {
+    this.#onProgress({ stage: 'search', done: 0, of: 1 })
+    try {
+      const { states, counterexample } = await explore(this.#challenge.labOf(this.#program), {
+        roundsMax,
+        timeoutMs: Number.POSITIVE_INFINITY,
+        memoryBytesMax: Number.MAX_SAFE_INTEGER,
+        onProgress: () => this.#onProgress({ stage: 'search', done: 0, of: 1 }),
+      })
+      return { states, scenario: counterexample?.scenario }
+    } catch (error) {
+      // Nodes that never stop talking cannot be searched in rounds. The report then counts no states.
+      if (error instanceof ExploreError && error.code === 'bad-search') {
+        return { states: 0, scenario: undefined }
+      }
+      throw error
+    }
+  }
+
+  async shrunk(scenario: Scenario): Promise<Scenario> {
+    const shrunk = await shrink(this.#lab({ scenario }), scenario, {
+      ...this.#quick,
+      runsMax: shrinkRunsMax,
+      // One node teaches nothing, and with less time to recover every answer fails.
+      isAllowed: ({ nodes, quietMs }) => nodes === scenario.nodes && quietMs === scenario.quietMs,
+      onRun: (done) => this.#onProgress({ stage: 'shrinking', done, of: shrinkRunsMax }),
+    })
+    if (shrunk === undefined) return scenario
+    const solved = this.#challenge.labOf(new Program(this.#challenge.solution))
+    if (solved.name !== scenario.lab) return shrunk.scenario
+    const { verdict } = await run(solved, shrunk.scenario, this.#quick)
+    return isFailure(verdict) ? scenario : shrunk.scenario
+  }
+
+  /** Runs a failing trial again, to find the call that went wrong and to record it. */
+  async lesson(trial: Trial): Promise<Outcome> {
+    const examined = await this.examine(trial)
+    const { run: failing, output } = examined
+    const { verdict } = failing
+    if (this.#program.mistake !== undefined) {
+      const shown = verdict.is === 'violated' && (await this.#recorded(trial, failing))
+      return { result: 'error', output, ...shown }
+    }
+    const diagnosis = diagnose(this.#challenge.goals, examined)
+    if (diagnosis === undefined) throw new Mistake({ say: 'not-deterministic' })
+    const stall = diagnosis.result === 'no-progress' ? stallOf(failing) : undefined
+    const { why } = trial
+    return {
+      ...(diagnosis.result === 'unsafe' && why !== undefined && { why }),
+      ...diagnosis,
+      ...(stall && { note: { fact: stall } }),
+      ...(verdict.is === 'violated' && { verdict: withoutAssertion(verdict) }),
+      ...(verdict.is === 'unknown' && stall === undefined && { verdict }),
+      ...(await (stall === undefined && verdict.is !== 'unknown'
+        ? this.#recorded(trial, failing)
+        : this.#beginning(trial))),
+      output,
+    }
+  }
+
+  /** The outcome of an answer that nothing broke, with the run of this trial. */
+  async passed(trial: Trial): Promise<Outcome> {
+    const { run: first, output } = await this.examine(trial)
+    const { run: second } = await this.examine(trial)
+    const said = (one: Run): string => JSON.stringify([one.traceHash, one.history])
+    if (said(first) !== said(second)) throw new Mistake({ say: 'not-deterministic' })
+    return { result: 'passed', output, ...(await this.#recorded(trial, first)) }
+  }
+
+  /** The beginning of a run that goes on and on: its clients give up early. */
+  async #beginning(trial: Trial): Promise<Pick<Outcome, 'recording'>> {
+    const { scenario } = trial
+    const work = { ...scenario.work, timeoutMs: Math.min(scenario.work.timeoutMs, briefTimeoutMs) }
+    const brief = { ...trial, scenario: { ...scenario, work, quietMs: 0 } }
+    const { run: first } = await this.examine(brief, briefStepsMax)
+    return first.steps < briefStepsMax ? this.#recorded(brief, first) : {}
+  }
+
+  async #recorded(trial: Trial, { steps }: Run): Promise<Pick<Outcome, 'recording'>> {
+    if (steps >= limits.stepsMax) return {}
+    const { scenario, cast, windowMs } = trial
+    const recording = await record(this.#lab(trial), scenario)
+    return { recording: { ...recording, ...(cast && { cast }), ...(windowMs && { windowMs }) } }
+  }
+
+  #noted(ended: Run): Run {
+    this.hasJudged ||= !ended.verdicts.some(({ fact }) => fact?.say === 'nothing-judged')
+    return ended
+  }
+
+  #lab({ demands = [] }: Trial): Lab {
+    const lab = this.#challenge.labOf(this.#program)
+    return { ...lab, demands: [...(lab.demands ?? []), ...demands] }
+  }
+}
+
+/** An assertion of the code around a rule means nothing to its reader. */
+function withoutAssertion(verdict: Run['verdict'] & { is: 'violated' }): Run['verdict'] {
+  if (verdict.by !== 'no process throws') return verdict
+  const fact = { say: 'node-stopped' }
+  return { ...verdict, fact, text: sayNote(fact, 'en') }
+}

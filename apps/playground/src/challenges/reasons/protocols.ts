@@ -1,0 +1,45 @@
+import type { Bilingual } from '../card.ts'
+
+/** What stored scenarios do. Each sentence is true of the scenario, whatever the mistake of the answer is. */
+export const situations = {
+  powerLoss: {
+    en: 'In this run a sync is slow and a crash comes before it ends, so whatever was sent or answered meanwhile is not on disk',
+    zh: '在这次运行中，刷盘很慢，还没完成节点就崩溃了，所以这期间发出或响应的内容并不在磁盘上',
+  },
+  retryBeforeSync: {
+    en: 'In this run a request is repeated while its first copy still waits for the disk, and then the node crashes',
+    zh: '在这次运行中，第一个请求还在等待刷盘时，重复的请求就到了，随后节点崩溃',
+  },
+  torn: {
+    en: 'In this run a crash falls between two writes, so values that belong together must be in one durable value',
+    zh: '在这次运行中，崩溃发生在两次写入之间，所以必须保持一致的数据要放在同一个持久值里',
+  },
+  restart: {
+    en: 'In this run nodes restart, and remember only what they have on disk',
+    zh: '在这次运行中，节点会重启，重启后只记得磁盘上的内容',
+  },
+  overtaken: {
+    en: 'In this run old messages are delayed, and arrive after newer ones',
+    zh: '在这次运行中，旧消息被延迟，比新消息更晚到达',
+  },
+  halfWritten: {
+    en: 'In this run a write reaches only one node, so a read may return it only once a majority has it on disk',
+    zh: '在这次运行中，一次写入只到达了一个节点；只有等多数派把它写入磁盘之后，读操作才能返回它',
+  },
+  sameTimestamp: {
+    en: 'In this run two writes learn the same highest timestamp, and the nodes get them in different orders',
+    zh: '在这次运行中，两次写入得知了同一个最大时间戳，而各节点收到它们的顺序不同',
+  },
+  sameNode: {
+    en: 'In this run one node handles two requests at the same time',
+    zh: '在这次运行中，同一个节点同时处理两个请求',
+  },
+  forgottenAttempt: {
+    en: 'In this run a node crashes in the middle of an attempt, and then makes another one, which needs a number of its own',
+    zh: '在这次运行中，节点在一次尝试的中途崩溃，随后又发起新的尝试，而新的尝试必须使用不同的编号',
+  },
+  lateAccept: {
+    en: 'In this run an acceptor misses a Prepare, accepts that higher ballot, and then gets an Accept with a lower one',
+    zh: '在这次运行中，一个接受者错过了 Prepare，直接接受了编号更大的提案，随后又收到编号更小的 Accept',
+  },
+} as const satisfies Record<string, Bilingual>
