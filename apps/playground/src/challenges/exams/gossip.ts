@@ -36,6 +36,8 @@ const broadcast = (node: string, value: string) => ({ type: 'Broadcast', node, v
 const valueAt = (index: number): string => `m${(index * 37 + 11) % 101}`
 const allApart = apart(['n1', 'n2', 'n3'], 0, 900)
 const short = { healMs: 900 }
+const longApart = [apart(['n1', 'n2', 'n3'], 0, 12_000)]
+const long = { healMs: 12_000 }
 
 function reliableBroadcastChallenge(): Challenge {
   const { steady, stormy } = scenariosOf(reliableBroadcast, times)
@@ -65,6 +67,7 @@ function reliableBroadcastChallenge(): Challenge {
       { why: situations.powerLoss, scenario: steady(one, powerLoss(['n2'], 0, 1_500)) },
       { why: situations.powerLoss, scenario: steady(one, powerLoss(['n1', 'n2', 'n3'], 0, 1_500)) },
       { why: situations.restart, scenario: steady(one, [crash('n2', 1_500)]) },
+      { why: situations.longPartition, scenario: steady(one, longApart, long) },
       // Each node hears of one value only from its source.
       { scenario: steady(many.slice(0, 3), [allApart], short) },
       { scenario: steady(one, cut('n1', ['c1'], 110, 300), short) },
@@ -109,6 +112,7 @@ function growOnlyCounterChallenge(): Challenge {
         why: situations.powerLoss,
         scenario: steady(two, [allApart, ...powerLoss(['n1'], 0, 600)], short),
       },
+      { why: situations.longPartition, scenario: steady(two, longApart, long) },
       { scenario: steady(two, cut('n2', ['n1'], 110, 600), short) },
       { why: situations.restart, scenario: steady(two, [crash('n1', 1_500), crash('n2', 1_500)]) },
       {
@@ -180,6 +184,7 @@ function causalDeliveryChallenge(): Challenge {
       { scenario: steady(answered, cut('n1', ['n3'], 50, 1_400), { healMs: 1_500 }) },
       { scenario: steady(inTurn, cut('n1', ['n2', 'n3'], 50, 180), short) },
       { scenario: steady(inTurn, [allApart], short), demands: available },
+      { why: situations.longPartition, scenario: steady(inTurn, longApart, long) },
       // The acknowledgement is lost, so the client repeats its request.
       { scenario: steady(inTurn, cut('n1', ['c1'], 110, 300), short) },
       // The replies between the nodes are lost, so whatever is sent again arrives twice.

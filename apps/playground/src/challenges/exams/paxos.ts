@@ -27,9 +27,9 @@ const rivals = [
 ] as const
 /** Only n1 accepts A. Then n2 and n3 choose B. */
 const halfAccepted = [...cut('n1', ['n2', 'n3'], 165, 1_000), ...cut('n2', ['n1'], 400, 1_999)]
-const third = (node: string, value: string) =>
+const third = (node: string, first: string) =>
   steady(
-    [...rivals, [2, 1_100, propose(node, value)]],
+    [[0, 100, propose('n1', first)], rivals[1], [2, 1_100, propose(node, 'C')]],
     [...halfAccepted, crash('n1', 350), apart(['n1 n3', 'n2'], 1_000, 1_999)],
   )
 const chosenBy = (more: readonly TimedFault[]) =>
@@ -111,8 +111,10 @@ export const paxosChallenge: Challenge = protocolChallenge<
   replies: { Propose: resultTypes.string },
   judges: [agreement],
   trials: [
-    { scenario: third('n1', 'C') },
-    { scenario: third('n3', 'C') },
+    // The value that is left over sorts before the chosen one, or after it.
+    ...['A', 'Z'].flatMap((first) =>
+      ['n1', 'n3'].map((node) => ({ why: situations.leftOver, scenario: third(node, first) })),
+    ),
     // The requests of the first proposer arrive after the second one has finished.
     { scenario: steady(rivals, halfAccepted) },
     { why: situations.restart, scenario: chosenBy([crash('n2', 800)]) },

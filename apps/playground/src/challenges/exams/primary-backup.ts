@@ -4,6 +4,7 @@ import { primaryBackup } from '../cards/replication.ts'
 import type { Challenge } from '../challenge.ts'
 import { protocolChallenge } from '../kinds/protocol-challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
+import { situations } from '../reasons/protocols.ts'
 import { linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
 import { apart, available, once, read, readsAt, scenariosOf } from './scenarios.ts'
 
@@ -62,8 +63,17 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
         scenario: steady([failover[0], [0, 900, write('n1', 2)]], [isolated('n2')]),
         demands: available,
       },
+      // The primary may tire of waiting for its backup, which has taken over.
+      {
+        why: situations.longPartition,
+        scenario: steady([], [apart(['n1', 'n2 views'], 50, 12_000)], {
+          healMs: 12_000,
+          work: { script: [failover[0], [1, 11_500, read('n2')]], timeoutMs: 11_000 },
+        }),
+      },
       // A copy of the first write arrives after the second write.
       {
+        why: situations.overtaken,
         scenario: steady(
           [failover[0], [0, 450, write('n1', 2)], [1, 1_500, read('n2')]],
           [

@@ -93,7 +93,14 @@ const longStaleLog: Trial = {
   scenario: {
     ...steady,
     config: { ...steady.config, attemptTimeoutMs: 1_000 },
-    forced: { 'n1/election#0': 0, 'n2/election#1': 0, 'n3/election#1': 0.9 },
+    // Whenever n1 and n3 wait for a leader, n1 gives up first.
+    forced: Object.fromEntries([
+      ['n2/election#1', 0],
+      ...[0, 1, 2, 3, 4].flatMap((draw) => [
+        [`n1/election#${draw}`, 0],
+        [`n3/election#${draw}`, 0.99],
+      ]),
+    ]) as Record<string, number>,
     work: {
       script: [
         [0, 200, put(1)],

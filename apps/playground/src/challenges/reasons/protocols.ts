@@ -38,6 +38,14 @@ export const situations = {
     en: 'In this run a node crashes in the middle of an attempt, and then makes another one, which needs a number of its own',
     zh: '在这次运行中，节点在一次尝试的中途崩溃，随后又发起新的尝试，而新的尝试必须使用不同的编号',
   },
+  leftOver: {
+    en: 'In this run one acceptor keeps the value of a failed attempt, while the others choose another one with a higher ballot',
+    zh: '在这次运行中，一个接受者留着某次失败尝试的值，而其他接受者用更大的编号选定了另一个值',
+  },
+  longPartition: {
+    en: 'In this run a partition lasts for twelve seconds, longer than a limited number of retries',
+    zh: '在这次运行中，网络分区持续了十二秒，有限次数的重试撑不了这么久',
+  },
   lateAccept: {
     en: 'In this run an acceptor misses a Prepare, accepts that higher ballot, and then gets an Accept with a lower one',
     zh: '在这次运行中，一个接受者错过了 Prepare，直接接受了编号更大的提案，随后又收到编号更小的 Accept',
