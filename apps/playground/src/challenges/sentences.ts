@@ -4,7 +4,7 @@ import { type Sentences, Speaker } from '@lockstep/sim'
 const en = {
   syntax: 'Syntax error: {message}',
   'full-width':
-    'column {column} has the full-width or typographic character “{found}”, where code needs the ASCII “{wanted}”. Switch your input method to English punctuation',
+    'column {column} has the full-width or typographic character “{found}” ({code}), where code needs the ASCII “{wanted}”. Switch your input method to English punctuation',
   java: '“{found}” is Java, and answers are TypeScript. Write it like this: {wanted}',
   threw: 'The code threw: {message}',
   'endless-loop': 'This loop does not end',
@@ -40,7 +40,7 @@ const en = {
 const zh: Readonly<Record<keyof typeof en, string>> = {
   syntax: '语法错误：{message}',
   'full-width':
-    '第 {column} 列是全角（中文）字符「{found}」，代码里要用半角的「{wanted}」。请把输入法切换到英文标点',
+    '第 {column} 列是全角（中文）字符「{found}」（{code}），代码里要用半角的「{wanted}」。请把输入法切换到英文标点',
   java: '“{found}”是 Java 的写法，而答案要用 TypeScript。请这样写：{wanted}',
   threw: '代码抛出了异常：{message}',
   'endless-loop': '这个循环不会结束',

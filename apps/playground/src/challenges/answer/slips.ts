@@ -96,7 +96,9 @@ export function syntaxSlipIn(source: string): Mistake | undefined {
     const { 0: found = '', index = 0 } = stray.exec(line) ?? {}
     if (found === '') continue
     const wanted = lookAlikes[found] ?? found.normalize('NFKC')
-    return syntaxError({ say: 'full-width', found, wanted, column: index + 1 }, at + 1)
+    // The two look alike in many fonts.
+    const code = `U+${found.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`
+    return syntaxError({ say: 'full-width', found, code, wanted, column: index + 1 }, at + 1)
   }
   for (const [at, line] of lines.entries()) {
     for (const [java, wanted] of javaSyntax) {

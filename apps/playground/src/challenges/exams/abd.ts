@@ -10,8 +10,10 @@ import {
   crash,
   cut,
   delay,
+  longMs,
   lose,
   once,
+  patient,
   powerLoss,
   read,
   readsAt,
@@ -26,13 +28,13 @@ const { steady, brisk, stormy } = scenariosOf(abd, { nodes: 3, timeoutMs: 1_500,
 const faults = { crash: 3, partition: 3, 'cut-one-way': 2, slow: 2 }
 const all = ['n1', 'n2', 'n3']
 
-/** Only n1 keeps a write. One read meets n1 while the disk of n2 stalls, and the next one does not meet n1. */
-const readBeforeWriteBack = (reader: string) => ({
+/** Only n1 keeps a write. One operation meets n1 while the disk of n2 stalls, and the next read does not meet n1. */
+const halfWritten = (meeting: { readonly type: string; readonly node: string }) => ({
   why: situations.halfWritten,
   scenario: brisk(
     [
       [0, 100, write('n1', 7)],
-      [1, 450, read(reader)],
+      [1, 450, meeting],
       [2, 1_100, read('n3')],
     ],
     [
@@ -87,6 +89,38 @@ const oneStale = (reader: string) => ({
   ),
 })
 
+/** Two of five nodes are cut off for long, before an operation of theirs or between its two phases. */
+const minority = (
+  [
+    [
+      0,
+      [
+        [0, 100, write('n3', 7)],
+        [1, 600, read('n1')],
+      ],
+      [],
+    ],
+    [172, [[0, 100, write('n1', 7)]], []],
+    [
+      472,
+      [
+        [0, 100, write('n1', 7)],
+        [1, 400, read('n1')],
+      ],
+      lose('n1', ['n2', 'n3', 'n4', 'n5'], 155, 400),
+    ],
+  ] as const
+).map(([at, script, lost]) => ({
+  why: situations.minority,
+  scenario: patient(
+    brisk(
+      [...script, [2, longMs - 500, read('n3')]],
+      [...lost, apart(['n1 n2', 'n3 n4 n5'], at, longMs)],
+      { nodes: 5 },
+    ),
+  ),
+}))
+
 export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd, {
   operation: readOrWrite,
   nodeOf: once,
@@ -134,14 +168,63 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
     },
     oneStale('n2'),
     oneStale('n3'),
+    ...minority,
+    // A node is read before and after a write that it misses.
+    {
+      scenario: brisk(
+        [
+          [0, 100, read('n1')],
+          [0, 400, write('n2', 7)],
+          [0, 900, read('n1')],
+        ],
+        [apart(['n1', 'n2 n3'], 350, 800)],
+      ),
+    },
+    // Timestamps get a second digit.
+    { scenario: brisk(Array.from({ length: 12 }, (_, at) => [0, 0, write('n1', 12 - at)])) },
     latePut(5, 4, 400, 'n1'),
     latePut(4, 5, 110, 'n1'),
     latePut(5, 4, 110, 'n3'),
     crossed(4, 5, 'n1'),
     crossed(5, 4, 'n1'),
     crossed(4, 5, 'n3'),
-    readBeforeWriteBack('n1'),
-    readBeforeWriteBack('n2'),
+    ...[read('n1'), read('n2'), write('n2', 7)].map(halfWritten),
+    // A write reaches only n1, while n1 is in the second phase of a read.
+    {
+      why: situations.halfWritten,
+      scenario: brisk(
+        [
+          [1, 100, read('n1')],
+          [0, 130, write('n1', 7)],
+          [2, 600, read('n2')],
+        ],
+        [...lose('n1', ['n2', 'n3'], 175, 300), apart(['n1', 'n2 n3'], 300, 1_999)],
+      ),
+    },
+    // A write begins and ends while n1 is in the first phase of a read, and then a second read comes to n1.
+    {
+      why: situations.sameNode,
+      scenario: brisk(
+        [
+          [1, 100, read('n1')],
+          [0, 130, write('n2', 7)],
+          [2, 265, read('n1')],
+        ],
+        ['n2', 'n3'].map((node) => delay(node, 'n1', 150, 130, 300)),
+      ),
+    },
+    // A write begins and ends while the write-back of a read is on its way.
+    {
+      why: situations.overtaken,
+      scenario: brisk(
+        [
+          [0, 0, write('n2', 9)],
+          [1, 200, read('n1')],
+          [0, 300, write('n2', 3)],
+        ],
+        ['n2', 'n3'].map((node) => delay('n1', node, 400, 255, 600)),
+      ),
+    },
     // Only the writer's own disk works, and the others get the write several times.
     {
       why: situations.retryBeforeSync,

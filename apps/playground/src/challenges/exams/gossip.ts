@@ -21,6 +21,7 @@ import {
   crash,
   cut,
   delay,
+  longMs,
   once,
   powerLoss,
   read,
@@ -36,8 +37,8 @@ const broadcast = (node: string, value: string) => ({ type: 'Broadcast', node, v
 const valueAt = (index: number): string => `m${(index * 37 + 11) % 101}`
 const allApart = apart(['n1', 'n2', 'n3'], 0, 900)
 const short = { healMs: 900 }
-const longApart = [apart(['n1', 'n2', 'n3'], 0, 12_000)]
-const long = { healMs: 12_000 }
+const longApart = [apart(['n1', 'n2', 'n3'], 0, longMs)]
+const long = { healMs: longMs }
 
 function reliableBroadcastChallenge(): Challenge {
   const { steady, stormy } = scenariosOf(reliableBroadcast, times)
@@ -68,6 +69,14 @@ function reliableBroadcastChallenge(): Challenge {
       { why: situations.powerLoss, scenario: steady(one, powerLoss(['n1', 'n2', 'n3'], 0, 1_500)) },
       { why: situations.restart, scenario: steady(one, [crash('n2', 1_500)]) },
       { why: situations.longPartition, scenario: steady(one, longApart, long) },
+      // One node has many values that the others lack.
+      {
+        scenario: steady(
+          many.map(([client, at, op]) => [client, at, { ...op, node: 'n1' }]),
+          [allApart],
+          short,
+        ),
+      },
       // Each node hears of one value only from its source.
       { scenario: steady(many.slice(0, 3), [allApart], short) },
       { scenario: steady(one, cut('n1', ['c1'], 110, 300), short) },
@@ -113,6 +122,18 @@ function growOnlyCounterChallenge(): Challenge {
         scenario: steady(two, [allApart, ...powerLoss(['n1'], 0, 600)], short),
       },
       { why: situations.longPartition, scenario: steady(two, longApart, long) },
+      // Large additions keep coming while the nodes merge.
+      {
+        scenario: steady(
+          Array.from({ length: 60 }, (_, at) => [
+            at % 6,
+            13 * at,
+            add(`n${(at % 3) + 1}`, 7 * at + 1),
+          ]),
+          [],
+          short,
+        ),
+      },
       { scenario: steady(two, cut('n2', ['n1'], 110, 600), short) },
       { why: situations.restart, scenario: steady(two, [crash('n1', 1_500), crash('n2', 1_500)]) },
       {
@@ -185,6 +206,22 @@ function causalDeliveryChallenge(): Challenge {
       { scenario: steady(inTurn, cut('n1', ['n2', 'n3'], 50, 180), short) },
       { scenario: steady(inTurn, [allApart], short), demands: available },
       { why: situations.longPartition, scenario: steady(inTurn, longApart, long) },
+      {
+        why: situations.sameNode,
+        scenario: steady([inTurn[0], [1, 100, broadcast('n1', 'too')]], [], short),
+      },
+      // n3 has as many values as the answer has causes, but not the question.
+      {
+        scenario: steady(
+          [
+            answered[0],
+            ...['x', 'y', 'z'].map((value) => [2, 100, broadcast('n3', value)] as const),
+            ...answered.slice(2),
+          ],
+          [...cut('n1', ['n3'], 50, 1_400), ...cut('n3', ['n2'], 50, 1_400)],
+          { healMs: 1_500 },
+        ),
+      },
       // The acknowledgement is lost, so the client repeats its request.
       { scenario: steady(inTurn, cut('n1', ['c1'], 110, 300), short) },
       // The replies between the nodes are lost, so whatever is sent again arrives twice.

@@ -75,7 +75,7 @@ export const lockChallenges: readonly Challenge[] = [
     rule: 'heldUntil',
     returns: resultTypes.number,
     lab: (rule) => lockLabWith({ lock: { heldUntil: (...times) => rule(...times) - roundingMs } }),
-    inputs: combinations([0, 5_000], [0, 1, 40, 300], [150, 400, 30_000, 3_600_000]).map(
+    inputs: combinations([0, 5_000], [0, 1, 40, 300], [150, 400, 30_000, 3_600_000, 2 ** 32]).map(
       ([askedAt, delay, ttl]) => [askedAt, askedAt + delay, ttl],
     ),
     missed: ([askedAt, answeredAt, ttl], until) => {

@@ -11,7 +11,9 @@ import {
   crash,
   cut,
   delay,
+  longMs,
   lose,
+  patient,
   powerLoss,
   scenariosOf,
   searchRounds,
@@ -50,9 +52,17 @@ const heldAccept = (first: string, second: string) => ({
   ),
 })
 
+/** How n2 can lose a promise, and when the Accept that follows this promise leaves. */
+const forgettings = [
+  { why: situations.restart, loss: [crash('n2', 550)], acceptAt: 455 },
+  { why: situations.powerLoss, loss: powerLoss(['n2'], 300, 550), acceptAt: 455 },
+  { why: situations.retryBeforeSync, loss: powerLoss(['n2'], 300, 750), acceptAt: 655 },
+]
+type Forgetting = (typeof forgettings)[number]
+
 /** n2 promises `high` and forgets it. Then the Accept of `low` reaches n2, and last that of `high`. */
-const forgottenPromise = (low: string, high: string) => ({
-  why: situations.powerLoss,
+const forgottenPromise = (low: string, high: string, { why, loss, acceptAt }: Forgetting) => ({
+  why,
   scenario: brisk(
     [
       [0, 100, propose(low, 'A')],
@@ -60,9 +70,9 @@ const forgottenPromise = (low: string, high: string) => ({
     ],
     [
       apart([low, high], 0, 1_999),
-      ...lose(low, ['n2'], 155, 700),
-      ...powerLoss(['n2'], 300, 550),
-      ...lose(high, ['n2'], 455, 1_300),
+      ...lose(low, ['n2'], 155, 850),
+      ...loss,
+      ...lose(high, ['n2'], acceptAt, 1_300),
     ],
   ),
 })
@@ -98,6 +108,60 @@ const reusedBallot = (last: string) => ({
     ],
   ),
 })
+/** `proposer` gets the promise of `helper`, is the only one to accept, and crashes. */
+const lonely = (
+  proposer: string,
+  helper: string,
+  other: string,
+  at: number,
+): readonly TimedFault[] => [
+  apart([`${proposer} ${helper}`, other], at, at + 250),
+  ...lose(proposer, [helper], at + 55, at + 250),
+  crash(proposer, at + 150),
+]
+
+/** `low` is left with A and n2 with B. `high` learns A, and has it chosen at once or in a second attempt. */
+const threeAttempts = (low: string, high: string, isAtOnce: boolean) => ({
+  why: situations.threeAttempts,
+  scenario: brisk(
+    [
+      [0, 100, propose(low, 'A')],
+      [1, 400, propose('n2', 'B')],
+      ...(isAtOnce ? [] : [[2, 700, propose(high, 'C')] as const]),
+      [3, 1_000, propose(high, 'D')],
+      [4, 2_600, propose('n2', 'E')],
+    ],
+    [
+      ...lonely(low, 'n2', high, 100),
+      ...lonely('n2', high, low, 400),
+      ...(isAtOnce ? [] : lonely(high, low, 'n2', 700)),
+      apart([`${low} ${high}`, 'n2'], 1_000, 2_500),
+      apart([`${low} n2`, high], 2_550, 4_999),
+    ],
+    { healMs: 5_000 },
+  ),
+})
+
+/** Two of five nodes are cut off for long, before their attempt or between its two phases. */
+const minority = (at: number) => ({
+  why: situations.minority,
+  scenario: patient(
+    brisk([rivals[0], [1, 500, propose('n3', 'B')]], [apart(['n1 n2', 'n3 n4 n5'], at, longMs)], {
+      nodes: 5,
+    }),
+  ),
+})
+
+/** Two acceptors keep A, and the other three choose B. Then a proposer hears A twice and B once. */
+const outnumbered = brisk(
+  [rivals[0], [1, 400, propose('n5', 'B')], [2, 1_000, propose('n2', 'C')]],
+  [
+    apart(['n1 n2', 'n3 n4 n5'], 172, 900),
+    crash('n1', 300),
+    apart(['n1 n2 n3', 'n4 n5'], 950, 1_999),
+  ],
+  { nodes: 5 },
+)
 const faults = { crash: 3, partition: 3, 'cut-one-way': 3, slow: 1 }
 const work = { clients: 3, operations: 6, thinkMs: 150, timeoutMs: 20_000 }
 
@@ -123,10 +187,28 @@ export const paxosChallenge: Challenge = protocolChallenge<
       why: situations.torn,
       scenario: brisk(rivals, powerLoss(['n2'], 170, 300), torn),
     })),
+    { why: situations.leftOver, scenario: outnumbered },
+    ...[true, false].flatMap((isAtOnce) => [
+      threeAttempts('n1', 'n3', isAtOnce),
+      threeAttempts('n3', 'n1', isAtOnce),
+    ]),
+    minority(0),
+    minority(172),
+    // The minority begins when the value is chosen, and sends its Accept after the heal.
+    {
+      why: situations.minority,
+      scenario: brisk(
+        [rivals[0], [1, 500, propose('n5', 'B')]],
+        [apart(['n1 n2 n3', 'n4 n5'], 0, 1_500)],
+        { nodes: 5 },
+      ),
+    },
     heldAccept('n1', 'n3'),
     heldAccept('n3', 'n1'),
-    forgottenPromise('n1', 'n3'),
-    forgottenPromise('n3', 'n1'),
+    ...forgettings.flatMap((how) => [
+      forgottenPromise('n1', 'n3', how),
+      forgottenPromise('n3', 'n1', how),
+    ]),
     lateAccept('n1', 'n2'),
     lateAccept('n2', 'n1'),
     reusedBallot('n2'),

@@ -6,7 +6,17 @@ import { protocolChallenge } from '../kinds/protocol-challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
 import { situations } from '../reasons/protocols.ts'
 import { linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
-import { apart, available, once, read, readsAt, scenariosOf } from './scenarios.ts'
+import {
+  apart,
+  available,
+  longMs,
+  lose,
+  once,
+  patient,
+  read,
+  readsAt,
+  scenariosOf,
+} from './scenarios.ts'
 
 const { steady, stormy } = scenariosOf(primaryBackup, {
   nodes: 2,
@@ -18,6 +28,12 @@ const failover = [
   [1, 900, write('n2', 2)],
 ] as const
 const isolated = (node: string): TimedFault => ({ do: 'isolate', node, at: 300 })
+
+/** The old primary is read every 20 ms, while the new one takes the first write that it can. */
+const aroundFailover = (offset: number) => [
+  ...Array.from({ length: 16 }, (_, at) => [at + 1, 420 + offset + 20 * at, read('n1')] as const),
+  ...Array.from({ length: 6 }, (_, at) => [0, 500, write('n2', at + 1)] as const),
+]
 
 export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOperation>(
   primaryBackup,
@@ -66,11 +82,34 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
       // The primary may tire of waiting for its backup, which has taken over.
       {
         why: situations.longPartition,
-        scenario: steady([], [apart(['n1', 'n2 views'], 50, 12_000)], {
-          healMs: 12_000,
-          work: { script: [failover[0], [1, 11_500, read('n2')]], timeoutMs: 11_000 },
-        }),
+        scenario: patient(
+          steady(
+            [failover[0], [1, longMs - 500, read('n2')]],
+            [apart(['n1', 'n2 views'], 50, longMs)],
+          ),
+        ),
       },
+      // A write begins while a read waits for the backup, and never reaches the backup.
+      {
+        scenario: steady(
+          [
+            [1, 100, read('n1')],
+            [0, 130, write('n1', 1)],
+            [2, 900, read('n2')],
+          ],
+          [apart(['n1', 'n2 views'], 165, 1_999)],
+        ),
+      },
+      // The copy of a write is lost, and a read comes before it is sent again.
+      {
+        scenario: steady(
+          [failover[0], [1, 130, read('n1')], [2, 900, read('n2')]],
+          [...lose('n1', ['n2'], 110, 130), apart(['n1', 'n2 views'], 200, 1_999)],
+        ),
+      },
+      ...[0, 50].map((offset) => ({
+        scenario: steady(aroundFailover(offset), [apart(['n1', 'views'], 300, 1_999)]),
+      })),
       // A copy of the first write arrives after the second write.
       {
         why: situations.overtaken,

@@ -262,8 +262,8 @@ export const raftChallenges: readonly Challenge[] = [
     returns: resultTypes.boolean,
     lab: (rule) => raftLabWith({ replicatedUpTo: replicatedBy(rule), mayCommit: () => true }),
     inputs: combinations(
-      [1, 2, 3, 4, 5, 6, 7],
-      [1, 2, 3, 4, 5, 6, 7],
+      [1, 2, 3, 4, 5, 6, 7, 10, 21],
+      [1, 2, 3, 4, 5, 6, 7, 10, 11],
       [1, 3, 4, 20],
       [0, 1, 2],
       [1, 4, 50],

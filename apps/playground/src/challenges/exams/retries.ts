@@ -10,6 +10,8 @@ import {
   crash,
   cut,
   delay,
+  longMs,
+  patient,
   powerLoss,
   scenariosOf,
   searchRounds,
@@ -28,6 +30,10 @@ function atMostOnceChallenge(): Challenge {
   })
   const first = [0, 100, increment('c1', 1)] as const
   const other = [1, 600, increment('c2', 1)] as const
+  const crowd = Array.from(
+    { length: 40 },
+    (_, at) => [at + 1, 150, increment(`c${at + 2}`, 1)] as const,
+  )
   const lostReply = cut('n1', ['c1'], 110, 300)
   return protocolChallenge<NodeOperation>(atMostOnce, {
     operation: ({ index, client }) => increment(`c${client + 1}`, index + 1),
@@ -51,15 +57,23 @@ function atMostOnceChallenge(): Challenge {
         scenario: steady([first, other], [crash('n1', 500)], slowerDisk),
       },
       { scenario: steady([first, other], [], slowerDisk) },
+      // The server must remember an answer for long, and while many other clients come and go.
+      { scenario: patient(steady([first, ...crowd], cut('n1', ['c1'], 110, longMs))) },
       // One write is on disk, and a second one is not.
       {
         why: situations.powerLoss,
         scenario: steady([first, other], [crash('n1', 700)], slowerDisk),
       },
-      {
+      ...[1, 4].map((more) => ({
         why: situations.overtaken,
-        scenario: steady([first, [0, 500, increment('c1', 2)]], [delay('c1', 'n1', 700, 50, 150)]),
-      },
+        scenario: steady(
+          [
+            first,
+            ...Array.from({ length: more }, (_, at) => [0, 500, increment('c1', at + 2)] as const),
+          ],
+          [delay('c1', 'n1', 700, 50, 150)],
+        ),
+      })),
       ...tornAt('n1').map((torn) => ({
         why: situations.torn,
         scenario: steady([first, other], powerLoss(['n1'], 0, 200), torn),
@@ -112,6 +126,14 @@ function uniqueIdsChallenge(): Challenge {
       {
         why: situations.powerLoss,
         scenario: steady([...twice, [2, 150, next('n1')]], [crash('n1', 300)], slowerDisk),
+      },
+      // A gap after a restart does not make up for a missing sync, and a block for each start can run out.
+      {
+        why: situations.powerLoss,
+        scenario: steady(
+          Array.from({ length: 720 }, (_, at) => [at % 60, 100, next('n1')]),
+          powerLoss(['n1'], 90, 700),
+        ),
       },
       // With so many ids, random ones collide, and small fixed ranges run out.
       {

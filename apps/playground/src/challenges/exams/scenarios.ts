@@ -116,6 +116,16 @@ export const apart = (groups: readonly string[], at: number, until: number): Tim
   for: until - at,
 })
 
+/** When the faults of a patient scenario end: later than any answer that gives up would wait. */
+export const longMs = 12_000
+
+/** The same scenario with a late heal, and with clients that wait for it. */
+export const patient = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  healMs: longMs,
+  work: { ...scenario.work, timeoutMs: Math.max(scenario.work.timeoutMs, longMs - 1_000) },
+})
+
 /** Two of five nodes are down until the heal. */
 export const twoDown: readonly TimedFault[] = [crash('n4', 0, 1_999), crash('n5', 0, 1_999)]
 

@@ -39,12 +39,20 @@ export const situations = {
     zh: '在这次运行中，节点在一次尝试的中途崩溃，随后又发起新的尝试，而新的尝试必须使用不同的编号',
   },
   leftOver: {
-    en: 'In this run one acceptor keeps the value of a failed attempt, while the others choose another one with a higher ballot',
-    zh: '在这次运行中，一个接受者留着某次失败尝试的值，而其他接受者用更大的编号选定了另一个值',
+    en: 'In this run a minority keeps the value of a failed attempt, while the others choose another one with a higher ballot',
+    zh: '在这次运行中，少数接受者留着某次失败尝试的值，而其他接受者用更大的编号选定了另一个值',
   },
   longPartition: {
     en: 'In this run a partition lasts for twelve seconds, longer than a limited number of retries',
     zh: '在这次运行中，网络分区持续了十二秒，有限次数的重试撑不了这么久',
+  },
+  minority: {
+    en: 'In this run two of five nodes are cut off for a long time, and must not answer by themselves',
+    zh: '在这次运行中，五个节点中的两个被长时间隔离，它们不能自行给出结果',
+  },
+  threeAttempts: {
+    en: 'In this run three attempts leave A, B and A on three acceptors, and a value is chosen only once a majority has it under one ballot',
+    zh: '在这次运行中，三次尝试在三个接受者上分别留下了 A、B、A；只有多数派以同一个编号接受了某个值，它才算被选定',
   },
   lateAccept: {
     en: 'In this run an acceptor misses a Prepare, accepts that higher ballot, and then gets an Accept with a lower one',

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { challengeOf, graded, gradedIn } from '../../challenges/graded.ts'
+import { nearMisses } from './near-misses.ts'
 import { abd, broadcast, counter, ids, paxos, rpc } from './other-styles.ts'
 
 const seeds = process.env['LOCKSTEP_LONG'] === '1' ? 3_000 : 10
@@ -76,6 +77,10 @@ test.for([
     expect.any(Number),
     expect.any(Number),
   ])
+})
+
+test.for(nearMisses)('%s is unsafe under every seed: %s', async ([id, , code]) => {
+  expect((await graded(id, code, 0)).result).toBe('unsafe')
 })
 
 test('a livelock is named, and only its beginning is recorded', async () => {
