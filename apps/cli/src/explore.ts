@@ -80,7 +80,7 @@ async function exploreCommand(source: string, choices: ExploreChoices): Promise<
   const replay = counterexample && writeReplay(source, file, counterexample.scenario)
   const expected = expectationOf(flaws)
   // Most searches end at a limit. That decides nothing, but is no failure if the search reached all bounds.
-  const isClean = counterexample === undefined && result.unreached.length === 0
+  const isClean = result.unreached?.length === 0
   const asExpected = expected.is === 'holds' ? isClean : verdict.is === expected.is
   if (choices.json === true) {
     const speed = { seconds, statesPerSecond: Math.round(result.states / seconds) }

@@ -28,8 +28,8 @@ export interface Exploration<Config = object, Op = unknown> extends ExploreProgr
   /** `holds` only if the search was exhausted, and reached every bound and every mark of the lab. */
   readonly verdict: Verdict
   readonly counterexample: Counterexample<Config, Op> | undefined
-  /** The bounds and marks that the search never reached, in words. Empty if there is a counterexample. */
-  readonly unreached: readonly string[]
+  /** The bounds and marks that the search never reached, in words. Absent if there is a counterexample. */
+  readonly unreached?: readonly string[]
   readonly bounds: Bounds
   /** The settings that differ from the lab's defaults. */
   readonly config: Partial<Config>

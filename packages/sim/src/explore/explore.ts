@@ -100,7 +100,7 @@ async function resultOf<Config, Op, Value>(
   }
   if (finding !== undefined) {
     const found = await confirmed(lab, scenario, await search.pathTo(finding), finding.violation)
-    return { end: 'counterexample', ...found, unreached: [], ...report }
+    return { end: 'counterexample', ...found, ...report }
   }
   const unreached = [
     ...finite

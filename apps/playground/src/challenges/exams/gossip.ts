@@ -10,7 +10,7 @@ import {
   type NodeOperation,
 } from '@lockstep/sim'
 import { causalDelivery, growOnlyCounter, reliableBroadcast } from '../cards/gossip.ts'
-import type { Challenge } from '../challenge.ts'
+import type { Challenge, Trial } from '../challenge.ts'
 import { protocolChallenge } from '../kinds/protocol-challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
 import { situations } from '../reasons/protocols.ts'
@@ -26,6 +26,7 @@ import {
   powerLoss,
   read,
   readsAt,
+  type Scenarios,
   scenariosOf,
   searchRounds,
 } from './scenarios.ts'
@@ -96,15 +97,69 @@ function reliableBroadcastChallenge(): Challenge {
   })
 }
 
-function growOnlyCounterChallenge(): Challenge {
-  const { steady, stormy } = scenariosOf(growOnlyCounter, { ...times, timeoutMs: 1_500 })
-  const add = (node: string, amount: number) => ({ type: 'Add', node, amount })
+const add = (node: string, amount: number) => ({ type: 'Add', node, amount })
+
+function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
   const two = [
     [0, 100, add('n1', 2)],
     [1, 100, add('n2', 3)],
     [0, 700, read('n1')],
   ] as const
   const watched = Array.from({ length: 30 }, (_, at) => [2, 1_300 + 60 * at, read('n2')] as const)
+  return [
+    { scenario: steady(two, [], short) },
+    { scenario: steady(two, [allApart], short), demands: available },
+    {
+      why: situations.powerLoss,
+      scenario: steady(two, [allApart, ...powerLoss(['n1'], 0, 600)], short),
+    },
+    { why: situations.longPartition, scenario: steady(two, longApart, long) },
+    // Large additions keep coming while the nodes merge.
+    {
+      scenario: steady(
+        Array.from({ length: 60 }, (_, at) => [
+          at % 6,
+          13 * at,
+          add(`n${(at % 3) + 1}`, 7 * at + 1),
+        ]),
+        [],
+        short,
+      ),
+    },
+    { scenario: steady(two, cut('n2', ['n1'], 110, 600), short) },
+    { why: situations.restart, scenario: steady(two, [crash('n1', 1_500), crash('n2', 1_500)]) },
+    {
+      why: situations.sameNode,
+      scenario: steady([two[0], [1, 100, add('n1', 3)], [2, 100, add('n1', 3)]], [], short),
+    },
+    // What n1 says after its first addition reaches n2 after what it says after its second one.
+    {
+      why: situations.overtaken,
+      scenario: steady(
+        [two[0], [0, 1_200, add('n1', 3)], ...watched],
+        [delay('n1', 'n2', 1_700, 0, 1_200)],
+        { healMs: 3_200 },
+      ),
+    },
+    // The others may hear of an addition that n1 forgets. Its next one must count all the same.
+    ...[
+      [5, 3],
+      [3, 5],
+    ].map(([lost = 0, next = 0]) => ({
+      why: situations.powerLoss,
+      scenario: steady(
+        [
+          [0, 100, add('n1', lost)],
+          [1, 1_300, add('n1', next)],
+        ],
+        [...powerLoss(['n1'], 0, 1_200), apart(['n1', 'n2 n3'], 1_200, 1_999)],
+      ),
+    })),
+  ]
+}
+
+function growOnlyCounterChallenge(): Challenge {
+  const { steady, stormy } = scenariosOf(growOnlyCounter, { ...times, timeoutMs: 1_500 })
   return protocolChallenge<NodeOperation & CounterOperation>(growOnlyCounter, {
     operation: ({ node, draw }) =>
       draw('kind') < 0.6 ? add(node, 1 + Math.floor(5 * draw('amount'))) : read(node),
@@ -114,56 +169,7 @@ function growOnlyCounterChallenge(): Challenge {
     replies: { Read: resultTypes.number },
     judges: [counterBounds, counterConvergence],
     demands: [neverShrinks],
-    trials: [
-      { scenario: steady(two, [], short) },
-      { scenario: steady(two, [allApart], short), demands: available },
-      {
-        why: situations.powerLoss,
-        scenario: steady(two, [allApart, ...powerLoss(['n1'], 0, 600)], short),
-      },
-      { why: situations.longPartition, scenario: steady(two, longApart, long) },
-      // Large additions keep coming while the nodes merge.
-      {
-        scenario: steady(
-          Array.from({ length: 60 }, (_, at) => [
-            at % 6,
-            13 * at,
-            add(`n${(at % 3) + 1}`, 7 * at + 1),
-          ]),
-          [],
-          short,
-        ),
-      },
-      { scenario: steady(two, cut('n2', ['n1'], 110, 600), short) },
-      { why: situations.restart, scenario: steady(two, [crash('n1', 1_500), crash('n2', 1_500)]) },
-      {
-        why: situations.sameNode,
-        scenario: steady([two[0], [1, 100, add('n1', 3)], [2, 100, add('n1', 3)]], [], short),
-      },
-      // What n1 says after its first addition reaches n2 after what it says after its second one.
-      {
-        why: situations.overtaken,
-        scenario: steady(
-          [two[0], [0, 1_200, add('n1', 3)], ...watched],
-          [delay('n1', 'n2', 1_700, 0, 1_200)],
-          { healMs: 3_200 },
-        ),
-      },
-      // The others may hear of an addition that n1 forgets. Its next one must count all the same.
-      ...[
-        [5, 3],
-        [3, 5],
-      ].map(([lost = 0, next = 0]) => ({
-        why: situations.powerLoss,
-        scenario: steady(
-          [
-            [0, 100, add('n1', lost)],
-            [1, 1_300, add('n1', next)],
-          ],
-          [...powerLoss(['n1'], 0, 1_200), apart(['n1', 'n2 n3'], 1_200, 1_999)],
-        ),
-      })),
-    ],
+    trials: counterTrials(steady),
     search: {
       operations: [
         [add('n1', 1), 1],

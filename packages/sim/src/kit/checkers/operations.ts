@@ -1,7 +1,6 @@
 import type { Fact, History, Verdict } from '@lockstep/process'
 import { finalReaderId } from '../../lab/participant.ts'
 import { Speaker } from '../../lab/speaker.ts'
-import { briefly } from '../protocols/envelope.ts'
 
 /** One operation of a history, from its request to its end. */
 export interface Invoked<Op> {
@@ -50,6 +49,16 @@ export function unknown(by: string, fact: Fact): Verdict {
   return { is: 'unknown', by, ...english.stated(fact) }
 }
 
+/** Equal data has equal text. Two equal objects are never the same object, so `===` cannot compare answers. */
+export function textOf(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value)
+  if (typeof value !== 'object' || value === null) return String(value)
+  if (Symbol.iterator in value) return `[${Array.from(value as Iterable<unknown>, textOf).join()}]`
+  if (value instanceof Date) return String(value.getTime())
+  const fields = Object.entries(value).map(([name, one]) => `${textOf(name)}:${textOf(one)}`)
+  return `{${fields.sort().join()}}`
+}
+
 const types: Readonly<Record<'number' | 'string[]', (value: unknown) => boolean>> = {
   number: (value) => Number.isFinite(value),
   'string[]': (value) => Array.isArray(value) && value.every((one) => typeof one !== 'object'),
@@ -63,7 +72,7 @@ export function notUnderstood(
 ): Verdict | undefined {
   const odd = answers.find(({ value }) => !types[type](value))
   if (odd === undefined) return undefined
-  const value = typeof odd.value === 'object' ? briefly(odd.value, 60) || '{}' : String(odd.value)
+  const value = textOf(odd.value).slice(0, 60)
   return unknown(by, { say: 'not-understood', id: odd.id, value, type })
 }
 

@@ -1,15 +1,5 @@
 import type { Judge } from '../../lab/lab.ts'
-import { type Answered, holds, operationsIn, violated } from './operations.ts'
-
-/** Equal data has equal text. Two equal objects are never the same object, so `===` cannot compare answers. */
-function textOf(value: unknown): string {
-  if (typeof value === 'string') return JSON.stringify(value)
-  if (typeof value !== 'object' || value === null) return String(value)
-  if (Symbol.iterator in value) return `[${Array.from(value as Iterable<unknown>, textOf).join()}]`
-  if (value instanceof Date) return String(value.getTime())
-  const fields = Object.entries(value).map(([name, one]) => `${textOf(name)}:${textOf(one)}`)
-  return `{${fields.sort().join()}}`
-}
+import { type Answered, holds, operationsIn, textOf, violated } from './operations.ts'
 
 const said = (value: string | number): string | number =>
   typeof value === 'string' || typeof value === 'number' ? value : textOf(value)
