@@ -168,7 +168,6 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
     },
     oneStale('n2'),
     oneStale('n3'),
-    ...minority,
     // A node is read before and after a write that it misses.
     {
       scenario: brisk(
@@ -314,6 +313,8 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
         { nodes: 4 },
       ),
     },
+    // A failure is shown in the first scenario that finds it, so the long ones come last.
+    ...minority,
   ],
   search: {
     operations: [

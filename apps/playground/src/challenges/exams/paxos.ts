@@ -175,6 +175,7 @@ export const paxosChallenge: Challenge = protocolChallenge<
   replies: { Propose: resultTypes.string },
   judges: [agreement],
   trials: [
+    { scenario: brisk([rivals[0], [1, 100, propose('n3', 'B')]]) },
     // The value that is left over sorts before the chosen one, or after it.
     ...['A', 'Z'].flatMap((first) =>
       ['n1', 'n3'].map((node) => ({ why: situations.leftOver, scenario: third(node, first) })),
@@ -192,8 +193,6 @@ export const paxosChallenge: Challenge = protocolChallenge<
       threeAttempts('n1', 'n3', isAtOnce),
       threeAttempts('n3', 'n1', isAtOnce),
     ]),
-    minority(0),
-    minority(172),
     // The minority begins when the value is chosen, and sends its Accept after the heal.
     {
       why: situations.minority,
@@ -214,7 +213,6 @@ export const paxosChallenge: Challenge = protocolChallenge<
     reusedBallot('n2'),
     reusedBallot('n3'),
     { why: situations.sameNode, scenario: brisk([rivals[0], [1, 100, propose('n1', 'B')]]) },
-    { scenario: brisk([rivals[0], [1, 100, propose('n3', 'B')]]) },
     // The second ballot of one node may equal the first one of another.
     ...['n2', 'n3'].map((rival) => ({
       scenario: brisk([rivals[0], [1, 100, propose('n1', 'B')], [2, 100, propose(rival, 'C')]]),
@@ -222,6 +220,8 @@ export const paxosChallenge: Challenge = protocolChallenge<
     { scenario: steady([rivals[0], [1, 100, propose('n2', 'B')], [2, 100, propose('n2', 'C')]]) },
     { scenario: steady([rivals[0]], twoDown, { nodes: 5 }), demands: available },
     { scenario: steady(rivals, [apart(['n1 n3', 'n2 n4'], 0, 1_999)], { nodes: 4 }) },
+    minority(0),
+    minority(172),
   ],
   search: {
     operations: [
