@@ -2,7 +2,7 @@ import { Mistake } from './mistake.ts'
 
 /** The most rounds of loops, and the most calls, within one step. Either takes some milliseconds. */
 const perStepMax = 3_000_000
-/** The most rounds and calls of a whole grading. The solutions need under a hundredth of it. */
+/** The most rounds and calls of a whole grading. */
 const totalMax = 1_000_000_000
 /** A step of the simulator takes about as long as this many rounds. */
 const stepWeight = 1_000
