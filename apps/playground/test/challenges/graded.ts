@@ -1,5 +1,6 @@
 import { Program } from '../../src/challenges/answer/program.ts'
 import { challenges } from '../../src/challenges/catalogue.ts'
+import type { Runs } from '../../src/challenges/challenge.ts'
 import { grade } from '../../src/challenges/grading/grade.ts'
 
 export function challengeOf(id: string) {
@@ -8,12 +9,14 @@ export function challengeOf(id: string) {
   return challenge
 }
 
+/** Grades code from seed 1 on, in other runs than those of the challenge. */
+export function gradedIn(id: string, code: string, change: (runs: Runs) => Runs) {
+  const challenge = challengeOf(id)
+  const runsOf = (program: Program) => change(challenge.runsOf(program))
+  return grade({ ...challenge, runsOf }, new Program(code), 1)
+}
+
 /** Grades code from seed 1 on. `seeds` replaces the number of seeds of the challenge. */
 export function graded(id: string, code: string, seeds?: number) {
-  const challenge = challengeOf(id)
-  const runsOf = (program: Program) => ({
-    ...challenge.runsOf(program),
-    ...(seeds !== undefined && { seeds }),
-  })
-  return grade({ ...challenge, runsOf }, new Program(code), 1)
+  return gradedIn(id, code, (runs) => ({ ...runs, ...(seeds !== undefined && { seeds }) }))
 }

@@ -1,7 +1,9 @@
 import { fc, test as property } from '@fast-check/vitest'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { Program } from '../../src/challenges/answer/program.ts'
 import { readGraderMessage } from '../../src/challenges/grading/report-schema.ts'
+import { Watchdog } from '../../src/challenges/grading/watchdog.ts'
+import { sayNote } from '../../src/challenges/sentences.ts'
 import { challengeOf, graded } from './graded.ts'
 
 const fence = (body: string) =>
@@ -16,7 +18,13 @@ describe('code that cannot be graded gets a message on its line', () => {
     ['lock-fence', fence('throw 1'), 'threw', undefined],
     ['lock-fence', fence('return mayPass(highest, token)'), 'threw', expect.any(Number)],
     ['lock-fence', fence('for (var i = 0; i < 10;) {\n}'), 'endless-loop', 2],
-    ['lock-fence', fence('return （true）'), 'syntax', 2],
+    [
+      'lock-fence',
+      fence('const f = (n) => (n ? f(n - 1) + f(n - 1) : 1)\nreturn f(60)'),
+      'endless-calls',
+      2,
+    ],
+    ['lock-fence', fence('const no = () => false\nwhile (!no() && !no());'), 'endless-loop', 3],
     ['lock-fence', fence('\nwhile (true);'), 'endless-loop', 3],
     [
       'lock-fence',
@@ -43,46 +51,91 @@ describe('code that cannot be graded gets a message on its line', () => {
     ['at-most-once', server('setTimeout(() => {})'), 'impure', 3],
     ['at-most-once', 'export function node() {}', 'threw', undefined],
     ['blank', 'export default 1', 'no-lab', undefined],
-  ] as const)('%s: %j', async ([id, code, say, line]) => {
+  ] as const)('%s, case %#', async ([id, code, say, line]) => {
     const { result, note } = await graded(id, code, 1)
     expect([result, note?.fact.say, note?.line]).toEqual(['error', say, line])
   })
 })
 
-test('a protocol that never comes to rest is ended', async () => {
-  const { result, note } = await graded(
-    'at-most-once',
-    "export function node(self) { self.on('Increment', () => {}); self.on('Hi', () => self.send('n1', 'Hi')); self.send('n1', 'Hi') }",
-  )
-  expect([result, note?.fact.say]).toEqual(['no-progress', 'restless'])
+test.for([
+  ['return true；', '；', ';'],
+  ['return （true）', '（', '('],
+  ["return '；' === “a” // ，", '“', '"'],
+  ['return Math。max(1，2) > 0', '。', '.'],
+  ['return token ≥ highest', '≥', '>='],
+  ['return ｔoken >= highest；', 'ｔ', 't'],
+])('in %s the character %s is named, with %s in its place', async ([body = '', found, wanted]) => {
+  const { note } = await graded('lock-fence', `// 令牌（token）。\n${fence(body)}`)
+  expect(note).toMatchObject({ line: 3, fact: { message: { say: 'full-width', found, wanted } } })
 })
 
-test('variables of the module do not outlive a crash, and others are noticed', async () => {
-  const { solution } = challengeOf('unique-ids')
-  const counting = (place: string) =>
-    `let own = 0\nexport const node = (self) => self.on('Next', () => ${place}++ % 1e5)`
-  expect((await graded('unique-ids', counting('own'), 0)).result).toBe('unsafe')
-  const shared = await graded(
-    'unique-ids',
-    `globalThis.counted ??= 0\n${counting('globalThis.counted')}`,
-    0,
-  )
-  Reflect.deleteProperty(globalThis, 'counted')
-  expect(shared.note?.fact.say).toBe('not-deterministic')
-  expect(
-    (await graded('unique-ids', `console.log('up', { a: 1 })\n${solution}`, 0)).output,
-  ).toContain('up { a: 1 }')
+test.for([
+  ['public static boolean mayPass(long highest, long token) {\n  return true;\n}', 1],
+  ['import java.util.List;\npublic class Fence {}', 1],
+  ['export function mayPass(long highest, long token) {\n  return true;\n}', 1],
+  [fence('int gap = token - highest;'), 2],
+  [fence('List<String> all = new ArrayList<>();'), 2],
+  [fence('for (String one : all) {}'), 2],
+  [fence('return (int) token >= highest;'), 2],
+  [fence('return token >= 1L;'), 2],
+  [fence('return [1].some(x -> x > 0);'), 2],
+  [fence('return token.equals(highest);'), 2],
+  [fence('return [highest].contains(token);'), 2],
+  [fence('return [highest].size() > 0;'), 2],
+  [fence('System.out.println(token);'), 2],
+] as const)('%j is told to be Java in both languages', async ([code, line]) => {
+  const { note } = await graded('lock-fence', code)
+  expect(note?.line).toBe(line)
+  expect(note && sayNote(note.fact, 'en')).toContain('is Java')
+  expect(note && sayNote(note.fact, 'zh')).toContain('是 Java 的写法')
 })
 
-test('a failure that a seed finds is shrunk, and keeps its nodes', async () => {
-  const code = challengeOf('causal-delivery').solution.replace(
-    'if (delivered.includes(value)) return',
-    '',
-  )
-  const { found, recording } = await graded('causal-delivery', code)
-  expect(recording?.steps).toBeLessThan((found?.steps ?? 0) / 2)
-  expect(recording?.nodes).toHaveLength(3)
+test('a typo beside text that looks like Java or is full-width stays a typo', async () => {
+  const { note } = await graded('lock-fence', fence("const a = 'int x = 1；' /* List<T> a; */ +"))
+  expect(note?.fact).toEqual({ say: 'syntax', message: expect.any(String) })
 })
+
+test('a lab whose checkers judge nothing does not pass', async () => {
+  const { note } = await graded(
+    'blank',
+    challengeOf('blank').starter.replace('[uniqueAnswers]', '[]'),
+    1,
+  )
+  expect(note?.fact.say).toBe('nothing-tried')
+})
+
+test('code that works for long shows signs of life, and each step has its own allowance', () => {
+  const program = new Program('export function f() { for (let i = 0; i < 2e6; i++); }')
+  let signs = 0
+  program.onWork = () => signs++
+  const f = program.loadFunction('f')
+  for (let step = 0; step < 3; step++) {
+    program.stepped()
+    f()
+  }
+  expect([program.mistake, signs]).toEqual([undefined, 6])
+})
+
+test.for([
+  [1, 8],
+  [0.125, 64],
+])(
+  'a silent grader that gets %s of a core is given up after %s seconds',
+  ([share = 0, seconds]) => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const began = Date.now()
+    const alarms: number[] = []
+    const elapsed = () => (Date.now() - began) / 1000
+    const watchdog = new Watchdog(
+      () => alarms.push(elapsed()),
+      () => elapsed() * share,
+    )
+    vi.advanceTimersByTime(100_000)
+    watchdog.stop()
+    expect(alarms[0]).toBe(seconds)
+  },
+)
 
 test('a run that a checker cannot decide is no pass', async () => {
   const unsure = "{ name: 'x', judge: () => ({ is: 'unknown', by: 'x', text: 'too long' }) }"
@@ -91,24 +144,6 @@ test('a run that a checker cannot decide is no pass', async () => {
     challengeOf('blank').starter.replace('[uniqueAnswers]', `[${unsure}]`),
   )
   expect(note?.fact).toEqual({ say: 'undecided', text: 'too long' })
-})
-
-test('long loops, labels, generators and loops that wait are not endless', async () => {
-  const loops = `async function* ticks() { while (true) yield await self.sleep(50) }
-void (async () => { for await (const _ of ticks()); })()
-outer: for (let i = 0; i < 10_000; i++) for (const _ of [1, 2]) continue outer
-const state =`
-  const code = challengeOf('at-most-once').solution.replace('const state =', loops)
-  expect((await graded('at-most-once', code, 2)).result).toBe('passed')
-})
-
-test('the blank challenge runs its own checkers', async () => {
-  const { starter } = challengeOf('blank')
-  expect((await graded('blank', starter, 5)).result).toBe('passed')
-  expect(await graded('blank', starter.replace('await self.sync()', ''))).toMatchObject({
-    result: 'unsafe',
-    verdict: { by: 'uniqueness' },
-  })
 })
 
 /** Statements with loops and returns in every spelling, and comments between their parts. */

@@ -6,9 +6,13 @@ import {
   calling,
   defineLab,
   drawnOperations,
+  type Lab,
   type NodeProgram,
   run,
   type Scenario,
+  swarm,
+  swarmVerdict,
+  uniqueAnswers,
 } from '../../src/index.ts'
 
 const labOf = (program: NodeProgram) =>
@@ -30,6 +34,20 @@ async function runOf(program: NodeProgram, more: Partial<Scenario>) {
     values: one.history.flatMap((event) => (event.type === 'ok' ? [event.value] : [])),
   }
 }
+
+test('a run says what it judged, and not that invariants or final reads held which it has not', async () => {
+  const said = async (lab: Lab, invariants = true) =>
+    (await run(lab, lab.scenario, { invariants })).verdicts.map(({ fact }) => fact?.say)
+  const bare: Lab = labOf((self) => self.on('Do', () => self.random()))
+  const watched = { ...bare, invariants: () => ({ stepped: () => undefined }) }
+  expect(await said(bare)).toEqual(['nothing-judged', 'progressed', 'clients-finished'])
+  expect(await said({ ...bare, judges: [uniqueAnswers] })).toContain('nothing-threw')
+  expect(await said(watched)).toContain('invariants-held')
+  expect(await said(watched, false)).not.toContain('invariants-held')
+  expect(swarmVerdict(await swarm(bare, bare.scenario, { firstSeed: 1, runs: 0 })).is).toBe(
+    'unknown',
+  )
+})
 
 const seed = fc.nat()
 const options = { numRuns: 30 }

@@ -2,22 +2,124 @@ import { abd } from '../cards/replication.ts'
 import type { Challenge } from '../challenge.ts'
 import { protocolChallenge } from '../kinds/protocol-challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
+import { situations } from '../reasons/protocols.ts'
 import { linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
 import {
   apart,
   available,
   crash,
   cut,
+  delay,
+  longMs,
+  lose,
   once,
+  patient,
+  powerLoss,
   read,
   readsAt,
   scenariosOf,
+  searchRounds,
   slowDisk,
+  tornAt,
   twoDown,
 } from './scenarios.ts'
 
-const { steady, stormy } = scenariosOf(abd, { nodes: 3, timeoutMs: 1_500, quietMs: 500 })
+const { steady, brisk, stormy } = scenariosOf(abd, { nodes: 3, timeoutMs: 1_500, quietMs: 500 })
 const faults = { crash: 3, partition: 3, 'cut-one-way': 2, slow: 2 }
+const all = ['n1', 'n2', 'n3']
+
+/** Only n1 keeps a write. One operation meets n1 while the disk of n2 stalls, and the next read does not meet n1. */
+const halfWritten = (meeting: { readonly type: string; readonly node: string }) => ({
+  why: situations.halfWritten,
+  scenario: brisk(
+    [
+      [0, 100, write('n1', 7)],
+      [1, 450, meeting],
+      [2, 1_100, read('n3')],
+    ],
+    [
+      ...powerLoss(['n2', 'n3'], 0, 300),
+      crash('n1', 300),
+      apart(['n1 n2', 'n3'], 400, 1_000),
+      ...powerLoss(['n2'], 400, 1_000),
+      apart(['n1', 'n2 n3'], 1_000, 1_999),
+    ],
+  ),
+})
+
+/** The first of two writes misses n2 and n3 at first, so they get it last. */
+const crossed = (first: number, second: number, node: string) => ({
+  why: situations.sameTimestamp,
+  scenario: brisk(
+    [
+      [0, 100, write('n1', first)],
+      [1, 130, write(node, second)],
+      [2, 700, read('n2')],
+    ],
+    lose('n1', ['n2', 'n3'], 157, 168),
+  ),
+})
+
+/** Two writes complete with n2 and without each other's node. Then the first one reaches n3, which is read with n1. */
+const latePut = (first: number, second: number, at: number, reader: string) => ({
+  why: situations.overtaken,
+  scenario: brisk(
+    [
+      [0, 100, write('n1', first)],
+      [1, at, write('n3', second)],
+      [2, 650, read('n3')],
+      [2, 1_300, read(reader)],
+    ],
+    [
+      delay('n1', 'n3', 1_000, 0, 900),
+      ...lose('n3', ['n1'], 0, 900),
+      apart(['n1 n3', 'n2'], 900, 1_999),
+    ],
+  ),
+})
+
+/** A read meets one node that has a completed write, and one that has not. */
+const oneStale = (reader: string) => ({
+  scenario: brisk(
+    [
+      [0, 100, write('n1', 7)],
+      [1, 700, read(reader)],
+    ],
+    [apart(['n1 n2', 'n3'], 0, 600), apart(['n1', 'n2 n3'], 600, 1_999)],
+  ),
+})
+
+/** Two of five nodes are cut off for long, before an operation of theirs or between its two phases. */
+const minority = (
+  [
+    [
+      0,
+      [
+        [0, 100, write('n3', 7)],
+        [1, 600, read('n1')],
+      ],
+      [],
+    ],
+    [172, [[0, 100, write('n1', 7)]], []],
+    [
+      472,
+      [
+        [0, 100, write('n1', 7)],
+        [1, 400, read('n1')],
+      ],
+      lose('n1', ['n2', 'n3', 'n4', 'n5'], 155, 400),
+    ],
+  ] as const
+).map(([at, script, lost]) => ({
+  why: situations.minority,
+  scenario: patient(
+    brisk(
+      [...script, [2, longMs - 500, read('n3')]],
+      [...lost, apart(['n1 n2', 'n3 n4 n5'], at, longMs)],
+      { nodes: 5 },
+    ),
+  ),
+}))
 
 export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd, {
   operation: readOrWrite,
@@ -29,6 +131,7 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
   trials: [
     // A write reaches only n1. One read meets n1, and the next one does not.
     {
+      why: situations.halfWritten,
       scenario: steady(
         [
           [0, 100, write('n1', 7)],
@@ -63,11 +166,129 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
         [2, 100, write('n3', 6)],
       ]),
     },
+    oneStale('n2'),
+    oneStale('n3'),
+    // A node is read before and after a write that it misses.
+    {
+      scenario: brisk(
+        [
+          [0, 100, read('n1')],
+          [0, 400, write('n2', 7)],
+          [0, 900, read('n1')],
+        ],
+        [apart(['n1', 'n2 n3'], 350, 800)],
+      ),
+    },
+    // Timestamps get a second digit.
+    { scenario: brisk(Array.from({ length: 12 }, (_, at) => [0, 0, write('n1', 12 - at)])) },
+    latePut(5, 4, 400, 'n1'),
+    latePut(4, 5, 110, 'n1'),
+    latePut(5, 4, 110, 'n3'),
+    crossed(4, 5, 'n1'),
+    crossed(5, 4, 'n1'),
+    crossed(4, 5, 'n3'),
+    ...[read('n1'), read('n2'), write('n2', 7)].map(halfWritten),
+    // A write reaches only n1, while n1 is in the second phase of a read.
+    {
+      why: situations.halfWritten,
+      scenario: brisk(
+        [
+          [1, 100, read('n1')],
+          [0, 130, write('n1', 7)],
+          [2, 600, read('n2')],
+        ],
+        [...lose('n1', ['n2', 'n3'], 175, 300), apart(['n1', 'n2 n3'], 300, 1_999)],
+      ),
+    },
+    // A write begins and ends while n1 is in the first phase of a read, and then a second read comes to n1.
+    {
+      why: situations.sameNode,
+      scenario: brisk(
+        [
+          [1, 100, read('n1')],
+          [0, 130, write('n2', 7)],
+          [2, 265, read('n1')],
+        ],
+        ['n2', 'n3'].map((node) => delay(node, 'n1', 150, 130, 300)),
+      ),
+    },
+    // A write begins and ends while the write-back of a read is on its way.
+    {
+      why: situations.overtaken,
+      scenario: brisk(
+        [
+          [0, 0, write('n2', 9)],
+          [1, 200, read('n1')],
+          [0, 300, write('n2', 3)],
+        ],
+        ['n2', 'n3'].map((node) => delay('n1', node, 400, 255, 600)),
+      ),
+    },
+    // Only the writer's own disk works, and the others get the write several times.
+    {
+      why: situations.retryBeforeSync,
+      scenario: brisk(
+        [
+          [0, 100, write('n1', 7)],
+          [1, 1_100, read('n2')],
+        ],
+        [...powerLoss(['n2', 'n3'], 0, 1_000), apart(['n1', 'n2 n3'], 1_000, 1_999)],
+      ),
+    },
+    // Only the writer's own disk fails, and only n2 gets the write.
+    {
+      why: situations.powerLoss,
+      scenario: brisk(
+        [
+          [0, 100, write('n1', 7)],
+          [1, 1_100, read('n3')],
+        ],
+        [
+          ...powerLoss(['n1'], 150, 1_000),
+          apart(['n1 n2', 'n3'], 0, 1_000),
+          apart(['n1 n3', 'n2'], 1_000, 1_999),
+        ],
+      ),
+    },
+    // A read finds the same copy everywhere, but on no disk.
+    {
+      why: situations.powerLoss,
+      scenario: brisk(
+        [
+          [0, 100, write('n1', 7)],
+          [1, 300, read('n2')],
+        ],
+        powerLoss(all, 150, 900),
+      ),
+    },
+    // Only n2 keeps a write. Its writer forgets it, and writes again without n2.
+    {
+      why: situations.forgottenAttempt,
+      scenario: brisk(
+        [
+          [0, 100, write('n1', 7)],
+          [1, 400, write('n1', 8)],
+          [2, 1_000, read('n2')],
+        ],
+        [...powerLoss(['n1', 'n3'], 150, 300), apart(['n1 n3', 'n2'], 300, 900)],
+      ),
+    },
+    ...tornAt('n1').flatMap((torn) =>
+      [[], lose('n1', ['n2', 'n3'], 155, 300)].map((lost) => ({
+        why: situations.torn,
+        scenario: brisk(
+          [[0, 100, write('n1', 7)]],
+          [...powerLoss(['n1'], 150, 300), ...lost],
+          torn,
+        ),
+      })),
+    ),
     // All nodes lose power right after an answer that did not wait for the disks.
     {
+      why: situations.powerLoss,
       scenario: steady(
         [[0, 100, write('n1', 3)]],
-        ['n1', 'n2', 'n3'].map((node) => crash(node, 280)),
+        all.map((node) => crash(node, 280)),
         slowDisk,
       ),
     },
@@ -92,7 +313,18 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
         { nodes: 4 },
       ),
     },
+    // A failure is shown in the first scenario that finds it, so the long ones come last.
+    ...minority,
   ],
+  search: {
+    operations: [
+      [write('n1', 1), 1],
+      [read('n2'), 1],
+      [read('n3'), 1],
+    ],
+    bounds: { crashes: 0, cuts: 2 },
+  },
+  searchRounds,
   seeded: [stormy(faults), stormy(faults), stormy(faults, { nodes: 5 })],
   seeds: 80,
 })

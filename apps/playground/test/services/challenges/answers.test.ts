@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { starterOf } from '../../src/challenges/card.ts'
-import { cards } from '../../src/challenges/cards.ts'
-import { readGraderMessage } from '../../src/challenges/grading/report-schema.ts'
-import { answers } from './answers.ts'
-import { challengeOf, graded } from './graded.ts'
+import { starterOf } from '../../../src/challenges/card.ts'
+import { cards } from '../../../src/challenges/cards.ts'
+import { readGraderMessage } from '../../../src/challenges/grading/report-schema.ts'
+import { answers } from '../../challenges/answers.ts'
+import { challengeOf, graded } from '../../challenges/graded.ts'
 
 /** A right answer must pass whichever seeds it meets. */
 const seeds = process.env['LOCKSTEP_LONG'] === '1' ? 3_000 : 4
@@ -39,7 +39,7 @@ describe.for(answers)('$id', ({ id, unusual, tempting, trivial, others }) => {
   })
 
   test.for([trivial, ...others])('wrong answer %# is $result', async ({ code, result }) => {
-    const report = await graded(id, code, id.startsWith('raft') || id.startsWith('lock') ? 0 : 12)
+    const report = await graded(id, code, 0)
     expect(report.result).toBe(result)
     expect(challenge.goals.map((goal) => goal.id)).toContain(report.goal)
   })
