@@ -73,7 +73,9 @@ export class PartitionSearch<Op, Value, State> {
   #furthest = -1
   #left: number
   readonly #stack: Frame<State>[] = []
-  #longest: readonly number[] = []
+  readonly #longest: number[] = []
+  /** The stack begins with this many operations of the longest order. */
+  #shared = 0
   #longestKnown = -1
 
   constructor(
@@ -267,6 +269,7 @@ export class PartitionSearch<Op, Value, State> {
         return
       }
       const { operation, before, barrier, chosen } = frame
+      this.#shared = Math.min(this.#shared, this.#stack.length)
       calls.unlift(operation)
       this.#linearized.delete(operation)
       this.#lookahead?.count(operation, 1)
@@ -285,7 +288,9 @@ export class PartitionSearch<Op, Value, State> {
     const linearized = this.#known - this.#left
     if (linearized <= this.#longestKnown) return
     this.#longestKnown = linearized
-    this.#longest = this.#stack.map(({ operation }) => operation)
+    this.#longest.length = this.#shared
+    while (this.#shared < this.#stack.length)
+      this.#longest.push(this.#stack[this.#shared++]!.operation)
   }
 }
 

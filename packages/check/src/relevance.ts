@@ -1,4 +1,4 @@
-import type { Cell, Cells, Model, Overwrites } from './model.ts'
+import type { Cell, Cells, Model, Needs, Overwrites } from './model.ts'
 import type { Operation } from './operation.ts'
 
 /** What connects operations: one writes something, and another one looks at it. */
@@ -32,19 +32,22 @@ export function relevantOf<Op, Value, State>(
   if (model.cells !== undefined) return connected(byCells(model.cells), known, unknown)
   return model.overwrites === undefined
     ? unknown
-    : connected(byState(model, model.overwrites), known, unknown)
+    : connected(byState(model, model.overwrites), known, unknown, model.needs)
 }
 
 function connected<Op, Value, Written>(
   { writes, looks, dependsOn }: Connections<Op, Value, Written>,
   known: readonly Operation<Op, Value>[],
   unknown: readonly Operation<Op, Value>[],
+  needs?: Needs<Op, Value>,
 ): readonly Operation<Op, Value>[] {
-  const observers = known.filter(looks)
+  const observersOf = observerIndex(known.filter(looks), needs)
   const relevant = new Set<Operation<Op, Value>>()
   let added = unknown.filter(({ op, calledAt }) =>
     writes(op).some((written) =>
-      observers.some((one) => one.returnedAt >= calledAt && dependsOn(one, written)),
+      observersOf(op).some((observers) =>
+        observers.some((one) => one.returnedAt >= calledAt && dependsOn(one, written)),
+      ),
     ),
   )
   while (added.length > 0) {
@@ -57,6 +60,27 @@ function connected<Op, Value, Written>(
     )
   }
   return unknown.filter((operation) => relevant.has(operation))
+}
+
+/**
+ * Finds the observers that may depend on a write, in a few lists. If the state is one cell, an observer that needs
+ * a content depends on no other, so most of them need not be asked.
+ */
+function observerIndex<Op, Value>(
+  observers: readonly Operation<Op, Value>[],
+  needs: Needs<Op, Value> | undefined,
+): (op: Op) => readonly (readonly Operation<Op, Value>[])[] {
+  const byContent = new Map<unknown, Operation<Op, Value>[]>()
+  const others = observers.filter((one) => {
+    const [cell] = (one.outcome.known && needs?.reads(one.op, one.outcome.value)) || []
+    if (cell !== undefined && byContent.get(cell.value)?.push(one) === undefined)
+      byContent.set(cell.value, [one])
+    return cell === undefined
+  })
+  return (op) => {
+    const cells = needs?.writes(op) ?? []
+    return [...cells.map(({ value }) => byContent.get(value) ?? []), others]
+  }
 }
 
 /** Each operation may use several cells of the state. */

@@ -4,7 +4,7 @@ import type { Model } from './model.ts'
 import { type Operation, operationsOf } from './operation.ts'
 import { PartitionSearch } from './partition-search.ts'
 import type { Answer, LinearizabilityResult, PartitionResult } from './result.ts'
-import { counted, verdictOf } from './verdict.ts'
+import { counted, noAnswer, verdictOf } from './verdict.ts'
 
 /** Limits a search. At a limit, the answer is `unknown`. */
 export interface SearchLimits {
@@ -37,6 +37,7 @@ export class LinearizabilitySearch<Op, Value, State> {
   readonly #parts: readonly Part<Op, Value, State>[]
   /** The parts without an answer. The first one has the next turn. */
   readonly #queue: Part<Op, Value, State>[]
+  readonly #lacksAnswers: boolean
   #evidence: Evidence<Op, Value> | undefined
   #steps = 0
   /** The number of configurations that the parts in the queue remember now. */
@@ -56,6 +57,7 @@ export class LinearizabilitySearch<Op, Value, State> {
     }
     this.#parts = partsOf(model, operationsOf(history))
     this.#queue = [...this.#parts]
+    this.#lacksAnswers = history.length > 0 && !history.some(({ type }) => type === 'ok')
   }
 
   /** Takes up to `steps` steps. If there is a violation, the steps for its evidence are extra. */
@@ -83,7 +85,7 @@ export class LinearizabilitySearch<Op, Value, State> {
     )
     const evidence = this.#evidence
     return {
-      verdict: verdictOf(this.#model, partitions, evidence),
+      verdict: this.#lacksAnswers ? noAnswer : verdictOf(this.#model, partitions, evidence),
       operations: this.#parts.reduce((sum, { operations }) => sum + operations.length, 0),
       partitions,
       steps: this.#steps,

@@ -7,6 +7,9 @@ import type { PartitionResult } from './result.ts'
 /** The name of this judge. */
 const by = 'linearizability'
 
+/** The verdict on a history that has operations, but no answer that could contradict anything. */
+export const noAnswer: Verdict = { is: 'unknown', by, text: 'Unknown: no operation succeeded' }
+
 /** Returns the verdict on a history, from the results of its partitions. */
 export function verdictOf<Op, Value, State>(
   model: Model<Op, Value, State>,

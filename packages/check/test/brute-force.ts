@@ -26,6 +26,15 @@ export function isLinearizableByBruteForce<Op, Value, State>(
   return search(model.init, new Set())
 }
 
+/** Operations without any answer leave nothing to judge. */
+export function verdictByBruteForce<Op, Value, State>(
+  model: Model<Op, Value, State>,
+  history: History<Op, Value>,
+): 'holds' | 'violated' | 'unknown' {
+  if (history.length > 0 && history.every(({ type }) => type !== 'ok')) return 'unknown'
+  return isLinearizableByBruteForce(model, history) ? 'holds' : 'violated'
+}
+
 interface Span<Op, Value> {
   readonly client: string
   readonly op: Op

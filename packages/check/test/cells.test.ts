@@ -8,7 +8,7 @@ import {
   type SeveralKeysOp,
   type SeveralKeysValue,
 } from '../src/index.ts'
-import { isLinearizableByBruteForce } from './brute-force.ts'
+import { verdictByBruteForce } from './brute-force.ts'
 import { kvCall, smallHistory } from './small-histories.ts'
 
 type Judged = History<SeveralKeysOp, SeveralKeysValue>
@@ -41,7 +41,7 @@ const call: fc.Arbitrary<{ readonly op: SeveralKeysOp; readonly value: SeveralKe
 function agreement(model: typeof severalKeys): fc.IProperty<[Judged]> {
   return fc.property(smallHistory(call), (history) => {
     const { is } = judgeLinearizable(model, history)
-    expect(is === 'holds').toBe(isLinearizableByBruteForce(model, history))
+    expect(is).toBe(verdictByBruteForce(model, history))
   })
 }
 
@@ -71,7 +71,7 @@ describe('operations with an unknown outcome on several keys', () => {
   ])('brute force finds the mistake that %s', (_, mistaken) => {
     const model = { ...severalKeys, cells: { ...cells, ...mistaken } }
     const { errorInstance } = fc.check(agreement(model), { numRuns: 60_000, seed: 1 })
-    expect(String(errorInstance)).toMatch(/expected (true|false) to be/)
+    expect(String(errorInstance)).toMatch(/expected '(holds|violated)' to be/)
   })
 
   test('do not keep a search of 60 operations busy', () => {

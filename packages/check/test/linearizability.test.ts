@@ -12,7 +12,7 @@ import {
 import { mix } from '../src/hash.ts'
 import { applyKv } from '../src/models/key-value.ts'
 import { generateHistory, type Workload } from '../src/workload.ts'
-import { isLinearizableByBruteForce } from './brute-force.ts'
+import { verdictByBruteForce } from './brute-force.ts'
 import { done, found, get, kvHistory, put } from './kv-history.ts'
 import { queue } from './models.ts'
 import { kvCall, smallHistory } from './small-histories.ts'
@@ -45,8 +45,9 @@ describe('histories of an atomic store', () => {
     const seeds = fc.integer()
     fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 60 }), (seed, operations) => {
-        const { verdict } = checkLinearizable(keyValue, generate({ operations }, seed))
-        expect(verdict.is).toBe('holds')
+        const history = generate({ operations }, seed)
+        const { verdict } = checkLinearizable(keyValue, history)
+        expect(verdict.is).toBe(history.some(({ type }) => type === 'ok') ? 'holds' : 'unknown')
       }),
       { numRuns: 500 },
     )
@@ -62,7 +63,7 @@ describe('histories of an atomic store', () => {
           : event,
       )
       const { is } = judgeLinearizable(keyValue, changed)
-      expect(is === 'holds').toBe(isLinearizableByBruteForce(keyValue, changed))
+      expect(is).toBe(verdictByBruteForce(keyValue, changed))
       counts[is]++
     }
     expect(counts.holds).toBeGreaterThan(100)
@@ -103,7 +104,7 @@ test('get the same verdict key by key and as a whole', () => {
     fc.property(history, (events) => {
       const apart = events.map((event, i) => ({ ...event, at: event.at * 100 + i }))
       const { is } = judgeLinearizable(keyValue, apart)
-      expect(is === 'holds').toBe(isLinearizableByBruteForce(wholeStore, apart))
+      expect(is).toBe(verdictByBruteForce(wholeStore, apart))
     }),
     { numRuns: 1_000 },
   )

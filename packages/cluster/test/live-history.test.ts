@@ -29,7 +29,9 @@ function isLinearizable(hadNoEffect: (error: unknown) => boolean) {
     })
     await scheduler.waitFor(Promise.all(calling))
     expect(history.events).toHaveLength(2 * all.flat().length)
-    expect(judgeLinearizable(counter, history.events).is).toBe('holds')
+    const hasAnswer = history.events.some(({ type }) => type === 'ok')
+    const isJudged = hasAnswer || history.events.length === 0
+    expect(judgeLinearizable(counter, history.events).is).toBe(isJudged ? 'holds' : 'unknown')
   })
 }
 

@@ -1,5 +1,6 @@
 /** The meaning of single tokens of EDN and JSON. Each function returns `undefined` for one that has none. */
-import type { Value } from './value.ts'
+import type { Value } from '../columns/value.ts'
+import { decimalOf, decimalText } from './decimal.ts'
 
 /** Reading a longer integer would take quadratic time. */
 const digitsMax = 1_000
@@ -45,9 +46,23 @@ function numberOf(token: string): Value | undefined {
     const integer = sign === '-' ? -BigInt(digits) : BigInt(digits)
     return Number.isSafeInteger(Number(integer)) ? Number(integer) : integer
   }
-  if (/^[-+]?\d+(?:\.\d*)?(?:[eE][-+]?\d+)?$/.test(token)) return Number(token)
-  // Ratios and exact decimals stay text, because a number would round them.
-  return /^[-+]?\d+(?:\/\d+|(?:\.\d*)?(?:[eE][-+]?\d+)?M)$/.test(token) ? token : undefined
+  if (/^[-+]?\d+(?:\.\d*)?(?:[eE][-+]?\d+)?M?$/.test(token)) return fractionOf(token)
+  // A ratio stays text, because a number would round it.
+  return /^[-+]?\d+\/\d+$/.test(token) ? token : undefined
+}
+
+/** A number where that loses no digit, and otherwise its digits as a `bigint` or as text. */
+function fractionOf(token: string): Value | undefined {
+  const isExact = token.endsWith('M')
+  const digits = isExact ? token.slice(0, -1) : token
+  // A binary fraction is printed with up to 17 digits, and means the nearest number.
+  if (!isExact && digits.replaceAll(/^[-+0.]+|\.|[eE].*/g, '').length <= 17) return Number(digits)
+  const decimal = decimalOf(digits)
+  if (decimal === undefined) return undefined
+  const text = decimalText(decimal)
+  if (!text.includes('.')) return numberOf(text)
+  const rounded = decimalOf(String(Number(text)))
+  return rounded !== undefined && decimalText(rounded) === text ? Number(text) : text
 }
 
 const escapes: ReadonlyMap<string, string> = new Map(

@@ -1,28 +1,46 @@
 /**
- * Reads EDN and JSON piece by piece, and hands on one event at a time. The first key of the file tells which
- * of the two it is: JSON has a string there.
+ * Reads EDN and JSON piece by piece onto a tape, and hands on one event at a time. The first key of the file
+ * tells which of the two it is: JSON has a string there.
  *
  * The readers on npm need the whole text, name no line, and round large integers, which makes different
  * writes equal.
  */
+import { Tape } from '../columns/tape.ts'
+import { shortened, type Value } from '../columns/value.ts'
 import { atomOf, stringOf } from './atoms.ts'
-import { type FileLimits, fileLimits, HistoryFileError } from './history-file-error.ts'
-import { shortened, type Value } from './value.ts'
-import { type Opening, ValueBuilder } from './value-builder.ts'
+import { type FileLimits, fileLimits, HistoryFileError, keepWithin } from './history-file-error.ts'
+import { isEnd, RecentTokens, recentLengthMax } from './recent-tokens.ts'
+import { type OnEvent, ValueBuilder } from './value-builder.ts'
 
-const [newline, quote, backslash] = [0x0a, 0x22, 0x5c]
-
-/** 1 for the characters of ASCII that end a bare token. */
-const endsToken = Uint8Array.from({ length: 128 }, (_, code) =>
-  code <= 0x20 || '",;()[]{}'.includes(String.fromCharCode(code)) ? 1 : 0,
-)
+const newline = 0x0a
+const space = 0x20
+const quote = 0x22
+const comma = 0x2c
+const zero = 0x30
+const colon = 0x3a
+const leftBracket = 0x5b
+const backslash = 0x5c
+const rightBracket = 0x5d
 
 /** A token that may go on in the next piece. */
 const unfinished = -1
+/** An integer with at most this many digits is exact as a number. */
+const exactDigitsMax = 15
+/** The length of an event is checked at least this often. */
+const runLengthMax = 1 << 16
+
+/** Node and browsers have it, but the types of plain ECMAScript do not. */
+declare const TextEncoder: new () => {
+  encodeInto(text: string, into: Uint8Array): { read: number }
+}
+const encoder = new TextEncoder()
 
 export class EventReader {
+  readonly #tape: Tape
   readonly #builder: ValueBuilder
   readonly #limits: FileLimits
+  readonly #recent = new RecentTokens()
+  #bytes = new Uint8Array(0)
   /** The start of a token that the last piece cut off. */
   #rest = ''
   #line = 1
@@ -33,27 +51,43 @@ export class EventReader {
   #read = 0
   #eventAt = 0
 
-  constructor(onEvent: (event: Value, line: number) => void, limits: FileLimits = fileLimits) {
-    this.#builder = new ValueBuilder(onEvent, limits)
+  constructor(tape: Tape, onEvent: OnEvent, limits: FileLimits = fileLimits) {
+    this.#tape = tape
+    this.#builder = new ValueBuilder(tape, onEvent, limits)
     this.#limits = limits
+  }
+
+  /** The line that the next character is in. */
+  get line(): number {
+    return this.#line
+  }
+
+  /** Whether no event is open. */
+  get isBetweenEvents(): boolean {
+    return this.#builder.isBetweenEvents && this.#rest === ''
   }
 
   /** @throws `HistoryFileError` at the first mistake. */
   push(piece: string): void {
-    const { fileLengthMax, eventLengthMax } = this.#limits
-    const text = this.#rest + piece
-    this.#keepWithin(this.#read + text.length, fileLengthMax, 'the file')
-    let at = 0
+    const { eventLengthMax, tokenLengthMax } = this.#limits
+    // Joining makes one flat string, which is faster to scan than the pair that `+` makes.
+    const text = this.#rest === '' ? piece : [this.#rest, piece].join('')
+    const bytes = this.#bytesOf(text)
+    let at = this.#isInComment ? this.#comment(text, 0) : 0
     while (at < text.length) {
       if (this.#builder.isBetweenEvents) this.#eventAt = this.#read + at
-      else this.#keepWithin(this.#read + at - this.#eventAt, eventLengthMax, 'an event')
-      const end = this.#isInComment ? this.#comment(text, at) : this.#token(text, at)
+      else {
+        if (this.#isJson !== undefined && this.#builder.keepsValues)
+          at = this.#plainTokens(bytes, at)
+        keepWithin(this.#read + at - this.#eventAt, eventLengthMax, 'an event', this.#line)
+      }
+      const end = at < text.length ? this.#token(text, at) : unfinished
       if (end === unfinished) break
       at = end
     }
     this.#read += at
     this.#rest = text.slice(at)
-    this.#keepWithin(this.#rest.length, this.#limits.tokenLengthMax, 'a string or word')
+    keepWithin(this.#rest.length, tokenLengthMax, 'a string or word', this.#line)
   }
 
   /** @throws `HistoryFileError` if the text was cut off. */
@@ -65,42 +99,90 @@ export class EventReader {
     this.#builder.end(this.#line)
   }
 
+  /** One byte for each character, because bytes are faster to scan than a string. Beyond ASCII it is 255. */
+  #bytesOf(text: string): Uint8Array {
+    if (this.#bytes.length < text.length) this.#bytes = new Uint8Array(text.length + 1024)
+    const bytes = this.#bytes.subarray(0, text.length)
+    if (encoder.encodeInto(text, bytes).read === text.length) return bytes
+    for (let i = 0; i < text.length; i++)
+      bytes[i] = text.charCodeAt(i) < 128 ? text.charCodeAt(i) : 255
+    return bytes
+  }
+
+  /**
+   * Takes the tokens of which most events consist, as far as they go: natural numbers, recent words, and vectors.
+   * None of them becomes a string. Returns where the first other token begins.
+   */
+  #plainTokens(bytes: Uint8Array, from: number): number {
+    const tape = this.#tape
+    const builder = this.#builder
+    const recent = this.#recent
+    const skipped = this.#isJson === true ? colon : comma
+    const last = Math.min(bytes.length - recentLengthMax - 1, from + runLengthMax)
+    let at = from
+    while (at < last) {
+      let code = bytes[at]!
+      if (code === space || code === comma || code === skipped) at++
+      else if (code >= zero && code < colon) {
+        let number = 0
+        let end = at
+        for (; code >= zero && code < colon && end - at < exactDigitsMax; code = bytes[++end]!)
+          number = 10 * number + (code - zero)
+        if (code !== space && !isEnd(code)) break
+        tape.pushNumber(number)
+        at = code === space ? end + 1 : end
+      } else if (code === leftBracket) {
+        builder.open('[', this.#line)
+        at++
+      } else if (code === rightBracket) {
+        if (!builder.closeVector()) break
+        at++
+      } else {
+        const slot = recent.find(bytes, at)
+        if (slot === -1) break
+        tape.push(recent.words[slot]!)
+        at += recent.lengths[slot]!
+        if (bytes[at] === space) at++
+      }
+    }
+    return at
+  }
+
   /** Takes one token, and returns where the next one begins. */
   #token(text: string, at: number): number {
     const sign = text[at]!
     switch (sign) {
-      case '\n':
-        this.#line++
-        return at + 1
-      case ' ':
-      case ',':
-      case '\r':
-      case '\t':
-      case '\uFEFF':
-        return at + 1
-      case ';':
-        return this.#comment(text, at)
+      case ':':
+        return this.#isJson === true ? at + 1 : this.#atom(text, at)
       case '[':
       case '(':
       case '{':
-        return this.#open(sign, at)
+        this.#builder.open(sign, this.#line)
+        break
       case ']':
       case ')':
       case '}':
         this.#builder.close(sign, this.#line)
-        return at + 1
+        break
+      case '\n':
+        this.#line++
+        break
+      case ' ':
+      case ',':
+      case '\t':
+      case '\r':
+      case '\uFEFF':
+        break
       case '"':
         return this.#string(text, at)
+      case ';':
+        return this.#comment(text, at)
       case '#':
         return this.#dispatch(text, at)
       default:
-        return sign === ':' && this.#isJson === true ? at + 1 : this.#atom(text, at)
+        return this.#atom(text, at)
     }
-  }
-
-  #open(opening: Opening, at: number): number {
-    this.#builder.open(opening, this.#line)
-    return at + opening.length
+    return at + 1
   }
 
   #comment(text: string, at: number): number {
@@ -116,9 +198,8 @@ export class EventReader {
       if (code === newline) lines++
       else if (code === backslash && text.charCodeAt(end + 1) !== newline) end++
       else if (code === quote) {
-        this.#keepWithin(end + 1 - at, this.#limits.tokenLengthMax, 'a string or word')
-        if (this.#builder.isAtFirstKey) this.#isJson ??= true
-        this.#builder.add(stringOf(text.slice(at + 1, end)), this.#line)
+        keepWithin(end + 1 - at, this.#limits.tokenLengthMax, 'a string or word', this.#line)
+        this.#add(text, at, end + 1)
         this.#line += lines
         return end + 1
       }
@@ -129,44 +210,46 @@ export class EventReader {
   /** After `#` comes a set, a discarded value, a special number, or a tag. The value of a tag stands for itself. */
   #dispatch(text: string, at: number): number {
     const next = text[at + 1]
-    if (next === '{') return this.#open('#{', at)
     if (next === '#') return this.#atom(text, at)
-    if (next === "'") return at + 2
-    if (next !== '_') return this.#endOfWord(text, at)
-    this.#builder.discardNext()
+    if (next === '{') this.#builder.open('#{', this.#line)
+    else if (next === '_') this.#builder.discardNext()
+    else if (next !== "'") return this.#endOfWord(text, at)
     return at + 2
   }
 
   #atom(text: string, at: number): number {
     const end = this.#endOfWord(text, at)
-    if (end === unfinished) return end
-    const token = text.slice(at, end)
-    const value = atomOf(token, this.#isJson === true)
-    if (value === undefined) {
-      const shown = JSON.stringify(shortened(token, 30))
-      throw new HistoryFileError(
-        'syntax',
-        this.#line,
-        `${shown} is not a value of ${this.#isJson === true ? 'JSON' : 'EDN'}`,
-      )
-    }
-    if (this.#builder.isAtFirstKey) this.#isJson ??= false
-    this.#builder.add(value, this.#line)
+    if (end !== unfinished) this.#add(text, at, end)
     return end
+  }
+
+  /** Adds the value of a string with its quotes, or of a bare token. */
+  #add(text: string, at: number, end: number): void {
+    const tape = this.#tape
+    const place = tape.length
+    const token = text.slice(at, end)
+    const value = this.#valueOf(token)
+    if (this.#builder.isAtFirstKey) this.#isJson ??= token.startsWith('"')
+    tape.pushValue(value)
+    if (this.#isJson !== undefined && tape.length === place + 1)
+      this.#recent.add(this.#bytes, at, end, tape.items[place]!)
+    this.#builder.added(place, this.#line)
+  }
+
+  #valueOf(token: string): Value {
+    const isJson = this.#isJson === true
+    const value = token.startsWith('"') ? stringOf(token.slice(1, -1)) : atomOf(token, isJson)
+    if (value !== undefined) return value
+    const text = `${JSON.stringify(shortened(token, 30))} is not a value of ${isJson ? 'JSON' : 'EDN'}`
+    throw new HistoryFileError('syntax', this.#line, text)
   }
 
   #endOfWord(text: string, at: number): number {
     // A character such as \( may begin with any sign.
     let end = Math.min(text.length, at + (text.charCodeAt(at) === backslash ? 2 : 1))
-    while (end < text.length && endsToken[text.charCodeAt(end)] !== 1) end++
-    this.#keepWithin(end - at, this.#limits.tokenLengthMax, 'a string or word')
+    while (end < text.length && !isEnd(text.charCodeAt(end))) end++
+    keepWithin(end - at, this.#limits.tokenLengthMax, 'a string or word', this.#line)
     return end === text.length && !this.#isEnding ? unfinished : end
-  }
-
-  #keepWithin(length: number, lengthMax: number, what: string): void {
-    if (length <= lengthMax) return
-    const text = `${what} has more than ${lengthMax.toLocaleString('en-US')} characters`
-    throw new HistoryFileError('too-large', this.#line, text)
   }
 }
 
@@ -177,8 +260,8 @@ export class EventReader {
  * @internal
  */
 export function readValue(text: string): Value {
-  const values: Value[] = []
-  const reader = new EventReader((value) => values.push(value))
+  const [tape, values]: [Tape, Value[]] = [new Tape(), []]
+  const reader = new EventReader(tape, (at) => values.push(tape.valueAt(at)))
   reader.push(`[${text}\n]`)
   reader.end()
   if (values.length !== 1) throw new HistoryFileError('syntax', 1, 'expected exactly one value')

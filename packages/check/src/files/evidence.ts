@@ -1,6 +1,6 @@
-import type { HistoryFile } from './history-file.ts'
-import { requestsOf, requestText } from './requests.ts'
-import { shortened } from './value.ts'
+import { shortened } from '../columns/value.ts'
+import { type HistoryFile, recordingOf } from './history-file.ts'
+import { requestAt, requestText } from './requests.ts'
 
 /** An operation that a verdict or an anomaly names, as it stands in the file. */
 export interface Witness {
@@ -19,20 +19,18 @@ export interface Witness {
 const textLengthMax = 400
 
 /** Finds operations by their ids, in the order of their invocations. */
-export function witnessesOf(
-  { history, lines }: HistoryFile,
-  ids: Iterable<number>,
-): readonly Witness[] {
+export function witnessesOf(file: HistoryFile, ids: Iterable<number>): readonly Witness[] {
   const wanted = new Set(ids)
-  const events = history.filter(({ id }) => wanted.has(id))
-  const lineOf = new Map<number, number>()
-  history.forEach(({ type, id }, index) => {
-    if (type === 'invoke' && wanted.has(id)) lineOf.set(id, lines[index] ?? 1)
-  })
-  return requestsOf(events).map((request) => {
-    const { id, client, ending, calledAt } = request
+  if (wanted.size === 0) return []
+  const { calls, lines } = recordingOf(file)
+  const witnesses: Witness[] = []
+  for (let row = 0; row < calls.count; row++) {
+    if (!wanted.has(calls.id[row]!)) continue
+    const request = requestAt(calls, row)
+    const { id, client, ending, calledAt, index } = request
     const endedAt = ending === 'info' ? Number.POSITIVE_INFINITY : request.endedAt
     const text = shortened(requestText(request), textLengthMax)
-    return { id, client, line: lineOf.get(id) ?? 1, text, ending, calledAt, endedAt }
-  })
+    witnesses.push({ id, client, line: lines[index] ?? 1, text, ending, calledAt, endedAt })
+  }
+  return witnesses
 }

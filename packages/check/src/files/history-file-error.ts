@@ -34,3 +34,10 @@ export const fileLimits: FileLimits = {
   fileLengthMax: 512 << 20,
   eventsMax: 4_000_000,
 }
+
+/** @throws `HistoryFileError` if a text is longer than its limit. */
+export function keepWithin(length: number, lengthMax: number, what: string, line: number): void {
+  if (length <= lengthMax) return
+  const text = `${what} has more than ${lengthMax.toLocaleString('en-US')} characters`
+  throw new HistoryFileError('too-large', line, text)
+}

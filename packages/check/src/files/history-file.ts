@@ -1,22 +1,30 @@
-import type { History, HistoryEvent } from '@lockstep/process'
+import type { History } from '@lockstep/process'
+import { callTableOf } from '../columns/call-table.ts'
+import { Tape } from '../columns/tape.ts'
+import type { Value } from '../columns/value.ts'
 import { EventReader } from './event-reader.ts'
-import { type FileLimits, fileLimits, HistoryFileError } from './history-file-error.ts'
-import { ednOf, isMap, shortened, type Value, type ValueMap } from './value.ts'
+import { type FileLimits, fileLimits, HistoryFileError, keepWithin } from './history-file-error.ts'
+import { Recorder } from './recorder.ts'
+import { eventsOf, type Recording } from './recording.ts'
+import { isTable, TableReader } from './text-table.ts'
 
 /** A history, and where its events stand in their file. */
 export interface HistoryFile {
   /**
-   * From Jepsen's maps, an operation is `{ f, value }`, and its answer is the `value` of its end. Its id and its
-   * times are places in the file, from 0, as in Jepsen's `:index`.
+   * From Jepsen's maps, an operation is `{ f, value }`, with `key` and `final?` if it has them, and its answer is
+   * the `value` of its end. Its id and its times are places in the file, from 0, as in Jepsen's `:index`.
    */
   readonly history: History<Value, Value>
   /** The line of each event. */
   readonly lines: readonly number[]
 }
 
+/** The columns behind each file that was read. Its events become objects only if somebody asks for them. */
+const recordings = new WeakMap<HistoryFile, Recording>()
+
 /**
- * Reads Jepsen's EDN, elle-cli's JSON, or JSON Lines with one `HistoryEvent` in each line. `text` is the whole
- * text, or its pieces.
+ * Reads Jepsen's EDN or `history.txt`, elle-cli's JSON, or JSON Lines with one `HistoryEvent` in each line. `text`
+ * is the whole text, or its pieces.
  *
  * @throws `HistoryFileError` with the line of the first mistake.
  */
@@ -25,95 +33,51 @@ export async function readHistory(
   limits: Partial<FileLimits> = {},
 ): Promise<HistoryFile> {
   const all = { ...fileLimits, ...limits }
-  const events = new Events(all.eventsMax)
-  const reader = new EventReader((event, line) => events.add(event, line), all)
-  for await (const piece of typeof text === 'string' ? [text] : text) reader.push(piece)
-  reader.end()
-  return { history: events.history, lines: events.lines }
-}
-
-type Event = HistoryEvent<Value, Value>
-
-class Events {
-  readonly history: Event[] = []
-  readonly lines: number[] = []
-  readonly #eventsMax: number
-  /** The open operation of each of Jepsen's processes. */
-  readonly #open = new Map<
-    string,
-    { readonly id: number; readonly f: Value; readonly line: number }
-  >()
-  #place = -1
-  #isOurs: boolean | undefined
-
-  constructor(eventsMax: number) {
-    this.#eventsMax = eventsMax
-  }
-
-  add(given: Value, line: number): void {
-    if (++this.#place === this.#eventsMax) {
-      const text = `the file has more than ${this.#eventsMax.toLocaleString('en-US')} events`
-      throw new HistoryFileError('too-large', line, text)
-    }
-    if (!isMap(given)) throw badEvent(line, `an event is a map, not ${shortened(ednOf(given))}`)
-    const { type } = given
-    if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info') {
-      throw badEvent(
-        line,
-        `the type of an event is invoke, ok, fail or info, not ${shortened(ednOf(type))}`,
+  const tape = new Tape()
+  const recorder = new Recorder(tape, all.eventsMax)
+  const events = new EventReader(tape, (at, line) => recorder.add(at, line), all)
+  let reader: EventReader | TableReader | undefined
+  let length = 0
+  for await (const piece of typeof text === 'string' ? [text] : text) {
+    if (typeof piece !== 'string')
+      throw new HistoryFileError(
+        'syntax',
+        events.line,
+        "a piece is no string. Read the file as 'utf8'",
       )
-    }
-    this.#isOurs ??= 'at' in given && 'client' in given && !('process' in given)
-    const event = this.#isOurs ? ownEvent(type, given, line) : this.#jepsenEvent(type, given, line)
-    if (event === undefined) return
-    this.history.push(event)
-    this.lines.push(line)
+    keepWithin((length += piece.length), all.fileLengthMax, 'the file', events.line)
+    if (reader === undefined && /\S/.test(piece))
+      reader = isTable(piece) ? new TableReader(events, all.eventLengthMax) : events
+    const next = reader ?? events
+    next.push(piece)
   }
-
-  /** Returns `undefined` for the nemesis and for notes in the log, which are not operations of clients. */
-  #jepsenEvent(type: Event['type'], given: ValueMap, line: number): Event | undefined {
-    const { process = 0, f = null, value = null, error } = given
-    if (process === 'nemesis') return undefined
-    const client = typeof process === 'string' ? process : `p${ednOf(process)}`
-    const [at, open] = [this.#place, this.#open.get(client)]
-    if (type === 'invoke') {
-      if (open !== undefined) {
-        throw badEvent(
-          line,
-          `${client} invokes an operation while that of line ${open.line} is open`,
-        )
-      }
-      this.#open.set(client, { id: at, f, line })
-      return { type, at, client, id: at, op: { f, value } }
-    }
-    if (open === undefined) {
-      if (type === 'info') return undefined
-      throw badEvent(line, `${client} ends an operation with ${type}, but it has invoked none`)
-    }
-    if (f !== null && open.f !== null && ednOf(f) !== ednOf(open.f)) {
-      throw badEvent(line, `${client} ends another function than it invoked in line ${open.line}`)
-    }
-    this.#open.delete(client)
-    const { id } = open
-    if (type === 'ok') return { type, at, client, id, value }
-    return { type, at, client, id, why: typeof error === 'string' ? shortened(error) : '' }
-  }
+  reader?.end()
+  return fileOf(recorder.end())
 }
 
-function ownEvent(type: Event['type'], given: ValueMap, line: number): Event {
-  const { at, client, id, op = null, value = null, why } = given
-  const isNumber = (field: unknown): field is number => Number.isFinite(field)
-  if (!isNumber(at) || !isNumber(id) || typeof client !== 'string') {
-    throw badEvent(
-      line,
-      'an event needs a string as its client, and numbers below 2^53 as at and id',
-    )
+function fileOf(recording: Recording): HistoryFile {
+  let history: HistoryFile['history'] | undefined
+  let lines: HistoryFile['lines'] | undefined
+  const file = {
+    get history() {
+      return (history ??= eventsOf(recording.calls))
+    },
+    get lines() {
+      return (lines ??= Array.from(recording.lines))
+    },
   }
-  if (type === 'invoke') return { type, at, client, id, op }
-  if (type === 'ok') return { type, at, client, id, value }
-  return { type, at, client, id, why: typeof why === 'string' ? why : '' }
+  recordings.set(file, recording)
+  return file
 }
 
-function badEvent(line: number, text: string): HistoryFileError {
-  return new HistoryFileError('bad-event', line, text)
+/** @throws `MalformedHistory` for a file that a program put together, if no clients can have recorded it. */
+export function recordingOf(file: HistoryFile): Recording {
+  const recording = recordings.get(file)
+  if (recording !== undefined) return recording
+  return {
+    calls: callTableOf(file.history),
+    lines: file.lines,
+    hasRealTime: true,
+    strangeFields: new Map(),
+  }
 }

@@ -1,63 +1,24 @@
-import type { History, Verdict } from '@lockstep/process'
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
-import { isolationLevels } from '../isolation/index.ts'
-import { judgeLinearizable } from '../linearizability.ts'
-import type { Model } from '../model.ts'
+import { shortened, type Value } from '../columns/value.ts'
+import { demandOf, isolationLevels } from '../isolation/levels.ts'
 import { MalformedHistory } from '../operation.ts'
-import { counted } from '../verdict.ts'
-import type { HistoryFile } from './history-file.ts'
-import { HistoryFileError } from './history-file-error.ts'
+import { type Checker, checkerOf, type ModelName, type OwnModel } from './checkers.ts'
+import { badEvent } from './event-fields.ts'
+import { type HistoryFile, recordingOf } from './history-file.ts'
 import type { Judgement, ModelOptions } from './judgement.ts'
-import { judgeBank } from './models/bank.ts'
-import { judgeCounter } from './models/counter.ts'
-import { judgeMutex } from './models/mutex.ts'
-import { judgeCasRegister, judgeMultiRegister, limitsOf } from './models/registers.ts'
-import { judgeSet } from './models/set.ts'
-import { judgeTransactions } from './models/transactions.ts'
-import { byIndependentKey, isPair, type Request, requestsOf } from './requests.ts'
-import type { Value } from './value.ts'
+import { amountOf } from './models/amounts.ts'
+import type { Recording } from './recording.ts'
 
-/** The names of the built-in models, as Jepsen's checkers have them. */
-export const modelNames = [
-  'cas-register',
-  'multi-register',
-  'mutex',
-  'counter',
-  'set',
-  'bank',
-  'list-append',
-  'rw-register',
-] as const
-
-/** The name of a built-in model. */
-export type ModelName = (typeof modelNames)[number]
-
-/** A model of one's own: a sequential specification for linearizability, or a function that judges by itself. */
-export type OwnModel = Model<Value, Value, unknown> | ((history: History<Value, Value>) => Verdict)
-
-interface Checker {
-  readonly takes: readonly (keyof ModelOptions)[]
-  judge(history: History<Value, Value>, options: ModelOptions): Judgement
-}
-
-const ofRegisters = ['initial', 'nilMatchesAny', 'stepsMax'] as const
-
-const checkers: Readonly<Record<ModelName, Checker>> = {
-  'cas-register': ofKeys(judgeCasRegister, ofRegisters, hasKeyedReads),
-  'multi-register': ofKeys(judgeMultiRegister, ofRegisters),
-  mutex: ofKeys(judgeMutex, ['stepsMax']),
-  counter: ofKeys(judgeCounter, [], hasKeyedReads),
-  set: ofKeys(judgeSet, []),
-  bank: ofKeys(judgeBank, ['total', 'negativeBalances']),
-  'list-append': {
-    takes: ['level'],
-    judge: (all, options) => judgeTransactions(all, 'list-append', options),
-  },
-  'rw-register': {
-    takes: ['level'],
-    judge: (all, options) => judgeTransactions(all, 'rw-register', options),
-  },
-}
+/** Fields that tests add to describe how an operation went. None of them changes what it means. */
+const descriptive: readonly string[] = [
+  'node',
+  'op-index',
+  'exception',
+  'debug',
+  'latency',
+  'comment',
+  'thread',
+]
 
 /**
  * Judges the history of a file by a model.
@@ -65,86 +26,104 @@ const checkers: Readonly<Record<ModelName, Checker>> = {
  * @throws `HistoryFileError` if an event does not fit the model, and `InvalidOptionError` if an option does not.
  */
 export function judgeHistory(
-  { history, lines }: HistoryFile,
+  file: HistoryFile,
   model: ModelName | OwnModel,
   options: ModelOptions = {},
 ): Judgement {
   const checker = checkerOf(model)
+  checkModelOptions(options, checker)
+  try {
+    const recording = recordingOf(file)
+    refuseStrangeFields(recording, options, typeof model !== 'string')
+    const judgement = judgeInTime(recording, checker, options)
+    return recording.calls.count > 0
+      ? judgement
+      : noted(judgement, 'The file has no operation of a client.')
+  } catch (error) {
+    if (!(error instanceof MalformedHistory)) throw error
+    throw badEvent(file.lines[error.index] ?? 1, error.reason)
+  }
+}
+
+function checkModelOptions(options: ModelOptions, checker: Checker): void {
   checkOptions(options, {
     level: option.oneOf(...isolationLevels),
     initial: option.any,
     nilMatchesAny: option.flag,
     independent: option.flag,
     total: (total) =>
-      typeof total === 'bigint' || Number.isInteger(total ?? 0) ? undefined : 'an integer',
+      amountOf((total ?? 0) as Value) === undefined ? 'an exact number' : undefined,
     negativeBalances: option.flag,
     stepsMax: option.count(),
+    ignoreFields: (names = []) =>
+      Array.isArray(names) && names.every((name) => typeof name === 'string')
+        ? undefined
+        : 'a list of names',
   })
-  const takes: readonly string[] = checker.takes
+  const takes: readonly string[] = [...checker.takes, 'ignoreFields']
   const idle = Object.entries(options).find(
     ([name, value]) => value !== undefined && !takes.includes(name),
   )
   if (idle !== undefined) throw new InvalidOptionError(`${idle[0]} has no effect on this model`)
-  try {
-    const judgement = checker.judge(history, options)
-    if (history.length > 0) return judgement
-    return { ...judgement, notes: ['The file has no operation of a client.'] }
-  } catch (error) {
-    if (!(error instanceof MalformedHistory)) throw error
-    throw new HistoryFileError('bad-event', lines[error.index] ?? 1, error.reason)
+}
+
+/** A model of one's own gets the whole `op` of Lockstep's format, so no part of that is dropped. */
+function refuseStrangeFields(
+  { strangeFields }: Recording,
+  { ignoreFields = [] }: ModelOptions,
+  isOwn: boolean,
+): void {
+  for (const [name, line] of strangeFields) {
+    if (
+      descriptive.includes(name) ||
+      ignoreFields.includes(name) ||
+      (isOwn && name.startsWith('op.'))
+    )
+      continue
+    const text = `the field ${shortened(name)} has no meaning here. If it names an object, give it as the operation's key. If it does not matter, name it in --ignore-fields (ignoreFields)`
+    throw badEvent(line, text)
   }
 }
 
-function checkerOf(model: ModelName | OwnModel): Checker {
-  if (typeof model === 'function')
-    return { takes: [], judge: (history) => ({ verdict: model(history) }) }
-  if (typeof model === 'object') {
-    return {
-      takes: ['stepsMax'],
-      judge: (history, options) => ({
-        verdict: judgeLinearizable(model, history, limitsOf(options)),
-      }),
-    }
+/** A verdict stands only if it does not depend on times that the file lacks, or that it gives in two ways. */
+function judgeInTime(recording: Recording, checker: Checker, options: ModelOptions): Judgement {
+  const { hasRealTime, otherTimes } = recording
+  const judgement = checker.judge(recording, options)
+  const { verdict } = judgement
+  if (checker.realTime === 'unused') return judgement
+  if (!hasRealTime && checker.realTime === 'needed' && verdict.is === 'holds') {
+    const text =
+      'Unknown: no anomaly found in the values, but this model needs real time, and the history has no invocations'
+    return { ...judgement, verdict: { is: 'unknown', by: 'history', text } }
   }
-  if (modelNames.includes(model)) return checkers[model]
-  throw new InvalidOptionError(`model must be one of ${modelNames.join(', ')}, but it is ${model}`)
+  if (!hasRealTime)
+    return noted(
+      judgement,
+      'The file has no invocations, so nothing that needs real time was judged.',
+    )
+  const isTimeless = options.level !== undefined && demandOf(options.level)?.order !== 'realtime'
+  if (otherTimes === undefined) return judgement
+  if (isTimeless)
+    return noted(
+      judgement,
+      `In line ${otherTimes.line}, :time contradicts the order of the file. This level needs neither.`,
+    )
+  const { line, calls } = otherTimes
+  const other = calls && checker.judge({ ...recording, calls }, options)
+  if (other?.verdict.is !== verdict.is) {
+    const effect =
+      other === undefined
+        ? ''
+        : `: by the file the verdict is ${verdict.is}, and by :time ${other.verdict.is}`
+    throw badEvent(
+      line,
+      `:time contradicts the order of the file${effect}. Sort the events by :time, or remove that field`,
+    )
+  }
+  const note = `In line ${line}, :time contradicts the order of the file. The verdict is the same by both, and its details follow the file.`
+  return noted(judgement, note)
 }
 
-/** A read has no argument of its own, so a pair there can only be an independent key. */
-function hasKeyedReads(requests: readonly Request[]): boolean {
-  return (
-    requests.some(({ f }) => f === 'read') && requests.every(({ argument }) => isPair(argument))
-  )
-}
-
-/** A model of one object, which also judges Jepsen's independent keys. */
-function ofKeys(
-  judge: (requests: readonly Request[], options: ModelOptions) => Judgement,
-  takes: Checker['takes'],
-  seemsIndependent: (requests: readonly Request[]) => boolean = () => false,
-): Checker {
-  return {
-    takes: [...takes, 'independent'],
-    judge(history, options) {
-      const requests = requestsOf(history)
-      if (!(options.independent ?? seemsIndependent(requests))) return judge(requests, options)
-      const guessed =
-        options.independent === undefined
-          ? ['Each value is [key value], so each key was judged alone.']
-          : []
-      const parts = byIndependentKey(requests)
-      let unknown: Judgement | undefined
-      for (const [key, part] of parts) {
-        const { verdict, notes = [] } = judge(part, options)
-        const named = {
-          verdict: { ...verdict, text: `Key ${key}: ${verdict.text}` },
-          notes: [...guessed, ...notes],
-        }
-        if (verdict.is === 'violated') return named
-        if (verdict.is === 'unknown') unknown ??= named
-      }
-      const text = `Every key holds: ${counted(requests.length, 'operation')} on ${counted(parts.size, 'key')}`
-      return unknown ?? { verdict: { is: 'holds', text }, notes: guessed }
-    },
-  }
+function noted(judgement: Judgement, note: string): Judgement {
+  return { ...judgement, notes: [...(judgement.notes ?? []), note] }
 }

@@ -1,7 +1,7 @@
 import type { Verdict } from '@lockstep/process'
+import type { Value } from '../columns/value.ts'
 import type { Anomaly, IsolationLevel } from '../isolation/index.ts'
 import type { SearchLimits } from '../search.ts'
-import type { Value } from './value.ts'
 
 /** The settings of the built-in models. Each model refuses those that it has no use for. */
 export interface ModelOptions {
@@ -17,8 +17,10 @@ export interface ModelOptions {
   readonly total?: number | bigint
   /** A bank's balances may be negative. */
   readonly negativeBalances?: boolean
-  /** The most steps of a search for a linearization. Default: 10 million. */
+  /** The most steps of a search. Default: 10 million, and 1,000 more for each operation. */
   readonly stepsMax?: SearchLimits['stepsMax']
+  /** Fields of the events that say nothing about the result. Other unknown fields are refused. */
+  readonly ignoreFields?: readonly string[]
 }
 
 /** The verdict on a file, with all that explains it. */
@@ -29,4 +31,13 @@ export interface Judgement {
   /** For transactions: the strongest levels that hold, and an example of each anomaly. */
   readonly strongest?: readonly IsolationLevel[]
   readonly anomalies?: readonly Anomaly[]
+}
+
+/** The judgement on requests of which none says anything. */
+export const nothingJudged: Judgement = {
+  verdict: {
+    is: 'unknown',
+    by: 'history',
+    text: 'Unknown: no operation succeeded that could be judged',
+  },
 }

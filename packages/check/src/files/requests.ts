@@ -1,6 +1,7 @@
 import type { History, HistoryEvent, NodeId } from '@lockstep/process'
-import { callsOf, MalformedHistory } from '../operation.ts'
-import { ednOf, isList, isMap, shortened, type Value } from './value.ts'
+import { type CallTable, endings } from '../columns/call-table.ts'
+import { ednOf, isList, shortened, twinOf, twinText, type Value } from '../columns/value.ts'
+import { MalformedHistory } from '../operation.ts'
 
 /** An operation of a file, with its answer. */
 export interface Request {
@@ -9,6 +10,10 @@ export interface Request {
   /** Jepsen's name of the function; empty if there is none. */
   readonly f: string
   readonly argument: Value
+  /** Jepsen's `:key`; `null` if there is none. */
+  readonly key: Value
+  /** Maelstrom's `:final?`. */
+  readonly isFinal: boolean
   readonly ending: 'ok' | 'fail' | 'info'
   /** `null` unless it ended with `ok`. */
   readonly answer: Value
@@ -20,21 +25,30 @@ export interface Request {
   readonly endIndex: number
 }
 
-/** An operation is `{ f, value }`, or the bare list of a transaction's steps. */
-export function partsOf(op: Value): Pick<Request, 'f' | 'argument'> {
-  if (!isMap(op)) return { f: '', argument: op }
-  return { f: typeof op['f'] === 'string' ? op['f'] : '', argument: op['value'] ?? null }
+export function requestAt(calls: CallTable, row: number): Request {
+  const { tape } = calls
+  const f = tape.valueOfWord(calls.f[row]!)
+  const ending = endings[calls.ending[row]!]!
+  return {
+    id: calls.id[row]!,
+    client: calls.clients[calls.client[row]!]!,
+    f: typeof f === 'string' ? f : '',
+    argument: tape.valueAt(calls.argument[row]!),
+    key: tape.valueOfWord(calls.key[row]!),
+    isFinal: calls.isFinal[row] === 1,
+    ending,
+    answer: ending === 'ok' ? tape.valueAt(calls.answer[row]!) : null,
+    calledAt: calls.calledAt[row]!,
+    endedAt: calls.endedAt[row]!,
+    index: calls.index[row]!,
+    endIndex: calls.endIndex[row]!,
+  }
 }
 
-/** @throws `MalformedHistory` if no clients can have recorded this history. */
-export function requestsOf(history: History<Value, Value>): readonly Request[] {
-  return callsOf(history).map(({ invoke, index, end, endIndex }) => {
-    const { id, client, op, at: calledAt } = invoke
-    const { f, argument } = partsOf(op)
-    const [ending, endedAt] = [end?.type ?? 'info', end?.at ?? Number.POSITIVE_INFINITY]
-    const answer = end?.type === 'ok' ? end.value : null
-    return { id, client, f, argument, ending, answer, calledAt, endedAt, index, endIndex }
-  })
+/** Whether one request had its answer before another began. Equal times order only the requests of one client. */
+export function precedes(a: Request, b: Request): boolean {
+  if (a.ending !== 'ok' || a.endedAt > b.calledAt) return false
+  return a.endedAt < b.calledAt || (a.client === b.client && a.index < b.index)
 }
 
 /** Makes a history in the words of a model. `translate` is told the answers too, and may leave requests out. */
@@ -69,31 +83,62 @@ export function badAnswer({ answer, endIndex }: Request, expected: string): Malf
 }
 
 /** A request with its answer, for people. */
-export function requestText({ f, argument, ending, answer }: Request): string {
+export function requestText({ f, argument, ending, answer, key }: Request): string {
   const isEcho = ending === 'ok' && (argument === null || f === 'txn' || f === '')
   const shown = isEcho ? answer : argument
   const asked =
     `${f === 'txn' ? '' : f} ${shown === null && f !== 'read' ? '' : ednOf(shown)}`.trim()
   const differs = ending === 'ok' && !isEcho && answer !== null && ednOf(answer) !== ednOf(argument)
-  return differs ? `${asked} → ${ednOf(answer)}` : asked
+  const text = differs ? `${asked} → ${ednOf(answer)}` : asked
+  return key === null ? text : `${text} on key ${ednOf(key)}`
 }
 
-/** Divides requests whose values are `[key value]`, as those of Jepsen's independent keys are. */
-export function byIndependentKey(
+/** Whether the answer says no more than that the request succeeded. */
+export function isAcknowledged({ argument, answer }: Request): boolean {
+  if (answer === null || answer === argument || answer === true || answer === 'ok') return true
+  return ednOf(answer) === ednOf(argument)
+}
+
+/**
+ * What a request writes or adds. A client that learns this only from the system names it at the end.
+ *
+ * @throws `MalformedHistory` if the end names another value.
+ */
+export function writtenBy(request: Request): Value {
+  if (request.argument === null && request.answer !== true && request.answer !== 'ok')
+    return request.answer
+  if (isAcknowledged(request)) return request.argument
+  throw badAnswer(request, `${shortened(ednOf(request.argument))} or nil`)
+}
+
+/** @throws `MalformedHistory` if only ends name what is written, and one such request has no end. */
+export function refuseUnnamedWrites(
   requests: readonly Request[],
-): ReadonlyMap<string, readonly Request[]> {
-  const parts = new Map<string, Request[]>()
-  for (const request of requests) {
-    const { argument, answer } = request
-    if (!isPair(argument)) throw badRequest(request, 'a value of the form [KEY VALUE]')
-    const key = ednOf(argument[0])
-    const isKeyed = isPair(answer) && ednOf(answer[0]) === key
-    if (answer !== null && !isKeyed) throw badAnswer(request, `[${shortened(key)} VALUE]`)
-    const part = parts.get(key) ?? []
-    part.push({ ...request, argument: argument[1], answer: isKeyed ? answer[1] : null })
-    parts.set(key, part)
-  }
-  return parts
+  isWrite: (request: Request) => boolean,
+): void {
+  const isUnnamed = (request: Request): boolean => request.argument === null && isWrite(request)
+  if (!requests.some((one) => isUnnamed(one) && writtenBy(one) !== null)) return
+  const lost = requests.find((one) => isUnnamed(one) && one.ending === 'info')
+  if (lost !== undefined)
+    throw badRequest(lost, 'the value of an operation whose outcome is unknown')
+}
+
+/** @throws `MalformedHistory` if a value that nobody wrote was written as a number and read as a string, or the reverse. */
+export function refuseTwin(
+  read: Request,
+  value: Value,
+  isWritten: (text: string) => boolean,
+): void {
+  const twin = isWritten(ednOf(value)) ? undefined : twinOf(value)
+  if (twin !== undefined && isWritten(ednOf(twin)))
+    throw new MalformedHistory('bad-operation', read.endIndex, twinText(value, twin))
+}
+
+/** @throws `MalformedHistory` if a read has an argument, which might name another object. Knossos fills in the answer there. */
+export function refuseArgument(read: Request): void {
+  const { argument, answer, ending } = read
+  if (argument === null || ending !== 'ok' || ednOf(argument) === ednOf(answer)) return
+  throw badRequest(read, `${read.f} without a value, or [KEY VALUE] in every operation`)
 }
 
 export function isPair(value: Value): value is readonly [Value, Value] {

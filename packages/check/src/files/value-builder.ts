@@ -1,30 +1,51 @@
+import {
+  atomTag,
+  integerTag,
+  keyText,
+  listTag,
+  mapTag,
+  type Tape,
+  tagMask,
+} from '../columns/tape.ts'
+import { ednOf, shortened, type Value } from '../columns/value.ts'
 import { type FileLimits, HistoryFileError } from './history-file-error.ts'
-import { ednOf, shortened, type Value } from './value.ts'
 
 /** How a collection begins. */
 export type Opening = '[' | '(' | '{' | '#{'
 
-const closings: Readonly<Record<Opening, string>> = { '[': ']', '(': ')', '{': '}', '#{': '}' }
+/** Gets the place of an event on the tape. It must take from the tape what it does not want to keep. */
+export type OnEvent = (at: number, line: number) => void
 
 interface Frame {
   /** `undefined` for the file itself. */
-  readonly opening: Opening | undefined
-  readonly line: number
-  readonly items: Value[]
-  /** Whether its items are events, which are handed on and not kept. */
-  readonly holdsEvents: boolean
+  opening: Opening | undefined
+  line: number
+  /** The place of its head on the tape. */
+  at: number
+  /** Whether its items are events, which are handed on. */
+  holdsEvents: boolean
   /** How many of the next values follow a `#_`. */
   discards: number
 }
 
-/** Puts tokens together. The values of a file are its events, and so are the items of a list around them. */
-export class ValueBuilder {
-  readonly #onEvent: (event: Value, line: number) => void
-  readonly #limits: FileLimits
-  readonly #outer: Frame[] = []
-  #frame: Frame = { opening: undefined, line: 1, items: [], holdsEvents: true, discards: 0 }
+/** The keys of a map with at most this many are compared pair by pair. */
+const fewKeys = 16
 
-  constructor(onEvent: (event: Value, line: number) => void, limits: FileLimits) {
+/** Puts tokens together on a tape. The values of a file are its events, and so are the items of a list around them. */
+export class ValueBuilder {
+  readonly #tape: Tape
+  readonly #onEvent: OnEvent
+  readonly #limits: FileLimits
+  /** One for each depth, used again and again. */
+  readonly #frames: Frame[] = [
+    { opening: undefined, line: 1, at: 0, holdsEvents: true, discards: 0 },
+  ]
+  #depth = 0
+  #frame = this.#frames[0]!
+  readonly #keys = new Int32Array(fewKeys)
+
+  constructor(tape: Tape, onEvent: OnEvent, limits: FileLimits) {
+    this.#tape = tape
     this.#onEvent = onEvent
     this.#limits = limits
   }
@@ -36,14 +57,21 @@ export class ValueBuilder {
 
   /** Whether the next value is the first key of a map. */
   get isAtFirstKey(): boolean {
-    return this.#frame.opening === '{' && this.#frame.items.length === 0
+    return this.#frame.opening === '{' && this.#tape.length === this.#frame.at + 1
   }
 
-  add(value: Value, line: number): void {
+  /** Whether the next values simply stay on the tape, so that `added` need not hear of them. */
+  get keepsValues(): boolean {
+    return !this.#frame.holdsEvents && this.#frame.discards === 0
+  }
+
+  /** Hears that the tape has a whole value from a place on. */
+  added(at: number, line: number): void {
     const frame = this.#frame
-    if (frame.discards > 0) frame.discards--
-    else if (frame.holdsEvents) this.#onEvent(value, line)
-    else frame.items.push(value)
+    if (frame.discards > 0) {
+      frame.discards--
+      this.#tape.length = at
+    } else if (frame.holdsEvents) this.#onEvent(at, line)
   }
 
   discardNext(): void {
@@ -52,32 +80,45 @@ export class ValueBuilder {
 
   open(opening: Opening, line: number): void {
     const { depthMax } = this.#limits
-    if (this.#outer.length === depthMax) {
+    if (this.#depth === depthMax) {
       throw new HistoryFileError('too-large', line, `collections nest more than ${depthMax} deep`)
     }
-    const isOutermost = this.#outer.length === 0 && this.#frame.discards === 0
-    const holdsEvents = isOutermost && (opening === '[' || opening === '(')
-    this.#outer.push(this.#frame)
-    this.#frame = { opening, line, items: [], holdsEvents, discards: 0 }
+    const isOutermost = this.#depth === 0 && this.#frame.discards === 0
+    const frame = (this.#frames[++this.#depth] ??= { ...this.#frame })
+    frame.opening = opening
+    frame.line = line
+    frame.at = this.#tape.length
+    frame.holdsEvents = isOutermost && (opening === '[' || opening === '(')
+    frame.discards = 0
+    this.#frame = frame
+    if (!frame.holdsEvents) this.#tape.push(listTag)
   }
 
-  close(closing: string, line: number): void {
-    const { opening, line: begun, items, holdsEvents } = this.#frame
-    const outer = this.#outer.pop()
-    if (opening === undefined || outer === undefined) {
+  close(closing: ']' | ')' | '}', line: number): void {
+    const { opening, line: begun, at, holdsEvents } = this.#frame
+    if (opening === undefined)
       throw new HistoryFileError('syntax', line, `${closing} closes nothing`)
+    if (closing !== (opening === '[' ? ']' : opening === '(' ? ')' : '}')) {
+      const text = `${closing} cannot close the ${opening} of line ${begun}`
+      throw new HistoryFileError('syntax', line, text)
     }
-    if (closings[opening] !== closing) {
-      throw new HistoryFileError(
-        'syntax',
-        line,
-        `${closing} cannot close the ${opening} of line ${begun}`,
-      )
-    }
-    this.#frame = outer
+    this.#frame = this.#frames[--this.#depth]!
     if (holdsEvents) return
-    if (opening === '{') this.add(mapOf(items, begun), begun)
-    else this.add(opening === '#{' ? sorted(items) : items, begun)
+    if (opening === '{' && !this.#hasPlainKeys(at)) this.#checkKeys(at, begun)
+    this.#tape.close(at, opening === '{' ? mapTag : listTag)
+    if (opening === '#{') this.#sort(at)
+    this.added(at, begun)
+  }
+
+  /** A short cut for `close(']')` where values are kept before and after. Elsewhere it returns false. */
+  closeVector(): boolean {
+    const frame = this.#frame
+    const outer = this.#frames[this.#depth - 1]!
+    if (frame.opening !== '[' || outer.holdsEvents || outer.discards > 0) return false
+    this.#tape.close(frame.at, listTag)
+    this.#frame = outer
+    this.#depth--
+    return true
   }
 
   /** Throws if a collection is still open. */
@@ -87,26 +128,49 @@ export class ValueBuilder {
     const text = `the file ends, but the ${opening} of line ${begun} is not closed. Was it cut off?`
     throw new HistoryFileError('syntax', line, text)
   }
-}
 
-function mapOf(items: readonly Value[], line: number): Value {
-  if (items.length % 2 === 1)
-    throw new HistoryFileError('syntax', line, 'a key of this map has no value')
-  const map: Record<string, Value> = {}
-  for (let i = 0; i < items.length; i += 2) {
-    const [given, value] = [items[i]!, items[i + 1]!]
-    const key = typeof given === 'string' ? given : ednOf(given)
-    if (Object.hasOwn(map, key)) {
-      throw new HistoryFileError('syntax', line, `this map has the key ${shortened(key)} twice`)
+  /** Whether a map has a few different keys with values, which are all strings or all small integers. */
+  #hasPlainKeys(map: number): boolean {
+    const tape = this.#tape
+    const keys = this.#keys
+    for (let at = map + 1, count = 0; at < tape.length; at = tape.endOf(at + 1)) {
+      const word = tape.items[at]!
+      const tag = word & tagMask
+      const isPlain =
+        tag === atomTag ? typeof tape.valueOfWord(word) === 'string' : tag === integerTag
+      if (!isPlain || tag !== tape.tagAt(map + 1) || count === fewKeys || at + 1 === tape.length)
+        return false
+      for (let i = 0; i < count; i++) if (keys[i] === word) return false
+      keys[count++] = word
     }
-    if (key === '__proto__') Object.defineProperty(map, key, { value, enumerable: true })
-    else map[key] = value
+    return true
   }
-  return map
-}
 
-function sorted(items: readonly Value[]): Value {
-  const keyed = items.map((item) => ({ item, text: ednOf(item) }))
-  keyed.sort((a, b) => a.text.length - b.text.length || (a.text < b.text ? -1 : 1))
-  return keyed.map(({ item }) => item)
+  #checkKeys(map: number, line: number): void {
+    const tape = this.#tape
+    const keys = new Set<string>()
+    for (let at = map + 1; at < tape.length; at = tape.endOf(tape.endOf(at))) {
+      if (tape.endOf(at) === tape.length)
+        throw new HistoryFileError('syntax', line, 'a key of this map has no value')
+      const key = keyText(tape.valueAt(at))
+      if (keys.has(key))
+        throw new HistoryFileError('syntax', line, `this map has the key ${shortened(key)} twice`)
+      keys.add(key)
+    }
+  }
+
+  /** Short texts come first, which for natural numbers is their own order. */
+  #sort(set: number): void {
+    const tape = this.#tape
+    const words = tape.items.subarray(set + 1, tape.length)
+    if (words.every((word) => word >= 0 && (word & tagMask) === integerTag))
+      return void words.sort()
+    const keyed = (tape.valueAt(set) as readonly Value[]).map((item) => ({
+      item,
+      text: ednOf(item),
+    }))
+    keyed.sort((a, b) => a.text.length - b.text.length || (a.text < b.text ? -1 : 1))
+    tape.length = set
+    tape.pushValue(keyed.map(({ item }) => item))
+  }
 }

@@ -49,7 +49,11 @@ export class FieldTruth<Id extends bigint | number | string> {
     return this.#untrue
   }
 
-  /** Compares the fields of an id with the known facts. */
+  /**
+   * Compares the fields of an id with the known facts.
+   *
+   * @throws `RangeError` if a time or a bound is not a number, because no comparison with it could fail.
+   */
   add(id: Id, made: IdOrigin): void {
     this.#count++
     const lie = this.#lieOf(this.#fieldsOf(id), made)
@@ -59,6 +63,7 @@ export class FieldTruth<Id extends bigint | number | string> {
   }
 
   verdict(): Verdict {
+    if (this.#count === 0) return { is: 'unknown', by, text: 'Unknown: no id was given' }
     const all = counted(this.#count, 'id')
     if (this.#first === undefined) return { is: 'holds', text: `Fields are true: ${all}` }
     const text = `Fields are not true: ${this.#first}; ${this.#untrue.toLocaleString('en-US')} among ${all}`
@@ -70,6 +75,8 @@ export class FieldTruth<Id extends bigint | number | string> {
       return `worker ${workerId}, but worker ${made.workerId} made it`
     }
     const { behindMs, aheadMs } = this.#bounds
+    if (Number.isNaN(timeMs - (made.toMs + aheadMs)) || Number.isNaN(made.fromMs - behindMs))
+      throw new RangeError('the time of an id, of its origin or of the bounds is not a number')
     if (timeMs > made.toMs + aheadMs) return `a time ${timeMs - made.toMs} ms ahead of the clock`
     if (timeMs < made.fromMs - behindMs) return `a time ${made.fromMs - timeMs} ms behind the clock`
     return undefined

@@ -30,7 +30,7 @@ export class Order<Id extends bigint | string> {
         this.#sources.set(source, { last: id, count: 1, inversions: 0, first: undefined })
         continue
       }
-      if (id <= seen.last) {
+      if (!(id > seen.last)) {
         seen.inversions++
         seen.first ??= [seen.last, id]
       }
@@ -46,6 +46,7 @@ export class Order<Id extends bigint | string> {
 
   verdict(): Verdict {
     const count = this.#sum((seen) => seen.count)
+    if (count === 0) return { is: 'unknown', by, text: 'Unknown: no id was given' }
     const all = `${counted(count, 'id')} of ${counted(this.#sources.size, 'source')}`
     for (const [source, { first }] of this.#sources) {
       if (first === undefined) continue

@@ -25,13 +25,17 @@ export class Uniqueness {
     return this.#numbers.count + this.#textCount
   }
 
-  /** Adds ids of a source, in any order. Bigints must be unsigned 64-bit numbers. */
+  /**
+   * Adds ids of a source, in any order.
+   *
+   * @throws `RangeError` for a `bigint` that is no unsigned 64-bit number.
+   */
   add(source: string, ids: BigUint64Array | readonly bigint[] | readonly string[]): void {
     const index = this.#sources.get(source) ?? this.#sources.size
     this.#sources.set(source, index)
     if (ids instanceof BigUint64Array) this.#numbers.add(index, ids)
     else if (typeof ids[0] === 'bigint') {
-      this.#numbers.add(index, BigUint64Array.from(ids as readonly bigint[]))
+      this.#numbers.add(index, BigUint64Array.from(ids as readonly bigint[], unsigned))
     } else this.#addTexts(index, ids as readonly string[])
   }
 
@@ -41,6 +45,7 @@ export class Uniqueness {
   }
 
   verdict(): Verdict {
+    if (this.count === 0) return { is: 'unknown', by, text: 'Unknown: no id was given' }
     const duplicates = this.duplicates()
     const sources = counted(this.#sources.size, 'source')
     const all = `${counted(this.count, 'id')} of ${sources}`
@@ -67,4 +72,10 @@ export class Uniqueness {
     })
     return twice.join(' and ')
   }
+}
+
+/** A typed array would wrap another number around, and so make two ids equal. */
+function unsigned(id: bigint): bigint {
+  if (BigInt.asUintN(64, id) === id) return id
+  throw new RangeError(`${id} is no unsigned 64-bit number. Add such ids as strings`)
 }

@@ -1,4 +1,5 @@
-import { nameOf, type Scalar, type Transaction } from './transaction.ts'
+import type { Scalar } from './transaction.ts'
+import type { Transactions } from './transactions.ts'
 
 /**
  * The cycles of Adya's theory, by the dependencies that they contain.
@@ -71,16 +72,17 @@ export interface Anomaly {
 /** Keeps the first example of each anomaly that needs no cycle. */
 export class DirectAnomalies {
   readonly found: Map<DirectKind, Anomaly> = new Map()
+  readonly #transactions: Transactions
+
+  constructor(transactions: Transactions) {
+    this.#transactions = transactions
+  }
 
   /** `rest` continues a sentence that begins with the name of the first transaction. */
-  add(
-    kind: DirectKind,
-    involved: readonly [Transaction, ...Transaction[]],
-    rest: () => string,
-  ): void {
+  add(kind: DirectKind, involved: readonly [number, ...number[]], rest: () => string): void {
     if (this.found.has(kind)) return
-    const text = `${nameOf(involved[0])} ${rest()}`
-    const transactions = [...new Set(involved.map(({ id }) => id))]
+    const text = `${this.#transactions.nameOf(involved[0])} ${rest()}`
+    const transactions = [...new Set(involved.map((one) => this.#transactions.idOf(one)))]
     this.found.set(kind, { name: kind, kind, order: 'data', text, transactions, cycle: [] })
   }
 }

@@ -18,10 +18,12 @@ const flows = writes | (1 << wr)
 const all = flows | (1 << rw)
 
 /** Returns one example for each kind of cycle that it finds. */
-export function cyclesOf(graph: Graph): readonly Anomaly[] {
+export function cyclesOf(entire: Graph): readonly Anomaly[] {
+  const widest = new Subgraph(entire, { kinds: all, order: byRealtime, alternates: false })
+  if (!widest.isCyclic) return []
+  const graph = widest.cyclicPart()
   const subgraph = (kinds: number, order: number, alternates = false): Subgraph =>
     new Subgraph(graph, { kinds, order, alternates })
-  if (!subgraph(all, byRealtime).isCyclic) return []
   const found = new Map<string, Anomaly>()
   for (const [i, order] of [0, byProcess, byRealtime].entries()) {
     const whole = subgraph(all, order)
@@ -35,8 +37,16 @@ export function cyclesOf(graph: Graph): readonly Anomaly[] {
       }
     }
     const [flow, alternating] = [subgraph(flows, order), subgraph(all, order, true)]
-    if (flow.isCyclic) search('G0', subgraph(writes, order), ww)
+    if (flow.isCyclic)
+      search(
+        'G0',
+        new Subgraph(graph, { kinds: writes, order, alternates: false, onlyOk: true }),
+        ww,
+      )
     search('G1c', flow, wr)
+    // A cycle of writes through a transaction with an unknown outcome has no `wr` edge to begin with.
+    const isNamed = [...found.values()].some((one) => one.kind === 'G0' || one.kind === 'G1c')
+    if (!isNamed) search('G1c', flow, ww)
     search('G-single', alternating, rw, flow)
     search('G-nonadjacent', alternating, rw)
     search('G2-item', whole, rw)
@@ -76,8 +86,8 @@ class CycleSearch {
   /** Yields cycles as their edges, until the budget is spent. */
   *through(kind: number): Generator<readonly number[]> {
     const { graph, component, shift } = this.#within
-    const { starts, labels, transactions } = graph
-    for (let vertex = 0; vertex < transactions.length; vertex++) {
+    const { starts, labels, members } = graph
+    for (let vertex = 0; vertex < members.length; vertex++) {
       const home = vertex << shift
       for (let edge = starts[vertex]!; edge < starts[vertex + 1]!; edge++) {
         const first = (labels[edge]! & kindMask) === kind ? this.#within.next(home, edge) : -1

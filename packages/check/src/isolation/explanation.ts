@@ -4,9 +4,9 @@ import {
   after,
   byProcess,
   byRealtime,
-  type Cause,
   type Graph,
   kindMask,
+  noStep,
   pass,
   rw,
   wr,
@@ -14,14 +14,16 @@ import {
 } from './graph.ts'
 import { orders } from './levels.ts'
 import { followsInProcess, followsInRealtime } from './timing.ts'
-import { nameOf, type Transaction } from './transaction.ts'
+import type { Transactions } from './transactions.ts'
 
-/** A dependency between two transactions, without the relays on its way. */
-interface Hop {
-  readonly from: Transaction
-  readonly to: Transaction
+/** A dependency between the vertices of two transactions, without the relays on its way. */
+export interface Hop {
+  readonly from: number
+  readonly to: number
   readonly label: number
-  readonly cause?: Cause | undefined
+  readonly cause: number
+  /** For a dependency that holds only in one order of two writes: the step of the earlier write. */
+  readonly assumes?: number
 }
 
 /** How far one pass looks for a shortcut through time. */
@@ -31,36 +33,47 @@ const namedMax = 8
 
 /** `edges` must begin and end at one transaction. */
 export function anomalyOf(graph: Graph, edges: readonly number[]): Anomaly {
-  const simple = withoutDetour(hopsOf(graph, edges)).map((hop) => strongest(graph, hop))
-  let hops: readonly Hop[] = simple
-  for (let reach = 1; reach < simple.length; reach *= shortcutHopsMax) {
-    hops = withShortcuts(hops, widestOf(simple))
-  }
-  const kind = kindOf(hops)
-  const order = orders[widestOf(hops) / byProcess]!
-  const names = hops.map(({ from }) => nameOf(from))
-  const shown = names.length > namedMax ? [...names.slice(0, namedMax), '…'] : names
+  const hops = simplified(graph, hopsOf(graph, graph.targets[edges.at(-1)!]!, edges))
+  const [kind, order] = [kindOf(graph, hops), orders[widestOf(hops) / byProcess]!]
   return {
     name: order === 'data' ? kind : `${kind}-${order}`,
     kind,
     order,
-    text: `the transactions form the cycle ${[...shown, names[0]].join(' → ')}`,
-    transactions: hops.map(({ from }) => from.id),
-    cycle: hops.map(dependencyOf),
+    text: `the transactions form the cycle ${cycleText(graph, hops)}`,
+    transactions: hops.map(({ from }) => graph.transactions.idOf(graph.members[from]!)),
+    cycle: hops.map((hop) => dependencyOf(graph, hop)),
   }
 }
 
-function hopsOf(graph: Graph, edges: readonly number[]): readonly Hop[] {
-  const { transactions, targets, labels } = graph
+/** The same cycle with as few hops, and as grave ones, as are easily found. */
+export function simplified(graph: Graph, cycle: readonly Hop[]): readonly Hop[] {
+  const simple = withoutDetour(cycle).map((hop) => strongest(graph, hop))
+  let hops: readonly Hop[] = simple
+  for (let reach = 1; reach < simple.length; reach *= shortcutHopsMax) {
+    hops = withShortcuts(graph, hops, widestOf(simple))
+  }
+  return hops
+}
+
+/** Such as 'T1 → T2 → T1'. */
+export function cycleText({ transactions, members }: Graph, hops: readonly Hop[]): string {
+  const names = hops.slice(0, namedMax).map(({ from }) => transactions.nameOf(members[from]!))
+  return [...names, ...(hops.length > namedMax ? ['…'] : []), names[0]].join(' → ')
+}
+
+/** Follows a path that begins at the vertex of a transaction. Its parts are edges, or hops already. */
+export function hopsOf(graph: Graph, start: number, path: readonly (number | Hop)[]): Hop[] {
+  const { members, targets, labels, causes } = graph
   const hops: Hop[] = []
-  let from = transactions[targets[edges.at(-1)!]!]!
   let first = 0
-  for (const edge of edges) {
+  for (const edge of path) {
+    if (typeof edge !== 'number') {
+      hops.push(edge)
+      continue
+    }
     if (labels[edge] !== pass) first = edge
-    const to = transactions[targets[edge]!]
-    if (to === undefined) continue
-    hops.push({ from, to, label: labels[first]!, cause: graph.causeOf(first) })
-    from = to
+    const [from, to] = [hops.at(-1)?.to ?? start, targets[edge]!]
+    if (to < members.length) hops.push({ from, to, label: labels[first]!, cause: causes[first]! })
   }
   return hops
 }
@@ -70,7 +83,7 @@ function hopsOf(graph: Graph, edges: readonly number[]): readonly Hop[] {
  * them. That loop is a smaller cycle, and keeps its own `rw` edges apart too.
  */
 function withoutDetour(hops: readonly Hop[]): readonly Hop[] {
-  const left = new Map<Transaction, number>()
+  const left = new Map<number, number>()
   for (const [i, { from, to }] of hops.entries()) {
     left.set(from, i)
     const begin = left.get(to)
@@ -83,10 +96,10 @@ function withoutDetour(hops: readonly Hop[]): readonly Hop[] {
 function strongest(graph: Graph, hop: Hop): Hop {
   const { starts, targets, labels } = graph
   let best = hop
-  for (let edge = starts[hop.from.vertex]!; edge < starts[hop.from.vertex + 1]!; edge++) {
+  for (let edge = starts[hop.from]!; edge < starts[hop.from + 1]!; edge++) {
     const label = labels[edge]!
-    if (targets[edge] === hop.to.vertex && label <= wr && label < best.label) {
-      best = { ...hop, label, cause: graph.causeOf(edge) }
+    if (targets[edge] === hop.to && label <= wr && label < best.label) {
+      best = { from: hop.from, to: hop.to, label, cause: graph.causes[edge]! }
     }
   }
   return best
@@ -97,7 +110,8 @@ function widestOf(hops: readonly Hop[]): number {
 }
 
 /** Replaces several hops by one, where the last transaction simply came after the first. `rw` hops stay. */
-function withShortcuts(hops: readonly Hop[], order: number): readonly Hop[] {
+function withShortcuts(graph: Graph, hops: readonly Hop[], order: number): readonly Hop[] {
+  const { transactions, members } = graph
   const short: Hop[] = []
   for (let i = 0; i < hops.length; i++) {
     let best = hops[i]!
@@ -105,9 +119,10 @@ function withShortcuts(hops: readonly Hop[], order: number): readonly Hop[] {
     const end = order === 0 ? i : Math.min(hops.length, i + shortcutHopsMax)
     for (let j = i, begin = i; j < end && (hops[j]!.label & kindMask) !== rw; j++) {
       const { to } = hops[j]!
-      const inTime = order === byRealtime && followsInRealtime(from, to)
-      if (j === begin || !(inTime || followsInProcess(from, to))) continue
-      best = { from, to, label: after | (inTime ? byRealtime : byProcess) }
+      const pair = [transactions, members[from]!, members[to]!] as const
+      const inTime = order === byRealtime && followsInRealtime(...pair)
+      if (j === begin || !(inTime || followsInProcess(...pair))) continue
+      best = { from, to, label: after | (inTime ? byRealtime : byProcess), cause: noStep }
       i = j
     }
     short.push(best)
@@ -115,31 +130,47 @@ function withShortcuts(hops: readonly Hop[], order: number): readonly Hop[] {
   return short
 }
 
-function kindOf(hops: readonly Hop[]): CycleKind {
+/** Only a read shows that a transaction with an unknown outcome has committed, so its cycles are no G0. */
+export function kindOf({ transactions, members }: Graph, hops: readonly Hop[]): CycleKind {
   const kinds = hops.map(({ label }) => label & kindMask)
   const misses = kinds.filter((kind) => kind === rw).length
-  if (misses === 0) return kinds.includes(wr) ? 'G1c' : 'G0'
+  const needsRead =
+    kinds.includes(wr) || hops.some(({ from }) => !transactions.isOk(members[from]!))
+  if (misses === 0) return needsRead ? 'G1c' : 'G0'
   if (misses === 1) return 'G-single'
   return kinds.some((kind, i) => kind === rw && kinds.at(i - 1) === rw)
     ? 'G2-item'
     : 'G-nonadjacent'
 }
 
-function dependencyOf({ from, to, label, cause }: Hop): Dependency {
-  const ends = { from: from.id, to: to.id }
-  if (cause !== undefined) {
+export function dependencyOf(graph: Graph, hop: Hop): Dependency {
+  const { transactions, members } = graph
+  const { label, cause, assumes } = hop
+  const [from, to] = [members[hop.from]!, members[hop.to]!]
+  const ends = { from: transactions.idOf(from), to: transactions.idOf(to) }
+  if (cause !== noStep) {
     const kind = label === ww ? 'ww' : label === wr ? 'wr' : 'rw'
-    return { kind, ...ends, key: cause.key, text: cause.explain(label, from, to) }
+    const text =
+      assumes === undefined
+        ? graph.explain(cause, label, from, to)
+        : assumptionText(transactions, assumes, cause, label === rw ? from : undefined)
+    return { kind, ...ends, key: transactions.keyOf(cause), text }
   }
-  return label === (after | byProcess)
-    ? {
-        kind: 'process',
-        ...ends,
-        text: `Client ${to.client} ran ${nameOf(from)} before ${nameOf(to)}.`,
-      }
-    : {
-        kind: 'realtime',
-        ...ends,
-        text: `${nameOf(from)} had committed before ${nameOf(to)} began.`,
-      }
+  const [first, second] = [transactions.nameOf(from), transactions.nameOf(to)]
+  if (label !== (after | byProcess))
+    return { kind: 'realtime', ...ends, text: `${first} had committed before ${second} began.` }
+  const text = `Client ${transactions.clientOf(to)} ran ${first} before ${second}.`
+  return { kind: 'process', ...ends, text }
+}
+
+function assumptionText(
+  transactions: Transactions,
+  earlier: number,
+  later: number,
+  reader: number | undefined,
+): string {
+  const [first, second] = [earlier, later].map((step) => transactions.writerText(step))
+  const key = transactions.keyOf(later)
+  if (reader === undefined) return `Suppose that on key ${key}, ${second} came after ${first}.`
+  return `${transactions.nameOf(reader)} read ${first} from key ${key}, and so missed ${second}, if that came later.`
 }

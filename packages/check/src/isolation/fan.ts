@@ -1,5 +1,9 @@
-import { type Cause, type GraphBuilder, pass } from './graph.ts'
-import type { Transaction } from './transaction.ts'
+import { type GraphBuilder, pass } from './graph.ts'
+
+/** A range of this length needs no relays. */
+const directMax = 2
+/** The place of a transaction that is not in a row. */
+const absent = -1
 
 /**
  * Reaches any range of a row of transactions with a few edges. The relays form a segment tree: node `i` passes
@@ -7,40 +11,57 @@ import type { Transaction } from './transaction.ts'
  */
 export class Fan {
   readonly #graph: GraphBuilder
-  readonly #row: readonly Transaction[]
-  readonly #places: ReadonlyMap<Transaction, number>
+  readonly #row: readonly number[]
+  #places: Map<number, number> | undefined
   /** The vertex of node 0, which is not used. */
-  readonly #base: number
+  #base = 0
 
   /** No transaction may be in the row twice. */
-  constructor(graph: GraphBuilder, row: readonly Transaction[]) {
+  constructor(graph: GraphBuilder, row: readonly number[]) {
     this.#graph = graph
     this.#row = row
-    this.#places = new Map(row.map((transaction, place) => [transaction, place]))
-    this.#base = graph.addRelays(Math.max(0, row.length - 1)) - 1
-    for (let node = 1; node < row.length; node++) {
-      graph.add(this.#vertexOf(node), this.#vertexOf(2 * node), pass)
-      graph.add(this.#vertexOf(node), this.#vertexOf(2 * node + 1), pass)
-    }
   }
 
   /** Puts `from` before each transaction of the row from the place `first` on, but for itself and `spared`. */
-  connect(from: Transaction, label: number, cause: Cause, first = 0, spared?: Transaction): void {
-    const gaps = [from, spared ?? from].map((one) => this.#places.get(one) ?? -1)
+  connect(from: number, label: number, cause: number, first = 0, spared: number = from): void {
+    const row = this.#row
+    if (row.length - first <= directMax) {
+      for (let place = first; place < row.length; place++)
+        if (row[place] !== spared) this.#graph.add(from, row[place]!, label, cause)
+      return
+    }
+    const places = (this.#places ??= this.#build())
+    const [one, other] = [places.get(from) ?? absent, places.get(spared) ?? absent]
     let begin = first
-    for (const end of [Math.min(...gaps), Math.max(...gaps), this.#row.length]) {
+    for (const end of [Math.min(one, other), Math.max(one, other), row.length]) {
       if (end < begin) continue
-      let [low, high] = [begin + this.#row.length, end + this.#row.length]
-      for (; low < high; low >>= 1, high >>= 1) {
-        if (low & 1) this.#graph.add(from.vertex, this.#vertexOf(low++), label, cause)
-        if (high & 1) this.#graph.add(from.vertex, this.#vertexOf(--high), label, cause)
+      for (
+        let low = begin + row.length, high = end + row.length;
+        low < high;
+        low >>= 1, high >>= 1
+      ) {
+        if (low & 1) this.#graph.add(from, this.#vertexOf(low++), label, cause)
+        if (high & 1) this.#graph.add(from, this.#vertexOf(--high), label, cause)
       }
       begin = end + 1
     }
   }
 
+  /** Adds the relays, and returns the place of each transaction. */
+  #build(): Map<number, number> {
+    const [graph, row] = [this.#graph, this.#row]
+    this.#base = graph.addRelays(row.length - 1) - 1
+    for (let node = 1; node < row.length; node++) {
+      graph.add(this.#vertexOf(node), this.#vertexOf(2 * node), pass)
+      graph.add(this.#vertexOf(node), this.#vertexOf(2 * node + 1), pass)
+    }
+    const places = new Map<number, number>()
+    row.forEach((transaction, place) => places.set(transaction, place))
+    return places
+  }
+
   #vertexOf(node: number): number {
     const leaf = node - this.#row.length
-    return leaf < 0 ? this.#base + node : this.#row[leaf]!.vertex
+    return leaf < 0 ? this.#base + node : this.#row[leaf]!
   }
 }

@@ -5,7 +5,8 @@
  * appends it missed. So that the graph stays linear, such a dependency is one edge to a relay, and relays
  * pass it on to the transactions.
  */
-import type { Scalar, Transaction } from './transaction.ts'
+import { IntList } from '../columns/int-list.ts'
+import type { Transactions } from './transactions.ts'
 
 // The label of an edge is its kind, plus the order that it needs.
 export const ww = 0
@@ -21,34 +22,43 @@ export const byProcess = 8
 export const byRealtime = 16
 /** Keeps only the kind of a label. */
 export const kindMask = 7
+const labelBits = 5
 
-/** Why an edge exists. Sentences are made only for the edges of a cycle. */
-export interface Cause {
-  readonly key: Scalar
-  explain(label: number, from: Transaction, to: Transaction): string
-}
+/** The cause of an edge that no step explains. */
+export const noStep = -1
+
+/** Says why an edge exists, given the step that caused it. Sentences are made only for the edges of a cycle. */
+export type Explain = (step: number, label: number, from: number, to: number) => string
 
 /** The edges of vertex `v` are those from `starts[v]` up to `starts[v + 1]`. */
 export interface Graph {
-  readonly transactions: readonly Transaction[]
+  readonly transactions: Transactions
+  readonly explain: Explain
+  /** The transaction of each vertex that is no relay. */
+  readonly members: Int32Array
   readonly vertices: number
   readonly starts: Int32Array
   readonly targets: Int32Array
   readonly labels: Uint8Array
-  causeOf(edge: number): Cause | undefined
+  /** The step that caused each edge, or `noStep`. */
+  readonly causes: Int32Array
 }
 
 /** Collects edges in any order. */
 export class GraphBuilder {
-  readonly transactions: readonly Transaction[]
+  readonly transactions: Transactions
+  readonly #members: Int32Array
   #vertices: number
-  /** Three numbers for each edge: its source, its target and its label. */
-  #edges = new Int32Array(3 << 8)
-  readonly #causes: (Cause | undefined)[] = []
+  readonly #sources = new IntList()
+  readonly #targets = new IntList()
+  /** The cause of each edge, shifted left, and its label. */
+  readonly #details = new IntList()
 
-  constructor(transactions: readonly Transaction[]) {
+  /** By default every transaction is the vertex with its own number. */
+  constructor(transactions: Transactions, members: Int32Array = upTo(transactions.count)) {
     this.transactions = transactions
-    this.#vertices = transactions.length
+    this.#members = members
+    this.#vertices = members.length
   }
 
   /** Adds relays, and returns the vertex of the first one. */
@@ -58,35 +68,35 @@ export class GraphBuilder {
   }
 
   /** No transaction depends on itself, so such an edge is left out. */
-  add(from: number, to: number, label: number, cause?: Cause): void {
+  add(from: number, to: number, label: number, cause: number = noStep): void {
     if (from === to) return
-    const at = 3 * this.#causes.length
-    if (at === this.#edges.length) {
-      const larger = new Int32Array(2 * at)
-      larger.set(this.#edges)
-      this.#edges = larger
-    }
-    this.#edges[at] = from
-    this.#edges[at + 1] = to
-    this.#edges[at + 2] = label
-    this.#causes.push(cause)
+    this.#sources.push(from)
+    this.#targets.push(to)
+    this.#details.push((cause << labelBits) | label)
   }
 
-  build(): Graph {
-    const [edges, causes, vertices] = [this.#edges, this.#causes, this.#vertices]
-    const count = causes.length
+  build(explain: Explain): Graph {
+    const [sources, ends, details] = [this.#sources.items, this.#targets.items, this.#details.items]
+    const [count, vertices] = [this.#sources.length, this.#vertices]
     const starts = new Int32Array(vertices + 1)
-    for (let edge = 0; edge < count; edge++) starts[edges[3 * edge]!]!++
+    for (let edge = 0; edge < count; edge++) starts[sources[edge]!]!++
     for (let vertex = 0; vertex < vertices; vertex++) starts[vertex + 1]! += starts[vertex]!
-    const [targets, origins] = [new Int32Array(count), new Int32Array(count)]
+    const [targets, causes] = [new Int32Array(count), new Int32Array(count)]
     const labels = new Uint8Array(count)
     for (let edge = count - 1; edge >= 0; edge--) {
-      const place = --starts[edges[3 * edge]!]!
-      targets[place] = edges[3 * edge + 1]!
-      labels[place] = edges[3 * edge + 2]!
-      origins[place] = edge
+      const place = --starts[sources[edge]!]!
+      targets[place] = ends[edge]!
+      labels[place] = details[edge]! & ((1 << labelBits) - 1)
+      causes[place] = details[edge]! >> labelBits
     }
-    const causeOf = (edge: number): Cause | undefined => causes[origins[edge]!]
-    return { transactions: this.transactions, vertices, starts, targets, labels, causeOf }
+    const { transactions } = this
+    const members = this.#members
+    return { transactions, explain, members, vertices, starts, targets, labels, causes }
   }
+}
+
+function upTo(count: number): Int32Array {
+  const numbers = new Int32Array(count)
+  for (let i = 0; i < count; i++) numbers[i] = i
+  return numbers
 }

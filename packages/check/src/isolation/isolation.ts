@@ -7,53 +7,15 @@
  *
  * Reads name their keys here, so there are no predicates and no phantoms.
  */
-import type { Verdict } from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
-import { counted } from '../verdict.ts'
-import { type Anomaly, DirectAnomalies } from './anomaly.ts'
-import { cyclesOf } from './cycles.ts'
-import { GraphBuilder } from './graph.ts'
-import {
-  bySeverity,
-  forbids,
-  type IsolationLevel,
-  isolationLevels,
-  strongestLevels,
-} from './levels.ts'
-import { inferFromLists } from './list-append.ts'
-import { inferFromRegisters } from './rw-register.ts'
-import { addTiming } from './timing.ts'
-import {
-  isAsRequested,
-  type TransactionHistory,
-  transactionsOf,
-  type Workload,
-} from './transaction.ts'
-
-/** Says what a history holds, and what it must satisfy. */
-export interface IsolationOptions {
-  /** Default: `list-append`. */
-  readonly workload?: Workload
-  /** Default: `strict-serializable`. */
-  readonly level?: IsolationLevel
-}
-
-/** What a check of isolation found. */
-export interface IsolationResult {
-  /** The verdict on the level that was asked for. */
-  readonly verdict: Verdict
-  /** The strongest levels that hold. There are two if neither implies the other, and none after G0. */
-  readonly strongest: readonly IsolationLevel[]
-  /** An example of each anomaly that was found, the gravest first, also of those that the level allows. */
-  readonly anomalies: readonly Anomaly[]
-  /** How many transactions are known to have committed. */
-  readonly committed: number
-}
-
-const by = 'isolation'
+import { callTableOf } from '../columns/call-table.ts'
+import { decideIsolation, type IsolationOptions, type IsolationResult } from './decision.ts'
+import { isolationLevels } from './levels.ts'
+import type { TransactionHistory } from './transaction.ts'
 
 /**
- * Judges the isolation of transactions, in time that grows about linearly with the history.
+ * Judges the isolation of transactions. Where the history leaves the order of writes open, a search decides. If that
+ * reaches `stepsMax`, the verdict is `unknown`. Otherwise the time grows about linearly with the history.
  *
  * @throws `MalformedHistory` if no clients can have recorded this history, if a step does not belong to the
  * workload, or if two transactions write one value to one key.
@@ -65,37 +27,7 @@ export function checkIsolation(
   checkOptions(options, {
     workload: option.oneOf('list-append', 'rw-register'),
     level: option.oneOf(...isolationLevels),
+    stepsMax: option.count(),
   })
-  const { workload = 'list-append', level = 'strict-serializable' } = options
-  const transactions = transactionsOf(history, workload)
-  const graph = new GraphBuilder(transactions)
-  const direct = new DirectAnomalies()
-  let committed = 0
-  for (const one of transactions) {
-    if (one.ending === 'ok') committed++
-    if (isAsRequested(one)) continue
-    direct.add('changed-answer', [one], () => 'was answered with other steps than it asked for')
-  }
-  if (workload === 'list-append') inferFromLists(graph, direct)
-  else inferFromRegisters(graph, direct)
-  addTiming(graph)
-  const anomalies = [...direct.found.values(), ...cyclesOf(graph.build())].sort(bySeverity)
-  const found = { strongest: strongestLevels(anomalies), anomalies, committed }
-  return { verdict: verdictOf(level, found), ...found }
-}
-
-function verdictOf(
-  level: IsolationLevel,
-  { strongest, anomalies, committed }: Omit<IsolationResult, 'verdict'>,
-): Verdict {
-  if (committed === 0) return { is: 'unknown', by, text: 'Unknown: no transaction committed' }
-  const best =
-    strongest.length === 0 ? 'no level holds' : `the strongest level is ${strongest.join(', or ')}`
-  const anomaly = anomalies.find((one) => forbids(level, one))
-  if (anomaly === undefined) {
-    const count = counted(committed, 'committed transaction')
-    return { is: 'holds', text: `Satisfies ${level}: ${count}; ${best}` }
-  }
-  const text = `Violates ${level}: ${anomaly.name}: ${anomaly.text}; ${best}`
-  return { is: 'violated', by, text, operations: anomaly.transactions }
+  return decideIsolation(callTableOf(history), options)
 }

@@ -69,15 +69,29 @@ export function forbids(
   return covers(strengths[level], [ranks[kind], order])
 }
 
+/** Whether every history of one level also satisfies another. */
+export function implies(level: IsolationLevel, other: IsolationLevel): boolean {
+  return covers(strengths[level], strengths[other])
+}
+
+/** What a level asks of the order of transactions; `undefined` below snapshot isolation. */
+export function demandOf(level: IsolationLevel): Demand | undefined {
+  const [rank, order] = strengths[level]
+  return rank < snapshot ? undefined : { isSerial: rank === serial, order }
+}
+
+/** Transactions run one after another, or else on snapshots. Either way they keep an order. */
+export interface Demand {
+  readonly isSerial: boolean
+  readonly order: Order
+}
+
 /** Sorts the anomalies that break the weakest levels to the front. */
 export function bySeverity(a: Anomaly, b: Anomaly): number {
   return orders.indexOf(a.order) - orders.indexOf(b.order) || ranks[a.kind] - ranks[b.kind]
 }
 
-/** The levels that allow all these anomalies, without those that another one of them implies. */
-export function strongestLevels(anomalies: readonly Anomaly[]): readonly IsolationLevel[] {
-  const holding = isolationLevels.filter((level) => !anomalies.some((one) => forbids(level, one)))
-  return holding.filter(
-    (level, i) => !holding.slice(0, i).some((other) => covers(strengths[other], strengths[level])),
-  )
+/** The levels that no other one of them implies. They must be sorted as `isolationLevels` is. */
+export function strongestOf(levels: readonly IsolationLevel[]): readonly IsolationLevel[] {
+  return levels.filter((level, i) => !levels.slice(0, i).some((other) => implies(other, level)))
 }

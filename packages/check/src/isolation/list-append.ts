@@ -9,261 +9,328 @@
  * T4  r x [1 2]         T2 → T4  wr
  * ```
  *
- * An append that no read shows comes after the longest read. The order among such appends stays unknown.
+ * An append that no read shows comes after the longest read. The order among such appends is left to a search.
  */
-import type { DirectAnomalies } from './anomaly.ts'
+import { tagBits } from '../columns/tape.ts'
+import type { DirectAnomalies, DirectKind } from './anomaly.ts'
 import { Fan } from './fan.ts'
-import { type Cause, type GraphBuilder, rw, wr, ww } from './graph.ts'
-import { listText, nameOf, type Scalar, type Transaction, writtenTwice } from './transaction.ts'
+import { type Explain, type GraphBuilder, noStep, rw, wr, ww } from './graph.ts'
+import type { Transactions } from './transactions.ts'
+import type { Versions } from './versions.ts'
 
-const empty: readonly Scalar[] = []
-
-class Append implements Cause {
-  readonly key: Scalar
-  readonly value: Scalar
-  readonly by: Transaction
-  /** The append of the same transaction to the same key before this one. */
-  readonly earlier: Append | undefined
-  isFinal = true
-  /** Its place in the longest read; -1 if that lacks it. */
-  place = -1
-  /** The last append before it that is known and did not fail. */
-  follows: Append | undefined
-
-  constructor(key: Scalar, value: Scalar, by: Transaction, earlier: Append | undefined) {
-    this.key = key
-    this.value = value
-    this.by = by
-    this.earlier = earlier
-  }
-
-  explain(_: number, from: Transaction, to: Transaction): string {
-    return `${nameOf(to)} appended ${this.value} to key ${this.key} after ${nameOf(from)} had appended ${this.follows?.value}.`
-  }
-}
-
-class Read implements Cause {
-  readonly key: Scalar
-  readonly list: readonly Scalar[]
-  readonly by: Transaction
-  /** The last append of the same transaction to the key before this read. */
-  readonly own: Append | undefined
-  /** Its first append to the key after this read. */
-  next: Append | undefined
-
-  constructor(key: Scalar, list: readonly Scalar[], by: Transaction, own: Append | undefined) {
-    this.key = key
-    this.list = list
-    this.by = by
-    this.own = own
-  }
-
-  get text(): string {
-    return `read ${listText(this.list)} from key ${this.key}`
-  }
-
-  explain(label: number, from: Transaction, to: Transaction): string {
-    if (label === wr) {
-      return `${nameOf(to)} ${this.text}, which ends with the append of ${this.list.at(-1)} by ${nameOf(from)}.`
-    }
-    const missed = to.steps.find(
-      (step) => step[0] === 'append' && step[1] === this.key && !this.list.includes(step[2]),
-    )
-    return `${nameOf(from)} ${this.text}, and so missed the append of ${String(missed?.[2])} by ${nameOf(to)}.`
-  }
-}
-
-/** All that happened to one key. */
-class List {
-  readonly appends = new Map<Scalar, Append>()
-  readonly reads: Read[] = []
-  longest: Read | undefined
-  /** The last append that was collected. */
-  last: Append | undefined
-}
+/** The most elements of a list in a sentence. Its end is what tells it from other versions. */
+const shownMax = 8
 
 /** Adds the dependencies between transactions on lists, and reports the anomalies that need no cycle. */
-export function inferFromLists(graph: GraphBuilder, anomalies: DirectAnomalies): void {
-  const lists = new Map<Scalar, List>()
-  for (const transaction of graph.transactions) {
-    for (const step of transaction.steps) {
-      const key = step[1]
-      let list = lists.get(key)
-      if (list === undefined) lists.set(key, (list = new List()))
-      const own = list.last?.by === transaction ? list.last : undefined
-      if (step[0] !== 'r') addAppend(list, new Append(key, step[2], transaction, own))
-      else if (transaction.ending === 'ok') {
-        const read = new Read(key, (step[2] ?? empty) as readonly Scalar[], transaction, own)
-        list.reads.push(read)
-        if (read.list.length > (list.longest?.list.length ?? -1)) list.longest = read
-      }
-    }
+export function inferFromLists(
+  graph: GraphBuilder,
+  anomalies: DirectAnomalies,
+  versions: Versions,
+): Explain {
+  const { transactions } = graph
+  const lists = new Lists(transactions)
+  const inference = new Inference(lists, graph, anomalies)
+  for (let key = 0; key < transactions.keyCount; key++) inference.run(transactions.stepsOn(key))
+  const { owner } = transactions
+  const isCommitted = (by: number): boolean => transactions.isOk(by) || lists.isSeen[by] === 1
+  for (let key = 0; key < transactions.keyCount; key++) {
+    const unseen: number[] = []
+    for (const step of transactions.stepsOn(key))
+      if (lists.isUnseenFinal(step) && isCommitted(owner[step]!)) unseen.push(step)
+    versions.addKey(unseen)
   }
-  for (const list of lists.values()) {
-    if (list.longest !== undefined) new Inference(list, list.longest, graph, anomalies).run()
-  }
+  return (step, label, from, to) => lists.explain(step, label, from, to)
 }
 
-function addAppend(list: List, append: Append): void {
-  const { key, value, by, earlier } = append
-  if (earlier !== undefined) earlier.isFinal = false
-  list.last = append
-  for (let i = list.reads.length - 1; i >= 0; i--) {
-    const read = list.reads[i]!
-    if (read.by !== by || read.next !== undefined) break
-    read.next = append
-  }
-  // A client may try the values of a failed transaction again.
-  const isTaken = (list.appends.get(value)?.by.ending ?? 'fail') !== 'fail'
-  if (!isTaken) list.appends.set(value, append)
-  else if (by.ending !== 'fail') throw writtenTwice(by, key, value)
-}
+/** What is known about each step on a list. */
+class Lists {
+  readonly all: Transactions
+  /** The appends of the same transaction to the same key, before and after a step; or `noStep`. */
+  readonly earlier: Int32Array
+  readonly later: Int32Array
+  /** For an append: its place in the longest read, or -1. */
+  readonly place: Int32Array
+  /** For an append: the last one before it that is known and did not fail. */
+  readonly follows: Int32Array
+  /** 1 for a transaction with an append that some read shows. */
+  readonly isSeen: Uint8Array
 
-/** What the reads of one key say. */
-class Inference {
-  readonly #list: List
-  readonly #longest: Read
-  readonly #graph: GraphBuilder
-  readonly #anomalies: DirectAnomalies
-  /** For each length of a read: the first append that it lacks and that did not fail, if the longest has one. */
-  readonly #missed: (Append | undefined)[] = []
-  /** For each version: a transaction that read it and then appended. */
-  readonly #updaters = new Map<number, Transaction>()
-  /** Whether every read is a prefix of the longest. */
-  readonly #isWhole: boolean
-  /** The transactions with an append that no read shows. */
-  #unseen: Fan | undefined
-
-  constructor(list: List, longest: Read, graph: GraphBuilder, anomalies: DirectAnomalies) {
-    this.#list = list
-    this.#longest = longest
-    this.#graph = graph
-    this.#anomalies = anomalies
-    this.#isWhole = list.reads.every((read) => this.#isPrefix(read))
+  constructor(all: Transactions) {
+    const column = (): Int32Array => new Int32Array(all.owner.length).fill(noStep)
+    this.all = all
+    this.earlier = column()
+    this.later = column()
+    this.place = column()
+    this.follows = column()
+    this.isSeen = new Uint8Array(all.count)
   }
 
-  run(): void {
-    const last = this.#orderSeen()
-    // If the reads disagree, an append that the longest lacks may well have come earlier.
-    if (this.#isWhole) this.#orderUnseen(last)
-    for (const read of this.#list.reads) this.#infer(read)
+  isUnseenFinal(step: number): boolean {
+    return this.all.isWrite[step] === 1 && this.place[step] === -1 && this.later[step] === noStep
   }
 
-  /** Follows the longest read. Returns its last append that did not fail. */
-  #orderSeen(): Append | undefined {
-    const longest = this.#longest
-    let last: Append | undefined
-    longest.list.forEach((value, place) => {
-      const append = this.#appendOf(value, longest)
-      if (append === undefined) return
-      if (append.place >= 0) {
-        const text = (): string => `${longest.text}, which has ${value} twice`
-        return this.#anomalies.add('duplicate-elements', [longest.by, append.by], text)
-      }
-      append.place = place
-      const { earlier } = append
-      if (earlier !== undefined && earlier.place < 0) {
-        const text = (): string =>
-          `${longest.text}, but ${nameOf(append.by)} appended ${earlier.value} before ${value}`
-        this.#anomalies.add('incompatible-order', [longest.by, append.by], text)
-      }
-      if (append.by.ending === 'fail') return
-      while (this.#missed.length <= place) this.#missed.push(append)
-      this.#addAfter(last, append)
-      last = append
-    })
-    return last
+  /** Nil, which is atom 0, has the length of the empty list. */
+  lengthOf(read: number): number {
+    return this.all.tape.items[this.all.value[read]!]! >> tagBits
   }
 
-  #orderUnseen(last: Append | undefined): void {
-    const writers = new Set<Transaction>()
-    for (const append of this.#list.appends.values()) {
-      if (append.place >= 0 || append.by.ending === 'fail') continue
-      writers.add(append.by)
-      this.#addAfter(last, append)
-    }
-    if (writers.size > 0) this.#unseen = new Fan(this.#graph, [...writers])
+  elementOf(read: number, place: number): number {
+    return this.all.tape.items[this.all.value[read]! + 1 + place]!
   }
 
-  #addAfter(before: Append | undefined, append: Append): void {
-    append.follows = before
-    if (before !== undefined) this.#graph.add(before.by.vertex, append.by.vertex, ww, append)
+  elementsOf(read: number): Int32Array {
+    const first = this.all.value[read]! + 1
+    return this.all.tape.items.subarray(first, first + this.lengthOf(read))
   }
 
-  #infer(read: Read): void {
-    const { list, by, own } = read
-    const isPrefix = this.#isWhole || this.#isPrefix(read)
-    if (!isPrefix) this.#reportFork(read)
-    this.#checkOwn(read, isPrefix)
-    // Its own append has the dependencies of such a read already.
-    if (own !== undefined) return
-    const seen = list.length === 0 ? undefined : this.#list.appends.get(list.at(-1)!)
-    if (seen !== undefined && seen.by !== by && seen.by.ending !== 'fail') {
-      this.#graph.add(seen.by.vertex, by.vertex, wr, read)
-      if (!seen.isFinal) {
-        const text = (): string => `${read.text}, but ${nameOf(seen.by)} went on to append more`
-        this.#anomalies.add('G1b', [by, seen.by], text)
-      }
-    }
-    if (!isPrefix) return
-    const missed = this.#missed[list.length]
-    if (missed === undefined) this.#unseen?.connect(by, rw, read)
-    else this.#graph.add(by.vertex, missed.by.vertex, rw, read)
-    if (read.next !== undefined) this.#addUpdater(read)
-  }
-
-  #isPrefix({ list }: Read): boolean {
-    const longest = this.#longest.list
-    for (let i = 0; i < list.length; i++) if (list[i] !== longest[i]) return false
+  isPrefix(read: number, longest: number): boolean {
+    const { items } = this.all.tape
+    const [one, other] = [this.all.value[read]!, this.all.value[longest]!]
+    for (let i = this.lengthOf(read); i > 0; i--)
+      if (items[one + i] !== items[other + i]) return false
     return true
   }
 
-  #reportFork(read: Read): void {
-    const longest = this.#longest
-    const at = read.list.findIndex((value, i) => value !== longest.list[i])
+  appended(append: number): string {
+    return String(this.all.scalarOf(this.all.value[append]!))
+  }
+
+  readText(read: number): string {
+    const elements = this.elementsOf(read)
+    const shown = Array.from(elements.subarray(-shownMax), (word) => this.all.scalarOf(word))
+    return `read [${elements.length > shownMax ? '… ' : ''}${shown.join(' ')}] from key ${this.all.keyOf(read)}`
+  }
+
+  explain(step: number, label: number, from: number, to: number): string {
+    const { all } = this
+    const [first, second] = [all.nameOf(from), all.nameOf(to)]
+    if (all.isWrite[step] === 1)
+      return `${second} appended ${this.appended(step)} to key ${all.keyOf(step)} after ${first} had appended ${this.appended(this.follows[step]!)}.`
+    const [text, elements] = [this.readText(step), this.elementsOf(step)]
+    if (label === ww)
+      return `${all.nameOf(all.owner[step]!)} ${text}, so an append by ${first} came before one by ${second}.`
+    if (label === wr)
+      return `${second} ${text}, which ends with the append of ${all.scalarOf(elements.at(-1)!)} by ${first}.`
+    const missed = all.writesBeside(step, to).find((one) => !elements.includes(all.value[one]!))!
+    return `${first} ${text}, and so missed the append of ${this.appended(missed)} by ${second}.`
+  }
+}
+
+/** Finds what the reads of one key say, key after key. */
+class Inference {
+  readonly #lists: Lists
+  readonly #all: Transactions
+  readonly #graph: GraphBuilder
+  readonly #anomalies: DirectAnomalies
+  /** The appends by their values. */
+  readonly #appends = new Map<number, number>()
+  /** For each length of a read: the first append that it lacks and that did not fail, if the longest has one. */
+  readonly #missed: number[] = []
+  /** For each length of a read: a transaction that read it and then appended. */
+  readonly #updaters = new Map<number, number>()
+  #longest = noStep
+  /** The last transaction so far in the longest read that ended with `ok`. */
+  #lastOk: number | undefined
+  /** The transactions with an append that no read shows. */
+  #unseen: Fan | undefined
+
+  constructor(lists: Lists, graph: GraphBuilder, anomalies: DirectAnomalies) {
+    this.#lists = lists
+    this.#all = lists.all
+    this.#graph = graph
+    this.#anomalies = anomalies
+  }
+
+  run(steps: Int32Array): void {
+    const reads = this.#collect(steps)
+    if (reads.length === 0) return
+    const isWhole = reads.every((read) => this.#lists.isPrefix(read, this.#longest))
+    this.#missed.length = 0
+    this.#updaters.clear()
+    this.#lastOk = undefined
+    const last = this.#orderSeen()
+    // If the reads disagree, an append that the longest lacks may well have come earlier.
+    this.#unseen = isWhole ? this.#orderUnseen(last) : undefined
+    for (const read of reads)
+      this.#infer(read, isWhole || this.#lists.isPrefix(read, this.#longest))
+  }
+
+  /** Links the steps of each transaction, and returns the reads. */
+  #collect(steps: Int32Array): readonly number[] {
+    const [lists, { owner, isWrite }] = [this.#lists, this.#all]
+    const reads: number[] = []
+    this.#appends.clear()
+    this.#longest = noStep
+    for (let i = 0, last = noStep, length = -1; i < steps.length; i++) {
+      const step = steps[i]!
+      if (last !== noStep && owner[last] === owner[step]) lists.earlier[step] = last
+      if (isWrite[step] === 1) this.#all.enter(this.#appends, (last = step))
+      else {
+        reads.push(step)
+        if (lists.lengthOf(step) > length) length = lists.lengthOf((this.#longest = step))
+      }
+    }
+    for (let i = steps.length - 1, next = noStep; i >= 0; i--) {
+      const step = steps[i]!
+      if (next !== noStep && owner[next] === owner[step]) lists.later[step] = next
+      if (isWrite[step] === 1) next = step
+    }
+    return reads
+  }
+
+  /** Follows the longest read. Returns its last append that did not fail. */
+  #orderSeen(): number {
+    const [lists, all, longest] = [this.#lists, this.#all, this.#longest]
+    let last = noStep
+    for (let place = 0; place < lists.lengthOf(longest); place++) {
+      const append = this.#appendOf(lists.elementOf(longest, place), longest)
+      if (append === undefined) continue
+      const [by, earlier] = [all.owner[append]!, lists.earlier[append]!]
+      if (lists.place[append] !== -1) {
+        this.#report(
+          'duplicate-elements',
+          longest,
+          by,
+          `, which has ${lists.appended(append)} twice`,
+        )
+        continue
+      }
+      lists.place[append] = place
+      if (earlier !== noStep && lists.place[earlier] === -1) {
+        const rest = `, but ${all.nameOf(by)} appended ${lists.appended(earlier)} before ${lists.appended(append)}`
+        this.#report('incompatible-order', longest, by, rest)
+      }
+      if (all.hasFailed(by)) continue
+      lists.isSeen[by] = 1
+      while (this.#missed.length <= place) this.#missed.push(append)
+      this.#addAfter(last, append)
+      last = append
+      if (all.isOk(by)) this.#lastOk = by
+    }
+    return last
+  }
+
+  #orderUnseen(last: number): Fan {
+    const writers = new Set<number>()
+    for (const append of this.#appends.values()) {
+      const by = this.#all.owner[append]!
+      if (this.#lists.place[append] !== -1 || this.#all.hasFailed(by)) continue
+      writers.add(by)
+      this.#addAfter(last, append)
+    }
+    return new Fan(this.#graph, [...writers])
+  }
+
+  #addAfter(before: number, append: number): void {
+    const { owner } = this.#all
+    this.#lists.follows[append] = before
+    if (before === noStep) return
+    this.#graph.add(owner[before]!, owner[append]!, ww, append)
+    // The order stands even if a transaction between them, whose outcome is unknown, has failed.
+    if (this.#lastOk !== undefined && this.#lastOk !== owner[before])
+      this.#graph.add(this.#lastOk, owner[append]!, ww, this.#longest)
+  }
+
+  #infer(read: number, isPrefix: boolean): void {
+    const [lists, all] = [this.#lists, this.#all]
+    const [by, length] = [all.owner[read]!, lists.lengthOf(read)]
+    if (!isPrefix) this.#followFork(read)
+    this.#checkOwn(read, isPrefix)
+    // Its own append has the dependencies of such a read already.
+    if (lists.earlier[read] !== noStep) return
+    const seen = length === 0 ? undefined : this.#appends.get(lists.elementOf(read, length - 1))
+    const writer = seen === undefined ? by : all.owner[seen]!
+    if (writer !== by && !all.hasFailed(writer)) {
+      this.#graph.add(writer, by, wr, read)
+      if (lists.later[seen!] !== noStep)
+        this.#report('G1b', read, writer, `, but ${all.nameOf(writer)} went on to append more`)
+    }
+    if (!isPrefix) return
+    if (length < this.#missed.length)
+      this.#graph.add(by, all.owner[this.#missed[length]!]!, rw, read)
+    else this.#unseen?.connect(by, rw, read)
+    if (lists.later[read] !== noStep) this.#addUpdater(read)
+  }
+
+  /** A read that is no prefix of the longest still shows an order of writes. */
+  #followFork(read: number): void {
+    const [lists, all, longest] = [this.#lists, this.#all, this.#longest]
+    const elements = lists.elementsOf(read)
+    const at = elements.findIndex((word, i) => word !== lists.elementOf(longest, i))
+    const [own, other] = [read, longest].map((one) => all.scalarOf(lists.elementOf(one, at)))
     const text = (): string =>
-      `read ${read.list[at]} at place ${at + 1} of key ${read.key}, where ${nameOf(longest.by)} read ${longest.list[at]}`
-    this.#anomalies.add('incompatible-order', [read.by, longest.by], text)
-    for (const value of read.list) this.#appendOf(value, read)
-    if (new Set(read.list).size < read.list.length) {
-      this.#anomalies.add('duplicate-elements', [read.by], () => `${read.text}, with a value twice`)
+      `read ${own} at place ${at + 1} of key ${all.keyOf(read)}, where ${all.nameOf(all.owner[longest]!)} read ${other}`
+    this.#anomalies.add('incompatible-order', [all.owner[read]!, all.owner[longest]!], text)
+    const hasTwice = new Set(elements).size < elements.length
+    if (hasTwice) this.#report('duplicate-elements', read, all.owner[read]!, ', with a value twice')
+    let last: number | undefined
+    for (const word of elements) {
+      const append = this.#appendOf(word, read)
+      if (append === undefined || hasTwice || !all.isOk(all.owner[append]!)) continue
+      if (last !== undefined) this.#graph.add(last, all.owner[append]!, ww, read)
+      last = all.owner[append]!
     }
   }
 
   /** A transaction sees its earlier appends at the end of the list, and none of its later ones. */
-  #checkOwn(read: Read, isPrefix: boolean): void {
-    const { list, by, own, next } = read
-    if (own !== undefined && list.at(-1) !== own.value) {
-      const text = (): string => `${read.text} just after it had appended ${own.value}`
-      this.#anomalies.add('internal', [by], text)
-    }
-    if (next === undefined) return
-    if (isPrefix ? next.place >= 0 && next.place < list.length : list.includes(next.value)) {
-      const text = (): string => `${read.text} before it appended ${next.value} itself`
-      this.#anomalies.add('future-read', [by], text)
-    }
+  #checkOwn(read: number, isPrefix: boolean): void {
+    const [lists, { owner, value }] = [this.#lists, this.#all]
+    const [own, next, length] = [lists.earlier[read]!, lists.later[read]!, lists.lengthOf(read)]
+    if (own !== noStep && (length === 0 || lists.elementOf(read, length - 1) !== value[own]))
+      this.#report(
+        'internal',
+        read,
+        owner[read]!,
+        ` just after it had appended ${lists.appended(own)}`,
+      )
+    if (next === noStep) return
+    const place = lists.place[next]!
+    if (isPrefix ? place >= 0 && place < length : lists.elementsOf(read).includes(value[next]!))
+      this.#report(
+        'future-read',
+        read,
+        owner[read]!,
+        ` before it appended ${lists.appended(next)} itself`,
+      )
   }
 
-  #addUpdater(read: Read): void {
-    const other = this.#updaters.get(read.list.length)
-    if (other === undefined) this.#updaters.set(read.list.length, read.by)
-    else if (other !== read.by) {
-      const text = (): string => `and ${nameOf(read.by)} both ${read.text}, and both appended to it`
-      this.#anomalies.add('lost-update', [other, read.by], text)
+  #addUpdater(read: number): void {
+    const [by, length] = [this.#all.owner[read]!, this.#lists.lengthOf(read)]
+    const other = this.#updaters.get(length)
+    if (other === undefined) this.#updaters.set(length, by)
+    else if (other !== by) {
+      const text = (): string =>
+        `and ${this.#all.nameOf(by)} both ${this.#lists.readText(read)}, and both appended to it`
+      this.#anomalies.add('lost-update', [other, by], text)
     }
   }
 
   /** Finds the append of a value that a read saw, and reports if it must not have been seen. */
-  #appendOf(value: Scalar, read: Read): Append | undefined {
-    const append = this.#list.appends.get(value)
+  #appendOf(word: number, read: number): number | undefined {
+    const all = this.#all
+    const append = this.#appends.get(word)
     if (append === undefined) {
-      const text = (): string => `${read.text}, but nobody appended ${value}`
-      this.#anomalies.add('garbage-read', [read.by], text)
-    } else if (append.by.ending === 'fail') {
-      const text = (): string =>
-        `${read.text}, but ${nameOf(append.by)}, which appended ${value}, failed`
-      this.#anomalies.add('G1a', [read.by, append.by], text)
+      all.refuseTwin(this.#appends, word, read)
+      this.#report(
+        'garbage-read',
+        read,
+        all.owner[read]!,
+        `, but nobody appended ${all.scalarOf(word)}`,
+      )
+    } else if (all.hasFailed(all.owner[append]!)) {
+      const by = all.owner[append]!
+      this.#report(
+        'G1a',
+        read,
+        by,
+        `, but ${all.nameOf(by)}, which appended ${all.scalarOf(word)}, failed`,
+      )
     }
     return append
+  }
+
+  #report(kind: DirectKind, read: number, other: number, rest: string): void {
+    const text = (): string => `${this.#lists.readText(read)}${rest}`
+    this.#anomalies.add(kind, [this.#all.owner[read]!, other], text)
   }
 }

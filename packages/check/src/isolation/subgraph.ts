@@ -1,4 +1,5 @@
-import { type Graph, kindMask, pass, rw } from './graph.ts'
+import { IntList } from '../columns/int-list.ts'
+import { type Graph, GraphBuilder, kindMask, pass, rw } from './graph.ts'
 
 /** Which edges a cycle may use. */
 export interface EdgeRule {
@@ -8,6 +9,8 @@ export interface EdgeRule {
   readonly order: number
   /** Whether two `rw` edges may not follow each other. */
   readonly alternates: boolean
+  /** Whether transactions with an unknown outcome are left out. */
+  readonly onlyOk?: boolean
 }
 
 /**
@@ -36,14 +39,47 @@ export class Subgraph {
 
   /** The state after an edge, or -1 if the rule does not allow it here. */
   next(state: number, edge: number): number {
-    const { kinds, order, alternates } = this.#rule
+    const { kinds, order, alternates, onlyOk } = this.#rule
     const label = this.graph.labels[edge]!
     const kind = label & kindMask
     if ((kinds & (1 << kind)) === 0 || label - kind > order) return -1
     const target = this.graph.targets[edge]!
+    if (onlyOk === true && !this.#isOk(target)) return -1
     if (!alternates) return target
     if (kind === rw) return state & 1 ? -1 : 2 * target + 1
     return 2 * target + (kind === pass ? state & 1 : 0)
+  }
+
+  #isOk(vertex: number): boolean {
+    const { members, transactions } = this.graph
+    return vertex >= members.length || transactions.isOk(members[vertex]!)
+  }
+
+  /** The vertices and edges that lie on some cycle, as a graph of their own. Edges must not alternate. */
+  cyclicPart(): Graph {
+    const { graph, component } = this
+    const { members, vertices, starts, targets, labels, causes } = graph
+    const sizes = new Int32Array(vertices)
+    for (let vertex = 0; vertex < vertices; vertex++)
+      if (component[vertex] !== -1) sizes[component[vertex]!]!++
+    const numbers = new Int32Array(vertices).fill(-1)
+    const kept = new IntList()
+    let count = 0
+    for (let vertex = 0; vertex < vertices; vertex++) {
+      if (component[vertex] === -1 || sizes[component[vertex]!] === 1) continue
+      numbers[vertex] = count++
+      if (vertex < members.length) kept.push(members[vertex]!)
+    }
+    const part = new GraphBuilder(graph.transactions, kept.view())
+    part.addRelays(count - kept.length)
+    for (let vertex = 0; vertex < vertices; vertex++) {
+      if (numbers[vertex] === -1) continue
+      for (let edge = starts[vertex]!; edge < starts[vertex + 1]!; edge++) {
+        if (component[targets[edge]!] !== component[vertex]) continue
+        part.add(numbers[vertex]!, numbers[targets[edge]!]!, labels[edge]!, causes[edge])
+      }
+    }
+    return part.build(graph.explain)
   }
 
   /**
@@ -52,7 +88,7 @@ export class Subgraph {
    */
   #findComponents(): void {
     const { component, shift } = this
-    const { starts, transactions } = this.graph
+    const { starts, members } = this.graph
     const array = (): Int32Array => new Int32Array(component.length)
     const [visit, low, cursor, path, open] = [array(), array(), array(), array(), array()]
     let [visits, components, depth, opened] = [0, 0, 0, 0]
@@ -61,7 +97,7 @@ export class Subgraph {
       cursor[state] = starts[state >> shift]!
       path[depth++] = open[opened++] = state
     }
-    for (let root = transactions.length - 1; root >= 0; root--) {
+    for (let root = members.length - 1; root >= 0; root--) {
       if (visit[root << shift] === 0) enter(root << shift)
       while (depth > 0) {
         const state = path[depth - 1]!

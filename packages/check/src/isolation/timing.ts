@@ -1,39 +1,66 @@
-import type { NodeId } from '@lockstep/process'
-import { firstAbove } from '../first-above.ts'
+import { IntList } from '../columns/int-list.ts'
 import { after, byProcess, byRealtime, type GraphBuilder, pass } from './graph.ts'
-import type { Transaction } from './transaction.ts'
-
-const calledAtOf = ({ calledAt }: Transaction): number => calledAt
+import type { Transactions } from './transactions.ts'
 
 /**
  * Puts each committed transaction before those that began after its end. One with an unknown outcome may
  * commit at any later time, so it is before none.
  */
 export function addTiming(graph: GraphBuilder): void {
-  const possible = graph.transactions.filter(({ ending }) => ending !== 'fail')
-  const lastOf = new Map<NodeId, Transaction>()
-  for (const transaction of possible) {
-    const last = lastOf.get(transaction.client)
-    if (last !== undefined) graph.add(last.vertex, transaction.vertex, after | byProcess)
-    if (transaction.ending === 'ok') lastOf.set(transaction.client, transaction)
+  const { transactions } = graph
+  const { client, clients, calledAt } = transactions.calls
+  const lastOf = new Int32Array(clients.length).fill(-1)
+  const possible = new IntList()
+  for (let one = 0; one < transactions.count; one++) {
+    if (transactions.hasFailed(one)) continue
+    possible.push(one)
+    const last = lastOf[client[one]!]!
+    if (last !== -1) graph.add(last, one, after | byProcess)
+    if (transactions.isOk(one)) lastOf[client[one]!] = one
   }
+  const byCall = sortedBy(possible.view(), calledAt)
   // Relay `i` reaches the transaction that began as the `i`-th, and all later ones.
-  const byCall = possible.sort((a, b) => a.calledAt - b.calledAt)
   const first = graph.addRelays(byCall.length)
-  byCall.forEach(({ vertex, returnedAt }, i) => {
-    graph.add(first + i, vertex, pass)
+  for (let i = 0; i < byCall.length; i++) {
+    const one = byCall[i]!
+    graph.add(first + i, one, pass)
     if (i > 0) graph.add(first + i - 1, first + i, pass)
-    const next = firstAbove(byCall, returnedAt, calledAtOf)
-    if (next < byCall.length) graph.add(vertex, first + next, after | byRealtime)
-  })
+    const next = firstLater(byCall, calledAt, i, transactions.returnedAt(one))
+    if (next < byCall.length) graph.add(one, first + next, after | byRealtime)
+  }
+}
+
+/** Sorts numbers in place by their times. They are mostly in order already, which a plain array's sort exploits. */
+export function sortedBy(numbers: Int32Array, times: Float64Array | Int32Array): Int32Array {
+  if (numbers.every((one, i) => i === 0 || times[numbers[i - 1]!]! <= times[one]!)) return numbers
+  numbers.set(Array.from(numbers).sort((a, b) => times[a]! - times[b]!))
+  return numbers
+}
+
+/** The first place from `from` on whose time is above a bound. It is mostly near, so the search gallops. */
+export function firstLater(
+  sorted: Int32Array,
+  times: Float64Array,
+  from: number,
+  bound: number,
+): number {
+  let reach = 1
+  while (from + reach < sorted.length && times[sorted[from + reach]!]! <= bound) reach *= 2
+  let low = from + (reach >> 1)
+  for (let high = Math.min(sorted.length, from + reach); low < high; ) {
+    const middle = (low + high) >>> 1
+    if (times[sorted[middle]!]! > bound) high = middle
+    else low = middle + 1
+  }
+  return low
 }
 
 /** Whether a client began one transaction after it had the answer to another. */
-export function followsInProcess(first: Transaction, second: Transaction): boolean {
-  return first.ending === 'ok' && first.client === second.client && first.index < second.index
+export function followsInProcess(all: Transactions, first: number, second: number): boolean {
+  return all.isOk(first) && all.calls.client[first] === all.calls.client[second] && first < second
 }
 
 /** Whether one transaction began after another had committed. */
-export function followsInRealtime(first: Transaction, second: Transaction): boolean {
-  return first.returnedAt < second.calledAt
+export function followsInRealtime(all: Transactions, first: number, second: number): boolean {
+  return all.returnedAt(first) < all.calls.calledAt[second]!
 }

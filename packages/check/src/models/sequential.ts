@@ -3,7 +3,8 @@ import type { Model } from '../model.ts'
 
 /**
  * The model of anything whose state is small plain data, such as a counter or a lock: `apply` says which
- * state an operation leaves and what it answers. States and answers are compared as JSON.
+ * state an operation leaves and what it answers. States and answers are compared as JSON, but a `Map`, a
+ * `Set` and a `bigint` by their contents. The order of an answer's keys does not count.
  *
  * @example
  * const counter = sequential(0, (count, op: 'add' | 'read') => {
@@ -15,21 +16,37 @@ export function sequential<Op, Value, State>(
   init: State,
   apply: (state: State, op: Op) => readonly [after: State, answer: Value],
 ): Model<Op, Value, State> {
-  const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
   return {
     init,
     step(state, op, outcome) {
       const [after, answer] = apply(state, op)
-      return !outcome.known || isSame(outcome.value, answer) ? after : undefined
+      return !outcome.known || textOf(outcome.value, true) === textOf(answer, true)
+        ? after
+        : undefined
     },
-    equal: isSame,
-    hash: (state) => hashText(JSON.stringify(state)),
-    effect: (op) => JSON.stringify(op),
+    equal: (a, b) => textOf(a) === textOf(b),
+    hash: (state) => hashText(textOf(state)),
+    effect: (op) => textOf(op),
     describe: (op, outcome, client) => {
-      const answer = outcome.known
-        ? ` returned ${JSON.stringify(outcome.value)}`
-        : ' (outcome unknown)'
-      return `${JSON.stringify(op)} by ${client}${answer}`
+      const answer = outcome.known ? ` returned ${textOf(outcome.value)}` : ' (outcome unknown)'
+      return `${textOf(op)} by ${client}${answer}`
     },
   }
+}
+
+/** A program can see the order of a state's keys, so only answers are sorted. */
+function textOf(value: unknown, isSorted = false): string {
+  if (typeof value === 'bigint') return String(value)
+  if (typeof value !== 'object' || value === null)
+    return typeof value === 'number' ? String(value) : (JSON.stringify(value) ?? 'undefined')
+  if (Array.isArray(value))
+    return `[${value.map((item: unknown) => textOf(item ?? null, isSorted)).join()}]`
+  if ('toJSON' in value) return JSON.stringify(value)
+  const parts =
+    value instanceof Map || value instanceof Set
+      ? Array.from(value as Set<unknown>, (item) => textOf(item, isSorted))
+      : Object.entries(value)
+          .filter(([, field]) => field !== undefined)
+          .map(([name, field]) => `${JSON.stringify(name)}:${textOf(field, isSorted)}`)
+  return `{${(isSorted ? parts.sort() : parts).join()}}`
 }

@@ -40,9 +40,7 @@ export const severalKeys: Model<SeveralKeysOp, SeveralKeysValue, Content> = {
   init: new Map(),
   step(state, op, outcome) {
     const [after, answer] = apply(state, op)
-    return !outcome.known || JSON.stringify(outcome.value) === JSON.stringify(answer)
-      ? after
-      : undefined
+    return !outcome.known || isSame(outcome.value, answer) ? after : undefined
   },
   equal(a, b) {
     if (a.size !== b.size) return false
@@ -58,6 +56,16 @@ export const severalKeys: Model<SeveralKeysOp, SeveralKeysValue, Content> = {
   cells: { writes: writesOf, dependsOn },
   needs: { reads: readsOf, writes: writesOf },
   describe: (op, outcome, client) => `${asked(op)} by ${client}${answered(outcome)}`,
+}
+
+/** The order of an answer's fields does not count. */
+function isSame(given: SeveralKeysValue, expected: SeveralKeysValue): boolean {
+  return Object.entries(expected).every(([name, value]: [string, unknown]) => {
+    const other: unknown = Reflect.get(given, name)
+    return (
+      other === value || (Array.isArray(value) && JSON.stringify(other) === JSON.stringify(value))
+    )
+  })
 }
 
 function apply(

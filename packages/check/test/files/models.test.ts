@@ -1,10 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import {
   evidencePage,
+  HistoryFileError,
   judgeHistory,
   type ModelName,
   type ModelOptions,
   readHistory,
+  type Value,
+  type ValueMap,
 } from '../../src/files/index.ts'
 import { sequential } from '../../src/index.ts'
 
@@ -25,6 +28,15 @@ function fileOf(...calls: readonly string[]) {
   return readHistory([...lines, ...late])
 }
 
+function verdictOn(...args: Parameters<typeof judgeHistory>): string {
+  try {
+    return judgeHistory(...args).verdict.is
+  } catch (error) {
+    if (error instanceof HistoryFileError) return 'refused'
+    throw error
+  }
+}
+
 describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
   [
     'cas-register',
@@ -36,7 +48,21 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
       ['violated', ['read nil → 0']],
       ['holds', ['read nil → 0'], { initial: 0 }],
       ['violated', ['write 9007199254740993', 'read nil → 9007199254740992']],
-      ['violated', ['write "1"', 'read nil → 1']],
+      ['refused', ['write "1"', 'read nil → 1']],
+      ['refused', ['write 1 → 2']],
+      ['refused', ['write 1', 'cas ["1" 2]']],
+      ['refused', ['write 1', 'read :y → 1']],
+      ['refused', ['cas [nil 1] → :maybe']],
+      ['holds', ['write nil → 3', 'read nil → 3.0M']],
+      ['holds', ['write [0 1]', 'cas [0 [1 2]]']],
+      ['holds', ['write 1 :key :a', 'read nil :key :b']],
+      ['violated', ['write 1 :key :a', 'read nil :key :b → 1']],
+      ['refused', ['write 1 :key :a', 'read nil → 1']],
+      ['refused', ['write 1 :table :a', 'read nil :table :b → 1']],
+      ['holds', ['write 1 :rack :a', 'read nil :node :n2 → 1'], { ignoreFields: ['rack'] }],
+      ['unknown', []],
+      ['unknown', ['fail write 1', 'info write 2']],
+      ['unknown', ['read nil'], { nilMatchesAny: true }],
       ['holds', ['write [:x 1]', 'read [:y nil]', 'cas [:x [1 2]]', 'read [:x nil] → [:x 2]']],
       ['violated', ['write [:x 1]', 'read [:y nil] → [:y 1]']],
       ['unknown', ['write 1', 'write 2', 'read nil → 2'], { stepsMax: 1 }],
@@ -75,7 +101,9 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
     [
       ['holds', ['acquire nil', 'fail acquire nil', 'info release nil', 'acquire nil']],
       ['violated', ['acquire nil', 'acquire nil']],
-      ['holds', ['acquire [1 nil]', 'acquire [2 nil]'], { independent: true }],
+      ['holds', ['acquire [1 nil]', 'acquire [2 nil]']],
+      ['refused', ['acquire [1 nil]', 'acquire [2 nil]'], { independent: false }],
+      ['refused', ['acquire nil', 'acquire nil → false']],
     ],
   ],
   [
@@ -85,6 +113,13 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
       ['violated', ['add 1', 'info add 2', 'read nil → 0']],
       ['violated', ['add 1', 'fail add 2', 'read nil → 3']],
       ['violated', ['add -1', 'read nil → 0']],
+      ['violated', ['info add 2', 'read nil → 1']],
+      ['holds', ['add 0.1M', 'add "0.2"', 'read nil → 0.3']],
+      ['refused', ['add 0.1', 'add 0.2', 'read nil → 0.30000000000000004']],
+      ['refused', ['add 1', 'read nil → :one']],
+      ['unknown', ['add 1']],
+      ['unknown', ['add 1', 'read nil → 0', 'info read nil :final? true']],
+      ['unknown', ['info add 2', 'info add 3', 'read nil → 5'], { stepsMax: 1 }],
       ['violated', ['read nil → 1', 'add 1']],
       ['violated', ['add 9007199254740992', 'add 1', 'read nil → 9007199254740992']],
     ],
@@ -98,6 +133,13 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
       ['violated', ['fail add 1', 'read nil → [1]']],
       ['violated', ['read nil → [1]', 'add 1']],
       ['unknown', ['add 1', 'info read nil']],
+      ['unknown', ['read nil → []', 'add 1']],
+      ['holds', ['add nil → 3', 'broadcast 4', 'read nil → [4 3]']],
+      ['refused', ['add nil → 3', 'info add nil', 'read nil → [3 4]']],
+      ['refused', ['add 3', 'read nil → ["3"]']],
+      ['holds', ['add [0 1]', 'add [1 2]', 'read [0 nil] → [0 #{1}]', 'read [1 nil] → [1 [2]]']],
+      ['holds', ['add [0 1]', 'add [1 2]', 'read nil → [[0 1] [1 2]]']],
+      ['refused', ['add [0 1]', 'read nil → [0 #{1}]']],
     ],
   ],
   [
@@ -110,6 +152,14 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
       ['violated', ['read nil → {0 11, 1 -1}']],
       ['holds', ['read nil → {0 11, 1 -1}'], { negativeBalances: true }],
       ['unknown', ['transfer {}']],
+      [
+        'holds',
+        ['read nil → {0 60M, 1 40.5M}', 'read nil → {0 "0.30", 1 100.2}'],
+        { total: 100.5 },
+      ],
+      ['violated', ['read nil → {0 1.00000000000000000001M}'], { total: 1 }],
+      ['refused', ['read nil → {0 5, 1 [5]}']],
+      ['holds', ['read [:a nil] → [:a {0 1}]', 'read [:b nil] → [:b {0 2}]']],
     ],
   ],
   [
@@ -117,6 +167,12 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
     [
       ['violated', ['txn [[:append :x 1]]', 'txn [[:r :x]]']],
       ['holds', ['txn [[:append :x 1]]', 'txn [[:r :x]]'], { level: 'serializable' }],
+      ['violated', ['txn [[:append [:t 1] 1]]', 'txn [[:r [:t 1]]]']],
+      ['holds', ['txn [[:append :x 3000000000]]', 'txn [[:r :x]] → [[:r :x [3000000000]]]']],
+      ['refused', ['txn [[:append :x 1]]', 'txn [[:r :x]] → [[:r :x ["1"]]]']],
+      ['refused', ['txn [[:append :x 1]] :key 1']],
+      ['refused', ['txn [[:append 1 1]] → [[:append "1" 1]]']],
+      ['unknown', ['txn []']],
     ],
   ],
   [
@@ -125,7 +181,7 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
   ],
 ])('%s', (model, cases) => {
   test.for(cases)('%s: %j', async ([verdict, calls, options]) => {
-    expect(judgeHistory(await fileOf(...calls), model, options).verdict.is).toBe(verdict)
+    expect(verdictOn(await fileOf(...calls), model, options)).toBe(verdict)
   })
 })
 
@@ -151,7 +207,76 @@ test("a model of one's own gets each operation as f and value", async () => {
   ])
 })
 
+test("a model of one's own learns the client, and each key is judged alone", async () => {
+  const owned = sequential<Value, Value, Value>(null, (owner, op) => {
+    const after = owner ?? (op as ValueMap)['client'] ?? null
+    return [after, after]
+  })
+  const claims = ['claim nil :key :a → :p0', 'claim nil :key :b → :p1', 'claim nil :key :a → :p0']
+  expect(verdictOn(await fileOf(...claims), owned)).toBe('holds')
+  expect(verdictOn(await fileOf(...claims, 'claim nil :key :b → :p0'), owned)).toBe('violated')
+})
+
+test('each of a hundred registers keeps its own value', async () => {
+  const keys = Array.from({ length: 100 }, (_, key) => key)
+  const writes = keys.map((key) => `txn [[:w ${key} ${key + 1}]]`)
+  const read = (wrong: number): string =>
+    `txn [${keys.map((key) => `[:r ${key} ${key === wrong ? 'nil' : key + 1}]`).join(' ')}]`
+  expect(verdictOn(await fileOf(...writes, read(-1)), 'multi-register')).toBe('holds')
+  expect(verdictOn(await fileOf(...writes, read(64)), 'multi-register')).toBe('violated')
+})
+
+test('a file that a program puts together is judged like one that was read', async () => {
+  const file = await fileOf('write 1 :key :a', 'read nil :key :b → 1')
+  expect(judgeHistory({ ...file }, 'cas-register')).toEqual(judgeHistory(file, 'cas-register'))
+})
+
+test.for([
+  ['holds', 1, [0, 1, 2, 3]],
+  ['holds', 1, [0, 2, 1, 3]],
+  ['violated', 'nil', [0, 1, 2, 3]],
+  ['refused', 'nil', [0, 2, 1, 3]],
+  ['refused', 1, [2, 3, 0, 1]],
+  ['refused', 1, [1, 0, -1, 3]],
+] as const)('%s: a read of %s after a write, if :time says %j', async ([verdict, seen, times]) => {
+  const events = ['invoke :f :write :value 1', 'ok', 'invoke :f :read', `ok :value ${seen}`]
+  const file = await readHistory(
+    events.map((one, i) => `{:process ${i >> 1} :time ${times[i]} :type :${one}}`),
+  )
+  expect(verdictOn(file, 'cas-register')).toBe(verdict)
+})
+
+test('without invocations, nothing holds that needs real time', async () => {
+  const ends = (...values: string[]) =>
+    readHistory(values.map((value, process) => `{:process ${process} :type :${value}}`))
+  const lists = await ends('info :value [[:append :x 1]]', 'ok :value [[:r :x [1]]]')
+  expect(judgeHistory(lists, 'list-append')).toMatchObject({
+    verdict: { is: 'unknown' },
+    strongest: ['strong-session-serializable'],
+  })
+  expect(verdictOn(lists, 'list-append', { level: 'serializable' })).toBe('holds')
+  expect(verdictOn(await ends('ok :f :write :value 1'), 'cas-register')).toBe('unknown')
+  expect(verdictOn(await ends('ok :f :read :value 1'), 'cas-register')).toBe('violated')
+  expect(verdictOn(await ends('ok :f :read :value {0 1}'), 'bank')).toBe('holds')
+})
+
 describe('the page of evidence', () => {
+  test('of a stale read opens on that read, and has one row for each client', async () => {
+    const writes = Array.from(
+      { length: 50 },
+      (_, i) =>
+        `{:type :invoke :process ${i % 2} :f :write :value ${i === 49 ? 2 : 0}} {:type :ok :process ${i % 2}}\n`,
+    )
+    const file = await readHistory([
+      ...writes,
+      '{:type :invoke :process 7 :f :read} {:type :ok :process 7 :value 0}',
+    ])
+    const page = evidencePage('run', file, judgeHistory(file, 'cas-register'))
+    expect(page).toMatch(/<h2>Line 51: <span class="violated">read 0</)
+    expect(/<rect[^>]*>/.exec(page)?.[0]).toContain('class="wrong"')
+    expect(page.match(/(?<=class="quiet">)p\d/g)).toEqual(['p7', 'p1', 'p0'])
+  })
+
   const odd = '"</text><script>alert(1)</script><img src=x>"'
 
   test.for<[ModelName, string[], RegExp]>([

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { Tape } from '../../src/columns/tape.ts'
 import { EventReader } from '../../src/files/event-reader.ts'
 import {
   HistoryFileError,
@@ -9,12 +10,13 @@ import {
   readValue,
   type Value,
 } from '../../src/files/index.ts'
-import { ednOf } from '../../src/files/value.ts'
+import { ednOf } from '../../src/columns/value.ts'
 
 /** Reads a text in pieces that end at the given places. */
 function eventsOf(text: string, cuts: readonly number[] = []): (readonly [Value, number])[] {
   const events: (readonly [Value, number])[] = []
-  const reader = new EventReader((event, line) => events.push([event, line]))
+  const tape = new Tape()
+  const reader = new EventReader(tape, (at, line) => events.push([tape.valueAt(at), line]))
   const ends = [...cuts.map((cut) => cut % (text.length + 1)).sort((a, b) => a - b), text.length]
   ends.forEach((end, i) => reader.push(text.slice(ends[i - 1] ?? 0, end)))
   reader.end()
@@ -82,6 +84,32 @@ test('any text gives events or a line, and the same in any pieces', () => {
   )
 })
 
+test('repeated tokens in a long text are read as they are in pieces too short for any short cut', () => {
+  const tokens =
+    ':a :ab :abcd :abcde :abcdé :abcdè "abcd" "abcd\n" nil nil? 7 007 1.5 268435456 9007199254740993 #_1 [#_[1]] (1)'
+  const token = fc.constantFrom(...tokens.split(' '))
+  fc.assert(
+    fc.property(
+      fc.array(
+        fc.oneof(
+          token,
+          token.map((one) => `[${one}]`),
+        ),
+        { size: 'large' },
+      ),
+      (all) => {
+        const text = `{:a [${all.join(' ')}]}${' '.repeat(40)}`
+        expect(outcomeOf(text)).toEqual(
+          outcomeOf(
+            text,
+            Array.from(text, (_, i) => i),
+          ),
+        )
+      },
+    ),
+  )
+})
+
 test('any events get a verdict or a line from every model', async () => {
   const value = fc.oneof(
     fc.constantFrom(
@@ -123,7 +151,11 @@ test.for<[string, unknown]>([
   ['9007199254740993', 9_007_199_254_740_993n],
   [
     '[-9007199254740993N 7N 0x1f -0 1e3 1/3 0.10M]',
-    [-9_007_199_254_740_993n, 7, 31, 0, 1000, '1/3', '0.10M'],
+    [-9_007_199_254_740_993n, 7, 31, 0, 1000, '1/3', 0.1],
+  ],
+  [
+    '[60M 6E+1M 60.00M 9007199254740993.0M 0.10000000000000000001M]',
+    [60, 60, 60, 9_007_199_254_740_993n, '0.10000000000000000001'],
   ],
   ['[##Inf 1 #_ #_ [2] 3 4 ; five\n 6]', [Number.POSITIVE_INFINITY, 1, 4, 6]],
   [
@@ -156,7 +188,8 @@ describe('a history', () => {
       { type: 'ok', at: 1, client: 'p1', id: 0, value: 1 },
     ]
     const lines = own.map((event) => JSON.stringify(event)).join('\r\n')
-    for (const text of [call(1), `[${call(1)}]`, `(${call(1)})`, `[${json}]`, lines]) {
+    const table = '1\t:invoke\t:read\tnil\r\n1   :ok   :read   1\tslow {'
+    for (const text of [call(1), `[${call(1)}]`, `(${call(1)})`, `[${json}]`, lines, table]) {
       expect(await readHistory(`\uFEFF${text}`)).toEqual({ history: own, lines: [1, 2] })
     }
   })
@@ -177,9 +210,34 @@ describe('a history', () => {
     ['\n{:a "open', 'syntax', 2, /string is not closed/],
     ['\n{:type :ok :type :fail}', 'syntax', 2, /twice/],
     ['\n{:type}', 'syntax', 2, /no value/],
-    ['0\t:invoke\t:read\tnil', 'bad-event', 1, /an event is a map/],
+    ['\n[7]', 'bad-event', 2, /an event is a map/],
+    ['0\t:invoke\t:read\tnil\n0\t:ok', 'syntax', 2, /the columns/],
+    ['0\t:invoke\t:write\t[1\n0\t:ok\t:write\t1]', 'syntax', 1, /cannot close/],
+    ['{:type :invoke :index 1}\n{:type :ok :index 0}', 'bad-event', 2, /:index goes back/],
+    ['{:type :invoke :time :noon}', 'bad-event', 1, /:time is a number/],
+    ['{:type :invoke :final? 1}', 'bad-event', 1, /true or false/],
+    ['{:type :invoke :key 1}\n{:type :ok :key 2}', 'bad-event', 2, /another key/],
+    ['{:type :invoke :process 2}\n{:type :ok :process 1}', 'bad-event', 2, /has invoked none/],
+    [
+      '{:type :invoke :at 1 :client :c :id 1}\n{:type :ok :at 0 :client :c :id 1}',
+      'bad-event',
+      2,
+      /goes back/,
+    ],
+    [
+      '{:type :invoke :at 1 :client :c :id 1}\n{:type :ok :at 1 :client :d :id 1}',
+      'bad-event',
+      2,
+      /no such operation/,
+    ],
+    [
+      '{:type :invoke :at 1 :client :c :id 1}\n{:type :invoke :at 1 :client :d :id 1}',
+      'bad-event',
+      2,
+      /already invoked/,
+    ],
     ['\n{:type :done}', 'bad-event', 2, /not :done/],
-    ['\n{:type :ok :process 1}', 'bad-event', 2, /has invoked none/],
+    ['\n{:type :ok :process 1}\n{:type :invoke}', 'bad-event', 2, /has invoked none/],
     [call(1, 'invoke'), 'bad-event', 2, /that of line 1 is open/],
     ['{:type :invoke :f :read}\n{:type :ok :f :write}', 'bad-event', 2, /another function/],
     ['{"type":"ok","at":0,"client":"c","id":"x"}', 'bad-event', 1, /numbers/],

@@ -123,3 +123,11 @@ describe('field truth', () => {
     })
   })
 })
+
+test('without an id nothing holds, and what cannot be compared is refused', () => {
+  const truth = new FieldTruth((id: number) => ({ timeMs: id }), { behindMs: 0, aheadMs: 0 })
+  const verdicts = [new Uniqueness(), new Order(), truth].map((judge) => judge.verdict().is)
+  expect(verdicts).toEqual(['unknown', 'unknown', 'unknown'])
+  expect(() => truth.add(Number.NaN, { fromMs: 0, toMs: 0 })).toThrow(RangeError)
+  expect(() => new Uniqueness().add('a', [0n, 2n ** 64n])).toThrow(RangeError)
+})

@@ -54,7 +54,50 @@ function fits(
   })
 }
 
+function* ordersOf<Item>(items: readonly Item[]): Generator<readonly Item[]> {
+  if (items.length === 0) yield []
+  for (const first of items)
+    for (const rest of ordersOf(items.filter((item) => item !== first))) yield [first, ...rest]
+}
+
+/**
+ * Reads may be dirty, so only the committed writes need an order. Each list must keep it. Where all reads of a
+ * key agree, what they lack comes after what they show.
+ */
+function isReadUncommitted(all: readonly Txn[]): boolean {
+  const committed = all.filter(({ ending }) => ending === 'ok')
+  const writes = all.flatMap((txn) =>
+    txn.steps.flatMap(([f, key, value]) => (f === 'r' ? [] : [{ txn, key, value }])),
+  )
+  const reads = committed.flatMap(({ steps }) =>
+    steps.flatMap(([f, key, seen]) => (f === 'r' ? [{ key, list: [seen ?? []].flat() }] : [])),
+  )
+  const isWritten = ({ key, list }: (typeof reads)[number]): boolean =>
+    new Set(list).size === list.length &&
+    list.every((value) => writes.some((one) => one.key === key && one.value === value))
+  const keeps = (order: readonly Txn[], { key, list }: (typeof reads)[number]): boolean => {
+    const own = writes.filter((one) => one.key === key && one.txn.ending === 'ok')
+    const rankOf = (value: unknown): number[] =>
+      own.filter((one) => one.value === value).map(({ txn }) => order.indexOf(txn))
+    const isLongest = reads.every(
+      (other) => other.key !== key || other.list.every((value, i) => value === list[i]),
+    )
+    const lacked = own.filter(({ value }) => isLongest && !list.includes(value as number))
+    const ranks = [
+      ...list.flatMap(rankOf),
+      ...lacked.flatMap(({ value }) => rankOf(value)).sort((a, b) => a - b),
+    ]
+    return ranks.every((rank, i) => rank >= (ranks[i - 1] ?? 0))
+  }
+  const hasLists = all.some(({ steps }) => steps.some(([f]) => f === 'append'))
+  if (!reads.every(isWritten)) return false
+  return (
+    !hasLists || [...ordersOf(committed)].some((order) => reads.every((read) => keeps(order, read)))
+  )
+}
+
 export function holdsByBruteForce(all: readonly Txn[], level: IsolationLevel): boolean {
+  if (level === 'read-uncommitted') return isReadUncommitted(all)
   const mustPrecede = (a: Txn, b: Txn): boolean =>
     a.ending === 'ok' &&
     a.to < b.from &&

@@ -104,3 +104,46 @@ export function sloppyTransactions(
       : txns
   })
 }
+
+const guess = fc.record({
+  client: fc.nat(5),
+  gap: fc.nat(2),
+  duration: fc.nat(8),
+  ending: rarely<Txn['ending']>('ok', fc.constantFrom('fail', 'info'), 9),
+  steps: fc.array(
+    fc.record({ key: fc.constantFrom('x', 'y', 'z'), isRead: fc.boolean(), pick: fc.nat(999) }),
+    {
+      minLength: 2,
+      maxLength: 4,
+    },
+  ),
+})
+
+/** Draws transactions whose reads are guesses among what others wrote, so that no database stands behind them. */
+export function guessedTransactions(workload: Workload): fc.Arbitrary<readonly Txn[]> {
+  return fc.noBias(fc.array(guess, { minLength: 4, maxLength: 5 })).map((plans) => {
+    const writesOf = (txn: number, key: string, before = 9): number[] =>
+      (plans[txn]?.steps ?? []).flatMap((step, i) =>
+        step.key === key && !step.isRead && i < before ? [10 * (txn + 1) + i] : [],
+      )
+    const free = new Map<number, number>()
+    return plans.map(({ client, gap, duration, ending, steps }, txn): Txn => {
+      const from = (free.get(client) ?? 0) + gap
+      free.set(client, from + duration + 1)
+      const answers = steps.map(({ key, isRead, pick }, step): Step => {
+        if (!isRead)
+          return [workload === 'list-append' ? 'append' : 'w', key, 10 * (txn + 1) + step]
+        const others = plans
+          .map((_, i) => (i === txn ? [] : writesOf(i, key)))
+          .filter((all) => all.length > 0)
+        const ordered = pick % 7 === 0 ? others.toReversed() : others
+        const list = [
+          ...ordered.slice(0, pick % (others.length + 1)).flat(),
+          ...writesOf(txn, key, step),
+        ]
+        return ['r', key, workload === 'list-append' ? list : (list.at(-1) ?? null)]
+      })
+      return { client: `c${client}`, from, to: from + duration, ending, steps: answers }
+    })
+  })
+}

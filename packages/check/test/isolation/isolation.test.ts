@@ -1,44 +1,46 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { MalformedHistory } from '../../src/index.ts'
-import { checkIsolation, forbids, isolationLevels } from '../../src/isolation/index.ts'
+import {
+  type Anomaly,
+  checkIsolation,
+  forbids,
+  isolationLevels,
+} from '../../src/isolation/index.ts'
 import { holdsByBruteForce, type Txn } from './brute-force.ts'
-import { historyOf, sloppyTransactions, written } from './histories.ts'
+import { guessedTransactions, historyOf, sloppyTransactions, written } from './histories.ts'
 
-/** Brute force knows no read uncommitted, and repeatable read is serializable here. */
-const levels = isolationLevels.filter((level) => !/uncommitted|repeatable/.test(level))
-const numRuns = process.env['LOCKSTEP_LONG'] === '1' ? 50_000 : 700
+const numRuns = process.env['LOCKSTEP_LONG'] === '1' ? 50_000 : 400
+
+function expectWholeCycles(anomalies: readonly Anomaly[]): void {
+  for (const { cycle } of anomalies) {
+    const ends = cycle.map(({ to }) => to)
+    expect(ends).toEqual(cycle.map((_, i) => cycle[(i + 1) % cycle.length]?.from))
+    expect(new Set(ends).size).toBe(cycle.length)
+    expect(cycle.map(({ text }) => text).join()).not.toContain('undefined')
+  }
+}
 
 describe('the checker and brute force', () => {
-  const compare = (
-    workload: 'list-append' | 'rw-register',
-    endsWithRead: boolean,
-    exact: RegExp,
-  ): void => {
-    const property = fc.property(sloppyTransactions(workload, endsWithRead), (txns) => {
-      const { anomalies } = checkIsolation(historyOf(txns), { workload })
-      for (const level of levels) {
-        const holds = !anomalies.some((one) => forbids(level, one))
-        if (holds && !exact.test(level)) continue
-        expect([level, holds]).toEqual([level, holdsByBruteForce(txns, level)])
-      }
-      for (const { cycle } of anomalies) {
-        expect(cycle.map(({ to }) => to)).toEqual(
-          cycle.map((_, i) => cycle[(i + 1) % cycle.length]?.from),
-        )
-        expect(new Set(cycle.map(({ to }) => to)).size).toBe(cycle.length)
-        expect(cycle.map(({ text }) => text).join()).not.toContain('undefined')
-      }
+  test.for(['list-append', 'rw-register'] as const)('agree on every level of %s', (workload) => {
+    const histories = fc
+      .oneof(sloppyTransactions(workload, true), sloppyTransactions(workload, false), {
+        weight: 3,
+        arbitrary: guessedTransactions(workload),
+      })
+      .filter((txns) => txns.some(({ ending }) => ending === 'ok'))
+    const property = fc.property(histories, fc.constantFrom(...isolationLevels), (txns, asked) => {
+      const { verdict, anomalies } = checkIsolation(historyOf(txns), { workload, level: asked })
+      const holding = isolationLevels.filter((level) => holdsByBruteForce(txns, level))
+      expect(
+        isolationLevels.filter((level) => !anomalies.some((one) => forbids(level, one))),
+      ).toEqual(holding)
+      expect(verdict.is).toBe(holding.includes(asked) ? 'holds' : 'violated')
+      expect(verdict.text).toMatch(/strongest level|no level holds/)
+      expectWholeCycles(anomalies)
     })
     fc.assert(property, { numRuns })
-  }
-
-  test('agree on lists whose last read shows every append', () => compare('list-append', true, /./))
-
-  test('agree on other lists, but for snapshot isolation, where no alarm is false', () =>
-    compare('list-append', false, /serializable|committed/))
-
-  test('on registers no alarm is false', () => compare('rw-register', false, /^$/))
+  })
 
   test('meet histories of every level', () => {
     const drawn = fc.sample(sloppyTransactions('list-append', true), { numRuns: 1500, seed: 1 })
@@ -54,6 +56,8 @@ describe('each anomaly has its name, and breaks its level', () => {
     ['', 'strict-serializable', ['info ax1', 'then rx[]', 'then rx[1]']],
     ['', 'strict-serializable', ['fail ax1', 'then ax1', 'then rx[1]']],
     ['G0', '', ['ax1 ay1', 'ax2 ay2', 'rx[1 2] ry[2 1]']],
+    ['G0 incompatible-order', '', ['ax1', 'ax2', 'rx[1 2]', 'rx[2 1]']],
+    ['G1c', ru, ['ax1 ay1', 'info ax2 ay2', 'rx[1 2] ry[2 1]']],
     ['G1a', ru, ['fail ax1', 'rx[1]']],
     ['G1a', ru, ['fail ax1 ay1', 'ax2 ay2', 'rx[1 2] ry[2 1]']],
     ['incompatible-order', ru, ['ax1 ay1', 'ax2 ay2', 'rx[1]', 'rx[2]', 'ry[2 1]']],
@@ -84,6 +88,9 @@ describe('each anomaly has its name, and breaks its level', () => {
     ['garbage-read', '', ['wx2', 'next rx=3']],
     ['lost-update G2-item', rc, ['wx1', 'rx=1 wx2', 'rx=1 wx3']],
     ['G2-item', `strong-${si}`, ['rx wy1', 'ry wx1']],
+    ['G-single', rc, ['wx1', 'wx2', 'rx=1 rx=2']],
+    ['G-single', rc, ['wx1 wy1', 'wx2 wy2', 'rx=1 ry=2']],
+    ['G2-item', `strong-${si}`, ['wx1 wy1', 'rx=1 wy2', 'ry=1 wx2']],
     ['G-single-process', 'serializable', ['wx1', 'next wx2', 'next rx=1']],
     [
       'G-single-realtime G-nonadjacent-realtime',
@@ -114,6 +121,14 @@ test('a cycle has one sentence for each edge, and the verdict names the stronges
     'T2 read [1] from key x, which ends with the append of 1 by T1.',
   ])
   expect(checkIsolation(history, { level: 'read-committed' }).verdict.is).toBe('holds')
+})
+
+test('a search that reaches its limit finds no anomaly, and names no level', () => {
+  const history = written('wx1 wy1', 'rx=1 wy2', 'ry=1 wx2')
+  expect(checkIsolation(history, { workload: 'rw-register', stepsMax: 1 })).toMatchObject({
+    verdict: { is: 'unknown', text: expect.stringContaining('no anomaly found') },
+    strongest: [],
+  })
 })
 
 test('without a committed transaction nothing is known', () => {

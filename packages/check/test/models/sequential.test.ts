@@ -34,3 +34,19 @@ describe('a sequential model', () => {
     },
   )
 })
+
+test.each<[expected: unknown, given: unknown, verdict: string]>([
+  [{ a: 1, b: 2n }, { b: 2n, a: 1 }, 'holds'],
+  [new Set([1, 2]), new Set([2, 1]), 'holds'],
+  [new Set([1]), new Set([2]), 'violated'],
+  [new Map([['a', 1]]), new Map([['a', 2]]), 'violated'],
+  [null, Number.NaN, 'violated'],
+])('answers are compared by their contents: %o and %o', (expected, value, verdict) => {
+  const model = sequential(0, (state) => [state, expected])
+  const own = { at: 0, client: 'c1', id: 1 }
+  const history = [
+    { type: 'invoke', ...own, op: 'get' },
+    { type: 'ok', ...own, value },
+  ] as const
+  expect(judgeLinearizable(model, history).is).toBe(verdict)
+})

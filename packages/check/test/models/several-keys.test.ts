@@ -91,3 +91,10 @@ describe('a store of several keys', () => {
     expect(violated).toBeGreaterThan(0)
   })
 })
+
+test('the order of the fields of an answer does not count', () => {
+  const value = { values: [null], type: 'read' } as const
+  expect(
+    severalKeys.step(new Map(), { type: 'read', keys: ['x'] }, { known: true, value }),
+  ).toBeDefined()
+})

@@ -1,8 +1,9 @@
+import { isMap, shortened } from '../../columns/value.ts'
 import { counted } from '../../verdict.ts'
+import { type Decimal, decimalText, sumOf } from '../decimal.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
-import { badAnswer, badRequest, type Request } from '../requests.ts'
-import { ednOf, isMap, shortened, type ValueMap } from '../value.ts'
-import { integerOf } from './integers.ts'
+import { badAnswer, badRequest, refuseArgument, type Request } from '../requests.ts'
+import { amountOf } from './amounts.ts'
 
 const by = 'bank'
 
@@ -18,7 +19,7 @@ export function judgeBank(requests: readonly Request[], options: ModelOptions): 
   if (first === undefined) {
     return { verdict: { is: 'unknown', by, text: 'Unknown: no read of the balances succeeded' } }
   }
-  const total = options.total === undefined ? sumOf(balancesOf(first)) : BigInt(options.total)
+  const total = decimalText(amountOf(options.total) ?? balancesOf(first).sum)
   const notes =
     options.total === undefined ? [`The total of ${total} was taken from the first read.`] : []
   const wrong = reads.flatMap((read) => {
@@ -39,29 +40,45 @@ export function judgeBank(requests: readonly Request[], options: ModelOptions): 
       one.calledAt <= read.endedAt &&
       one.endedAt >= read.calledAt,
   )
-  const operations = [...beside.slice(0, 8), read].map(({ id }) => id)
+  const reference = options.total === undefined && read !== first ? [first] : []
+  const operations = [...reference, ...beside.slice(0, 8), read].map(({ id }) => id)
   return { verdict: { is: 'violated', by, text, operations }, notes }
 }
 
-function balancesOf(read: Request): ValueMap {
-  if (isMap(read.answer)) return read.answer
-  throw badAnswer(read, 'a map from accounts to balances')
+interface Balances {
+  readonly sum: Decimal
+  /** The first account without a balance, and the first with a negative one. */
+  readonly missing: string | undefined
+  readonly negative: readonly [account: string, balance: Decimal] | undefined
 }
 
-function sumOf(balances: ValueMap): bigint {
-  return Object.values(balances).reduce<bigint>((sum, one) => sum + (integerOf(one) ?? 0n), 0n)
+function balancesOf(read: Request): Balances {
+  const expected = 'a map from accounts to exact numbers'
+  refuseArgument(read)
+  if (!isMap(read.answer)) throw badAnswer(read, expected)
+  let sum: Decimal = { units: 0n, scale: 0 }
+  let [missing, negative]: [Balances['missing'], Balances['negative']] = [undefined, undefined]
+  for (const [account, given] of Object.entries(read.answer)) {
+    const balance = amountOf(given)
+    if (given === null) missing ??= account
+    else if (balance === undefined) throw badAnswer(read, expected)
+    else {
+      sum = sumOf(sum, balance)
+      if (balance.units < 0n) negative ??= [account, balance]
+    }
+  }
+  return { sum, missing, negative }
 }
 
 function problemOf(
-  balances: ValueMap,
-  total: bigint,
+  { sum, missing, negative }: Balances,
+  total: string,
   { negativeBalances = false }: ModelOptions,
 ): string | undefined {
-  for (const [account, given] of Object.entries(balances)) {
-    const balance = integerOf(given)
-    if (balance !== undefined && (balance >= 0 || negativeBalances)) continue
-    return `found ${shortened(ednOf(given))} in account ${shortened(account)}`
-  }
-  const sum = sumOf(balances)
-  return sum === total ? undefined : `found a total of ${sum} instead of ${total}`
+  if (missing !== undefined) return `found nil in account ${shortened(missing)}`
+  if (negative !== undefined && !negativeBalances)
+    return `found ${decimalText(negative[1])} in account ${shortened(negative[0])}`
+  return decimalText(sum) === total
+    ? undefined
+    : `found a total of ${decimalText(sum)} instead of ${total}`
 }

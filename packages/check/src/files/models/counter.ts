@@ -1,85 +1,148 @@
 import { firstAbove } from '../../first-above.ts'
+import { stepsMaxFor } from '../../steps-max.ts'
 import { counted } from '../../verdict.ts'
-import type { Judgement } from '../judgement.ts'
-import { badRequest, type Request } from '../requests.ts'
-import { ednOf, shortened } from '../value.ts'
-import { integerOf } from './integers.ts'
+import { type Decimal, decimalText, unitsAt } from '../decimal.ts'
+import type { Judgement, ModelOptions } from '../judgement.ts'
+import {
+  badAnswer,
+  badRequest,
+  precedes,
+  refuseArgument,
+  type Request,
+  writtenBy,
+} from '../requests.ts'
+import { amountOf } from './amounts.ts'
+import { hasSubsetSum } from './subset-sum.ts'
 
 const by = 'counter'
 
-interface Addition {
+/** An addition or a read, with its number in the smallest unit of the history. */
+interface Counted {
   readonly request: Request
   readonly amount: bigint
 }
 
 /**
- * A counter that starts at 0, with `add` and `read`. A read must count each addition that was acknowledged
- * before it began, and may count those that began before it ended.
+ * A counter that starts at 0, with `add` and `read`. A read is the sum of all additions that were acknowledged
+ * before it began, and of some others that began before it ended. In a history with final reads, the other reads
+ * may be stale: they may lack any addition.
  */
-export function judgeCounter(requests: readonly Request[]): Judgement {
-  const additions = requests.flatMap((request): Addition[] => {
-    if (request.f === 'read') return []
-    const amount = request.f === 'add' ? integerOf(request.argument) : undefined
-    if (amount === undefined) throw badRequest(request, 'add INTEGER or read')
-    return request.ending === 'fail' ? [] : [{ request, amount }]
-  })
-  const up = new Bounds(additions.filter(({ amount }) => amount > 0))
-  const down = new Bounds(additions.filter(({ amount }) => amount < 0))
-  const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
-  for (const read of reads) {
-    const least = up.certain(read) + down.possible(read)
-    const most = up.possible(read) + down.certain(read)
-    const value = integerOf(read.answer ?? 0)
-    if (value !== undefined && least <= value && value <= most) continue
-    const range = least === most ? `${least}` : `between ${least} and ${most}`
-    const text = `Not a counter: read by ${read.client} returned ${shortened(ednOf(read.answer))}, but the additions make it ${range}`
-    const operations = [...up.lastBefore(read), ...down.lastBefore(read), read.id]
-    return { verdict: { is: 'violated', by, text, operations } }
+export function judgeCounter(requests: readonly Request[], options: ModelOptions): Judgement {
+  const { additions, reads, scale } = countedOf(requests)
+  const hasFinal = requests.some(({ f, isFinal }) => f === 'read' && isFinal)
+  const budget = { stepsLeft: options.stepsMax ?? stepsMaxFor(requests.length) }
+  const sweep = new Sweep(additions)
+  let undecided = 0
+  for (const { request, amount } of reads.sort((a, b) => a.request.endedAt - b.request.endedAt)) {
+    const { certain, optional, latest } = sweep.seenBy(request, hasFinal && !request.isFinal)
+    const bounds = [certain, certain]
+    for (const [one, count] of optional) bounds[one < 0n ? 0 : 1]! += one * BigInt(count)
+    const isWithin = bounds[0]! <= amount && amount <= bounds[1]!
+    const isSum = isWithin && hasSubsetSum(optional, amount - certain, budget)
+    if (isSum === undefined) undecided++
+    if (isSum !== false) continue
+    const [value, least, most] = [amount, ...bounds].map((units) => decimalText({ units, scale }))
+    const range = least === most ? least : `between ${least} and ${most}`
+    const reason = isWithin
+      ? 'no choice of the additions has that sum'
+      : `the additions make it ${range}`
+    const text = `Not a counter: read by ${request.client} returned ${value}, but ${reason}`
+    return { verdict: { is: 'violated', by, text, operations: [...latest(), request.id] } }
   }
-  const text = `A counter: ${counted(reads.length, 'read')} within the bounds of ${counted(additions.length, 'addition')}`
-  const verdict = { is: 'holds', text } as const
-  return reads.length > 0
-    ? { verdict }
-    : { verdict, notes: ['No read succeeded, so nothing could be wrong.'] }
+  const unknown = (text: string): Judgement => ({
+    verdict: { is: 'unknown', by, text: `Unknown: ${text}` },
+  })
+  if (!reads.some(({ request }) => request.isFinal || !hasFinal))
+    return unknown(`no ${hasFinal ? 'final ' : ''}read of the counter succeeded`)
+  if (undecided > 0)
+    return unknown(
+      `no anomaly found in the bounds of ${counted(reads.length, 'read')}, but the search for the additions behind ${undecided} of them reached its limit`,
+    )
+  const text = `A counter: ${counted(reads.length, 'read')}, each a sum of some of ${counted(additions.length, 'addition')}`
+  const notes = hasFinal ? ['The history has final reads, so the other reads may be stale.'] : []
+  return { verdict: { is: 'holds', text }, notes }
 }
 
-/** The sums of additions with one sign, at any moment. */
-class Bounds {
-  readonly #byCall: readonly Addition[]
-  readonly #byEnd: readonly Addition[]
-  readonly #begun: readonly bigint[]
-  readonly #acknowledged: readonly bigint[]
+function countedOf(requests: readonly Request[]): {
+  additions: Counted[]
+  reads: Counted[]
+  scale: number
+} {
+  const all = requests.flatMap((request): (readonly [Request, Decimal])[] => {
+    const { f, ending, answer } = request
+    if (f !== 'read' && f !== 'add') throw badRequest(request, 'add NUMBER or read')
+    if (f === 'read' ? ending !== 'ok' : ending === 'fail') return []
+    if (f === 'read') refuseArgument(request)
+    const amount = amountOf(f === 'read' ? (answer ?? 0) : writtenBy(request))
+    if (amount !== undefined) return [[request, amount]]
+    throw f === 'read'
+      ? badAnswer(request, 'an exact number')
+      : badRequest(request, 'add NUMBER or read')
+  })
+  const scale = all.reduce((widest, [, one]) => Math.max(widest, one.scale), 0)
+  const of = (name: string): Counted[] =>
+    all
+      .filter(([{ f }]) => f === name)
+      .map(([request, one]) => ({ request, amount: unitsAt(one, scale) }))
+  return { additions: of('add'), reads: of('read'), scale }
+}
 
-  constructor(additions: readonly Addition[]) {
+/** What a read must count, and what it may. */
+interface Seen {
+  readonly certain: bigint
+  /** How many additions it may count of each amount. */
+  readonly optional: ReadonlyMap<bigint, number>
+  /** The ids of the last few additions that began before its end. */
+  readonly latest: () => readonly number[]
+}
+
+/** Follows the additions through time. Reads must come in the order of their ends. */
+class Sweep {
+  readonly #byCall: readonly Counted[]
+  readonly #byEnd: readonly Counted[]
+  /** The sum of the first `i` acknowledged additions. */
+  readonly #sums = [0n]
+  #begun = 0
+  #ended = 0
+  /** The amounts of all additions that have begun, and of those among them that are not acknowledged. */
+  readonly #all = new Map<bigint, number>()
+  readonly #open = new Map<bigint, number>()
+
+  constructor(additions: readonly Counted[]) {
     this.#byCall = additions.toSorted((a, b) => a.request.calledAt - b.request.calledAt)
     this.#byEnd = additions
       .filter(({ request }) => request.ending === 'ok')
       .sort((a, b) => a.request.endedAt - b.request.endedAt)
-    this.#begun = sumsOf(this.#byCall)
-    this.#acknowledged = sumsOf(this.#byEnd)
+    for (const { amount } of this.#byEnd) this.#sums.push(this.#sums.at(-1)! + amount)
   }
 
-  certain(read: Request): bigint {
-    return this.#acknowledged[this.#countBefore(read)]!
-  }
-
-  possible({ endedAt }: Request): bigint {
-    return this.#begun[firstAbove(this.#byCall, endedAt, ({ request }) => request.calledAt)]!
-  }
-
-  /** The ids of the last few additions that a read must count. */
-  lastBefore(read: Request): readonly number[] {
-    const count = this.#countBefore(read)
-    return this.#byEnd.slice(Math.max(0, count - 3), count).map(({ request }) => request.id)
-  }
-
-  #countBefore({ calledAt }: Request): number {
-    return firstAbove(this.#byEnd, 0, ({ request }) => (request.endedAt < calledAt ? 0 : 1))
+  seenBy(read: Request, mayBeStale: boolean): Seen {
+    const [byCall, byEnd] = [this.#byCall, this.#byEnd]
+    const isOver = (time: number | undefined): boolean => time !== undefined && time <= read.endedAt
+    for (; isOver(byCall[this.#begun]?.request.calledAt); this.#begun++) {
+      change(this.#all, byCall[this.#begun]!.amount, 1)
+      change(this.#open, byCall[this.#begun]!.amount, 1)
+    }
+    for (; isOver(byEnd[this.#ended]?.request.endedAt); this.#ended++)
+      change(this.#open, byEnd[this.#ended]!.amount, -1)
+    const before = firstAbove(byEnd, 0, ({ request }) => (request.endedAt < read.calledAt ? 0 : 1))
+    const [begun, optional] = [this.#begun, new Map(mayBeStale ? this.#all : this.#open)]
+    let certain = mayBeStale ? 0n : this.#sums[before]!
+    for (const { request, amount } of mayBeStale ? [] : byEnd.slice(before, this.#ended)) {
+      if (precedes(request, read)) certain += amount
+      else change(optional, amount, 1)
+    }
+    // The client of the read may begin an addition at the time at which the read ends.
+    for (let i = begun - 1; byCall[i]?.request.calledAt === read.endedAt; i--)
+      if (precedes(read, byCall[i]!.request)) change(optional, byCall[i]!.amount, -1)
+    const latest = (): readonly number[] =>
+      byCall.slice(Math.max(0, begun - 5), begun).map(({ request }) => request.id)
+    return { certain, optional, latest }
   }
 }
 
-function sumsOf(additions: readonly Addition[]): readonly bigint[] {
-  const sums = [0n]
-  for (const { amount } of additions) sums.push(sums.at(-1)! + amount)
-  return sums
+function change(counts: Map<bigint, number>, amount: bigint, difference: number): void {
+  const count = (counts.get(amount) ?? 0) + difference
+  if (count === 0) counts.delete(amount)
+  else if (amount !== 0n) counts.set(amount, count)
 }

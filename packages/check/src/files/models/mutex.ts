@@ -1,8 +1,7 @@
-import { judgeLinearizable } from '../../linearizability.ts'
 import type { Model } from '../../model.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
-import { badRequest, historyOf, type Request } from '../requests.ts'
-import { limitsOf } from './registers.ts'
+import { badAnswer, badRequest, historyOf, isAcknowledged, type Request } from '../requests.ts'
+import { judgeBy } from './registers.ts'
 
 type MutexOp = 'acquire' | 'release'
 
@@ -19,8 +18,11 @@ const mutex: Model<MutexOp, null, boolean> = {
 /** A lock that starts free, with `acquire` and `release`. A refused one is a `fail`. */
 export function judgeMutex(requests: readonly Request[], options: ModelOptions): Judgement {
   const history = historyOf(requests, (request): readonly [MutexOp, null] => {
-    if (request.f === 'acquire' || request.f === 'release') return [request.f, null]
-    throw badRequest(request, 'acquire or release')
+    const { f, argument } = request
+    if ((f !== 'acquire' && f !== 'release') || argument !== null)
+      throw badRequest(request, 'acquire or release without a value')
+    if (!isAcknowledged(request)) throw badAnswer(request, 'nil or true')
+    return [f, null]
   })
-  return { verdict: judgeLinearizable(mutex, history, limitsOf(options)) }
+  return judgeBy(mutex, history, options)
 }

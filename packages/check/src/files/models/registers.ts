@@ -1,40 +1,77 @@
 /** Knossos' models of registers, judged for linearizability. */
+import type { History } from '@lockstep/process'
+import { ednOf, isList, shortened, type Value } from '../../columns/value.ts'
 import { judgeLinearizable } from '../../linearizability.ts'
 import type { Model } from '../../model.ts'
 import { register, type RegisterOp, type RegisterValue } from '../../models/register.ts'
 import { type KeyContent, severalKeys, type SeveralKeysValue } from '../../models/several-keys.ts'
-import type { SearchLimits } from '../../search.ts'
-import type { Judgement, ModelOptions } from '../judgement.ts'
-import { badAnswer, badRequest, historyOf, isPair, type Request, requestText } from '../requests.ts'
-import { ednOf, isList, shortened, type Value } from '../value.ts'
+import { stepsMaxFor } from '../../steps-max.ts'
+import { type Judgement, type ModelOptions, nothingJudged } from '../judgement.ts'
+import {
+  badAnswer,
+  badRequest,
+  historyOf,
+  isAcknowledged,
+  isPair,
+  refuseArgument,
+  refuseTwin,
+  refuseUnnamedWrites,
+  type Request,
+  requestText,
+  writtenBy,
+} from '../requests.ts'
+import { type Contents, registerStates } from './register-states.ts'
 
-/** A longer search may also remember more. */
-export function limitsOf({ stepsMax }: Pick<ModelOptions, 'stepsMax'>): SearchLimits {
-  if (stepsMax === undefined) return {}
-  return { stepsMax, memoEntriesMax: Math.min(20_000_000, Math.max(500_000, stepsMax / 20)) }
+/** Judges for linearizability. A longer search may also remember more. */
+export function judgeBy<Op, Answer, State>(
+  model: Model<Op, Answer, State>,
+  history: History<Op, Answer>,
+  { stepsMax }: ModelOptions,
+): Judgement {
+  if (!history.some(({ type }) => type === 'ok')) return nothingJudged
+  const remembered = stepsMax === undefined ? 2 * history.length : stepsMax / 20
+  const memoEntriesMax = Math.min(20_000_000, Math.max(500_000, remembered))
+  const limits = { stepsMax: stepsMax ?? stepsMaxFor(history.length >> 1), memoEntriesMax }
+  return { verdict: judgeLinearizable(model, history, limits) }
 }
 
-/** One register with `read`, `write` and `cas`. A compare-and-set that did not swap is a `fail`. */
+/** One register with `read`, `write` and `cas`. A compare-and-set that did not swap is a `fail`, or answers false. */
 export function judgeCasRegister(requests: readonly Request[], options: ModelOptions): Judgement {
   const { initial = null, nilMatchesAny = false } = options
+  refuseUnnamedWrites(requests, ({ f }) => f === 'write')
+  const written = new Set([ednOf(initial)])
+  const writing = (value: Value): string => {
+    const text = ednOf(value)
+    written.add(text)
+    return text
+  }
   const history = historyOf(
     requests,
     (request): readonly [RegisterOp, RegisterValue] | undefined => {
       const { f, argument, answer } = request
-      if (f === 'write') return [{ type: f, value: ednOf(argument) }, { type: 'done' }]
+      if (f === 'write') return [{ type: f, value: writing(writtenBy(request)) }, { type: 'done' }]
       if (f === 'cas' && isPair(argument)) {
-        const [from, to] = [ednOf(argument[0]), ednOf(argument[1])]
+        if (answer !== false && !isAcknowledged(request))
+          throw badAnswer(request, '[FROM TO], true or false')
+        const [from, to] = [ednOf(argument[0]), writing(argument[1])]
         return [
           { type: f, from, to },
           { type: 'swapped', swapped: answer !== false },
         ]
       }
       if (f !== 'read') throw badRequest(request, 'read, write VALUE or cas [FROM TO]')
+      refuseArgument(request)
       if (answer === null && nilMatchesAny) return undefined
       return [{ type: f }, { type: 'value', value: ednOf(answer) }]
     },
   )
-  return { verdict: judgeLinearizable(register(ednOf(initial)), history, limitsOf(options)) }
+  const isWritten = (text: string): boolean => written.has(text)
+  for (const one of requests) {
+    const { f, argument, answer, ending } = one
+    if (ending === 'ok' && f !== 'write')
+      refuseTwin(one, f === 'cas' && isPair(argument) ? argument[0] : answer, isWritten)
+  }
+  return judgeBy(register(ednOf(initial)), history, options)
 }
 
 interface Txn {
@@ -56,29 +93,46 @@ export function judgeMultiRegister(requests: readonly Request[], options: ModelO
   )
   const startsAtZero = options.initial === undefined && seen.includes(0) && !seen.includes(null)
   const initial = ednOf(startsAtZero ? 0 : options.initial)
-  const history = historyOf(requests, (request): readonly [Txn, SeveralKeysValue] => [
-    txnOf(request, steps.get(request) ?? [], initial, options),
-    { type: 'wrote', wrote: true },
-  ])
-  const model: Model<Txn, SeveralKeysValue, typeof severalKeys.init> = {
-    ...severalKeys,
+  refuseTwins(steps, initial)
+  const history = historyOf(requests, (request): readonly [Txn, SeveralKeysValue] | undefined => {
+    const txn = txnOf(request, steps.get(request) ?? [], initial, options)
+    return txn.holds.length + txn.writes.length === 0
+      ? undefined
+      : [txn, { type: 'wrote', wrote: true }]
+  })
+  const { cells, needs } = severalKeys
+  const model: Model<Txn, SeveralKeysValue, Contents> = {
+    ...(cells && { cells }),
+    ...(needs && { needs }),
+    ...registerStates(history.flatMap((event) => (event.type === 'invoke' ? [event.op] : []))),
     effect: ({ holds, writes }) =>
       writes.length === 0 ? undefined : JSON.stringify([holds, writes]),
     describe: ({ request }, outcome, client) =>
       `${shortened(requestText(request), 200)} by ${client}${outcome.known ? '' : ' (outcome unknown)'}`,
   }
-  const verdict = judgeLinearizable(model, history, limitsOf(options))
-  if (!startsAtZero) return { verdict }
+  const judgement = judgeBy(model, history, options)
+  if (!startsAtZero) return judgement
   const note =
     'No read returned nil, so the registers were taken to start at 0. Name the initial value to change that.'
-  return { verdict, notes: [note] }
+  return { ...judgement, notes: [note] }
+}
+
+function refuseTwins(steps: ReadonlyMap<Request, readonly RegisterStep[]>, initial: string): void {
+  const written = new Set([initial])
+  for (const all of steps.values())
+    for (const [isRead, , value] of all) if (!isRead) written.add(ednOf(value))
+  const isWritten = (text: string): boolean => written.has(text)
+  for (const [request, all] of steps) {
+    for (const [isRead, , value] of request.ending === 'ok' ? all : [])
+      if (isRead) refuseTwin(request, value, isWritten)
+  }
 }
 
 function stepsOf(request: Request): readonly RegisterStep[] {
   const read = (value: Value): readonly RegisterStep[] | undefined => {
     if (!isList(value)) return undefined
     const steps = value.flatMap((step): RegisterStep[] => {
-      const [f, key, content = null] = isList(step) ? step : []
+      const [f, key, content = null] = isList(step) && step.length <= 3 ? step : []
       const isKnown = f === 'read' || f === 'r' || f === 'write' || f === 'w'
       return isKnown && key !== undefined ? [[f.startsWith('r'), ednOf(key), content]] : []
     })

@@ -1,70 +1,168 @@
+import { ednOf, isList, shortened, type Value } from '../../columns/value.ts'
 import { counted } from '../../verdict.ts'
 import type { Judgement } from '../judgement.ts'
-import { badAnswer, badRequest, type Request } from '../requests.ts'
-import { ednOf, isList, shortened } from '../value.ts'
+import {
+  badAnswer,
+  badRequest,
+  isPair,
+  precedes,
+  refuseArgument,
+  refuseTwin,
+  refuseUnnamedWrites,
+  type Request,
+  writtenBy,
+} from '../requests.ts'
 
 const by = 'set'
 
-/**
- * A set that only grows, with `add` and `read`. Reads may be stale, but the last one must have every element
- * that was acknowledged or seen before it began. No read may have an element that nobody added.
- */
-export function judgeSet(requests: readonly Request[]): Judgement {
-  const odd = requests.find(({ f }) => f !== 'add' && f !== 'read')
-  if (odd !== undefined) throw badRequest(odd, 'add ELEMENT or read')
-  const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
-  const final = reads.toSorted((a, b) => a.calledAt - b.calledAt).at(-1)
-  if (final === undefined) {
-    return { verdict: { is: 'unknown', by, text: 'Unknown: no read of the set succeeded' } }
-  }
-  /** For each element: when its first add began, and the operation that proves that it is there. */
-  const begun = new Map<string, number>()
-  const proven = new Map<string, Request>()
-  const prove = (element: string, proof: Request): void => {
-    if (proof.endedAt < final.calledAt && !proven.has(element)) proven.set(element, proof)
-  }
-  for (const add of requests) {
-    if (add.f !== 'add' || add.ending === 'fail') continue
-    const element = ednOf(add.argument)
-    begun.set(element, Math.min(add.calledAt, begun.get(element) ?? add.calledAt))
-    if (add.ending === 'ok') prove(element, add)
-  }
-  const kept = new Set(elementsOf(final))
-  const lost = (): readonly (readonly [string, Request])[] =>
-    [...proven].filter(([one]) => !kept.has(one))
-  for (const read of lost().length > 0 ? [] : reads) {
-    for (const element of elementsOf(read)) {
-      prove(element, read)
-      if ((begun.get(element) ?? Number.POSITIVE_INFINITY) <= read.endedAt) continue
-      const text = `Unexpected element: read by ${read.client} returned ${shortened(element)}, which nobody had added`
-      return { verdict: { is: 'violated', by, text, operations: [read.id] } }
-    }
-  }
-  return verdictOn(lost(), final, kept.size)
+/** What is known about one element. */
+interface Element {
+  readonly text: string
+  /** The additions that did not fail. */
+  readonly adds: Request[]
+  /** The earliest answers that show that it is in the set. They all have one time. */
+  proofs: Request[]
+  /** The last read that had it. */
+  read: Request | undefined
 }
 
-function verdictOn(
-  lost: readonly (readonly [string, Request])[],
-  final: Request,
-  size: number,
-): Judgement {
-  if (lost.length === 0) {
-    return {
-      verdict: {
-        is: 'holds',
-        text: `No element is lost: the last read has ${counted(size, 'element')}`,
-      },
+/**
+ * A set that only grows, with `add` or `broadcast`, and `read`. Reads may be stale, but each final one must have
+ * every element that was acknowledged or seen before it began. If no read is marked as final, the last one is.
+ * No read may have an element that nobody added, or have one twice.
+ */
+export function judgeSet(requests: readonly Request[]): Judgement {
+  const elements = new Elements(requests)
+  const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
+  const odd = reads.find(({ answer }) => answer !== null && !isList(answer))
+  if (odd !== undefined) throw badAnswer(odd, 'a set or a list')
+  for (const read of reads) if (!isPair(read.argument)) refuseArgument(read)
+  const keyed = reads.find(({ answer }) => isKeyedSet(answer))
+  if (keyed !== undefined && requests.every(({ f, argument }) => f === 'read' || isPair(argument)))
+    throw badRequest(
+      keyed,
+      'read [KEY nil], because all other values are [KEY VALUE] as for --independent',
+    )
+  const hasFinal = requests.some(({ f, isFinal }) => f === 'read' && isFinal)
+  const lastCall = reads.reduce(
+    (latest, { calledAt }) => Math.max(latest, calledAt),
+    Number.NEGATIVE_INFINITY,
+  )
+  const finals = hasFinal
+    ? reads.filter(({ isFinal }) => isFinal)
+    : reads.filter(({ calledAt }) => calledAt === lastCall).slice(-1)
+  let wrong: Judgement | undefined
+  for (const read of reads) wrong = elements.follow(read, wrong)
+  const name = hasFinal ? 'a final read' : 'the last read'
+  for (const final of finals) {
+    const lost = elements
+      .lackedBy(final)
+      .filter(({ proofs }) => proofs.some((one) => precedes(one, final)))
+    if (lost.length > 0) return lossOf(lost, final, name)
+  }
+  return wrong ?? verdictOn(elements, finals, hasFinal)
+}
+
+/** Whether an answer is `[key elements]`. Pairs can also be the elements of one set, but then it is a list of them. */
+export function isKeyedSet(answer: Value): boolean {
+  return isPair(answer) && !isList(answer[0]) && (answer[1] === null || isList(answer[1]))
+}
+
+class Elements {
+  /** By their texts in EDN; a number stands for itself. */
+  readonly all = new Map<string | number, Element>()
+
+  constructor(requests: readonly Request[]) {
+    refuseUnnamedWrites(requests, ({ f }) => f !== 'read')
+    for (const request of requests) {
+      if (request.f === 'read') continue
+      if (request.f !== 'add' && request.f !== 'broadcast')
+        throw badRequest(request, 'add ELEMENT, broadcast ELEMENT or read')
+      if (request.ending === 'fail') continue
+      const value = writtenBy(request)
+      if (value === null) throw badRequest(request, `${request.f} ELEMENT`)
+      const element = this.all.get(keyOf(value)) ?? {
+        text: ednOf(value),
+        adds: [],
+        proofs: [],
+        read: undefined,
+      }
+      this.all.set(keyOf(value), element)
+      element.adds.push(request)
+      if (request.ending === 'ok') prove(element, request)
     }
   }
+
+  /** Notes what a read proves. Returns the first violation: an earlier one, or one of this read. */
+  follow(read: Request, earlier: Judgement | undefined): Judgement | undefined {
+    let wrong = earlier
+    for (const value of valuesOf(read)) {
+      const element = this.all.get(keyOf(value))
+      const isTwice = element?.read === read
+      if (element === undefined)
+        refuseTwin(read, value, (text) => this.all.has(text) || this.all.has(Number(text)))
+      else {
+        element.read = read
+        prove(element, read)
+      }
+      const isAdded = element?.adds.some((add) => !precedes(read, add)) === true
+      if (wrong !== undefined || (isAdded && !isTwice)) continue
+      const shown = shortened(ednOf(value))
+      const text = isTwice
+        ? `Duplicate element: read by ${read.client} returned ${shown} twice`
+        : `Unexpected element: read by ${read.client} returned ${shown}, which nobody had added`
+      const operations = [...(element?.adds.slice(0, 3) ?? []), read].map(({ id }) => id)
+      wrong = { verdict: { is: 'violated', by, text, operations } }
+    }
+    return wrong
+  }
+
+  lackedBy(read: Request): readonly Element[] {
+    const kept = new Set(valuesOf(read).map(keyOf))
+    const lacked: Element[] = []
+    for (const [key, element] of this.all) if (!kept.has(key)) lacked.push(element)
+    return lacked
+  }
+}
+
+function keyOf(value: Value): string | number {
+  return typeof value === 'number' ? value : ednOf(value)
+}
+
+function valuesOf({ answer }: Request): readonly Value[] {
+  return isList(answer) ? answer : []
+}
+
+function prove(element: Element, proof: Request): void {
+  const earliest = element.proofs[0]?.endedAt ?? Number.POSITIVE_INFINITY
+  if (proof.endedAt < earliest) element.proofs = [proof]
+  else if (proof.endedAt === earliest) element.proofs.push(proof)
+}
+
+function lossOf(lost: readonly Element[], final: Request, name: string): Judgement {
   const shown = lost.slice(0, 5)
-  const names = [...shown.map(([element]) => shortened(element)), ...(lost.length > 5 ? ['…'] : [])]
-  const text = `Lost ${counted(lost.length, 'element')}: the last read, by ${final.client}, lacks ${names.join(', ')}`
-  const operations = [...new Set(shown.map(([, { id }]) => id)), final.id]
+  const names = [...shown.map(({ text }) => shortened(text)), ...(lost.length > 5 ? ['…'] : [])]
+  const text = `Lost ${counted(lost.length, 'element')}: ${name}, by ${final.client}, lacks ${names.join(', ')}`
+  const operations = [...new Set(shown.map(({ proofs }) => proofs[0]!.id)), final.id]
   return { verdict: { is: 'violated', by, text, operations } }
 }
 
-function elementsOf(read: Request): readonly string[] {
-  const elements = read.answer ?? []
-  if (isList(elements)) return elements.map(ednOf)
-  throw badAnswer(read, 'a set or a list')
+/** An element that was added only after the final reads began may be missing, so nothing is known about it. */
+function verdictOn(elements: Elements, finals: readonly Request[], hasFinal: boolean): Judgement {
+  const unknown = (text: string): Judgement => ({
+    verdict: { is: 'unknown', by, text: `Unknown: ${text}` },
+  })
+  const [last, kind] = [finals.at(-1), hasFinal ? 'final read' : 'read']
+  if (last === undefined) return unknown(`no ${kind} of the set succeeded`)
+  const unread = elements.lackedBy(last).filter(({ proofs }) => proofs.length > 0)
+  const size = valuesOf(last).length
+  if (
+    size === 0 &&
+    unread.length > 0 &&
+    unread.every(({ adds }) => adds.every((add) => precedes(last, add)))
+  )
+    return unknown(`every element was added after the last ${kind}`)
+  const text = `No element is lost: the last ${kind} has ${counted(size, 'element')}`
+  const note = `The last ${kind} began too early to judge ${counted(unread.length, 'more element')}.`
+  return { verdict: { is: 'holds', text }, notes: unread.length > 0 ? [note] : [] }
 }

@@ -1,23 +1,22 @@
-import type { History } from '@lockstep/process'
-import { checkIsolation, type TransactionHistory, type Workload } from '../../isolation/index.ts'
+import { nil } from '../../columns/tape.ts'
+import { decideIsolation } from '../../isolation/decision.ts'
+import type { Workload } from '../../isolation/index.ts'
+import { MalformedHistory } from '../../operation.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
-import { partsOf } from '../requests.ts'
-import type { Value } from '../value.ts'
-
-const ofRegisters =
-  'A register keeps only its last write, so some anomalies stay hidden, among them every write cycle (G0). list-append shows them.'
+import type { Recording } from '../recording.ts'
 
 /** Judges the isolation of transactions on lists or registers. */
 export function judgeTransactions(
-  history: History<Value, Value>,
+  { calls, hasRealTime }: Recording,
   workload: Workload,
-  { level }: ModelOptions,
+  { level, stepsMax }: ModelOptions,
 ): Judgement {
-  const steps = history.map((event) =>
-    event.type === 'invoke' ? { ...event, op: partsOf(event.op).argument } : event,
-  )
-  // The check looks at the form of each step.
-  const result = checkIsolation(steps as TransactionHistory, { workload, ...(level && { level }) })
-  const { verdict, strongest, anomalies } = result
-  return { verdict, strongest, anomalies, notes: workload === 'rw-register' ? [ofRegisters] : [] }
+  const keyed = calls.key.subarray(0, calls.count).findIndex((key) => key !== nil)
+  if (keyed !== -1) {
+    const text = 'a transaction has no :key, because each of its steps names one'
+    throw new MalformedHistory('bad-operation', calls.index[keyed]!, text)
+  }
+  const options = { workload, ...(level && { level }), ...(stepsMax && { stepsMax }) }
+  const { verdict, strongest, anomalies } = decideIsolation(calls, options, hasRealTime)
+  return { verdict, strongest, anomalies, notes: [] }
 }

@@ -1,5 +1,5 @@
+import { shortened } from '../../columns/value.ts'
 import type { Dependency } from '../../isolation/index.ts'
-import { shortened } from '../value.ts'
 import { html, type Markup } from './markup.ts'
 
 const nodeRadius = 32

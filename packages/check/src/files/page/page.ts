@@ -1,3 +1,4 @@
+import { shortened } from '../../columns/value.ts'
 import type { Anomaly } from '../../isolation/index.ts'
 import { type Witness, witnessesOf } from '../evidence.ts'
 import type { HistoryFile } from '../history-file.ts'
@@ -19,9 +20,9 @@ body { margin: 0 auto; padding: 24px 16px; max-width: 760px; font: 16px/1.5 syst
 h1 { font-size: 22px; margin: 0 } h2 { font-size: 18px; margin: 32px 0 0; padding-top: 16px; border-top: 1px solid var(--line) }
 .violated { color: var(--violated) } .holds { color: var(--holds) } .unknown { color: var(--unknown) }
 .quiet { color: var(--quiet); fill: var(--quiet) }
-figure { margin: 16px 0; overflow-x: auto } svg { display: block; min-width: 600px; font: 12px ui-monospace, monospace; fill: var(--ink) }
-svg.ring { min-width: 0; margin: auto; font-size: 14px }
-.grid { stroke: var(--line) } rect.ok { fill: var(--bar) } rect.wrong { fill: var(--violated) }
+figure { margin: 16px 0 } svg { display: block; font: 12px ui-monospace, monospace; fill: var(--ink) }
+svg.ring { margin: auto; font-size: 14px }
+.grid { stroke: var(--line) } rect.ok { fill: var(--bar) } rect.wrong, text.wrong { fill: var(--violated); font-weight: bold }
 rect.info, rect.fail { fill: none; stroke: var(--quiet) } rect.info { stroke-dasharray: 4 3 }
 circle { fill: none; stroke: var(--quiet) } .edge { fill: none; stroke: var(--ink); stroke-width: 2 } .head { fill: context-stroke }
 .edge.rw { stroke: var(--violated) } .edge.process, .edge.realtime { stroke: var(--quiet); stroke-dasharray: 5 4 }
@@ -36,11 +37,14 @@ th, td:not(:last-child) { white-space: nowrap } td { font-family: ui-monospace, 
  */
 export function evidencePage(title: string, file: HistoryFile, judgement: Judgement): string {
   const { verdict, notes = [], anomalies } = judgement
-  const named = verdict.is === 'violated' ? (verdict.operations ?? []).slice(-shownMax) : []
+  const named = verdict.is === 'violated' ? (verdict.operations ?? []) : []
   const ofAnomalies = anomalies?.flatMap(({ transactions }) => transactions.slice(0, shownMax))
   const witnesses = witnessesOf(file, ofAnomalies ?? named)
+  const guilty =
+    'by' in verdict && verdict.by === 'linearizability' ? lastAnswered(witnesses) : named.at(-1)
   const sections =
-    anomalies?.map((one) => anomalySection(one, witnesses)) ?? conflictSection(witnesses)
+    anomalies?.map((one) => anomalySection(one, witnesses)) ??
+    conflictSection(guiltyFirst(witnesses, guilty))
   return html`<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -58,10 +62,32 @@ ${sections}
 `.html
 }
 
+function lastAnswered(witnesses: readonly Witness[]): number | undefined {
+  return witnesses
+    .filter(({ ending }) => ending === 'ok')
+    .sort((a, b) => a.endedAt - b.endedAt)
+    .at(-1)?.id
+}
+
+/** The others follow from the latest to the earliest, because the latest mostly decide. */
+function guiltyFirst(
+  witnesses: readonly Witness[],
+  guilty: number | undefined,
+): readonly Witness[] {
+  const rankOf = ({ id }: Witness): number => (id === guilty ? 0 : 1)
+  return witnesses.toReversed().sort((a, b) => rankOf(a) - rankOf(b))
+}
+
 function conflictSection(witnesses: readonly Witness[]): Markup {
-  if (witnesses.length === 0) return html``
-  return html`<h2>The operations that contradict each other</h2>
-    <figure tabindex="0">${timeline(witnesses)}</figure>${table(witnesses, '')}`
+  const [guilty] = witnesses
+  if (guilty === undefined) return html``
+  const shown = witnesses.slice(0, shownMax)
+  const more =
+    witnesses.length > shownMax
+      ? html`<p>${witnesses.length - shownMax} earlier operations take part too.</p>`
+      : ''
+  return html`<h2>Line ${guilty.line}: <span class="violated">${shortened(guilty.text)}</span> by ${guilty.client}</h2>
+    <figure>${timeline(shown)}</figure>${table(shown, '')}${more}`
 }
 
 function anomalySection(
@@ -77,8 +103,8 @@ function anomalySection(
       ? html`<p>${edges.length - shownMax} more edges close the cycle.</p>`
       : ''
   return html`<h2>${name}</h2>
-    <p>${text.charAt(0).toUpperCase()}${text.slice(1)}${edges.length > 0 ? ', so no order explains them' : ''}.</p>
-    <figure tabindex="0">${isDrawn ? cycle(edges) : timeline(witnesses)}</figure>
+    <p>${text.charAt(0).toUpperCase()}${text.slice(1)}${edges.length > 0 ? ', so no order explains the reads' : ''}.</p>
+    <figure>${isDrawn ? cycle(edges) : timeline(guiltyFirst(witnesses, transactions[0]))}</figure>
     ${edges.length > 0 ? html`<ol>${reasons}</ol>${more}` : ''}${table(witnesses, 'T')}`
 }
 

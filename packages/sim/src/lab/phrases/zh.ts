@@ -97,6 +97,7 @@ const linearizability: Phrases = [
     'Not linearizable: key {key}: {last} after {before}, at the same time as {beside}',
     '不满足线性一致：键 {key}：{last}；此前有 {before|、}；同时有 {beside|、}',
   ],
+  ['Unknown: no operation succeeded', '无法判定：没有任何操作成功'],
   ['Unknown: {operations}, and {reason}', '无法判定：{operations}，{reason}'],
   ['Unknown: key {key}: {operations}, and {reason}', '无法判定：键 {key}：{operations}，{reason}'],
   [
@@ -124,6 +125,7 @@ const ids: Phrases = [
   ['{#n} duplicates', '{n} 个重复'],
   ['{#n} inversion', '{n} 处逆序'],
   ['{#n} inversions', '{n} 处逆序'],
+  ['Unknown: no id was given', '无法判定：没有生成任何 id'],
   ['Unique: {ids} of {sources}', '唯一：{sources}的 {ids}'],
   [
     'Not unique: {duplicates} among {ids} of {sources}, the first is {id}, given by {givers}',

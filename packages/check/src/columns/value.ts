@@ -38,3 +38,15 @@ export function shortened(text: string, lengthMax = 60): string {
     ? `${text.slice(0, lengthMax).replace(/[\ud800-\udbff]$/, '')}…`
     : text
 }
+
+/** The same number as a string, or the number in a string. Many drivers return one for the other. */
+export function twinOf(value: Value): Value | undefined {
+  if (typeof value === 'number' || typeof value === 'bigint') return String(value)
+  if (typeof value !== 'string' || !/^-?\d{1,100}(?:\.\d{1,100})?$/.test(value)) return undefined
+  return value.includes('.') || Number.isSafeInteger(Number(value)) ? Number(value) : BigInt(value)
+}
+
+/** Why a value that was read in another form than it was written is not judged. */
+export function twinText(read: Value, written: Value): string {
+  return `${ednOf(read)} is read, but ${ednOf(written)} was written. Record both as numbers, or both as strings`
+}

@@ -1,0 +1,108 @@
+/** Judges each key of a history alone. Keys stand in Jepsen's `:key`, or in values of the form `[key value]`. */
+import type { CallTable } from '../columns/call-table.ts'
+import { groupsOf } from '../columns/int-list.ts'
+import { listTag, nil } from '../columns/tape.ts'
+import { ednOf, shortened } from '../columns/value.ts'
+import { MalformedHistory } from '../operation.ts'
+import { counted } from '../verdict.ts'
+import { type Judgement, type ModelOptions, nothingJudged } from './judgement.ts'
+import { badAnswer, badRequest, isPair, type Request, requestAt } from './requests.ts'
+
+/** A model of one object. */
+export interface ObjectModel {
+  judge(requests: readonly Request[], options: ModelOptions): Judgement
+  /** Whether a request whose value is a pair reads better as `[key value]`. Default: yes. */
+  readonly seemsKeyed?: (request: Request) => boolean
+}
+
+export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelOptions): Judgement {
+  const isPaired = options.independent ?? seemsIndependent(calls, model)
+  const { names, numbers } = keysOf(calls, isPaired)
+  const { starts, members } = groupsOf(numbers, names.length)
+  const guessed = isPaired && options.independent === undefined
+  const notes = new Set(guessed ? ['Each value is [key value], so each key was judged alone.'] : [])
+  let [wrong, unknown]: (Judgement | undefined)[] = []
+  let [keys, operations] = [0, 0]
+  // Only one key's requests are objects at a time.
+  for (const [number, name] of names.entries()) {
+    const rows = members.subarray(starts[number], starts[number + 1])
+    const requests = Array.from(rows, (row) =>
+      isPaired ? unpaired(requestAt(calls, row)) : requestAt(calls, row),
+    )
+    const judgement = model.judge(requests, options)
+    if (name === undefined) return judgement
+    if (judgement === nothingJudged || !requests.some(({ ending }) => ending === 'ok')) continue
+    const { verdict, notes: own = [] } = judgement
+    const named = { verdict: { ...verdict, text: `Key ${name}: ${verdict.text}` } }
+    for (const note of own) if (notes.size < notesMax) notes.add(note)
+    if (verdict.is === 'unknown') unknown ??= named
+    if (verdict.is === 'violated') wrong = named
+    if (wrong !== undefined) break
+    keys++
+    operations += rows.length
+  }
+  const text = `Every key holds: ${counted(operations, 'operation')} on ${counted(keys, 'key')}`
+  const holding: Judgement = keys === 0 ? nothingJudged : { verdict: { is: 'holds', text } }
+  return { ...(wrong ?? unknown ?? holding), notes: [...notes] }
+}
+
+const notesMax = 5
+
+function isPairAt({ tape }: CallTable, at: number): boolean {
+  const end = tape.endOf(at)
+  if (tape.tagAt(at) !== listTag || end === at + 1) return false
+  return tape.endOf(at + 1) < end && tape.endOf(tape.endOf(at + 1)) === end
+}
+
+function seemsIndependent(calls: CallTable, { seemsKeyed }: ObjectModel): boolean {
+  let hasSign = seemsKeyed === undefined
+  for (let row = 0; row < calls.count; row++) {
+    if (!isPairAt(calls, calls.argument[row]!)) return false
+    hasSign ||= seemsKeyed?.(requestAt(calls, row)) === true
+  }
+  return hasSign && calls.count > 0
+}
+
+/** Numbers the keys. A history without keys has one, whose name is `undefined`. */
+function keysOf(
+  calls: CallTable,
+  isPaired: boolean,
+): { names: (string | undefined)[]; numbers: Int32Array } {
+  const { tape, key } = calls
+  const hasField = key.subarray(0, calls.count).some((word) => word !== nil)
+  const numbers = new Int32Array(calls.count)
+  if (!isPaired && !hasField) return { names: [undefined], numbers }
+  const known = new Map<number | string, number>()
+  const names: string[] = []
+  for (let row = 0; row < calls.count; row++) {
+    if (hasField && key[row] === nil)
+      throw new MalformedHistory(
+        'bad-operation',
+        calls.index[row]!,
+        'this operation has no :key, but others have one',
+      )
+    if (isPaired && !isPairAt(calls, calls.argument[row]!))
+      throw badRequest(requestAt(calls, row), 'a value of the form [KEY VALUE]')
+    const words = [
+      ...(hasField ? [key[row]!] : []),
+      ...(isPaired ? [tape.wordAt(calls.argument[row]! + 1)] : []),
+    ]
+    const both = words.length === 1 ? words[0]! : words.join()
+    if (!known.has(both))
+      known.set(
+        both,
+        names.push(shortened(words.map((word) => ednOf(tape.valueOfWord(word))).join(' '))) - 1,
+      )
+    numbers[row] = known.get(both)!
+  }
+  return { names, numbers }
+}
+
+function unpaired(request: Request): Request {
+  const { answer } = request
+  const [key, argument] = request.argument as readonly [Request['key'], Request['argument']]
+  if (answer === null) return { ...request, argument }
+  if (isPair(answer) && (answer[0] === key || ednOf(answer[0]) === ednOf(key)))
+    return { ...request, argument, answer: answer[1] }
+  throw badAnswer(request, `[${shortened(ednOf(key))} VALUE]`)
+}

@@ -1,0 +1,285 @@
+import { CallTable, endings, info, ok } from '../columns/call-table.ts'
+import { IntList } from '../columns/int-list.ts'
+import { keyText, mapTag, nil, type Tape } from '../columns/tape.ts'
+import { ednOf, shortened, type Value } from '../columns/value.ts'
+import { badEvent, EventFields, field } from './event-fields.ts'
+import { HistoryFileError } from './history-file-error.ts'
+import type { Recording } from './recording.ts'
+import { StatedTimes } from './stated-times.ts'
+
+/** The type of an event is one of the endings, or this. */
+const invoke = 3
+const noRow = -1
+
+const maskOf = (...names: readonly (keyof typeof field)[]): number =>
+  names.reduce((mask, name) => mask | (1 << field[name]), 0)
+const ofJepsen = maskOf('type', 'process', 'f', 'value', 'time', 'index', 'error', 'key', 'final?')
+const ofLockstep = maskOf('type', 'at', 'client', 'id', 'op', 'value', 'why')
+const ofOps: ReadonlySet<string> = new Set(['f', 'value', 'key', 'final?'])
+
+/** Pairs the events of a file into the rows of a table. Of each event, only its value stays on the tape. */
+export class Recorder {
+  readonly #tape: Tape
+  readonly #calls: CallTable
+  readonly #fields: EventFields
+  readonly #eventsMax: number
+  readonly #types: readonly number[]
+  readonly #nemesis: number
+  readonly #lines = new IntList()
+  readonly #strangeFields = new Map<string, number>()
+  readonly #times = new StatedTimes()
+  /** The number of each client by its word, and its last row by that number. */
+  readonly #clients = new Map<number, number>()
+  readonly #lastRows: number[] = []
+  /** Events of type `info` before all others. They are notes of the log, unless the file has no invocations. */
+  readonly #early: (readonly [event: Value, line: number, place: number])[] = []
+  #place = -1
+  #lastIndex = Number.NEGATIVE_INFINITY
+  #form: 'jepsen' | 'ends' | 'lockstep' | undefined
+
+  /** The tape must be new. */
+  constructor(tape: Tape, eventsMax: number) {
+    this.#tape = tape
+    this.#fields = new EventFields(tape)
+    this.#calls = new CallTable(tape)
+    this.#eventsMax = eventsMax
+    this.#types = [...endings, 'invoke'].map((type) => tape.wordOf(type))
+    this.#nemesis = tape.wordOf('nemesis')
+  }
+
+  /** @throws `HistoryFileError` if the event is not one of this history. */
+  add(event: number, line: number): void {
+    if (++this.#place === this.#eventsMax) {
+      const text = `the file has more than ${this.#eventsMax.toLocaleString('en-US')} events`
+      throw new HistoryFileError('too-large', line, text)
+    }
+    this.#take(event, line, this.#place)
+  }
+
+  /** @throws `HistoryFileError` if two operations have one id. */
+  end(): Recording {
+    const [calls, lines] = [this.#calls, this.#lines.view()]
+    if (this.#form === 'lockstep') checkIds(calls, lines)
+    const otherTimes = this.#times.of(calls)
+    const hasRealTime = this.#form !== 'ends'
+    return {
+      calls,
+      lines,
+      hasRealTime,
+      strangeFields: this.#strangeFields,
+      ...(otherTimes && { otherTimes }),
+    }
+  }
+
+  #take(event: number, line: number, place: number): void {
+    const [tape, fields] = [this.#tape, this.#fields]
+    fields.find(event, line)
+    const type = this.#types.indexOf(fields.wordOf(field.type))
+    if (type === -1) {
+      const found = shortened(ednOf(fields.valueOf(field.type)))
+      throw badEvent(line, `the type of an event is invoke, ok, fail or info, not ${found}`)
+    }
+    if (fields.wordOf(field.process) === this.#nemesis) tape.length = event
+    else if (this.#form === undefined) this.#takeFirst(event, type, line, place)
+    else {
+      if (type === invoke || type === ok) this.#noteStrangeFields(line)
+      if (this.#form === 'lockstep') this.#takeOwn(event, type, line)
+      else this.#takeJepsen(event, type, line, place)
+    }
+  }
+
+  /** The first event of a client tells the form of the file. */
+  #takeFirst(event: number, type: number, line: number, place: number): void {
+    const [tape, fields] = [this.#tape, this.#fields]
+    const isOwn = fields.has(field.at) && fields.has(field.client) && !fields.has(field.process)
+    const first = [tape.valueAt(event), line, place] as const
+    tape.length = event
+    if (!isOwn && type === info) return void this.#early.push(first)
+    this.#form = isOwn ? 'lockstep' : type === invoke ? 'jepsen' : 'ends'
+    for (const [value, ...where] of [...this.#early.splice(0), first])
+      this.#take(tape.pushValue(value), ...where)
+  }
+
+  #takeJepsen(event: number, type: number, line: number, place: number): void {
+    const [calls, fields] = [this.#calls, this.#fields]
+    const hasOnlyEnds = this.#form === 'ends'
+    if (hasOnlyEnds && type === invoke) {
+      const first = this.#lines.items[0]!
+      throw badEvent(
+        first,
+        `an operation ends, but its client has invoked none. Line ${line} has an invocation, so each operation needs one`,
+      )
+    }
+    // Without invocations, nothing shows that events without a process came one after another.
+    const unnamed = hasOnlyEnds ? this.#tape.wordOf(place) : 0
+    const client = this.#clientOf(
+      fields.has(field.process) ? fields.wordOf(field.process) : unnamed,
+    )
+    const at = hasOnlyEnds ? 0 : place
+    let row = this.#openRowOf(client)
+    if (type === invoke || (hasOnlyEnds && (type !== info || fields.has(field.value)))) {
+      row = this.#invoke(place, client, at, line)
+      calls.f[row] = fields.wordOf(field.f)
+      calls.key[row] = fields.wordOf(field.key)
+    } else if (row === noRow) {
+      if (type === info) return void (this.#tape.length = event)
+      throw badEvent(
+        line,
+        `${calls.clients[client]} ends an operation with ${endings[type]}, but it has invoked none`,
+      )
+    } else this.#checkEnd(row, line)
+    this.#checkIndex(line)
+    if (fields.has(field['final?'])) calls.isFinal[row]! |= this.#finalOf(line)
+    if (!hasOnlyEnds)
+      this.#times.add(row, type === invoke ? undefined : type, fields.valueOf(field.time), line)
+    const why = type === ok || type === invoke ? null : fields.valueOf(field.error)
+    const value = this.#keep(
+      type === invoke || type === ok || hasOnlyEnds ? field.value : undefined,
+      event,
+    )
+    if (type === invoke || hasOnlyEnds) calls.argument[row] = value
+    if (type === invoke) return
+    const answer = typeof why === 'string' ? this.#tape.pushValue(shortened(why)) : 0
+    this.#end(row, type, at, type === ok ? value : answer, line)
+  }
+
+  #takeOwn(event: number, type: number, line: number): void {
+    const [calls, fields] = [this.#calls, this.#fields]
+    const [at, id, name] = [
+      fields.valueOf(field.at),
+      fields.valueOf(field.id),
+      fields.valueOf(field.client),
+    ]
+    if (!isNumber(at) || !isNumber(id) || typeof name !== 'string')
+      throw badEvent(
+        line,
+        'an event needs a string as its client, and numbers below 2^53 as at and id',
+      )
+    const client = this.#clientOf(fields.wordOf(field.client))
+    const [last, open] = [this.#lastRows[client] ?? noRow, this.#openRowOf(client)]
+    const before = last === noRow ? at : (open === noRow ? calls.endedAt : calls.calledAt)[last]!
+    if (at < before) throw badEvent(line, `the time of ${name} goes back from ${before} to ${at}`)
+    if (type === invoke) {
+      const row = this.#invoke(id, client, at, line)
+      const op = this.#keep(field.op, event)
+      calls.setOp(row, op === 0 ? this.#tape.pushValue(null) : op)
+      if (this.#tape.tagAt(op) === mapTag) this.#noteStrangeParts(op, line)
+    } else if (open === noRow || calls.id[open] !== id) {
+      throw badEvent(
+        line,
+        `${name} ends operation ${id} with ${endings[type]}, but it has no such operation open`,
+      )
+    } else this.#end(open, type, at, this.#keep(type === ok ? field.value : field.why, event), line)
+  }
+
+  #invoke(id: number, client: number, at: number, line: number): number {
+    const open = this.#openRowOf(client)
+    if (open !== noRow) {
+      const text = `${this.#calls.clients[client]} invokes an operation while that of line ${this.#lineOf(open)} is open`
+      throw badEvent(line, text)
+    }
+    this.#lines.push(line)
+    return (this.#lastRows[client] = this.#calls.invoke(id, client, at))
+  }
+
+  #end(row: number, type: number, at: number, answer: number, line: number): void {
+    this.#lines.push(line)
+    this.#calls.end(row, type, at, answer)
+  }
+
+  /** An end may leave out its function and its key, or be the first to name them. */
+  #checkEnd(row: number, line: number): void {
+    const [calls, f, key] = [
+      this.#calls,
+      this.#fields.wordOf(field.f),
+      this.#fields.wordOf(field.key),
+    ]
+    if (calls.f[row] === nil) calls.f[row] = f
+    if (calls.key[row] === nil) calls.key[row] = key
+    if ((f === nil || f === calls.f[row]) && (key === nil || key === calls.key[row])) return
+    const what =
+      f === nil || f === calls.f[row] ? 'an operation on another key' : 'another function'
+    throw badEvent(
+      line,
+      `${calls.clients[calls.client[row]!]} ends ${what} than it invoked in line ${this.#lineOf(row)}`,
+    )
+  }
+
+  #checkIndex(line: number): void {
+    const index = this.#fields.valueOf(field.index)
+    // Jepsen gives -1 to an event that has no index yet.
+    if (index === null || index === -1) return
+    if (!isNumber(index)) throw badEvent(line, `:index is a number, not ${shortened(ednOf(index))}`)
+    if (index < this.#lastIndex) {
+      const text = `:index goes back from ${this.#lastIndex} to ${index}. Sort the events of all clients into the order in which they happened`
+      throw badEvent(line, text)
+    }
+    this.#lastIndex = index
+  }
+
+  #finalOf(line: number): number {
+    const isFinal = this.#fields.valueOf(field['final?']) ?? false
+    if (typeof isFinal === 'boolean') return Number(isFinal)
+    throw badEvent(line, `:final? is true or false, not ${shortened(ednOf(isFinal))}`)
+  }
+
+  /** Drops an event from the tape but for the value of one field, and returns the place of that. */
+  #keep(number: number | undefined, event: number): number {
+    const at = number === undefined ? 0 : this.#fields.places[number]!
+    if (at === 0) this.#tape.length = event
+    else this.#tape.keepOnly(at, event)
+    return at === 0 ? 0 : event
+  }
+
+  #noteStrangeFields(line: number): void {
+    const { present, others } = this.#fields
+    const strange = present & ~(this.#form === 'lockstep' ? ofLockstep : ofJepsen)
+    for (const word of others) this.#noteStrange(this.#tape.valueOfWord(word), line)
+    if (strange === 0) return
+    for (const [name, number] of Object.entries(field))
+      if (strange & (1 << number)) this.#noteStrange(name, line)
+  }
+
+  #noteStrangeParts(op: number, line: number): void {
+    const tape = this.#tape
+    for (let at = op + 1; at < tape.endOf(op); at = tape.endOf(tape.endOf(at))) {
+      const name = keyText(tape.valueAt(at))
+      if (!ofOps.has(name)) this.#noteStrange(`op.${name}`, line)
+    }
+  }
+
+  #noteStrange(name: Value, line: number): void {
+    const text = keyText(name)
+    if (!this.#strangeFields.has(text)) this.#strangeFields.set(text, line)
+  }
+
+  #clientOf(word: number): number {
+    let client = this.#clients.get(word)
+    if (client === undefined) {
+      const given = this.#tape.valueOfWord(word)
+      client = this.#calls.clientNumberOf(typeof given === 'string' ? given : `p${ednOf(given)}`)
+      this.#clients.set(word, client)
+    }
+    return client
+  }
+
+  #openRowOf(client: number): number {
+    const row = this.#lastRows[client] ?? noRow
+    return row !== noRow && this.#calls.endIndex[row] === -1 ? row : noRow
+  }
+
+  #lineOf(row: number): number {
+    return this.#lines.items[this.#calls.index[row]!]!
+  }
+}
+
+function isNumber(value: Value): value is number {
+  return Number.isFinite(value)
+}
+
+function checkIds({ id, index, count }: CallTable, lines: Int32Array): void {
+  const ids = id.subarray(0, count)
+  const twice = ids.toSorted().find((one, i, all) => one === all[i + 1])
+  if (twice === undefined) return
+  throw badEvent(lines[index[ids.lastIndexOf(twice)]!]!, `operation ${twice} was already invoked`)
+}

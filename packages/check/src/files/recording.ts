@@ -1,0 +1,62 @@
+import type { History, HistoryEvent } from '@lockstep/process'
+import { type CallTable, endings, ok } from '../columns/call-table.ts'
+import { nil } from '../columns/tape.ts'
+import type { Value } from '../columns/value.ts'
+
+/** A history's file in typed columns, with all that a model must know about how it was recorded. */
+export interface Recording {
+  readonly calls: CallTable
+  /** The line of each event. */
+  readonly lines: ArrayLike<number>
+  /** False for a file that has only the ends of operations. All its times are 0. */
+  readonly hasRealTime: boolean
+  /** The fields of invocations and answers that have no meaning here, with their first lines. */
+  readonly strangeFields: ReadonlyMap<string, number>
+  /** Set if by Jepsen's `:time` other operations overlap than by the order of the file. */
+  readonly otherTimes?: OtherTimes
+}
+
+/** What Jepsen's `:time` says. */
+export interface OtherTimes {
+  /** The first line at which it contradicts the order of the file. */
+  readonly line: number
+  /** The operations at those times; `undefined` if some have none, or if those of one client go back. */
+  readonly calls: CallTable | undefined
+}
+
+type Event = HistoryEvent<Value, Value>
+
+/** The events of a table as objects. */
+export function eventsOf(calls: CallTable): History<Value, Value> {
+  const { tape } = calls
+  const history = Array.from<Event>({ length: calls.events })
+  for (let row = 0; row < calls.count; row++) {
+    const [id, client] = [calls.id[row]!, calls.clients[calls.client[row]!]!]
+    const op = opOf(calls, row)
+    history[calls.index[row]!] = { type: 'invoke', at: calls.calledAt[row]!, client, id, op }
+    if (calls.endIndex[row] === -1) continue
+    const [type, at] = [endings[calls.ending[row]!]!, calls.endedAt[row]!]
+    const value = tape.valueAt(calls.answer[row]!)
+    history[calls.endIndex[row]!] =
+      type === 'ok'
+        ? { type, at, client, id, value }
+        : { type, at, client, id, why: typeof value === 'string' ? value : '' }
+  }
+  return history
+}
+
+function opOf(calls: CallTable, row: number): Value {
+  const { tape } = calls
+  if (calls.op[row] !== 0) return tape.valueAt(calls.op[row]!)
+  return {
+    f: tape.valueOfWord(calls.f[row]!),
+    value: tape.valueAt(calls.argument[row]!),
+    ...(calls.key[row] !== nil && { key: tape.valueOfWord(calls.key[row]!) }),
+    ...(calls.isFinal[row] === 1 && { 'final?': true }),
+  }
+}
+
+/** Whether some operation succeeded. */
+export function hasAnswer(calls: CallTable): boolean {
+  return calls.ending.subarray(0, calls.count).includes(ok)
+}

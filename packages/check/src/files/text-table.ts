@@ -1,0 +1,57 @@
+/** Jepsen's `history.txt` has one event in each line: process, type, function, value and error, parted by tabs. */
+import { shortened } from '../columns/value.ts'
+import type { EventReader } from './event-reader.ts'
+import { HistoryFileError, keepWithin } from './history-file-error.ts'
+
+const columns = /^\s*(\d+|:[\w-]+)\s+(:[\w-]+)\s+([^\s[\]{}()";]+)\s+([^\t]+)/
+
+/** Whether a file that begins so is such a table. EDN and JSON begin with a collection, a tag or a comment. */
+export function isTable(start: string): boolean {
+  return /^\s*[\d:]/.test(start)
+}
+
+/** Hands each line to a reader of EDN, as a map in a line of its own. */
+export class TableReader {
+  readonly #reader: EventReader
+  readonly #lineLengthMax: number
+  #rest = ''
+
+  constructor(reader: EventReader, lineLengthMax: number) {
+    this.#reader = reader
+    this.#lineLengthMax = lineLengthMax
+  }
+
+  /** @throws `HistoryFileError` at the first mistake. */
+  push(piece: string): void {
+    const lines = piece.split('\n')
+    lines[0] = this.#rest + lines[0]
+    this.#rest = lines.pop()!
+    for (const line of lines) this.#take(line)
+    keepWithin(this.#rest.length, this.#lineLengthMax, 'an event', this.#reader.line)
+  }
+
+  end(): void {
+    this.#take(this.#rest)
+    this.#reader.end()
+  }
+
+  #take(text: string): void {
+    const reader = this.#reader
+    const { line } = reader
+    if (text.trim() === '') return reader.push('\n')
+    // The nemesis writes any text as its value.
+    if (/^\s*:nemesis\s/.test(text)) return reader.push('{:process :nemesis :type :info}\n')
+    const [, process, type, f, value] = columns.exec(text) ?? []
+    if (value === undefined) {
+      const found = JSON.stringify(shortened(text))
+      throw new HistoryFileError(
+        'syntax',
+        line,
+        `expected a map, or the columns process, type, function and value, but found ${found}`,
+      )
+    }
+    reader.push(`{:process ${process} :type ${type} :f ${f} :value ${value}}\n`)
+    if (!reader.isBetweenEvents)
+      throw new HistoryFileError('syntax', line, 'the value is not closed')
+  }
+}

@@ -1,0 +1,150 @@
+import type { Verdict } from '@lockstep/process'
+import { type CallTable, ok } from '../columns/call-table.ts'
+import { stepsMaxFor } from '../steps-max.ts'
+import { counted } from '../verdict.ts'
+import { type Anomaly, DirectAnomalies } from './anomaly.ts'
+import { cyclesOf } from './cycles.ts'
+import { type Graph, GraphBuilder } from './graph.ts'
+import {
+  bySeverity,
+  demandOf,
+  forbids,
+  implies,
+  type IsolationLevel,
+  isolationLevels,
+  strongestOf,
+} from './levels.ts'
+import { inferFromLists } from './list-append.ts'
+import { inferFromRegisters } from './rw-register.ts'
+import { addTiming } from './timing.ts'
+import type { Workload } from './transaction.ts'
+import { Transactions } from './transactions.ts'
+import { searchVersionOrder } from './version-search.ts'
+import { Versions } from './versions.ts'
+
+/** Says what a history holds, and what it must satisfy. */
+export interface IsolationOptions {
+  /** Default: `list-append`. */
+  readonly workload?: Workload
+  /** Default: `strict-serializable`. */
+  readonly level?: IsolationLevel
+  /**
+   * The most steps of the search for an order of the writes, for each level. Default: 10 million, and 1,000
+   * more for each transaction.
+   */
+  readonly stepsMax?: number
+}
+
+/** What a check of isolation found. */
+export interface IsolationResult {
+  /** The verdict on the level that was asked for. */
+  readonly verdict: Verdict
+  /**
+   * The strongest levels that hold. There are two if neither implies the other. There is none after G0, or if a
+   * search ran out of steps.
+   */
+  readonly strongest: readonly IsolationLevel[]
+  /** An example of each anomaly that was found, the gravest first, also of those that the level allows. */
+  readonly anomalies: readonly Anomaly[]
+  /** How many transactions are known to have committed. */
+  readonly committed: number
+}
+
+const by = 'isolation'
+
+/** Judges a table of transactions. Without real time, the levels that need it can be violated but never hold. */
+export function decideIsolation(
+  calls: CallTable,
+  options: IsolationOptions,
+  hasRealTime = true,
+): IsolationResult {
+  const { workload = 'list-append', level = 'strict-serializable' } = options
+  const { stepsMax = stepsMaxFor(calls.count) } = options
+  const transactions = new Transactions(calls, workload)
+  const { graph, versions, direct } = inferred(transactions, workload)
+  const certain = [...direct, ...cyclesOf(graph)]
+  const candidates = isolationLevels.filter(
+    (one) =>
+      !certain.some((anomaly) => forbids(one, anomaly)) &&
+      (hasRealTime || demandOf(one)?.order !== 'realtime'),
+  )
+  const { holding, refuted, isComplete } = searched(graph, versions, candidates, stepsMax)
+  const anomalies = [...certain, ...refuted].sort(bySeverity)
+  const committed = calls.ending.subarray(0, calls.count).filter((one) => one === ok).length
+  const isJudged = transactions.owner.some((one) => calls.ending[one] === ok)
+  const strongest = isComplete && isJudged ? strongestOf(holding) : []
+  const found = { strongest, anomalies, committed }
+  const best = isComplete && isJudged ? `; ${strongestText(strongest)}` : ''
+  const anomaly = anomalies.find((one) => forbids(level, one))
+  if (anomaly !== undefined) {
+    const text = `Violates ${level}: ${anomaly.name}: ${anomaly.text}${best}`
+    return { verdict: { is: 'violated', by, text, operations: anomaly.transactions }, ...found }
+  }
+  const count = counted(committed, 'committed transaction')
+  if (isJudged && holding.includes(level))
+    return { verdict: { is: 'holds', text: `Satisfies ${level}: ${count}${best}` }, ...found }
+  const obstacle = candidates.includes(level)
+    ? `the search for an order of the writes reached its limit of ${counted(stepsMax, 'step')}`
+    : `${level} needs real time, and the history has no invocations`
+  const text = isJudged
+    ? `Unknown: no anomaly found in the dependencies of ${count}, but ${obstacle}${best}`
+    : `Unknown: no transaction ${committed === 0 ? '' : 'with a step '}committed`
+  return { verdict: { is: 'unknown', by, text }, ...found }
+}
+
+interface Inferred {
+  readonly graph: Graph
+  readonly versions: Versions
+  readonly direct: readonly Anomaly[]
+}
+
+/** What holds in every order of the writes. */
+function inferred(transactions: Transactions, workload: Workload): Inferred {
+  const builder = new GraphBuilder(transactions)
+  const [anomalies, versions] = [new DirectAnomalies(transactions), new Versions()]
+  if (transactions.firstChanged !== undefined) {
+    const text = (): string => 'was answered with other steps than it asked for'
+    anomalies.add('changed-answer', [transactions.firstChanged], text)
+  }
+  const infer = workload === 'list-append' ? inferFromLists : inferFromRegisters
+  const explain = infer(builder, anomalies, versions)
+  addTiming(builder)
+  return { graph: builder.build(explain), versions, direct: [...anomalies.found.values()] }
+}
+
+interface Searched {
+  readonly holding: readonly IsolationLevel[]
+  readonly refuted: readonly Anomaly[]
+  /** Whether each candidate holds or is refuted. */
+  readonly isComplete: boolean
+}
+
+/** Decides the levels that no certain anomaly breaks, the strongest first. One that holds settles all that it implies. */
+function searched(
+  graph: Graph,
+  versions: Versions,
+  candidates: readonly IsolationLevel[],
+  stepsMax: number,
+): Searched {
+  const holding: IsolationLevel[] = []
+  let refuted: (readonly [IsolationLevel, Anomaly])[] = []
+  const isRefuted = (level: IsolationLevel): boolean =>
+    refuted.some(([, anomaly]) => forbids(level, anomaly))
+  for (const level of candidates) {
+    if (isRefuted(level)) continue
+    const demand = holding.some((other) => implies(other, level)) ? undefined : demandOf(level)
+    const result =
+      demand === undefined ? 'found' : searchVersionOrder(graph, versions, demand, stepsMax)
+    if (result === 'found') holding.push(level)
+    else if (result !== 'unknown')
+      refuted = [...refuted.filter(([other]) => !implies(other, level)), [level, result]]
+  }
+  const isComplete = candidates.every((level) => holding.includes(level) || isRefuted(level))
+  return { holding, refuted: refuted.map(([, anomaly]) => anomaly), isComplete }
+}
+
+function strongestText(strongest: readonly IsolationLevel[]): string {
+  return strongest.length === 0
+    ? 'no level holds'
+    : `the strongest level is ${strongest.join(', or ')}`
+}
