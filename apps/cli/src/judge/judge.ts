@@ -1,25 +1,20 @@
-import { writeFile } from 'node:fs/promises'
-import { basename, resolve } from 'node:path'
+import { stat, writeFile } from 'node:fs/promises'
+import { resolve } from 'node:path'
+import { Worker } from 'node:worker_threads'
 import {
-  evidencePage,
   fileLimits,
-  type HistoryFile,
-  HistoryFileError,
-  judgeHistory,
   type ModelOptions,
   modelNames,
-  readHistory,
   readValue,
   type Value,
 } from '@lockstep/check/files'
 import { isolationLevels } from '@lockstep/check/isolation'
-import { InvalidOptionError, messageOf } from '@lockstep/process/async'
+import { messageOf } from '@lockstep/process/async'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { wholeNumber } from '../terminal/arguments.ts'
-import { textPieces } from '../terminal/text-file.ts'
-import { exit, flagOf, UsageError } from '../terminal/usage.ts'
-import { modelOf } from './own-model.ts'
-import { printJudgement } from './report.ts'
+import { say } from '../terminal/output.ts'
+import { exit, UsageError } from '../terminal/usage.ts'
+import type { Job, Outcome } from './judge-worker.ts'
 
 interface JudgeOptions extends Omit<ModelOptions, 'initial'> {
   readonly model: string
@@ -31,7 +26,7 @@ interface JudgeOptions extends Omit<ModelOptions, 'initial'> {
 
 const { depthMax, eventLengthMax, fileLengthMax, eventsMax } = fileLimits
 const help = `
-The file is Jepsen's EDN, elle-cli's JSON, or JSON Lines with one Lockstep event in each line. It may have
+The file is Jepsen's EDN or history.txt, elle-cli's JSON, or JSON Lines with Lockstep's events. It may have
 ${eventsMax.toLocaleString('en')} events and ${fileLengthMax >> 20} MiB; an event may have ${eventLengthMax >> 20} MiB and nest ${depthMax} deep.
 The exit code is 0 for holds, 1 for violated, 4 for unknown, and 2 for a file that cannot be judged.
 
@@ -67,8 +62,13 @@ export function addJudge(program: Command): void {
     .option('--negative-balances', 'for a bank: balances may be negative')
     .option(
       '--steps-max <steps>',
-      'how long to search for a linearization; 10000000 by default',
+      'how long to search; by default 10000000, and 1000 more for each operation',
       wholeNumber(1, 1e12),
+    )
+    .option(
+      '--ignore-fields <names>',
+      'fields of the events that do not matter, with commas between',
+      (names) => names.split(',').map((name) => name.trim().replace(/^:/, '')),
     )
     .option('--html <file>', 'write one page with the evidence as a picture')
     .option('--json', 'print one JSON document')
@@ -81,25 +81,61 @@ async function judge(path: string, given: JudgeOptions): Promise<void> {
   if (html !== undefined && resolve(html) === resolve(path)) {
     throw new UsageError('--html would overwrite the history. Name another file.')
   }
-  const model = await modelOf(name)
   const title = path === '-' ? 'The input' : path
+  // The reader says what is wrong with a file that cannot be looked at.
+  const size =
+    path === '-'
+      ? 0
+      : await stat(path).then(
+          (file) => file.size,
+          () => 0,
+        )
+  if (size > fileLengthMax)
+    throw new UsageError(`${title} has more than ${fileLengthMax >> 20} MiB.`)
+  const outcome = await inWorker({
+    path,
+    title,
+    model: name,
+    options: { ...options, ...(boxed && { initial: boxed.value }) },
+    json,
+    wantsPage: html !== undefined,
+  })
+  if (outcome.is === 'refused') throw new UsageError(outcome.text, { cause: outcome.stack })
+  say(outcome.text)
+  if (html !== undefined) await writePage(html, outcome.page)
+  const codes = { holds: exit.expected, violated: exit.unexpected, unknown: exit.undecided }
+  process.exitCode = codes[outcome.is]
+}
+
+/**
+ * A thread whose heap is full ends with an error, while the main thread would abort the process. Exit code 1
+ * means 'violated', so every failure becomes a `UsageError`.
+ */
+async function inWorker(job: Job): Promise<Outcome> {
+  const name = import.meta.url.endsWith('.ts') ? './judge-worker.ts' : './judge-worker.js'
+  const worker = new Worker(new URL(name, import.meta.url), {
+    workerData: job,
+    stdin: job.path === '-',
+  })
   try {
-    const file: HistoryFile = await readHistory(textPieces(path))
-    const judgement = judgeHistory(file, model, {
-      ...options,
-      ...(boxed && { initial: boxed.value }),
+    return await new Promise((settle, reject) => {
+      const refuse = (text: string): void => reject(new UsageError(text))
+      worker.once('message', settle)
+      worker.once('exit', () => refuse(`The model ${job.model} ended without a verdict.`))
+      worker.once('error', (error: NodeJS.ErrnoException) =>
+        refuse(
+          error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+            ? `${job.title} needs a larger heap than Node has here. Raise it with NODE_OPTIONS=--max-old-space-size=MEGABYTES.`
+            : `The model ${job.model} failed: ${messageOf(error)}`,
+        ),
+      )
+      if (worker.stdin === null) return
+      process.stdin.on('error', (error) => refuse(`The input cannot be read: ${error.message}.`))
+      process.stdin.pipe(worker.stdin)
     })
-    printJudgement(file, judgement, { title, model: name, json })
-    if (html !== undefined) await writePage(html, evidencePage(basename(title), file, judgement))
-    const codes = { holds: exit.expected, violated: exit.unexpected, unknown: exit.undecided }
-    process.exitCode = codes[judgement.verdict.is]
-  } catch (error) {
-    // Exit code 1 means 'violated', so no failure may end with it.
-    if (error instanceof UsageError) throw error
-    if (error instanceof HistoryFileError) throw new UsageError(`${title}, ${error.message}.`)
-    if (error instanceof InvalidOptionError)
-      throw new UsageError(`${error.message.replace(/^\w+/, flagOf)}.`)
-    throw new UsageError(`The model ${name} failed: ${messageOf(error)}`, { cause: error })
+  } finally {
+    if (worker.stdin !== null) process.stdin.destroy()
+    await worker.terminate()
   }
 }
 
@@ -119,7 +155,8 @@ function initial(text: string): { readonly value: Value } {
   }
 }
 
-function total(text: string): bigint {
+function total(text: string): bigint | number {
   if (/^-?\d{1,100}$/.test(text)) return BigInt(text)
-  throw new InvalidArgumentError('Give a whole number.')
+  if (/^-?[\d.]{1,16}$/.test(text) && Number.isFinite(Number(text))) return Number(text)
+  throw new InvalidArgumentError('Give a whole number, or a decimal with at most 15 digits.')
 }

@@ -1,4 +1,4 @@
-import { type ModelName, modelNames, type OwnModel } from '@lockstep/check/files'
+import { modelNames, type OwnModel } from '@lockstep/check/files'
 import { importFile } from '@lockstep/playground/node'
 import type { Verdict } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
@@ -18,10 +18,8 @@ const verdict = v.object({
   operations: v.optional(v.array(v.number())),
 })
 
-/** A built-in model by its name, or the default export of a file. This runs the code of the file. */
-export async function modelOf(nameOrFile: string): Promise<ModelName | OwnModel> {
-  const name = modelNames.find((one) => one === nameOrFile)
-  if (name !== undefined) return name
+/** The default export of a file. This runs the code of the file. */
+export async function ownModelOf(nameOrFile: string): Promise<OwnModel> {
   if (!/\.m?[jt]s$/.test(nameOrFile)) {
     throw new UsageError(
       `There is no model called '${nameOrFile}'. Choose one of ${modelNames.join(', ')}, or name a .ts or .js file.`,

@@ -1,6 +1,6 @@
 import { type HistoryFile, type Judgement, type Witness, witnessesOf } from '@lockstep/check/files'
 import type { Anomaly } from '@lockstep/check/isolation'
-import { document, say, table } from '../terminal/output.ts'
+import { table } from '../terminal/output.ts'
 
 interface Heading {
   readonly title: string
@@ -11,8 +11,8 @@ interface Heading {
 /** The most operations or edges that are printed for one finding. `--json` has all. */
 const shownMax = 20
 
-/** Prints a verdict with its evidence. */
-export function printJudgement(file: HistoryFile, judgement: Judgement, heading: Heading): void {
+/** A verdict with its evidence, as it is printed. */
+export function reportOf(file: HistoryFile, judgement: Judgement, heading: Heading): string {
   const { verdict, notes = [], strongest, anomalies } = judgement
   const named = verdict.is === 'violated' ? (verdict.operations ?? []) : []
   const witnesses = witnessesOf(file, anomalies?.flatMap((one) => one.transactions) ?? named)
@@ -26,6 +26,8 @@ export function printJudgement(file: HistoryFile, judgement: Judgement, heading:
     }))
     const { title, model } = heading
     const found = {
+      file: title,
+      model,
       verdict: verdict.is,
       text: verdict.text,
       notes,
@@ -34,10 +36,11 @@ export function printJudgement(file: HistoryFile, judgement: Judgement, heading:
       operations,
     }
     // A key of a history may be a `bigint`, which JSON cannot hold.
-    const json = JSON.stringify(found, (_, value: unknown) =>
-      typeof value === 'bigint' ? String(value) : value,
+    return JSON.stringify(
+      found,
+      (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value),
+      2,
     )
-    return document({ file: title, model, ...(JSON.parse(json) as object) })
   }
   const details = anomalies?.flatMap((one) => ['', ...anomalyLines(one, witnesses)]) ?? [
     ...(witnesses.length > 0 ? [''] : []),
@@ -45,7 +48,7 @@ export function printJudgement(file: HistoryFile, judgement: Judgement, heading:
   ]
   const lines = [`${verdict.is}  ${verdict.text}.`, ...notes, ...details]
   // A value from a history must not steer the terminal.
-  for (const line of lines) say(line.replaceAll(/\p{Cc}/gu, '\uFFFD'))
+  return lines.map((line) => line.replaceAll(/\p{Cc}/gu, '\uFFFD')).join('\n')
 }
 
 function anomalyLines(

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { readFile, writeFile } from 'node:fs/promises'
+import { readFile, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { fileLimits } from '@lockstep/check/files'
 import { inDirectory } from '@lockstep/servers'
 import { expect, test } from 'vitest'
 import { lockstep } from '../command.ts'
@@ -47,4 +48,24 @@ test.for([
 ] as const)('the exit code is %i for %j', async ([code, input, said]) => {
   const ended = await lockstep(['judge', '-', '--model', 'set'], { input })
   expect([ended.code, ended.stdout + ended.stderr]).toEqual([code, expect.stringMatching(said)])
+})
+
+test('a file past the limit is refused unread, and a full heap is no crash', async () => {
+  await inDirectory(async (cwd) => {
+    await writeFile(join(cwd, 'large.edn'), '')
+    await truncate(join(cwd, 'large.edn'), fileLimits.fileLengthMax + 1)
+    expect(await lockstep(['judge', 'large.edn', '--model', 'set'], { cwd })).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('more than 512 MiB'),
+    })
+    const input = '{:type :invoke :f :write :value 1} {:type :ok}\n'.repeat(300_000)
+    await writeFile(join(cwd, 'long.edn'), input)
+    const env = { NODE_OPTIONS: '--max-old-space-size=64' }
+    expect(
+      await lockstep(['judge', 'long.edn', '--model', 'cas-register'], { cwd, env }),
+    ).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('larger heap'),
+    })
+  })
 })
