@@ -11,7 +11,7 @@ export const benches: Readonly<Record<string, Bench>> = {
     const steps = await benchSimulator(labNamed('raft'))
     return [...steps, ...(await benchSwarms(labs, { runs: 200, rounds: 3 }))]
   },
-  check: async () => (await import('./checkers.ts')).benchCheckers(),
+  check: async () => (await import('./checkers/checkers.ts')).benchCheckers([100_000, 1_000_000]),
   campaign: async () => {
     const { benchWorkerSpeed } = await import('./campaigns/worker-speed.ts')
     return benchWorkerSpeed({ lab: 'zab', runs: 2_000, rounds: 2 })

@@ -1,0 +1,59 @@
+import { execFile } from 'node:child_process'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { benchLinearizability } from '@lockstep/check/bench'
+import type { Measured } from './judge-process.ts'
+import { linesOf, type Subject, subjects } from './systems.ts'
+
+/** One measured check. A row of a search in memory also has its steps, and one of a file its reading and memory. */
+interface CheckerRow {
+  readonly name: string
+  readonly operations: number
+  readonly verdict: string
+  readonly milliseconds: number
+  readonly operationsPerSecond: number
+}
+
+/** Milliseconds of CPU in all threads, so that the garbage collector counts and other programs do not. */
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage()
+  return Math.round((user + system) / 1000)
+}
+
+/** Measures the search for a linearization, and then each model from a file of each size, in CPU time. */
+export async function benchCheckers(sizes: readonly number[]): Promise<readonly CheckerRow[]> {
+  const rows: CheckerRow[] = benchLinearizability(cpuMs)
+  const folder = await mkdtemp(join(tmpdir(), 'lockstep-bench-'))
+  try {
+    for (const subject of subjects)
+      for (const size of sizes)
+        rows.push(await fromFile(subject, size, join(folder, 'history.edn')))
+  } finally {
+    await rm(folder, { recursive: true, force: true })
+  }
+  return rows
+}
+
+async function fromFile(subject: Subject, operations: number, path: string): Promise<CheckerRow> {
+  await writeFile(path, inPieces(linesOf(subject, operations)))
+  const script = fileURLToPath(new URL('./judge-process.ts', import.meta.url))
+  const args = ['--conditions=@lockstep/source', script, path, subject.model]
+  const { stdout } = await promisify(execFile)(process.execPath, args)
+  const measured = JSON.parse(stdout) as Measured
+  const operationsPerSecond = Math.round((operations * 1_000) / measured.milliseconds)
+  return { name: `file: ${subject.name}`, operations, ...measured, operationsPerSecond }
+}
+
+function* inPieces(lines: Iterable<string>): Generator<string> {
+  let piece = ''
+  for (const line of lines) {
+    piece += line
+    if (piece.length < 1 << 20) continue
+    yield piece
+    piece = ''
+  }
+  yield piece
+}

@@ -1,0 +1,29 @@
+/** Reads and judges one file in a process of its own, so that its memory can be measured. Prints a `Measured`. */
+import { createReadStream } from 'node:fs'
+import { judgeHistory, type ModelName, readHistory } from '@lockstep/check/files'
+
+export interface Measured {
+  /** For transactions, the strongest level. */
+  readonly verdict: string
+  readonly milliseconds: number
+  /** The part of that which went into reading. */
+  readonly readingMilliseconds: number
+  readonly peakMegabytes: number
+}
+
+const [path = '', model] = process.argv.slice(2)
+const start = process.cpuUsage()
+const cpuMs = (): number => {
+  const { user, system } = process.cpuUsage(start)
+  return Math.round((user + system) / 1000)
+}
+const file = await readHistory(createReadStream(path, 'utf8'))
+const readingMilliseconds = cpuMs()
+const { verdict, strongest = [] } = judgeHistory(file, model as ModelName)
+const measured: Measured = {
+  verdict: strongest.join() || verdict.is,
+  milliseconds: cpuMs(),
+  readingMilliseconds,
+  peakMegabytes: Math.round(process.resourceUsage().maxRSS / 1024),
+}
+process.stdout.write(JSON.stringify(measured))
