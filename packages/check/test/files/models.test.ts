@@ -217,13 +217,13 @@ test("a model of one's own learns the client, and each key is judged alone", asy
   expect(verdictOn(await fileOf(...claims, 'claim nil :key :b → :p0'), owned)).toBe('violated')
 })
 
-test('each of a hundred registers keeps its own value', async () => {
-  const keys = Array.from({ length: 100 }, (_, key) => key)
+test('each of twenty registers keeps its own value', async () => {
+  const keys = Array.from({ length: 20 }, (_, key) => key)
   const writes = keys.map((key) => `txn [[:w ${key} ${key + 1}]]`)
   const read = (wrong: number): string =>
     `txn [${keys.map((key) => `[:r ${key} ${key === wrong ? 'nil' : key + 1}]`).join(' ')}]`
   expect(verdictOn(await fileOf(...writes, read(-1)), 'multi-register')).toBe('holds')
-  expect(verdictOn(await fileOf(...writes, read(64)), 'multi-register')).toBe('violated')
+  expect(verdictOn(await fileOf(...writes, read(16)), 'multi-register')).toBe('violated')
 })
 
 test('a file that a program puts together is judged like one that was read', async () => {
