@@ -23,11 +23,11 @@ export interface IdLabConfig {
    * When the database flushes a commit. `asynchronous` is `synchronous_commit = off`, which a request can override.
    * `unflushed` is `innodb_flush_log_at_trx_commit = 0`, which none can.
    */
-  readonly commits: 'synchronous' | 'asynchronous' | 'unflushed'
+  readonly commits?: 'synchronous' | 'asynchronous' | 'unflushed'
   /** The share of requests before which a full Redis evicts one key. */
-  readonly evictShare: number
+  readonly evictShare?: number
   /** Whether the lease store is such a Redis too, with the policy `allkeys-random`. */
-  readonly evictsLeases: boolean
+  readonly evictsLeases?: boolean
 }
 
 /** Small enough that ticks, worker ids and segments run out while one looks. */

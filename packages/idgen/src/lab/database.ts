@@ -60,7 +60,7 @@ export class Database implements Process<Message, DatabaseEntry> {
 
   constructor(
     context: Context<Message, DatabaseEntry>,
-    { step, commits }: IdLabConfig,
+    { step, commits = 'synchronous' }: IdLabConfig,
     rules: DatabaseRules,
   ) {
     this.#context = context

@@ -31,7 +31,7 @@ const crowded: Place = {
 }
 
 /** The database crashes while it has commits that are not on its slow disk. */
-function crashing(commits: IdLabConfig['commits'], segmentShare: number): Place {
+function crashing(commits: NonNullable<IdLabConfig['commits']>, segmentShare: number): Place {
   return {
     nodes: 2,
     config: { workerIds: 'own', step: 10, commits },

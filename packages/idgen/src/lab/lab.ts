@@ -55,6 +55,7 @@ function servers(
 ): readonly ServerDefinition[] {
   const { nodes, config, flaws, work, hand } = scenario
   const rules = rulesWith(flaws, replaced)
+  const { evictShare = 0, evictsLeases = false } = config
   const workers = 2 ** config.workerBits
   const node = (own: number): Build<Message, MarkEntry> => {
     const given = new GivenIds()
@@ -64,11 +65,11 @@ function servers(
   // A live cluster has no planned work, so people may ask it for anything.
   const isOpen = asked.length === 0
   const lender: Build<Message, LoanEntry> = (context) =>
-    new Lender(context, workers, config.evictsLeases ? config.evictShare : 0, rules.lender)
+    new Lender(context, workers, evictsLeases ? evictShare : 0, rules.lender)
   const database: Build<Message, DatabaseEntry> = (context) =>
     new Database(context, config, rules.database)
   const redis: Build<Message, RedisEntry> = (context) =>
-    new RedisServer(context, config.evictShare, rules.redis)
+    new RedisServer(context, evictShare, rules.redis)
   const services = [
     { id: lenderId, build: lender, isUsed: config.workerIds === 'leased' },
     { id: databaseId, build: database, isUsed: isOpen || asked.some(needsDatabase) },

@@ -15,7 +15,7 @@ export function settings(draw: Draw): GeneratedSettings<IdLabConfig> {
   const commits =
     risk > 0.92
       ? 'unflushed'
-      : among<IdLabConfig['commits']>('commits', ['synchronous', 'asynchronous'])
+      : among<'synchronous' | 'asynchronous'>('commits', ['synchronous', 'asynchronous'])
   return {
     config: {
       workerIds,

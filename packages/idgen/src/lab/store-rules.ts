@@ -30,7 +30,11 @@ export class ServerChecks {
 
   /** @throws {IdError} `invalid-option`. */
   beforeLease(): void {
-    refuse(this.#rules.evictionRisks(this.#config.evictsLeases ? 'allkeys-random' : 'noeviction'))
+    refuse(
+      this.#rules.evictionRisks(
+        this.#config.evictsLeases === true ? 'allkeys-random' : 'noeviction',
+      ),
+    )
   }
 
   /**
@@ -39,7 +43,7 @@ export class ServerChecks {
    * @throws {IdError} `invalid-option`.
    */
   beforeWrite(): { readonly flushes?: true } {
-    const { commits } = this.#config
+    const { commits = 'synchronous' } = this.#config
     refuse(this.#rules.flushRisks(commits === 'unflushed' ? '0' : '1'))
     return commits !== 'synchronous' && this.#rules.asksForFlush() ? { flushes: true } : {}
   }

@@ -4,6 +4,7 @@
  * A mark is a time. It keeps new ids above the old ones only if a later time still means a higher tick, and if the
  * worker id stays in its bits. So the epoch may move back, the tick may get shorter, and `timeBits` may change.
  */
+import type { Milliseconds } from '@lockstep/process'
 import type { LayoutHistory } from '../high-water-mark.ts'
 import { IdError, storeFailure } from '../id-error.ts'
 
@@ -30,12 +31,17 @@ export function mayFollow(next: Layout, before: Layout): boolean {
  *
  * @throws {IdError} `invalid-layout` or `unavailable`.
  */
-export async function adoptLayout(history: LayoutHistory, layout: Layout): Promise<void> {
+export async function adoptLayout(
+  history: LayoutHistory,
+  layout: Layout,
+  markMs?: Milliseconds,
+): Promise<void> {
   const own = fields.map((field) => layout[field]).join('_')
   const check = async (): Promise<void> => {
     const known = await history.list().catch(failed)
     const other = known.map(layoutIn).find((before) => !mayFollow(layout, before))
     if (other !== undefined) throw changed(layout, other)
+    if (known.length === 0 && markMs !== undefined && markMs < layout.epochMs) throw laterEpoch()
   }
   await check()
   await history.add(own).catch(failed)
@@ -56,6 +62,13 @@ function changed(next: Layout, before: Layout): IdError {
     .filter((field) => next[field] !== before[field])
     .map((field) => `${field} ${before[field]}, not ${next[field]}`)
   const text = `this layout could repeat ids, because earlier ones were made with ${changes.join(' and ')}: keep that layout. Ids that never meet the earlier ones need a mark or a store of worker ids of their own`
+  return new IdError('invalid-layout', text)
+}
+
+/** The mark of an earlier release has no history. But ids before the epoch were made with another one. */
+function laterEpoch(): IdError {
+  const text =
+    'the high-water mark is before epochMs, so earlier ids were made with an earlier epoch, and this one would repeat them: keep that epoch, or use a new mark if no ids were made'
   return new IdError('invalid-layout', text)
 }
 

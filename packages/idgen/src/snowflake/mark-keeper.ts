@@ -81,7 +81,8 @@ export class MarkKeeper {
     const deadline = storeDeadline(options.clock, patienceMs, 'the high-water mark was not loaded')
     const loadedMs = await withDeadline(loading, deadline)
     const { layouts } = options.mark
-    if (layouts !== undefined) await withDeadline(adoptLayout(layouts, options.layout), deadline)
+    if (layouts !== undefined)
+      await withDeadline(adoptLayout(layouts, options.layout, loadedMs), deadline)
     const earlierMs = loadedMs ?? Number.NEGATIVE_INFINITY
     keeper.#earlierMs = earlierMs
     keeper.savedMs = earlierMs

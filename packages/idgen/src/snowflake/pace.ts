@@ -7,6 +7,7 @@ import {
   type Milliseconds,
   orAborted,
   type Signal,
+  systemClock,
   throwIfAborted,
 } from '@lockstep/process'
 import type { NextOptions } from '../generator.ts'
@@ -101,7 +102,8 @@ export class Pace {
     for (let sleeps = 0; sleeps < sleepsMax; sleeps++) {
       const leftMs = untilMs - this.#clock.wall()
       if (leftMs <= 0 || leftMs > aheadMs) return
-      await this.#clock.sleep(leftMs)
+      // A generator that is only asked with `nextSync` may have a clock that cannot sleep.
+      await ('sleep' in this.#clock ? this.#clock : systemClock).sleep(leftMs)
     }
   }
 

@@ -94,6 +94,7 @@ test.for(Object.entries(marks))('%s remembers its layouts', ([, markAt]) =>
       )
     // The mark of an earlier release has only a time.
     await (await markAt(path)).save(1_700_000_000_000)
+    expect(await opens({ epochMs: 1_700_000_000_001 })).toBe('invalid-layout')
     const ends: string[] = []
     for (const epochMs of [5, 6, 5, 4, 5]) ends.push(await opens({ epochMs }))
     expect(ends).toEqual(['opens', 'invalid-layout', 'opens', 'opens', 'invalid-layout'])

@@ -16,10 +16,10 @@ export function settingsHold(server: () => RunningServer): void {
     onTestFinished(() => client.end())
     return client
   }
-  function locksWith(options = '', user = 'postgres') {
+  function locksWith(options = '', user = 'postgres', checksServer = true) {
     const clients: Client[] = []
     const own = () => clients[clients.push(connect(options, user)) - 1] as Client
-    const store = new PostgresLockStore({ connect: own })
+    const store = new PostgresLockStore({ connect: own, checksServer })
     const locks = storedLocks({ store, answerMs: patience.timeout })
     onTestFinished(() => locks.close())
     return {
@@ -101,8 +101,13 @@ export function settingsHold(server: () => RunningServer): void {
     const [usual, tenant, modest] = [
       locksWith(),
       locksWith('-c search_path=tenant'),
-      locksWith('', 'modest'),
+      locksWith('', 'modest', false),
     ]
+    // This server does not sync, and these tokens cannot follow the clock.
+    await expect(locksWith('', 'modest').tokenOf('shared')).rejects.toMatchObject({
+      code: 'invalid-option',
+      message: expect.stringContaining('fsync = off'),
+    })
     const tokens = [await usual.tokenOf('shared'), await modest.tokenOf('shared')]
     await admin.query('create schema tenant')
     await expect(tenant.locks.acquire('shared', { waitMs: 3_600_000 })).rejects.toThrow(

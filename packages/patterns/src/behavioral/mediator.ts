@@ -208,7 +208,7 @@ export class ServiceRegistry<Address> {
    */
   watch(
     service: string,
-    see: (change: Change<Address>) => void,
+    see: (change: Change<Address>) => unknown,
     onError?: (error: unknown) => void,
   ): () => void {
     const watcher = { service, see, onError, active: true }

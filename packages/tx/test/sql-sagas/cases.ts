@@ -1,5 +1,6 @@
 /** What durable sagas must do in every database. */
 import { type SqlClient, type SqlDriver, sqlDriver } from '@lockstep/drivers'
+import { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
@@ -23,10 +24,12 @@ function applicationOn(database: SqlClient) {
     wall: () => systemClock.wall() + time.aheadMs,
   }
   const real = sqlDriver(database)
+  // A proxy keeps its own `query`, so that one must make the durable write.
+  const durable = new DurableSql(real, { checksServer: false, table: 'lockstep_saga' })
   const open = async (sagas: SqlSagasOptions['sagas'], options: Partial<SqlSagasOptions> = {}) => {
     const link: { fault?: Fault | undefined } = {}
     const query: SqlDriver['query'] = (sql, values) =>
-      link.fault?.(sql, () => real.query(sql, values)) ?? real.query(sql, values)
+      link.fault?.(sql, () => durable.query(sql, values)) ?? durable.query(sql, values)
     const driver = new Proxy(real, {
       get: (_, key): unknown => {
         const found: unknown = key === 'query' ? query : Reflect.get(real, key)

@@ -25,7 +25,11 @@ async function using<Client extends { end(): Promise<void> }, Result>(
   work: (client: Client) => Promise<Result>,
 ): Promise<Result> {
   const client = await opening
-  return work(client).finally(() => client.end())
+  try {
+    return await work(client)
+  } finally {
+    await client.end()
+  }
 }
 
 async function rolledBack<Result>(
@@ -33,7 +37,11 @@ async function rolledBack<Result>(
   work: () => Promise<Result>,
 ): Promise<Result> {
   await client.query('begin')
-  return work().finally(() => client.query('rollback'))
+  try {
+    return await work()
+  } finally {
+    await client.query('rollback')
+  }
 }
 
 describe.skipIf(!hasServer('postgres') || !hasServer('pgbouncer'))('PostgreSQL', () => {
