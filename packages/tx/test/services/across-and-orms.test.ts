@@ -5,14 +5,17 @@ import type { Pool as MysqlPool } from 'mysql2/promise'
 import type { Pool } from 'pg'
 import { beforeAll, describe, expect, test } from 'vitest'
 import {
+  Barrier,
   mariadbAtResource,
   MysqlResource,
   PostgresAtResource,
   PostgresResource,
+  SqlFences,
 } from '../../src/index.ts'
 import { type Following, mysqlOrmPool, postgresOrmPool } from '../../src/orm/index.ts'
 import { sqlSagasHold } from '../sql-sagas/cases.ts'
 import { failuresHold, replicasHold, smallPoolsHold, type Stage } from './across-cases.ts'
+import { onePoolHolds } from './one-pool-cases.ts'
 import { ormsHold } from './orm-cases.ts'
 import { sequelizeOn } from './orms.ts'
 import { sharedServer } from './shared-servers.ts'
@@ -26,6 +29,18 @@ async function chainIn<One extends Pool | MysqlPool>(create: (name: string) => P
     await sqlDriver(pool).query(`insert into account values ${accounts}`)
   }
   return pools
+}
+
+async function inXa(pool: Pool, sql: string): Promise<void> {
+  const branch = await new PostgresResource(pool).begin({
+    id: 'lockstep/mixed/xa/1/xa',
+    timeoutMs: 60_000,
+  })
+  try {
+    await branch.session.query(sql)
+  } finally {
+    await branch.rollback()
+  }
 }
 
 const items = 'create table item (id int primary key, amount int not null)'
@@ -74,6 +89,66 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     })
   })
 
+  describe.each([
+    ['xa', (one: Pool, sql: string) => inXa(one, sql)],
+    [
+      'a saga step',
+      (one: Pool, sql: string) =>
+        new Barrier(new SqlFences(one)).run(sql, (db) => db.query(sql).then(() => 1)),
+    ],
+  ])('%s beside AT', (mode, write) => {
+    test.each([
+      'update item set amount = 7',
+      'update item set id = 3 where id = 1',
+      'insert into item values (2, 7)',
+    ])('cannot run `%s` on locked rows, so that their rollback succeeds', async (sql) => {
+      await new SqlFences(pool).create()
+      await pool.query('delete from item; insert into item values (1, 10), (2, 20)')
+      const at = await new PostgresAtResource(pool).begin({
+        id: `lockstep/mixed/${mode.length}/${sql.length}/at`,
+        timeoutMs: 60_000,
+      })
+      await at.session.query(
+        'update item set amount = 0 where id = 1; delete from item where id = 2',
+      )
+      await at.changes()
+      await at.prepare()
+      await expect(write(pool, sql)).rejects.toThrow('has the global lock')
+      await at.rollback()
+      expect((await pool.query('select sum(amount)::int from item')).rows).toEqual([{ sum: 30 }])
+      await write(pool, 'update item set amount = amount + 1')
+    })
+  })
+
+  describe('on one small pool', () => {
+    let small: Pool
+    beforeAll(async () => void (small = await create('small', 3)))
+    onePoolHolds('postgres', () => ({
+      pool: small,
+      ormPool: postgresOrmPool(small, 'db'),
+      resource: new PostgresResource(small),
+    }))
+
+    test("a branch that has switched its role is prepared as the pool's, after its deferred triggers", async () => {
+      await small.query(`create role tenant; create table seen (role text); grant all on stock, seen to tenant;
+        create function note() returns trigger language plpgsql as 'begin insert into seen values (current_user); return null; end';
+        create constraint trigger note after update on stock initially deferred for each row execute function note()`)
+      const resource = new PostgresResource(small)
+      const branch = await resource.begin({ id: 'role/1', timeoutMs: 60_000 })
+      await branch.session.query('set local role tenant; update stock set free = 1')
+      const evidence = await branch.changes()
+      await branch.prepare()
+      const { rows } = await small.query(
+        "select owner = current_user as own from pg_prepared_xacts where gid = 'role/1'",
+      )
+      await resource.finish({ id: 'role/1', evidence }, 'commit')
+      expect([rows, (await small.query('select role from seen')).rows]).toEqual([
+        [{ own: true }],
+        [{ role: 'tenant' }],
+      ])
+    })
+  })
+
   const days = "select date '2026-01-02' as day, array[date '2026-01-02'] as days"
   sequelizeSettingsHold('postgres', () => postgresOrmPool(pool, 'db'), days, {
     day: '2026-01-02',
@@ -99,6 +174,22 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
     const stage = (): Stage => ({ pools, resourceOf: (one: MysqlPool) => new MysqlResource(one) })
     replicasHold(stage)
     smallPoolsHold(stage, 4)
+  })
+
+  describe('on one small pool', () => {
+    let small: MysqlPool
+    beforeAll(async () => void (small = await create('small', 3)))
+    onePoolHolds('mysql', () => ({
+      pool: small,
+      ormPool: mysqlOrmPool(small, 'db'),
+      resource: new MysqlResource(small),
+    }))
+
+    test('an ORM with another timezone than the pool is refused', () => {
+      const { createPool } = mysqlOrmPool(small, 'db').module
+      expect(() => createPool({ timezone: '+13:37' })).toThrow('dates would shift')
+      expect(createPool({ timezone: 'local' })).toHaveProperty('getConnection')
+    })
   })
 
   const modes = [
