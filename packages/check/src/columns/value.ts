@@ -46,6 +46,11 @@ export function twinOf(value: Value): Value | undefined {
   return value.includes('.') || Number.isSafeInteger(Number(value)) ? Number(value) : BigInt(value)
 }
 
+/** Why keys or ids that differ only as a number and its string are not judged. */
+export function mixedText(one: Value, other: Value): string {
+  return `both ${ednOf(one)} and ${ednOf(other)} occur. Record both as numbers, or both as strings`
+}
+
 /** Why a value that was read in another form than it was written is not judged. */
 export function twinText(read: Value, written: Value): string {
   return `${ednOf(read)} is read, but ${ednOf(written)} was written. Record both as numbers, or both as strings`

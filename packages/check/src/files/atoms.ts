@@ -56,7 +56,9 @@ function fractionOf(token: string): Value | undefined {
   const isExact = token.endsWith('M')
   const digits = isExact ? token.slice(0, -1) : token
   // A binary fraction is printed with up to 17 digits, and means the nearest number.
-  if (!isExact && digits.replaceAll(/^[-+0.]+|\.|[eE].*/g, '').length <= 17) return Number(digits)
+  const isSafe = Math.abs(Number(digits)) <= Number.MAX_SAFE_INTEGER
+  if (!isExact && isSafe && digits.replaceAll(/^[-+0.]+|\.|[eE].*/g, '').length <= 17)
+    return Number(digits)
   const decimal = decimalOf(digits)
   if (decimal === undefined) return undefined
   const text = decimalText(decimal)

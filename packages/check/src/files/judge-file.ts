@@ -1,4 +1,5 @@
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
+import { nil } from '../columns/tape.ts'
 import { shortened, type Value } from '../columns/value.ts'
 import { demandOf, isolationLevels } from '../isolation/levels.ts'
 import { MalformedHistory } from '../operation.ts'
@@ -33,7 +34,7 @@ export function judgeHistory(
   const checker = checkerOf(model)
   checkModelOptions(options, checker)
   try {
-    const recording = recordingOf(file)
+    const recording = without(recordingOf(file), options.ignoreFields ?? [])
     refuseStrangeFields(recording, options, typeof model !== 'string')
     const judgement = judgeInTime(recording, checker, options)
     return recording.calls.count > 0
@@ -62,9 +63,25 @@ function checkModelOptions(options: ModelOptions, checker: Checker): void {
   })
   const takes: readonly string[] = [...checker.takes, 'ignoreFields']
   const idle = Object.entries(options).find(
-    ([name, value]) => value !== undefined && !takes.includes(name),
+    ([name, value]) => value !== undefined && value !== false && !takes.includes(name),
   )
   if (idle !== undefined) throw new InvalidOptionError(`${idle[0]} has no effect on this model`)
+}
+
+/** The recording as if its events lacked these fields. */
+function without(recording: Recording, ignored: readonly string[]): Recording {
+  for (const [name, error] of recording.badFields ?? []) if (!ignored.includes(name)) throw error
+  const { calls, otherTimes, ...rest } = recording
+  const cleared = (table: typeof calls): typeof calls => {
+    const copy = table.withTimes(table.calledAt, table.endedAt)
+    if (ignored.includes('key')) copy.key = new Int32Array(table.count).fill(nil)
+    if (ignored.includes('final?')) copy.isFinal = new Uint8Array(table.count)
+    return copy
+  }
+  if (otherTimes === undefined || ignored.includes('time'))
+    return { ...rest, calls: cleared(calls) }
+  const timed = otherTimes.calls && cleared(otherTimes.calls)
+  return { ...rest, calls: cleared(calls), otherTimes: { ...otherTimes, calls: timed } }
 }
 
 /** A model of one's own gets the whole `op` of Lockstep's format, so no part of that is dropped. */
@@ -101,8 +118,9 @@ function judgeInTime(recording: Recording, checker: Checker, options: ModelOptio
       judgement,
       'The file has no invocations, so nothing that needs real time was judged.',
     )
-  const isTimeless = options.level !== undefined && demandOf(options.level)?.order !== 'realtime'
   if (otherTimes === undefined) return judgement
+  const order = demandOf(options.level ?? 'strict-serializable')?.order ?? 'data'
+  const isTimeless = order === 'data' || (order === 'process' && otherTimes.calls !== undefined)
   if (isTimeless)
     return noted(
       judgement,
@@ -117,7 +135,7 @@ function judgeInTime(recording: Recording, checker: Checker, options: ModelOptio
         : `: by the file the verdict is ${verdict.is}, and by :time ${other.verdict.is}`
     throw badEvent(
       line,
-      `:time contradicts the order of the file${effect}. Sort the events by :time, or remove that field`,
+      `:time contradicts the order of the file${effect}. Sort the events by :time, or name time in --ignore-fields`,
     )
   }
   const note = `In line ${line}, :time contradicts the order of the file. The verdict is the same by both, and its details follow the file.`

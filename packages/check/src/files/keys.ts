@@ -6,7 +6,7 @@ import { ednOf, shortened } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 import { counted } from '../verdict.ts'
 import { type Judgement, type ModelOptions, nothingJudged } from './judgement.ts'
-import { badAnswer, badRequest, isPair, type Request, requestAt } from './requests.ts'
+import { badAnswer, badRequest, isPair, type Request, requestAt, twinGuard } from './requests.ts'
 
 /** A model of one object. */
 export interface ObjectModel {
@@ -74,6 +74,7 @@ function keysOf(
   if (!isPaired && !hasField) return { names: [undefined], numbers }
   const known = new Map<number | string, number>()
   const names: string[] = []
+  const guards = [twinGuard(), twinGuard()]
   for (let row = 0; row < calls.count; row++) {
     if (hasField && key[row] === nil)
       throw new MalformedHistory(
@@ -88,6 +89,8 @@ function keysOf(
       ...(isPaired ? [tape.wordAt(calls.argument[row]! + 1)] : []),
     ]
     const both = words.length === 1 ? words[0]! : words.join()
+    if (!known.has(both))
+      words.forEach((word, i) => guards[i]!(tape.valueOfWord(word), calls.index[row]!))
     if (!known.has(both))
       known.set(
         both,

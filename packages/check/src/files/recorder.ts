@@ -27,6 +27,8 @@ export class Recorder {
   readonly #nemesis: number
   readonly #lines = new IntList()
   readonly #strangeFields = new Map<string, number>()
+  readonly #badFields = new Map<string, Error>()
+  #lacksClients = false
   readonly #times = new StatedTimes()
   /** The number of each client by its word, and its last row by that number. */
   readonly #clients = new Map<number, number>()
@@ -66,6 +68,8 @@ export class Recorder {
       calls,
       lines,
       hasRealTime,
+      lacksClients: this.#lacksClients,
+      badFields: this.#badFields,
       strangeFields: this.#strangeFields,
       ...(otherTimes && { otherTimes }),
     }
@@ -115,6 +119,7 @@ export class Recorder {
     const client = this.#clientOf(
       fields.has(field.process) ? fields.wordOf(field.process) : unnamed,
     )
+    this.#lacksClients ||= hasOnlyEnds && type !== info && !fields.has(field.process)
     const at = hasOnlyEnds ? 0 : place
     let row = this.#openRowOf(client)
     if (type === invoke || (hasOnlyEnds && (type !== info || fields.has(field.value)))) {
@@ -128,10 +133,8 @@ export class Recorder {
         `${calls.clients[client]} ends an operation with ${endings[type]}, but it has invoked none`,
       )
     } else this.#checkEnd(row, line)
-    this.#checkIndex(line)
+    this.#checkOrder(row, type, line)
     if (fields.has(field['final?'])) calls.isFinal[row]! |= this.#finalOf(line)
-    if (!hasOnlyEnds)
-      this.#times.add(row, type === invoke ? undefined : type, fields.valueOf(field.time), line)
     const why = type === ok || type === invoke ? null : fields.valueOf(field.error)
     const value = this.#keep(
       type === invoke || type === ok || hasOnlyEnds ? field.value : undefined,
@@ -205,13 +208,33 @@ export class Recorder {
     )
   }
 
+  #checkOrder(row: number, type: number, line: number): void {
+    const bad = this.#badFields
+    try {
+      if (!bad.has('index')) this.#checkIndex(line)
+    } catch (error) {
+      bad.set('index', error as Error)
+    }
+    if (this.#form === 'ends' || bad.has('time')) return
+    try {
+      this.#times.add(
+        row,
+        type === invoke ? undefined : type,
+        this.#fields.valueOf(field.time),
+        line,
+      )
+    } catch (error) {
+      bad.set('time', error as Error)
+    }
+  }
+
   #checkIndex(line: number): void {
     const index = this.#fields.valueOf(field.index)
     // Jepsen gives -1 to an event that has no index yet.
     if (index === null || index === -1) return
     if (!isNumber(index)) throw badEvent(line, `:index is a number, not ${shortened(ednOf(index))}`)
     if (index < this.#lastIndex) {
-      const text = `:index goes back from ${this.#lastIndex} to ${index}. Sort the events of all clients into the order in which they happened`
+      const text = `:index goes back from ${this.#lastIndex} to ${index}. Sort the events of all clients into the order in which they happened, or name index in --ignore-fields`
       throw badEvent(line, text)
     }
     this.#lastIndex = index

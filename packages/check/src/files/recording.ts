@@ -10,6 +10,10 @@ export interface Recording {
   readonly lines: ArrayLike<number>
   /** False for a file that has only the ends of operations. All its times are 0. */
   readonly hasRealTime: boolean
+  /** Set if some of those ends name no client, so that not even the order of each client is known. */
+  readonly lacksClients?: boolean
+  /** The first mistake in `:index` and in `:time`, by the field's name. It counts unless that field is ignored. */
+  readonly badFields?: ReadonlyMap<string, Error>
   /** The fields of invocations and answers that have no meaning here, with their first lines. */
   readonly strangeFields: ReadonlyMap<string, number>
   /** Set if by Jepsen's `:time` other operations overlap than by the order of the file. */

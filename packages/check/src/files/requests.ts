@@ -1,6 +1,14 @@
 import type { History, HistoryEvent, NodeId } from '@lockstep/process'
 import { type CallTable, endings } from '../columns/call-table.ts'
-import { ednOf, isList, shortened, twinOf, twinText, type Value } from '../columns/value.ts'
+import {
+  ednOf,
+  isList,
+  mixedText,
+  shortened,
+  twinOf,
+  twinText,
+  type Value,
+} from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 
 /** An operation of a file, with its answer. */
@@ -93,9 +101,28 @@ export function requestText({ f, argument, ending, answer, key }: Request): stri
   return key === null ? text : `${text} on key ${ednOf(key)}`
 }
 
+function isYes(answer: Value): boolean {
+  return answer === true || answer === 'ok' || answer === 'OK'
+}
+
+/** Meets the keys or ids of a history. It throws `MalformedHistory` if one is both a number and its string. */
+export function twinGuard(): (value: Value, index: number) => void {
+  const [numbers, strings] = [new Set<Value>(), new Set<Value>()]
+  return (value, index) => {
+    const isString = typeof value === 'string'
+    const number = isString ? twinOf(value) : value
+    if (typeof number !== 'number' && typeof number !== 'bigint') return
+    if (isString && String(number) !== value) return
+    const [own, other] = isString ? [strings, numbers] : [numbers, strings]
+    own.add(number)
+    if (other.has(number))
+      throw new MalformedHistory('bad-operation', index, mixedText(number, String(number)))
+  }
+}
+
 /** Whether the answer says no more than that the request succeeded. */
 export function isAcknowledged({ argument, answer }: Request): boolean {
-  if (answer === null || answer === argument || answer === true || answer === 'ok') return true
+  if (answer === null || answer === argument || isYes(answer)) return true
   return ednOf(answer) === ednOf(argument)
 }
 
@@ -105,8 +132,7 @@ export function isAcknowledged({ argument, answer }: Request): boolean {
  * @throws `MalformedHistory` if the end names another value.
  */
 export function writtenBy(request: Request): Value {
-  if (request.argument === null && request.answer !== true && request.answer !== 'ok')
-    return request.answer
+  if (request.argument === null && !isYes(request.answer)) return request.answer
   if (isAcknowledged(request)) return request.argument
   throw badAnswer(request, `${shortened(ednOf(request.argument))} or nil`)
 }
@@ -138,6 +164,8 @@ export function refuseTwin(
 export function refuseArgument(read: Request): void {
   const { argument, answer, ending } = read
   if (argument === null || ending !== 'ok' || ednOf(argument) === ednOf(answer)) return
+  // An empty collection names nothing.
+  if (typeof argument === 'object' && Object.keys(argument).length === 0) return
   throw badRequest(read, `${read.f} without a value, or [KEY VALUE] in every operation`)
 }
 

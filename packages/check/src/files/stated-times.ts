@@ -57,10 +57,18 @@ export class StatedTimes {
   #numberOf(given: Value, line: number): number {
     if (given === null) return Number.NaN
     if (typeof given === 'bigint') return Number(given - (this.#origin ??= given))
+    if (typeof given === 'string' && /^\d{1,30}$/.test(given))
+      return this.#numberOf(BigInt(given), line)
     const time =
-      typeof given === 'string' && /^\d{4}-\d\d-\d\dT/.test(given) ? Date.parse(given) : Number.NaN
+      typeof given === 'string' && /^\d{4}-\d\d-\d\d[T ]/.test(given)
+        ? Date.parse(given)
+        : Number.NaN
     if (Number.isNaN(time))
-      throw badEvent(line, `:time is a number or an instant, not ${shortened(ednOf(given))}`)
-    return time
+      throw badEvent(
+        line,
+        `:time is a number or an instant, not ${shortened(ednOf(given))}. Name time in --ignore-fields to judge by the order of the file`,
+      )
+    // `Date` drops what is below a millisecond.
+    return time + Number(`0.${/\.\d{3}(\d+)/.exec(ednOf(given))?.[1] ?? 0}`)
   }
 }

@@ -50,6 +50,9 @@ export class TableReader {
         `expected a map, or the columns process, type, function and value, but found ${found}`,
       )
     }
+    // Further words would become fields of the event.
+    if (/^[^[({#"\s]\S*\s+\S/.test(value))
+      throw new HistoryFileError('syntax', line, 'the value has several words. Put it in quotes')
     reader.push(`{:process ${process} :type ${type} :f ${f} :value ${value}}\n`)
     if (!reader.isBetweenEvents)
       throw new HistoryFileError('syntax', line, 'the value is not closed')

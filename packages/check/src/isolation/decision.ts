@@ -2,7 +2,7 @@ import type { Verdict } from '@lockstep/process'
 import { type CallTable, ok } from '../columns/call-table.ts'
 import { stepsMaxFor } from '../steps-max.ts'
 import { counted } from '../verdict.ts'
-import { type Anomaly, DirectAnomalies } from './anomaly.ts'
+import { type Anomaly, DirectAnomalies, type Order } from './anomaly.ts'
 import { cyclesOf } from './cycles.ts'
 import { type Graph, GraphBuilder } from './graph.ts'
 import {
@@ -12,6 +12,7 @@ import {
   implies,
   type IsolationLevel,
   isolationLevels,
+  orders,
   strongestOf,
 } from './levels.ts'
 import { inferFromLists } from './list-append.ts'
@@ -52,11 +53,11 @@ export interface IsolationResult {
 
 const by = 'isolation'
 
-/** Judges a table of transactions. Without real time, the levels that need it can be violated but never hold. */
+/** Judges a table of transactions. Levels that need more than the known order can be violated but never hold. */
 export function decideIsolation(
   calls: CallTable,
   options: IsolationOptions,
-  hasRealTime = true,
+  known: Order = 'realtime',
 ): IsolationResult {
   const { workload = 'list-append', level = 'strict-serializable' } = options
   const { stepsMax = stepsMaxFor(calls.count) } = options
@@ -66,7 +67,7 @@ export function decideIsolation(
   const candidates = isolationLevels.filter(
     (one) =>
       !certain.some((anomaly) => forbids(one, anomaly)) &&
-      (hasRealTime || demandOf(one)?.order !== 'realtime'),
+      orders.indexOf(demandOf(one)?.order ?? 'data') <= orders.indexOf(known),
   )
   const { holding, refuted, isComplete } = searched(graph, versions, candidates, stepsMax)
   const anomalies = [...certain, ...refuted].sort(bySeverity)
@@ -85,7 +86,9 @@ export function decideIsolation(
     return { verdict: { is: 'holds', text: `Satisfies ${level}: ${count}${best}` }, ...found }
   const obstacle = candidates.includes(level)
     ? `the search for an order of the writes reached its limit of ${counted(stepsMax, 'step')}`
-    : `${level} needs real time, and the history has no invocations`
+    : demandOf(level)?.order === 'process'
+      ? `${level} needs the order of each client, and the history names no :process`
+      : `${level} needs real time, and the history has no invocations`
   const text = isJudged
     ? `Unknown: no anomaly found in the dependencies of ${count}, but ${obstacle}${best}`
     : `Unknown: no transaction ${committed === 0 ? '' : 'with a step '}committed`

@@ -9,7 +9,7 @@ import {
   type Tape,
   tagMask,
 } from '../columns/tape.ts'
-import { ednOf, twinOf, twinText, type Value } from '../columns/value.ts'
+import { ednOf, mixedText, twinOf, twinText, type Value } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 import type { Scalar, Workload } from './transaction.ts'
 
@@ -55,7 +55,18 @@ export class Transactions {
     this.value = reader.value.view()
     this.#keyWords = [...reader.keys.keys()]
     this.keyCount = reader.keys.size
+    this.#refuseTwinKeys(reader.keys)
     this.byKey = groupsOf(this.key, this.keyCount)
+  }
+
+  #refuseTwinKeys(keys: ReadonlyMap<number, number>): void {
+    for (const [word, number] of keys) {
+      const key = this.tape.valueOfWord(word)
+      const twin = typeof key === 'string' ? twinOf(key) : undefined
+      if (twin === undefined || ednOf(twin) !== key || !keys.has(this.tape.wordOf(twin))) continue
+      const index = this.calls.index[this.owner[this.key.indexOf(number)]!]!
+      throw new MalformedHistory('bad-operation', index, mixedText(key, twin))
+    }
   }
 
   /** The steps on one key, by transaction and then in their own order. */

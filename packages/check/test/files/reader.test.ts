@@ -213,8 +213,6 @@ describe('a history', () => {
     ['\n[7]', 'bad-event', 2, /an event is a map/],
     ['0\t:invoke\t:read\tnil\n0\t:ok', 'syntax', 2, /the columns/],
     ['0\t:invoke\t:write\t[1\n0\t:ok\t:write\t1]', 'syntax', 1, /cannot close/],
-    ['{:type :invoke :index 1}\n{:type :ok :index 0}', 'bad-event', 2, /:index goes back/],
-    ['{:type :invoke :time :noon}', 'bad-event', 1, /:time is a number/],
     ['{:type :invoke :final? 1}', 'bad-event', 1, /true or false/],
     ['{:type :invoke :key 1}\n{:type :ok :key 2}', 'bad-event', 2, /another key/],
     ['{:type :invoke :process 2}\n{:type :ok :process 1}', 'bad-event', 2, /has invoked none/],

@@ -19,6 +19,11 @@ export function judgeBank(requests: readonly Request[], options: ModelOptions): 
   if (first === undefined) {
     return { verdict: { is: 'unknown', by, text: 'Unknown: no read of the balances succeeded' } }
   }
+  if (
+    options.total === undefined &&
+    reads.every(({ answer }) => isMap(answer) && Object.keys(answer).length === 0)
+  )
+    return { verdict: { is: 'unknown', by, text: 'Unknown: no read found an account' } }
   const total = decimalText(amountOf(options.total) ?? balancesOf(first).sum)
   const notes =
     options.total === undefined ? [`The total of ${total} was taken from the first read.`] : []

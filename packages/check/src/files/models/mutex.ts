@@ -1,3 +1,4 @@
+import { ednOf } from '../../columns/value.ts'
 import type { Model } from '../../model.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
 import { badAnswer, badRequest, historyOf, isAcknowledged, type Request } from '../requests.ts'
@@ -17,10 +18,11 @@ const mutex: Model<MutexOp, null, boolean> = {
 
 /** A lock that starts free, with `acquire` and `release`. A refused one is a `fail`. */
 export function judgeMutex(requests: readonly Request[], options: ModelOptions): Judgement {
+  const name = ednOf(requests[0]?.argument)
   const history = historyOf(requests, (request): readonly [MutexOp, null] => {
     const { f, argument } = request
-    if ((f !== 'acquire' && f !== 'release') || argument !== null)
-      throw badRequest(request, 'acquire or release without a value')
+    if ((f !== 'acquire' && f !== 'release') || ednOf(argument) !== name)
+      throw badRequest(request, 'acquire or release without a value, or always with the same one')
     if (!isAcknowledged(request)) throw badAnswer(request, 'nil or true')
     return [f, null]
   })

@@ -18,6 +18,7 @@ import {
   refuseUnnamedWrites,
   type Request,
   requestText,
+  twinGuard,
   writtenBy,
 } from '../requests.ts'
 import { type Contents, registerStates } from './register-states.ts'
@@ -88,6 +89,10 @@ const stepForms = 'a list of [read KEY VALUE] and [write KEY VALUE]'
 /** Several registers, which each operation reads and writes at one moment. */
 export function judgeMultiRegister(requests: readonly Request[], options: ModelOptions): Judgement {
   const steps = new Map(requests.map((request) => [request, stepsOf(request)]))
+  const meet = twinGuard()
+  for (const { argument, index } of requests)
+    for (const step of isList(argument) ? argument : [])
+      if (isList(step)) meet(step[1] ?? null, index)
   const seen = [...steps].flatMap(([{ ending }, all]) =>
     ending === 'ok' ? all.flatMap(([isRead, , value]) => (isRead ? [value] : [])) : [],
   )

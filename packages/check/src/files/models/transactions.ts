@@ -7,7 +7,7 @@ import type { Recording } from '../recording.ts'
 
 /** Judges the isolation of transactions on lists or registers. */
 export function judgeTransactions(
-  { calls, hasRealTime }: Recording,
+  { calls, hasRealTime, lacksClients = false }: Recording,
   workload: Workload,
   { level, stepsMax }: ModelOptions,
 ): Judgement {
@@ -17,6 +17,7 @@ export function judgeTransactions(
     throw new MalformedHistory('bad-operation', calls.index[keyed]!, text)
   }
   const options = { workload, ...(level && { level }), ...(stepsMax && { stepsMax }) }
-  const { verdict, strongest, anomalies } = decideIsolation(calls, options, hasRealTime)
+  const known = hasRealTime ? 'realtime' : lacksClients ? 'data' : 'process'
+  const { verdict, strongest, anomalies } = decideIsolation(calls, options, known)
   return { verdict, strongest, anomalies, notes: [] }
 }

@@ -1,7 +1,7 @@
 import { ednOf, shortened } from '../../columns/value.ts'
 import { counted } from '../../verdict.ts'
 import { type Judgement, nothingJudged } from '../judgement.ts'
-import { badAnswer, badRequest, refuseArgument, type Request } from '../requests.ts'
+import { badAnswer, badRequest, refuseArgument, type Request, twinGuard } from '../requests.ts'
 
 const by = 'unique-ids'
 
@@ -10,11 +10,13 @@ export function judgeUniqueIds(requests: readonly Request[]): Judgement {
   const givers = new Map<string, Request>()
   let first: readonly [id: string, one: Request, other: Request] | undefined
   let count = 0
+  const meet = twinGuard()
   for (const request of requests) {
     if (request.f !== 'generate') throw badRequest(request, 'generate')
     if (request.ending !== 'ok') continue
     if (request.answer === null) throw badAnswer(request, 'an id')
     refuseArgument(request)
+    meet(request.answer, request.endIndex)
     const id = ednOf(request.answer)
     const giver = givers.get(id)
     count++
