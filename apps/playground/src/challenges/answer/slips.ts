@@ -77,6 +77,7 @@ const javaCalls: readonly Idiom[] = [
   [/\b(System)\.out\.\w+/, 'console.log(…)'],
   [/\b(Thread)\.sleep/, 'await self.sleep(ms)'],
   [/\b(Integer|Long|Double)\.\w+/, 'Number, Math'],
+  [/\b([A-Z][a-z]\w*)\.[A-Z_]{2,}\b/, "'text'"],
   [/\b(ArrayList|LinkedList|HashMap|HashSet|List|Arrays)\b/, '[], new Map(), new Set()'],
 ]
 
@@ -112,6 +113,8 @@ export function syntaxSlipIn(source: string): Mistake | undefined {
 /** Why a line threw an error with this message, if it calls something of Java's. */
 export function javaCallIn(source: string, line: number, message: string): Mistake | undefined {
   if (!/is not (?:a function|defined)|find variable/.test(message)) return undefined
+  // Full-width letters make a valid name.
+  if (stray.test(message)) return syntaxSlipIn(source)
   const text = bareLines(source)[line - 1] ?? ''
   for (const [java, wanted] of javaCalls) {
     const [found, name = ''] = java.exec(text) ?? []

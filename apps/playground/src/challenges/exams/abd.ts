@@ -121,6 +121,70 @@ const minority = (
   ),
 }))
 
+/** Shortcuts that only five nodes, two reads at once or a tenth write expose. */
+const shortcuts = [
+  // Two of five nodes keep a write. One read meets both, and the next one neither.
+  {
+    why: situations.halfWritten,
+    scenario: brisk(
+      [
+        [0, 100, write('n1', 7)],
+        [1, 500, read('n2')],
+        [2, 1_100, read('n4')],
+      ],
+      [
+        apart(['n1 n2', 'n3 n4 n5'], 172, 400),
+        crash('n1', 300),
+        apart(['n1 n2 n3', 'n4 n5'], 400, 1_000),
+        apart(['n1 n2', 'n3 n4 n5'], 1_000, 1_999),
+      ],
+      { nodes: 5 },
+    ),
+  },
+  // A writer hears only from a minority, which has missed two writes.
+  {
+    why: situations.minority,
+    scenario: brisk(
+      [
+        [0, 100, write('n3', 8)],
+        [0, 300, write('n3', 9)],
+        [1, 700, write('n1', 2)],
+      ],
+      [apart(['n1 n2', 'n3 n4 n5'], 0, 1_200)],
+      { nodes: 5 },
+    ),
+  },
+  // Only n1 keeps a write. It is read twice at once, and no write-back arrives.
+  {
+    why: situations.halfWritten,
+    scenario: brisk(
+      [
+        [0, 100, write('n1', 7)],
+        [1, 450, read('n1')],
+        [2, 452, read('n1')],
+        [3, 800, read('n2')],
+      ],
+      [...lose('n1', ['n2', 'n3'], 155, 300), crash('n1', 300), apart(['n1', 'n2 n3'], 520, 1_500)],
+    ),
+  },
+  // A writer meets the ninth timestamp and the tenth.
+  {
+    scenario: brisk(
+      [
+        ...Array.from({ length: 9 }, (_, at) => [0, 0, write('n1', 12 - at)] as const),
+        [0, 1_350, write('n1', 3)],
+        [0, 1_650, write('n3', 2)],
+      ],
+      [apart(['n1 n2', 'n3'], 1_300, 1_600), apart(['n1', 'n2 n3'], 1_600, 1_999)],
+    ),
+  },
+  // The disks stall for longer than an impatient answer waits.
+  {
+    why: situations.powerLoss,
+    scenario: patient(brisk([[0, 100, write('n1', 7)]], powerLoss(all, 0, longMs - 500))),
+  },
+]
+
 export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd, {
   operation: readOrWrite,
   nodeOf: once,
@@ -314,6 +378,7 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
       ),
     },
     // A failure is shown in the first scenario that finds it, so the long ones come last.
+    ...shortcuts,
     ...minority,
   ],
   search: {

@@ -29,6 +29,7 @@ import {
   type Scenarios,
   scenariosOf,
   searchRounds,
+  slowDisk,
 } from './scenarios.ts'
 
 /** Nodes have three seconds to converge, of which the clients' last retries take some. */
@@ -40,6 +41,11 @@ const allApart = apart(['n1', 'n2', 'n3'], 0, 900)
 const short = { healMs: 900 }
 const longApart = [apart(['n1', 'n2', 'n3'], 0, longMs)]
 const long = { healMs: longMs }
+/** One node has many values that the others lack. */
+const backlog = Array.from(
+  { length: 40 },
+  (_, at) => [at % 4, 20 * at, broadcast('n1', valueAt(at))] as const,
+)
 
 function reliableBroadcastChallenge(): Challenge {
   const { steady, stormy } = scenariosOf(reliableBroadcast, times)
@@ -70,14 +76,11 @@ function reliableBroadcastChallenge(): Challenge {
       { why: situations.powerLoss, scenario: steady(one, powerLoss(['n1', 'n2', 'n3'], 0, 1_500)) },
       { why: situations.restart, scenario: steady(one, [crash('n2', 1_500)]) },
       { why: situations.longPartition, scenario: steady(one, longApart, long) },
-      // One node has many values that the others lack.
-      {
-        scenario: steady(
-          many.map(([client, at, op]) => [client, at, { ...op, node: 'n1' }]),
-          [allApart],
-          short,
-        ),
-      },
+      { scenario: steady(backlog, [allApart], short) },
+      // A value arrives while a round of gossip waits for its replies.
+      ...[200, 300, 500].map((at) => ({
+        scenario: steady([...one, [1, at, broadcast('n1', 'b')]], [], short),
+      })),
       // Each node hears of one value only from its source.
       { scenario: steady(many.slice(0, 3), [allApart], short) },
       { scenario: steady(one, cut('n1', ['c1'], 110, 300), short) },
@@ -99,6 +102,40 @@ function reliableBroadcastChallenge(): Challenge {
 
 const add = (node: string, amount: number) => ({ type: 'Add', node, amount })
 
+function forgottenAdditions(steady: Scenarios['steady']): readonly Trial[] {
+  return [
+    // Additions keep coming while a slow sync is in flight, and then the node forgets the last of them.
+    ...[550, 700, 850].map((at) => ({
+      why: situations.powerLoss,
+      scenario: steady(
+        [
+          ...Array.from(
+            { length: 8 },
+            (_, client) => [client + 1, at - 60 * client - 30, add('n1', 10)] as const,
+          ),
+          [0, 1_000, add('n1', 1)],
+        ],
+        [crash('n1', at), apart(['n1', 'n2 n3'], at + 40, 1_999)],
+        slowDisk,
+      ),
+    })),
+    // The others may hear of an addition that n1 forgets. Its next one must count all the same.
+    ...[
+      [5, 3],
+      [3, 5],
+    ].map(([lost = 0, next = 0]) => ({
+      why: situations.powerLoss,
+      scenario: steady(
+        [
+          [0, 100, add('n1', lost)],
+          [1, 1_300, add('n1', next)],
+        ],
+        [...powerLoss(['n1'], 0, 1_200), apart(['n1', 'n2 n3'], 1_200, 1_999)],
+      ),
+    })),
+  ]
+}
+
 function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
   const two = [
     [0, 100, add('n1', 2)],
@@ -114,6 +151,17 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
       scenario: steady(two, [allApart, ...powerLoss(['n1'], 0, 600)], short),
     },
     { why: situations.longPartition, scenario: steady(two, longApart, long) },
+    { why: situations.restart, scenario: steady(two, [allApart, crash('n1', 500)], short) },
+    { why: situations.powerLoss, scenario: steady(two, powerLoss(['n3'], 0, 1_500)) },
+    // A node that has run for long restarts, and the others must still listen to it.
+    {
+      why: situations.restart,
+      scenario: steady(
+        [two[0], [0, longMs - 300, add('n1', 3)]],
+        [crash('n1', longMs - 500)],
+        long,
+      ),
+    },
     // Large additions keep coming while the nodes merge.
     {
       scenario: steady(
@@ -141,20 +189,7 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
         { healMs: 3_200 },
       ),
     },
-    // The others may hear of an addition that n1 forgets. Its next one must count all the same.
-    ...[
-      [5, 3],
-      [3, 5],
-    ].map(([lost = 0, next = 0]) => ({
-      why: situations.powerLoss,
-      scenario: steady(
-        [
-          [0, 100, add('n1', lost)],
-          [1, 1_300, add('n1', next)],
-        ],
-        [...powerLoss(['n1'], 0, 1_200), apart(['n1', 'n2 n3'], 1_200, 1_999)],
-      ),
-    })),
+    ...forgottenAdditions(steady),
   ]
 }
 
@@ -187,20 +222,59 @@ function growOnlyCounterChallenge(): Challenge {
   })
 }
 
+const answered = [
+  [0, 100, broadcast('n1', 'question')],
+  [2, 100, broadcast('n3', 'hello')],
+  [1, 700, read('n2')],
+  [1, 750, broadcast('n2', 'answer')],
+  [2, 1_300, read('n3')],
+] as const
+const inTurn = [
+  [0, 100, broadcast('n1', 'one')],
+  [0, 200, broadcast('n1', 'and two')],
+  [1, 260, read('n3')],
+] as const
+
+/** More values than a window, or a few passes over a buffer, can handle. */
+function crowdedTrials(steady: Scenarios['steady']): readonly Trial[] {
+  return [
+    { scenario: steady(backlog, [allApart], short) },
+    // Five values of one node arrive in the opposite order.
+    {
+      why: situations.overtaken,
+      scenario: steady(
+        backlog.slice(0, 5).map(([client, , op], at) => [client, 100 + 30 * at, op]),
+        [0, 1, 2, 3, 4].flatMap((at) => [
+          delay('n1', 'n2', 90 - 20 * at + 30 * (4 - at), 110 + 30 * at, 139 + 30 * at),
+        ]),
+        short,
+      ),
+    },
+    // The question is far from the last value that n2 delivered before its answer.
+    {
+      scenario: steady(
+        [
+          answered[0],
+          ...backlog.slice(0, 8).map(([, , op]) => [3, 400, { ...op, node: 'n3' }] as const),
+          [1, 1_100, read('n2')],
+          [1, 1_150, broadcast('n2', 'answer')],
+        ],
+        [...cut('n1', ['n3'], 50, 1_900), ...cut('n2', ['n3'], 50, 1_100)],
+      ),
+    },
+    // Another value comes between a request and its repetition.
+    {
+      scenario: steady(
+        [inTurn[0], [1, 150, broadcast('n1', 'too')]],
+        cut('n1', ['c1'], 110, 300),
+        short,
+      ),
+    },
+  ]
+}
+
 function causalDeliveryChallenge(): Challenge {
   const { steady, stormy } = scenariosOf(causalDelivery, times)
-  const answered = [
-    [0, 100, broadcast('n1', 'question')],
-    [2, 100, broadcast('n3', 'hello')],
-    [1, 700, read('n2')],
-    [1, 750, broadcast('n2', 'answer')],
-    [2, 1_300, read('n3')],
-  ] as const
-  const inTurn = [
-    [0, 100, broadcast('n1', 'one')],
-    [0, 200, broadcast('n1', 'and two')],
-    [1, 260, read('n3')],
-  ] as const
   return protocolChallenge<NodeOperation & BroadcastOperation>(causalDelivery, {
     operation: ({ index, node, draw }) =>
       draw('kind') < 0.5 ? broadcast(node, valueAt(index)) : read(node),
@@ -228,6 +302,7 @@ function causalDeliveryChallenge(): Challenge {
           { healMs: 1_500 },
         ),
       },
+      ...crowdedTrials(steady),
       // The acknowledgement is lost, so the client repeats its request.
       { scenario: steady(inTurn, cut('n1', ['c1'], 110, 300), short) },
       // The replies between the nodes are lost, so whatever is sent again arrives twice.

@@ -220,6 +220,19 @@ export const paxosChallenge: Challenge = protocolChallenge<
     { scenario: steady([rivals[0], [1, 100, propose('n2', 'B')], [2, 100, propose('n2', 'C')]]) },
     { scenario: steady([rivals[0]], twoDown, { nodes: 5 }), demands: available },
     { scenario: steady(rivals, [apart(['n1 n3', 'n2 n4'], 0, 1_999)], { nodes: 4 }) },
+    // The same with five nodes, for ballots that leave room for only three or four.
+    ...['n4', 'n5'].map((rival) => ({
+      scenario: brisk(
+        [rivals[0], [1, 100, propose('n1', 'B')], [2, 100, propose(rival, 'C')]],
+        [],
+        { nodes: 5 },
+      ),
+    })),
+    // The disks stall for longer than an impatient answer waits.
+    {
+      why: situations.powerLoss,
+      scenario: patient(brisk([rivals[0]], powerLoss(['n1', 'n2', 'n3'], 0, longMs - 500))),
+    },
     minority(0),
     minority(172),
   ],

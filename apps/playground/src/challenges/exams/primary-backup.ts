@@ -121,6 +121,23 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
           ],
         ),
       },
+      // The copy of a write is lost, and only that of the next write arrives.
+      {
+        scenario: steady(
+          [failover[0], [1, 130, write('n1', 2)], [2, 900, read('n2')]],
+          [...lose('n1', ['n2'], 110, 130), apart(['n1', 'n2 views'], 200, 1_999)],
+        ),
+      },
+      // Versions get a second digit.
+      {
+        scenario: steady(
+          [
+            ...Array.from({ length: 12 }, (_, at) => [0, 0, write('n1', 12 - at)] as const),
+            [1, 1_900, read('n2')],
+          ],
+          [{ ...isolated('n1'), at: 1_200 }],
+        ),
+      },
       // The backup is replaced, and does not hear of it.
       {
         scenario: steady(

@@ -20,20 +20,25 @@ import {
 
 /** A sync outlasts the time after which a client asks again. */
 const slowerDisk = { disk: { syncMinMs: 500, syncSpreadMs: 0, loseAll: 1 } }
+const increment = (client: string, seq: number) => ({
+  type: 'Increment',
+  node: 'n1',
+  client,
+  seq,
+})
+const first = [0, 100, increment('c1', 1)] as const
+const other = [1, 600, increment('c2', 1)] as const
+const crowd = Array.from(
+  { length: 40 },
+  (_, at) => [at + 1, 150, increment(`c${at + 2}`, 1)] as const,
+)
+const later = Array.from(
+  { length: 60 },
+  (_, at) => [0, 500, increment('c1', at < 50 ? at + 2 : at + 50)] as const,
+)
+
 function atMostOnceChallenge(): Challenge {
   const { steady, stormy } = scenariosOf(atMostOnce, { nodes: 1, timeoutMs: 4_000, quietMs: 500 })
-  const increment = (client: string, seq: number) => ({
-    type: 'Increment',
-    node: 'n1',
-    client,
-    seq,
-  })
-  const first = [0, 100, increment('c1', 1)] as const
-  const other = [1, 600, increment('c2', 1)] as const
-  const crowd = Array.from(
-    { length: 40 },
-    (_, at) => [at + 1, 150, increment(`c${at + 2}`, 1)] as const,
-  )
   const lostReply = cut('n1', ['c1'], 110, 300)
   return protocolChallenge<NodeOperation>(atMostOnce, {
     operation: ({ index, client }) => increment(`c${client + 1}`, index + 1),
@@ -74,6 +79,16 @@ function atMostOnceChallenge(): Challenge {
           [delay('c1', 'n1', 700, 50, 150)],
         ),
       })),
+      // The first request arrives again after many more, whose numbers get a second digit and have a gap.
+      {
+        why: situations.overtaken,
+        scenario: patient(
+          steady(
+            [first, [10, 100, increment('c11', 1)], ...later],
+            [delay('c1', 'n1', 5_000, 50, 150)],
+          ),
+        ),
+      },
       ...tornAt('n1').map((torn) => ({
         why: situations.torn,
         scenario: steady([first, other], powerLoss(['n1'], 0, 200), torn),

@@ -18,6 +18,54 @@ function edited(id: string, mistake: string, ...edits: readonly (string | RegExp
 /** Shortcuts and optimizations that look harmless, and that random faults rarely or never expose. */
 export const nearMisses: readonly Answer[] = [
   edited(
+    'at-most-once',
+    'compares seq as text',
+    'seq > (last[client]?.seq ?? 0)',
+    'String(seq) > String(last[client]?.seq ?? 0)',
+  ),
+  edited(
+    'reliable-broadcast',
+    'gossips only the last 25 values',
+    "'Gossip', delivered.value)",
+    "'Gossip', delivered.value.slice(-25))",
+  ),
+  edited(
+    'grow-only-counter',
+    'pushes each addition once',
+    /self.every[^]*\}\)/,
+    '',
+    'await self.sync()',
+    "const c = counts.value; await self.sync(); for (const p of self.peers) self.ask(p, 'Merge', c)",
+  ),
+  edited(
+    'primary-backup',
+    'compares versions as text',
+    'copy.version > register.version',
+    'String(copy.version) > String(register.version)',
+  ),
+  edited(
+    'abd-register',
+    'sorts times as text',
+    'const { time } = await newest()',
+    "const time = (await self.quorum('Get')).map((c) => c.time).sort().at(-1)",
+  ),
+  edited(
+    'abd-register',
+    'marks a write-back as done when it begins',
+    "await self.quorum('Put', copy)",
+    "if (isNewer(copy, done)) { done = copy; await self.quorum('Put', copy) }",
+    'const newest',
+    'let done = { time: 0, value: 0 }\nconst newest',
+  ),
+  ...['abd-register', 'paxos'].map((id) =>
+    edited(
+      id,
+      'waits a second for the disk',
+      /await self.sync\(\)/g,
+      'await Promise.race([self.sync(), self.sleep(1000)])',
+    ),
+  ),
+  edited(
     'primary-backup',
     'goes on alone after three silent calls',
     'while (view.primary === self.id) {',
