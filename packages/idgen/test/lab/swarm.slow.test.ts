@@ -1,0 +1,9 @@
+import { describe, it } from 'vitest'
+import { casesOf } from '../../../../test/flaws/cases.ts'
+import { idLab } from '../../src/lab/lab.ts'
+
+const survives = ['crash', 'stop', 'pause', 'partition', 'clock', 'lose-disk'] as const
+
+describe('the lab of the ids', () => {
+  it.each(casesOf(idLab, { survives }))('$name', ({ run }) => run(), 600_000)
+})
