@@ -20,6 +20,18 @@ export function isAllowing(answer: unknown): boolean {
 }
 
 /**
+ * Whether a guard was left out. Plain JavaScript also writes `null` for that.
+ *
+ * @example
+ * ```ts
+ * if (!isAbsent(null) || isAbsent(() => false)) throw new Error('null is no guard')
+ * ```
+ */
+export function isAbsent(guard: unknown): guard is null | undefined {
+  return guard === undefined || guard === null
+}
+
+/**
  * Gives the rejection of a listener that is not awaited to its `onError`.
  *
  * @example

@@ -3,6 +3,9 @@ import { Chart } from '../src/behavioral/nested-state.ts'
 import { EventBus } from '../src/behavioral/observer.ts'
 import { Machine } from '../src/behavioral/state.ts'
 import { breachOf } from '../src/principles/liskov-substitution.ts'
+import { strangersIn } from '../src/principles/law-of-demeter.ts'
+import { extensionReport, editedFiles } from '../src/principles/open-closed.ts'
+import { retrying } from '../src/structural/decorator.ts'
 import { guarded } from '../src/structural/proxy.ts'
 
 type Guard = () => boolean
@@ -45,4 +48,31 @@ test('the rejection of a listener reaches its onError', async () => {
   const heard = new Promise((onError) => bus.on('paid', () => Promise.reject(error), { onError }))
   bus.emit('paid', 1)
   expect(await heard).toBe(error)
+})
+
+test.for(['machine', 'chart', 'contract'])('null is no guard in a %s', (name) => {
+  expect(users[name]?.(null as never)).toBe(true)
+})
+
+test('a precondition without a return skips no call', () => {
+  const breach = (requires: unknown) =>
+    breachOf({ start: 0 }, {}, [
+      { name: 'x', requires: requires as Guard, call() {}, ensures: () => false },
+    ])?.kind
+  expect([() => undefined, null, () => false].map(breach)).toEqual([
+    'weaker-postcondition',
+    'weaker-postcondition',
+    undefined,
+  ])
+})
+
+test('a predicate that returns a promise does not count as true', async () => {
+  const no = (async () => false) as never
+  const trial = { build: () => () => 1, present: [], added: 0, inputs: [0], isSame: no }
+  expect(() => extensionReport(trial)).toThrow(TypeError)
+  expect(() => editedFiles(new Map([['a', '1']]), new Map(), no)).toThrow(TypeError)
+  expect(() => strangersIn([{ root: 'a', links: [] }], { owns: no })).toThrow(TypeError)
+  let calls = 0
+  const failing = retrying({ attemptsMax: 3, worthwhile: no })(() => Promise.reject(++calls))
+  await expect(failing()).rejects.toBe(1)
 })

@@ -28,7 +28,7 @@
  * Lockstep has the idea in `packages/sim/src/node.ts`: a node is down, up or paused. Its process
  * has a role only while the node is not down.
  */
-import { isAllowing } from '../answers.ts'
+import { isAbsent, isAllowing } from '../answers.ts'
 import { TransitionRefused } from './state.ts'
 
 /** The states on one level of a chart. Targets of `on` are paths from the root of the chart. */
@@ -205,7 +205,7 @@ export class Chart<const C extends Region> {
     const [exit, entry] = [hooks(behaviour.exit), hooks(behaviour.entry)]
     const isAllowed = (path: string, event: string): boolean => {
       const own = guard(path, event)
-      return own === undefined || isAllowing(own(context))
+      return isAbsent(own) || isAllowing(own(context))
     }
     const chosen = (from: Place, event: string): readonly [Place, Place] => {
       const able = outwards(from).filter(({ on }) => on.has(event))

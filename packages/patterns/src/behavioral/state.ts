@@ -17,7 +17,7 @@
  * Lockstep has the idea in `packages/raft/src/core/raft.ts`: the roles of a node and the transitions
  * between them.
  */
-import { isAllowing } from '../answers.ts'
+import { isAbsent, isAllowing } from '../answers.ts'
 
 /** For each state its events, and for each event the next state. */
 export type Table = Readonly<Record<string, Readonly<Record<string, string>>>>
@@ -293,7 +293,7 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
 
   #may(event: EventOf<T>, payload: unknown): boolean {
     const guard = this.#per(this.#behaviour.guard, event)
-    return guard === undefined || isAllowing(guard(this.#context, payload))
+    return isAbsent(guard) || isAllowing(guard(this.#context, payload))
   }
 
   #per<Result>(

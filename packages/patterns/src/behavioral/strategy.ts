@@ -13,6 +13,7 @@
  * Lockstep has the idea in `packages/raft/src/core/rules.ts`: the protocol gets its safety rules as a
  * parameter. A flaw (`packages/raft/src/lab/flaws.ts`) is the same set with one rule replaced.
  */
+import { isAllowing } from '../answers.ts'
 
 /** One way to do the thing, and the inputs that it supports. */
 export interface Candidate<Input, Way> {
@@ -79,7 +80,7 @@ export class StrategySelector<Input, Way> {
 
   /** Returns the first candidate that supports an input. @throws {NoStrategy} */
   find(input: Input): Candidate<Input, Way> {
-    const found = this.#candidates.find((candidate) => candidate.supports(input))
+    const found = this.#candidates.find((candidate) => isAllowing(candidate.supports(input)))
     if (found !== undefined) return found
     throw new NoStrategy(this.#candidates.map(({ name }) => name))
   }

@@ -19,6 +19,7 @@
  * Lockstep does not hold all of its code to this law. A fixed limit rewards detours, such as a field
  * that only shortens a chain.
  */
+import { isAllowing } from '../answers.ts'
 
 /** One step of a chain: a member that is read or called. */
 export interface Link {
@@ -75,7 +76,7 @@ export function strangersIn<Found extends Chain>(
   return chains.flatMap((chain) => {
     const { root, links } = chain
     const upToCall = links.slice(0, links.findLastIndex(({ kind }) => kind === 'call') + 1)
-    const isOwned = owns(root) && upToCall[0]?.kind === 'read'
+    const isOwned = isAllowing(owns(root)) && upToCall[0]?.kind === 'read'
     const counted = (isOwned ? upToCall.slice(1) : upToCall).filter(
       ({ name, kind }) => kind === 'read' || !fluent.has(name),
     )

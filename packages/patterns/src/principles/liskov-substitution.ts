@@ -26,7 +26,7 @@
  * that breaks their contract. The conformance cases of `@lockstep/process` are a contract for
  * worlds. The simulator and the host both keep it.
  */
-import { isAllowing } from '../answers.ts'
+import { isAbsent, isAllowing } from '../answers.ts'
 
 type ErrorClass = abstract new (...args: never) => Error
 
@@ -128,10 +128,11 @@ export function breachOf<Model, Subject>(
   let model = start
   const calls: string[] = []
   const broken = (kind: BreachKind, saw: unknown): Breach => ({ kind, calls, saw })
-  const holds = (): boolean => invariant === undefined || isAllowing(invariant(model, subject))
+  const holds = (): boolean => isAbsent(invariant) || isAllowing(invariant(model, subject))
   if (!holds()) return broken('broken-invariant', subject)
   for (const { name, requires, call, ensures, after, mayThrow } of program) {
-    if (requires !== undefined && !isAllowing(requires(model))) continue
+    // A skipped call proves nothing, so a forgotten `return` does not skip.
+    if (!isAllowing(requires?.(model) ?? true)) continue
     calls.push(name)
     const outcome = attempt(() => call(subject))
     if (outcome.threw) {

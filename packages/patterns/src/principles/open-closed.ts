@@ -20,6 +20,7 @@
  * new fault changes nothing before its time. A new area is one package and one line in each of two
  * lists.
  */
+import { isAllowing } from '../answers.ts'
 
 /** An input whose answer an extension has changed. */
 export interface ChangedAnswer<Input, Output> {
@@ -88,7 +89,7 @@ export function extensionReport<Extension, Input, Output>(
     if (was === undefined) {
       if (is !== undefined) gained.push(input)
     } else if (is === undefined) changed.push({ input, before: was.output })
-    else if (!isSame(was.output, is.output)) {
+    else if (!isAllowing(isSame(was.output, is.output))) {
       changed.push({ input, before: was.output, after: is.output })
     }
   }
@@ -129,7 +130,9 @@ export function editedFiles(
   after: ReadonlyMap<string, string>,
   isOpen: (path: string) => boolean = () => false,
 ): readonly string[] {
-  return [...before].flatMap(([path, was]) => (after.get(path) === was || isOpen(path) ? [] : path))
+  return [...before].flatMap(([path, was]) =>
+    after.get(path) === was || isAllowing(isOpen(path)) ? [] : path,
+  )
 }
 
 /** @deprecated Use `ExtensionTrial`. */

@@ -123,7 +123,7 @@ export function retrying<P extends readonly unknown[], R>(
         try {
           return await inner(...parameters)
         } catch (error) {
-          if (attempt >= attemptsMax || !worthwhile(error)) throw error
+          if (attempt >= attemptsMax || !(await worthwhile(error))) throw error
           await wait?.(attempt + 1)
         }
       }

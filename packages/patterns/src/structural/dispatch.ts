@@ -16,6 +16,7 @@
  * Lockstep has the idea in `apps/cli/src/swarm-pool.ts`: a pool gives ranges of seeds to
  * its workers.
  */
+import { isAllowing } from '../answers.ts'
 import { checkBound } from '../bound.ts'
 
 /** A worker that does tasks of some kinds. */
@@ -98,7 +99,7 @@ export class Dispatcher<Task, Result> {
    * worker.
    */
   dispatch(task: Task): Promise<Result> {
-    const able = this.#posts.filter(({ worker }) => worker.can(task))
+    const able = this.#posts.filter(({ worker }) => isAllowing(worker.can(task)))
     if (able.length === 0)
       return Promise.reject(new NoWorkerError(this.#posts.map(({ worker }) => worker.name)))
     const free = able.filter(({ busy, concurrency }) => busy < concurrency)
@@ -118,7 +119,7 @@ export class Dispatcher<Task, Result> {
   }
 
   #next(post: Post<Task, Result>): void {
-    const next = this.#waiting.find(({ task }) => post.worker.can(task))
+    const next = this.#waiting.find(({ task }) => isAllowing(post.worker.can(task)))
     if (next === undefined) return
     this.#waiting = this.#waiting.filter((other) => other !== next)
     next.settle(this.#begin(post, next.task))
