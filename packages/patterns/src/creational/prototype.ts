@@ -17,6 +17,7 @@
  *
  * A built-in object is known by what it is, also if it comes from another realm, such as a frame or
  * a `vm` context. Objects of the platform without a known content, such as a `URL`, are shared.
+ * So are those of a library's class that has the tag of such a class and private content, such as undici's `Headers`.
  *
  * When not to use it: share values that nobody changes. The call stack limits the nesting to some
  * thousand levels. Named properties of an array are not copied. Time and memory are linear.
@@ -264,6 +265,20 @@ function isOfPlatform(kind: string): boolean {
   return typeof classes[root] === 'function' || /^Intl\b|(?:Iterator|Generator)$/.test(kind)
 }
 
+/** Private fields, and the `WeakMap` in which a compiler or an older library keeps them. */
+const privateState = /\.#|(?:\.set|[pP]rivate\w*)\(this\b/
+
+/** Whether a library's class has the tag of a platform class, and hides its content as that one does. */
+function isPolyfill(source: object): boolean {
+  const tag: unknown = Reflect.get(source, Symbol.toStringTag)
+  if (typeof tag !== 'string' || plainKinds.has(tag) || !isOfPlatform(tag)) return false
+  for (let at: unknown = source; at !== null; at = Object.getPrototypeOf(at)) {
+    const own: unknown = Object.getOwnPropertyDescriptor(at, 'constructor')?.value
+    if (typeof own === 'function' && privateState.test(String(own))) return true
+  }
+  return Reflect.ownKeys(source).length === 0
+}
+
 /**
  * Copies an object with internal slots. Returns the source itself if it must be shared, and
  * undefined for other objects.
@@ -275,7 +290,7 @@ function copyBuiltIn(
 ): object | undefined {
   if (ArrayBuffer.isView(source)) return copyView(source, clone)
   const kind = kindOf(source)
-  if (plainKinds.has(kind)) return undefined
+  if (plainKinds.has(kind)) return isPolyfill(source) ? source : undefined
   if (kind === 'Date') return new Date((source as Date).getTime())
   if (kind === 'RegExp') return new RegExp((source as RegExp).source, (source as RegExp).flags)
   if (kind === 'ArrayBuffer') return (source as ArrayBuffer).slice(0)

@@ -246,6 +246,22 @@ test.for(['Request', 'Event', 'Map', 'Date', 'Promise', 'Number', 'IdGenerator',
   },
 )
 
+test("a library's class with the tag of the platform and private content is shared", () => {
+  class Headers {
+    readonly size = 1
+    readonly #name = 'a'
+    get name(): string {
+      return this.#name
+    }
+    get [Symbol.toStringTag](): string {
+      return 'Headers'
+    }
+  }
+  const slotless = Object.create({ [Symbol.toStringTag]: 'URL' })
+  for (const part of [new Headers(), new (class extends Headers {})(), slotless])
+    expect(deepClone({ part }).part).toBe(part)
+})
+
 test('a tag of its own does not hide that an object belongs to the platform', () => {
   const url = Object.defineProperty(new URL('http://a/?b=1'), Symbol.toStringTag, { value: 'Link' })
   const foreign = runInNewContext(
