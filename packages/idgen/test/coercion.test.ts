@@ -26,7 +26,9 @@ const readers = [
 
 test.for([
   rounded,
-  12_345_678_901,
+  1.5,
+  -1n,
+  2n ** 64n + 5n,
   [['7']],
   new Uint16Array(8),
   new Uint16Array(16),
@@ -34,6 +36,13 @@ test.for([
 ])('%s is converted to no id', (value) => {
   for (const read of readers)
     expect(() => read(value as never)).toThrow(expect.objectContaining({ code: 'not-an-id' }))
+})
+
+test.for([77, '77', 77n])('the exact id %o is accepted in every type', (value) => {
+  const { bigint, decimal } = snowflakeForms
+  expect([bigint.read(value as never), decimal.read(value as never)]).toEqual([77n, 77n])
+  for (const form of Object.values(snowflakeForms))
+    expect(form.write(value as never)).toEqual(form.write(77n))
 })
 
 test('a counter does not start at a rounded number', async () => {

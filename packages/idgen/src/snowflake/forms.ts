@@ -3,7 +3,7 @@ import { IdError } from '../id-error.ts'
 
 /** Writes ids in one form and reads them back. */
 export interface SnowflakeForm<Written> {
-  /** Writes an id from 0 to 2^63 - 1. */
+  /** @throws {IdError} `not-an-id` unless the id is from 0 to 2^63 - 1. */
   write(id: bigint): Written
   /** @throws {IdError} `not-an-id` if the value is not an id in this form. */
   read(written: Written): bigint
@@ -19,20 +19,10 @@ export interface SnowflakeForms {
 
 const idMax = 2n ** 63n - 1n
 
-const bigint: SnowflakeForm<bigint> = {
-  write: (id) => ofType(id, 'bigint'),
-  read: (id) => within(ofType(id, 'bigint'), String(id)),
-}
+const bigint: SnowflakeForm<bigint> = { write: exactId, read: exactId }
 
 /** Decimal digits without leading zeros, as in JSON and databases. */
-const decimal: SnowflakeForm<string> = {
-  write: (id) => String(ofType(id, 'bigint')),
-  read(text) {
-    if (!/^(?:0|[1-9]\d{0,18})$/.test(ofType(text, 'string')))
-      throw notAnId(text, 'at most 19 decimal digits')
-    return within(BigInt(text), text)
-  },
-}
+const decimal: SnowflakeForm<string> = { write: (id) => String(exactId(id)), read: exactId }
 
 /** The digits are in the order of their character codes. So texts sort like the numbers. */
 const digits62 = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
@@ -42,10 +32,10 @@ const width62 = 11
 
 /** Always eleven digits of base 62. The texts sort like the numbers. */
 const base62: SnowflakeForm<string> = {
-  write: (id) => inBase62(ofType(id, 'bigint'), width62),
+  write: (id) => inBase62(exactId(id), width62),
   read(text) {
-    if (!/^[0-9A-Za-z]{11}$/.test(ofType(text, 'string')))
-      throw notAnId(text, '11 letters and digits')
+    if (typeof text !== 'string' || !/^[0-9A-Za-z]{11}$/.test(text))
+      throw notAnId(String(text), '11 letters and digits')
     let id = 0n
     for (const digit of text) id = id * 62n + BigInt(digits62.indexOf(digit))
     return within(id, text)
@@ -56,7 +46,7 @@ const base62: SnowflakeForm<string> = {
 const bytes: SnowflakeForm<Uint8Array> = {
   write(id) {
     const written = new Uint8Array(8)
-    new DataView(written.buffer).setBigUint64(0, ofType(id, 'bigint'))
+    new DataView(written.buffer).setBigUint64(0, exactId(id))
     return written
   },
   read(written) {
@@ -82,11 +72,15 @@ export function inBase62(number: bigint, width: number): string {
   return text
 }
 
-/** A number from JSON may have been rounded to another id, so nothing is converted. */
-function ofType<Value>(value: Value, type: 'bigint' | 'string'): Value {
-  if (typeof value === type) return value
-  const text = `a value of the type ${typeof value} is not an id: expected a ${type}, because a number rounds ids above 2^53`
-  throw new IdError('not-an-id', text)
+/** Takes an id as a driver or JSON gives it. A number above 2^53 may have been rounded to another id. */
+function exactId(value: unknown): bigint {
+  const text = String(value)
+  const isExact =
+    typeof value === 'bigint' ||
+    Number.isSafeInteger(value) ||
+    (typeof value === 'string' && /^(?:0|[1-9]\d{0,18})$/.test(value))
+  if (isExact) return within(BigInt(text), text)
+  throw notAnId(text, 'a bigint, at most 19 decimal digits, or a number below 2^53')
 }
 
 function within(id: bigint, shown: string): bigint {
