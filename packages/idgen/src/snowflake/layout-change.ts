@@ -29,12 +29,15 @@ export function mayFollow(next: Layout, before: Layout): boolean {
  *
  * It looks again after adding. Of two generators that add at the same time, at least one then sees the other.
  *
- * @throws {IdError} `invalid-layout` or `unavailable`.
+ * `isOver` says that the layout can give no id any more. It is not added, or it could exclude the right one.
+ *
+ * @throws {IdError} `invalid-layout`, `time-exhausted` or `unavailable`.
  */
 export async function adoptLayout(
   history: LayoutHistory,
   layout: Layout,
   markMs?: Milliseconds,
+  isOver = false,
 ): Promise<void> {
   const own = fields.map((field) => layout[field]).join('_')
   const check = async (): Promise<void> => {
@@ -42,6 +45,8 @@ export async function adoptLayout(
     const other = known.map(layoutIn).find((before) => !mayFollow(layout, before))
     if (other !== undefined) throw changed(layout, other)
     if (known.length === 0 && markMs !== undefined && markMs < layout.epochMs) throw laterEpoch()
+    if (isOver && !known.includes(own))
+      throw new IdError('time-exhausted', 'this layout has ended: check epochMs and timeBits')
   }
   await check()
   await history.add(own).catch(failed)

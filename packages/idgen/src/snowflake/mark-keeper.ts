@@ -73,17 +73,22 @@ export class MarkKeeper {
    * If ids must wait for the clock, the old mark stays. Otherwise each start that fails would move
    * the mark further ahead.
    *
-   * @throws {IdError} `invalid-layout`, or `unavailable` if the mark cannot be loaded or saved.
+   * @throws {IdError} `invalid-layout`, `time-exhausted`, or `unavailable` if the mark cannot be loaded or saved.
    */
   static async open(options: KeeperOptions): Promise<MarkMemory> {
     const keeper = new MarkKeeper(options)
     const loading = keeper.#timed('loaded', () => options.mark.load())
     const deadline = storeDeadline(options.clock, patienceMs, 'the high-water mark was not loaded')
     const loadedMs = await withDeadline(loading, deadline)
-    const { layouts } = options.mark
-    if (layouts !== undefined)
-      await withDeadline(adoptLayout(layouts, options.layout, loadedMs), deadline)
     const earlierMs = loadedMs ?? Number.NEGATIVE_INFINITY
+    if (!(earlierMs < Number.POSITIVE_INFINITY)) {
+      const text = 'the high-water mark is not a time: check whose data is in its place'
+      throw new IdError('unavailable', text, { kind: 'corrupt' })
+    }
+    const { layout, mark } = options
+    const isOver = layout.tickAt(Math.max(earlierMs, keeper.#shownMs)) > layout.tickMax
+    if (mark.layouts !== undefined)
+      await withDeadline(adoptLayout(mark.layouts, layout, loadedMs, isOver), deadline)
     keeper.#earlierMs = earlierMs
     keeper.savedMs = earlierMs
     if (earlierMs <= keeper.#nowMs() + options.borrowMs) await keeper.extend(earlierMs)

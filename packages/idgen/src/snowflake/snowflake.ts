@@ -62,7 +62,8 @@ export class Snowflake implements SyncIdGenerator<bigint> {
    * incarnation and keeps a new mark ahead of its ids.
    *
    * @throws {IdError} `invalid-layout` also if the mark knows a layout whose ids this one could
-   * repeat, `invalid-option`, or `unavailable` if the mark cannot be loaded or saved.
+   * repeat, `time-exhausted` for a new layout that has ended, `invalid-option`, or `unavailable` if
+   * the mark cannot be loaded or saved.
    */
   static async open(options: OpenSnowflakeOptions): Promise<Snowflake> {
     const { clock, observer, lease, layout, aheadTicksMax } = settingsOf(options)

@@ -125,3 +125,23 @@ test.for(['wait', 'borrow'] as const)(
     expect(new Set(ids).size).toBe(15)
   },
 )
+
+test('a layout that has ended is refused before it can exclude the right one', () =>
+  inDirectory(async (directory) => {
+    const open = (layout: LayoutOptions) =>
+      Snowflake.open({ worker: 1, layout, mark: new FileMark(join(directory, 'mark')) })
+    await expect(open({ epochMs: -1_288_834_974_657 })).rejects.toMatchObject({
+      code: 'time-exhausted',
+    })
+    await (await open({})).close()
+  }))
+
+test.for([Number.NaN, Number.POSITIVE_INFINITY])(
+  'the mark %d is refused, and stays',
+  async (ms) => {
+    const saved: number[] = []
+    const mark = { load: async () => ms, save: async (markMs: number) => void saved.push(markMs) }
+    await expect(Snowflake.open({ worker: 1, mark })).rejects.toMatchObject({ kind: 'corrupt' })
+    expect(saved).toEqual([])
+  },
+)
