@@ -1,11 +1,9 @@
 import { type HighWaterMark, IdError, type LayoutHistory } from '@lockstep/idgen'
 import { readIfThere, writeDurably } from './durable-file.ts'
 
-const layoutStart = 'layout '
-
 /**
  * Keeps the mark of one worker in its own file: a line with the time, in milliseconds of Unix
- * time, and a line for each layout.
+ * time. The layouts are in a second file, whose name ends in `.layouts`, so that earlier releases can read the mark.
  *
  * A crash leaves either the old mark or the new one. Only one process may use the file at a time.
  *
@@ -13,10 +11,11 @@ const layoutStart = 'layout '
  */
 export class FileMark implements HighWaterMark {
   readonly layouts: LayoutHistory = {
-    list: async () => (await this.#read()).layouts,
+    list: async () => (await readIfThere(`${this.#path}.layouts`))?.match(/\S+/g) ?? [],
     add: async (layout) => {
-      const { rest, layouts } = await this.#read()
-      if (!layouts.includes(layout)) await this.#write(rest, [...layouts, layout])
+      const known = await this.layouts.list()
+      if (known.includes(layout)) return
+      await writeDurably(`${this.#path}.layouts`, `${[...known, layout].join('\n')}\n`)
     },
   }
   readonly #path: string
@@ -30,11 +29,10 @@ export class FileMark implements HighWaterMark {
    * to fix it.
    */
   async load(): Promise<number | undefined> {
-    const { rest, layouts } = await this.#read()
-    // The first layout is saved before the first time.
-    if (rest === undefined || (rest === '' && layouts.length > 0)) return undefined
-    const markMs = Number(rest)
-    if (Number.isSafeInteger(markMs) && rest === lineOf(markMs)) return markMs
+    const text = await readIfThere(this.#path)
+    if (text === undefined) return undefined
+    const markMs = Number(text)
+    if (Number.isSafeInteger(markMs) && text === lineOf(markMs)) return markMs
     throw new IdError(
       'unavailable',
       `${this.#path} does not hold a mark: write one line with a time in milliseconds that is later than all ids of this worker`,
@@ -42,22 +40,7 @@ export class FileMark implements HighWaterMark {
   }
 
   async save(markMs: number): Promise<void> {
-    await this.#write(lineOf(markMs), (await this.#read()).layouts)
-  }
-
-  /** `rest` is the text without the layouts, or `undefined` if there is no file. */
-  async #read(): Promise<{ rest: string | undefined; layouts: readonly string[] }> {
-    const lines = (await readIfThere(this.#path))?.split(/(?<=\n)/)
-    const isLayout = (line: string): boolean => line.startsWith(layoutStart)
-    return {
-      rest: lines?.filter((line) => !isLayout(line)).join(''),
-      layouts: lines?.filter(isLayout).map((line) => line.slice(layoutStart.length).trim()) ?? [],
-    }
-  }
-
-  #write(rest: string | undefined, layouts: readonly string[]): Promise<void> {
-    const lines = layouts.map((layout) => `${layoutStart}${layout}\n`)
-    return writeDurably(this.#path, [rest ?? '', ...lines].join(''))
+    await writeDurably(this.#path, lineOf(markMs))
   }
 }
 

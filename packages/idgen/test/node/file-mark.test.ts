@@ -23,6 +23,12 @@ describe('a mark in a file', () => {
     await expect(readdir(join(directory, 'deep'))).resolves.toEqual(['worker-1'])
   })
 
+  test('stays one line, which earlier releases can read', async () => {
+    const path = join(directory, 'worker-1')
+    await (await Snowflake.open({ worker: 1, mark: new FileMark(path) })).close()
+    expect(await readFile(path, 'utf8')).toMatch(/^\d+\n$/)
+  })
+
   test.for(['', '-0\n', '1.5\n', 'yesterday\n', '17000', '\n', 'NaN\n', '12\n3\n'])(
     'that is damaged (%j) is refused, and opens no generator',
     async (text) => {
