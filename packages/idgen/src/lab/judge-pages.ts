@@ -11,7 +11,8 @@ interface Cost {
 
 /**
  * Judges what inserts of UUIDs cost. UUIDs of version 7 that are made together stand side by side in
- * the index, so an insert touches few pages. Random UUIDs of version 4 promise nothing.
+ * the index, so an insert touches few pages. Random UUIDs of version 4 promise nothing, so alone
+ * they get no verdict.
  */
 export function judgePages(history: History<IdOp, IdValue>): Verdict | undefined {
   const asked = new Map<number, IdOp>()
@@ -30,7 +31,7 @@ export function judgePages(history: History<IdOp, IdValue>): Verdict | undefined
     cost.inserts++
     cost.touched += touched
   }
-  if (costs.size === 0) return undefined
+  if (!costs.has(7)) return undefined
   const pages = [...costs]
     .sort(([a], [b]) => a - b)
     .map(([version, { inserts, touched }]) => ({

@@ -114,18 +114,31 @@ function judgeOrder(history: History<IdOp, IdValue>): Verdict | undefined {
 
 /** Each id names the worker that made it, and a time that the clock showed while it was made. */
 function judgeTruth(all: readonly Answer[]): Verdict | undefined {
-  let truth: FieldTruth<bigint> | undefined
+  const answers = all.filter(({ given }) => given.kind === 'snowflake')
+  // Each answer is read with its own layout, and may be as far ahead as its own node allows.
+  let layout: SnowflakeLayout
+  const bounds = { behindMs: 0, aheadMs: 0 }
+  const truth = new FieldTruth<bigint>((id) => layout.fieldsOf(id), bounds)
   const untrue: number[] = []
-  for (const { operation, given } of all) {
+  let unread = 0
+  for (const { operation, given } of answers) {
     const { ids, fromMs, toMs, workerId, layout: options, aheadMs = 0 } = given
-    if (options === undefined || workerId === undefined) continue
-    // All nodes of a run have the same layout.
-    const layout = new SnowflakeLayout(options)
-    truth ??= new FieldTruth((id) => layout.fieldsOf(id), { behindMs: 0, aheadMs })
+    if (options === undefined || workerId === undefined) {
+      unread += ids.length
+      continue
+    }
+    layout = new SnowflakeLayout(options)
+    bounds.aheadMs = aheadMs
     const before = truth.untrue
     for (const id of ids) truth.add(BigInt(id), { fromMs, toMs, workerId })
     if (truth.untrue > before) untrue.push(operation)
   }
-  const verdict = truth?.verdict()
-  return verdict?.is === 'violated' ? { ...verdict, operations: untrue.slice(0, 1) } : verdict
+  const verdict = truth.verdict()
+  if (verdict.is === 'violated') return { ...verdict, operations: untrue.slice(0, 1) }
+  if (unread === 0) return answers.length === 0 ? undefined : verdict
+  return {
+    is: 'unknown',
+    by: 'field truth',
+    ...english.stated({ say: 'unread-ids', count: unread }),
+  }
 }

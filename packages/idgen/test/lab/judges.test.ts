@@ -58,6 +58,22 @@ describe('the judges of ids', () => {
     expect(scattered).toMatchObject({ is: 'violated', operations: [1] })
   })
 
+  it('do not say that random UUIDs hold, of which nothing is promised', () => {
+    expect(judged(insert(4, 20))['index pages']).toBeUndefined()
+  })
+
+  it('judge each answer by its own layout and bounds, and admit what they cannot read', () => {
+    const layout = { epochMs: 0, workerBits: 0, sequenceBits: 1 }
+    const at = (ms: number, more: Partial<Given>) =>
+      next([`${2 * ms}`], { kind: 'snowflake', layout, workerId: 0, ...more })
+    const truth = (...later: (readonly [IdOp, IdValue])[]) =>
+      judged(at(5, { aheadMs: 9 }), ...later)['field truth']?.is
+    expect(truth()).toBe('holds')
+    expect(truth(at(6, { aheadMs: 0 }))).toBe('violated')
+    expect(truth(at(6, { aheadMs: 9, layout: { ...layout, epochMs: 100 } }))).toBe('violated')
+    expect(truth(next(['12'], { kind: 'snowflake' }))).toBe('unknown')
+  })
+
   it('say nothing about a history that has nothing for them', () => {
     const nothing = { 'index pages': undefined, order: undefined, 'field truth': undefined }
     expect(judged(next(['1']))).toEqual({ ...nothing, uniqueness: expect.anything() })

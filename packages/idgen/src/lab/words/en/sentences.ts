@@ -72,6 +72,7 @@ export const sentences: Sentences = {
   'issued-twice': 'Not unique: {@node} issued {id} twice. Duplicates: {duplicates} of {count} IDs',
   'issued-after-restart':
     'Not unique: {@node} issued {id} again after a restart. Duplicates: {duplicates} of {count} IDs',
+  'unread-ids': 'Unknown: {count} IDs came without their layout or their worker ID',
   'too-many-pages': 'Too many pages: an insert of {count} UUIDs of version 7 touched {touched}',
   'page-cost': '{pages} index pages with version {version}',
   'page-costs': 'An insert touches {costs}',

@@ -71,6 +71,7 @@ export const sentences: Sentences = {
   'issued-twice': 'ID 重复：{@node} 两次发出 {id}。{count} 个 ID 中有 {duplicates} 个重复',
   'issued-after-restart':
     'ID 重复：{@node} 重启后再次发出 {id}。{count} 个 ID 中有 {duplicates} 个重复',
+  'unread-ids': '无法判定：{count} 个 ID 缺少位布局或机器号',
   'too-many-pages': '写入的页太多：插入 {count} 个 v7 UUID 写了 {touched} 页',
   'page-cost': 'v{version} 为 {pages} 页',
   'page-costs': '每次插入平均写入的索引页：{costs}',
