@@ -8,6 +8,7 @@ export {
   type ServerRisk,
 } from './server-risks.ts'
 export { checkSqlServer, DurableSql } from './sql/durable-sql.ts'
-export { forcedFlush } from './sql/postgres-commit.ts'
+export { forcedFlush, unflushedSequence } from './sql/postgres-flush.ts'
 export { withReserve } from './sql/reserve.ts'
 export { isStandIn, ownDriver, standingInFor } from './sql/stand-in.ts'
+export { tableRisks } from './sql/table-risks.ts'

@@ -1,5 +1,7 @@
+import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { systemClock } from '@lockstep/process'
+import { inDirectory } from '@lockstep/servers'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { DurableSql } from '../src/internal.ts'
 import { withLiterals } from '../src/sql/postgres-commit.ts'
@@ -53,3 +55,41 @@ test('a write takes one round trip, and a setting that has changed is noticed af
   fsync = 'on'
   await database.query('mine')
 })
+
+test('SQLite is refused while the application iterates a write, but not a read', async () => {
+  const client = new DatabaseSync(':memory:')
+  client.exec('create table t (n); insert into t values (1), (2)')
+  const write = () => new DurableSql(client, { table: 't' }).query('insert into t values (3)')
+  const writing = client.prepare('update t set n = n + 1 returning n').iterate()
+  writing.next()
+  await expect(write()).rejects.toMatchObject({ code: 'unsupported-client' })
+  writing.return?.()
+  const reading = client.prepare('select n from t').iterate()
+  reading.next()
+  await write()
+  reading.return?.()
+})
+
+test('SQLite is checked and synced in the file that holds the table', () =>
+  inDirectory(async (directory) => {
+    const client = new DatabaseSync(':memory:')
+    client.prepare('attach ? as other').run(join(directory, 'other.db'))
+    client.exec(`create temp table brief (n); create table other.t (n);
+      pragma other.journal_mode = memory; pragma other.synchronous = off`)
+    client.function(
+      'level',
+      () => client.prepare('pragma other.synchronous').get()!['synchronous']!,
+    )
+    const level = (table: string) => new DurableSql(client, { table }).query('select level() as n')
+    try {
+      for (const table of ['brief', 'temp.brief'])
+        await expect(level(table)).rejects.toThrow('temporary')
+      for (const table of ['t', 'other.t'])
+        await expect(level(table)).rejects.toThrow('journal_mode = memory')
+      client.exec('pragma other.journal_mode = delete')
+      expect(Number((await level('t')).rows[0]?.['n'])).toBe(3)
+      expect(client.prepare('pragma other.synchronous').get()).toEqual({ synchronous: 0 })
+    } finally {
+      client.close()
+    }
+  }))

@@ -2,9 +2,11 @@
  * The write on which ids, leases and decisions rest. Once it has resolved, it is committed and on disk, and no
  * rollback of its caller can take it back. Where that cannot be, it is refused.
  */
+import { DriverError } from '../driver-error.ts'
 import { refuseRisks } from '../server-risks.ts'
 import { CommonDriver, createAll } from './common-driver.ts'
 import type { SqlDialect, SqlDriver, SqlResult, TextRow } from './port.ts'
+import { forcedFlush, unflushedSequence } from './postgres-flush.ts'
 import type { SqlClient } from './sql-driver.ts'
 import { ownDriver } from './stand-in.ts'
 import { tableRisks } from './table-risks.ts'
@@ -34,21 +36,24 @@ export async function checkSqlServer(
 /** The tables of each driver that have passed, so that a new store costs no round trip. */
 const soundTables = new WeakMap<SqlDriver, Set<string>>()
 
+/** The `forcedFlush` of each driver that has one. */
+const flushes = new WeakMap<SqlDriver, string>()
+
 /** Runs the statements of one store, each as a durable transaction of its own. */
 export class DurableSql {
   readonly dialect: SqlDialect
   /** The driver of the real client, if a stand-in was given. */
   readonly driver: SqlDriver
+  readonly table: string
   readonly #common: CommonDriver<unknown> | undefined
   readonly #checksServer: boolean
-  readonly #table: string
 
   constructor(client: SqlClient, { checksServer = true, table }: DurableOptions) {
     this.driver = ownDriver(client)
     this.dialect = this.driver.dialect
     this.#common = CommonDriver.of(this.driver)
     this.#checksServer = checksServer && this.#common?.checksServer === true
-    this.#table = table
+    this.table = table
   }
 
   /**
@@ -68,14 +73,34 @@ export class DurableSql {
     return createAll(this, statements)
   }
 
+  /**
+   * The `forcedFlush` for a statement that calls `nextval`. If there is none and the risk is accepted, it is `null`.
+   *
+   * @throws {DriverError} like `query`.
+   */
+  async flush(): Promise<string> {
+    const known = flushes.get(this.driver)
+    if (known !== undefined) return known
+    const alone = (sql: string): Promise<unknown> =>
+      this.#common?.write(sql, undefined, false) ?? this.driver.query(sql)
+    const found = await forcedFlush(alone).catch((error: unknown) => {
+      const hasJoined = error instanceof DriverError && error.code === 'unsupported-client'
+      if (hasJoined && !this.#checksServer) return undefined
+      throw error
+    })
+    if (found !== undefined) flushes.set(this.driver, found)
+    else if (this.#checksServer) refuseRisks([unflushedSequence])
+    return found ?? 'null'
+  }
+
   async #check(): Promise<void> {
     await checkSqlServer(this.driver, 'power-loss')
     const sound = soundTables.get(this.driver) ?? new Set()
     // An adapter of the application tells nothing about its server.
-    if (sound.has(this.#table) || (await this.driver.server()) === undefined) return
+    if (sound.has(this.table) || (await this.driver.server()) === undefined) return
     soundTables.set(this.driver, sound)
-    const risks = await tableRisks(this.driver, this.#table)
+    const risks = await tableRisks(this.driver, this.table)
     refuseRisks(risks ?? [])
-    if (risks !== undefined) sound.add(this.#table)
+    if (risks !== undefined) sound.add(this.table)
   }
 }

@@ -3,7 +3,7 @@ import { hasMethods } from '../methods.ts'
 import { mysqlRisks } from '../server-risks.ts'
 import { type Autocommit, type SqlAdapter, statementsOnly } from './adapter.ts'
 import { driverFor } from './common-driver.ts'
-import { connectionOf, fromPool, lending } from './connections.ts'
+import { connectionOf, fromPool, lending, onConnection } from './connections.ts'
 import {
   leavesTransaction,
   type MysqlReply,
@@ -73,10 +73,17 @@ function adapterOf(given: MysqlPool | MysqlClient): SqlAdapter<MysqlClient> {
     const release = (isBroken: boolean): void => (isBroken ? lent.destroy() : lent.release())
     return connectionOf(runnerOf(lent), lent, release)
   }
-  const querying = hasMethods(client, 'query') ? (client as MysqlPool & MysqlClient) : undefined
+  // A pool cluster and its namespaces lack some methods of a pool, but they lend the same connections.
+  const isCluster = 'poolCluster' in client || 'poolNamespace' in client
+  const querying =
+    hasMethods(client, 'query') && !isCluster ? (client as MysqlPool & MysqlClient) : undefined
+  const onLent: Autocommit = (sql, values) =>
+    onConnection(connect, (lent) => autocommitOf(lent.client)(sql, values))
   return {
-    probe: isMysql2 ? probe : undefined,
-    autocommit: isMysql2 ? querying && autocommitOf(querying) : undefined,
+    ...((isMysql2 || isCluster) && {
+      probe,
+      autocommit: querying === undefined ? onLent : autocommitOf(querying),
+    }),
     direct: querying === undefined ? lending('mysql', connect) : runnerOf(querying),
     source: {
       type: 'pool',

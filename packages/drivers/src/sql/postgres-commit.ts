@@ -15,16 +15,6 @@ export function postgresLiteral(text: string): string {
 const opening = `select (now() = statement_timestamp())::text as alone,
   case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end`
 
-/**
- * An expression that makes the commit of its statement flush the whole log, unless that is on disk already.
- *
- * A commit waits for the disk only if its own transaction has written to the log. But `nextval` logs 32 values at
- * once, and that record may belong to a transaction that is still open. An empty message is the smallest write.
- */
-export const forcedFlush = `case when pg_current_wal_flush_lsn() < pg_current_wal_insert_lsn()
-  or current_setting('synchronous_standby_names') <> ''
-  then pg_logical_emit_message(true, 'lockstep', ''::text) end`
-
 /** A placeholder, or what may look like one inside: a string, a quoted name, a comment, or a word. */
 const tokens =
   /e'(?:[^'\\]|\\[^]|'')*'|'[^']*'|"[^"]*"|--.*|\/\*[^]*?\*\/|(\$(?:[a-z_]\w*)?\$)[^]*?\1|[a-z_][\w$]*|\$(\d+)/gi

@@ -15,6 +15,8 @@ interface SqliteStatement {
   setReturnArrays?(isOn: boolean): void
 }
 
+type Prepare = (sql: string) => SqliteStatement
+
 /** What Lockstep uses of a `DatabaseSync` of `node:sqlite`. */
 export interface SqliteClient {
   prepare(sql: string): SqliteStatement
@@ -45,12 +47,13 @@ export function sqliteDriver(
   options?: SqliteOptions,
 ): SqlDriver<SqliteClient> {
   const adapt = (): SqlAdapter<SqliteClient> => {
-    const { direct, autocommit } = runnersOf(client, options ?? {})
+    const own = ownStatements(client)
+    const { direct, autocommit } = runnersOf(client, own, options ?? {})
     const isKnown = hasMethods(client, 'exec', 'close')
     return {
       direct,
       ...(isKnown && { probe, autocommit }),
-      source: { type: 'single', client, isInTransaction: () => isInTransaction(client) },
+      source: { type: 'single', client, isInTransaction: () => isInTransaction(client, own) },
     }
   }
   return options === undefined ? driverFor(client, adapt) : new CommonDriver(client, adapt())
@@ -62,36 +65,51 @@ const probe: SqlAdapter<unknown>['probe'] = {
   read: (row) => ({ server: serverOf('SQLite', row['version']), risks: sqliteRisks(row) }),
 }
 
-/** Before Node 22.16 the client does not tell, but it cannot begin a second transaction. */
-function isInTransaction(client: SqliteClient): boolean {
+/**
+ * Whether a statement would not commit by itself.
+ *
+ * A write that the application is still iterating holds all commits back. No client tells of that, but SQLite then
+ * refuses a savepoint. Before Node 22.16 the client tells nothing, but it cannot begin a second transaction.
+ */
+function isInTransaction(client: SqliteClient, own: Prepare): boolean {
   const told: unknown = Reflect.get(client, 'isTransaction')
-  if (typeof told === 'boolean') return told
-  try {
-    client.prepare('begin').all()
-  } catch {
+  if (told === true) return true
+  const opens = (begin: string, end: string): boolean => {
+    try {
+      own(begin).all()
+    } catch {
+      return false
+    }
+    own(end).all()
     return true
   }
-  client.prepare('commit').all()
-  return false
+  if (!opens('savepoint lockstep', 'release lockstep')) return true
+  return told !== false && !opens('begin', 'commit')
 }
 
 /** `EXTRA` also syncs the removal of a rollback journal, which is the commit. */
 const extra = 3
 
-/** Does the work with every sync turned on. The application's own statements keep their setting. */
-function synced<Result>(client: SqliteClient, level: number, work: () => Result): Result {
-  if (level >= extra) return work()
-  // A pragma takes effect when it is prepared.
-  client.prepare(`pragma synchronous = ${extra}`).all()
+/** Does the work with every sync turned on, in each attached file too. The application keeps its settings. */
+function synced<Result>(client: SqliteClient, own: Prepare, work: () => Result): Result {
+  const files = own("select name from pragma_database_list where name <> 'temp'").all()
+  const lowered = (files as readonly Row[]).flatMap(({ name }) => {
+    const pragma = `pragma "${String(name).replaceAll('"', '""')}".synchronous`
+    // A pragma takes effect when it is prepared.
+    const level = Number(Object.values(client.prepare(pragma).all()[0] ?? {})[0])
+    return level >= extra ? [] : { pragma, level }
+  })
+  for (const { pragma } of lowered) client.prepare(`${pragma} = ${extra}`).all()
   try {
     return work()
   } finally {
-    client.prepare(`pragma synchronous = ${level}`).all()
+    for (const { pragma, level } of lowered) client.prepare(`${pragma} = ${level}`).all()
   }
 }
 
 function runnersOf(
   client: SqliteClient,
+  own: Prepare,
   options: SqliteOptions,
 ): { readonly direct: SqlRunner; readonly autocommit: Autocommit } {
   checkOptions(options, {
@@ -99,7 +117,6 @@ function runnersOf(
     clock: option.having('elapsed', 'sleep'),
   })
   const { waitMaxMs = 5_000, clock = systemClock } = options
-  const own = ownStatements(client)
   let readsBigInts: boolean | undefined
   const run = (statement: SqliteStatement, values: readonly unknown[]): SqlResult => {
     const rows = statement.all(...(values as never[])) as readonly Row[]
@@ -120,9 +137,8 @@ function runnersOf(
   const autocommit: Autocommit = (sql, values = []) =>
     unlessBusy(() => {
       const work = (): SqlResult<TextRow> => asText(run(own(sql), values))
-      if (isInTransaction(client)) return { result: work(), isCommitted: false }
-      const [row] = own('select synchronous from pragma_synchronous').all() as readonly Row[]
-      return { result: synced(client, Number(row?.['synchronous']), work), isCommitted: true }
+      if (isInTransaction(client, own)) return { result: work(), isCommitted: false }
+      return { result: synced(client, own, work), isCommitted: true }
     })
   const direct: SqlRunner = {
     dialect: 'sqlite',
@@ -142,7 +158,7 @@ function runnersOf(
 }
 
 /** Prepares each of Lockstep's statements once, with settings of its own. */
-function ownStatements(client: SqliteClient): (sql: string) => SqliteStatement {
+function ownStatements(client: SqliteClient): Prepare {
   const prepared = new Map<string, SqliteStatement>()
   return (sql) => {
     const known = prepared.get(sql)

@@ -7,7 +7,13 @@ import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
-import { crashSafe, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
+import {
+  crashSafe,
+  ensureTable,
+  runStatement,
+  type SqlStoreOptions,
+  sqlStoreRules,
+} from '../sql/statement.ts'
 
 /** An era of a counter, and the highest id that may have been given before it. */
 export interface FloorEra {
@@ -102,7 +108,7 @@ export class SqlRedisFloor implements RedisFloor {
 
   /** Creates the table if it does not exist. */
   async create(): Promise<void> {
-    await this.#database.create(this.#statements.createTable).catch(fail)
+    await ensureTable(this.#database, this.#statements.createTable).catch(fail)
   }
 
   async begin(name: string): Promise<FloorEra> {

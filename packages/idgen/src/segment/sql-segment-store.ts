@@ -8,7 +8,13 @@ import { checkExact, checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName, hasAtMost } from '../sql/name.ts'
-import { crashSafe, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
+import {
+  crashSafe,
+  ensureTable,
+  runStatement,
+  type SqlStoreOptions,
+  sqlStoreRules,
+} from '../sql/statement.ts'
 import type { Segment, SegmentStore } from './segment-store.ts'
 
 const defaultTable = 'leaf_alloc'
@@ -147,7 +153,7 @@ export class SqlSegmentStore implements SegmentStore {
     }
     const { createTable, create } = this.#statements
     try {
-      await this.#database.create(createTable)
+      await ensureTable(this.#database, createTable)
       await runStatement(this.#database, create, [tag, String(step), description, String(start)])
     } catch (error) {
       throw sqlFailure(error, `tag '${tag}'`, 'the table could not be created')

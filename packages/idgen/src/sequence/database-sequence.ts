@@ -22,7 +22,7 @@ import { checkExact, checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
-import { runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
+import { ensureTable, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
 import { type SequenceStatements, sequenceStatements } from './statements.ts'
 
 const defaultTable = 'lockstep_sequences'
@@ -105,7 +105,7 @@ export class DatabaseSequence implements IdGenerator<bigint> {
       throw new IdError('invalid-option', `${text}: 0 <= start <= highest, 1 <= step <= ${stepMax}`)
     }
     try {
-      await this.#database.create(this.#statements.createTable)
+      await ensureTable(this.#database, this.#statements.createTable)
       await runStatement(
         this.#database,
         this.#statements.create,

@@ -1,5 +1,4 @@
-import type { SqlResult } from '@lockstep/drivers'
-import { DurableSql, forcedFlush } from '@lockstep/drivers/internal'
+import { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
@@ -9,7 +8,7 @@ import { guardedIdObserver, type IdObserver } from '../observer.ts'
 import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { quotable } from '../sql/identifier.ts'
-import { runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
+import { inTime, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
 
 /** Says which sequence to use. The database must be PostgreSQL or PGlite. */
 export interface NativeSequenceOptions extends SqlStoreOptions {
@@ -24,8 +23,8 @@ export interface NativeSequenceOptions extends SqlStoreOptions {
 }
 
 /** Takes ids, and then flushes the log that reserves them. Values: name, count. */
-const takeIds = `select unnest(ids)::text as value from (
-  select ids, ${forcedFlush} from (
+const takeIds = (flush: string): string => `select unnest(ids)::text as value from (
+  select ids, ${flush} from (
     select array_agg(nextval($1::regclass)) as ids from generate_series(1, $2::int)) taken) flushed`
 /** Returns the last id that any caller took. Values: name. */
 const lastId = 'select pg_sequence_last_value($1::regclass)::text as value'
@@ -33,8 +32,8 @@ const lastId = 'select pg_sequence_last_value($1::regclass)::text as value'
  * Returns 1 if every id is higher than all earlier ones. With `CACHE`, each connection has ids of
  * its own. Values: name.
  */
-const isGrowing = `select (seqcache = 1 and seqincrement > 0)::int::text as value
-  from pg_sequence where seqrelid = $1::regclass`
+const isGrowing = `select (cache_size = 1 and increment > 0)::int::text as value
+  from pg_sequence_parameters($1::regclass)`
 
 /**
  * Gives the ids of a native PostgreSQL sequence (`nextval`).
@@ -103,8 +102,9 @@ export class NativeSequence implements IdGenerator<bigint> {
   async #take(count: number): Promise<readonly bigint[]> {
     const given = this.#last
     if (this.#isBehind) await this.#mustHavePassed(given)
+    const flush = await this.#answered(inTime(this.#database.flush()))
     const began = this.#clock.elapsed()
-    const ids = await this.#values(takeIds, [this.#name, String(count)])
+    const ids = await this.#values(takeIds(flush), [this.#name, String(count)])
     this.#observer?.loaded?.(this.#clock.elapsed() - began)
     const [first, last] = [ids[0] as bigint, ids.at(-1) as bigint]
     if (given !== undefined && first <= given && (await this.#staysGrowing())) {
@@ -128,13 +128,13 @@ export class NativeSequence implements IdGenerator<bigint> {
   }
 
   async #values(sql: string, values: readonly string[]): Promise<readonly bigint[]> {
-    const { rows } = await this.#query(sql, values)
+    const { rows } = await this.#answered(runStatement(this.#database, sql, values))
     return rows.flatMap(({ value }) => (typeof value === 'string' ? [BigInt(value)] : []))
   }
 
-  async #query(sql: string, values: readonly string[]): Promise<SqlResult> {
+  async #answered<Result>(asked: Promise<Result>): Promise<Result> {
     try {
-      return await runStatement(this.#database, sql, values)
+      return await asked
     } catch (error) {
       throw sqlFailure(error, this.#what, remedyFor(this.#name))
     }

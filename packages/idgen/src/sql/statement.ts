@@ -26,6 +26,16 @@ const statementMsMax: Milliseconds = 60_000
 export const crashSafe = 'engine InnoDB'
 
 /**
+ * Without a strict `sql_mode`, a column that is too small keeps its highest value, and the same ids come for ever.
+ * MariaDB reads the first comment, and MySQL the second.
+ */
+const strictUpdate = `/*M! set statement sql_mode = 'STRICT_ALL_TABLES' for */
+  update /*+ SET_VAR(sql_mode = 'STRICT_ALL_TABLES') */ `
+
+/** The codes of PostgreSQL and MySQL for a missing privilege. */
+const mayNotCreate: ReadonlySet<unknown> = new Set(['42501', 'ER_TABLEACCESS_DENIED_ERROR'])
+
+/**
  * Runs a statement whose changes are durable once it resolves.
  *
  * @throws {IdError} `unavailable` if it takes too long.
@@ -35,6 +45,24 @@ export function runStatement(
   sql: string,
   values: readonly string[],
 ): Promise<SqlResult<TextRow>> {
+  const isMysql = database.dialect === 'mysql'
+  return inTime(database.query(isMysql ? sql.replace(/^update /, strictUpdate) : sql, values))
+}
+
+/** @throws {IdError} `unavailable` if the database takes too long. */
+export function inTime<Result>(asked: Promise<Result>): Promise<Result> {
   const deadline = storeDeadline(systemClock, statementMsMax, 'the database did not answer')
-  return withDeadline(database.query(sql, values), deadline)
+  return withDeadline(asked, deadline)
+}
+
+/** Creates a table if it is missing. A server refuses `if not exists` to a role that may create none. */
+export async function ensureTable(database: DurableSql, sql: string): Promise<void> {
+  try {
+    await database.create(sql)
+  } catch (error) {
+    if (!mayNotCreate.has(Reflect.get(Object(error), 'code'))) throw error
+    await runStatement(database, `select 1 from ${database.table} where 1 = 0`, []).catch(() => {
+      throw error
+    })
+  }
 }

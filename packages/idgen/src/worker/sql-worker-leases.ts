@@ -9,7 +9,13 @@ import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { layoutRows } from '../sql/layout-rows.ts'
-import { crashSafe, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
+import {
+  crashSafe,
+  ensureTable,
+  runStatement,
+  type SqlStoreOptions,
+  sqlStoreRules,
+} from '../sql/statement.ts'
 import {
   holderName,
   latestMark,
@@ -185,7 +191,7 @@ export class SqlWorkerLeases implements WorkerLeases {
 
   /** Creates the table if it does not exist. */
   async create(): Promise<void> {
-    await this.#database.create(this.#statements.createTable).catch(fail)
+    await ensureTable(this.#database, this.#statements.createTable).catch(fail)
   }
 
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {

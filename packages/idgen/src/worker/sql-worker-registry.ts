@@ -9,7 +9,13 @@ import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { layoutRows } from '../sql/layout-rows.ts'
 import { checkedName } from '../sql/name.ts'
-import { crashSafe, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
+import {
+  crashSafe,
+  ensureTable,
+  runStatement,
+  type SqlStoreOptions,
+  sqlStoreRules,
+} from '../sql/statement.ts'
 import { leaseSettingRules } from './lease-settings.ts'
 import type { WorkerRegistry } from './registered-worker.ts'
 
@@ -100,7 +106,7 @@ export class SqlWorkerRegistry implements WorkerRegistry {
 
   /** Creates the table if it does not exist. */
   async create(): Promise<void> {
-    await this.#database.create(this.#statements.createTable).catch(fail)
+    await ensureTable(this.#database, this.#statements.createTable).catch(fail)
   }
 
   async register(

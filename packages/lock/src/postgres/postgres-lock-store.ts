@@ -31,7 +31,7 @@ import {
   type Statements,
 } from './connections.ts'
 import { backendOf, checkOwnBackends, sharedBackends } from './pooler.ts'
-import { drawToken } from './tokens.ts'
+import { Tokens } from './tokens.ts'
 
 /** Says how to connect. Give either `database` or `connect`. */
 export interface PostgresLockStoreOptions {
@@ -39,7 +39,7 @@ export interface PostgresLockStoreOptions {
   readonly database?: SqlClient
   /** Makes a new `Client` of `pg` that is not connected yet. */
   readonly connect?: () => PostgresConnection
-  /** Whether `fsync = off` is refused for a role whose tokens cannot follow the clock. Default: true. */
+  /** Whether a sequence that a crash can set back is refused for a role whose tokens cannot follow the clock. Default: true. */
   readonly checksServer?: boolean
   /** Default: the clock of this machine. */
   readonly clock?: InterruptibleClock
@@ -83,7 +83,7 @@ export class PostgresLockStore implements LockStore {
   readonly waitersMax = 2
   readonly #open: OpenConnection
   readonly #clock: InterruptibleClock
-  readonly #checksServer: boolean
+  readonly #tokens: Tokens
   readonly #places = new Map<string, Place>()
   /** Ends each connection that is open or wanted. */
   readonly #connections = new Set<Cancellation>()
@@ -101,7 +101,7 @@ export class PostgresLockStore implements LockStore {
       clock: option.having('sleep'),
     })
     const { database, connect, checksServer = true, clock = systemClock } = options
-    this.#checksServer = checksServer
+    this.#tokens = new Tokens(checksServer)
     this.#clock = clock
     if (connect !== undefined) this.#open = newConnections(connect)
     else if (database !== undefined) this.#open = pooledConnections(database)
@@ -119,7 +119,7 @@ export class PostgresLockStore implements LockStore {
       if (place.failure !== undefined) throw place.failure as Error
       if (place.hasLock) {
         // The idle time of the server begins again here, and so does that of the holder.
-        const token = await drawToken(backend, nameOf(clientOf(claim.holder)), this.#checksServer)
+        const token = await this.#tokens.draw(backend, nameOf(clientOf(claim.holder)))
         return { is: 'granted', token, session: { ttlMs: claim.ttlMs, ended: place.ended.signal } }
       }
     } catch (error) {

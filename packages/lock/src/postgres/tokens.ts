@@ -1,6 +1,13 @@
 /** The fencing tokens of the locks in PostgreSQL. */
 import type { SqlClient } from '@lockstep/drivers'
-import { forcedFlush, ownDriver, postgresRisks, refuseRisks } from '@lockstep/drivers/internal'
+import {
+  forcedFlush,
+  ownDriver,
+  postgresRisks,
+  refuseRisks,
+  tableRisks,
+  unflushedSequence,
+} from '@lockstep/drivers/internal'
 import { LockError } from '../lock-error.ts'
 import { type Backend, inBackend, inOwnBackend, micros } from './backend.ts'
 
@@ -32,7 +39,9 @@ const drawingKey = "hashtextextended('lockstep-tokens', 0)"
  *
  * A holder shows its token and its client in the name of its connection, which keeps 63 characters.
  */
-const draw = `with turn as materialized (select pg_advisory_lock(${drawingKey}) ${inOwnBackend}),
+const draw = (
+  flush: string,
+): string => `with turn as materialized (select pg_advisory_lock(${drawingKey}) ${inOwnBackend}),
   next as materialized (select nextval('lock_tokens') as value, ${micros} as clock from turn),
   drawn as materialized (select case
     when has_sequence_privilege('lock_tokens', 'UPDATE') then
@@ -40,24 +49,40 @@ const draw = `with turn as materialized (select pg_advisory_lock(${drawingKey}) 
     when (select count(*) from pg_class where relname = 'lock_tokens' and relkind = 'S') = 1 then value
     end::text as token, clock from next)
   select token, case when not has_sequence_privilege('lock_tokens', 'UPDATE') then current_setting('fsync') end as fsync,
-    case when token <> clock::text then ${forcedFlush} end,
+    case when token <> clock::text then ${flush} end,
     pg_advisory_unlock(${drawingKey}), set_config('application_name', token || ' ' || $1, false)
   from drawn`
 
-/**
- * Draws the token of a backend that has a lock. `client` must be ASCII.
- *
- * Tokens that follow the clock rise also after a lost write. Only the others need a server that syncs.
- */
-export async function drawToken(
-  backend: Backend,
-  client: string,
-  checksServer: boolean,
-): Promise<number> {
-  const { token, ...settings } = await inBackend(backend, draw, client)
-  if (checksServer) refuseRisks(postgresRisks(settings))
-  if (typeof token === 'string') return Number(token)
-  const text =
-    'several schemas have a sequence lock_tokens, so tokens could go back: grant the role UPDATE on its sequence, or keep only one'
-  throw new LockError('invalid-option', text)
+/** Draws the tokens of one store, whose connections all have the same role. */
+export class Tokens {
+  readonly #checksServer: boolean
+  #flush: string | undefined
+  #isSequenceSound = false
+
+  constructor(checksServer: boolean) {
+    this.#checksServer = checksServer
+  }
+
+  /** Draws the token of a backend that has a lock. `client` must be ASCII. */
+  async draw(backend: Backend, client: string): Promise<number> {
+    const flush = (this.#flush ??= await forcedFlush((sql) => backend.connection.query(sql)))
+    const { token, fsync = null } = await inBackend(backend, draw(flush ?? 'null'), client)
+    if (this.#checksServer && fsync !== null) await this.#check(backend, fsync)
+    if (typeof token === 'string') return Number(token)
+    const text =
+      'several schemas have a sequence lock_tokens, so tokens could go back: grant the role UPDATE on its sequence, or keep only one'
+    throw new LockError('invalid-option', text)
+  }
+
+  /** Tokens that follow the clock rise also after a lost write. The others need a sequence that survives a crash. */
+  async #check({ connection }: Backend, fsync: string): Promise<void> {
+    refuseRisks([
+      ...postgresRisks({ fsync }),
+      ...(this.#flush === undefined ? [unflushedSequence] : []),
+    ])
+    if (this.#isSequenceSound) return
+    const query: Backend['connection']['query'] = (sql, values) => connection.query(sql, values)
+    refuseRisks((await tableRisks({ dialect: 'postgres', query }, 'lock_tokens')) ?? [])
+    this.#isSequenceSound = true
+  }
 }
