@@ -6,6 +6,8 @@ export interface ZooKeeperDriver {
   sessionMs(): Milliseconds
   /** Creates a znode that disappears with the session. Returns its path, with ten more digits. */
   createEphemeralSequential(path: string): Promise<string>
+  /** Creates a znode of exactly this path that disappears with the session. */
+  createEphemeral?(path: string): Promise<void>
   /** Creates a znode and its parents if they do not exist. Those that it creates hold `text`. */
   ensure(path: string, text?: string): Promise<void>
   children(path: string): Promise<readonly string[]>
@@ -23,6 +25,8 @@ export interface ZooKeeperSession extends ZooKeeperDriver {
   readonly ended: AbortSignal
   /** The zxid that created a znode, or `undefined` if there is no such znode. */
   createdBy(path: string): Promise<number | undefined>
+  /** Whether a znode exists and belongs to a session. */
+  isEphemeral?(path: string): Promise<boolean>
   write(path: string, text: string): Promise<void>
   /** Resolves with the data of a znode, and calls `changed` at its next change. */
   watch(path: string, changed: () => void): Promise<string>

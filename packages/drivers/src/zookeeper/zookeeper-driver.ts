@@ -10,7 +10,7 @@ import { ZooKeeperRequests } from './requests.ts'
 /** What a package takes as a ZooKeeper: a driver, or the connected client that a program already has. */
 export type ZooKeeperClient = ZooKeeperDriver | NodeZooKeeperClient
 
-const ephemeralSequential = 3
+const [ephemeral, ephemeralSequential] = [1, 3]
 
 /** The client runs only in Node. It takes and returns buffers, whose `toString` reads UTF-8. */
 const platform = globalThis as unknown as { readonly Buffer: { from(text: string): NodeBuffer } }
@@ -54,6 +54,11 @@ export function openZooKeeperSession(
       const { czxid } = (stat ?? {}) as { readonly czxid?: { readBigInt64BE(): bigint } }
       return czxid && Number(czxid.readBigInt64BE())
     },
+    async isEphemeral(path) {
+      const stat = await requests.ifThere((done) => client.exists(path, done))
+      const { ephemeralOwner } = (stat ?? {}) as { readonly ephemeralOwner?: Uint8Array }
+      return ephemeralOwner?.some((byte) => byte !== 0) ?? false
+    },
     write: (path, text) =>
       requests.ask((done) => client.setData(path, platform.Buffer.from(text), done)),
     watch: async (path, changed) =>
@@ -71,6 +76,7 @@ function driverOf(
   return {
     sessionMs: () => client.getSessionTimeout(),
     createEphemeralSequential: (path) => creation.create(path, ephemeralSequential),
+    createEphemeral: async (path) => void (await creation.create(path, ephemeral)),
     ensure: (path, text) =>
       creation.ensure(path, text === undefined ? [] : [platform.Buffer.from(text)]),
     children: (path) => requests.ask((done) => client.getChildren(path, done)),

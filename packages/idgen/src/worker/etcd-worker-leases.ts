@@ -91,11 +91,14 @@ export class EtcdWorkerLeases implements WorkerLeases {
         const put = { key, value: String(Math.ceil(markMs)) }
         if (!(await this.#etcd.putIf(holder, put).catch(fail))) throw leaseLost(workerId)
       },
+      // A role may be allowed to write nothing but holders and marks.
       layouts: {
         list: async () =>
-          (await this.#etcd.list(this.#keyOf('layout/')).catch(fail)).map(({ suffix }) => suffix),
+          (await this.#etcd.list(this.#keyOf('mark/layout/')).catch(fail)).map(
+            ({ suffix }) => suffix,
+          ),
         add: async (layout) => {
-          const own = this.#keyOf(`layout/${layout}`)
+          const own = this.#keyOf(`mark/layout/${layout}`)
           await this.#etcd.putIf({ key: own }, { key: own, value: '' }).catch(fail)
         },
       },

@@ -17,11 +17,12 @@ import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts
 /**
  * The first lines of every script.
  *
- * Keys: the end of each lease, the holders, the marks, the server process with the time at which it
- * was first seen, and the layouts.
+ * Keys: the end of each lease, the holders, the marks with the field `layouts`, and the server process
+ * with the time at which it was first seen. The last two values of every script are the quarantine and
+ * the layouts of the holder.
  *
- * A server that restarted or took over may have lost leases. So it lends nothing for the length of
- * one lease. During that time, holders that renew are entered again.
+ * A server that restarted or took over may have lost leases. So it lends nothing during the quarantine,
+ * and meanwhile enters the holders and their layouts again.
  */
 const head = `
 local time = redis.call('TIME')
@@ -30,8 +31,15 @@ local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')
 if redis.call('HGET', KEYS[4], 'run') ~= run then
   redis.call('HSET', KEYS[4], 'run', run, 'since', string.format('%.0f', now))
 end
-local waits = redis.call('HGET', KEYS[4], 'since') + ARGV[1] - now
-local until_ms = string.format('%.0f', now + ARGV[1])`
+local waits = redis.call('HGET', KEYS[4], 'since') + ARGV[#ARGV - 1] - now
+local until_ms = string.format('%.0f', now + ARGV[1])
+local layouts = redis.call('HGET', KEYS[3], 'layouts') or ' '
+for layout in string.gmatch(ARGV[#ARGV], '%S+') do
+  if not string.find(layouts, ' ' .. layout .. ' ', 1, true) then
+    layouts = layouts .. layout .. ' '
+    redis.call('HSET', KEYS[3], 'layouts', layouts)
+  end
+end`
 
 /**
  * Values: the length of a lease, the holder, the number of workers, the latest mark with which an
@@ -57,12 +65,18 @@ redis.call('ZADD', KEYS[1], until_ms, id)
 redis.call('HSET', KEYS[2], id, ARGV[2])
 return {'lent', id}`
 
-/** Values: the length of a lease, the holder, the worker. */
-const renew = `${head}
+/** Goes on only for the holder of a worker id, or for one that the server has forgotten. */
+const held = `${head}
 local holder = redis.call('HGET', KEYS[2], ARGV[3])
-if holder ~= ARGV[2] and (holder or waits <= 0) then return {'lost'} end
+if holder ~= ARGV[2] then
+  if holder or waits <= 0 then return {'lost'} end
+  redis.call('ZADD', KEYS[1], until_ms, ARGV[3])
+  redis.call('HSET', KEYS[2], ARGV[3], ARGV[2])
+end`
+
+/** Values: the length of a lease, the holder, the worker. */
+const renew = `${held}
 redis.call('ZADD', KEYS[1], until_ms, ARGV[3])
-redis.call('HSET', KEYS[2], ARGV[3], ARGV[2])
 return {'renewed'}`
 
 /** Values: the length of a lease, the holder, the worker. */
@@ -74,8 +88,7 @@ end
 return {'released'}`
 
 /** Values: the length of a lease, the holder, the worker, the mark. */
-const save = `${head}
-if redis.call('HGET', KEYS[2], ARGV[3]) ~= ARGV[2] then return {'lost'} end
+const save = `${held}
 redis.call('HSET', KEYS[3], ARGV[3], ARGV[4])
 return {'saved'}`
 
@@ -83,16 +96,19 @@ return {'saved'}`
 const load = `${head}
 return {redis.call('HGET', KEYS[3], ARGV[3]) or ''}`
 
-const listLayouts = "return redis.call('HKEYS', KEYS[5])"
-
-/** Values: the length of a lease, the layout. */
-const addLayout = "return {redis.call('HSET', KEYS[5], ARGV[2], '')}"
+const listLayouts = `${head}
+return {layouts}`
 
 /** Says where to keep the leases. */
 export interface RedisWorkerLeasesOptions extends LeaseSettings {
   readonly redis: RedisClient
   /** The start of every key. Default: `lockstep:workers`. */
   readonly prefix?: string
+  /**
+   * The least time for which a Redis that is new or has lost its data lends nothing, and the longest for which a holder
+   * trusts its lease without a renewal. All stores of one prefix must have the same. Default: 10,000.
+   */
+  readonly quarantineMs?: Milliseconds
   /** Whether a Redis is refused if it can evict a lease, whose worker id it would lend twice. Default: true. */
   readonly checksServer?: boolean
   /** Draws the names of holders. Default: the system's secure source. */
@@ -111,6 +127,7 @@ export class RedisWorkerLeases implements WorkerLeases {
   readonly #keys: readonly string[]
   readonly #workers: number
   readonly #leaseMs: Milliseconds
+  readonly #quarantineMs: Milliseconds
   readonly #randomness: Randomness
   readonly #settings: LeaseSettings
 
@@ -119,12 +136,14 @@ export class RedisWorkerLeases implements WorkerLeases {
       ...leaseSettingRules,
       redis: option.required(option.any),
       prefix: option.text,
+      quarantineMs: leaseSettingRules.leaseMs,
       checksServer: option.flag,
       randomness: option.having('draw'),
     })
     const {
       redis,
       prefix = 'lockstep:workers',
+      quarantineMs = 10_000,
       checksServer = true,
       randomness = systemRandomness,
       ...settings
@@ -133,11 +152,10 @@ export class RedisWorkerLeases implements WorkerLeases {
     this.#redis = redisDriver(redis)
     this.#check = new RedisCheck(redisDriver(redis), { checksServer })
     // The braces keep all keys on the same node of a Redis cluster.
-    this.#keys = ['until', 'holders', 'marks', 'server', 'layouts'].map(
-      (key) => `{${prefix}}:${key}`,
-    )
+    this.#keys = ['until', 'holders', 'marks', 'server'].map((key) => `{${prefix}}:${key}`)
     this.#workers = workers
     this.#leaseMs = leaseMs
+    this.#quarantineMs = quarantineMs
     this.#randomness = randomness
     this.#settings = settings
   }
@@ -163,40 +181,46 @@ export class RedisWorkerLeases implements WorkerLeases {
   }
 
   #lent(workerId: number, holder: string): LentWorker {
-    const own = [holder, String(workerId)]
-    const said = async (script: string): Promise<string> => (await this.#run(script, own))[0] ?? ''
+    const layouts = new Set<string>()
+    const said = async (script: string, ...values: readonly string[]): Promise<string> =>
+      (await this.#run(script, [holder, String(workerId), ...values], layouts))[0] ?? ''
+    const mark: HighWaterMark = {
+      load: async () => {
+        const text = await said(load)
+        return text === '' ? undefined : Number(text)
+      },
+      save: async (markMs) => {
+        if ((await said(save, String(Math.ceil(markMs)))) !== 'saved') throw leaseLost(workerId)
+      },
+      layouts: {
+        list: async () => (await said(listLayouts)).match(/\S+/g) ?? [],
+        add: async (layout) => {
+          layouts.add(layout)
+          await said(listLayouts)
+        },
+      },
+    }
     return {
       workerId,
-      forMs: this.#leaseMs,
+      // A store that finds no data cannot know how long the leases of other stores were.
+      forMs: Math.min(this.#leaseMs, this.#quarantineMs),
       renew: async () => (await said(renew)) === 'renewed',
       release: async () => {
         await said(release)
       },
-      mark: this.#markOf(workerId, holder),
+      mark,
     }
   }
 
-  #markOf(workerId: number, holder: string): HighWaterMark {
-    const own = [holder, String(workerId)]
-    return {
-      load: async () => {
-        const [mark = ''] = await this.#run(load, own)
-        return mark === '' ? undefined : Number(mark)
-      },
-      save: async (markMs) => {
-        const [said] = await this.#run(save, [...own, String(Math.ceil(markMs))])
-        if (said !== 'saved') throw leaseLost(workerId)
-      },
-      layouts: {
-        list: () => this.#run(listLayouts, []),
-        add: async (layout) => void (await this.#run(addLayout, [layout])),
-      },
-    }
-  }
-
-  async #run(script: string, values: readonly string[]): Promise<readonly string[]> {
+  async #run(
+    script: string,
+    values: readonly string[],
+    layouts: Iterable<string> = [],
+  ): Promise<readonly string[]> {
+    // A holder of an earlier release trusts its whole lease.
+    const last = [String(Math.max(this.#leaseMs, this.#quarantineMs)), [...layouts].join(' ')]
     try {
-      return await this.#redis.eval(script, this.#keys, [String(this.#leaseMs), ...values])
+      return await this.#redis.eval(script, this.#keys, [String(this.#leaseMs), ...values, ...last])
     } catch (error) {
       throw storeFailure('Redis did not answer for worker ids', error)
     }

@@ -1,7 +1,7 @@
 import { type ZooKeeperClient, type ZooKeeperDriver, zooKeeperDriver } from '@lockstep/drivers'
-import { option } from '@lockstep/process/async'
+import { messageOf, option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
-import { storeFailure } from '../id-error.ts'
+import { IdError, storeFailure } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
 import { leaseLost } from './lease-settings.ts'
 import type { LentWorker, WorkerLeases } from './worker-leases.ts'
@@ -26,6 +26,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
   readonly #zooKeeper: ZooKeeperDriver
   readonly #workers: number
   readonly #path: string
+  readonly #leases: string
 
   constructor(options: ZooKeeperWorkerLeasesOptions) {
     checkIdOptions(options, {
@@ -37,48 +38,77 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
     this.#zooKeeper = zooKeeperDriver(zooKeeper)
     this.#workers = workers
     this.#path = path
+    this.#leases = `${path}/leases`
   }
 
   lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
-    const workers = Math.min(this.#workers, workersMax)
+    const fitting = Math.min(this.#workers, workersMax)
+    // Without an alias, earlier releases understand only the numbers that they would divide themselves.
+    const workers = this.#zooKeeper.createEphemeral === undefined ? this.#workers : fitting
     return this.#asked(async () => {
-      const leases = `${this.#path}/leases`
-      await this.#zooKeeper.ensure(leases)
+      await this.#zooKeeper.ensure(this.#leases)
       for (let attempt = 0; attempt <= workers; attempt++) {
-        const path = await this.#zooKeeper.createEphemeralSequential(`${leases}/w${workers}-`)
+        const path = await this.#zooKeeper.createEphemeralSequential(`${this.#leases}/w${workers}-`)
         const number = numberOf(path)
-        const others = await this.#zooKeeper.children(leases)
         const workerId = number % workers
-        // If two nodes have the same id, the later one sees the earlier one and gives way.
-        const isOurs = !others.some(
-          (other) => numberOf(other) < number && this.#workerOf(other) === workerId,
-        )
-        if (isOurs) return this.#lent(workerId, path)
-        await this.#zooKeeper.remove(path)
+        const isFree = async (): Promise<boolean> =>
+          !(await this.#zooKeeper.children(this.#leases)).some((other) =>
+            this.#idsOf(other, number, fitting).includes(workerId),
+          )
+        const own = [path]
+        if (workerId < fitting && (await isFree())) {
+          own.push(...(await this.#alias(number, workerId)))
+          if (own.length === 1 || (await isFree())) return this.#lent(workerId, path, own)
+        }
+        await this.#remove(own)
       }
       return undefined
     })
   }
 
-  /** A name says by how many workers its number is divided. Those of earlier releases do not. */
-  #workerOf(name: string): number {
-    return numberOf(name) % Number(/^w(\d+)-/.exec(name)?.[1] ?? this.#workers)
+  /**
+   * The worker ids that another node keeps from the node `number`. Of two nodes with one id, the later gives way.
+   *
+   * A name says by how many workers its number is divided. Those of earlier releases do not: it was their `workers`,
+   * which had to fit the layout. Such a node counts even if it is later, because it may have missed the alias.
+   */
+  #idsOf(name: string, number: number, fitting: number): readonly number[] {
+    const [, workers] = /^w(\d*)-/.exec(name) ?? []
+    const other = numberOf(name)
+    if (workers === '') return [other % this.#workers, other % fitting]
+    return workers !== undefined && other < number ? [other % Number(workers)] : []
   }
 
-  #lent(workerId: number, path: string): LentWorker {
+  /**
+   * Earlier releases divide the last ten digits of each name by their own `workers`. So a holder adds a node whose
+   * digits are its worker id, which they all read rightly. Resolves with the nodes that it has added.
+   */
+  async #alias(number: number, workerId: number): Promise<readonly string[]> {
+    if (number === workerId || this.#zooKeeper.createEphemeral === undefined) return []
+    const path = `${this.#leases}/alias${number}-${String(workerId).padStart(10, '0')}`
+    await this.#zooKeeper.createEphemeral(path)
+    return [path]
+  }
+
+  async #remove(paths: readonly string[]): Promise<void> {
+    await Promise.all(paths.map((path) => this.#zooKeeper.remove(path)))
+  }
+
+  #lent(workerId: number, path: string, own: readonly string[]): LentWorker {
     return {
       workerId,
       forMs: this.#zooKeeper.sessionMs(),
       // Any request of the client keeps its session alive.
       renew: () => this.#asked(() => this.#zooKeeper.exists(path)),
-      release: () => this.#asked(() => this.#zooKeeper.remove(path)),
+      release: () => this.#asked(() => this.#remove(own)),
       mark: this.#markOf(workerId, path),
     }
   }
 
   #markOf(workerId: number, holder: string): HighWaterMark {
     const path = `${this.#path}/marks/${workerId}`
-    const layouts = `${this.#path}/layouts`
+    // An ACL may allow nothing but `leases` and `marks`.
+    const layouts = `${this.#path}/marks/layouts`
     return {
       load: () =>
         this.#asked(async () => {
@@ -107,6 +137,10 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
     try {
       return await work()
     } catch (error) {
+      if (messageOf(error).includes('NO_AUTH')) {
+        const text = `ZooKeeper refuses: allow the client to read, write, create and delete below ${this.#leases} and ${this.#path}/marks`
+        throw new IdError('unavailable', text, { kind: 'invalid', cause: error })
+      }
       throw storeFailure('ZooKeeper did not answer for worker ids', error)
     }
   }

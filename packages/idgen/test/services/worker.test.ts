@@ -1,4 +1,5 @@
-import type { ZooKeeperClient } from '@lockstep/drivers'
+import { promisify } from 'node:util'
+import { type ZooKeeperClient, zooKeeperDriver } from '@lockstep/drivers'
 import { systemClock } from '@lockstep/process'
 import {
   hasServer,
@@ -8,11 +9,12 @@ import {
   startServer,
   type Way,
 } from '@lockstep/servers'
-import { createClient as createZooKeeperClient } from 'node-zookeeper-client'
+import { ACL, createClient as createZooKeeperClient, Id, Permission } from 'node-zookeeper-client'
 import { createClient } from 'redis'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { IdError } from '../../src/id-error.ts'
 import { EtcdWorkerLeases } from '../../src/worker/etcd-worker-leases.ts'
+import { LeasedSnowflake } from '../../src/worker/leased-snowflake.ts'
 import { LeasedWorker } from '../../src/worker/leased-worker.ts'
 import { RedisWorkerLeases } from '../../src/worker/redis-worker-leases.ts'
 import { SqlWorkerLeases } from '../../src/worker/sql-worker-leases.ts'
@@ -52,8 +54,14 @@ describe.skipIf(!hasServer('redis'))('worker ids from redis', () => {
     return { it: client, close: () => client.destroy() }
   })
   const open: OpenLeases = async (workers) => {
-    const options = { redis: redis.it, prefix: `w${++opened}`, workers, leaseMs }
-    // This server is new, so it lends nothing for the length of a lease.
+    const options = {
+      redis: redis.it,
+      prefix: `w${++opened}`,
+      workers,
+      leaseMs,
+      quarantineMs: leaseMs,
+    }
+    // This server is new, so it lends nothing during the quarantine.
     const worker = await LeasedWorker.open({ leases: new RedisWorkerLeases(options) })
     await worker.close()
     return new RedisWorkerLeases(options)
@@ -112,6 +120,62 @@ describe.skipIf(!hasServer('zookeeper'))('worker ids from zookeeper', () => {
     shield.cut()
     await restartKilled(served)
     shield.mend()
+  })
+
+  /** Takes a worker id as release a68699f5 does. */
+  async function lentByRelease(path: string, workers: number): Promise<number> {
+    const nodes = zooKeeperDriver(zooKeeper.it)
+    const numberOf = (name: string) => Number(name.slice(-10))
+    for (;;) {
+      const own = await nodes.createEphemeralSequential(`${path}/leases/w-`)
+      const [number, others] = [
+        numberOf(own),
+        (await nodes.children(`${path}/leases`)).map(numberOf),
+      ]
+      if (!others.some((other) => other < number && other % workers === number % workers))
+        return number % workers
+      await nodes.remove(own)
+    }
+  }
+
+  async function skipTo(path: string, number: number): Promise<void> {
+    const nodes = zooKeeperDriver(zooKeeper.it)
+    await nodes.ensure(`${path}/leases`)
+    for (let last = -1; last < number - 1; ) {
+      const own = await nodes.createEphemeralSequential(`${path}/leases/w-`)
+      await nodes.remove(own)
+      last = Number(own.slice(-10))
+    }
+  }
+
+  test('the id of an earlier release with fewer workers is not lent again', async () => {
+    const path = `/w/${++opened}`
+    await skipTo(path, 5)
+    const old = await lentByRelease(path, 4)
+    await skipTo(path, 9)
+    expect((await at(path, 16).lend(4))?.workerId).not.toBe(old)
+  })
+
+  test('an earlier release sees the id of a holder whose layout has few workers', async () => {
+    const path = `/w/${++opened}`
+    await skipTo(path, 5)
+    const held = (await at(path, 16).lend(4)) as LentWorker
+    await skipTo(path, 16 + held.workerId)
+    expect(await lentByRelease(path, 16)).not.toBe(held.workerId)
+    await held.release()
+    expect(await zooKeeperDriver(zooKeeper.it).children(`${path}/leases`)).toHaveLength(1)
+  })
+
+  test('it is enough to be allowed to write below leases and marks', async () => {
+    const path = `/w/${++opened}`
+    const client = zooKeeper.it as ReturnType<typeof createZooKeeperClient>
+    const onlyRead = (node: string) =>
+      promisify(client.setACL.bind(client))(node, [new ACL(Permission.READ, Id.ANYONE_ID_UNSAFE)])
+    for (const name of ['leases', 'marks']) await zooKeeperDriver(client).ensure(`${path}/${name}`)
+    await onlyRead(path)
+    await (await LeasedSnowflake.open({ leases: at(path, 4) })).close()
+    await onlyRead(`${path}/leases`)
+    await expect(at(path, 4).lend()).rejects.toMatchObject({ kind: 'invalid' })
   })
 
   test.concurrent('a holder keeps its id although a new connection is never answered', async () => {
