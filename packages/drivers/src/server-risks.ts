@@ -58,6 +58,7 @@ export function evictionRisk(policy: string | undefined): readonly ServerRisk[] 
 /** Reads the `syncPolicy` of a Redis. */
 export function persistenceRisk(policy: string | undefined): readonly ServerRisk[] {
   if (policy === undefined || policy === 'always') return []
+  if (policy === 'no-appendfsync-on-rewrite') return [unflushed(`${policy} yes`, 'set it to no')]
   return policy === 'off'
     ? [unflushed('appendonly no', 'set appendonly yes and appendfsync always', false)]
     : [unflushed(`appendfsync ${policy}`, 'set it to always')]

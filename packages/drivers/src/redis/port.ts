@@ -37,8 +37,9 @@ export interface RedisDriver extends RedisCommands {
    */
   evictionPolicy?(key: string): Promise<string | undefined>
   /**
-   * The `appendfsync` of the server that has a key, and `off` if it keeps no append-only file. Resolves with
-   * `undefined` if the server does not tell, as when it forbids `CONFIG`.
+   * The `appendfsync` of the server that has a key, and `off` if it keeps no append-only file. It is
+   * `no-appendfsync-on-rewrite` if that setting suspends `always`. Resolves with `undefined` if
+   * the server does not tell, as when it forbids `CONFIG`.
    */
   syncPolicy?(key: string): Promise<string | undefined>
   /** Ends a subscription with its connection. The client that was given stays open. */

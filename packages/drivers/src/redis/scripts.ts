@@ -37,10 +37,15 @@ export async function syncPolicyBy(
   key: string,
 ): Promise<string | undefined> {
   if (texts(await byText(appendOnlyScript, [key], []))[0] === '0') return 'off'
-  const reply = await configGet('appendfsync').catch(() => undefined)
-  const values: readonly unknown[] =
-    reply instanceof Map ? [...reply.values()] : Object.values(Object(reply) as object)
-  return values.map(String).at(-1)
+  const setting = async (name: string): Promise<string | undefined> => {
+    const reply = await configGet(name).catch(() => undefined)
+    const values: readonly unknown[] =
+      reply instanceof Map ? [...reply.values()] : Object.values(Object(reply) as object)
+    return values.map(String).at(-1)
+  }
+  const pause = 'no-appendfsync-on-rewrite'
+  const policy = await setting('appendfsync')
+  return policy === 'always' && (await setting(pause)) === 'yes' ? pause : policy
 }
 
 /** Before version 5, a script that has read the time cannot write. */

@@ -4,7 +4,7 @@ import {
   type RedisDriver,
   redisDriver,
 } from '@lockstep/drivers'
-import { RedisCheck } from '@lockstep/drivers/internal'
+import { RedisCheck, refuseRisks, type ServerRisk } from '@lockstep/drivers/internal'
 import { orAborted, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { CounterMemory, type IdRange } from '../counter-memory.ts'
@@ -17,19 +17,26 @@ export interface RedisCounterOptions {
   readonly redis: RedisClient
   /** Holds the last id. A missing key counts as 0. Other programs may use `INCR` on it. */
   readonly key: string
-  /** Whether a Redis is refused if it can evict the key, or lose a write in a crash. Default: true. */
+  /** Whether a Redis is refused if it can evict or expire the key, or lose a write in a crash. Default: true. */
   readonly checksServer?: boolean
 }
 
 /**
- * Returns the counter before it grew. Values: count, the last id of the caller. A counter behind that
- * id stays as it is, or refused calls would move it up into the ids of other callers. Numbers of Lua
+ * Returns the counter before it grew. Values: count, the last id of the caller, and '1' to refuse a key that
+ * expires. A counter behind that id stays as it is, or refused calls would move it up into the ids of other callers. Numbers of Lua
  * have 53 bits, so the script compares texts.
  */
 const take = `
+if ARGV[3] == '1' and (tonumber(redis.pcall('PTTL', KEYS[1])) or -1) >= 0 then return 'expires' end
 local at, known = redis.call('GET', KEYS[1]) or '0', ARGV[2]
 if #at > #known or (#at == #known and at >= known) then redis.call('INCRBY', KEYS[1], ARGV[1]) end
 return at`
+
+const expiry: ServerRisk = {
+  problem: 'the key has a TTL, so Redis will delete it and count from 1 again',
+  remedy: 'remove the TTL with PERSIST',
+  needsPowerLoss: false,
+}
 
 /** The counters of one client share a check, so that their calls keep their order. */
 const checks = new WeakMap<RedisDriver, RedisCheck>()
@@ -94,8 +101,9 @@ export class RedisCounter implements IdGenerator<bigint> {
       const [at = 'nothing'] = await this.#redis.eval(
         take,
         [key],
-        [String(count), after < 0n ? '' : String(after)],
+        [String(count), after < 0n ? '' : String(after), this.#check ? '1' : '0'],
       )
+      if (at === 'expires') refuseRisks([expiry])
       return { first: BigInt(at) + 1n, last: BigInt(at) + BigInt(count) }
     } catch (cause) {
       const text = `Redis did not count '${key}', which must hold a number below 2^63`

@@ -58,7 +58,8 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
       RedisSequence: async (redis) => ({
         value: await new RedisSequence({ redis, floor, name: 'orders' }).next(),
       }),
-      RedisWorkerLeases: (redis) => leased(new RedisWorkerLeases({ redis, leaseMs: 300 })),
+      RedisWorkerLeases: (redis) =>
+        leased(new RedisWorkerLeases({ redis, leaseMs: 300, quarantineMs: 300 })),
       redisLocks: (redis) => token(redisLocks({ redis })),
       redlockLocks: (redis) =>
         token(redlockLocks({ masters: [redis], prefix: 'red', ttlMsMax: 300 }), 300),
@@ -80,12 +81,58 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
 
   test('one option accepts the risk, and a lease notices a policy that has changed', async () => {
     const redis = ioredisAt((await started('redis', { maxmemory: '4mb' })).server)
-    const leases = new RedisWorkerLeases({ redis, leaseMs: 100 })
+    const leases = new RedisWorkerLeases({ redis, leaseMs: 100, quarantineMs: 100 })
     await leased(leases)
     await redis.config('SET', 'maxmemory-policy', 'allkeys-lru')
     await expect(leases.lend()).rejects.toMatchObject({ code: 'invalid-option' })
-    await leased(new RedisWorkerLeases({ redis, leaseMs: 100, checksServer: false }))
+    await leased(
+      new RedisWorkerLeases({ redis, leaseMs: 100, quarantineMs: 100, checksServer: false }),
+    )
     expect(await new RedisCounter({ redis, key: 'orders', checksServer: false }).next()).toBe(1n)
+  })
+
+  test('a counter refuses a key that expires, and a pause of the syncs', async () => {
+    const { server } = await started('redis')
+    const next = (checksServer = true) =>
+      new RedisCounter({ redis: ioredisAt(server), key: 'orders', checksServer }).next()
+    const admin = ioredisAt(server)
+    await admin.set('orders', 5, 'EX', 3_600)
+    await expect(next()).rejects.toMatchObject({
+      code: 'invalid-option',
+      message: expect.stringContaining('TTL'),
+    })
+    expect(await next(false)).toBe(6n)
+    await admin.persist('orders')
+    expect(await next()).toBe(7n)
+    await admin.config('SET', 'no-appendfsync-on-rewrite', 'yes')
+    await expect(next()).rejects.toThrow('no-appendfsync-on-rewrite')
+  })
+
+  test('after a loss of data, a short lease waits for a long one, whose layout comes back', async () => {
+    const { server } = await started('redis')
+    const redis = ioredisAt(server)
+    // The ACL of an earlier release.
+    const keys = ['until', 'holders', 'marks', 'server'].map((key) => `~{w}:${key}`)
+    await redis.call('ACL', 'SETUSER', 'default', 'resetkeys', ...keys, '-hkeys')
+    const store = (leaseMs: number) => new RedisWorkerLeases({ redis, prefix: 'w', leaseMs })
+    const lentNow = async () => {
+      await store(100)
+        .lend()
+        .catch(() => undefined)
+      await redis.hset('{w}:server', 'since', 0)
+      return (await store(3_600_000).lend())!
+    }
+    const held = await lentNow()
+    await held.mark.layouts?.add('first')
+    await redis.flushall()
+    const refusal = await store(100)
+      .lend()
+      .catch((error: unknown) => error)
+    expect(refusal).toMatchObject({ retryAfterMs: held.forMs })
+    await held.mark.save(7)
+    const other = await lentNow()
+    expect([held.workerId, other.workerId]).toEqual([0, 1])
+    expect(await other.mark.layouts?.list()).toEqual(['first'])
   })
 
   test('a script that comes again after an eviction does not set a counter back', async () => {
