@@ -18,6 +18,7 @@ export function zooKeeperSession(
     createEntry: (path) => unlessZnodeGone(session.createEphemeralSequential(path)),
     children: (path) => unlessZnodeGone(session.children(path)),
     createdBy: (path) => session.createdBy(path),
+    isEphemeral: async (path) => (await session.isEphemeral?.(path)) !== false,
     write: (path, data) => isDone(session.write(path, data)),
     watch: (path, changed, signal) =>
       unlessZnodeGone(signal.aborted ? session.read(path) : session.watch(path, changed)),

@@ -22,5 +22,10 @@ export function entryNameOf({ holder, holdersMax }: Omit<QueueEntry, 'id'>): str
 /** Reads the name of an entry. Entries of other programs have `NaN` as their number. */
 export function entryOf(name: string, id: string): QueueEntry {
   const [holdersMax = '', ...holder] = name.split('~')
-  return { id, holder: textOf(holder.join('~')), holdersMax: Number(holdersMax) }
+  const isOwn = holder.length > 0
+  return {
+    id,
+    holder: textOf(holder.join('~')),
+    holdersMax: isOwn ? Number(holdersMax) : Number.NaN,
+  }
 }

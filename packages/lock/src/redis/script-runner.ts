@@ -1,8 +1,9 @@
 import { DriverError, type RedisClient, type RedisDriver, redisDriver } from '@lockstep/drivers'
 import { RedisCheck } from '@lockstep/drivers/internal'
-import { LockError, storeFailure } from '../lock-error.ts'
+import { LockError, refusal, storeFailure } from '../lock-error.ts'
 import { type LockClaim, type LockStore } from '../lock-store.ts'
 import { textOf } from '../queue/names.ts'
+import { foreignKey } from '../refusals.ts'
 import { type LockScripts, soundScripts, usualValues, wordsOf } from './scripts.ts'
 import { subscribe, unsubscribe } from './subscriptions.ts'
 
@@ -96,6 +97,7 @@ export class ScriptRunner {
     for (const value of values) sent.push(String(value))
     while (sent.at(-1) === usualValues[sent.length - 1]) sent.pop()
     const answer = await this.#redis.eval(soundScripts[script], [key, ...this.#moreKeys], sent)
+    if (answer[0] === 'foreign') throw refusal(`${answer[1]}: ${foreignKey}`)
     if (answer[0] !== 'full') return wordsOf(answer)
     throw new LockError(
       'unavailable',

@@ -18,7 +18,7 @@
  * Numbers become text by `%.0f`, because Lua would write large ones as `1.7e+15`.
  */
 
-/** The scripts by what they do. */
+/** The scripts by what they do. Each answers `foreign` with the name of a key that holds another program's value. */
 export interface LockScripts {
   /**
    * Asks for the lock. The further values:
@@ -121,10 +121,12 @@ local function set(...)
   redis.call(...)
 end`
 
-/** `holders` are those whose time is not over, without the asker. */
+/** `holders` are those whose time is not over, without the asker. A value of another program stays as it is. */
 const parse = String.raw`
 local _, bar, token, lines = text:find('^(%d+)([^|]*)|')
-local queue = text:sub(bar + 1)
+local queue = bar and text:sub(bar + 1)
+local function isList(part) return part == '' or part:find('^\n%S+ %d+ %d') end
+if not (bar and isList(lines) and isList(queue)) then return {'foreign', KEYS[1]} end
 local holders, room, firstEnd, isHolder, heldUntil = {}, math.huge, now + ARGV[2], false
 local function lineOf(name, ends, allows) return '\n' .. name .. ' ' .. ends .. ' ' .. allows end
 local function hold(name, ends, allows)
@@ -239,6 +241,8 @@ if KEYS[2] then
   local since, known = redis.call('GET', KEYS[2]), redis.call('GET', KEYS[3])
   local isTold, info = pcall(redis.call, 'INFO', 'server')
   local run = isTold and info:match('run_id:(%x+)') or known
+  if since and not since:find('^%d+$') then return {'foreign', KEYS[2]} end
+  if known and #known ~= 40 then return {'foreign', KEYS[3]} end
   local due = now + ARGV[7]
   if not since or since + 0 > due or (known and known ~= run) then
     since = due

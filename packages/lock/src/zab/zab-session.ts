@@ -55,6 +55,8 @@ export function zabSession(client: TreeClient): TreeSession {
       const czxid = ifThere(await client.exists(path))?.czxid
       return czxid && zxidToken(czxid)
     },
+    isEphemeral: async (path) =>
+      (ifThere(await client.exists(path))?.ephemeralOwner ?? null) !== null,
     write: async (path, data) => ifThere(await client.set(path, data)) !== undefined,
     watch: async (path, changed, signal) =>
       ifThere(await client.get(path, signal.aborted ? undefined : changed))?.data,

@@ -104,7 +104,13 @@ class TreeQueues implements QueueSession {
 
   async entries(queue: string): Promise<readonly QueueEntry[]> {
     const parent = this.#parentOf(queue)
-    return queueBelow(parent, (await this.#tree.children(parent)) ?? [])
+    const all = queueBelow(parent, (await this.#tree.children(parent)) ?? [])
+    // Another program's ephemeral node may be its lock, as with Curator. A permanent one is data, and never leaves.
+    const foreign = all.filter(({ holdersMax }) => Number.isNaN(holdersMax))
+    if (foreign.length === 0) return all
+    const ephemeral = await Promise.all(foreign.map(async ({ id }) => this.#tree.isEphemeral?.(id)))
+    const data = new Set(foreign.filter((_, at) => ephemeral[at] === false))
+    return all.filter((entry) => !data.has(entry))
   }
 
   async tokenOf({ id }: QueueEntry): Promise<number | undefined> {

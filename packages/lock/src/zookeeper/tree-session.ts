@@ -15,6 +15,8 @@ export interface TreeSession extends LockSession {
   children(path: string): Promise<readonly string[] | undefined>
   /** The transaction that created a node (`czxid`): its epoch times 2^32, plus its counter. */
   createdBy(path: string): Promise<number | undefined>
+  /** Whether a node exists and belongs to a session. Without it, all sequential nodes count as entries. */
+  isEphemeral?(path: string): Promise<boolean>
   write(path: string, data: string): Promise<boolean>
   /**
    * Resolves with the data of a node, and calls `changed` at its next change, once for each function. The

@@ -71,6 +71,18 @@ describe.skipIf(!hasServer('zookeeper'))('locks in an ensemble of ZooKeeper', ()
     return vi.waitFor(look, { timeout: 45_000, interval: 100 })
   }
 
+  test("another program's sequential znode holds a lock only if it is ephemeral", async () => {
+    const connect = () =>
+      createClient((servers[0] as RunningServer).url, { sessionTimeout: 30_000 })
+    const other = openZooKeeperSession(connect())
+    const locks = zooKeeperLocks({ connect, path: '/stock' })
+    onTestFinished(() => locks.close().finally(() => other.close()))
+    await other.ensure('/stock/orders/order-0000000000')
+    await locks.using('orders', { waitMs: 0 }, async () => undefined)
+    await other.createEphemeralSequential('/stock/orders/lock-')
+    expect(await locks.tryAcquire('orders')).toBeUndefined()
+  })
+
   /** A store from which ZooKeeper hears nothing after its first question. */
   function vanishing(): LockStore {
     const way = newWay()

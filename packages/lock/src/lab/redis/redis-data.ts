@@ -34,7 +34,7 @@ export class RedisData {
       case 'TIME':
         return [String(Math.floor(wallMs / 1000)), String((wallMs % 1000) * 1000)]
       case 'INFO':
-        return `run_id:${this.#run}`
+        return `run_id:${String(this.#run).padStart(40, '0')}`
       case 'GET': {
         const state = this.#states.get(key)
         return state !== undefined && wallMs <= (state.untilMs ?? wallMs) ? state.text : null
