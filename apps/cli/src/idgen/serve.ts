@@ -2,6 +2,7 @@ import {
   IdError,
   LeafSegments,
   LeasedSnowflake,
+  Snowflake,
   SqlSegmentStore,
   SqlWorkerLeases,
 } from '@lockstep/idgen'
@@ -23,6 +24,7 @@ interface ServeOptions {
   readonly database: string
   readonly tag: readonly Tag[]
   readonly worker?: number
+  readonly lease: boolean
   readonly serverCheck: boolean
   readonly host: string
   readonly port: number
@@ -50,6 +52,10 @@ export function addServe(id: Command): void {
       'the worker id to lease from the database for Snowflake ids; by default any free one',
       wholeNumber(0, 1023),
     )
+    .option(
+      '--no-lease',
+      'use --worker without the database; no other process may have that number, and the clock must not go back over a restart',
+    )
     .option('--no-server-check', 'accept a database that can lose a commit, and so repeat ids')
     .option('--host <address>', 'where to listen', '127.0.0.1')
     .option('--port <number>', 'port 0 takes any free one', port, 7180)
@@ -73,6 +79,8 @@ export function addServe(id: Command): void {
 }
 
 async function serve(options: ServeOptions): Promise<void> {
+  if (!options.lease && options.worker === undefined)
+    throw new UsageError('--no-lease needs a fixed worker id, such as --worker 7.')
   const ending = endingSignal()
   const opened = await openIdDatabase(options.database)
   const running: (() => Promise<void>)[] = [() => opened.close()]
@@ -91,21 +99,11 @@ async function start(
   { database }: IdDatabase,
   running: (() => Promise<void>)[],
 ): Promise<void> {
-  const { host, port: wanted, rate, randomStartMax } = options
+  const { host, port: wanted, rate } = options
   const metrics = new IdMetrics()
   const segments = await openSegments(options, database, metrics)
   running.push(async () => segments.close())
-  const snowflake = await LeasedSnowflake.open({
-    observer: metrics.observer('snowflake'),
-    randomStartMax,
-    leases: await leasesIn(database, options),
-  }).catch((error: unknown) => {
-    const isHeld = error instanceof IdError && error.code === 'exhausted'
-    if (!isHeld || options.worker === undefined) throw error
-    throw new UsageError(
-      `Another service of this database has worker id ${options.worker}. Choose another, or leave --worker out.`,
-    )
-  })
+  const snowflake = await openSnowflake(options, database, metrics)
   running.push(() => snowflake.close())
   const service = await serveIds({
     segments,
@@ -121,7 +119,31 @@ async function start(
     )
   })
   running.push(() => service.close())
-  say(`ids are at ${service.url}/v1/ (worker ${snowflake.workerId})`)
+  const worker = snowflake instanceof Snowflake ? options.worker : snowflake.workerId
+  say(`ids are at ${service.url}/v1/ (worker ${worker})`)
+}
+
+async function openSnowflake(
+  options: ServeOptions,
+  database: IdDatabase['database'],
+  metrics: IdMetrics,
+): Promise<Snowflake | LeasedSnowflake> {
+  const { worker, lease, randomStartMax } = options
+  const settings = { observer: metrics.observer('snowflake'), randomStartMax }
+  if (worker !== undefined && !lease) return new Snowflake({ ...settings, worker })
+  try {
+    return await LeasedSnowflake.open({ ...settings, leases: await leasesIn(database, options) })
+  } catch (error) {
+    if (!(error instanceof IdError) || worker === undefined) throw error
+    if (error.code === 'exhausted') {
+      throw new UsageError(
+        `Another service of this database has worker id ${worker}. Choose another, or leave --worker out.`,
+      )
+    }
+    if (error.code !== 'unavailable') throw error
+    const text = `${error.message}. Let the role use the table lockstep_workers, or give --no-lease.`
+    throw new IdError('unavailable', text, { cause: error })
+  }
 }
 
 async function openSegments(

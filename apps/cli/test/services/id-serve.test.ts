@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { inDirectory } from '@lockstep/servers'
@@ -63,6 +64,35 @@ describe('lockstep id serve', () => {
       await first.finished
       expect(line).toContain('(worker 7)')
       expect(second).toMatchObject({ code: 2, stderr: expect.stringContaining('worker id 7') })
+    })
+  })
+
+  test('with --no-lease, a fixed worker id needs no table of workers', async () => {
+    await inDirectory(async (directory) => {
+      const path = join(directory, 'ids.db')
+      const args = [
+        'id',
+        'serve',
+        '--database',
+        `sqlite:${path}`,
+        '--port',
+        '0',
+        '--tag',
+        'x:1',
+        '--no-lease',
+      ]
+      const command = startLockstep([...args, '--worker', '7'])
+      const line = await command.line('ids are at ')
+      const ids = await idsOf(`${/at (\S+)/.exec(line)?.[1]}snowflake/x`)
+      command.child.kill('SIGTERM')
+      await command.finished
+      expect(line).toContain('(worker 7)')
+      expect(ids.map((id) => (BigInt(id) >> 12n) % 1024n)).toEqual([7n])
+      expect(await readFile(path, 'latin1')).not.toContain('lockstep_workers')
+      expect(await lockstep(args)).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining('--worker'),
+      })
     })
   })
 
