@@ -1,7 +1,8 @@
+import { EventEmitter } from 'node:events'
 import { DatabaseSync } from 'node:sqlite'
 import { systemClock } from '@lockstep/process'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { sqlDriver, sqliteDriver } from '../src/index.ts'
+import { postgresDriver, sqlDriver, sqliteDriver } from '../src/index.ts'
 import { checkVersion, serverOf } from '../src/sql/versions.ts'
 import { sqlCases } from './sql-cases.ts'
 
@@ -79,4 +80,25 @@ test('a first question that is never answered does not hold up later callers for
   void driver.server()
   now = 1_000
   expect(await driver.server()).toMatchObject({ version: '15.1' })
+})
+
+test('a pool of pg lends a connection through a `connect` that the application has wrapped', async () => {
+  const client = Object.assign(new EventEmitter(), {
+    query: async () => ({ rows: [] }),
+    release() {},
+  })
+  const pool = Object.assign(new EventEmitter(), { totalCount: 0, connect: async () => client })
+  expect((await postgresDriver(pool).connect()).client).toBe(client)
+})
+
+test('a connection of pg may fail in the read in which it becomes ready', async () => {
+  const release = vi.fn()
+  const client = Object.assign(new EventEmitter(), { query: async () => ({ rows: [] }), release })
+  const connect = (lent) => {
+    lent(undefined, client)
+    client.emit('error', new Error('terminating connection'))
+  }
+  const connection = await postgresDriver({ totalCount: 0, connect }).connect()
+  connection.release()
+  expect(release).toHaveBeenCalledWith(true)
 })

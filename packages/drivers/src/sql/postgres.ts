@@ -129,15 +129,16 @@ function poolAdapter(pool: PostgresPool): SqlAdapter<PostgresClient> {
 
 /**
  * Without a listener, a connection that breaks between two statements ends the program. A new connection can do
- * so in the very read in which it becomes ready, so a pool of `pg` is asked with a callback.
+ * so in the very read in which it becomes ready, so a pool of `pg` is asked with a callback. An application's own
+ * `connect` around it may take none, and would never call back.
  */
 function listenedClient(pool: PostgresPool, lost: () => void): Promise<PostgresPoolClient> {
   const listened = (client: PostgresPoolClient): PostgresPoolClient => {
     client.on('error', lost)
     return client
   }
-  if (!hasMethods(pool, 'listeners') || !('totalCount' in pool))
-    return pool.connect().then(listened)
+  const takesCallback = 'totalCount' in pool && pool.connect.length === 1
+  if (!takesCallback) return pool.connect().then(listened)
   return new Promise((resolve, reject) => {
     const lent = (error: unknown, client: PostgresPoolClient | undefined): void =>
       client === undefined ? reject(error) : resolve(listened(client))
