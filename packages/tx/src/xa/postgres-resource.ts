@@ -1,13 +1,11 @@
 import { postgresLiteral, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
 import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
-import { TxError } from '../core/tx-error.ts'
 import { answered } from '../sql/answered.ts'
 import { driverOf, within } from '../sql/drivers.ts'
 import { endByEvidence, selectEvidence, withEvidence } from '../sql/postgres/evidence.ts'
-import { LocalTransaction } from '../sql/postgres/local-transaction.ts'
+import { failedBefore, LocalTransaction } from '../sql/postgres/local-transaction.ts'
 import { hasPooler } from '../sql/postgres/pinned.ts'
 import type {
   PostgresConnection,
@@ -162,7 +160,7 @@ class PostgresBranch<Connection extends PostgresConnection>
     // Without a spare connection, the log might find all of them kept.
     const then = this.#local.leavesSpare && !isDetached ? wanted : 'release'
     const prepare = `${sql}${restoreRole}; prepare transaction ${postgresLiteral(this.#id)}`
-    const xid = await this.#local.end(prepare, 'PREPARE', then).catch(withRemedy)
+    const xid = await this.#local.end(prepare, 'PREPARE', then).catch(explained)
     if (then !== 'release') kept.set(this.#id, this.#local)
     return xid
   }
@@ -185,8 +183,11 @@ class PostgresBranch<Connection extends PostgresConnection>
   }
 }
 
-function withRemedy(cause: unknown): never {
-  if (!/PREPARE.*temporary/.test(messageOf(cause))) throw cause
-  const text = `${messageOf(cause)}. Sequelize's findOrCreate makes such an object; use findCreateFind`
-  throw new TxError('rolled-back', text, { cause })
+/** Explains why `PREPARE TRANSACTION` failed. Callers read the code of the server's error, so that error stays. */
+function explained(cause: unknown): never {
+  // The statements before it are refused, so the server never answers with `ROLLBACK`.
+  if (sqlFailureOf(cause) === 'failed-transaction') throw failedBefore(cause)
+  if (cause instanceof Error && /PREPARE.*temporary/.test(cause.message))
+    cause.message += ". Sequelize's findOrCreate makes such an object; use findCreateFind"
+  throw cause
 }

@@ -42,6 +42,12 @@ export const ending: StatementKind = {
   unless: /^(?:rollback(?:\s+\w+)?\s+to\b|prepare\s+(?!\s|transaction\b))/i,
 }
 
+/** The error of a transaction that cannot commit, because the program went on after a failed statement. */
+export function failedBefore(cause?: unknown): TxError {
+  const text = 'a statement of this transaction failed before, so the database rolled it back'
+  return new TxError('rolled-back', text, cause === undefined ? {} : { cause })
+}
+
 /** One transaction of a PostgreSQL database, on a connection of its own. */
 export class LocalTransaction<Connection extends PostgresConnection = PostgresConnection> {
   /** Runs statements in the transaction as the client does, and checks nothing. */
@@ -175,10 +181,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     const results: readonly (typeof answer)[] = Array.isArray(answer) ? answer : [answer]
     const hasSucceeded = results.at(then === 'pin' ? -2 : -1)?.command === expected
     if (then === 'release' || !hasSucceeded) this.release(then === 'pin')
-    if (!hasSucceeded) {
-      const text = 'a statement of this transaction failed before, so the database rolled it back'
-      throw new TxError('rolled-back', text)
-    }
+    if (!hasSucceeded) throw failedBefore()
     return (results[0]?.rows[0] as { readonly xid?: string | null } | undefined)?.xid ?? ''
   }
 
