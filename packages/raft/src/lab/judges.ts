@@ -78,7 +78,8 @@ function judgeStore(history: History<LabOp, LabValue>): Verdict | undefined {
     const known = judgedOp(op, [...keys])
     if (known !== undefined) judged.set(id, known)
   }
-  if (judged.size === 0) return undefined
+  // A cluster can lose its quorum before its first answer. Whether it owed one is for liveness to judge.
+  if (!history.some(({ type, id }) => type === 'ok' && judged.has(id))) return undefined
   const translated: HistoryEvent<SeveralKeysOp, SeveralKeysValue>[] = []
   for (const event of history) {
     const op = judged.get(event.id)

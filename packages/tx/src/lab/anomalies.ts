@@ -26,9 +26,13 @@ export const allowedAnomalies: Readonly<Record<LabMode, readonly AnomalyName[]>>
   saga: ['write-cycle', 'dirty-read', 'read-skew'],
 }
 
-/** Two reads of one account can only disagree on its past if one saw a change that was undone. */
+/**
+ * Two reads of one account can only disagree on its past if one saw a change that was undone. No transfer reads,
+ * so a G1c is a cycle of writes through a transfer whose client never heard the outcome.
+ */
 const names: Readonly<Partial<Record<Anomaly['kind'], AnomalyName>>> = {
   G0: 'write-cycle',
+  G1c: 'write-cycle',
   G1a: 'dirty-read',
   'incompatible-order': 'dirty-read',
   'G-single': 'read-skew',
