@@ -15,15 +15,24 @@ function filesAt(path: string, end: string): readonly string[] {
   return statSync(path).isFile() ? [path] : read(`${path}/**/*${end}`).map((file) => file.path)
 }
 
-/** The quick tests in the nearest test folder that mirrors a source folder or one of its parents. */
+/** The tests without servers in the nearest test folder that mirrors a source folder or one of its parents. */
 function testsOf(folder: string): readonly string[] {
   const mirror = folder.replace('/src', '/test')
-  const quick = read(`${mirror}/**/*.test.ts`, `${mirror.replace(/\.ts$/, '')}.test.ts`)
+  const tests = read(`${mirror}/**/*.test.ts`, `${mirror.replace(/\.tsx?$/, '')}{,.slow}.test.ts`)
     .map(({ path }) => path)
-    .filter((path) => !/\/test\/(services|browser|long)\/|\.slow\.test\.ts$/.test(path))
-  return quick.length > 0 || folder.endsWith('/src')
-    ? quick
+    .filter((path) => !/\/test\/(services|browser|long)\//.test(path))
+  return tests.length > 0 || folder.endsWith('/src')
+    ? tests
     : testsOf(folder.replace(/\/[^/]+$/, ''))
+}
+
+/** The slow tests run only where there are no quick ones. */
+function defaultTestsOf(folder: string): readonly string[] {
+  const tests = testsOf(folder)
+  const slow = tests.filter((path) => path.endsWith('.slow.test.ts'))
+  if (slow.length === 0 || slow.length === tests.length) return tests
+  console.log(`Leaves out, unless you name them:\n  ${slow.join('\n  ')}`)
+  return tests.filter((path) => !slow.includes(path))
 }
 
 const [folder = '', ...named] = process.argv
@@ -32,11 +41,12 @@ const [folder = '', ...named] = process.argv
 if (!/^(packages|apps)\/[^/]+\/src(\/|$)/.test(folder)) {
   refuse('Name a folder or file of sources, such as packages/check/src/ids.')
 }
-const mutate = [...filesAt(folder, '.ts')]
+const mutate = [...filesAt(folder, '.{ts,tsx}')]
 const testFiles =
-  named.length > 0 ? named.flatMap((path) => filesAt(path, '.test.ts')) : [...testsOf(folder)]
+  named.length > 0 ? named.flatMap((path) => filesAt(path, '.test.ts')) : defaultTestsOf(folder)
 if (testFiles.length === 0) refuse(`There is no test for ${folder}.`)
 console.log(`Mutates ${mutate.length} files, and runs:\n  ${testFiles.join('\n  ')}`)
 // With its own option `testFiles`, Stryker would activate a mutant only after its module has loaded.
 process.env['LOCKSTEP_MUTANT_TESTS'] = testFiles.join('\n')
-await new Stryker({ mutate }).runMutationTest()
+const mutants = await new Stryker({ mutate }).runMutationTest()
+if (mutants.length === 0) refuse(`${folder} has no code to mutate.`)

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { affectedBy, workspaces } from './affected.ts'
 
 const all = [
-  { name: 'c', folder: 'apps/c', dependencies: ['b'] },
-  { name: 'b', folder: 'packages/b', dependencies: ['a', 'ws'] },
-  { name: 'a', folder: 'packages/a', dependencies: [] },
-  { name: 'ab', folder: 'packages/ab', dependencies: [] },
+  { name: 'c', folder: 'apps/c', dependencies: ['b'], reads: [] },
+  { name: 'b', folder: 'packages/b', dependencies: ['a', 'ws'], reads: [] },
+  { name: 'a', folder: 'packages/a', dependencies: [], reads: [] },
+  { name: 'ab', folder: 'packages/ab', dependencies: [], reads: [] },
 ]
 
 test.each([
@@ -23,5 +23,14 @@ test('what only tests and labs depend on counts too', () => {
   const of = (name: string) => affectedBy([`packages/${name}/src/index.ts`], workspaces()).folders
   expect(of('servers')).toContain('packages/drivers')
   expect(of('zab')).toContain('packages/lock')
-  expect(of('zab')).not.toContain('packages/sim')
+  expect(of('zab')).not.toContain('packages/host')
+})
+
+test.each([
+  ['docs/ids.md', 'packages/idgen'],
+  ['docs/histories.md', 'apps/cli'],
+  ['packages/idgen/test/virtual-time.ts', 'packages/drivers'],
+  ['apps/cli/src/main.ts', 'apps/bench'],
+])('a change to %s affects %s, which reads or runs it', (file, folder) => {
+  expect(affectedBy([file], workspaces()).folders).toContain(folder)
 })

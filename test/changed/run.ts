@@ -1,4 +1,4 @@
-/** Runs the tests that a branch can break: `npm run test:changed -- [BASE]`. The base is `main` by default. */
+/** Runs the tests that a branch can break: `npm run test:changed -- [BASE]`. The default is `main`, or else `origin/main`. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { read } from '../sources.ts'
 import { affectedBy, workspaces } from './affected.ts'
@@ -23,7 +23,8 @@ function npm(...args: readonly string[]): void {
   }
 }
 
-const base = process.argv[2] ?? 'main'
+const hasMain = git('branch', '--list', 'main').length > 0
+const base = process.argv[2] ?? (hasMain ? 'main' : 'origin/main')
 const files = [
   ...git('diff', '-z', '--name-only', '--no-renames', '--merge-base', base, '--'),
   ...git('ls-files', '-z', '--others', '--exclude-standard'),
@@ -41,4 +42,12 @@ const atRoot = read('test/**/*.test.ts').map(({ path }) => path)
 npm('exec', '--', 'vitest', 'run', ...filters, ...atRoot)
 const services = [...filters, ...(isRepository ? atRoot : [])]
 if (services.length > 0) npm('run', 'test:services', '--', '--passWithNoTests', ...services)
-if (files.some((file) => file.startsWith('apps/playground/'))) npm('run', 'test:browser')
+const isPage = files.some((file) => file.startsWith('apps/playground/'))
+if (isPage) npm('run', 'test:browser')
+
+// These take minutes, and nearly every package reaches them.
+const leftOut = [
+  ...(isRepository ? [] : ['test/services, which installs the packages']),
+  ...(isPage || !folders.includes('apps/playground') ? [] : ['the browser tests']),
+]
+if (leftOut.length > 0) console.log(`Left to CI: ${leftOut.join('; ')}.`)

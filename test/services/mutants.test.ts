@@ -11,6 +11,9 @@ test('the tests in a suite kill the mutants of their file, and no other tests ru
   expect(output).toMatch(/All files\s*\|\s*100\.00/)
 })
 
-test.each([[[]], [['docs']], [['packages/process/src/nothing']]])('%j is refused', (args) =>
-  expect(mutants(...args)).rejects.toThrow('usage:'),
-)
+test.each([
+  [[]],
+  [['docs']],
+  [['packages/process/src/nothing']],
+  [['packages/process/src/index.ts', 'packages/process/test/assert.test.ts']],
+])('%j is refused', (args) => expect(mutants(...args)).rejects.toThrow('usage:'))

@@ -92,7 +92,7 @@ test('a pool of pg lends a connection through a `connect` that the application h
 })
 
 test('a connection of pg may fail in the read in which it becomes ready', async () => {
-  const release = vi.fn()
+  const release = vi.fn<() => void>()
   const client = Object.assign(new EventEmitter(), { query: async () => ({ rows: [] }), release })
   const connect = (lent) => {
     lent(undefined, client)
