@@ -13,6 +13,8 @@ if (changesets.length === 0) {
 }
 // This refuses a malformed changeset before any is deleted.
 sectionOf('', changesets)
+// From now on, these names are promised.
+run('npm run surface')
 run('changeset version')
 const { version } = JSON.parse(textOf('packages/process/package.json')) as {
   readonly version: string

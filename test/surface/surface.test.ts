@@ -8,6 +8,9 @@ import { exportsOf, gone, lacking, merged, recorded, routesIn, surface } from '.
 import { undocumented } from './undocumented.ts'
 
 const [record, now] = [recorded(), surface()]
+const documents = read(...documentsOf(join(import.meta.dirname, '../..'))).filter(
+  ({ path }) => !/CHANGELOG|upgrading/.test(path),
+)
 
 test('no public name has disappeared', () => {
   const kinds = new Set(record.map((line) => line.split(' ')[0]))
@@ -30,16 +33,19 @@ test('no interface has gained a required member', () => {
 })
 
 test('a document names every new public value', () => {
-  const texts = read(...documentsOf(join(import.meta.dirname, '../..')))
-    .filter(({ path }) => !/CHANGELOG|upgrading/.test(path))
-    .map(({ source }) => source)
   const released = read('test/surface/undocumented.txt').flatMap(({ source }) =>
     source.split(/\r?\n/),
   )
   expect(
-    lacking(undocumented(now, texts), released),
+    lacking(undocumented(now, documents), released),
     'document each, or export it from ./internal',
   ).toEqual([])
+  expect(released.length, 'this list only shrinks').toBeLessThanOrEqual(407)
+})
+
+test('no document tells users to import an internal entry point', () => {
+  const importing = documents.filter(({ source }) => /from '@lockstep\/\w+\/internal'/.test(source))
+  expect(importing.map(({ path }) => path)).toEqual([])
 })
 
 test('an internal entry point is no part of the surface', () => {
@@ -54,6 +60,10 @@ describe('a planted mistake is found:', () => {
     export class Client { static make() {} get(): void {} #hidden = 1 }
     export interface Port { call(): void }
     export const Port = 1
+    interface Whole { taken: 1; left: 1 }
+    export interface Part extends Omit<Whole, 'left'> { limits?: { low: 1 } }
+    export type Both = Pick<Whole, 'taken'> & Partial<Base> & { extra: 1 }
+    export abstract class Store { abstract load(): void; close(): void {} }
     export type ErrorCode = 'full' | 'gone'
   `
   const surfaceOf = (text: string): readonly string[] =>
@@ -78,6 +88,12 @@ describe('a planted mistake is found:', () => {
 
   test.each([
     ['call(): void', 'call(): void; ring(): void', ['p Port.ring']],
+    ['left: 1', 'left: 1; more: 1', ['p Part.more']],
+    ['taken: 1; left', 'taken: 1; left?', []],
+    ["Pick<Whole, 'taken'>", "Pick<Whole, 'taken' | 'left'>", ['p Both.left']],
+    ['extra: 1', 'extra: 1; more: 1', ['p Both.more']],
+    ['low: 1', 'low: 1; high: 1', ['p Part.limits.high']],
+    ['close(): void {}', 'abstract close(): void', ['p Store.close']],
     ['own?', 'own', ['p Options.own']],
     ['inherited: number', 'inherited: number; more: 1', ['p Options.more']],
     ['interface Port', 'interface Port extends AsyncDisposable', ['p Port.AsyncDisposable']],
@@ -91,10 +107,25 @@ describe('a planted mistake is found:', () => {
     expect(gone(surfaceOf(source), changed)).toEqual([])
   })
 
-  test('a value that only prose names, or only a longer name', () => {
-    const lines = ['value p run', 'value p Port', 'value p make', 'value p seen', 'type p Options']
-    const text = 'We run `Ports` and `make(x)`.\n```ts\nseen()\n```'
-    expect(undocumented(lines, [text])).toEqual(['p run', 'p Port'])
+  test.each(['export default 1', 'export const { a } = b'])('`%s`', (text) => {
+    expect(() => surfaceOf(text)).toThrow('its own name')
+  })
+
+  test('a value that only prose, a longer name, a member or another package names', () => {
+    const names = ['run', 'Port', 'make', 'seen', 'retry', 'parse', 'other']
+    const text = 'We run `Ports` and `make(x)`.\n```ts\nseen(JSON.parse(x)) // retry\n```'
+    const pages = [
+      { path: 'packages/p/README.md', source: text },
+      { path: 'packages/q/README.md', source: '`other`' },
+    ]
+    const lines = [...names.map((name) => `value @lockstep/p ${name}`), 'type @lockstep/p Options']
+    expect(undocumented(lines, pages).map((line) => line.split(' ')[1])).toEqual([
+      'run',
+      'Port',
+      'retry',
+      'parse',
+      'other',
+    ])
   })
 
   test('a route that only a comment still names', () => {

@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { readerOf } from '../../apps/site/src/api.ts'
-import type { Declaration, ModuleReader } from '../../apps/site/src/declarations.ts'
+import type { Declaration, Member, ModuleReader } from '../../apps/site/src/declarations.ts'
 import { isInternal, packageOf } from '../../apps/site/src/entry-points.ts'
 import { published } from '../published.ts'
 import { read } from '../sources.ts'
@@ -72,9 +72,7 @@ export function exportsOf(
     return [
       `${kind === 'type' || kind === 'interface' ? 'type' : 'value'} ${specifier} ${name}`,
       ...(kind === 'class' ? [`type ${specifier} ${name}`] : []),
-      ...(kind === 'interface'
-        ? [requirementOf(specifier, name, requiredOf(reader, declaration))]
-        : []),
+      ...requirementsOf(reader, specifier, declaration),
       ...members.map((member) => `member ${specifier} ${name}.${member.name}`),
       ...(literals ?? []).map((code) => `code ${specifier} ${name} ${code}`),
     ]
@@ -82,12 +80,33 @@ export function exportsOf(
   return [`entry ${specifier}`, ...lines]
 }
 
-function requiredOf(reader: ModuleReader, declaration: Declaration): readonly string[] {
-  const members = reader.membersOf(declaration).filter(({ isOptional }) => !isOptional)
-  return merged(
-    members.map(({ name }) => name || '()'),
-    reader.externalParentsOf(declaration),
-  )
+/** What users must write to implement a type or an abstract class, and the object types inside of it. */
+function requirementsOf(
+  reader: ModuleReader,
+  specifier: string,
+  declaration: Declaration,
+): readonly string[] {
+  const { name, kind } = declaration
+  const linesOf = (
+    path: string,
+    members: readonly Member[],
+    parents: readonly string[] = [],
+  ): readonly string[] => {
+    const required = members.filter((one) => !one.isOptional).map((one) => one.name || '()')
+    const inner = members.filter((one) => one.members.length > 0)
+    return [
+      requirementOf(specifier, path, merged(required, parents)),
+      ...inner.flatMap((one) => linesOf(`${path}.${one.name}`, one.members)),
+    ]
+  }
+  const members = reader.membersOf(declaration)
+  if (kind === 'interface') return linesOf(name, members, reader.externalParentsOf(declaration))
+  if (declaration.signature.startsWith('abstract '))
+    return linesOf(
+      name,
+      members.filter(({ isAbstract }) => isAbstract),
+    )
+  return kind === 'type' && members.length > 0 ? linesOf(name, members) : []
 }
 
 /** The paths in a source: texts that begin with a slash, and patterns such as `/^\/v1\/(a|b)`. */

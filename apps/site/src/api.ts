@@ -36,7 +36,10 @@ function current(module: ModuleDocs): ModuleDocs {
     .filter(({ isHidden }) => !isHidden)
     .map((one) => ({
       ...one,
-      members: one.members.filter(({ comment }) => comment?.isHidden !== true),
+      // The signature of a type already shows its members.
+      members: one.members.filter(
+        ({ comment }) => one.kind !== 'type' && comment?.isHidden !== true,
+      ),
     }))
   return { ...module, declarations }
 }

@@ -3,6 +3,7 @@ import { join, posix } from 'node:path'
 import { type ESTree, parseSync } from 'vite'
 import { type DocComment, docCommentOf } from './doc-comment.ts'
 import { holdsDeprecated } from './entry-points.ts'
+import { type Parent, parentsIn, writtenMembersOf } from './type-parts.ts'
 
 /** Everything that a module exports under one name. */
 export interface Declaration {
@@ -11,10 +12,10 @@ export interface Declaration {
   /** Without bodies and values. */
   readonly signature: string
   readonly comment: DocComment | undefined
-  /** The members of a class or an interface that others may use. */
+  /** The members of a class, an interface or an object type that others may use. */
   readonly members: readonly Member[]
-  /** The names of the classes or interfaces that it extends, or of which it is an alias. */
-  readonly parents: readonly string[]
+  /** The classes or interfaces that it extends, or of which it is an alias or an intersection. */
+  readonly parents: readonly Parent[]
   /** The earlier declaration, where a type and a value have one name. */
   readonly namesake?: Declaration
   /** Whether its comment says `@deprecated` or `@internal`, or it comes by way of a `deprecated.ts`. */
@@ -31,6 +32,9 @@ export interface Member {
   readonly name: string
   readonly signature: string
   readonly isOptional: boolean
+  readonly isAbstract: boolean
+  /** The members of its type, if that is an object type written in place. */
+  readonly members: readonly Member[]
   readonly comment: DocComment | undefined
 }
 
@@ -74,30 +78,29 @@ export class ModuleReader {
     }
   }
 
-  /** The members of a declaration, with those that it inherits from our own classes and interfaces. */
+  /** The members of a declaration, with those that it inherits from our own types. */
   membersOf(declaration: Declaration): readonly Member[] {
-    return this.#ancestryOf(declaration).flatMap((one) =>
-      typeof one === 'string' ? [] : one.members,
-    )
+    const inherited = declaration.parents.flatMap(({ name, select }) => {
+      const parent = this.#typeNamed(declaration.file, name)
+      return parent === undefined ? [] : select(this.membersOf(parent))
+    })
+    return [...declaration.members, ...inherited]
   }
 
   /** The types outside of the repository from which a declaration inherits, such as `AsyncDisposable`. */
-  externalParentsOf(declaration: Declaration): readonly string[] {
-    return this.#ancestryOf(declaration).filter((one) => typeof one === 'string')
+  externalParentsOf({ file, parents }: Declaration): readonly string[] {
+    return parents.flatMap(({ name }) => {
+      const parent = this.#typeNamed(file, name)
+      return parent === undefined ? [name] : this.externalParentsOf(parent)
+    })
   }
 
-  /** A declaration and all its ancestors. Of an external one, only the name is known. */
-  #ancestryOf(declaration: Declaration): readonly (Declaration | string)[] {
-    const { file, parents } = declaration
+  /** What a name means in a file. `undefined` if it is not ours. */
+  #typeNamed(file: string, name: string): Declaration | undefined {
     const { own, imported } = this.#parsed(file)
-    const ancestors = parents.flatMap((name) => {
-      const from = imported.get(name)
-      const target = from && this.#targetOf(file, from.specifier)
-      const parent =
-        from && target !== undefined ? this.#declaration(target, from.name) : own.get(name)
-      return parent === undefined ? [name] : this.#ancestryOf(parent)
-    })
-    return [declaration, ...ancestors]
+    const from = imported.get(name)
+    const target = from && this.#targetOf(file, from.specifier)
+    return from && target !== undefined ? this.#declaration(target, from.name) : own.get(name)
   }
 
   #targetOf(file: string, specifier: string): string | undefined {
@@ -172,9 +175,18 @@ function parseModule(file: string, source: string): ParsedModule {
       }
     }
     if (node.type === 'ExportAllDeclaration') throw new Error(`${file}: export * names nothing`)
+    if (node.type === 'ExportDefaultDeclaration' || (isExport && destructures(declaration)))
+      throw new Error(`${file}: declare each export under its own name`)
   }
   const comment = moduleComment(docs[0], program.body, source)
   return { comment, own, exported, again, imported: new Map(program.body.flatMap(importsIn)) }
+}
+
+function destructures(node: ESTree.Node | null): boolean {
+  return (
+    node?.type === 'VariableDeclaration' &&
+    node.declarations.some(({ id }) => id.type !== 'Identifier')
+  )
 }
 
 function importsIn(node: ESTree.Node): readonly (readonly [string, Origin])[] {
@@ -236,7 +248,7 @@ function declarationsIn(
     signature: signature.trim(),
     comment: before(start),
     members,
-    parents: parents.flatMap((parent) => (parent?.type === 'Identifier' ? [parent.name] : [])),
+    parents: parents.flatMap(parentsIn),
     isHidden: holdsDeprecated(file) || before(start)?.isHidden === true,
     file,
     line: source.slice(0, start).split('\n').length,
@@ -255,13 +267,13 @@ function declarationsIn(
   }
   if (node.type === 'TSInterfaceDeclaration') {
     const members = node.body.body.map((member) => memberOf(context, member, member.end))
-    const parents = node.extends.map(({ expression }) => expression)
-    return [make(node.id, 'interface', headOf(node.start, node.body, node.end), members, parents)]
+    const head = headOf(node.start, node.body, node.end)
+    return [make(node.id, 'interface', head, members, node.extends)]
   }
   if (node.type === 'TSTypeAliasDeclaration') {
     const { typeAnnotation: type } = node
-    const aliased = type.type === 'TSTypeReference' ? [type.typeName] : []
-    return [make(node.id, 'type', source.slice(node.start, node.end), [], aliased)]
+    const members = writtenMembersOf(type).map((member) => memberOf(context, member, member.end))
+    return [make(node.id, 'type', source.slice(node.start, node.end), members, [type])]
   }
   if (node.type !== 'VariableDeclaration') return []
   return node.declarations.flatMap(({ id, end }) => {
@@ -283,13 +295,27 @@ function classMember(context: Context, member: ESTree.ClassElement): readonly Me
 }
 
 function memberOf(
-  { source, before }: Context,
-  node: ESTree.Span & { readonly key?: ESTree.Span; readonly optional?: boolean },
+  context: Context,
+  node: ESTree.Span & {
+    readonly type: string
+    readonly key?: ESTree.Span
+    readonly optional?: boolean
+    readonly typeAnnotation?: ESTree.TSTypeAnnotation | null
+  },
   end: number,
 ): Member {
+  const { source, before } = context
   const lines = source.slice(node.start, end).trim().split('\n')
   // Members are indented in their file, but not on their page.
   const signature = lines.map((line) => line.replace(/^ {2}/, '')).join('\n')
   const name = node.key === undefined ? '' : source.slice(node.key.start, node.key.end)
-  return { name, signature, isOptional: node.optional === true, comment: before(node.start) }
+  const written = writtenMembersOf(node.typeAnnotation?.typeAnnotation)
+  return {
+    name,
+    signature,
+    isOptional: node.optional === true,
+    isAbstract: node.type.startsWith('TSAbstract'),
+    members: written.map((member) => memberOf(context, member, member.end)),
+    comment: before(node.start),
+  }
 }

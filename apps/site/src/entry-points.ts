@@ -31,7 +31,7 @@ export function holdsDeprecated(file: string): boolean {
 
 /** Whether an entry point serves only our own packages. Its names may change in any release. */
 export function isInternal(specifier: string): boolean {
-  return specifier.endsWith('/internal')
+  return /^@[^/]+\/[^/]+\/internal$/.test(specifier)
 }
 
 /** The packages below `packages/` of a repository, by name. */
@@ -50,7 +50,11 @@ export function packageOf(root: string, folder: string): Package {
   )
   const entryPoints = Object.entries(exports).flatMap(([path, conditions]) => {
     const source = typeof conditions === 'string' ? undefined : conditions?.['@lockstep/source']
-    return source === undefined ? [] : sourcesOf(root, folder, path, source, name)
+    if (source !== undefined) return sourcesOf(root, folder, path, source, name)
+    if (conditions === null || path === './package.json') return []
+    throw new Error(
+      `${folder}/package.json: the export ${path} needs the condition @lockstep/source`,
+    )
   })
   return {
     name,
