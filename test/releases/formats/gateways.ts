@@ -1,6 +1,7 @@
 import { once } from 'node:events'
+import { readdir } from 'node:fs/promises'
 import zookeeper from 'node-zookeeper-client'
-import type { Format, Version } from '../format.ts'
+import { eventually, type Format, type Version } from '../format.ts'
 
 type Etcd = typeof import('@lockstep/raft/etcd')
 type ZooKeeper = typeof import('@lockstep/zab/zookeeper')
@@ -14,9 +15,10 @@ async function withEtcd<Value>(
   version: Version,
   directory: string,
   work: (call: EtcdCall) => Promise<Value>,
+  config = {},
 ): Promise<Value> {
   const { startEtcd } = await version.load<Etcd>('@lockstep/raft/etcd')
-  await using etcd = await startEtcd({ directory })
+  await using etcd = await startEtcd({ directory, config })
   return await work(async (method, request) => {
     const body = JSON.stringify(request)
     const response = await fetch(`${etcd.endpoint}/v3/${method}`, { method: 'POST', body })
@@ -62,9 +64,10 @@ async function withZooKeeper<Value>(
   version: Version,
   directory: string,
   work: (client: zookeeper.Client) => Promise<Value>,
+  config = {},
 ): Promise<Value> {
   const { startZooKeeper } = await version.load<ZooKeeper>('@lockstep/zab/zookeeper')
-  await using server = await startZooKeeper({ directory })
+  await using server = await startZooKeeper({ directory, config })
   const client = zookeeper.createClient(server.connectionString)
   client.connect()
   try {
@@ -114,4 +117,38 @@ export const zooKeeperData: Format = {
       }))
       return Promise.all(found)
     }),
+}
+
+/** Repeats a write until the directory has a snapshot, which then holds all that was there before. */
+function snapshotIn(directory: string, write: () => Promise<unknown>): Promise<string> {
+  return eventually('a snapshot', async () => {
+    await write()
+    const files = await readdir(directory, { recursive: true })
+    return files.find((file) => file.endsWith('.snapshot'))
+  })
+}
+
+/** The same data of `lockstep etcd` in a snapshot. */
+export const etcdSnapshot: Format = {
+  ...etcdData,
+  name: 'etcd-snapshot',
+  async write(version, directory) {
+    await etcdData.write(version, directory)
+    const put = { key: base64('filler'), value: base64('x'.repeat(100)) }
+    const work = (call: EtcdCall) => snapshotIn(directory, () => call('kv/put', put))
+    await withEtcd(version, directory, work, { snapshotEntries: 20, keepEntries: 2 })
+  },
+}
+
+/** The same data of `lockstep zookeeper` in a snapshot. */
+export const zooKeeperSnapshot: Format = {
+  ...zooKeeperData,
+  name: 'zookeeper-snapshot',
+  async write(version, directory) {
+    await zooKeeperData.write(version, directory)
+    const work = (client: zookeeper.Client) =>
+      snapshotIn(directory, () => resultsOf((done) => client.setData('/app', bytes, done)))
+    const config = { snapshotTxns: 15, logSizeFactor: 0, keepTxns: 2 }
+    await withZooKeeper(version, directory, work, config)
+  },
 }

@@ -44,6 +44,64 @@ export const sagaTables: Format = {
   },
 }
 
+/** One saga for each input. Until `isHealed`, the compensation of `declined` fails. */
+async function bookingsOf(version: Version, directory: string, isHealed: boolean) {
+  const { Saga } = await version.load<Tx>('@lockstep/tx')
+  const { SqlSagas } = await version.load<SqlSagas>('@lockstep/tx/sql-sagas')
+  const undone: Record<string, unknown> = {}
+  const booking = Saga.named<{ readonly ms: number; readonly card: string }>('booking')
+    .step('hold', {
+      run: ({ input }) => ({ seat: `座位 ${input.ms}` }),
+      undo({ input, key }) {
+        if (!isHealed) throw new Error('the theatre is closed')
+        undone[key] = input
+      },
+    })
+    // A saga that had lost the end of its sleep would begin another day of it.
+    .sleep('grace', { ms: ({ input }) => (isHealed ? 86_400_000 : input.ms) })
+    .step('pay', {
+      run({ input }) {
+        throw new Error(`the card ${input.card} is declined`)
+      },
+    })
+  const database = join(directory, 'theatre.db')
+  const options = { name: 'theatre', sagas: [booking], database, pollMs: 10 }
+  return {
+    booking,
+    undone,
+    open: (runningMax: number) => SqlSagas.open({ ...options, runningMax }),
+  }
+}
+
+/** The tables of `SqlSagas` with a saga that sleeps, and one whose compensation has failed. */
+export const sagaStates: Format = {
+  name: 'saga-states',
+  needs: 'packages/tx/src/sql-sagas',
+  async write(version, directory) {
+    const { booking, open } = await bookingsOf(version, directory, false)
+    await using sagas = await open(10)
+    await sagas.start(booking, { ms: 5000, card: 'A' }, { id: 'sleeping' })
+    await sagas.start(booking, { ms: 0, card: '卡' }, { id: 'declined' })
+    await eventually('the sleep and the failure', async () => {
+      const [sleeping, declined] = [await sagas.status('sleeping'), await sagas.status('declined')]
+      const hasFailed = declined?.why !== undefined && declined.failure?.step === 'hold'
+      return (sleeping?.state === 'waiting' && hasFailed) || undefined
+    })
+  },
+  async read(version, directory) {
+    const { undone, open } = await bookingsOf(version, directory, true)
+    await using asking = await open(0)
+    const before = await asking.list()
+    await using sagas = await open(10)
+    await sagas.retry('declined')
+    await eventually(
+      'both compensations',
+      async () => (await sagas.list({ state: 'undone' })).length === 2 || undefined,
+    )
+    return { before, undone }
+  },
+}
+
 /** The tables of an outbox in SQLite, with a dead letter and a message that waits. */
 export const outboxTables: Format = {
   name: 'outbox-tables',
