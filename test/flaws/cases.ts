@@ -3,7 +3,7 @@ import { type LabCase, type LabCaseOptions, labCases } from '@lockstep/sim/testi
 
 /**
  * The cases of one of our labs. Only `npm run test:long` searches for each flaw and shrinks what it finds.
- * Otherwise `flaws.test.ts` replays the run in which the search found it.
+ * Otherwise the tests of this folder replay and shrink the run in which the search found it.
  */
 export function casesOf(lab: Lab, options: LabCaseOptions): readonly LabCase[] {
   if (process.env['LOCKSTEP_LONG'] === '1') {
