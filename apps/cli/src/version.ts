@@ -4,7 +4,16 @@ import { existsSync, readFileSync } from 'node:fs'
 /** The commit of a checkout, with `-dirty` if files have changed. An unpacked archive has none. */
 export function commitAt(root: URL): string | undefined {
   if (!existsSync(new URL('.git', root))) return undefined
-  const args = ['describe', '--always', '--dirty', '--abbrev=8', '--exclude=*']
+  // Otherwise git would take `GIT_DIR`, or a repository further up.
+  const args = [
+    '--git-dir=.git',
+    '--work-tree=.',
+    'describe',
+    '--always',
+    '--dirty',
+    '--abbrev=8',
+    '--exclude=*',
+  ]
   const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8', timeout: 5000 })
   return status === 0 ? stdout.trim() : undefined
 }

@@ -32,6 +32,8 @@ test('only the root of a checkout has a commit, and changed files show', () =>
     git('tag', '--annotate', '--message=tag', 'v1')
     const commit = git('rev-parse', 'HEAD').slice(0, 8)
     expect([commitAt(root), commitAt(new URL('inner/', root))]).toEqual([commit, undefined])
+    mkdirSync(new URL('inner/.git', root))
+    expect(commitAt(new URL('inner/', root))).toBeUndefined()
     writeFileSync(new URL('inner/file', root), '22')
     expect(commitAt(root)).toBe(`${commit}-dirty`)
   }))
