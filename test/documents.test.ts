@@ -126,23 +126,59 @@ describe('the map of the code', () => {
   })
 })
 
-/** The rows of tables whose column `ratio` is not the quotient of the two columns before it, within rounding. */
-function wrongRatios(text: string): readonly string[] {
-  const numbersIn = (cell = ''): number[] =>
-    found(cell, /(\d[\d,.]*)/g).map((one) => Number(one.replaceAll(',', '')))
-  return found(text, /^(\|.*\| ratio \|\n(?:\|.*\n)+)/gm)
-    .flatMap((table) => table.trim().split('\n').slice(2))
-    .filter((row) => {
-      const [ours = [], theirs = [], ratios = []] = row.split('|').slice(-4, -1).map(numbersIn)
-      return (
-        ours.length !== ratios.length ||
-        ours.some((one, at) => !(Math.abs(one / (theirs[at] ?? 0) - (ratios[at] ?? 0)) < 0.0051))
-      )
+const numbersIn = (text = ''): readonly string[] => found(text, /(\d+(?:[,.]\d+)*)/g)
+
+/** Each row of the tables with a quotient, and whether it follows from the two columns before it, within rounding. */
+function ratiosIn(text: string): ReadonlyMap<string, boolean> {
+  const rows = found(text, /^((?:\|.*\n)+)/gm).flatMap((table) => {
+    const [head = '', , ...body] = table.trim().split('\n')
+    const names = head.split('|')
+    const column = names.findIndex((name) => /\b(ratio|times)\b/.test(name))
+    if (column < 0) return []
+    return body.map((row) => {
+      const [ours = '', theirs = '', ratio = ''] = row.split('|').slice(column - 2)
+      const isInverse = names[column]?.includes('sooner') === true
+      return [row, isInverse ? follows(theirs, ours, ratio) : follows(ours, theirs, ratio)] as const
     })
+  })
+  return new Map(rows)
+}
+
+function follows(...cells: readonly [string, string, string]): boolean {
+  const [dividends = [], divisors = [], ratios = []] = cells.map(numbersIn)
+  const valueOf = (text = '') => Number(text.replaceAll(',', ''))
+  const unitOf = (cell: string) => /[^\d\s]*(?=\s*$)/.exec(cell)?.[0]
+  const isRight = (ratio: string, at: number) =>
+    Math.abs(valueOf(dividends[at]) / valueOf(divisors[at]) - valueOf(ratio)) <
+    0.51 / 10 ** (ratio.split('.')[1]?.length ?? 0)
+  return (
+    unitOf(cells[0]) === unitOf(cells[1]) &&
+    dividends.length === ratios.length &&
+    ratios.every(isRight)
+  )
 }
 
 test('each ratio in the figures follows from the numbers beside it', () => {
-  expect(wrongRatios(read('docs/figures.md'))).toEqual([])
-  const rows = ['| a | 2,200 | 2,315 | 1.11 |', '| b | 1, 3 MB | 2, 4 MB | 0.50, 0.75 |']
-  expect(wrongRatios(`| | we | they | ratio |\n|---|\n${rows.join('\n')}\n`)).toEqual([rows[0]])
+  const ratios = ratiosIn(read('docs/figures.md'))
+  expect(ratios.size).toBeGreaterThan(15)
+  expect([...ratios].filter(([, isRight]) => !isRight)).toEqual([])
+})
+
+test.each([
+  ['ratio', '1, 3 MB | 2, 4 MB | 0.50, 0.75', true],
+  ['ratio | note', '2,200 | 2,315 | 1.11 | x', false],
+  ['ratio', '1 s | 2 ms | 0.50', false],
+  ['times sooner', '2 s | over 240 s | over 120', true],
+  ['times sooner', '2 s | 240 s | 150', false],
+])('under `%s`, `%s` is %s', (head, row, isRight) => {
+  const table = `| | we | they | ${head} |\n|---|\n| a | ${row} |\n`
+  expect([...ratiosIn(table).values()]).toEqual([isRight])
+})
+
+test.each(['README.md', 'README.zh.md'])('each headline figure of %s is in the figures', (name) => {
+  const sections = read(name).split(/^## /m)
+  const headline = numbersIn(sections.find((section) => section.includes('kill -9')))
+  expect(headline.length).toBeGreaterThan(10)
+  const figures = numbersIn(read('docs/figures.md'))
+  expect(headline.filter((one) => !figures.includes(one))).toEqual([])
 })
