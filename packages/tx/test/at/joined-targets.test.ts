@@ -13,7 +13,9 @@ const own = [
 const changedBy = (sql: string): string =>
   [
     ...new Set(
-      joinedTargetsOf(sql, quotes, own).map(({ database, table }) => `${database}.${table}`),
+      joinedTargetsOf(sql, quotes, own).flatMap(({ database, table }) =>
+        database === undefined ? [] : `${database}.${table}`,
+      ),
     ),
   ].join()
 

@@ -110,5 +110,67 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
         [],
       ])
     })
+
+    describe('beside another database', () => {
+      beforeAll(async () => {
+        for (const sql of [
+          'create database far',
+          'create table far.sum (id int primary key, total int)',
+          'insert into far.sum values (1, 100)',
+          'create table near (id int primary key, amount int)',
+          'create table owner (id int primary key)',
+          'insert into near values (1, 100)',
+          'insert into owner values (1)',
+          'create table far.pet (id int primary key references own.owner (id) on delete cascade)',
+          'insert into far.pet values (1)',
+          'create view far_sum as select * from far.sum',
+          'create view outer_sum as select * from far_sum',
+          'create view near_view as select n.id, n.amount from near n',
+          'create function take() returns int begin update far.sum set total = 0; return 1; end',
+          'create function by_view() returns int begin delete from outer_sum; return 1; end',
+          'create function by_call() returns int return take()',
+          'create view taking as select by_call() as one',
+          "create procedure built() execute immediate concat('delete from f', 'ar.sum')",
+          'create function far.clear() returns int begin delete from sum; return 1; end',
+          'create function far.spend() returns int begin delete from sum; return 1; end',
+          'create function spend() returns int begin update near n set n.amount = 1; return 1; end',
+          "create function far.peek() returns int return (select replace(total, '0', '1') from sum)",
+        ])
+          await rows(sql)
+        await mariadbAtResource(pool).enable()
+      })
+      const contents = () => rows('select total, amount from far.sum, near, far.pet')
+
+      test.each([
+        'update far_sum set total = 0',
+        'delete from `outer_sum`',
+        'update near, far_sum f set f.total = 0',
+        'update near join far_sum using (id) set total = 0',
+        'select take()',
+        'update near set amount = by_view()',
+        'select * from taking',
+        'call built',
+        'select far.clear()',
+        'delete from owner',
+      ])('`%s` is refused', async (sql) => {
+        await expect(promised(mariadbAtResource(pool), sql)).rejects.toMatchObject({
+          code: 'cannot-undo',
+        })
+        expect(await contents()).toEqual([{ total: 100, amount: 100 }])
+      })
+
+      test.each([
+        'update near_view set amount = 0',
+        'update near join far_sum using (id) set amount = total + 1',
+        'update near set amount = far.peek()',
+        'select spend()',
+      ])('`%s` runs, and is undone', async (sql) => {
+        const at = mariadbAtResource(pool)
+        const branch = await promised(at, sql)
+        expect(await contents()).not.toEqual([{ total: 100, amount: 100 }])
+        await undo(at, branch)
+        expect(await contents()).toEqual([{ total: 100, amount: 100 }])
+      })
+    })
   })
 })

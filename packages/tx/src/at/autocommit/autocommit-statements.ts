@@ -9,7 +9,7 @@ import { bytesMax, rowsMax } from '../row-change.ts'
 import { type Engine, type Execute, quoted, type Table } from './engine.ts'
 import { joinedTargetsOf } from './joined-targets.ts'
 import { type LockingRead, lockingReadIn } from './locking-read.ts'
-import { checkWatched, targetOf } from './statement-reach.ts'
+import { checkEscapes, checkWatched, targetOf } from './statement-reach.ts'
 import { type Catalog, typedRefusal } from './triggers.ts'
 
 interface StatementsOptions<Session> extends BranchOptions, AtOptions {
@@ -74,9 +74,8 @@ export class AutocommitStatements<Session> {
   async #checkReach(sql: string): Promise<void> {
     const { engine, markers, freshCatalog } = this.#options
     const target = targetOf(sql, engine.quotes)
-    const qualified = [target ?? [], joinedTargetsOf(sql, engine.quotes, this.#catalog.tables)]
-      .flat()
-      .filter(({ database }) => database !== undefined)
+    const targets = [target ?? [], joinedTargetsOf(sql, engine.quotes, this.#catalog.tables)].flat()
+    const qualified = targets.filter(({ database }) => database !== undefined)
     if (qualified.length > 0) {
       const [own] = await markers.transaction((run) => run(`select ${engine.database} as name`))
       const other = qualified.find(
@@ -91,6 +90,7 @@ export class AutocommitStatements<Session> {
     if (target !== undefined && this.#tableNamed(target.table) === undefined)
       this.#catalog = await freshCatalog()
     checkWatched(sql, this.#catalog)
+    if (this.#catalog.escapes !== undefined) checkEscapes(sql, targets, this.#catalog.escapes)
   }
 
   #tableNamed(table: string): Table | undefined {

@@ -33,6 +33,22 @@ export interface ForeignKeyColumn {
   readonly cascades: string
 }
 
+/** A stored routine, or a view that calls one. */
+export interface Routine {
+  readonly database: string
+  readonly name: string
+}
+
+/** The ways in which a statement may change another database without naming one of its tables. */
+export interface Escapes {
+  /** The pool's own database. */
+  readonly database: string
+  /** The views that must not be the target of a change. */
+  readonly views: readonly string[]
+  /** What must not be used at all. */
+  readonly routines: readonly Routine[]
+}
+
 /** Carries out a statement of the program. `send` passes a text to the driver as the program would. */
 export type Execute<Session> = <Result>(
   sql: unknown,
@@ -59,6 +75,10 @@ export interface Engine {
   foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]>
   /** The names through which a statement can change a table that it does not name, such as views. */
   indirectNames(run: Statement): Promise<readonly string[]>
+  /** Only for a server with several databases. */
+  escapes?(run: Statement): Promise<Escapes>
+  /** Drops what `tables` remembers, because the schema may have changed. */
+  forget?(): void
   /** An expression that writes values as exact literals, with commas between them and none within. */
   literals(values: readonly { readonly value: string; readonly type: string }[]): string
   /** A text in a statement. */

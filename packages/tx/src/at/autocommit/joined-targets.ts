@@ -27,7 +27,7 @@ const forms = [
   `^\\s*delete${modifiers}(?<deleted>.*?)\\bfrom\\b(?<tables>.*?)${end}`,
 ].map((form) => new RegExp(form, 'dis'))
 
-/** The changed tables that the statement names with a database. `own` are the tables of the pool's database. */
+/** The tables that the statement may change. `own` are the tables of the pool's database. */
 export function joinedTargetsOf(
   sql: string,
   quotes: RegExp,
@@ -46,7 +46,6 @@ export function joinedTargetsOf(
       return { names: [first, second, third].filter((one) => one !== undefined), alias: called }
     })
   const tables = pathsIn(bare, tablePath, spans['tables'])
-  const qualified = tables.filter(({ names }) => names.length === 2)
   const isOwnColumn = (column: string): boolean =>
     own.some(
       (table) =>
@@ -58,16 +57,16 @@ export function joinedTargetsOf(
     ...pathsIn(outer, listedPath, spans['deleted']).map(({ names }) => names),
     ...pathsIn(outer, listedPath, spans['columns']).flatMap(({ names }) => {
       if (names.length > 1) return [names.slice(0, -1)]
-      return isOwnColumn(names[0] ?? '') ? [] : qualified.map((table) => table.names)
+      return isOwnColumn(names[0] ?? '') ? [] : tables.map((table) => table.names)
     }),
   ]
   return changed
     .flatMap((names) => {
       if (names.length > 1) return [names]
-      const meant = qualified.filter((table) => isSame(table.alias ?? table.names[1], names[0]))
-      return meant.map((table) => table.names)
+      const meant = tables.filter((table) => isSame(table.alias ?? table.names.at(-1), names[0]))
+      return meant.length === 0 ? [names] : meant.map((table) => table.names)
     })
-    .map(([database, table = '']) => ({ database, table }))
+    .map((names) => ({ database: names.at(-2), table: names.at(-1) ?? '' }))
 }
 
 function isSame(one: string | undefined, other: string | undefined): boolean {

@@ -1,5 +1,6 @@
 /** Tells which tables a statement may change, where no trigger would. */
 import { TxError } from '../../core/tx-error.ts'
+import type { Escapes, Routine } from './engine.ts'
 import { bareOf } from './locking-read.ts'
 import type { Catalog } from './triggers.ts'
 
@@ -38,10 +39,38 @@ export function unquoted(text: string): string {
  */
 export function checkWatched(sql: string, { unwatched }: Catalog): void {
   if (unwatched.size === 0) return
-  const wordsIn = (text: string): readonly string[] =>
-    text.toLowerCase().match(/[\p{L}\p{N}_$]+/gu) ?? []
   const words = new Set(wordsIn(sql))
   for (const [way, table] of unwatched)
     if (wordsIn(way).every((word) => words.has(word)))
       throw new TxError('cannot-undo', `the table ${table} is new or has changed. Call enable()`)
+}
+
+/**
+ * Refuses a statement that may change another database through a view or a routine.
+ *
+ * @throws {TxError} `cannot-undo`.
+ */
+export function checkEscapes(sql: string, targets: readonly Target[], escapes: Escapes): void {
+  const view = escapes.views.find((one) =>
+    targets.some(({ table }) => table.toLowerCase() === one.toLowerCase()),
+  )
+  if (view !== undefined) {
+    const text = `a change of the view ${view} may reach another database. Change its table, or grant SHOW VIEW if that is in this one`
+    throw new TxError('cannot-undo', text)
+  }
+  const routine = escapes.routines.find((one) => mentions(sql, escapes.database, one))
+  if (routine === undefined) return
+  const text = `${routine.name} may change another database. If it does not, let this user read its definition, or declare it READS SQL DATA`
+  throw new TxError('cannot-undo', text)
+}
+
+/** Whether a text that runs in a database has the name of a routine, with its database if that is another. */
+export function mentions(sql: string, database: string, routine: Routine): boolean {
+  const words = new Set(wordsIn(sql))
+  const qualifier = routine.database === database ? '' : routine.database
+  return wordsIn(`${qualifier}.${routine.name}`).every((word) => words.has(word))
+}
+
+function wordsIn(text: string): readonly string[] {
+  return text.toLowerCase().match(/[\p{L}\p{N}_$]+/gu) ?? []
 }

@@ -1,7 +1,16 @@
 import { messageOf } from '@lockstep/process/async'
 import type { Statement } from '../../sql/sql-database.ts'
 import { TxError } from '../../core/tx-error.ts'
-import { type Engine, events, imageOf, keyOf, quoted, type RowEvent, type Table } from './engine.ts'
+import {
+  type Engine,
+  type Escapes,
+  events,
+  imageOf,
+  keyOf,
+  quoted,
+  type RowEvent,
+  type Table,
+} from './engine.ts'
 
 /** A trigger that notes an event or refuses it. Its name has a hash of its definition. */
 interface Trigger {
@@ -21,6 +30,7 @@ export async function setTriggers(
   run: Statement,
   state: 'on' | 'off',
 ): Promise<readonly string[]> {
+  engine.forget?.()
   const tables = await businessTables(engine, run)
   const wanted = state === 'on' ? tables.flatMap((table) => triggersOf(engine, table)) : []
   const present = new Set(tables.flatMap(({ triggers }) => triggers.filter(isOurs)))
@@ -41,6 +51,7 @@ export interface Catalog {
   readonly tables: readonly Table[]
   /** Each name by which a statement may reach a table whose triggers would miss a change, and that table. */
   readonly unwatched: ReadonlyMap<string, string>
+  readonly escapes: Escapes | undefined
 }
 
 /** Reads the catalog. */
@@ -50,10 +61,12 @@ export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog
     .filter((table) => triggersOf(engine, table).some(({ name }) => !table.triggers.includes(name)))
     .map(({ name }) => name)
   const [first] = stale
-  if (first === undefined) return { tables, unwatched: new Map() }
+  const escapes = await engine.escapes?.(run)
+  if (first === undefined) return { tables, escapes, unwatched: new Map() }
   const indirect = (await engine.indirectNames(run)).map((name) => [name, first] as const)
   return {
     tables,
+    escapes,
     unwatched: new Map([...indirect, ...stale.map((name) => [name, name] as const)]),
   }
 }

@@ -1,7 +1,9 @@
 import { DriverError, type SqlDriver } from '@lockstep/drivers'
+import { type Milliseconds, systemClock } from '@lockstep/process'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { Statement } from '../../sql/sql-database.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
+import { escapesOf } from './other-databases.ts'
 
 /** What a backslash means in quotes depends on the `sql_mode`. */
 const text = (value: string): string =>
@@ -15,9 +17,25 @@ const settings = `set statement time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_
   sql_select_limit = 18446744073709551615, sql_safe_updates = 0`
 const exactly = `${settings} for`
 
+/** To find the foreign keys of other databases, the server opens all their tables. So the answer is kept. */
+const outerKeysMs: Milliseconds = 60_000
+
 /** Triggers and catalog of MariaDB. */
 export function mariadbEngine(driver: SqlDriver): Engine {
-  return { ...statements, check: () => refuseMysql(driver) }
+  let outer: { readonly cascades: Rows; readonly until: Milliseconds } | undefined
+  return {
+    ...statements,
+    check: () => refuseMysql(driver),
+    escapes: (run) => escapesOf((sql) => run(`${exactly} ${sql}`), statements.quotes),
+    forget: () => void (outer = undefined),
+    async tables(run) {
+      if (outer === undefined || outer.until <= systemClock.elapsed()) {
+        const cascades = await run(`${exactly} ${catalog.cascades('<>')}`)
+        outer = { cascades, until: systemClock.elapsed() + outerKeysMs }
+      }
+      return tables(run, outer.cascades)
+    },
+  }
 }
 
 async function refuseMysql(driver: SqlDriver): Promise<void> {
@@ -27,7 +45,7 @@ async function refuseMysql(driver: SqlDriver): Promise<void> {
   throw new DriverError('unsupported-server', reason)
 }
 
-const statements: Omit<Engine, 'check'> = {
+const statements: Omit<Engine, 'check' | 'tables'> = {
   schema: [
     `create table if not exists lockstep_change (
       position bigint auto_increment,
@@ -46,7 +64,6 @@ const statements: Omit<Engine, 'check'> = {
   branch,
   database: 'database()',
   imageBytesMax: '@@max_allowed_packet * 15 div 16',
-  tables,
   foreignKeysTo: async (run, table) =>
     (await run(catalog.foreignKeys, [table])) as readonly unknown[] as readonly ForeignKeyColumn[],
   indirectNames: async (run) => (await run(catalog.indirect)).map(({ name }) => String(name)),
@@ -97,10 +114,13 @@ const catalog = {
   triggers: `select event_object_table as relation, trigger_name as name
     from information_schema.triggers where event_object_schema = database()`,
   // A primary key never changes, so an update can cascade only from another key.
-  cascades: `select referenced_table_name as relation, table_name as name,
+  cascades: (
+    isOwn: '=' | '<>',
+  ): string => `select referenced_table_name as relation, table_name as name,
       delete_rule in ('CASCADE', 'SET NULL') as on_delete,
       update_rule in ('CASCADE', 'SET NULL') and not unique_constraint_name <=> 'PRIMARY' as on_update
-    from information_schema.referential_constraints where constraint_schema = database() order by table_name`,
+    from information_schema.referential_constraints
+    where constraint_schema ${isOwn} database() and unique_constraint_schema = database() order by table_name`,
   foreignKeys: `select k.constraint_name as id, k.table_name as child,
       r.delete_rule in ('CASCADE', 'SET NULL') as cascades,
       k.column_name as \`from\`, k.referenced_column_name as \`to\`
@@ -125,11 +145,11 @@ function byTable(rows: Rows): (table: string) => Rows {
   return (table) => groups.get(table) ?? []
 }
 
-async function tables(run: Statement): Promise<readonly Table[]> {
+async function tables(run: Statement, outerCascades: Rows): Promise<readonly Table[]> {
   const read = (sql: string): Promise<Rows> => run(`${exactly} ${sql}`)
   const columns = byTable(await read(catalog.columns))
   const triggers = byTable(await read(catalog.triggers))
-  const cascades = byTable(await read(catalog.cascades))
+  const cascades = byTable([...(await read(catalog.cascades('='))), ...outerCascades])
   return (await read(catalog.tables)).map(({ relation, plain }) => {
     const name = String(relation)
     return {
