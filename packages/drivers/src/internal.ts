@@ -3,6 +3,7 @@ export { RedisCheck } from './redis/redis-check.ts'
 export {
   evictionRisk,
   mysqlRisks,
+  persistenceRisk,
   postgresRisks,
   refuseRisks,
   type ServerRisk,

@@ -1,12 +1,12 @@
 import type { RedisDriver } from './port.ts'
-import { evictionRisk, persistenceRisk, refuseRisks } from '../server-risks.ts'
+import { evictionRisk, refuseRisks, type ServerRisk } from '../server-risks.ts'
 
 /** What a store needs of its Redis. No store can do with one that evicts any key. */
 interface RedisNeeds {
   /** Without it the check refuses nothing, and only reads the eviction policy. */
   readonly checksServer: boolean
-  /** Whether the keys must survive a crash. */
-  readonly persistence?: boolean
+  /** Finds the further risks of this store, such as `persistenceRisk`. */
+  readonly moreRisks?: (key: string) => Promise<readonly ServerRisk[]>
   /** Hears the eviction policy, or `undefined` if the server forbids `INFO`. It may refuse by throwing. */
   readonly onPolicy?: (policy: string | undefined) => void
 }
@@ -40,11 +40,10 @@ export class RedisCheck {
 
   /** Asks the server anew. */
   async now(key: string): Promise<void> {
-    const { checksServer, persistence = false, onPolicy } = this.#needs
+    const { checksServer, moreRisks, onPolicy } = this.#needs
     const policy = await this.#redis.evictionPolicy?.(key)
     onPolicy?.(policy)
     if (!checksServer) return
-    const sync = persistence ? await this.#redis.syncPolicy?.(key) : undefined
-    refuseRisks([...evictionRisk(policy), ...persistenceRisk(sync)])
+    refuseRisks([...evictionRisk(policy), ...((await moreRisks?.(key)) ?? [])])
   }
 }

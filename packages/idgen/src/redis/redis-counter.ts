@@ -4,7 +4,12 @@ import {
   type RedisDriver,
   redisDriver,
 } from '@lockstep/drivers'
-import { RedisCheck, refuseRisks, type ServerRisk } from '@lockstep/drivers/internal'
+import {
+  persistenceRisk,
+  RedisCheck,
+  refuseRisks,
+  type ServerRisk,
+} from '@lockstep/drivers/internal'
 import { orAborted, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { CounterMemory, type IdRange } from '../counter-memory.ts'
@@ -42,8 +47,9 @@ const expiry: ServerRisk = {
 const checks = new WeakMap<RedisDriver, RedisCheck>()
 
 function checkOf(redis: RedisDriver): RedisCheck {
-  const check =
-    checks.get(redis) ?? new RedisCheck(redis, { checksServer: true, persistence: true })
+  const moreRisks = async (key: string): Promise<readonly ServerRisk[]> =>
+    persistenceRisk(await redis.syncPolicy?.(key))
+  const check = checks.get(redis) ?? new RedisCheck(redis, { checksServer: true, moreRisks })
   checks.set(redis, check)
   return check
 }

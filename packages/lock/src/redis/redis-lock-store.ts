@@ -50,7 +50,7 @@ export class RedisLockStore implements LockStore {
       )
     }
     this.#replicasMin = replicasMin
-    this.#scripts = new ScriptRunner(options, 'single')
+    this.#scripts = new ScriptRunner(options)
   }
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {

@@ -26,6 +26,14 @@ export interface NamedHolder {
   readonly token: number
 }
 
+/** What a master of Redlock needs beyond a single server. */
+export interface ServerNeeds {
+  /** The further keys of each script, without the prefix. */
+  readonly keys: readonly string[]
+  /** Refuses a server that forbids `INFO`. */
+  withoutInfo(): never
+}
+
 /** Runs the scripts of the locks in one Redis server. */
 export class ScriptRunner {
   readonly #redis: RedisDriver
@@ -38,17 +46,17 @@ export class ScriptRunner {
   #evictsExpiring = false
   readonly #subscribed = new Map<string, (message: string) => void>()
 
-  constructor(options: ScriptRunnerOptions, kind: 'single' | 'redlock') {
+  constructor(options: ScriptRunnerOptions, needs?: ServerNeeds) {
     const { redis, prefix = 'lock', checksServer = true } = options
     this.#redis = redisDriver(redis)
     this.#prefix = prefix
     this.#channels = `${prefix}:turn:`
-    this.#moreKeys = kind === 'redlock' ? [`${prefix}:since`, `${prefix}:run`] : []
+    this.#moreKeys = needs?.keys.map((key) => `${prefix}:${key}`) ?? []
     this.#check = new RedisCheck(this.#redis, {
       checksServer,
       onPolicy: (policy) => {
         this.#evictsExpiring = policy?.startsWith('volatile-') === true
-        if (checksServer && kind === 'redlock' && policy === undefined) throw withoutInfo()
+        if (checksServer && policy === undefined) needs?.withoutInfo()
       },
     })
   }
@@ -111,12 +119,6 @@ function refused(error: unknown): never {
   throw error instanceof DriverError
     ? storeFailure('a lock could get a second holder', error)
     : error
-}
-
-function withoutInfo(): LockError {
-  const text =
-    'Redlock cannot notice that a master has restarted from a snapshot: allow its user INFO, or turn snapshots off and give checksServer: false'
-  return new LockError('invalid-option', text)
 }
 
 /** Reads the messages of a channel: the name of a holder, and after a handover its token and stamp. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
-import { ScriptRunner } from '../../src/redis/script-runner.ts'
+import { Master } from '../../src/redis/redlock/master.ts'
 import { ShakyMaster } from './shaky-master.ts'
 
 test.for([
@@ -16,13 +16,13 @@ test.for([
   async ([key, value]) => {
     const redis = new ShakyMaster(new VirtualTime(), 0)
     redis.server.call('SET', key, value)
-    const runner = new ScriptRunner({ redis, checksServer: false }, 'redlock')
+    const master = new Master({ redis, checksServer: false }, 100)
     const claim = { resource: 'r', holder: 'a/1', ttlMs: 100, holdersMax: 1 }
-    await expect(runner.run('ask', claim, [1, 100, 0, 0])).rejects.toMatchObject({
+    await expect(master.ask(claim, 'waiting')).rejects.toMatchObject({
       kind: 'invalid',
       message: expect.stringContaining(key),
     })
-    await runner.run('leave', claim).catch(() => undefined)
+    await master.leave(claim).catch(() => undefined)
     expect(redis.server.call('GET', key)).toBe(value)
   },
 )

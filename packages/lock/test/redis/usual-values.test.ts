@@ -27,7 +27,7 @@ test.prop([fc.constantFrom('lock', 'own'), fc.array(request, { minLength: 20, ma
         return end.answer
       },
     }
-    const runner = new ScriptRunner({ redis, prefix }, 'single')
+    const runner = new ScriptRunner({ redis, prefix })
     for (const { script, holder, holdersMax, waits } of requests) {
       const more = script === 'ask' ? [waits] : []
       await runner.run(script, { resource: 'r', holder, ttlMs: 500, holdersMax }, more)

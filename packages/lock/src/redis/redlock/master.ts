@@ -1,6 +1,12 @@
 import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
+import { LockError } from '../../lock-error.ts'
 import type { LockClaim } from '../../lock-store.ts'
-import { type NamedHolder, ScriptRunner, type ScriptRunnerOptions } from '../script-runner.ts'
+import {
+  type NamedHolder,
+  ScriptRunner,
+  type ScriptRunnerOptions,
+  type ServerNeeds,
+} from '../script-runner.ts'
 
 /** What one master says to somebody who asks for a lock. */
 export type Vote =
@@ -26,6 +32,15 @@ const codeOf: Readonly<Record<Asking, number>> = { once: 0, waiting: 1, holding:
 const openMax = 1_000
 const hangsAfterMs: Milliseconds = 2_000
 
+const needs: ServerNeeds = {
+  keys: ['since', 'run'],
+  withoutInfo() {
+    const text =
+      'Redlock cannot notice that a master has restarted from a snapshot: allow its user INFO, or turn snapshots off and give checksServer: false'
+    throw new LockError('invalid-option', text)
+  },
+}
+
 /** One of the independent Redis servers of Redlock. */
 export class Master {
   readonly #scripts: ScriptRunner
@@ -41,7 +56,7 @@ export class Master {
 
   constructor(options: ScriptRunnerOptions, ttlMsMax: Milliseconds, clock: Clock = systemClock) {
     this.#clock = clock
-    this.#scripts = new ScriptRunner(options, 'redlock')
+    this.#scripts = new ScriptRunner(options, needs)
     this.#ttlMsMax = ttlMsMax
   }
 
