@@ -2,10 +2,12 @@ import { expect, test } from 'vitest'
 import { Chart } from '../src/behavioral/nested-state.ts'
 import { EventBus } from '../src/behavioral/observer.ts'
 import { Machine } from '../src/behavioral/state.ts'
+import { StrategySelector } from '../src/behavioral/strategy.ts'
 import { breachOf } from '../src/principles/liskov-substitution.ts'
 import { strangersIn } from '../src/principles/law-of-demeter.ts'
 import { extensionReport, editedFiles } from '../src/principles/open-closed.ts'
 import { retrying } from '../src/structural/decorator.ts'
+import { Dispatcher } from '../src/structural/dispatch.ts'
 import { guarded } from '../src/structural/proxy.ts'
 
 type Guard = () => boolean
@@ -72,6 +74,10 @@ test('a predicate that returns a promise does not count as true', async () => {
   expect(() => extensionReport(trial)).toThrow(TypeError)
   expect(() => editedFiles(new Map([['a', '1']]), new Map(), no)).toThrow(TypeError)
   expect(() => strangersIn([{ root: 'a', links: [] }], { owns: no })).toThrow(TypeError)
+  const selector = new StrategySelector([{ name: 'a', supports: no, way: 1 }])
+  expect(() => selector.select(0)).toThrow(TypeError)
+  const office = new Dispatcher([{ name: 'a', can: no, work: () => 1 }])
+  await expect(async () => office.dispatch(0)).rejects.toThrow(TypeError)
   let calls = 0
   const failing = retrying({ attemptsMax: 3, worthwhile: no })(() => Promise.reject(++calls))
   await expect(failing()).rejects.toBe(1)

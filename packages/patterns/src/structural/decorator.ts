@@ -123,7 +123,8 @@ export function retrying<P extends readonly unknown[], R>(
         try {
           return await inner(...parameters)
         } catch (error) {
-          if (attempt >= attemptsMax || !(await worthwhile(error))) throw error
+          // Plain JavaScript may answer with a promise, which is truthy whatever it resolves with.
+          if (attempt >= attemptsMax || !(await Promise.resolve(worthwhile(error)))) throw error
           await wait?.(attempt + 1)
         }
       }
