@@ -33,7 +33,7 @@ const width62 = 11
 /** Always eleven digits of base 62. The texts sort like the numbers. */
 const base62: SnowflakeForm<string> = {
   write: (id) => inBase62(exactId(id), width62),
-  read(text) {
+  read(text: unknown) {
     if (typeof text !== 'string' || !/^[0-9A-Za-z]{11}$/.test(text))
       throw notAnId(String(text), '11 letters and digits')
     let id = 0n

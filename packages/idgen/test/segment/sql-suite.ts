@@ -32,7 +32,12 @@ export function segmentsHold(database: () => SqlStatements): void {
       database: {
         dialect: database().dialect,
         query: (sql, values) => {
-          said.push(sql.trim().split(' ')[0] as string)
+          said.push(
+            sql
+              .replace(/^\/\*.*?\*\//, '')
+              .trim()
+              .split(' ')[0] as string,
+          )
           return database().query(sql, values)
         },
       },

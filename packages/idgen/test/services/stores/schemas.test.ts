@@ -143,13 +143,20 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
   afterAll(() => admin.end().then(() => server.stop()))
 
   test('a view is as sound as its tables, and a temporary table is refused', async () => {
-    await admin.query(`create table frail engine MEMORY as select * from lockstep_sequences;
+    await admin.query(`create table frail like lockstep_sequences; alter table frail engine MEMORY;
       create view seen as select * from frail; create view sound as select * from lockstep_sequences`)
     const database = await connected()
     await next(database, 'sound')
     await expect(next(database, 'seen')).rejects.toMatchObject(refusedFor('MEMORY'))
-    await database.query('create temporary table lockstep_sequences as select * from frail')
+    await database.query('create temporary table lockstep_sequences like frail')
     await expect(next(database)).rejects.toMatchObject(refusedFor('temporary'))
+  })
+
+  test('create() works for a user who may only use the tables', async () => {
+    await admin.query(
+      `create user modest@'127.0.0.1'; grant select, insert, update on test.* to modest@'127.0.0.1'`,
+    )
+    await createTables(await connected(server.url.replace(/\/\/[^@]*@/, '//modest@')))
   })
 
   test('a column that is too small gives no segment, whatever the sql_mode is', async () => {
