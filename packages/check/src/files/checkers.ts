@@ -11,7 +11,7 @@ import { judgeCounter } from './models/counter.ts'
 import { judgeMutex } from './models/mutex.ts'
 import { judgeBy, judgeCasRegister, judgeMultiRegister } from './models/registers.ts'
 import { isKeyedSet, judgeSet } from './models/set.ts'
-import { judgeTransactions } from './models/transactions.ts'
+import { judgeTransactions, refuseOtherFunctions } from './models/transactions.ts'
 import { judgeUniqueIds } from './models/unique-ids.ts'
 import { eventsOf, hasAnswer, type Recording } from './recording.ts'
 import { isPair, type Request } from './requests.ts'
@@ -46,7 +46,9 @@ const ofRegisters = ['initial', 'nilMatchesAny', 'stepsMax'] as const
 
 const checkers: Readonly<Record<ModelName, Checker>> = {
   'cas-register': ofObject({ judge: judgeCasRegister, seemsKeyed: isKeyedOnRegister }, ofRegisters),
-  'multi-register': ofObject({ judge: judgeMultiRegister, seemsKeyed: hasKeyedSteps }, ofRegisters),
+  'multi-register': ofSteps(
+    ofObject({ judge: judgeMultiRegister, seemsKeyed: hasKeyedSteps }, ofRegisters),
+  ),
   mutex: ofObject({ judge: judgeMutex }, ['stepsMax']),
   counter: ofObject({ judge: judgeCounter }, ['stepsMax']),
   set: ofObject(
@@ -89,7 +91,18 @@ function ofObject(
 function ofTransactions(workload: Workload): Checker {
   const judge: Checker['judge'] = (recording, options) =>
     judgeTransactions(recording, workload, options)
-  return { takes: ['level', 'stepsMax'], realTime: 'optional', judge }
+  return ofSteps({ takes: ['level', 'stepsMax'], realTime: 'optional', judge })
+}
+
+/** For a model whose operations are lists of steps, and which does not look at their functions. */
+function ofSteps(checker: Checker): Checker {
+  const judge: Checker['judge'] = (recording, options) => {
+    // The refusal of a step comes first, because it tells that the history is of another model.
+    const judgement = checker.judge(recording, options)
+    refuseOtherFunctions(recording.calls, options)
+    return judgement
+  }
+  return { ...checker, judge }
 }
 
 /** A request for an id has no argument of its own. */

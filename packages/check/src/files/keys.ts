@@ -8,9 +8,15 @@ import { counted } from '../verdict.ts'
 import { type Judgement, type ModelOptions, nothingJudged } from './judgement.ts'
 import { badAnswer, badRequest, isPair, type Request, requestAt, twinGuard } from './requests.ts'
 
+/** The settings of a model, and what all keys of a history share. */
+export interface ObjectOptions extends ModelOptions {
+  /** Whether a read of any key is marked as final, so that unmarked reads may be stale. */
+  readonly hasFinal: boolean
+}
+
 /** A model of one object. */
 export interface ObjectModel {
-  judge(requests: readonly Request[], options: ModelOptions): Judgement
+  judge(requests: readonly Request[], options: ObjectOptions): Judgement
   /** Whether a request whose value is a pair reads better as `[key value]`. Default: yes. */
   readonly seemsKeyed?: (request: Request) => boolean
 }
@@ -21,6 +27,8 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
   const { starts, members } = groupsOf(numbers, names.length)
   const guessed = isPaired && options.independent === undefined
   const notes = new Set(guessed ? ['Each value is [key value], so each key was judged alone.'] : [])
+  const read = calls.tape.wordOf('read')
+  const hasFinal = calls.isFinal.some((isFinal, row) => isFinal === 1 && calls.f[row] === read)
   let [wrong, unknown]: (Judgement | undefined)[] = []
   let [keys, operations] = [0, 0]
   // Only one key's requests are objects at a time.
@@ -29,7 +37,7 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
     const requests = Array.from(rows, (row) =>
       isPaired ? unpaired(requestAt(calls, row)) : requestAt(calls, row),
     )
-    const judgement = model.judge(requests, options)
+    const judgement = model.judge(requests, { ...options, hasFinal })
     if (name === undefined) return judgement
     if (judgement === nothingJudged || !requests.some(({ ending }) => ending === 'ok')) continue
     const { verdict, notes: own = [] } = judgement

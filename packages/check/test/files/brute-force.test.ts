@@ -97,7 +97,8 @@ test.for(Object.keys(said) as Name[])('%s and brute force agree', async (name) =
   let wrong = 0
   const property = fc.asyncProperty(historiesOf(name), async (calls) => {
     const { verdict } = judgeHistory(await readHistory(linesOf(calls)), name)
-    expect(verdict.is).toBe(holdsByBruteForce[name](calls) ? 'holds' : 'violated')
+    const holds = holdsByBruteForce[name](calls)
+    expect(verdict.is).toBe(holds === undefined ? 'unknown' : holds ? 'holds' : 'violated')
     if (verdict.is === 'violated') wrong++
   })
   await fc.assert(property, { numRuns })

@@ -56,7 +56,8 @@ function isCounter(all: readonly Call[]): boolean {
   })
 }
 
-function isSet(all: readonly Call[]): boolean {
+/** `undefined` if it depends on which of several overlapping reads is meant to be the last. */
+function isSet(all: readonly Call[]): boolean | undefined {
   const reads = okReads(all)
   const elementsOf = (call: Call): unknown[] =>
     call.f === 'add' ? [call.value] : (call.answer as unknown[])
@@ -72,16 +73,21 @@ function isSet(all: readonly Call[]): boolean {
   const isAdded = (read: Call, element: unknown): boolean =>
     elementsOf(read).filter((one) => one === element).length === 1 &&
     adds(all).some((add) => add.value === element && !before(all, read, add))
-  return (
+  const isRight =
     finals.every(isComplete) &&
     reads.every((read) => elementsOf(read).every((one) => isAdded(read, one)))
-  )
+  if (!isRight || all.some(({ isFinal }) => isFinal)) return isRight
+  const last = reads.filter((read) => !reads.some((other) => before(all, read, other)))
+  return last.every(isComplete) || undefined
 }
 
-function isBank(all: readonly Call[]): boolean {
+/** `undefined` if money may have moved, and there is no second total to compare. */
+function isBank(all: readonly Call[]): boolean | undefined {
   const balances = okReads(all).map(({ answer }) => Object.values(answer as Record<string, number>))
   const totals = balances.map((one) => one.reduce((sum, balance) => sum + balance))
-  return new Set(totals).size <= 1 && balances.flat().every((balance) => balance >= 0)
+  if (new Set(totals).size > 1 || balances.flat().some((balance) => balance < 0)) return false
+  const mayHaveMoved = all.some(({ f, ending }) => f === 'transfer' && ending !== 'fail')
+  return totals.length > 1 || !mayHaveMoved || undefined
 }
 
 export const holdsByBruteForce = {

@@ -1,21 +1,13 @@
 import { expect, test } from 'vitest'
-import {
-  HistoryFileError,
-  judgeHistory,
-  type ModelName,
-  type ModelOptions,
-  readHistory,
-} from '../../src/files/index.ts'
+import { type Case, op, outcomeOf } from './edn.ts'
 
-const op = (process: number, f: string, value: string, answer = value, more = ''): string =>
-  `{:process ${process} :type :invoke :f :${f} :value ${value} ${more}}\n{:process ${process} :type :ok :f :${f} :value ${answer} ${more}}\n`
 const stale = (write: string, read: string): string =>
   op(0, 'write', '1', '1', write) + op(1, 'read', 'nil', 'nil', read)
 const ids = (...all: string[]): string => all.map((id) => op(0, 'generate', 'nil', id)).join('')
 const register = 'cas-register'
 const session = { level: 'strong-session-serializable' } as const
 
-test.for<readonly [string, string, ModelName, string, ModelOptions?]>([
+test.for<Case>([
   ['an ignored :key', 'violated', register, stale(':key 1', ':key 2'), { ignoreFields: ['key'] }],
   [
     'an ignored :index',
@@ -88,8 +80,6 @@ test.for<readonly [string, string, ModelName, string, ModelOptions?]>([
     { independent: false },
   ],
 ])('%s: %s', async ([, wanted, model, text, options]) => {
-  const found = await readHistory(text)
-    .then((file) => judgeHistory(file, model, options).verdict.is)
-    .catch((error: unknown) => (error instanceof HistoryFileError ? 'refused' : error))
-  expect(found).toBe(wanted)
+  const found = await outcomeOf(text, model, options)
+  expect(typeof found === 'number' ? 'refused' : found).toBe(wanted)
 })

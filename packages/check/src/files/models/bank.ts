@@ -33,6 +33,11 @@ export function judgeBank(requests: readonly Request[], options: ModelOptions): 
   })
   const [example] = wrong
   if (example === undefined) {
+    const mayHaveMoved = requests.some(({ f, ending }) => f === 'transfer' && ending !== 'fail')
+    if (options.total === undefined && reads.length === 1 && mayHaveMoved) {
+      const text = `Unknown: no anomaly found in the only read, but its total of ${total} has nothing to be compared with. Name the total with --total (total)`
+      return { verdict: { is: 'unknown', by, text } }
+    }
     const text = `The money adds up: ${counted(reads.length, 'read')} with a total of ${total}`
     return { verdict: { is: 'holds', text }, notes }
   }

@@ -2,7 +2,8 @@ import { firstAbove } from '../../first-above.ts'
 import { stepsMaxFor } from '../../steps-max.ts'
 import { counted } from '../../verdict.ts'
 import { type Decimal, decimalText, unitsAt } from '../decimal.ts'
-import type { Judgement, ModelOptions } from '../judgement.ts'
+import type { Judgement } from '../judgement.ts'
+import type { ObjectOptions } from '../keys.ts'
 import {
   badAnswer,
   badRequest,
@@ -27,9 +28,9 @@ interface Counted {
  * before it began, and of some others that began before it ended. In a history with final reads, the other reads
  * may be stale: they may lack any addition.
  */
-export function judgeCounter(requests: readonly Request[], options: ModelOptions): Judgement {
+export function judgeCounter(requests: readonly Request[], options: ObjectOptions): Judgement {
   const { additions, reads, scale } = countedOf(requests)
-  const hasFinal = requests.some(({ f, isFinal }) => f === 'read' && isFinal)
+  const { hasFinal } = options
   const budget = { stepsLeft: options.stepsMax ?? stepsMaxFor(requests.length) }
   const sweep = new Sweep(additions)
   let undecided = 0

@@ -1,6 +1,7 @@
 import { ednOf, isList, shortened, type Value } from '../../columns/value.ts'
 import { counted } from '../../verdict.ts'
 import type { Judgement } from '../judgement.ts'
+import type { ObjectOptions } from '../keys.ts'
 import {
   badAnswer,
   badRequest,
@@ -28,39 +29,40 @@ interface Element {
 
 /**
  * A set that only grows, with `add` or `broadcast`, and `read`. Reads may be stale, but each final one must have
- * every element that was acknowledged or seen before it began. If no read is marked as final, the last one is.
- * No read may have an element that nobody added, or have one twice.
+ * every element that was acknowledged or seen before it began. If no read is marked as final, the last one is,
+ * and the verdict is unknown if a read that overlaps it is incomplete. No read may have an element that nobody added, or have one twice.
  */
-export function judgeSet(requests: readonly Request[]): Judgement {
+export function judgeSet(requests: readonly Request[], { hasFinal }: ObjectOptions): Judgement {
   const elements = new Elements(requests)
   const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
   const odd = reads.find(({ answer }) => answer !== null && !isList(answer))
   if (odd !== undefined) throw badAnswer(odd, 'a set or a list')
-  for (const read of reads) if (!isPair(read.argument)) refuseArgument(read)
   const keyed = reads.find(({ answer }) => isKeyedSet(answer))
   if (keyed !== undefined && requests.every(({ f, argument }) => f === 'read' || isPair(argument)))
     throw badRequest(
       keyed,
       'read [KEY nil], because all other values are [KEY VALUE] as for --independent',
     )
-  const hasFinal = requests.some(({ f, isFinal }) => f === 'read' && isFinal)
-  const lastCall = reads.reduce(
-    (latest, { calledAt }) => Math.max(latest, calledAt),
-    Number.NEGATIVE_INFINITY,
-  )
-  const finals = hasFinal
-    ? reads.filter(({ isFinal }) => isFinal)
-    : reads.filter(({ calledAt }) => calledAt === lastCall).slice(-1)
+  for (const read of reads) refuseArgument(read)
   let wrong: Judgement | undefined
   for (const read of reads) wrong = elements.follow(read, wrong)
-  const name = hasFinal ? 'a final read' : 'the last read'
-  for (const final of finals) {
-    const lost = elements
-      .lackedBy(final)
-      .filter(({ proofs }) => proofs.some((one) => precedes(one, final)))
-    if (lost.length > 0) return lossOf(lost, final, name)
-  }
-  return wrong ?? verdictOn(elements, finals, hasFinal)
+  const finals = hasFinal ? reads.filter(({ isFinal }) => isFinal) : lastOf(reads)
+  const losing = finals.filter((read) => elements.lostBy(read).length > 0)
+  const [loser] = losing
+  if (loser === undefined) return wrong ?? verdictOn(elements, finals, hasFinal)
+  if (hasFinal) return lossOf(elements.lostBy(loser), loser, 'a final read')
+  const last = finals.at(-1)!
+  if (finals.every((read) => read.calledAt < last.calledAt || losing.includes(read)))
+    return lossOf(elements.lostBy(last), last, 'the last read')
+  const text = `Unknown: any of ${counted(finals.length, 'read')} may be the last, and that by ${loser.client} lacks ${shortened(elements.lostBy(loser)[0]!.text)}. Mark the reads that must be complete with :final? true`
+  return wrong ?? { verdict: { is: 'unknown', by, text } }
+}
+
+/** The reads that no other read follows, in the order of their beginnings. */
+function lastOf(reads: readonly Request[]): readonly Request[] {
+  const ofClients = [...new Map(reads.map((read) => [read.client, read])).values()]
+  const last = ofClients.sort((a, b) => a.calledAt - b.calledAt).at(-1)
+  return ofClients.filter((read) => !precedes(read, last!))
 }
 
 /** Whether an answer is `[key elements]`. Pairs can also be the elements of one set, but then it is a list of them. */
@@ -115,6 +117,11 @@ class Elements {
       wrong = { verdict: { is: 'violated', by, text, operations } }
     }
     return wrong
+  }
+
+  /** What a read lacks although it was in the set before that read began. */
+  lostBy(read: Request): readonly Element[] {
+    return this.lackedBy(read).filter(({ proofs }) => proofs.some((one) => precedes(one, read)))
   }
 
   lackedBy(read: Request): readonly Element[] {

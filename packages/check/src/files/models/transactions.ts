@@ -1,9 +1,30 @@
+import { type CallTable, fail } from '../../columns/call-table.ts'
 import { nil } from '../../columns/tape.ts'
+import { ednOf, shortened } from '../../columns/value.ts'
 import { decideIsolation } from '../../isolation/decision.ts'
 import type { Workload } from '../../isolation/index.ts'
 import { MalformedHistory } from '../../operation.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
 import type { Recording } from '../recording.ts'
+
+/** What Jepsen's workloads call a list of steps. */
+const functions = [null, 'txn', 'read', 'write', 'append']
+
+/**
+ * A history may have a name of its own for all transactions. Beside other names it may mean something else, such
+ * as a rollback.
+ *
+ * @throws `MalformedHistory` at such a name.
+ */
+export function refuseOtherFunctions(calls: CallTable, { ignoreFields = [] }: ModelOptions): void {
+  const names = calls.f.subarray(0, calls.count)
+  if (ignoreFields.includes('f') || names.every((name) => name === names[0])) return
+  const known = functions.map((name) => calls.tape.wordOf(name))
+  const row = names.findIndex((name, at) => !known.includes(name) && calls.ending[at] !== fail)
+  if (row === -1) return
+  const text = `expected txn, but found ${shortened(ednOf(calls.tape.valueOfWord(names[row]!)))}. If all operations are transactions, name f in --ignore-fields (ignoreFields)`
+  throw new MalformedHistory('bad-operation', calls.index[row]!, text)
+}
 
 /** Judges the isolation of transactions on lists or registers. */
 export function judgeTransactions(
