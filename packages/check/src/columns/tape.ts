@@ -21,6 +21,8 @@ export const listTag = 4
 export const mapTag = 5
 /** Two words follow. Times are such numbers, and too many to become atoms. */
 export const doubleTag = 6
+/** A list of two or more items whose order was not recorded. */
+export const setTag = 7
 export const tagMask = 7
 export const tagBits = 3
 /** The tags with this bit have words that follow. */
@@ -82,6 +84,13 @@ export class Tape {
     return (word & hasBody) === 0 ? at + 1 : at + 1 + (word >> tagBits)
   }
 
+  /** Whether two places hold the same words. */
+  isSame(at: number, other: number): boolean {
+    for (let i = 0, length = this.endOf(at) - at; i < length; i++)
+      if (this.items[at + i] !== this.items[other + i]) return false
+    return true
+  }
+
   valueAt(at: number): Value {
     const word = this.items[at]!
     if ((word & hasBody) === 0) return this.valueOfWord(word)
@@ -93,7 +102,7 @@ export class Tape {
     const items: Value[] = []
     for (let item = at + 1, end = this.endOf(at); item < end; item = this.endOf(item))
       items.push(this.valueAt(item))
-    return (word & tagMask) === listTag ? items : mapOf(items)
+    return (word & tagMask) === mapTag ? mapOf(items) : items
   }
 
   push(word: number): void {

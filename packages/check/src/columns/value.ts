@@ -39,19 +39,26 @@ export function shortened(text: string, lengthMax = 60): string {
     : text
 }
 
-/** The same number as a string, or the number in a string. Many drivers return one for the other. */
+/** The same number or boolean as a string, or the one in a string. Many drivers return one for the other. */
 export function twinOf(value: Value): Value | undefined {
-  if (typeof value === 'number' || typeof value === 'bigint') return String(value)
+  if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean')
+    return String(value)
+  if (value === 'true' || value === 'false') return value === 'true'
   if (typeof value !== 'string' || !/^-?\d{1,100}(?:\.\d{1,100})?$/.test(value)) return undefined
   return value.includes('.') || Number.isSafeInteger(Number(value)) ? Number(value) : BigInt(value)
 }
 
+/** As a keyword, the string "true" would be hard to tell from the boolean. */
+function quoted(value: Value): string {
+  return shortened(typeof value === 'string' ? JSON.stringify(value) : ednOf(value))
+}
+
 /** Why keys or ids that differ only as a number and its string are not judged. */
 export function mixedText(one: Value, other: Value): string {
-  return `both ${ednOf(one)} and ${ednOf(other)} occur. Record both as numbers, or both as strings`
+  return `both ${quoted(one)} and ${quoted(other)} occur. Record both with one type`
 }
 
 /** Why a value that was read in another form than it was written is not judged. */
 export function twinText(read: Value, written: Value): string {
-  return `${ednOf(read)} is read, but ${ednOf(written)} was written. Record both as numbers, or both as strings`
+  return `${quoted(read)} is read, but ${quoted(written)} was written. Record both with one type`
 }

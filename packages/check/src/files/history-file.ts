@@ -52,7 +52,7 @@ export async function readHistory(
     next.push(piece)
   }
   reader?.end()
-  return fileOf(recorder.end())
+  return fileOf({ ...recorder.end(), isTable: reader instanceof TableReader })
 }
 
 function fileOf(recording: Recording): HistoryFile {

@@ -8,6 +8,7 @@ import { badEvent } from './event-fields.ts'
 import { type HistoryFile, recordingOf } from './history-file.ts'
 import type { Judgement, ModelOptions } from './judgement.ts'
 import { amountOf } from './models/amounts.ts'
+import { otherReadingsOf } from './other-readings.ts'
 import type { Recording } from './recording.ts'
 
 /** Fields that tests add to describe how an operation went. None of them changes what it means. */
@@ -36,7 +37,11 @@ export function judgeHistory(
   try {
     const recording = without(recordingOf(file), options.ignoreFields ?? [])
     refuseStrangeFields(recording, options, typeof model !== 'string')
-    const judgement = judgeInTime(recording, checker, options)
+    const usual = judgeInTime(recording, checker, options)
+    const judgement =
+      usual.verdict.is === 'violated' && typeof model === 'string'
+        ? confirmed(usual, recording, checker, options)
+        : usual
     return recording.calls.count > 0
       ? judgement
       : noted(judgement, 'The file has no operation of a client.')
@@ -140,6 +145,46 @@ function judgeInTime(recording: Recording, checker: Checker, options: ModelOptio
   }
   const note = `In line ${line}, :time contradicts the order of the file. The verdict is the same by both, and its details follow the file.`
   return noted(judgement, note)
+}
+
+/** @throws `MalformedHistory` if a violation depends on how an unclear event is read. */
+function confirmed(
+  violation: Judgement,
+  recording: Recording,
+  checker: Checker,
+  options: ModelOptions,
+): Judgement {
+  let [judgement, { calls }] = [violation, recording]
+  for (const reading of otherReadingsOf(recording)) {
+    const other = calls.withTimes(calls.calledAt, calls.endedAt)
+    reading.apply(other)
+    const verdict = verdictIfUnderstood({ ...recording, calls: other }, checker, options)
+    if (verdict === undefined) continue
+    const { index, doubt, advice } = reading
+    if (verdict.is !== 'violated')
+      throw new MalformedHistory(
+        'bad-operation',
+        index,
+        `${doubt}, and the verdict depends on such events. ${advice}`,
+      )
+    const note = `In line ${recording.lines[index]}, ${doubt}. The verdict does not depend on such events, but its details may.`
+    judgement = noted(judgement, note)
+    calls = other
+  }
+  return judgement
+}
+
+function verdictIfUnderstood(
+  recording: Recording,
+  checker: Checker,
+  options: ModelOptions,
+): Judgement['verdict'] | undefined {
+  try {
+    return checker.judge(recording, options).verdict
+  } catch (error) {
+    if (error instanceof MalformedHistory) return undefined
+    throw error
+  }
 }
 
 function noted(judgement: Judgement, note: string): Judgement {

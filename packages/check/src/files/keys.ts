@@ -6,7 +6,8 @@ import { ednOf, shortened } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 import { counted } from '../verdict.ts'
 import { type Judgement, type ModelOptions, nothingJudged } from './judgement.ts'
-import { badAnswer, badRequest, isPair, type Request, requestAt, twinGuard } from './requests.ts'
+import { badAnswer, badRequest, isPair, type Request, requestAt } from './requests.ts'
+import { twinGuard } from './twins.ts'
 
 /** The settings of a model, and what all keys of a history share. */
 export interface ObjectOptions extends ModelOptions {

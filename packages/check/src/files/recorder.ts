@@ -28,13 +28,14 @@ export class Recorder {
   readonly #lines = new IntList()
   readonly #strangeFields = new Map<string, number>()
   readonly #badFields = new Map<string, Error>()
+  readonly #infoValues = new Map<number, number>()
   #lacksClients = false
   readonly #times = new StatedTimes()
   /** The number of each client by its word, and its last row by that number. */
   readonly #clients = new Map<number, number>()
   readonly #lastRows: number[] = []
   /** Events of type `info` before all others. They are notes of the log, unless the file has no invocations. */
-  readonly #early: (readonly [event: Value, line: number, place: number])[] = []
+  readonly #early: (readonly [words: Int32Array, line: number, place: number])[] = []
   #place = -1
   #lastIndex = Number.NEGATIVE_INFINITY
   #form: 'jepsen' | 'ends' | 'lockstep' | undefined
@@ -70,6 +71,7 @@ export class Recorder {
       hasRealTime,
       lacksClients: this.#lacksClients,
       badFields: this.#badFields,
+      infoValues: this.#infoValues,
       strangeFields: this.#strangeFields,
       ...(otherTimes && { otherTimes }),
     }
@@ -96,12 +98,15 @@ export class Recorder {
   #takeFirst(event: number, type: number, line: number, place: number): void {
     const [tape, fields] = [this.#tape, this.#fields]
     const isOwn = fields.has(field.at) && fields.has(field.client) && !fields.has(field.process)
-    const first = [tape.valueAt(event), line, place] as const
+    const first = [tape.items.slice(event, tape.length), line, place] as const
     tape.length = event
     if (!isOwn && type === info) return void this.#early.push(first)
     this.#form = isOwn ? 'lockstep' : type === invoke ? 'jepsen' : 'ends'
-    for (const [value, ...where] of [...this.#early.splice(0), first])
-      this.#take(tape.pushValue(value), ...where)
+    for (const [words, ...where] of [...this.#early.splice(0), first]) {
+      const at = tape.length
+      for (const word of words) tape.push(word)
+      this.#take(at, ...where)
+    }
   }
 
   #takeJepsen(event: number, type: number, line: number, place: number): void {
@@ -137,13 +142,24 @@ export class Recorder {
     if (fields.has(field['final?'])) calls.isFinal[row]! |= this.#finalOf(line)
     const why = type === ok || type === invoke ? null : fields.valueOf(field.error)
     const value = this.#keep(
-      type === invoke || type === ok || hasOnlyEnds ? field.value : undefined,
+      hasOnlyEnds || this.#hasValue(row, type) ? field.value : undefined,
       event,
     )
     if (type === invoke || hasOnlyEnds) calls.argument[row] = value
+    else if (type === info && value !== 0) this.#infoValues.set(row, value)
     if (type === invoke) return
     const answer = typeof why === 'string' ? this.#tape.pushValue(shortened(why)) : 0
     this.#end(row, type, at, type === ok ? value : answer, line)
+  }
+
+  /** Whether the event's value says anything. The nil of an `ok` with an error may be left from its invocation. */
+  #hasValue(row: number, type: number): boolean {
+    const fields = this.#fields
+    if (type === invoke || (type === ok && !fields.has(field.error))) return true
+    const at = fields.places[field.value]!
+    const isNil = this.#tape.items[at] === nil
+    if (type === ok) return !isNil || fields.wordOf(field.error) === nil
+    return type === info && !isNil && !this.#tape.isSame(at, this.#calls.argument[row]!)
   }
 
   #takeOwn(event: number, type: number, line: number): void {

@@ -16,6 +16,10 @@ export interface Recording {
   readonly badFields?: ReadonlyMap<string, Error>
   /** The fields of invocations and answers that have no meaning here, with their first lines. */
   readonly strangeFields: ReadonlyMap<string, number>
+  /** Set for Jepsen's `history.txt`, which has no column for `:final?`. */
+  readonly isTable?: boolean
+  /** For each `info` that has another value than its invocation: the place of that value, by row. */
+  readonly infoValues?: ReadonlyMap<number, number>
   /** Set if by Jepsen's `:time` other operations overlap than by the order of the file. */
   readonly otherTimes?: OtherTimes
 }

@@ -1,14 +1,6 @@
 import type { History, HistoryEvent, NodeId } from '@lockstep/process'
 import { type CallTable, endings } from '../columns/call-table.ts'
-import {
-  ednOf,
-  isList,
-  mixedText,
-  shortened,
-  twinOf,
-  twinText,
-  type Value,
-} from '../columns/value.ts'
+import { ednOf, isList, shortened, type Value } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 
 /** An operation of a file, with its answer. */
@@ -105,21 +97,6 @@ function isYes(answer: Value): boolean {
   return answer === true || answer === 'ok' || answer === 'OK'
 }
 
-/** Meets the keys or ids of a history. It throws `MalformedHistory` if one is both a number and its string. */
-export function twinGuard(): (value: Value, index: number) => void {
-  const [numbers, strings] = [new Set<Value>(), new Set<Value>()]
-  return (value, index) => {
-    const isString = typeof value === 'string'
-    const number = isString ? twinOf(value) : value
-    if (typeof number !== 'number' && typeof number !== 'bigint') return
-    if (isString && String(number) !== value) return
-    const [own, other] = isString ? [strings, numbers] : [numbers, strings]
-    own.add(number)
-    if (other.has(number))
-      throw new MalformedHistory('bad-operation', index, mixedText(number, String(number)))
-  }
-}
-
 /** Whether the answer says no more than that the request succeeded. */
 export function isAcknowledged({ argument, answer }: Request): boolean {
   if (answer === null || answer === argument || isYes(answer)) return true
@@ -147,17 +124,6 @@ export function refuseUnnamedWrites(
   const lost = requests.find((one) => isUnnamed(one) && one.ending === 'info')
   if (lost !== undefined)
     throw badRequest(lost, 'the value of an operation whose outcome is unknown')
-}
-
-/** @throws `MalformedHistory` if a value that nobody wrote was written as a number and read as a string, or the reverse. */
-export function refuseTwin(
-  read: Request,
-  value: Value,
-  isWritten: (text: string) => boolean,
-): void {
-  const twin = isWritten(ednOf(value)) ? undefined : twinOf(value)
-  if (twin !== undefined && isWritten(ednOf(twin)))
-    throw new MalformedHistory('bad-operation', read.endIndex, twinText(value, twin))
 }
 
 /** @throws `MalformedHistory` if a read has an argument, which might name another object. Knossos fills in the answer there. */

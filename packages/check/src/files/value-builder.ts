@@ -4,6 +4,7 @@ import {
   keyText,
   listTag,
   mapTag,
+  setTag,
   type Tape,
   tagMask,
 } from '../columns/tape.ts'
@@ -106,7 +107,10 @@ export class ValueBuilder {
     if (holdsEvents) return
     if (opening === '{' && !this.#hasPlainKeys(at)) this.#checkKeys(at, begun)
     this.#tape.close(at, opening === '{' ? mapTag : listTag)
-    if (opening === '#{') this.#sort(at)
+    if (opening === '#{' && this.#tape.endOf(at + 1) < this.#tape.length) {
+      this.#sort(at)
+      this.#tape.close(at, setTag)
+    }
     this.added(at, begun)
   }
 

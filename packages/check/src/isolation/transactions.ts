@@ -6,6 +6,7 @@ import {
   integerTag,
   listTag,
   nil,
+  setTag,
   type Tape,
   tagMask,
 } from '../columns/tape.ts'
@@ -196,15 +197,20 @@ class StepReader {
       this.key.push(key)
       this.value.push(items[i + 2]!)
     }
-    if (!isAsAsked) this.#refuseTwins()
+    if (!isAsAsked) this.#refuseOtherForms(row)
     if (this.owner.length < stepsMax) return isAsAsked
     const text = `the history has more than ${stepsMax.toLocaleString('en-US')} steps`
     throw new MalformedHistory('bad-operation', this.#index, text)
   }
 
-  /** An answer that repeats a number of its request as a string, or the reverse, has not changed it. */
-  #refuseTwins(): void {
+  /** An answer has not changed a request that names no steps, or whose numbers it repeats as strings. */
+  #refuseOtherForms(row: number): void {
     const [asked, answered] = [this.#asked.view(), this.#answered.view()]
+    if (asked.length === 0) {
+      const text =
+        'this transaction is invoked without the steps of its answer. Record them in both'
+      throw new MalformedHistory('bad-operation', this.#calls.index[row]!, text)
+    }
     answered.forEach((word, i) => {
       const isScalar = i % 3 === 1 || (i % 3 === 2 && answered[i - 2] === 1)
       const value = isScalar ? this.#tape.valueOfWord(word) : null
@@ -237,7 +243,7 @@ class StepReader {
     const isNil = tape.items[at] === nil
     if (this.#workload === 'rw-register') return isNil ? nil : this.#scalarAt(at)
     if (isNil) return at
-    if (tape.tagAt(at) !== listTag) this.#refuse()
+    if (tape.tagAt(at) !== listTag) this.#refuseList(at)
     const [items, end] = [tape.items, tape.endOf(at)]
     let item = at + 1
     while (item < end && (items[item]! & hasBody) === 0) this.#comparable(items[item++]!)
@@ -260,6 +266,12 @@ class StepReader {
     if ((word & tagMask) === integerTag) return word
     const value: Value = this.#tape.valueOfWord(word)
     return value === null || Number.isNaN(value) ? this.#refuse() : word
+  }
+
+  #refuseList(at: number): never {
+    if (this.#tape.tagAt(at) !== setTag) this.#refuse()
+    const text = 'a list is read as a set, which has no order. Record it as a vector'
+    throw new MalformedHistory('bad-operation', this.#index, text)
   }
 
   #refuse(): never {

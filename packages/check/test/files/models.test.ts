@@ -165,9 +165,9 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
   [
     'list-append',
     [
-      ['violated', ['txn [[:append :x 1]]', 'txn [[:r :x]]']],
+      ['violated', ['txn [[:append :x 1]]', 'txn [[:r :x nil]]']],
       ['holds', ['txn [[:append :x 1]]', 'txn [[:r :x]]'], { level: 'serializable' }],
-      ['violated', ['txn [[:append [:t 1] 1]]', 'txn [[:r [:t 1]]]']],
+      ['violated', ['txn [[:append [:t 1] 1]]', 'txn [[:r [:t 1] nil]]']],
       ['holds', ['txn [[:append :x 3000000000]]', 'txn [[:r :x]] → [[:r :x [3000000000]]]']],
       ['refused', ['txn [[:append :x 1]]', 'txn [[:r :x]] → [[:r :x ["1"]]]']],
       ['refused', ['txn [[:append :x 1]] :key 1']],

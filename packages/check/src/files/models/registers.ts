@@ -14,13 +14,12 @@ import {
   isAcknowledged,
   isPair,
   refuseArgument,
-  refuseTwin,
   refuseUnnamedWrites,
   type Request,
   requestText,
-  twinGuard,
   writtenBy,
 } from '../requests.ts'
+import { twinGuard, unwrittenGuard } from '../twins.ts'
 import { type Contents, registerStates } from './register-states.ts'
 
 /** Judges for linearizability. A longer search may also remember more. */
@@ -40,10 +39,10 @@ export function judgeBy<Op, Answer, State>(
 export function judgeCasRegister(requests: readonly Request[], options: ModelOptions): Judgement {
   const { initial = null, nilMatchesAny = false } = options
   refuseUnnamedWrites(requests, ({ f }) => f === 'write')
-  const written = new Set([ednOf(initial)])
+  const written = new Map([[ednOf(initial), initial]])
   const writing = (value: Value): string => {
     const text = ednOf(value)
-    written.add(text)
+    written.set(text, value)
     return text
   }
   const history = historyOf(
@@ -66,11 +65,11 @@ export function judgeCasRegister(requests: readonly Request[], options: ModelOpt
       return [{ type: f }, { type: 'value', value: ednOf(answer) }]
     },
   )
-  const isWritten = (text: string): boolean => written.has(text)
+  const meetUnwritten = unwrittenGuard(() => written.values())
   for (const one of requests) {
     const { f, argument, answer, ending } = one
-    if (ending === 'ok' && f !== 'write')
-      refuseTwin(one, f === 'cas' && isPair(argument) ? argument[0] : answer, isWritten)
+    const seen = f === 'cas' && isPair(argument) ? argument[0] : answer
+    if (ending === 'ok' && f !== 'write' && !written.has(ednOf(seen))) meetUnwritten(one, seen)
   }
   return judgeBy(register(ednOf(initial)), history, options)
 }
@@ -97,8 +96,9 @@ export function judgeMultiRegister(requests: readonly Request[], options: ModelO
     ending === 'ok' ? all.flatMap(([isRead, , value]) => (isRead ? [value] : [])) : [],
   )
   const startsAtZero = options.initial === undefined && seen.includes(0) && !seen.includes(null)
-  const initial = ednOf(startsAtZero ? 0 : options.initial)
-  refuseTwins(steps, initial)
+  const first = startsAtZero ? 0 : (options.initial ?? null)
+  const initial = ednOf(first)
+  refuseTwins(steps, first)
   const history = historyOf(requests, (request): readonly [Txn, SeveralKeysValue] | undefined => {
     const txn = txnOf(request, steps.get(request) ?? [], initial, options)
     return txn.holds.length + txn.writes.length === 0
@@ -122,14 +122,14 @@ export function judgeMultiRegister(requests: readonly Request[], options: ModelO
   return { ...judgement, notes: [note] }
 }
 
-function refuseTwins(steps: ReadonlyMap<Request, readonly RegisterStep[]>, initial: string): void {
-  const written = new Set([initial])
+function refuseTwins(steps: ReadonlyMap<Request, readonly RegisterStep[]>, initial: Value): void {
+  const written = new Map([[ednOf(initial), initial]])
   for (const all of steps.values())
-    for (const [isRead, , value] of all) if (!isRead) written.add(ednOf(value))
-  const isWritten = (text: string): boolean => written.has(text)
+    for (const [isRead, , value] of all) if (!isRead) written.set(ednOf(value), value)
+  const meetUnwritten = unwrittenGuard(() => written.values())
   for (const [request, all] of steps) {
     for (const [isRead, , value] of request.ending === 'ok' ? all : [])
-      if (isRead) refuseTwin(request, value, isWritten)
+      if (isRead && !written.has(ednOf(value))) meetUnwritten(request, value)
   }
 }
 

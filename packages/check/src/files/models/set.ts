@@ -8,17 +8,17 @@ import {
   isPair,
   precedes,
   refuseArgument,
-  refuseTwin,
   refuseUnnamedWrites,
   type Request,
   writtenBy,
 } from '../requests.ts'
+import { unwrittenGuard } from '../twins.ts'
 
 const by = 'set'
 
 /** What is known about one element. */
 interface Element {
-  readonly text: string
+  readonly value: Value
   /** The additions that did not fail. */
   readonly adds: Request[]
   /** The earliest answers that show that it is in the set. They all have one time. */
@@ -54,7 +54,7 @@ export function judgeSet(requests: readonly Request[], { hasFinal }: ObjectOptio
   const last = finals.at(-1)!
   if (finals.every((read) => read.calledAt < last.calledAt || losing.includes(read)))
     return lossOf(elements.lostBy(last), last, 'the last read')
-  const text = `Unknown: any of ${counted(finals.length, 'read')} may be the last, and that by ${loser.client} lacks ${shortened(elements.lostBy(loser)[0]!.text)}. Mark the reads that must be complete with :final? true`
+  const text = `Unknown: any of ${counted(finals.length, 'read')} may be the last, and that by ${loser.client} lacks ${shortened(ednOf(elements.lostBy(loser)[0]!.value))}. Mark the reads that must be complete with :final? true`
   return wrong ?? { verdict: { is: 'unknown', by, text } }
 }
 
@@ -73,6 +73,7 @@ export function isKeyedSet(answer: Value): boolean {
 class Elements {
   /** By their texts in EDN; a number stands for itself. */
   readonly all = new Map<string | number, Element>()
+  readonly #meetUnadded = unwrittenGuard(() => Array.from(this.all.values(), ({ value }) => value))
 
   constructor(requests: readonly Request[]) {
     refuseUnnamedWrites(requests, ({ f }) => f !== 'read')
@@ -84,7 +85,7 @@ class Elements {
       const value = writtenBy(request)
       if (value === null) throw badRequest(request, `${request.f} ELEMENT`)
       const element = this.all.get(keyOf(value)) ?? {
-        text: ednOf(value),
+        value,
         adds: [],
         proofs: [],
         read: undefined,
@@ -101,8 +102,7 @@ class Elements {
     for (const value of valuesOf(read)) {
       const element = this.all.get(keyOf(value))
       const isTwice = element?.read === read
-      if (element === undefined)
-        refuseTwin(read, value, (text) => this.all.has(text) || this.all.has(Number(text)))
+      if (element === undefined) this.#meetUnadded(read, value)
       else {
         element.read = read
         prove(element, read)
@@ -148,7 +148,10 @@ function prove(element: Element, proof: Request): void {
 
 function lossOf(lost: readonly Element[], final: Request, name: string): Judgement {
   const shown = lost.slice(0, 5)
-  const names = [...shown.map(({ text }) => shortened(text)), ...(lost.length > 5 ? ['…'] : [])]
+  const names = [
+    ...shown.map(({ value }) => shortened(ednOf(value))),
+    ...(lost.length > 5 ? ['…'] : []),
+  ]
   const text = `Lost ${counted(lost.length, 'element')}: ${name}, by ${final.client}, lacks ${names.join(', ')}`
   const operations = [...new Set(shown.map(({ proofs }) => proofs[0]!.id)), final.id]
   return { verdict: { is: 'violated', by, text, operations } }

@@ -1,7 +1,8 @@
 import { ednOf, shortened } from '../../columns/value.ts'
 import { counted } from '../../verdict.ts'
 import { type Judgement, nothingJudged } from '../judgement.ts'
-import { badAnswer, badRequest, refuseArgument, type Request, twinGuard } from '../requests.ts'
+import { badAnswer, badRequest, refuseArgument, type Request } from '../requests.ts'
+import { twinGuard } from '../twins.ts'
 
 const by = 'unique-ids'
 

@@ -1,0 +1,99 @@
+/**
+ * Some events can be read in two ways. A history is judged by the usual reading, and a violation stands only if it
+ * also stands in the other one. So these functions run only after a violation.
+ */
+import { type CallTable, info, ok } from '../columns/call-table.ts'
+import { listTag } from '../columns/tape.ts'
+import { isList } from '../columns/value.ts'
+import type { Recording } from './recording.ts'
+
+/** Another meaning of some operations. */
+export interface Reading {
+  /** The first event that it changes. */
+  readonly index: number
+  /** What is unclear about that event. */
+  readonly doubt: string
+  readonly advice: string
+  /** Changes the columns of a table that has the same rows. It replaces them, because tables share columns. */
+  apply(calls: CallTable): void
+}
+
+export function otherReadingsOf(recording: Recording): readonly Reading[] {
+  const all = [withoutEmptyReads(recording), withInfoValues(recording), withFinalReads(recording)]
+  return all.filter((reading) => reading !== undefined)
+}
+
+function rowsOf(calls: CallTable, isWanted: (row: number) => boolean): readonly number[] {
+  const rows: number[] = []
+  for (let row = 0; row < calls.count; row++) if (isWanted(row)) rows.push(row)
+  return rows
+}
+
+/** Many writers of JSON leave out a null. But a client may also have failed to record what it read. */
+function withoutEmptyReads({ calls }: Recording): Reading | undefined {
+  const { tape } = calls
+  const reads = [tape.wordOf('read'), tape.wordOf('r')]
+  const lacksValue = (row: number): boolean => {
+    const answer = calls.answer[row]!
+    if (answer === 0) return calls.f[row] === reads[0]
+    if (tape.tagAt(answer) !== listTag) return false
+    for (let step = answer + 1; step < tape.endOf(answer); step = tape.endOf(step)) {
+      const isRead = tape.tagAt(step) === listTag && reads.includes(tape.items[step + 1]!)
+      if (isRead && tape.endOf(step + 2) === tape.endOf(step)) return true
+    }
+    return false
+  }
+  const rows = rowsOf(calls, (row) => calls.ending[row] === ok && lacksValue(row))
+  if (rows.length === 0) return undefined
+  return {
+    index: calls.endIndex[rows[0]!]!,
+    doubt: 'a read succeeds without a value',
+    advice: 'Record the value, even if it is nil, or end the operation with :fail',
+    apply(table) {
+      table.ending = table.ending.slice()
+      for (const row of rows) table.ending[row] = info
+    },
+  }
+}
+
+/** The value of an `info` is often a reason, such as `:timed-out`. But it may be what the client really sent. */
+function withInfoValues({
+  calls,
+  infoValues = new Map<number, number>(),
+}: Recording): Reading | undefined {
+  const { tape } = calls
+  const named = [...infoValues].filter(([row, at]) => {
+    const [asked, ended] = [tape.valueAt(calls.argument[row]!), tape.valueAt(at)]
+    if (asked === null) return tape.valueOfWord(calls.f[row]!) !== 'read'
+    return typeof asked === typeof ended && isList(asked) === isList(ended)
+  })
+  if (named.length === 0) return undefined
+  return {
+    index: calls.endIndex[named[0]![0]]!,
+    doubt: 'an :info has another value than its invocation',
+    advice: 'Record in the invocation all that the operation may write',
+    apply(table) {
+      table.argument = table.argument.slice()
+      for (const [row, at] of named) table.argument[row] = at
+    },
+  }
+}
+
+/** Maelstrom ends a test with one final read for each client, and its `history.txt` does not mark them. */
+function withFinalReads({ calls, isTable = false }: Recording): Reading | undefined {
+  if (!isTable) return undefined
+  const [add, read] = [calls.tape.wordOf('add'), calls.tape.wordOf('read')]
+  const lastAdd = calls.f.subarray(0, calls.count).lastIndexOf(add)
+  const late = rowsOf(calls, (row) => row > lastAdd && calls.f[row] === read)
+  const rows = [...new Map(late.map((row) => [calls.client[row]!, row])).values()]
+  if (lastAdd === -1 || rows.length === 0) return undefined
+  return {
+    index: calls.index[rows[0]!]!,
+    doubt: 'a read may be a final one, which history.txt cannot say',
+    advice: 'Judge history.edn, which has :final?',
+    apply(table) {
+      table.isFinal = table.isFinal.slice()
+      for (const row of rows) table.isFinal[row] = 1
+    },
+  }
+}
