@@ -6,7 +6,14 @@ import { ednOf, shortened } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 import { counted } from '../verdict.ts'
 import { type Judgement, type ModelOptions, nothingJudged } from './judgement.ts'
-import { badAnswer, badRequest, isPair, type Request, requestAt } from './requests.ts'
+import {
+  badAnswer,
+  badRequest,
+  hasUnjudgedAnswer,
+  isPair,
+  type Request,
+  requestAt,
+} from './requests.ts'
 import { twinGuard } from './twins.ts'
 
 /** The settings of a model, and what all keys of a history share. */
@@ -39,7 +46,11 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
       isPaired ? unpaired(requestAt(calls, row)) : requestAt(calls, row),
     )
     const judgement = model.judge(requests, { ...options, hasFinal })
-    if (name === undefined) return judgement
+    if (requests.some(hasUnjudgedAnswer)) notes.add(unjudgedAnswers)
+    if (name === undefined)
+      return notes.size === 0
+        ? judgement
+        : { ...judgement, notes: [...notes, ...(judgement.notes ?? [])] }
     if (judgement === nothingJudged || !requests.some(({ ending }) => ending === 'ok')) continue
     const { verdict, notes: own = [] } = judgement
     const named = { verdict: { ...verdict, text: `Key ${name}: ${verdict.text}` } }
@@ -56,6 +67,8 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
 }
 
 const notesMax = 5
+const unjudgedAnswers =
+  'Some updates answer with another value than their own. That was taken for a success, and the value was not judged.'
 
 function isPairAt({ tape }: CallTable, at: number): boolean {
   const end = tape.endOf(at)

@@ -4,8 +4,9 @@
  */
 import { type CallTable, info, ok } from '../columns/call-table.ts'
 import { listTag } from '../columns/tape.ts'
-import { isList } from '../columns/value.ts'
+import { ednOf, isList } from '../columns/value.ts'
 import type { Recording } from './recording.ts'
+import { hasUnjudgedAnswer, requestAt } from './requests.ts'
 
 /** Another meaning of some operations. */
 export interface Reading {
@@ -19,7 +20,12 @@ export interface Reading {
 }
 
 export function otherReadingsOf(recording: Recording): readonly Reading[] {
-  const all = [withoutEmptyReads(recording), withInfoValues(recording), withFinalReads(recording)]
+  const all = [
+    withoutEmptyReads(recording),
+    withInfoValues(recording),
+    withAnsweredValues(recording),
+    withFinalReads(recording),
+  ]
   return all.filter((reading) => reading !== undefined)
 }
 
@@ -75,6 +81,32 @@ function withInfoValues({
     apply(table) {
       table.argument = table.argument.slice()
       for (const [row, at] of named) table.argument[row] = at
+    },
+  }
+}
+
+/** An update may answer with a revision or a total. But a value that no invocation names may be the one that it wrote. */
+function withAnsweredValues({ calls }: Recording): Reading | undefined {
+  const { tape } = calls
+  const updates = ['write', 'add', 'broadcast'].map((name) => tape.wordOf(name))
+  const all = rowsOf(calls, (row) => updates.includes(calls.f[row]!))
+  const differing = all.filter(
+    (row) =>
+      calls.ending[row] === ok &&
+      !tape.isSame(calls.answer[row]!, calls.argument[row]!) &&
+      hasUnjudgedAnswer(requestAt(calls, row)),
+  )
+  if (differing.length === 0) return undefined
+  const invoked = new Set(all.map((row) => ednOf(tape.valueAt(calls.argument[row]!))))
+  const rows = differing.filter((row) => !invoked.has(ednOf(tape.valueAt(calls.answer[row]!))))
+  if (rows.length === 0) return undefined
+  return {
+    index: calls.endIndex[rows[0]!]!,
+    doubt: 'an update answers with another value than its own',
+    advice: 'Record in both events the value that was written',
+    apply(table) {
+      table.argument = table.argument.slice()
+      for (const row of rows) table.argument[row] = table.answer[row]!
     },
   }
 }

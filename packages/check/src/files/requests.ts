@@ -103,15 +103,31 @@ export function isAcknowledged({ argument, answer }: Request): boolean {
   return ednOf(answer) === ednOf(argument)
 }
 
+/** Whether an answer can be a revision, a count or a fencing token. Zero and text may also report a failure. */
+export function isPositive(answer: Value): boolean {
+  return (typeof answer === 'number' || typeof answer === 'bigint') && answer > 0
+}
+
 /**
- * What a request writes or adds. A client that learns this only from the system names it at the end.
+ * What a request writes or adds. A client that learns this only from the system names it at the end. `isResult`
+ * tells which other answers a success may have in this model, such as the previous value.
  *
- * @throws `MalformedHistory` if the end names another value.
+ * @throws `MalformedHistory` if the answer may mean a failure.
  */
-export function writtenBy(request: Request): Value {
-  if (request.argument === null && !isYes(request.answer)) return request.answer
-  if (isAcknowledged(request)) return request.argument
-  throw badAnswer(request, `${shortened(ednOf(request.argument))} or nil`)
+export function writtenBy(request: Request, isResult?: (answer: Value) => boolean): Value {
+  const { argument, answer } = request
+  if (argument === null && !isYes(answer)) return answer
+  if (isAcknowledged(request) || isPositive(answer) || isResult?.(answer) === true) return argument
+  throw badAnswer(request, `${shortened(ednOf(argument))} or nil`)
+}
+
+const updates: ReadonlySet<string> = new Set(['write', 'cas', 'add', 'broadcast'])
+
+/** Whether an update answers with a result that its model does not compare with anything. */
+export function hasUnjudgedAnswer(request: Request): boolean {
+  const { f, argument, answer } = request
+  const isUpdate = f === 'acquire' || f === 'release' || (argument !== null && updates.has(f))
+  return isUpdate && answer !== false && !isAcknowledged(request)
 }
 
 /** @throws `MalformedHistory` if only ends name what is written, and one such request has no end. */
@@ -130,7 +146,8 @@ export function refuseUnnamedWrites(
 export function refuseArgument(read: Request): void {
   const { argument, answer, ending } = read
   if (argument === null || ending !== 'ok' || ednOf(argument) === ednOf(answer)) return
-  // An empty collection names nothing.
+  // Typed languages have these in place of nil.
+  if (argument === 0 || argument === '') return
   if (typeof argument === 'object' && Object.keys(argument).length === 0) return
   throw badRequest(read, `${read.f} without a value, or [KEY VALUE] in every operation`)
 }

@@ -49,7 +49,7 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
       ['holds', ['read nil → 0'], { initial: 0 }],
       ['violated', ['write 9007199254740993', 'read nil → 9007199254740992']],
       ['refused', ['write "1"', 'read nil → 1']],
-      ['refused', ['write 1 → 2']],
+      ['refused', ['write 1 → 2', 'read nil → 2']],
       ['refused', ['write 1', 'cas ["1" 2]']],
       ['refused', ['write 1', 'read :y → 1']],
       ['refused', ['cas [nil 1] → :maybe']],

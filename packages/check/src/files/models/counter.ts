@@ -1,3 +1,4 @@
+import type { Value } from '../../columns/value.ts'
 import { firstAbove } from '../../first-above.ts'
 import { stepsMaxFor } from '../../steps-max.ts'
 import { counted } from '../../verdict.ts'
@@ -69,12 +70,17 @@ function countedOf(requests: readonly Request[]): {
   reads: Counted[]
   scale: number
 } {
+  let canFall: boolean | undefined
+  const isTotal = (answer: Value): boolean => {
+    const total = amountOf(answer)
+    return total !== undefined && (total.units > 0n || (canFall ??= requests.some(isNegative)))
+  }
   const all = requests.flatMap((request): (readonly [Request, Decimal])[] => {
     const { f, ending, answer } = request
     if (f !== 'read' && f !== 'add') throw badRequest(request, 'add NUMBER or read')
     if (f === 'read' ? ending !== 'ok' : ending === 'fail') return []
     if (f === 'read') refuseArgument(request)
-    const amount = amountOf(f === 'read' ? (answer ?? 0) : writtenBy(request))
+    const amount = amountOf(f === 'read' ? (answer ?? 0) : writtenBy(request, isTotal))
     if (amount !== undefined) return [[request, amount]]
     throw f === 'read'
       ? badAnswer(request, 'an exact number')
@@ -86,6 +92,10 @@ function countedOf(requests: readonly Request[]): {
       .filter(([{ f }]) => f === name)
       .map(([request, one]) => ({ request, amount: unitsAt(one, scale) }))
   return { additions: of('add'), reads: of('read'), scale }
+}
+
+function isNegative({ argument }: Request): boolean {
+  return (amountOf(argument)?.units ?? 0n) < 0n
 }
 
 /** What a read must count, and what it may. */

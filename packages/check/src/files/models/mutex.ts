@@ -1,7 +1,14 @@
 import { ednOf } from '../../columns/value.ts'
 import type { Model } from '../../model.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
-import { badAnswer, badRequest, historyOf, isAcknowledged, type Request } from '../requests.ts'
+import {
+  badAnswer,
+  badRequest,
+  historyOf,
+  isAcknowledged,
+  isPositive,
+  type Request,
+} from '../requests.ts'
 import { judgeBy } from './registers.ts'
 
 type MutexOp = 'acquire' | 'release'
@@ -23,7 +30,8 @@ export function judgeMutex(requests: readonly Request[], options: ModelOptions):
     const { f, argument } = request
     if ((f !== 'acquire' && f !== 'release') || ednOf(argument) !== name)
       throw badRequest(request, 'acquire or release without a value, or always with the same one')
-    if (!isAcknowledged(request)) throw badAnswer(request, 'nil or true')
+    if (!isAcknowledged(request) && !isPositive(request.answer))
+      throw badAnswer(request, 'nil, true or a positive number')
     return [f, null]
   })
   return judgeBy(mutex, history, options)

@@ -45,18 +45,19 @@ export function judgeCasRegister(requests: readonly Request[], options: ModelOpt
     written.set(text, value)
     return text
   }
+  const isPrevious = previousValuesOf(requests, initial)
+  const hasSwapped = swapReader()
   const history = historyOf(
     requests,
     (request): readonly [RegisterOp, RegisterValue] | undefined => {
       const { f, argument, answer } = request
-      if (f === 'write') return [{ type: f, value: writing(writtenBy(request)) }, { type: 'done' }]
+      if (f === 'write')
+        return [{ type: f, value: writing(writtenBy(request, isPrevious)) }, { type: 'done' }]
       if (f === 'cas' && isPair(argument)) {
-        if (answer !== false && !isAcknowledged(request))
-          throw badAnswer(request, '[FROM TO], true or false')
         const [from, to] = [ednOf(argument[0]), writing(argument[1])]
         return [
           { type: f, from, to },
-          { type: 'swapped', swapped: answer !== false },
+          { type: 'swapped', swapped: hasSwapped(request, from, to) },
         ]
       }
       if (f !== 'read') throw badRequest(request, 'read, write VALUE or cas [FROM TO]')
@@ -72,6 +73,35 @@ export function judgeCasRegister(requests: readonly Request[], options: ModelOpt
     if (ending === 'ok' && f !== 'write' && !written.has(ednOf(seen))) meetUnwritten(one, seen)
   }
   return judgeBy(register(ednOf(initial)), history, options)
+}
+
+/** Tells whether the answer of a write can be the value that it replaced. */
+function previousValuesOf(
+  requests: readonly Request[],
+  initial: Value,
+): (answer: Value) => boolean {
+  let texts: ReadonlySet<string> | undefined
+  const valueOf = ({ f, argument }: Request): Value =>
+    f === 'cas' && isPair(argument) ? argument[1] : argument
+  return (answer) => {
+    texts ??= new Set([initial, ...requests.map(valueOf)].map(ednOf))
+    return answer !== false && texts.has(ednOf(answer))
+  }
+}
+
+/**
+ * Tells whether a compare-and-set swapped. All may answer with the old value, or all with the new one. If both occur,
+ * the answer may be the value that was found, and then the new one means a failure.
+ */
+function swapReader(): (cas: Request, from: string, to: string) => boolean {
+  let answersOld: boolean | undefined
+  return (cas, from, to) => {
+    if (cas.answer === false || isAcknowledged(cas)) return cas.answer !== false
+    const answer = ednOf(cas.answer)
+    if (from !== to) answersOld ??= answer === from
+    if (answer === (answersOld === true ? from : to)) return true
+    throw badAnswer(cas, '[FROM TO], true or false')
+  }
 }
 
 interface Txn {

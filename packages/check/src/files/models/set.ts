@@ -82,7 +82,7 @@ class Elements {
       if (request.f !== 'add' && request.f !== 'broadcast')
         throw badRequest(request, 'add ELEMENT, broadcast ELEMENT or read')
       if (request.ending === 'fail') continue
-      const value = writtenBy(request)
+      const value = writtenBy(request, (answer) => hasElement(answer, request.argument))
       if (value === null) throw badRequest(request, `${request.f} ELEMENT`)
       const element = this.all.get(keyOf(value)) ?? {
         value,
@@ -134,6 +134,10 @@ class Elements {
 
 function keyOf(value: Value): string | number {
   return typeof value === 'number' ? value : ednOf(value)
+}
+
+function hasElement(set: Value, element: Value): boolean {
+  return isList(set) && set.some((one) => keyOf(one) === keyOf(element))
 }
 
 function valuesOf({ answer }: Request): readonly Value[] {
