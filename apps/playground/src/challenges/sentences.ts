@@ -7,6 +7,8 @@ const en = {
     'column {column} has the full-width or typographic character “{found}” ({code}), where code needs the ASCII “{wanted}”. Switch your input method to English punctuation',
   java: '“{found}” is Java, and answers are TypeScript. Write it like this: {wanted}',
   threw: 'The code threw: {message}',
+  'late-handler':
+    'The message {type} arrived before node() had reached this handler. Call self.on before the first await, and let the handler wait for the setup',
   'endless-loop': 'This loop does not end',
   'endless-calls':
     'This function keeps being called: {count} calls within one step. Look for a recursion without an end',
@@ -43,6 +45,8 @@ const zh: Readonly<Record<keyof typeof en, string>> = {
     '第 {column} 列是全角（中文）字符「{found}」（{code}），代码里要用半角的「{wanted}」。请把输入法切换到英文标点',
   java: '“{found}”是 Java 的写法，而答案要用 TypeScript。请这样写：{wanted}',
   threw: '代码抛出了异常：{message}',
+  'late-handler':
+    '消息 {type} 到达时，node() 还没有执行到这个处理函数。请在第一个 await 之前调用 self.on，并在处理函数里等待初始化完成',
   'endless-loop': '这个循环不会结束',
   'endless-calls': '这个函数被不停地调用：一步之内就有 {count} 次调用。请检查递归是否缺少终止条件',
   'too-much-work': '代码的调用和循环累计达到十亿次，已被终止。请减少每一步的计算量',

@@ -64,6 +64,7 @@ test.for([
   ['return Math。max(1，2) > 0', '。', '.'],
   ['return token ≥ highest', '≥', '>='],
   ['return ｔoken >= highest；', 'ｔ', 't'],
+  ['return ｔoken >= highest', 'ｔ', 't'],
 ])('in %s the character %s is named, with %s in its place', async ([body = '', found, wanted]) => {
   const { note } = await graded('lock-fence', `// 令牌（token）。\n${fence(body)}`)
   expect(note).toMatchObject({ line: 3, fact: { message: { say: 'full-width', found, wanted } } })
@@ -83,12 +84,24 @@ test.for([
   [fence('return [highest].contains(token);'), 2],
   [fence('return [highest].size() > 0;'), 2],
   [fence('System.out.println(token);'), 2],
+  [fence('return token == State.NONE;'), 2],
 ] as const)('%j is told to be Java in both languages', async ([code, line]) => {
   const { note } = await graded('lock-fence', code)
   expect(note?.line).toBe(line)
   expect(note && sayNote(note.fact, 'en')).toContain('is Java')
   expect(note && sayNote(note.fact, 'zh')).toContain('是 Java 的写法')
 })
+
+test.for(['export async function node(self) {', 'export const node = async (self) => {'])(
+  'after %s a handler behind an await is told to be late, and a missing one to be missing',
+  async (head) => {
+    const code = (type: string) => `${head}\nawait self.sleep(500)\nself.on('${type}', () => 1)\n}`
+    const { note } = await graded('at-most-once', code('Increment'))
+    expect(note).toEqual({ line: 3, fact: { say: 'late-handler', type: 'Increment' } })
+    expect(note && sayNote(note.fact, 'zh')).toContain('第一个 await 之前')
+    expect((await graded('at-most-once', code('Other'))).note?.fact.say).toBe('threw')
+  },
+)
 
 test('a typo beside text that looks like Java or is full-width stays a typo', async () => {
   const { note } = await graded('lock-fence', fence("const a = 'int x = 1；' /* List<T> a; */ +"))

@@ -5,7 +5,7 @@ import { compile, probes } from './compile.ts'
 import { Mistake } from './mistake.ts'
 import { scopeOf } from './scope.ts'
 import { clipped, shown } from './shown.ts'
-import { javaCallIn, syntaxSlipIn } from './slips.ts'
+import { javaCallIn, lateHandlerIn, syntaxSlipIn } from './slips.ts'
 import { Work } from './work.ts'
 
 const outputLinesMax = 200
@@ -100,7 +100,8 @@ export class Program {
     const known =
       error instanceof Mistake
         ? error
-        : javaCallIn(this.#source, lineOf(error) ?? 0, messageOf(error))
+        : (javaCallIn(this.#source, lineOf(error) ?? 0, messageOf(error)) ??
+          lateHandlerIn(this.#source, messageOf(error)))
     const line = known?.line ?? lineOf(error)
     const fact = known?.fact ?? { say: 'threw', message: clipped(messageOf(error), 500) }
     this.mistake = { fact, ...(line !== undefined && { line }) }

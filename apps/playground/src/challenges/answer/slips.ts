@@ -1,4 +1,4 @@
-/** Explains code that failed because of an input method's punctuation, or because it is Java. */
+/** Explains code that failed because of an input method's punctuation, because it is Java, or for a late handler. */
 import type { Fact } from '@lockstep/process'
 import { Mistake } from './mistake.ts'
 
@@ -123,4 +123,15 @@ export function javaCallIn(source: string, line: number, message: string): Mista
     }
   }
   return undefined
+}
+
+/** Why a message found no handler, if an async `node` has one for it. */
+export function lateHandlerIn(source: string, message: string): Mistake | undefined {
+  const [, type] = /^No handler takes the message '(.*?)'\./.exec(message) ?? []
+  const isAsync = /\basync\s+function\s+node\b|\bnode\b[^=\n]*=\s*async\b/
+  if (type === undefined || !isAsync.test(bareLines(source).join('\n'))) return undefined
+  const at = source
+    .split('\n')
+    .findIndex((line) => /^[^/]*\.on\(\s*(['"`])(.*?)\1/.exec(line)?.[2] === type)
+  return at === -1 ? undefined : new Mistake({ say: 'late-handler', type }, at + 1)
 }
