@@ -1,3 +1,4 @@
+import type { TimedFault } from '@lockstep/process'
 import { answersDespiteFaults, type Scenario } from '@lockstep/sim'
 import { zabLab, zabLabWith } from '@lockstep/zab/lab'
 import { zabVote } from '../cards/zab.ts'
@@ -5,6 +6,7 @@ import { type Challenge, lessonTrial, type Trial } from '../challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
 import { combinations, ruleChallenge } from '../kinds/rule-challenge.ts'
 import { whyVote } from '../reasons/zab.ts'
+import { crash } from './scenarios.ts'
 
 interface Vote {
   readonly server: string
@@ -60,6 +62,38 @@ function discardedTransaction(): Trial {
   return { scenario: { ...scenario, faults } }
 }
 
+/**
+ * Elections between two servers with different histories. One client writes at the times `writes`. Both servers
+ * restart at the end, so they vote in the same round, and each compares the other's vote with its own.
+ */
+function restarted(writes: readonly number[], faults: readonly TimedFault[]): Trial {
+  const { scenario } = lessonTrial(zabLab, 'zab-surplus')
+  const script = writes.map(
+    (at, i) => [0, at, { type: 'put', key: 'x', value: `${i + 1}` }] as const,
+  )
+  return { scenario: { ...scenario, work: { ...scenario.work, script }, faults } }
+}
+
+const unequalHistories: readonly Trial[] = [
+  // n2 has missed a transaction of the same epoch.
+  restarted([200, 420], [crash('n2', 400, 450), crash('n3', 800, 1_100), crash('n1', 800)]),
+  // n3 has the higher zxid, and n1 the newer epoch.
+  restarted(
+    [200, 402],
+    [
+      { do: 'partition', groups: [['n3'], ['n1', 'n2']], at: 414, for: 800 },
+      crash('n2', 1_200, 700),
+      crash('n1', 1_200),
+      crash('n3', 1_200),
+    ],
+  ),
+  // Both have joined the second epoch. Only n1 has its first transaction, whose counter is lower than the last one of n3.
+  restarted(
+    [200, 200, 200, 200, 200, 1_320],
+    [crash('n3', 500, 500), crash('n3', 1_300, 450), crash('n2', 1_700, 290), crash('n1', 1_700)],
+  ),
+]
+
 const stormy: Scenario = {
   ...zabLab.scenario,
   work: { clients: 3, operations: 15, thinkMs: 200, timeoutMs: 4_000 },
@@ -88,6 +122,7 @@ export const zabChallenges: readonly Challenge[] = [
       lessonTrial(zabLab, 'zab-surplus'),
       discardedTransaction(),
       lessonTrial(zabLab, 'zab-epoch-before-history'),
+      ...unequalHistories,
     ],
     seeded: [stormy],
     seeds: 60,

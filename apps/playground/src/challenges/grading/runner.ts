@@ -19,6 +19,7 @@ import type { Progress, Report } from './report.ts'
 /** People wait for these runs. */
 const shrinkRunsMax = 80
 const briefTimeoutMs = 300
+const openingMs = 20
 const briefStepsMax = 10_000
 
 export type Outcome = Omit<Report, 'tried'>
@@ -124,13 +125,17 @@ export class Runner {
     return { result: 'passed', output, ...(await this.#recorded(trial, first)) }
   }
 
-  /** The beginning of a run that goes on and on: its clients give up early. */
+  /** The beginning of a run that goes on and on: its clients give up early, or else it ends before they begin. */
   async #beginning(trial: Trial): Promise<Pick<Outcome, 'recording'>> {
     const { scenario } = trial
     const work = { ...scenario.work, timeoutMs: Math.min(scenario.work.timeoutMs, briefTimeoutMs) }
-    const brief = { ...trial, scenario: { ...scenario, work, quietMs: 0 } }
-    const { run: first } = await this.examine(brief, briefStepsMax)
-    return first.steps < briefStepsMax ? this.#recorded(brief, first) : {}
+    const idle = { work: { script: [], timeoutMs: openingMs }, faults: [], healMs: openingMs }
+    for (const shorter of [{ work }, idle]) {
+      const brief = { ...trial, scenario: { ...scenario, ...shorter, quietMs: 0 } }
+      const { run: first } = await this.examine(brief, briefStepsMax)
+      if (first.steps < briefStepsMax) return this.#recorded(brief, first)
+    }
+    return {}
   }
 
   async #recorded(trial: Trial, { steps }: Run): Promise<Pick<Outcome, 'recording'>> {
