@@ -65,7 +65,8 @@ export const primaryBackup: ChallengeCard = {
       ],
       goals: {
         linearizable: 'Reads and writes are linearizable',
-        available: 'Either node can go on alone after a failover',
+        available:
+          'After a failover either node goes on alone, also with requests that were waiting',
       },
       comment: ['This function runs at the start of each node.'],
       hints: [
@@ -85,7 +86,7 @@ export const primaryBackup: ChallengeCard = {
       ],
       goals: {
         linearizable: '读写满足线性一致性',
-        available: '切换之后，任何一个节点都能单独继续服务',
+        available: '切换之后，任何一个节点都能单独继续服务，包括处理正在等待的请求',
       },
       comment: ['每个节点启动时都会执行这个函数。'],
       hints: [

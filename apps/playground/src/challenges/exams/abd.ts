@@ -20,6 +20,7 @@ import {
   scenariosOf,
   searchRounds,
   slowDisk,
+  stall,
   tornAt,
   twoDown,
 } from './scenarios.ts'
@@ -57,6 +58,65 @@ const crossed = (first: number, second: number, node: string) => ({
       [2, 700, read('n2')],
     ],
     lose('n1', ['n2', 'n3'], 157, 168),
+  ),
+})
+
+/** Two writes reach n2 and n3 while those wait for the sync of an earlier one. They are read before n1 is. */
+const duringSync = (first: number, second: number) => ({
+  why: situations.duringSync,
+  scenario: brisk(
+    [
+      [0, 100, write('n1', 3)],
+      [1, 200, write('n1', first)],
+      [2, 205, write('n1', second)],
+      [3, 600, read('n2')],
+      [3, 1_100, read('n1')],
+    ],
+    [
+      ...stall(['n2', 'n3'], 150, 350),
+      apart(['n1', 'n2 n3'], 550, 1_000),
+      apart(['n1 n2', 'n3'], 1_000, 1_999),
+    ],
+  ),
+})
+
+/** Two writes with one timestamp reach n1 in one order, and the others in the other. Those are read first. */
+const tied = (first: number, second: number) => ({
+  why: situations.sameTimestamp,
+  scenario: steady(
+    [
+      [0, 100, write('n1', first)],
+      [1, 100, write('n3', second)],
+      [2, 600, read('n2')],
+      [2, 1_100, read('n1')],
+    ],
+    [
+      ...['n2', 'n3'].map((node) => delay('n1', node, 3, 155, 300)),
+      delay('n3', 'n1', 3, 155, 300),
+      apart(['n1', 'n2 n3'], 550, 1_000),
+      apart(['n1 n2', 'n3'], 1_000, 1_999),
+    ],
+  ),
+})
+
+/** n1 reads a completed write, and then one with the same timestamp that only n3 keeps. The last read misses n3. */
+const halfWrittenTie = (completed: number, half: number) => ({
+  why: situations.halfWritten,
+  scenario: brisk(
+    [
+      [0, 100, write('n1', completed)],
+      [1, 100, write('n3', half)],
+      [2, 400, read('n1')],
+      [2, 800, read('n1')],
+      [2, 1_200, read('n2')],
+    ],
+    [
+      ...lose('n3', ['n1', 'n2'], 155, 300),
+      crash('n3', 300),
+      apart(['n1 n2', 'n3'], 300, 750),
+      apart(['n1 n3', 'n2'], 750, 1_150),
+      apart(['n1 n2', 'n3'], 1_150, 1_999),
+    ],
   ),
 })
 
@@ -251,6 +311,12 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
     crossed(4, 5, 'n1'),
     crossed(5, 4, 'n1'),
     crossed(4, 5, 'n3'),
+    duringSync(4, 5),
+    duringSync(5, 4),
+    // The last digits do not tell these values apart.
+    tied(1, 101),
+    halfWrittenTie(4, 5),
+    halfWrittenTie(5, 4),
     ...[read('n1'), read('n2'), write('n2', 7)].map(halfWritten),
     // A write reaches only n1, while n1 is in the second phase of a read.
     {

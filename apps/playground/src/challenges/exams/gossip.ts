@@ -146,6 +146,8 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
   return [
     { scenario: steady(two, [], short) },
     { scenario: steady(two, [allApart], short), demands: available },
+    // Different additions give the same total.
+    { scenario: steady([two[0], [1, 100, add('n2', 2)]], [allApart], short) },
     {
       why: situations.powerLoss,
       scenario: steady(two, [allApart, ...powerLoss(['n1'], 0, 600)], short),
@@ -260,6 +262,19 @@ function crowdedTrials(steady: Scenarios['steady']): readonly Trial[] {
           [1, 1_150, broadcast('n2', 'answer')],
         ],
         [...cut('n1', ['n3'], 50, 1_900), ...cut('n2', ['n3'], 50, 1_100)],
+      ),
+    },
+    // The answer follows the tenth value of n1, and n3 has only nine.
+    {
+      scenario: steady(
+        [
+          ...backlog.slice(0, 9),
+          [0, 800, broadcast('n1', 'question')],
+          [1, 1_300, read('n2')],
+          [1, 1_350, broadcast('n2', 'answer')],
+          [2, 1_800, read('n3')],
+        ],
+        cut('n1', ['n3'], 750, 1_900),
       ),
     },
     // Another value comes between a request and its repetition.

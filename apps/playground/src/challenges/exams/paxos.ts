@@ -17,6 +17,7 @@ import {
   powerLoss,
   scenariosOf,
   searchRounds,
+  stall,
   tornAt,
   twoDown,
 } from './scenarios.ts'
@@ -142,6 +143,79 @@ const threeAttempts = (low: string, high: string, isAtOnce: boolean) => ({
   ),
 })
 
+/** Requests that reach n2 while it waits for the sync of an earlier write. */
+const duringSync = [
+  // The Accept of n1, and then a higher Prepare of n3.
+  brisk(
+    [rivals[0], [1, 150, propose('n2', 'C')], [2, 200, propose('n3', 'B')]],
+    [...stall(['n2'], 165, 330), apart(['n1', 'n3'], 155, 1_999)],
+  ),
+  // The second Prepare of n1, and then a lower one of n3, whose Accept comes first.
+  brisk(
+    [rivals[0], [1, 110, propose('n1', 'C')], [2, 150, propose('n3', 'B')]],
+    [...stall(['n2'], 0, 280), apart(['n1', 'n3'], 0, 1_999), delay('n1', 'n2', 10, 200, 1_999)],
+  ),
+]
+
+/** n1 is cut off and begins `count` attempts, so its later ballots get another digit. They end at `at`. */
+function failedAttempts(count: number) {
+  const at = 300 * count
+  return {
+    at,
+    script: Array.from(
+      { length: count },
+      (_, one) => [one + 3, 300 * one, propose('n1', 'F')] as const,
+    ),
+    faults: [apart(['n1', 'n2 n3'], 0, at), crash('n1', at - 100)],
+  }
+}
+
+/** After those attempts, only n1 accepts A, and the next ballot has B chosen. Then n3 meets both values. */
+function lateLeftOver(count: number) {
+  const { at, script, faults } = failedAttempts(count)
+  return {
+    why: situations.longBallots,
+    scenario: brisk(
+      [
+        ...script,
+        [0, at + 100, propose('n1', 'A')],
+        [1, at + 400, propose('n2', 'B')],
+        [2, at + 1_000, propose('n3', 'C')],
+      ],
+      [
+        ...faults,
+        ...lonely('n1', 'n2', 'n3', at + 100),
+        apart(['n1', 'n2 n3'], at + 350, at + 950),
+        apart(['n1 n3', 'n2'], at + 950, at + 1_999),
+      ],
+      { healMs: at + 2_000 },
+    ),
+  }
+}
+
+/** After those attempts, n2 promises n1, serves the next ballot, and only then gets the Accept of n1. */
+function lateHeldAccept(count: number) {
+  const { at, script, faults } = failedAttempts(count)
+  return {
+    why: situations.longBallots,
+    scenario: brisk(
+      [...script, [0, at + 100, propose('n1', 'A')], [1, at + 400, propose('n3', 'B')]],
+      [...faults, apart(['n1', 'n3'], at, at + 1_999), ...lose('n1', ['n2'], at + 155, at + 1_300)],
+      { healMs: at + 2_000 },
+    ),
+  }
+}
+
+/** Each Prepare of n1 takes so long to reach n2 that a higher ballot of n3 is there first. */
+const outbid = brisk(
+  [
+    [0, 100, propose('n1', 'A')],
+    ...Array.from({ length: 10 }, (_, at) => [1, 200 + 600 * at, propose('n3', 'B')] as const),
+  ],
+  [apart(['n1', 'n3'], 0, 5_999), delay('n1', 'n2', 600, 0, 5_999)],
+  { healMs: 6_000 },
+)
+
 /** Two of five nodes are cut off for long, before their attempt or between its two phases. */
 const minority = (at: number) => ({
   why: situations.minority,
@@ -210,6 +284,7 @@ export const paxosChallenge: Challenge = protocolChallenge<
     ]),
     lateAccept('n1', 'n2'),
     lateAccept('n2', 'n1'),
+    ...duringSync.map((scenario) => ({ why: situations.duringSync, scenario })),
     reusedBallot('n2'),
     reusedBallot('n3'),
     { why: situations.sameNode, scenario: brisk([rivals[0], [1, 100, propose('n1', 'B')]]) },
@@ -233,6 +308,9 @@ export const paxosChallenge: Challenge = protocolChallenge<
       why: situations.powerLoss,
       scenario: patient(brisk([rivals[0]], powerLoss(['n1', 'n2', 'n3'], 0, longMs - 500))),
     },
+    // A ballot may be the round, or the round times the number of nodes, plus the node's index.
+    ...[2, 8].flatMap((count) => [lateLeftOver(count), lateHeldAccept(count)]),
+    { why: situations.outbid, scenario: outbid },
     minority(0),
     minority(172),
   ],

@@ -79,6 +79,11 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
         scenario: steady([failover[0], [0, 900, write('n1', 2)]], [isolated('n2')]),
         demands: available,
       },
+      // A request already waits for the backup when that is replaced.
+      ...[write('n1', 2), read('n1')].map((waiting) => ({
+        scenario: steady([failover[0], [0, 310, waiting]], [isolated('n2')]),
+        demands: available,
+      })),
       // The primary may tire of waiting for its backup, which has taken over.
       {
         why: situations.longPartition,

@@ -1,6 +1,6 @@
-import { countedOnce, type NodeOperation, uniqueAnswers } from '@lockstep/sim'
+import { countedOnce, type NodeOperation, nodeIds, uniqueAnswers } from '@lockstep/sim'
 import { atMostOnce, uniqueIds } from '../cards/retries.ts'
-import type { Challenge } from '../challenge.ts'
+import type { Challenge, Trial } from '../challenge.ts'
 import { protocolChallenge } from '../kinds/protocol-challenge.ts'
 import { resultTypes } from '../kinds/result-type.ts'
 import { situations } from '../reasons/protocols.ts'
@@ -13,6 +13,7 @@ import {
   longMs,
   patient,
   powerLoss,
+  type Scenarios,
   scenariosOf,
   searchRounds,
   tornAt,
@@ -107,9 +108,24 @@ function atMostOnceChallenge(): Challenge {
   })
 }
 
+const next = (node: string) => ({ type: 'Next', node })
+
+/** Prefixes that are drawn at each start collide. Each node starts only eight times, so that large blocks suffice. */
+function restarts(steady: Scenarios['steady'], seed: number): Trial {
+  const nodes = nodeIds(5)
+  const starts = Array.from({ length: 8 }, (_, at) => 240 * at)
+  return {
+    why: situations.restart,
+    scenario: steady(
+      starts.flatMap((at) => nodes.map((node, client) => [client, at + 60, next(node)] as const)),
+      starts.slice(1).flatMap((at) => nodes.map((node) => crash(node, at - 50))),
+      { nodes: 5, seed },
+    ),
+  }
+}
+
 function uniqueIdsChallenge(): Challenge {
   const { steady, stormy } = scenariosOf(uniqueIds, { nodes: 3, timeoutMs: 4_000, quietMs: 200 })
-  const next = (node: string) => ({ type: 'Next', node })
   const twice = [
     [0, 100, next('n1')],
     [1, 500, next('n1')],
@@ -150,6 +166,7 @@ function uniqueIdsChallenge(): Challenge {
           powerLoss(['n1'], 90, 700),
         ),
       },
+      ...[1, 2, 3].map((seed) => restarts(steady, seed)),
       // With so many ids, random ones collide, and small fixed ranges run out.
       {
         scenario: steady([], [], {

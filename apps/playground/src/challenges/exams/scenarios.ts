@@ -94,12 +94,13 @@ export const delay = (
   for: until - at,
 })
 
+/** No sync of these nodes ends in this time. */
+export const stall = (nodes: readonly NodeId[], at: number, until: number): TimedFault[] =>
+  nodes.map((node) => ({ do: 'stall', node, by: until - at, at, for: until - at }))
+
 /** No sync of these nodes ends from `at` on, and at `until` they crash. */
 export const powerLoss = (nodes: readonly NodeId[], at: number, until: number): TimedFault[] =>
-  nodes.flatMap((node) => [
-    { do: 'stall', node, by: until - at, at, for: until - at },
-    crash(node, until),
-  ])
+  nodes.flatMap((node) => [...stall([node], at, until), crash(node, until)])
 
 /** The first crash of a node keeps only the first of its unsynced writes, or in the second variant one more. */
 export const tornAt = (node: NodeId): readonly Partial<Scenario>[] =>

@@ -30,6 +30,10 @@ export const situations = {
     en: 'In this run two writes learn the same highest timestamp, and the nodes get them in different orders',
     zh: '在这次运行中，两次写入得知了同一个最大时间戳，而各节点收到它们的顺序不同',
   },
+  duringSync: {
+    en: 'In this run two requests reach a node while it waits for a sync, so what it checked before an await may be out of date after it',
+    zh: '在这次运行中，节点等待刷盘时收到了两个请求，所以它在 await 之前检查过的条件，之后可能已经不成立',
+  },
   sameNode: {
     en: 'In this run one node handles two requests at the same time',
     zh: '在这次运行中，同一个节点同时处理两个请求',
@@ -53,6 +57,14 @@ export const situations = {
   threeAttempts: {
     en: 'In this run three attempts leave A, B and A on three acceptors, and a value is chosen only once a majority has it under one ballot',
     zh: '在这次运行中，三次尝试在三个接受者上分别留下了 A、B、A；只有多数派以同一个编号接受了某个值，它才算被选定',
+  },
+  longBallots: {
+    en: 'In this run several attempts fail first, so ballots with different numbers of digits meet',
+    zh: '在这次运行中，先有多次尝试失败，于是位数不同的提案编号会相遇',
+  },
+  outbid: {
+    en: 'In this run a proposer is outbid again and again, and may answer only once it knows the chosen value',
+    zh: '在这次运行中，一个提议者一再被更大的编号抢先；只有得知被选定的值之后，它才能响应',
   },
   lateAccept: {
     en: 'In this run an acceptor misses a Prepare, accepts that higher ballot, and then gets an Accept with a lower one',

@@ -23,6 +23,76 @@ export const nearMisses: readonly Answer[] = [
     'seq > (last[client]?.seq ?? 0)',
     'String(seq) > String(last[client]?.seq ?? 0)',
   ),
+  [
+    'unique-ids',
+    'draws a prefix at each start',
+    node(`const prefix = Math.floor(self.random() * 20)
+let count = 0
+self.on('Next', () => (prefix * 1000 + count++) * 5 + self.nodes.indexOf(self.id))`),
+  ],
+  edited(
+    'abd-register',
+    'skips the write-back of a timestamp that it has written back',
+    "await self.quorum('Put', copy)",
+    "if (copy.time > done) { await self.quorum('Put', copy); done = Math.max(done, copy.time) }",
+    'const newest',
+    'let done = 0\nconst newest',
+  ),
+  edited(
+    'abd-register',
+    'checks, syncs, and then sets',
+    'stored.set(copy)',
+    '{ await self.sync(); stored.set(copy) }',
+  ),
+  edited(
+    'abd-register',
+    'breaks a tie by the last digit',
+    'a.value - b.value',
+    '(a.value % 10) - (b.value % 10)',
+  ),
+  edited(
+    'paxos',
+    'compares accepted ballots as text',
+    'b.accepted > a.accepted',
+    'String(b.accepted) > String(a.accepted)',
+  ),
+  edited(
+    'paxos',
+    'compares promises as text',
+    'ballot < acceptor.value.promised',
+    'String(ballot) < String(acceptor.value.promised)',
+  ),
+  edited(
+    'paxos',
+    'gives up after five tries',
+    'await self.sleep',
+    'if (tries >= 5) return acceptor.value.value ?? own\nawait self.sleep',
+  ),
+  edited(
+    'paxos',
+    'checks an Accept, syncs, and then sets',
+    'acceptor.set({ promised',
+    'await self.sync(); acceptor.set({ promised',
+  ),
+  edited(
+    'paxos',
+    'checks a Prepare, syncs, and then sets',
+    /acceptor.set\(\{ \.\.\..*/,
+    '{ await self.sync(); $& }',
+  ),
+  edited(
+    'causal-delivery',
+    'compares clocks as text',
+    'post.clock[id] <= clock[id]',
+    'String(post.clock[id]) <= String(clock[id])',
+  ),
+  edited(
+    'grow-only-counter',
+    'merges only a larger sum, and not an equal one',
+    'for (const [id, count]',
+    `const sumOf = (all) => Object.values(all).reduce((sum, one) => sum + one, 0)
+if (sumOf(theirs) > sumOf(counts.value)) $&`,
+  ),
   edited(
     'reliable-broadcast',
     'gossips only the last 25 values',

@@ -12,6 +12,17 @@ test.for([
   ['paxos', 'with a backoff of up to 500 ms', paxos({}, 'self.random() * 500')],
   ['paxos', 'with an exponential backoff', paxos({}, 'self.random() * 50 * 2 ** tries')],
   ['grow-only-counter', 'with volatile counts of the others', counter()],
+  // A node keeps its own count, so a merge never lowers the sum, and sums stop growing only once all counts are right.
+  [
+    'grow-only-counter',
+    'if it takes the counts of the others from a sum that is at least its own',
+    challengeOf('grow-only-counter').solution.replace(
+      /for \(const \[id, count\][^]*?\n {4}\}/,
+      `const sumOf = (all) => Object.values(all).reduce((sum, one) => sum + one, 0)
+      if (sumOf(theirs) >= sumOf(counts.value))
+        counts.set({ ...counts.value, ...theirs, [self.id]: counts.value[self.id] ?? 0 })`,
+    ),
+  ],
   ['reliable-broadcast', 'by pulling', broadcast()],
   ['at-most-once', 'with all answers kept', rpc()],
   ['unique-ids', 'in blocks', ids()],
@@ -81,6 +92,21 @@ test.for([
 
 test.for(nearMisses)('%s is unsafe under every seed: %s', async ([id, , code]) => {
   expect((await graded(id, code, 0)).result).toBe('unsafe')
+})
+
+test('a primary that waits for its replaced backup makes no progress under every seed', async () => {
+  const code = challengeOf('primary-backup').solution.replace('self.call(', 'self.ask(')
+  expect((await graded('primary-backup', code, 0)).result).toBe('no-progress')
+})
+
+test.for([
+  ['ignores the epoch of a zxid', /if \(vote.zxid.epoch.*/, ''],
+  ['prefers any other epoch', 'return vote.epoch > than.epoch', 'return true'],
+  ['prefers a vote to itself', 'vote.server > than.server', 'vote.server >= than.server'],
+] as const)('a rule of zab-vote that %s is shown in a run', async ([, from, to]) => {
+  const code = challengeOf('zab-vote').solution.replace(from, to)
+  const { note, recording } = await graded('zab-vote', code, 0)
+  expect(recording?.rows.flatMap(({ step }) => step)).toContain(note?.step)
 })
 
 test('a livelock is named, and only its beginning is recorded', async () => {
