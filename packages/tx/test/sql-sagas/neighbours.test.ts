@@ -2,8 +2,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { DatabaseSync } from 'node:sqlite'
 import { Transactions } from '@lockstep/framework/transactions'
+import { systemClock } from '@lockstep/process'
 import { temporaryDirectory } from '@lockstep/servers'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { Saga, Sagas } from '../../src/index.ts'
 import { openSagaStore } from '../../src/node/index.ts'
 import { SqlSagas } from '../../src/sql-sagas/index.ts'
@@ -47,4 +48,13 @@ test('two engines with one name each answer for their own sagas', async () => {
   ]
   expect(keys.map((key) => inFiles.hasEnded(key))).toEqual([true, false])
   expect(await Promise.all(keys.map((key) => inSql.hasEnded(key)))).toEqual([false, true])
+})
+
+test('an engine renews its lease three times within its length, so that one late renewal costs no saga', async () => {
+  const sleep = vi.spyOn(systemClock, 'sleep')
+  onTestFinished(() => sleep.mockRestore())
+  const database = new DatabaseSync(':memory:')
+  const engine = await SqlSagas.open({ name: 'shop', sagas: [], database, leaseMs: 93_000 })
+  onTestFinished(() => engine.close())
+  await expect.poll(() => sleep.mock.calls.map(([ms]) => ms)).toContain(31_000)
 })
