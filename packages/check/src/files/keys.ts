@@ -6,11 +6,25 @@ import { ednOf, shortened } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 import { counted } from '../verdict.ts'
 import { type Judgement, type ModelOptions, nothingJudged } from './judgement.ts'
-import { badAnswer, badRequest, isPair, type Request, requestAt, twinGuard } from './requests.ts'
+import {
+  badAnswer,
+  badRequest,
+  hasUnjudgedAnswer,
+  isPair,
+  type Request,
+  requestAt,
+} from './requests.ts'
+import { twinGuard } from './twins.ts'
+
+/** The settings of a model, and what all keys of a history share. */
+export interface ObjectOptions extends ModelOptions {
+  /** Whether a read of any key is marked as final, so that unmarked reads may be stale. */
+  readonly hasFinal: boolean
+}
 
 /** A model of one object. */
 export interface ObjectModel {
-  judge(requests: readonly Request[], options: ModelOptions): Judgement
+  judge(requests: readonly Request[], options: ObjectOptions): Judgement
   /** Whether a request whose value is a pair reads better as `[key value]`. Default: yes. */
   readonly seemsKeyed?: (request: Request) => boolean
 }
@@ -21,6 +35,8 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
   const { starts, members } = groupsOf(numbers, names.length)
   const guessed = isPaired && options.independent === undefined
   const notes = new Set(guessed ? ['Each value is [key value], so each key was judged alone.'] : [])
+  const read = calls.tape.wordOf('read')
+  const hasFinal = calls.isFinal.some((isFinal, row) => isFinal === 1 && calls.f[row] === read)
   let [wrong, unknown]: (Judgement | undefined)[] = []
   let [keys, operations] = [0, 0]
   // Only one key's requests are objects at a time.
@@ -29,8 +45,12 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
     const requests = Array.from(rows, (row) =>
       isPaired ? unpaired(requestAt(calls, row)) : requestAt(calls, row),
     )
-    const judgement = model.judge(requests, options)
-    if (name === undefined) return judgement
+    const judgement = model.judge(requests, { ...options, hasFinal })
+    if (requests.some(hasUnjudgedAnswer)) notes.add(unjudgedAnswers)
+    if (name === undefined)
+      return notes.size === 0
+        ? judgement
+        : { ...judgement, notes: [...notes, ...(judgement.notes ?? [])] }
     if (judgement === nothingJudged || !requests.some(({ ending }) => ending === 'ok')) continue
     const { verdict, notes: own = [] } = judgement
     const named = { verdict: { ...verdict, text: `Key ${name}: ${verdict.text}` } }
@@ -47,6 +67,8 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
 }
 
 const notesMax = 5
+const unjudgedAnswers =
+  'Some updates answer with another value than their own. That was taken for a success, and the value was not judged.'
 
 function isPairAt({ tape }: CallTable, at: number): boolean {
   const end = tape.endOf(at)

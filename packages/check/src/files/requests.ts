@@ -1,14 +1,6 @@
 import type { History, HistoryEvent, NodeId } from '@lockstep/process'
 import { type CallTable, endings } from '../columns/call-table.ts'
-import {
-  ednOf,
-  isList,
-  mixedText,
-  shortened,
-  twinOf,
-  twinText,
-  type Value,
-} from '../columns/value.ts'
+import { ednOf, isList, shortened, type Value } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 
 /** An operation of a file, with its answer. */
@@ -105,36 +97,37 @@ function isYes(answer: Value): boolean {
   return answer === true || answer === 'ok' || answer === 'OK'
 }
 
-/** Meets the keys or ids of a history. It throws `MalformedHistory` if one is both a number and its string. */
-export function twinGuard(): (value: Value, index: number) => void {
-  const [numbers, strings] = [new Set<Value>(), new Set<Value>()]
-  return (value, index) => {
-    const isString = typeof value === 'string'
-    const number = isString ? twinOf(value) : value
-    if (typeof number !== 'number' && typeof number !== 'bigint') return
-    if (isString && String(number) !== value) return
-    const [own, other] = isString ? [strings, numbers] : [numbers, strings]
-    own.add(number)
-    if (other.has(number))
-      throw new MalformedHistory('bad-operation', index, mixedText(number, String(number)))
-  }
-}
-
 /** Whether the answer says no more than that the request succeeded. */
 export function isAcknowledged({ argument, answer }: Request): boolean {
   if (answer === null || answer === argument || isYes(answer)) return true
   return ednOf(answer) === ednOf(argument)
 }
 
+/** Whether an answer can be a revision, a count or a fencing token. Zero and text may also report a failure. */
+export function isPositive(answer: Value): boolean {
+  return (typeof answer === 'number' || typeof answer === 'bigint') && answer > 0
+}
+
 /**
- * What a request writes or adds. A client that learns this only from the system names it at the end.
+ * What a request writes or adds. A client that learns this only from the system names it at the end. `isResult`
+ * tells which other answers a success may have in this model, such as the previous value.
  *
- * @throws `MalformedHistory` if the end names another value.
+ * @throws `MalformedHistory` if the answer may mean a failure.
  */
-export function writtenBy(request: Request): Value {
-  if (request.argument === null && !isYes(request.answer)) return request.answer
-  if (isAcknowledged(request)) return request.argument
-  throw badAnswer(request, `${shortened(ednOf(request.argument))} or nil`)
+export function writtenBy(request: Request, isResult?: (answer: Value) => boolean): Value {
+  const { argument, answer } = request
+  if (argument === null && !isYes(answer)) return answer
+  if (isAcknowledged(request) || isPositive(answer) || isResult?.(answer) === true) return argument
+  throw badAnswer(request, `${shortened(ednOf(argument))} or nil`)
+}
+
+const updates: ReadonlySet<string> = new Set(['write', 'cas', 'add', 'broadcast'])
+
+/** Whether an update answers with a result that its model does not compare with anything. */
+export function hasUnjudgedAnswer(request: Request): boolean {
+  const { f, argument, answer } = request
+  const isUpdate = f === 'acquire' || f === 'release' || (argument !== null && updates.has(f))
+  return isUpdate && answer !== false && !isAcknowledged(request)
 }
 
 /** @throws `MalformedHistory` if only ends name what is written, and one such request has no end. */
@@ -149,22 +142,12 @@ export function refuseUnnamedWrites(
     throw badRequest(lost, 'the value of an operation whose outcome is unknown')
 }
 
-/** @throws `MalformedHistory` if a value that nobody wrote was written as a number and read as a string, or the reverse. */
-export function refuseTwin(
-  read: Request,
-  value: Value,
-  isWritten: (text: string) => boolean,
-): void {
-  const twin = isWritten(ednOf(value)) ? undefined : twinOf(value)
-  if (twin !== undefined && isWritten(ednOf(twin)))
-    throw new MalformedHistory('bad-operation', read.endIndex, twinText(value, twin))
-}
-
 /** @throws `MalformedHistory` if a read has an argument, which might name another object. Knossos fills in the answer there. */
 export function refuseArgument(read: Request): void {
   const { argument, answer, ending } = read
   if (argument === null || ending !== 'ok' || ednOf(argument) === ednOf(answer)) return
-  // An empty collection names nothing.
+  // Typed languages have these in place of nil.
+  if (argument === 0 || argument === '') return
   if (typeof argument === 'object' && Object.keys(argument).length === 0) return
   throw badRequest(read, `${read.f} without a value, or [KEY VALUE] in every operation`)
 }

@@ -49,7 +49,7 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
       ['holds', ['read nil → 0'], { initial: 0 }],
       ['violated', ['write 9007199254740993', 'read nil → 9007199254740992']],
       ['refused', ['write "1"', 'read nil → 1']],
-      ['refused', ['write 1 → 2']],
+      ['refused', ['write 1 → 2', 'read nil → 2']],
       ['refused', ['write 1', 'cas ["1" 2]']],
       ['refused', ['write 1', 'read :y → 1']],
       ['refused', ['cas [nil 1] → :maybe']],
@@ -165,9 +165,9 @@ describe.each<[ModelName, [string, string[], ModelOptions?][]]>([
   [
     'list-append',
     [
-      ['violated', ['txn [[:append :x 1]]', 'txn [[:r :x]]']],
+      ['violated', ['txn [[:append :x 1]]', 'txn [[:r :x nil]]']],
       ['holds', ['txn [[:append :x 1]]', 'txn [[:r :x]]'], { level: 'serializable' }],
-      ['violated', ['txn [[:append [:t 1] 1]]', 'txn [[:r [:t 1]]]']],
+      ['violated', ['txn [[:append [:t 1] 1]]', 'txn [[:r [:t 1] nil]]']],
       ['holds', ['txn [[:append :x 3000000000]]', 'txn [[:r :x]] → [[:r :x [3000000000]]]']],
       ['refused', ['txn [[:append :x 1]]', 'txn [[:r :x]] → [[:r :x ["1"]]]']],
       ['refused', ['txn [[:append :x 1]] :key 1']],

@@ -1,23 +1,24 @@
 import { ednOf, isList, shortened, type Value } from '../../columns/value.ts'
 import { counted } from '../../verdict.ts'
 import type { Judgement } from '../judgement.ts'
+import type { ObjectOptions } from '../keys.ts'
 import {
   badAnswer,
   badRequest,
   isPair,
   precedes,
   refuseArgument,
-  refuseTwin,
   refuseUnnamedWrites,
   type Request,
   writtenBy,
 } from '../requests.ts'
+import { unwrittenGuard } from '../twins.ts'
 
 const by = 'set'
 
 /** What is known about one element. */
 interface Element {
-  readonly text: string
+  readonly value: Value
   /** The additions that did not fail. */
   readonly adds: Request[]
   /** The earliest answers that show that it is in the set. They all have one time. */
@@ -28,39 +29,40 @@ interface Element {
 
 /**
  * A set that only grows, with `add` or `broadcast`, and `read`. Reads may be stale, but each final one must have
- * every element that was acknowledged or seen before it began. If no read is marked as final, the last one is.
- * No read may have an element that nobody added, or have one twice.
+ * every element that was acknowledged or seen before it began. If no read is marked as final, the last one is,
+ * and the verdict is unknown if a read that overlaps it is incomplete. No read may have an element that nobody added, or have one twice.
  */
-export function judgeSet(requests: readonly Request[]): Judgement {
+export function judgeSet(requests: readonly Request[], { hasFinal }: ObjectOptions): Judgement {
   const elements = new Elements(requests)
   const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
   const odd = reads.find(({ answer }) => answer !== null && !isList(answer))
   if (odd !== undefined) throw badAnswer(odd, 'a set or a list')
-  for (const read of reads) if (!isPair(read.argument)) refuseArgument(read)
   const keyed = reads.find(({ answer }) => isKeyedSet(answer))
   if (keyed !== undefined && requests.every(({ f, argument }) => f === 'read' || isPair(argument)))
     throw badRequest(
       keyed,
       'read [KEY nil], because all other values are [KEY VALUE] as for --independent',
     )
-  const hasFinal = requests.some(({ f, isFinal }) => f === 'read' && isFinal)
-  const lastCall = reads.reduce(
-    (latest, { calledAt }) => Math.max(latest, calledAt),
-    Number.NEGATIVE_INFINITY,
-  )
-  const finals = hasFinal
-    ? reads.filter(({ isFinal }) => isFinal)
-    : reads.filter(({ calledAt }) => calledAt === lastCall).slice(-1)
+  for (const read of reads) refuseArgument(read)
   let wrong: Judgement | undefined
   for (const read of reads) wrong = elements.follow(read, wrong)
-  const name = hasFinal ? 'a final read' : 'the last read'
-  for (const final of finals) {
-    const lost = elements
-      .lackedBy(final)
-      .filter(({ proofs }) => proofs.some((one) => precedes(one, final)))
-    if (lost.length > 0) return lossOf(lost, final, name)
-  }
-  return wrong ?? verdictOn(elements, finals, hasFinal)
+  const finals = hasFinal ? reads.filter(({ isFinal }) => isFinal) : lastOf(reads)
+  const losing = finals.filter((read) => elements.lostBy(read).length > 0)
+  const [loser] = losing
+  if (loser === undefined) return wrong ?? verdictOn(elements, finals, hasFinal)
+  if (hasFinal) return lossOf(elements.lostBy(loser), loser, 'a final read')
+  const last = finals.at(-1)!
+  if (finals.every((read) => read.calledAt < last.calledAt || losing.includes(read)))
+    return lossOf(elements.lostBy(last), last, 'the last read')
+  const text = `Unknown: any of ${counted(finals.length, 'read')} may be the last, and that by ${loser.client} lacks ${shortened(ednOf(elements.lostBy(loser)[0]!.value))}. Mark the reads that must be complete with :final? true`
+  return wrong ?? { verdict: { is: 'unknown', by, text } }
+}
+
+/** The reads that no other read follows, in the order of their beginnings. */
+function lastOf(reads: readonly Request[]): readonly Request[] {
+  const ofClients = [...new Map(reads.map((read) => [read.client, read])).values()]
+  const last = ofClients.sort((a, b) => a.calledAt - b.calledAt).at(-1)
+  return ofClients.filter((read) => !precedes(read, last!))
 }
 
 /** Whether an answer is `[key elements]`. Pairs can also be the elements of one set, but then it is a list of them. */
@@ -71,6 +73,7 @@ export function isKeyedSet(answer: Value): boolean {
 class Elements {
   /** By their texts in EDN; a number stands for itself. */
   readonly all = new Map<string | number, Element>()
+  readonly #meetUnadded = unwrittenGuard(() => Array.from(this.all.values(), ({ value }) => value))
 
   constructor(requests: readonly Request[]) {
     refuseUnnamedWrites(requests, ({ f }) => f !== 'read')
@@ -79,10 +82,10 @@ class Elements {
       if (request.f !== 'add' && request.f !== 'broadcast')
         throw badRequest(request, 'add ELEMENT, broadcast ELEMENT or read')
       if (request.ending === 'fail') continue
-      const value = writtenBy(request)
+      const value = writtenBy(request, (answer) => hasElement(answer, request.argument))
       if (value === null) throw badRequest(request, `${request.f} ELEMENT`)
       const element = this.all.get(keyOf(value)) ?? {
-        text: ednOf(value),
+        value,
         adds: [],
         proofs: [],
         read: undefined,
@@ -99,8 +102,7 @@ class Elements {
     for (const value of valuesOf(read)) {
       const element = this.all.get(keyOf(value))
       const isTwice = element?.read === read
-      if (element === undefined)
-        refuseTwin(read, value, (text) => this.all.has(text) || this.all.has(Number(text)))
+      if (element === undefined) this.#meetUnadded(read, value)
       else {
         element.read = read
         prove(element, read)
@@ -117,6 +119,11 @@ class Elements {
     return wrong
   }
 
+  /** What a read lacks although it was in the set before that read began. */
+  lostBy(read: Request): readonly Element[] {
+    return this.lackedBy(read).filter(({ proofs }) => proofs.some((one) => precedes(one, read)))
+  }
+
   lackedBy(read: Request): readonly Element[] {
     const kept = new Set(valuesOf(read).map(keyOf))
     const lacked: Element[] = []
@@ -127,6 +134,10 @@ class Elements {
 
 function keyOf(value: Value): string | number {
   return typeof value === 'number' ? value : ednOf(value)
+}
+
+function hasElement(set: Value, element: Value): boolean {
+  return isList(set) && set.some((one) => keyOf(one) === keyOf(element))
 }
 
 function valuesOf({ answer }: Request): readonly Value[] {
@@ -141,7 +152,10 @@ function prove(element: Element, proof: Request): void {
 
 function lossOf(lost: readonly Element[], final: Request, name: string): Judgement {
   const shown = lost.slice(0, 5)
-  const names = [...shown.map(({ text }) => shortened(text)), ...(lost.length > 5 ? ['…'] : [])]
+  const names = [
+    ...shown.map(({ value }) => shortened(ednOf(value))),
+    ...(lost.length > 5 ? ['…'] : []),
+  ]
   const text = `Lost ${counted(lost.length, 'element')}: ${name}, by ${final.client}, lacks ${names.join(', ')}`
   const operations = [...new Set(shown.map(({ proofs }) => proofs[0]!.id)), final.id]
   return { verdict: { is: 'violated', by, text, operations } }
