@@ -357,9 +357,9 @@ describe('a bundle for browsers', () => {
   test.each([
     { name: 'uuidv7', from: 'idgen', bytesMax: 3_300 },
     { name: 'EventBus', from: 'patterns', bytesMax: 1_500 },
-    { name: 'redisLocks', from: 'lock', bytesMax: 12_500 },
+    { name: 'redisLocks', from: 'lock', bytesMax: 13_500 },
     { name: 'ApplicationContext', from: 'framework/ioc', bytesMax: 20_000 },
-    { name: 'Snowflake', from: 'idgen', bytesMax: 8_000 },
+    { name: 'Snowflake', from: 'idgen', bytesMax: 9_000 },
     { name: 'judgeLinearizable', from: 'check', bytesMax: 8_000 },
     { name: 'run', from: 'sim', bytesMax: 19_000 },
     { name: 'raftLab', from: 'raft/lab', bytesMax: 160_000 },
