@@ -10,6 +10,7 @@ import {
   exchange as wholeExchange,
 } from '../mvc/index.ts'
 import { isStreamed } from '../mvc/web-answer.ts'
+import { callersTransactions } from '../transactions/callers-transactions.ts'
 import type { Transactions } from '../transactions/index.ts'
 
 /** What the framework uses of a `Service` of `@lockstep/tx/services`. */
@@ -37,9 +38,11 @@ export function joinCallers<T>(
       if (!service.hasTransaction(request)) return proceed()
       const response = { setHeader: (name: string, value: string) => (headers[name] = value) }
       const handle = async (): Promise<Result> => withBodyInContext(await proceed())
-      return service
-        .join(request, response, (transaction) => transactions.runIn(transaction as T, handle))
-        .catch(withStatus)
+      const work = (transaction: unknown): Promise<Result> => {
+        callersTransactions.add(Object(transaction))
+        return transactions.runIn(transaction as T, handle)
+      }
+      return service.join(request, response, work).catch(withStatus)
     },
   }
   const orders = new HandlerMethod(`POST ${orderPath}`, [wholeExchange], async ([exchange]) =>

@@ -1,5 +1,6 @@
 /** What a session may do while a global transaction of `@lockstep/tx` is current. */
 import { transactionVariables } from '@lockstep/process/internal'
+import { callersTransactions } from '../transactions/callers-transactions.ts'
 import { commitsAlone, type DataSource } from './data-source.ts'
 import type { MappedStatement } from './mapped-statement.ts'
 import { SqlSessionError } from './sql-session-error.ts'
@@ -26,7 +27,7 @@ export function admitInGlobalTransaction(
   const transaction = transactionVariables()?.global.getStore()
   if (transaction === undefined) return false
   if (commitsAlone(source)) {
-    if (!writes || !transaction.isOpen) return false
+    if (!writes || !(transaction.isOpen || callersTransactions.has(transaction))) return false
     const text = `${id} would commit apart from the global transaction; give the sessions a postgresOrmPool or mysqlOrmPool as their dataSource, or call it in outsideTransaction`
     throw new SqlSessionError('global-transaction', text)
   }
