@@ -1,5 +1,5 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { standingInFor } from '@lockstep/drivers/internal'
+import { standingInFor, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
 import { textIn } from '../sql/query-forms.ts'
@@ -194,10 +194,13 @@ function sequelizeConnection(driver: SqlDriver, follower: Follower, options: Opt
   }
 }
 
-/** Settings of a connection cannot reach the branches, so the connections of the pool must have them already. */
+/**
+ * Settings of a connection cannot reach the branches, so the connections of the pool must have them already. The
+ * transaction for which Sequelize connects may hold the pool's last connection.
+ */
 async function checkZone(driver: SqlDriver, zone: string): Promise<unknown> {
   const sql = "select 1 from dual where convert_tz(utc_timestamp(), '+00:00', ?) = now()"
-  if ((await driver.direct.query(sql, [zone])).rows.length > 0) return nothing()
+  if ((await withReserve(driver).direct.query(sql, [zone])).rows.length > 0) return nothing()
   const text = `Sequelize wants the time zone ${zone}, but the pool's connections have another one. Set time_zone on the pool's 'connection' event`
   throw new TxError('invalid-option', text)
 }

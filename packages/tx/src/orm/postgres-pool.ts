@@ -1,4 +1,5 @@
 import type { PostgresPool, SqlDriver } from '@lockstep/drivers'
+import { withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
 import { textIn, withForms } from '../sql/query-forms.ts'
@@ -108,12 +109,16 @@ function sequelizeClient(driver: SqlDriver, follower: Follower, types: unknown):
 const offsets = `concat_ws(' ', extract(timezone from date_trunc('year', now())),
   extract(timezone from date_trunc('year', now()) + interval '6 months'))`
 
-/** Settings of a connection cannot reach the branches, so the connections of the pool must have them already. */
+/**
+ * Settings of a connection cannot reach the branches, so the connections of the pool must have them already. The
+ * transaction for which Sequelize connects may hold the pool's last connection.
+ */
 async function checkSettings(driver: SqlDriver, zone: string | undefined): Promise<unknown> {
   const look = `select ${offsets} as offsets, current_setting('standard_conforming_strings') as strings`
-  const [own] = (await driver.direct.query(look)).rows
+  const { direct } = withReserve(driver)
+  const [own] = (await direct.query(look)).rows
   const [wanted] =
-    zone === undefined ? [own] : (await driver.direct.query(`set local ${zone}; ${look}`)).rows
+    zone === undefined ? [own] : (await direct.query(`set local ${zone}; ${look}`)).rows
   if (own?.['strings'] !== 'on')
     throw new TxError('invalid-option', 'Sequelize needs standard_conforming_strings on the pool')
   if (own['offsets'] === wanted?.['offsets']) return nothing()

@@ -121,6 +121,18 @@ export function onePoolHolds(dialect: 'postgres' | 'mysql', stage: () => Stage):
     expect(await sql.selectOne(read)).toEqual({ free: 100 })
   })
 
+  test('Sequelize connects in a transaction although the pool has no connection left', async () => {
+    const db = sequelizeOn(dialect, stage().ormPool)
+    const taken = await takeAll()
+    try {
+      await stage().ormPool.inSession(taken[0].client, () => db.query('update stock set free = 99'))
+    } finally {
+      for (const connection of taken) connection.release()
+    }
+    await db.close()
+    expect(await free()).toBe(99)
+  })
+
   test('no setting of a transaction keeps a client of Sequelize out of later global ones', async () => {
     const db = sequelizeOn(dialect, stage().ormPool)
     const level = 'TRANSACTION ISOLATION LEVEL READ COMMITTED'
