@@ -15,8 +15,8 @@ import { openPool } from '../pool.ts'
 
 export const secret = 'a secret that only tests know'
 export const modes = ['xa', 'at', 'tcc', 'saga'] as const
-/** Each mode has accounts of its own. To AT, the change of another mode would be a dirty write. */
-export const accountsPerMode = 12
+/** All modes share the accounts, and there are so few that they often meet. */
+export const accountCount = 24
 
 export interface Booking {
   readonly id: string
@@ -34,8 +34,8 @@ export function poolOf(url: string): Pool | MysqlPool {
 
 const add = (session: Session, account: number, amount: number) =>
   session.query(`update account set balance = balance + ${amount} where id = ${account}`)
-const insert = (session: Session, { id, amount }: Booking) =>
-  session.query(`insert into booking values ('${id}', ${amount})`)
+const insert = (session: Session, { id, account, amount }: Booking) =>
+  session.query(`insert into booking values ('${id}', ${account}, ${amount})`)
 const remove = (session: Session, { id }: Booking) =>
   session.query(`delete from booking where id = '${id}'`)
 
@@ -65,10 +65,10 @@ export function bankOf(pool: Pool | MysqlPool) {
 }
 
 export async function foundBank(pool: Pool | MysqlPool): Promise<void> {
-  const accounts = Array.from({ length: modes.length * accountsPerMode }, (_, id) => `(${id}, 0)`)
+  const accounts = Array.from({ length: accountCount }, (_, id) => `(${id}, 0)`)
   await sqlDriver(pool).create(
     'create table account (id int primary key, balance int not null)',
-    'create table booking (id varchar(36) primary key, amount int not null)',
+    'create table booking (id varchar(36) primary key, account int not null, amount int not null)',
     `insert into account values ${accounts.join()}`,
   )
   await new SqlFences(pool as Pool).create()

@@ -1,4 +1,4 @@
-/** One process of the test with many kills: the root, or a replica of a service. Its argument is a `Role` as JSON. */
+/** One process of the test with many kills: a replica of the root or of a service. Its argument is a `Role` as JSON. */
 import { randomInt, randomUUID } from 'node:crypto'
 import { appendFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -6,7 +6,7 @@ import { json } from 'node:stream/consumers'
 import { Coordinator, type Mode, TxError } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
 import { remoteService, Service, type ServiceSession } from '@lockstep/tx/services'
-import { accountsPerMode, bankOf, book, type Booking, modes, poolOf, secret } from './chain-bank.ts'
+import { accountCount, bankOf, book, type Booking, modes, poolOf, secret } from './chain-bank.ts'
 
 interface Next {
   readonly name: string
@@ -16,6 +16,7 @@ interface Next {
 export type Role =
   | {
       readonly is: 'root'
+      readonly name: string
       readonly next: Next
       readonly log: string
       readonly journal: string
@@ -46,7 +47,16 @@ function serve({ name, port, database, next }: Extract<Role, { is: 'service' }>)
     db: bankOf(poolOf(database)),
     ...(next && { next: remoteService({ ...next, secret }) }),
   }
-  const service = new Service({ name, resources, secrets: { root: secret } })
+  const service = new Service({
+    name,
+    resources,
+    secrets: { 'root-*': secret },
+    observer: {
+      failed: (resource, error) => {
+        if (error instanceof TxError && error.code === 'dirty-write') console.log(resource, error)
+      },
+    },
+  })
   const server = createServer((request, response) => {
     const transfer = (): Promise<object> =>
       service.join(request, response, async (joined) => {
@@ -70,6 +80,7 @@ function serve({ name, port, database, next }: Extract<Role, { is: 'service' }>)
 }
 
 async function coordinate({
+  name,
   next,
   log,
   journal,
@@ -77,23 +88,21 @@ async function coordinate({
 }: Extract<Role, { is: 'root' }>): Promise<void> {
   const note = (line: string): void => appendFileSync(journal, `${line}\n`)
   const coordinator = await Coordinator.open({
-    name: 'root',
+    name,
     resources: { next: remoteService({ ...next, secret, orderTimeoutMs: 5_000 }) },
     log: await openFileLog(log),
     recoverEveryMs: 300,
     patienceMs: 1_000,
     observer: { damaged: (transaction) => note(`${transaction} damaged`) },
   })
-  setInterval(() => note(`${coordinator.status.unfinished.length} unfinished`), 500)
+  setInterval(() => note(`${name} unfinished ${coordinator.status.unfinished.length}`), 500)
   const lane = async (): Promise<void> => {
     for (;;) {
-      const at = randomInt(modes.length)
-      const [mode, id] = [modes[at] as Mode, randomUUID()]
+      const [mode, id] = [modes[randomInt(modes.length)] as Mode, randomUUID()]
       const [first, second] = [randomInt(-9, 10), randomInt(-9, 10)]
-      const account = at * accountsPerMode + randomInt(accountsPerMode)
       const transfer = {
         id,
-        account,
+        account: randomInt(accountCount),
         amounts: [first, second, -first - second],
         failsAt: randomInt(30),
       }

@@ -1,188 +1,165 @@
 /**
- * Random transfers in all four modes through root → s1 → s2 → s3, while processes and databases are killed,
- * up to five at a time.
- * Each service has two replicas behind a load balancer. `LOCKSTEP_KILLS` says how many kills there are.
+ * Random transfers in all four modes, on the same rows, through root → s1 → s2 → s3. Meanwhile replicas, proxies and
+ * databases are killed or paused, up to five at a time.
+ *
+ * `LOCKSTEP_KILLS` says how many kills and pauses there are. For each of them, twenty transfers must commit.
  */
 import { randomInt } from 'node:crypto'
-import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { createServer, request as send } from 'node:http'
-import { type AddressInfo, connect } from 'node:net'
 import { join } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { sqlDriver } from '@lockstep/drivers'
-import { freePorts, ServerProcess, startServer, temporaryDirectory } from '@lockstep/servers'
+import { isAvailable, temporaryDirectory } from '@lockstep/servers'
+import { Pool } from 'pg'
 import { expect, onTestFailed, onTestFinished, test } from 'vitest'
-import { bankOf, foundBank, modes, poolOf } from './chain-bank.ts'
-import type { Role } from './chain-child.ts'
+import { type Files, nginx, startRoot, startServices, type Victim } from './chain.ts'
+import { accountCount, bankOf, modes, type poolOf } from './chain-bank.ts'
 
-const kills = Number(process.env['LOCKSTEP_KILLS'] ?? 200)
+type Pools = readonly ReturnType<typeof poolOf>[]
 
-interface Victim {
-  readonly kind: string
-  kill(): Promise<void>
-  restart(): Promise<void>
+const faultCount = Number(process.env['LOCKSTEP_KILLS'] ?? 100)
+const commitsPerFault = 20
+const rootNames = ['root-1', 'root-2']
+
+/** Returns the lines of the journal whose second word is `word`. */
+function told({ journal }: Files, word: string): string[][] {
+  return readFileSync(journal, 'utf8')
+    .split('\n')
+    .map((line) => line.split(' ', 3))
+    .filter(([, own]) => own === word)
 }
 
-async function listens(port: number): Promise<boolean> {
-  const socket = connect(port, '127.0.0.1')
-  return await once(socket, 'connect')
-    .then(
-      () => true,
-      () => false,
-    )
-    .finally(() => socket.destroy())
-}
-
-/** Gives each request to the next replica. If that one refuses the connection, the other one gets it. */
-async function balancerOf(ports: readonly number[]): Promise<string> {
-  let turn = 0
-  const server = createServer((request, response) => {
-    const { method, url: path, headers } = request
-    const forward = (body: Buffer, at: number, isLast: boolean): void => {
-      const options = { host: '127.0.0.1', port: ports[at % ports.length], method, path, headers }
-      send(options, (answer) =>
-        answer
-          .on('error', () => response.destroy())
-          .pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
-      )
-        // Like many proxies, it also repeats a request whose replica has died in the middle.
-        .on('error', () =>
-          isLast || response.headersSent ? response.destroy() : forward(body, at + 1, true),
-        )
-        .end(body)
-    }
-    request.toArray().then(
-      (chunks) => forward(Buffer.concat(chunks), turn++, false),
-      () => response.destroy(),
-    )
-  })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => server.close().closeAllConnections())
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-}
-
-async function childOf(
-  role: () => Role,
-  log: string,
-  isUp: () => Promise<boolean>,
-): Promise<Victim> {
-  const file = join(import.meta.dirname, 'chain-child.ts')
-  let child: ServerProcess
-  const restart = async (): Promise<void> => {
-    child = ServerProcess.launch({
-      file: process.execPath,
-      arguments: ['--conditions=@lockstep/source', file, JSON.stringify(role())],
-      log,
-    })
-    await expect.poll(isUp, { timeout: 60_000 }).toBe(true)
-  }
-  onTestFinished(() => child.kill())
-  await restart()
-  return { kind: role().is, kill: () => child.kill(), restart }
-}
-
-test(`${kills} kills leave every transfer whole, every outcome true, and nothing prepared`, async () => {
-  const directory = await temporaryDirectory('lockstep-kills-')
-  const [output, journal] = [join(directory.path, 'output'), join(directory.path, 'journal')]
-  let last = ''
-  onTestFinished(() => {
-    last = [journal, output].map((file) => readFileSync(file, 'utf8').slice(-6_000)).join('\n')
-    return directory.remove()
-  })
-  const victims: Victim[] = []
-  const pools: ReturnType<typeof poolOf>[] = []
-  let next: { name: string; url: string } | undefined
-  for (const [name, kind] of [
-    ['s3', 'postgres'],
-    ['s2', 'mariadb'],
-    ['s1', 'postgres'],
-  ] as const) {
-    const server = await startServer(kind, {
-      settings: kind === 'postgres' ? { max_prepared_transactions: '200' } : {},
-    })
-    const pool = poolOf(server.url)
-    onTestFinished(() => pool.end().then(() => server.stop()))
-    await foundBank(pool)
-    pools.push(pool)
-    victims.push({ kind, kill: () => server.kill(), restart: () => server.restart() })
-    const [ports, own] = [await freePorts(2), next]
-    for (const port of ports)
-      victims.push(
-        await childOf(
-          () => ({ is: 'service', name, port, database: server.url, ...(own && { next: own }) }),
-          output,
-          () => listens(port),
-        ),
-      )
-    next = { name, url: await balancerOf(ports) }
-  }
-  writeFileSync(journal, '')
-  const lines = (): string[][] =>
-    readFileSync(journal, 'utf8')
-      .trimEnd()
-      .split('\n')
-      .map((line) => line.split(' '))
-  let [lanes, seen] = [6, 0]
-  const rootRole = (): Role => {
-    seen = readFileSync(journal).length
-    return {
-      is: 'root',
-      next: next as NonNullable<typeof next>,
-      log: join(directory.path, 'log'),
-      journal,
-      lanes,
+/** PostgreSQL has a process for each connection. Children may end at any moment. */
+function signalFamily(pid: number, signal: NodeJS.Signals): void {
+  process.kill(pid, signal)
+  for (const child of readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ??
+    []) {
+    try {
+      process.kill(Number(child), signal)
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
     }
   }
-  const root = await childOf(rootRole, output, async () => readFileSync(journal).length > seen)
-  victims.push(root, root)
+}
 
-  const told = (end: string): string[][] => lines().filter(([, own]) => own === end)
-  const killed: string[] = []
-  onTestFailed(() =>
-    console.log(`after ${killed.length} kills (${killed.slice(-9).join()}):\n${last}`),
+/** The longest pauses outlast the timeouts of transactions and of orders. */
+async function strike(victim: Victim): Promise<string> {
+  if (randomInt(5) < 3) {
+    await victim.kill()
+    await victim.restart()
+    return `kill ${victim.kind}`
+  }
+  signalFamily(victim.pid(), 'SIGSTOP')
+  await sleep(randomInt(200, 6_000))
+  signalFamily(victim.pid(), 'SIGCONT')
+  return `pause ${victim.kind}`
+}
+
+async function rowsOf(pools: Pools, sql: string) {
+  return await Promise.all(pools.map(async (pool) => (await sqlDriver(pool).query(sql)).rows))
+}
+
+/** Asks the resources, and also the servers themselves. */
+async function inDoubt(pools: Pools): Promise<unknown[]> {
+  const found = pools.flatMap((pool) => [
+    ...Object.values(bankOf(pool)).map((resource) => resource.prepared('lockstep/')),
+    rowsOf([pool], pool instanceof Pool ? 'select gid from pg_prepared_xacts' : 'xa recover'),
+  ])
+  return (await Promise.all(found)).flat(2)
+}
+
+/** An AT branch needs both the row lock and the global lock of each row that it changes. */
+async function expectNoLocks(pools: Pools): Promise<void> {
+  for (const pool of pools) {
+    const branch = await bankOf(pool).at.begin({ id: 'lockstep/probe/1/1/db', timeoutMs: 20_000 })
+    await branch.session.query('update account set balance = balance + 1')
+    await branch.session.query('update booking set amount = amount + 1 where account = 0')
+    await branch.rollback()
+  }
+}
+
+/** Returns the ids of the transfers that have taken effect. */
+async function expectWholeTransfers(pools: Pools): Promise<ReadonlySet<unknown>> {
+  const accounts = await rowsOf(
+    pools,
+    `select balance, (select coalesce(sum(amount), 0) from booking where account = account.id) as booked
+    from account order by id`,
   )
-  while (killed.length < kills) {
-    // Each kill meets a chain that works.
-    const commits = told('committed').length
-    await expect
-      .poll(() => told('committed').length, { timeout: 120_000, interval: 100 })
-      .toBeGreaterThan(commits)
-    await pause(randomInt(400))
-    const count = Math.min(randomInt(1, 6), kills - killed.length)
-    const chosen = new Set<Victim>()
-    while (chosen.size < count) chosen.add(victims[randomInt(victims.length)] as Victim)
-    await Promise.all([...chosen].map((victim) => victim.kill().then(() => victim.restart())))
-    killed.push(...[...chosen].map(({ kind }) => kind))
-  }
-  await root.kill()
-  lanes = 0
-  await root.restart()
-
-  const resources = pools.flatMap((pool) => Object.values(bankOf(pool)))
-  const inDoubt = async () =>
-    (await Promise.all(resources.map((one) => one.prepared('lockstep/')))).flat()
-  await expect.poll(inDoubt, { timeout: 120_000, interval: 500 }).toEqual([])
-  await expect
-    .poll(() => lines().at(-1), { timeout: 60_000, interval: 500 })
-    .toEqual(['0', 'unfinished'])
-  const rowsOf = (sql: string) =>
-    Promise.all(pools.map(async (pool) => (await sqlDriver(pool).query(sql)).rows))
-  const sumsOf = async (sql: string) => (await rowsOf(sql)).map(([row]) => Number(row?.['sum']))
-  const balances = await sumsOf('select sum(balance) as sum from account')
-  expect(balances).toEqual(await sumsOf('select sum(amount) as sum from booking'))
-  expect(balances.reduce((sum, one) => sum + one)).toBe(0)
-  const [booked = new Set(), ...others] = (await rowsOf('select id from booking')).map(
+  const column = (name: string) => accounts.map((rows) => rows.map((row) => Number(row[name])))
+  const balances = column('balance')
+  expect(balances).toEqual(column('booked'))
+  const sums = balances.reduce((sum, one) => sum.map((part, id) => part + (one[id] as number)))
+  expect(sums).toEqual(Array.from({ length: accountCount }, () => 0))
+  const [booked = new Set(), ...others] = (await rowsOf(pools, 'select id from booking')).map(
     (rows) => new Set(rows.map(({ id }) => id)),
   )
   for (const other of others) expect([...other.symmetricDifference(booked)]).toEqual([])
-  expect(told('committed').filter(([id]) => !booked.has(id))).toEqual([])
-  expect(told('rolled-back').filter(([id]) => booked.has(id))).toEqual([])
-  expect([told('damaged'), readFileSync(output, 'utf8')]).toEqual([[], ''])
-  const counts = (words: readonly (string | undefined)[]) =>
-    Array.from(Map.groupBy(words, String), ([word, all]) => `${word} ${all.length}`).join(', ')
-  expect(new Set(told('committed').map(([, , mode]) => mode))).toEqual(new Set(modes))
-  console.log(
-    `killed: ${counts(killed)}\ntransfers: ${counts(['begun', 'committed', 'rolled-back', 'unknown'].flatMap(told).map(([, end]) => end))}; booked ${booked.size}`,
-  )
-}, 3_600_000)
+  return booked
+}
+
+function counts(words: readonly (string | undefined)[]): string {
+  const groups = Map.groupBy(words.toSorted(), String)
+  return Array.from(groups, ([word, all]) => `${word} ${all.length}`).join(', ')
+}
+
+/** If the test fails, the ends of the files are printed. */
+async function newFiles(): Promise<Files> {
+  const { path: directory, remove } = await temporaryDirectory('lockstep-kills-')
+  const [output, journal] = [join(directory, 'output'), join(directory, 'journal')]
+  for (const file of [output, journal]) writeFileSync(file, '')
+  let last = ''
+  onTestFinished(() => {
+    last = [journal, output].map((file) => readFileSync(file, 'utf8').slice(-6_000)).join('\n')
+    return remove()
+  })
+  onTestFailed(() => console.log(last))
+  return { directory, output, journal }
+}
+
+test.skipIf(!isAvailable('nginx', nginx !== undefined, 'Install the package nginx.'))(
+  `${faultCount} kills and pauses leave every transfer whole, every outcome true, and nothing prepared or locked`,
+  async () => {
+    const files = await newFiles()
+    const { victims: servers, pools, first } = await startServices(files)
+    let lanes = 4
+    const roots: Victim[] = []
+    for (const name of rootNames) roots.push(await startRoot(files, name, first, () => lanes))
+    const victims = [...servers, ...roots]
+
+    const faults: string[] = []
+    onTestFailed(() => console.log(`after ${faults.length} faults: ${faults.slice(-9).join()}`))
+    const commits = (): number => told(files, 'committed').length
+    while (faults.length < faultCount) {
+      const count = Math.min(randomInt(1, 6), faultCount - faults.length)
+      // Each fault meets a chain that works.
+      const due = Math.max(commits() + 1, (faults.length + count) * commitsPerFault)
+      await expect.poll(commits, { timeout: 120_000, interval: 200 }).toBeGreaterThanOrEqual(due)
+      await sleep(randomInt(400))
+      const chosen = new Set<Victim>()
+      while (chosen.size < count) chosen.add(victims[randomInt(victims.length)] as Victim)
+      faults.push(...(await Promise.all([...chosen].map(strike))))
+    }
+    lanes = 0
+    await Promise.all(roots.map((root) => root.kill().then(() => root.restart())))
+
+    await expect.poll(() => inDoubt(pools), { timeout: 120_000, interval: 500 }).toEqual([])
+    const unfinished = () =>
+      rootNames.map((name) => told(files, 'unfinished').findLast(([own]) => own === name)?.[2])
+    await expect.poll(unfinished, { timeout: 60_000, interval: 500 }).toEqual(['0', '0'])
+    expect([told(files, 'damaged'), readFileSync(files.output, 'utf8')]).toEqual([[], ''])
+    const booked = await expectWholeTransfers(pools)
+    const committed = told(files, 'committed')
+    expect(committed.filter(([id]) => !booked.has(id))).toEqual([])
+    expect(told(files, 'rolled-back').filter(([id]) => booked.has(id))).toEqual([])
+    await expectNoLocks(pools)
+    const committedModes = committed.map(([, , mode]) => mode)
+    expect(new Set(committedModes)).toEqual(new Set(modes))
+    const ends = ['begun', 'committed', 'rolled-back', 'unknown'].map(
+      (end) => `${end} ${told(files, end).length}`,
+    )
+    console.log(
+      `faults: ${counts(faults)}\ntransfers: ${ends.join(', ')}; booked ${booked.size}\ncommitted: ${counts(committedModes)}`,
+    )
+  },
+  3_600_000,
+)
