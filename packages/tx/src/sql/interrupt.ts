@@ -40,8 +40,11 @@ async function stopStatement(driver: SqlDriver, id: number): Promise<void> {
   try {
     // Behind a proxy, this number may belong to somebody else on the server.
     if (await isProxied(other)) return
+    // To cancel only the statement would miss one that the server has not begun yet.
     await other.query(
-      driver.dialect === 'postgres' ? `select pg_cancel_backend(${id})` : `kill query ${id}`,
+      driver.dialect === 'postgres'
+        ? `select pg_terminate_backend(${id})`
+        : `kill connection ${id}`,
     )
   } finally {
     other.release()

@@ -19,7 +19,7 @@ function poolOf(id: number) {
 }
 
 test.each([
-  [7, ['select pg_cancel_backend(7)']],
+  [7, ['select pg_terminate_backend(7)']],
   [8, []],
 ])('a statement is stopped only by a number that the server knows it by: %i', async (id, stops) => {
   const { heard, pool } = poolOf(id)
