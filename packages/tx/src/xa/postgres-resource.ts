@@ -12,6 +12,8 @@ import type {
   PostgresSession,
   PostgresSource,
 } from '../sql/postgres/postgres-client.ts'
+import { hasNotifyingFunction, notifies } from '../sql/postgres/notifications.ts'
+import { textIn } from '../sql/query-forms.ts'
 import { WriteWatch } from '../sql/postgres/write-watch.ts'
 
 /**
@@ -119,6 +121,7 @@ class PostgresBranch<Connection extends PostgresConnection>
   readonly #home: Home
   /** The request to prepare, once it was sent. */
   #preparing: Promise<string> | undefined
+  #hasNotified = false
 
   constructor(local: LocalTransaction<Connection>, id: string, home: Home) {
     this.#local = local
@@ -126,6 +129,7 @@ class PostgresBranch<Connection extends PostgresConnection>
     this.#home = home
     const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
       // With a cursor or a callback, `pg` returns no promise.
+      this.#hasNotified ||= notifies(textIn(statement))
       const answer = local.run(...statement)
       return answer instanceof Promise ? answer.then(this.#writes.observe) : answer
     }
@@ -134,7 +138,10 @@ class PostgresBranch<Connection extends PostgresConnection>
 
   async changes(): Promise<string | undefined> {
     this.#local.close()
-    const { rows } = await this.#local.own.query(selectEvidence('pg_current_xact_id_if_assigned()'))
+    // A read-only branch commits at its vote, which would deliver a notification before the decision.
+    const isWriter = this.#writes.hasWritten || this.#hasNotified
+    const xid = `case when ${isWriter || hasNotifyingFunction} then pg_current_xact_id() else pg_current_xact_id_if_assigned() end`
+    const { rows } = await this.#local.own.query(selectEvidence(xid))
     return rows[0]?.['xid'] ?? undefined
   }
 

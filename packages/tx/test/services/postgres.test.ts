@@ -43,6 +43,25 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
     }),
   )
 
+  test.each(["select pg_notify('news', '')", 'notify news', 'select announce()'])(
+    'a branch that only runs `%s` does not commit before the decision',
+    (statement) =>
+      withCoordinator(async (coordinator) => {
+        const { west } = fixture.banks
+        if (statement.includes('announce'))
+          await west.query(
+            'create function announce() returns void language sql as $$notify news$$',
+          )
+        const both = coordinator.run(async (global) => {
+          await (await global.on('east')).query('update account set balance = balance')
+          await (await global.on('west')).query(statement)
+        })
+        await expect(both).rejects.toThrow(/'west'.*NOTIFY/)
+        await coordinator.run(async (global) => (await global.on('west')).query(statement))
+        await west.query('drop function if exists announce')
+      }),
+  )
+
   test.each([
     'commit',
     ' End',

@@ -13,9 +13,11 @@ interface Definition extends Routine {
   readonly kind: 'view' | 'routine' | 'reading routine'
 }
 
-const definitions = `
+const viewsWhere = (condition: string): string => `
 select table_schema as home, table_name as name, view_definition as text, 'view' as kind
-from information_schema.views where table_schema = database()
+from information_schema.views where ${condition}`
+const otherViews = viewsWhere("table_schema not in (database(), 'mysql', 'sys')")
+const definitions = `${viewsWhere('table_schema = database()')}
 union all
 select routine_schema, routine_name, routine_definition,
   if(sql_data_access in ('NO SQL', 'READS SQL DATA'), 'reading routine', 'routine')
@@ -33,14 +35,7 @@ const qualifier = new RegExp(
 
 /** `quotes` finds strings, quoted names and comments. */
 export async function escapesOf(run: Statement, quotes: RegExp): Promise<Escapes> {
-  const all = (await run(definitions)).map(
-    (row): Definition => ({
-      database: String(row['home']),
-      name: String(row['name']),
-      text: typeof row['text'] === 'string' && row['text'] !== '' ? row['text'] : undefined,
-      kind: row['kind'] as Definition['kind'],
-    }),
-  )
+  const all = await read(run, definitions)
   if (all.length === 0) return { database: '', views: [], routines: [] }
   const visible = await run(databases)
   const database = String(visible.find(({ own }) => Number(own) === 1)?.['name'])
@@ -61,7 +56,22 @@ export async function escapesOf(run: Statement, quotes: RegExp): Promise<Escapes
       home !== database || namesAnother(text) || views.some((view) => mentions(text, home, view))
     return writing.test(bare) && reaches()
   })
-  return { database, views: views.map((view) => view.name), routines }
+  // The server opens every view to list it. Those of other databases matter only as callers of such a routine.
+  const callers = routines.length === 0 ? [] : await read(run, otherViews)
+  return {
+    database,
+    views: views.map((view) => view.name),
+    routines: withUsers([...all, ...callers], (one) => routines.includes(one)),
+  }
+}
+
+async function read(run: Statement, sql: string): Promise<readonly Definition[]> {
+  return (await run(sql)).map((row) => ({
+    database: String(row['home']),
+    name: String(row['name']),
+    text: typeof row['text'] === 'string' && row['text'] !== '' ? row['text'] : undefined,
+    kind: row['kind'] as Definition['kind'],
+  }))
 }
 
 /** The definitions that have a property, and all that name one of those. */

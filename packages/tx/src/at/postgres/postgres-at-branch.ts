@@ -9,6 +9,7 @@ import { withForms } from '../../sql/query-forms.ts'
 import type { Branch } from '../../core/resource.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
+import { notifies } from '../../sql/postgres/notifications.ts'
 import { refuseOutbox } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { checkedReading, checkForm, textOfStatement } from './checked-reading.ts'
@@ -166,6 +167,8 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     const refusal = this.#local.refusalOf(sql)
     if (refusal !== undefined) throw refusal
     refuseOutbox(sql)
+    if (notifies(sql))
+      throw new TxError('cannot-undo', 'a notification cannot be undone. Send it after the commit')
     const word = this.#local.findStatement(sql, definition)
     if (word === undefined) return
     const text = `${word.toUpperCase()} cannot be undone. Change the schema outside of the transaction`
