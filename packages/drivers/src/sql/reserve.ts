@@ -15,9 +15,6 @@ import type { SqlConnection, SqlDriver } from './port.ts'
 import { type SqlClient, sqlDriver } from './sql-driver.ts'
 import { ownDriver } from './stand-in.ts'
 
-/** A pool that has lent nothing for so long counts as exhausted. */
-const queuedMs: Milliseconds = 250
-
 /** What the pools of `pg` and `mysql2` have in common. */
 interface LibraryPool {
   readonly constructor: new (options: object) => LibraryPool
@@ -26,28 +23,36 @@ interface LibraryPool {
   end(done: () => void): unknown
 }
 
-const withReserves = new WeakMap<SqlDriver, SqlDriver>()
+const withReserves = new WeakMap<SqlDriver, Map<Milliseconds, SqlDriver>>()
 
-/** A driver for the same database that does not wait long for an exhausted pool of `pg` or `mysql2`. */
-export function withReserve(client: SqlClient): SqlDriver {
+/**
+ * A driver for the same database that does not wait long for an exhausted pool of `pg` or `mysql2`. A pool that has
+ * lent nothing for `queuedMs` counts as exhausted.
+ */
+export function withReserve(client: SqlClient, queuedMs: Milliseconds = 250): SqlDriver {
   const driver = ownDriver(client)
-  const known = withReserves.get(driver) ?? made(driver)
-  withReserves.set(driver, known)
+  const byWait = withReserves.get(driver) ?? new Map<Milliseconds, SqlDriver>()
+  const known = byWait.get(queuedMs) ?? made(driver, queuedMs)
+  withReserves.set(driver, byWait.set(queuedMs, known))
   return known
 }
 
-function made(driver: SqlDriver): SqlDriver {
+function made(driver: SqlDriver, queuedMs: Milliseconds): SqlDriver {
   const common = CommonDriver.of(driver)
   if (common?.isPool !== true) return driver
   // The promise form of `mysql2` wraps the pool with callbacks.
   const pool: unknown = Reflect.get(common.given, 'pool') ?? common.given
   if (!hasMethods(pool, 'listeners', 'end')) return driver
   const reserve = new Reserve(pool as LibraryPool, driver.dialect === 'postgres')
-  return common.connectingBy((signal) => firstOf(driver.connect(signal), reserve))
+  return common.connectingBy((signal) => firstOf(driver.connect(signal), reserve, queuedMs))
 }
 
 /** The connection that comes first. The other one goes back, and a failure of the reserve does not count. */
-function firstOf(usual: Promise<SqlConnection>, reserve: Reserve): Promise<SqlConnection> {
+function firstOf(
+  usual: Promise<SqlConnection>,
+  reserve: Reserve,
+  queuedMs: Milliseconds,
+): Promise<SqlConnection> {
   const answered = new Cancellation()
   return new Promise((resolve, reject) => {
     const take = (connection: SqlConnection): void => {

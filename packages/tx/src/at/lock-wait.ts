@@ -25,6 +25,11 @@ export interface Attempt<Value> {
   undo?(): Promise<void>
 }
 
+/** Whether an error says that another transaction has a global lock. */
+export function isRowLocked(error: unknown): boolean {
+  return error instanceof TxError && error.code === 'row-locked'
+}
+
 /** The first pause is short: most locks belong to a transaction that has committed, and cleans up now. */
 const backoff: BackoffOptions = { firstMs: 1, longestMs: 100 }
 

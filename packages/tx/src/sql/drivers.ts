@@ -55,7 +55,8 @@ export function checkMysqlServer(driver: SqlDriver): Promise<void> {
 }
 
 /** What says how long the part of a global transaction may wait, and which transaction that is. */
-export type BranchWait = Pick<BranchOptions, 'timeoutMs' | 'lifetime'>
+export type BranchWait = Pick<BranchOptions, 'timeoutMs' | 'lifetime'> &
+  Partial<Pick<BranchOptions, 'id'>>
 
 /** The connection of one transaction. */
 export interface TransactionConnection<Client> extends SqlConnection<Client> {

@@ -34,6 +34,8 @@ export interface LocalUse {
   readonly branch?: BranchWait
   /** Hears the text of each statement of the session. */
   readonly heard?: (sql: string) => void
+  /** Set for a statement of an AT branch, which checks the global locks itself. */
+  readonly isAt?: boolean
 }
 
 /** A database with local transactions. `Session` is what the business code works with. */

@@ -2,6 +2,7 @@ import type { SqlDriver, SqliteClient, SqlValue } from '@lockstep/drivers'
 import { type Milliseconds, orAborted } from '@lockstep/process'
 import { connectionTo, driverOf, within } from './drivers.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from './sql-database.ts'
+import { asRowLocked, guardedTable, guardWrites } from './sqlite-global-locks.ts'
 import { StatementGuard } from './statement-guard.ts'
 
 /** Runs statements of one transaction in SQLite. */
@@ -40,19 +41,21 @@ export class SqliteTransactions implements SqlDatabase<SqliteSession> {
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: SqliteSession, run: Statement) => Promise<Value>,
-    { branch, heard }: LocalUse = {},
+    { branch, heard, isAt = false }: LocalUse = {},
   ): Promise<Value> {
     return within(branch ?? { timeoutMs }, async (deadline) => {
       const connection = await connectionTo(this.builtOn, deadline, branch)
       const guard = new StatementGuard()
       const run: Statement = async (sql, values) =>
         (await guard.run(() => connection.query(sql, values?.map(String)))).rows
+      let isGuarded: boolean | undefined = isAt ? false : undefined
       const session: SqliteSession = {
         query: async (sql, values) => {
           heard?.(sql)
-          const { rows } = await guard.run(() =>
-            connection.execute(sql, values as readonly SqlValue[]),
-          )
+          const { rows } = await guard.run(async () => {
+            isGuarded ??= await guardWrites(connection, branch?.id)
+            return await connection.execute(sql, values as readonly SqlValue[]).catch(asRowLocked)
+          })
           return { rows }
         },
       }
@@ -62,6 +65,7 @@ export class SqliteTransactions implements SqlDatabase<SqliteSession> {
         hasBegun = true
         const value = await orAborted(work(session, run), deadline)
         guard.closeForCommit()
+        if (isGuarded) await connection.query(`delete from ${guardedTable}`)
         await connection.query('commit')
         return value
       } catch (error) {

@@ -3,6 +3,7 @@ import type { Branch } from '../core/resource.ts'
 import { answered } from '../sql/answered.ts'
 import { StatementGuard } from '../sql/statement-guard.ts'
 import { TxError } from '../core/tx-error.ts'
+import type { GlobalLockCheck } from '../sql/mysql/global-locks.ts'
 import {
   guardedSession,
   type MysqlConnection,
@@ -12,6 +13,7 @@ import { ownerLock } from './mysql-orphans.ts'
 
 /** What a part needs of its resource. */
 interface Home {
+  readonly locks: GlobalLockCheck
   /** The connection belongs to the prepared part from now on. */
   prepared(): void
   /** Rolls back a part that may be prepared. */
@@ -45,12 +47,15 @@ export class MysqlBranch<Connection extends MysqlConnection>
     this.#id = id
     this.#home = home
     this.#guard = new StatementGuard(id)
-    this.session = guardedSession(connection.client, this.#guard)
+    this.session = guardedSession(connection.client, this.#guard, home.locks)
   }
 
   /** Even a `select` can write, by a function. So the part never votes 'read only'. */
   async changes(): Promise<string> {
     this.#guard.closeForCommit()
+    await this.#home.locks.beforeCommit()
+    // A rollback during that wait has given the connection back.
+    if (this.#isEnded) throw new TxError('transaction-over', `${this.#id} has ended already`)
     await this.#connection.query(`xa end ${xidOf(this.#id)}`)
     return ''
   }

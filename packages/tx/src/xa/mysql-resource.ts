@@ -5,6 +5,7 @@ import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../c
 import { answered, answerMs } from '../sql/answered.ts'
 import { checkMysqlServer, connectionTo, driverOf, within } from '../sql/drivers.ts'
 import { interrupt } from '../sql/interrupt.ts'
+import { GlobalLockCheck } from '../sql/mysql/global-locks.ts'
 import { MysqlBranch, xidOf } from './mysql-branch.ts'
 import type { MysqlConnection, MysqlSession, MysqlSource } from '../sql/mysql/mysql-session.ts'
 import { Orphans, ownerLock, preparedIn } from './mysql-orphans.ts'
@@ -58,6 +59,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
       throw error
     }
     return new MysqlBranch(connection, id, {
+      locks: new GlobalLockCheck(this.#driver, connection, id),
       prepared: () => {
         this.#owners.set(id, connection)
         if (options.isDetached === true) void this.#disownLater(id)

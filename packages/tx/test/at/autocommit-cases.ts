@@ -2,6 +2,9 @@ import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { AutocommitResource } from '../../src/at/autocommit/autocommit-resource.ts'
 import { Coordinator } from '../../src/core/coordinator.ts'
+import type { Resource } from '../../src/core/resource.ts'
+import { Barrier } from '../../src/saga/barrier.ts'
+import type { Fences } from '../../src/tcc/fence.ts'
 import { MemoryLog } from '../memory-resource.ts'
 
 interface Session {
@@ -12,6 +15,10 @@ type AtResource = Pick<AutocommitResource<Session>, keyof AutocommitResource<Ses
 /** A database under test. */
 export interface AtDatabase {
   readonly resource: (lockWaitMs: number) => AtResource
+  readonly otherModes: Readonly<
+    Record<string, () => Resource<Session> & { create?(): Promise<void> }>
+  >
+  readonly fences: () => Fences<Session> & { create(): Promise<void> }
   /** Runs a statement as a program that knows nothing of transactions. Values lose no digit. */
   readonly rows: (sql: string) => Promise<readonly Readonly<Record<string, unknown>>[]>
   /** The rows in an answer of a session. */
@@ -61,6 +68,7 @@ export function autocommitHolds(database: AtDatabase): void {
     rollbacks(database)
     strangers(database)
     globalLocks(database)
+    otherModes(database)
     refusals(database)
   })
 }
@@ -205,6 +213,66 @@ function strangers({ resource, rows }: AtDatabase): void {
       for (const table of ['leaf', 'tree']) await rows(`drop table ${table}`)
     },
   )
+}
+
+function otherModes(database: AtDatabase): void {
+  const at = () => database.resource(0)
+  const inTransaction = async (
+    mode: string,
+    ...statements: (readonly ['at' | 'other', string])[]
+  ) => {
+    const other = database.otherModes[mode]?.() as ReturnType<AtDatabase['otherModes'][string]>
+    await other.create?.()
+    const resources = { at: at(), other }
+    const name = `mixed${++branches}`
+    const coordinator = await Coordinator.open({ name, resources, log: new MemoryLog() })
+    try {
+      await coordinator.run(async (global) => {
+        for (const [resource, sql] of statements) await (await global.on(resource)).query(sql)
+      })
+    } finally {
+      await coordinator.close()
+    }
+  }
+  const write = async (mode: string, sql: string) => {
+    if (mode !== 'saga') return await inTransaction(mode, ['other', sql])
+    const fences = database.fences()
+    await fences.create()
+    await new Barrier(fences).run(`step/${++branches}`, (db) => db.query(sql).then(() => 1))
+  }
+  const modes = Object.keys(database.otherModes)
+
+  test.each([...modes, 'saga'])(
+    '%s changes no locked row, so that its rollback succeeds',
+    async (mode) => {
+      await database.rows('insert into wallet values (3, 100), (4, 100), (5, 100)')
+      const id = await promised(
+        at(),
+        `${spend} where id in (1, 3, 4)`,
+        'delete from wallet where id = 2',
+      )
+      const refused = await Promise.allSettled(
+        [
+          `${spend} where id = 1`,
+          'insert into wallet values (2, 7)',
+          'delete from wallet where id = 3',
+          'update wallet set id = 9 where id = 4',
+        ].map((sql) => write(mode, sql)),
+      )
+      expect(refused.map((one) => one.status === 'rejected' && String(one.reason))).toEqual(
+        Array(4).fill(expect.stringContaining('has the global lock')),
+      )
+      await write(mode, `${spend} where id = 5`)
+      expect(await undo(at(), id)).toBe('rolled-back')
+      await write(mode, `${spend} where id = 1`)
+      expect(await moneyIn(database)).toEqual([70, 100, 100, 100, 70])
+    },
+  )
+
+  test.each(modes)('%s may change a row that its own transaction has locked', async (mode) => {
+    await inTransaction(mode, ['at', spend], ['other', spend])
+    expect(await moneyIn(database)).toEqual([40, 40])
+  })
 }
 
 function globalLocks(database: AtDatabase): void {

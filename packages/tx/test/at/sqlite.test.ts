@@ -1,6 +1,6 @@
 import { DatabaseSync } from 'node:sqlite'
 import { afterAll, expect, test } from 'vitest'
-import { sqliteAtResource } from '../../src/index.ts'
+import { LastResource, SqlFences, sqliteAtResource } from '../../src/index.ts'
 import { autocommitHolds, promised, undo } from './autocommit-cases.ts'
 
 const client = new DatabaseSync(':memory:')
@@ -14,6 +14,8 @@ const rows = async (sql: string) => {
 
 autocommitHolds({
   resource: (lockWaitMs) => sqliteAtResource(client, { lockWaitMs }),
+  otherModes: { last: () => new LastResource(client) },
+  fences: () => new SqlFences(client),
   rows,
   rowsIn: (answer) => (answer as { readonly rows: unknown }).rows,
   upsert: 'on conflict do update set',

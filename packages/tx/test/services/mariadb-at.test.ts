@@ -1,7 +1,13 @@
 import { hasServer, usesMysql } from '@lockstep/servers'
 import { createPool, type Pool } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { mariadbAtResource } from '../../src/index.ts'
+import {
+  Barrier,
+  LastResource,
+  mariadbAtResource,
+  MysqlResource,
+  SqlFences,
+} from '../../src/index.ts'
 import { autocommitHolds, promised, undo } from '../at/autocommit-cases.ts'
 import { mariadbSchemasHold, types } from './mariadb-schemas.ts'
 import {
@@ -54,6 +60,11 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
 
     autocommitHolds({
       resource: (lockWaitMs) => mariadbAtResource(pool, { lockWaitMs }),
+      otherModes: {
+        xa: () => new MysqlResource(pool),
+        last: () => new LastResource(pool),
+      },
+      fences: () => new SqlFences(pool),
       rows,
       rowsIn: (answer) => (answer as readonly unknown[])[0],
       upsert: 'on duplicate key update',
@@ -70,6 +81,47 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
       await rows('delete from staff where id = 2')
       await undo(at, id)
       expect(await rows('select * from staff')).toEqual([])
+    })
+
+    describe('a saga step beside AT', () => {
+      let steps = 0
+      const step = (...statements: readonly (string | (() => Promise<unknown>))[]) =>
+        new Barrier(new SqlFences(pool)).run(`beside/${++steps}`, async (db) => {
+          for (const one of statements) await (typeof one === 'string' ? db.query(one) : one())
+        })
+      beforeAll(async () => {
+        await rows('create table 架 (id int primary key, amount int)')
+        await rows(`create table box (id int primary key, amount int,
+          shelf int references 架 (id) on delete cascade on update cascade)`)
+        await rows('insert into 架 select seq, 0 from seq_1_to_1100')
+        await rows('insert into box values (1, 0, 1)')
+        await new SqlFences(pool).create()
+        await mariadbAtResource(pool).enable()
+      })
+
+      test.each([
+        ['update box set amount = 1', 'delete from 架 where id = 1'],
+        ['update box set amount = 1', 'update 架 set id = 0 where id = 1'],
+        ['update 架 set amount = 1 where id = 1100', 'update 架 set amount = 2 order by id'],
+        ['update 架 set amount = 1 where id = 7', 'update 架 set amount = 2 where id = 7'],
+      ])('sees the lock of `%s`, taken after its snapshot, in `%s`', async (locking, sql) => {
+        const at = mariadbAtResource(pool)
+        let id = ''
+        const lock = async () => (id = await promised(at, locking))
+        await expect(step('select * from lockstep_change', lock, sql)).rejects.toMatchObject({
+          code: 'row-locked',
+        })
+        expect(await undo(at, id)).toBe('rolled-back')
+      })
+
+      test('goes on when the holder of the lock commits', async () => {
+        const at = mariadbAtResource(pool)
+        const id = await promised(at, 'update box set amount = 1')
+        await step('update box set amount = amount + 1', async () => {
+          void at.finish({ id, evidence: '' }, 'commit')
+        })
+        expect(await rows('select amount from box')).toEqual([{ amount: 2 }])
+      })
     })
 
     test('a row with a large value can change, up to the size of a packet', async () => {
@@ -130,8 +182,9 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
           'create function by_view() returns int begin delete from outer_sum; return 1; end',
           'create function by_call() returns int return take()',
           'create view taking as select by_call() as one',
-          "create procedure built() execute immediate concat('delete from f', 'ar.sum')",
           'create function far.clear() returns int begin delete from sum; return 1; end',
+          'create view far.clearing as select far.clear() as one',
+          "create procedure built() execute immediate concat('delete from f', 'ar.sum')",
           'create function far.spend() returns int begin delete from sum; return 1; end',
           'create function spend() returns int begin update near n set n.amount = 1; return 1; end',
           "create function far.peek() returns int return (select replace(total, '0', '1') from sum)",
@@ -151,6 +204,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
         'select * from taking',
         'call built',
         'select far.clear()',
+        'select * from far.clearing',
         'delete from owner',
       ])('`%s` is refused', async (sql) => {
         await expect(promised(mariadbAtResource(pool), sql)).rejects.toMatchObject({

@@ -3,7 +3,7 @@ import type { Markers } from '../../sql/markers.ts'
 import type { SqlDatabase, Statement } from '../../sql/sql-database.ts'
 import { StatementGuard } from '../../sql/statement-guard.ts'
 import { TxError } from '../../core/tx-error.ts'
-import { type AtOptions, whenUnlocked } from '../lock-wait.ts'
+import { type AtOptions, isRowLocked, whenUnlocked } from '../lock-wait.ts'
 import { refuseOutbox } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { type Engine, type Execute, quoted, type Table } from './engine.ts'
@@ -109,13 +109,17 @@ export class AutocommitStatements<Session> {
     const { database, engine, id, timeoutMs } = this.#options
     const attempt = {
       run: () =>
-        database.transaction(timeoutMs, async (session, run) => {
-          this.guard.throwIfOver()
-          const result = await engine.noting(run, id, () => work(session))
-          await this.#admit(run)
-          return result
-        }),
-      isLocked: (error: unknown) => error instanceof TxError && error.code === 'row-locked',
+        database.transaction(
+          timeoutMs,
+          async (session, run) => {
+            this.guard.throwIfOver()
+            const result = await engine.noting(run, id, () => work(session))
+            await this.#admit(run)
+            return result
+          },
+          { isAt: true },
+        ),
+      isLocked: isRowLocked,
     }
     try {
       return await whenUnlocked(attempt, this.#options)

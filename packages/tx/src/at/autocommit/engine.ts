@@ -20,6 +20,8 @@ export interface Table {
   readonly triggers: readonly string[]
   /** Why an event could not be undone in this kind of database. */
   refusalOf?(event: RowEvent): string | undefined
+  /** An expression that says whether an event may change other rows without firing their triggers. */
+  cascadesIf?(event: RowEvent, isKeyChanged: string): string
 }
 
 /** One column of a foreign key. */
@@ -85,6 +87,11 @@ export interface Engine {
   text(text: string): string
   /** The end of a `create trigger`. The statements run only for a branch. */
   triggerBody(statements: readonly string[]): string
+  /**
+   * The end of a `create trigger` that holds the other modes to the global locks of some rows. `keys` and `cascades` are
+   * expressions.
+   */
+  guardBody(table: string, keys: readonly string[], cascades: string): string
   /** A statement of a trigger that fails with the text, if the condition holds. */
   failIf(condition: string, text: string): string
   /** Lets the triggers note for the branch what the work changes. */

@@ -32,7 +32,10 @@ export async function setTriggers(
 ): Promise<readonly string[]> {
   engine.forget?.()
   const tables = await businessTables(engine, run)
-  const wanted = state === 'on' ? tables.flatMap((table) => triggersOf(engine, table)) : []
+  const wanted =
+    state === 'on'
+      ? tables.flatMap((table) => [...triggersOf(engine, table), ...guardsOf(engine, table)])
+      : []
   const present = new Set(tables.flatMap(({ triggers }) => triggers.filter(isOurs)))
   const names = new Set(wanted.map(({ name }) => name))
   for (const name of present)
@@ -99,6 +102,21 @@ function triggersOf(engine: Engine, table: Table): readonly Trigger[] {
         : ['before', [engine.failIf('true', refusalMark + refusal)]]
     const definition = `${time} ${event} on ${quoted(table.name)} for each row ${engine.triggerBody(statements)}`
     return { name: `lockstep_${event}_${hashOf(definition)}`, definition }
+  })
+}
+
+/** A change of a locked row by another mode would keep its rollback from undoing anything. */
+function guardsOf(engine: Engine, table: Table): readonly Trigger[] {
+  if (keyOf(table).length === 0) return []
+  const [before, after] = [
+    imageOf(engine, 'old', keyOf(table)),
+    imageOf(engine, 'new', keyOf(table)),
+  ]
+  const keys = { insert: [after], update: [before, after], delete: [before] }
+  return events.map((event) => {
+    const cascades = table.cascadesIf?.(event, `${before} <> ${after}`) ?? 'false'
+    const definition = `after ${event} on ${quoted(table.name)} for each row ${engine.guardBody(table.name, keys[event], cascades)}`
+    return { name: `lockstep_guard_${event}_${hashOf(definition)}`, definition }
   })
 }
 

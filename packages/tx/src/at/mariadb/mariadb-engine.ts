@@ -1,6 +1,7 @@
 import { DriverError, type SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { writeNotingBody } from '../../sql/mysql/global-locks.ts'
 import type { Statement } from '../../sql/sql-database.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
 import { escapesOf } from './other-databases.ts'
@@ -75,6 +76,8 @@ const statements: Omit<Engine, 'check' | 'tables'> = {
   },
   text,
   triggerBody: (body) => `if ${branch} is not null then ${body.join('; ')}; end if`,
+  guardBody: (table, keys, cascades) =>
+    writeNotingBody(`convert(${text(table)} using utf8mb4)`, keys, cascades),
   failIf: (condition, reason) =>
     `if ${condition} then signal sqlstate '45000' set message_text = ${text(reason)}; end if`,
   noting: async (run, id, work) => {
@@ -113,12 +116,13 @@ const catalog = {
     where table_schema = database() and is_generated = 'NEVER' order by ordinal_position`,
   triggers: `select event_object_table as relation, trigger_name as name
     from information_schema.triggers where event_object_schema = database()`,
-  // A primary key never changes, so an update can cascade only from another key.
+  // In AT a primary key never changes, so an update can cascade only from another key.
   cascades: (
     isOwn: '=' | '<>',
   ): string => `select referenced_table_name as relation, table_name as name,
       delete_rule in ('CASCADE', 'SET NULL') as on_delete,
-      update_rule in ('CASCADE', 'SET NULL') and not unique_constraint_name <=> 'PRIMARY' as on_update
+      update_rule in ('CASCADE', 'SET NULL') and not unique_constraint_name <=> 'PRIMARY' as on_update,
+      update_rule in ('CASCADE', 'SET NULL') as on_new_key
     from information_schema.referential_constraints
     where constraint_schema ${isOwn} database() and unique_constraint_schema = database() order by table_name`,
   foreignKeys: `select k.constraint_name as id, k.table_name as child,
@@ -160,6 +164,11 @@ async function tables(run: Statement, outerCascades: Rows): Promise<readonly Tab
         type: String(one['type']),
       })),
       triggers: triggers(name).map((one) => String(one['name'])),
+      cascadesIf: (event, isKeyChanged) => {
+        const has = (rule: string): boolean => cascades(name).some((row) => Number(row[rule]) === 1)
+        if (has(`on_${event}`)) return 'true'
+        return event === 'update' && has('on_new_key') ? isKeyChanged : 'false'
+      },
       refusalOf: (event) => {
         if (Number(plain) !== 1) return `${name} is not a plain table of InnoDB`
         const child = cascades(name).find((row) => Number(row[`on_${event}`]) === 1)

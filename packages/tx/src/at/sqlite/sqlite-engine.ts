@@ -1,4 +1,5 @@
 import type { Statement } from '../../sql/sql-database.ts'
+import { guardedTable, lockCheckingBody } from '../../sql/sqlite-global-locks.ts'
 import { TxError } from '../../core/tx-error.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
 
@@ -17,6 +18,7 @@ const foreignKeys = "sqlite_schema s join pragma_foreign_key_list(s.name) f wher
 export const sqliteEngine: Engine = {
   schema: [
     'create table if not exists lockstep_writer (branch text not null)',
+    `create table if not exists ${guardedTable} (own text not null)`,
     // A position never comes again. Else a late statement of an undone branch could hide its changes.
     `create table if not exists lockstep_change (
       position integer primary key autoincrement,
@@ -43,6 +45,7 @@ export const sqliteEngine: Engine = {
   literals: (values) => values.map(({ value }) => literalOf(value)).join(" || ',' || "),
   text,
   triggerBody: (statements) => `when exists ${branch} begin ${statements.join('; ')}; end`,
+  guardBody: (table, keys) => lockCheckingBody(table, keys, text),
   failIf: (condition, reason) => `select raise(abort, ${text(reason)}) where ${condition}`,
   noting: async (run, id, work) => {
     // Without this setting, `REPLACE` deletes rows and runs no trigger. It stays on for the connection.

@@ -1,6 +1,7 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
 import { textIn, withForms } from '../query-forms.ts'
 import type { StatementGuard } from '../statement-guard.ts'
+import type { GlobalLockCheck } from './global-locks.ts'
 
 /** The functions of a connection of `mysql2/promise` that this package uses. */
 export interface MysqlConnection {
@@ -37,10 +38,14 @@ export function mysqlSession<Connection extends MysqlConnection>(
 export function guardedSession<Connection extends MysqlConnection>(
   connection: Connection,
   guard: StatementGuard,
+  locks: GlobalLockCheck | undefined,
   heard?: (sql: string) => void,
 ): MysqlSession<Connection> {
   return mysqlSession<Connection>((method, sql, values) => {
     heard?.(textIn([sql]))
-    return guard.run(() => connection[method](sql, values))
+    return guard.run(async () => {
+      await locks?.beforeStatement()
+      return await connection[method](sql, values)
+    })
   })
 }

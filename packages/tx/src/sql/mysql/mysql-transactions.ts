@@ -5,6 +5,7 @@ import { checkMysqlServer, connectionTo, driverOf, within } from '../drivers.ts'
 import { interrupt } from '../interrupt.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../sql-database.ts'
 import { StatementGuard } from '../statement-guard.ts'
+import { GlobalLockCheck } from './global-locks.ts'
 import {
   guardedSession,
   type MysqlConnection,
@@ -49,23 +50,25 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: MysqlSession<Connection>, run: Statement) => Promise<Value>,
-    { branch, heard }: LocalUse = {},
+    { branch, heard, isAt = false }: LocalUse = {},
   ): Promise<Value> {
     return within(branch ?? { timeoutMs }, async (deadline) => {
       await orAborted(checkMysqlServer(this.builtOn), deadline)
       const { completion } = await orAborted(this.builtOn.defaults(), deadline)
       const connection = await connectionTo(this.builtOn, deadline, branch)
       const guard = new StatementGuard()
+      const locks = isAt ? undefined : new GlobalLockCheck(this.builtOn, connection, branch?.id)
       const run: Statement = async (sql, values) =>
         (await guard.run(() => connection.query(sql, values?.map(String)))).rows
       const begunWork = async (): Promise<Value> => {
         if (this.#isReadCommitted) await run('set transaction isolation level read committed')
         await run('start transaction')
-        return await work(guardedSession(connection.client, guard, heard), run)
+        return await work(guardedSession(connection.client, guard, locks, heard), run)
       }
       try {
         const value = await orAborted(begunWork(), deadline)
         guard.closeForCommit()
+        await locks?.beforeCommit()
         await answered(connection.query(`commit${completion}`))
         connection.release()
         return value

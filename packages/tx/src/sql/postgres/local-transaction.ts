@@ -80,7 +80,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
       isolation === undefined ? 'begin' : `begin isolation level ${isolation}`,
       `set local statement_timeout = ${limit}`,
       `set local idle_in_transaction_session_timeout = ${limit}`,
-      `set local ${ownerSetting} = ${postgresLiteral(id)}`,
+      `set local ${ownerSetting} = ${postgresLiteral(branch?.id ?? id)}`,
       // Others act on this commit, so a crash must not take it back.
       ...(isDurable ? [] : ['set local synchronous_commit = on']),
       ...settings,

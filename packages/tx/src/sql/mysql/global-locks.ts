@@ -1,0 +1,118 @@
+/**
+ * Lets a transaction of another mode respect the global locks of AT in MariaDB.
+ *
+ * The transaction cannot read those locks itself. Its snapshot may be too old, and a locking read would keep AT from
+ * removing them. So triggers note the changed rows in session variables, and before the commit a second connection looks
+ * for their locks. The transaction holds those rows by then, so nobody can take a new global lock on them.
+ */
+import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
+import { withReserve } from '@lockstep/drivers/internal'
+import type { Milliseconds } from '@lockstep/process'
+import { TxError } from '../../core/tx-error.ts'
+import { answered } from '../answered.ts'
+import { isRowLocked, whenUnlocked } from '../../at/lock-wait.ts'
+
+/** Beyond so many rows, a transaction waits for every global lock of the database. */
+const rowsMax = 1_000
+/** The pool may be full of transactions that each need the second connection. */
+const queuedMs: Milliseconds = 10
+
+/** One row, or without a table the whole database. */
+interface Write {
+  readonly database: string
+  readonly table: string | undefined
+  readonly key: string | undefined
+}
+
+/**
+ * The body of a trigger that notes changed rows. `table` and `keys` are expressions. `isWide` is the condition
+ * under which the change may reach other rows, by a cascade that fires no trigger.
+ */
+export function writeNotingBody(table: string, keys: readonly string[], isWide: string): string {
+  const rows = keys.map((key) => `hex(database()), '.', hex(${table}), '.', ${key}, ';'`)
+  return `if @lockstep_count is not null then
+    if @lockstep_count >= ${rowsMax} or ${isWide} then
+      if find_in_set(hex(database()), @lockstep_wide) = 0 then
+        set @lockstep_wide = concat(@lockstep_wide, ',', hex(database()));
+      end if;
+    else set @lockstep_count = @lockstep_count + 1, @lockstep_rows = concat(@lockstep_rows, ${rows.join(', ')});
+    end if;
+  end if`
+}
+
+/** The check of one local transaction or XA branch. */
+export class GlobalLockCheck {
+  readonly #driver: SqlDriver
+  readonly #connection: SqlConnection
+  /** What the branches of the same global transaction begin with. Their locks do not count. */
+  readonly #ownPrefix: string | undefined
+  #isNoting: boolean | undefined
+
+  constructor(driver: SqlDriver, connection: SqlConnection, branch: string | undefined) {
+    this.#driver = driver
+    this.#connection = connection
+    this.#ownPrefix = branch?.includes('/') === true ? branch.replace(/[^/]*$/, '') : undefined
+  }
+
+  /** Call this before each statement of the program. */
+  async beforeStatement(): Promise<void> {
+    if (this.#isNoting !== undefined) return
+    this.#isNoting = (await this.#driver.server())?.product !== 'MySQL'
+    if (this.#isNoting)
+      await this.#connection.query(
+        "set @lockstep_count = 0, @lockstep_rows = '', @lockstep_wide = ''",
+      )
+  }
+
+  /**
+   * Waits up to a second until no changed row has a global lock.
+   *
+   * @throws {TxError} `row-locked`.
+   */
+  async beforeCommit(): Promise<void> {
+    if (this.#isNoting !== true) return
+    const writes = await this.#writes()
+    for (const database of new Set(writes.map((one) => one.database)))
+      await this.#awaitLocks(writes.filter((one) => one.database === database))
+  }
+
+  async #writes(): Promise<readonly Write[]> {
+    const sql = "select concat(@lockstep_rows, replace(@lockstep_wide, ',', ';')) as noted"
+    const noted = (await answered(this.#connection.query(sql))).rows[0]?.['noted']
+    if (typeof noted !== 'string') {
+      const text =
+        'the session has lost its list of changed rows, so their global locks are unknown'
+      throw new TxError('rolled-back', text)
+    }
+    const textOf = (hex: string): string => decodeURIComponent(hex.replaceAll(/../g, '%$&'))
+    return [...new Set(noted.split(';').filter((one) => one !== ''))].map((one) => {
+      const [database = '', table, ...key] = one.split('.')
+      return { database: textOf(database), table: table && textOf(table), key: key.join('.') }
+    })
+  }
+
+  async #awaitLocks(writes: readonly Write[]): Promise<void> {
+    const isWide = writes.some(({ table }) => table === undefined)
+    const rows = isWide ? [] : writes.flatMap(({ table = '', key = '' }) => [table, key])
+    const where = isWide ? 'true' : writes.map(() => 'relation = ? and row_key = ?').join(' or ')
+    const sql = `select branch, min(concat('the row ', row_key, ' of ', relation)) as place
+      from \`${writes[0]?.database.replaceAll('`', '``')}\`.lockstep_change where ${where} group by branch`
+    // A lock that comes after the first look is of another row.
+    let holders: ReadonlySet<unknown> | undefined
+    const run = async (): Promise<void> => {
+      const found = await answered(withReserve(this.#driver, queuedMs).query(sql, rows))
+      const locks = found.rows.filter(({ branch }) => holders?.has(branch) ?? !this.#isOwn(branch))
+      holders = new Set(locks.map(({ branch }) => branch))
+      const [lock] = locks
+      if (lock === undefined) return
+      const why = isWide ? `, which a cascade or a change of over ${rowsMax} rows may reach` : ''
+      const text = `${lock['branch']} has the global lock of ${lock['place']}${why}`
+      throw new TxError('row-locked', text)
+    }
+    await whenUnlocked({ run, isLocked: isRowLocked }, {})
+  }
+
+  #isOwn(branch: unknown): boolean {
+    return this.#ownPrefix !== undefined && String(branch).startsWith(this.#ownPrefix)
+  }
+}
