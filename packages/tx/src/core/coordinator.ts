@@ -345,13 +345,15 @@ export class Coordinator<All extends Resources> {
     }
   }
 
-  async #endOf({ resource, ...key }: DecidedBranch): Promise<BranchEnd> {
+  /** A try stays open after a failed confirm, which may only have met a lock. So the confirm is repeated. */
+  async #endOf({ resource: name, ...key }: DecidedBranch): Promise<BranchEnd> {
+    const resource = this.#resource(name)
+    const isTried = resource.kind === 'tcc' || resource.kind === 'saga'
     const { patienceMs = 5_000 } = this.#options
     const until = this.#clock.elapsed() + patienceMs
     for (;;) {
-      const end = await this.#resource(resource)
-        .endOf(key)
-        .catch((): BranchEnd => 'open')
+      const asking = isTried ? resource.finish(key, 'commit') : resource.endOf(key)
+      const end = await asking.catch((): BranchEnd => 'open')
       if (end !== 'open' || this.#clock.elapsed() >= until) return end
       await this.#clock.sleep(askAgainMs)
     }

@@ -57,7 +57,6 @@ function expectReasons(draw: Draw, trial: Trial, own: Outcome, neighbour?: Outco
   } else if (own.end !== 'committed' && !(neighbour !== undefined && conflict.test(reason))) {
     expect(trial.hasWritten && draw.failure, reason).toBeOneOf([
       'a statement fails and is caught',
-      'a confirm or a compensation fails once',
       'the connections break',
       'the log fails',
     ])
