@@ -7,6 +7,7 @@ import {
   type SqlDriver,
   type SqliteClient,
 } from '@lockstep/drivers'
+import { withReserve } from '@lockstep/drivers/internal'
 import { ownDriverOf } from './drivers.ts'
 import type { MysqlConnection, MysqlSession } from './mysql/mysql-session.ts'
 import { MysqlTransactions } from './mysql/mysql-transactions.ts'
@@ -71,4 +72,13 @@ export function transactionsOf<Session>(
     return database as SqlDatabase<Session>
   const driver = ownDriverOf(database as SqlClient)
   return new transactionsBy[driver.dialect](driver) as SqlDatabase<Session>
+}
+
+/**
+ * The same database, for the scans of recovery. The waiters of a prepared XA branch may hold the whole pool. A service
+ * lists that branch only when all its resources have answered, and `close` waits for each scan too.
+ */
+export function forScans(database: SqlDatabase<unknown>): SqlDatabase<unknown> {
+  const { builtOn } = database
+  return builtOn?.isPool === true ? transactionsOf(withReserve(builtOn)) : database
 }

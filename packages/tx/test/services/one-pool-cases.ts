@@ -7,8 +7,10 @@ import {
   SqlSessionTemplate,
 } from '@lockstep/framework/sql-session'
 import { beforeAll, beforeEach, expect, test } from 'vitest'
-import { Coordinator, type Resource, Saga } from '../../src/index.ts'
+import { Coordinator, type Resource, Saga, SqlFences } from '../../src/index.ts'
 import { type Following, outsideTransaction } from '../../src/orm/index.ts'
+import { Markers } from '../../src/sql/markers.ts'
+import { transactionsOf } from '../../src/sql/database.ts'
 import { SqlSagas } from '../../src/sql-sagas/index.ts'
 import { MemoryLog, MemoryResource } from '../memory-resource.ts'
 import { sequelizeOn } from './orms.ts'
@@ -62,6 +64,21 @@ export function onePoolHolds(dialect: 'postgres' | 'mysql', stage: () => Stage):
       for (const connection of taken) connection.release()
     }
     expect(await free()).toBe(99)
+  })
+
+  test('recovery lists fences and markers although the pool has no connection left', async () => {
+    const fences = new SqlFences(stage().pool)
+    const markers = new Markers(transactionsOf(stage().pool), 'lockstep_branch')
+    await Promise.all([fences.create(), markers.create()])
+    const taken = await takeAll()
+    try {
+      expect([await fences.trying('lockstep/'), await markers.search('lockstep/')]).toEqual([
+        [],
+        [],
+      ])
+    } finally {
+      for (const connection of taken) connection.release()
+    }
   })
 
   test('an engine of sagas renews its lease although the pool has no connection left', async () => {
