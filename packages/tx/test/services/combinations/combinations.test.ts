@@ -11,6 +11,8 @@ import { type Outcome, Trial } from './trial.ts'
 
 const isLong = process.env['LOCKSTEP_LONG'] === '1'
 const search = isLong ? { numRuns: 1_500 } : { numRuns: everyCell.length + 40, seed: 1 }
+/** A draw that hangs fails, and is shrunk like any other. */
+const drawMs = 60_000
 const soon = { timeout: 15_000, interval: 10 }
 
 const refusal = /code: '(?:invalid-option|transaction-over|global-transaction|no-transaction)'/
@@ -72,7 +74,7 @@ function expectReasons(draw: Draw, trial: Trial, own: Outcome, neighbour?: Outco
 
 async function holds(stage: Stage, draw: Draw): Promise<void> {
   await using trial = new Trial(stage, draw)
-  const { own, neighbour } = await trial.run()
+  const { own, neighbour, saga } = await trial.run()
   await settle(stage, trial, draw.poolSize)
   const { from, to, receipt, neighbours, inner } = trial.rows
   const { rows } = await stage.driver.query(
@@ -84,6 +86,7 @@ async function holds(stage: Stage, draw: Draw): Promise<void> {
   expect([from, to, inner].map((id) => amounts.get(id))).toEqual([0 - moved, moved, undefined])
   expectTruth(own, mine)
   expectTruth(neighbour, theirs)
+  if (saga !== undefined && own.end !== 'unknown') expectTruth(saga, mine)
   expect([...trial.other.ends.values()].includes('committed')).toBe(mine && !draw.isAlone)
   // No cache has kept a row that was rolled back.
   if (trial.access.items) expect(await trial.access.items.read(receipt)).toBe(amounts.get(receipt))
@@ -137,7 +140,11 @@ for (const kind of ['postgres', 'mariadb'] as const) {
         const property = fc.asyncProperty(draws, (draw) =>
           holds(stages.get(draw.poolSize) as Stage, draw),
         )
-        await fc.assert(property, { ...search, examples: everyCell.map((draw) => [draw]) })
+        await fc.assert(property, {
+          ...search,
+          timeout: drawMs,
+          examples: everyCell.map((draw) => [draw]),
+        })
       },
       isLong ? 3_600_000 : 300_000,
     )

@@ -63,6 +63,7 @@ export class Trial {
   readonly #abort = new AbortController()
   #work: Promise<unknown> | undefined
   #beginNeighbour: (() => Promise<void>) | undefined
+  #saga: Promise<Outcome> | undefined
   #neighbour: Promise<Outcome> | undefined
   #hasFailedPhaseTwo = false
 
@@ -76,7 +77,11 @@ export class Trial {
   }
 
   /** The neighbour has no outcome if its moment never came. */
-  async run(): Promise<{ own: Outcome; neighbour: Outcome | undefined }> {
+  async run(): Promise<{
+    own: Outcome
+    neighbour: Outcome | undefined
+    saga: Outcome | undefined
+  }> {
     const { from, to } = this.rows
     await this.#stage.driver.query(`insert into item values (${from}, 0), (${to}, 0)`)
     const coordinator = await this.#openOwn()
@@ -93,7 +98,7 @@ export class Trial {
       await this.coordinators.shift()?.close()
       await this.#openOwn()
     }
-    return { own, neighbour: await this.#neighbour }
+    return { own, neighbour: await this.#neighbour, saga: await this.#saga }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -131,17 +136,18 @@ export class Trial {
     if (context === 'nested') return await methods.run(method)
     if (context !== 'in a saga')
       return await coordinator.run((one) => this.#asCaller(one as Transaction), options)
-    let [step, saga]: (Promise<unknown> | undefined)[] = []
-    this.#stage.script.step = async () => void (await (step = method()))
+    const step = Promise.withResolvers<unknown>()
+    this.#stage.script.step = async () => {
+      step.resolve(method())
+      await step.promise
+    }
     const starter = async (): Promise<never> => {
-      await (saga = this.#stage.runSaga())
+      this.#saga = outcomeOf(this.#stage.runSaga())
+      await Promise.race([step.promise, this.#saga.then(({ error }) => step.reject(error))])
       throw planted()
     }
     await methods.run(starter).catch(ignored)
-    // A saga keeps only the message of its step's error.
-    return await saga?.catch(async (error: unknown) =>
-      Promise.reject(await step?.then(() => error)),
-    )
+    return await step.promise
   }
 
   async #asCaller(transaction: Transaction): Promise<void> {
