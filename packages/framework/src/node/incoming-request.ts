@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { ResponseStatusError, type WebRequest } from '@lockstep/framework/mvc'
 import { decoderOf } from '../mvc/charset.ts'
@@ -22,6 +23,14 @@ const lazySignal: PropertyDescriptor = {
   },
 }
 
+/** Only a handler that reads such a query fails. */
+const unreadableQuery: PropertyDescriptor = {
+  enumerable: true,
+  get() {
+    throw new ResponseStatusError(400, 'the query is not UTF-8')
+  },
+}
+
 /** Reads a request of `node:http`. Its body is read once, however many ask for it. */
 export function requestOf(
   incoming: IncomingMessage,
@@ -32,6 +41,7 @@ export function requestOf(
   const target = url.startsWith('/') ? url : url.replace(origin, '')
   const mark = target.indexOf('?')
   const rawPath = (mark === -1 ? target : target.slice(0, mark)) || '/'
+  const query = mark === -1 ? '' : target.slice(mark + 1)
   let reading: Promise<Uint8Array> | undefined
   let signal: AbortSignal | undefined
   const bytes = (): Promise<Uint8Array> => (reading ??= bytesOf(incoming, bytesMax))
@@ -40,7 +50,7 @@ export function requestOf(
     method: incoming.method ?? 'GET',
     path: normalPath(rawPath),
     rawPath,
-    query: mark === -1 ? new Map() : queryOf(target.slice(mark + 1)),
+    query: mark === -1 ? new Map() : queryOf(query),
     headers: incoming.headers as WebRequest['headers'],
     remoteAddress: incoming.socket.remoteAddress,
     bytes,
@@ -48,7 +58,14 @@ export function requestOf(
     [exchangeKey]: undefined,
     [signalKey]: signalOf,
   }
+  if (!isUtf8Query(query)) Object.defineProperty(request, 'query', unreadableQuery)
   return Object.defineProperty(request, 'signal', lazySignal)
+}
+
+/** The platform's parser replaces other bytes, such as those of GBK, without an error. */
+function isUtf8Query(query: string): boolean {
+  const escapes = query.match(/(?:%[89a-f][\da-f])+/gi) ?? []
+  return escapes.every((run) => isUtf8(Buffer.from(run.replaceAll('%', ''), 'hex')))
 }
 
 function queryOf(text: string): WebRequest['query'] {

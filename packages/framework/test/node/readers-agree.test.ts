@@ -77,6 +77,19 @@ describe('a path', () => {
   )
 })
 
+test.each([
+  ['/?a=%E4%B8%AD+%ef%bf%bd%', 200, '中 \ufffd%'],
+  ['/?a=%D6%D0', 400, expect.stringContaining('not UTF-8')],
+  ['/?a=%E4%B8', 400, expect.stringContaining('not UTF-8')],
+  ['/other?a=%D6%D0', 200, 'unread'],
+])('the query of %s keeps its text or is refused', async (target, status, body) => {
+  const { ask } = await serve([
+    getMapping('/', [mvc.requestParam('a')], (_, a) => a),
+    getMapping('/other', [], () => 'unread'),
+  ])
+  expect(await ask(`GET ${target}`)).toMatchObject({ status, body })
+})
+
 describe('a form', () => {
   const urlEncoded = 'application/x-www-form-urlencoded'
   const multipart = 'multipart/form-data; boundary=b'
