@@ -15,12 +15,15 @@ import type { BranchEnd } from '../core/resource.ts'
 import type { BankView } from './bank.ts'
 import type { BankReply, BankRequest, BranchRequest, Change, Deposit } from './messages.ts'
 import { amountOf, NotedBook, type NotedEntry } from './at-ledger.ts'
+import type { OtherModes } from './shared-accounts.ts'
 import { Xids } from './xids.ts'
 
 /** The decisions of a bank that undoes its changes. */
 export interface NotingRules extends AtRules {
   /** Whether a transaction may change an account that another one has changed and may still undo. */
   mayOverwrite(): boolean
+  /** Whether a transaction of another mode may do so. */
+  mayOtherModesOverwrite(): boolean
 }
 
 /**
@@ -36,19 +39,26 @@ export class NotingBank implements Process<Message, NotedEntry> {
   readonly #open = new Map<string, readonly RowChange[]>()
   /** The parts that cannot be undone, because somebody else has changed their accounts. */
   readonly #disputed = new Set<string>()
+  readonly #others: OtherModes
   readonly #xids: Xids
   #book: NotedBook
 
-  constructor(context: Context<Message, NotedEntry>, idleMs: Milliseconds, rules: NotingRules) {
+  constructor(
+    context: Context<Message, NotedEntry>,
+    idleMs: Milliseconds,
+    rules: NotingRules,
+    others: OtherModes,
+  ) {
+    this.#others = others
     this.#context = context
     this.#idleMs = idleMs
     this.#rules = rules
     this.#xids = new Xids(context.incarnation)
-    this.#book = new NotedBook(context, [])
+    this.#book = new NotedBook(context, [], others)
   }
 
   start({ entries }: RecoveredState<NotedEntry, unknown>): void {
-    this.#book = new NotedBook(this.#context, entries)
+    this.#book = new NotedBook(this.#context, entries, this.#others)
     this.#xids.recover(entries)
   }
 
@@ -74,6 +84,12 @@ export class NotingBank implements Process<Message, NotedEntry> {
       promised: [...this.#book.notes.keys()],
       bookings: this.#book.bookings.length,
     }
+  }
+
+  /** Whether this mode keeps the others from changing an account. */
+  locks(account: number): boolean {
+    const globalLocks = this.#rules.mayOtherModesOverwrite() ? [] : this.#noting(`${account}`)
+    return this.#changing(`${account}`).length + globalLocks.length > 0
   }
 
   async #reply(from: NodeId, request: BankRequest): Promise<void> {
@@ -114,8 +130,8 @@ export class NotingBank implements Process<Message, NotedEntry> {
         }
       }
       case 'Read': {
-        const { statements, balances } = this.#book
-        return statements.answer(request, Number(balances.get(`${request.account}`)))
+        const balance = Number(this.#book.imageOf(`${request.account}`))
+        return this.#book.statements.answer(request, balance)
       }
       case 'Count':
         return this.#count(re)
@@ -134,10 +150,9 @@ export class NotingBank implements Process<Message, NotedEntry> {
       ...this.#changing(key),
       ...(this.#rules.mayOverwrite() ? [] : this.#noting(key)),
     ]
-    if (holders.some((holder) => holder !== branch))
+    if (holders.some((holder) => holder !== branch) || this.#others.lock(account))
       return { type: 'Refused', re, text: `account ${account} is locked`, isLocked: true }
-    const before =
-      changes.findLast((one) => one.key === key)?.after ?? this.#book.balances.get(key) ?? null
+    const before = changes.findLast((one) => one.key === key)?.after ?? this.#book.imageOf(key)
     const after = `${Number(before) + amount}`
     if (Number(after) < 0)
       return { type: 'Refused', re, text: `account ${account} has too little money` }
@@ -150,7 +165,7 @@ export class NotingBank implements Process<Message, NotedEntry> {
   /** A program that knows nothing of transactions waits only for those that have not committed here. */
   #deposit({ id: re, account, amount }: Deposit): BankReply {
     const key = `${account}`
-    if (this.#changing(key).length > 0)
+    if (this.#isRowLocked(key))
       return { type: 'Refused', re, text: `account ${account} is locked`, isLocked: true }
     this.#book.write({ type: 'deposited', account: key, amount })
     this.#context.mark('deposited', { account, amount })
@@ -179,7 +194,7 @@ export class NotingBank implements Process<Message, NotedEntry> {
     const end = this.#book.endOf(branch)
     if (end === 'committed' || end === 'rolled-back') return
     const notes = this.#book.notes.get(branch) ?? []
-    const locked = notes.find(({ key }) => this.#changing(key).length > 0)
+    const locked = notes.find(({ key }) => this.#isRowLocked(key))
     if (locked !== undefined) throw new Error(`account ${locked.key} is locked`)
     const undo = this.#book.undo(branch)
     try {
@@ -196,6 +211,10 @@ export class NotingBank implements Process<Message, NotedEntry> {
   /** How a branch ended. A branch that the bank does not know was rolled back. */
   #endOf(branch: string): BranchEnd {
     return this.#book.endOf(branch) ?? (this.#open.has(branch) ? 'open' : 'rolled-back')
+  }
+
+  #isRowLocked(account: string): boolean {
+    return this.#changing(account).length > 0 || this.#others.lock(Number(account))
   }
 
   /** The local transactions that have changed an account and have not committed. */

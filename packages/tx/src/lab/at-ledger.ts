@@ -3,6 +3,7 @@ import type { Image, RowChange } from '../at/row-change.ts'
 import type { UndoTransaction } from '../at/undo.ts'
 import { accounts, openingBalance } from './bank.ts'
 import type { Booking } from './messages.ts'
+import type { OtherModes } from './shared-accounts.ts'
 import { Statements, transactionOf } from './statements.ts'
 
 /** What stands on the disk of a bank that can undo its changes. */
@@ -28,6 +29,7 @@ export type NotedEntry =
 export class NotedBook {
   readonly statements: Statements = new Statements('at')
   readonly #context: Context<Message, NotedEntry>
+  readonly #others: OtherModes
   readonly #balances = new Map(
     Array.from({ length: accounts }, (_, index): [string, Image] => [
       `${index + 1}`,
@@ -39,11 +41,17 @@ export class NotedBook {
   readonly #bookings: Booking[] = []
   readonly #deposits = new Map<string, number>()
 
-  constructor(context: Context<Message, NotedEntry>, saved: readonly NotedEntry[]) {
+  constructor(
+    context: Context<Message, NotedEntry>,
+    saved: readonly NotedEntry[],
+    others: OtherModes,
+  ) {
+    this.#others = others
     this.#context = context
     for (const entry of saved) this.#apply(entry)
   }
 
+  /** Without the changes of other modes. */
   get balances(): ReadonlyMap<string, Image> {
     return this.#balances
   }
@@ -62,6 +70,11 @@ export class NotedBook {
     return this.#deposits
   }
 
+  /** The row of an account, with the changes of all modes. */
+  imageOf(account: string): Image {
+    return shifted(this.#balances.get(account) ?? null, this.#others.movedIn(Number(account)))
+  }
+
   endOf(branch: string): 'committed' | 'rolled-back' | 'open' | undefined {
     return this.#ends.get(branch) ?? (this.#notes.has(branch) ? 'open' : undefined)
   }
@@ -74,15 +87,18 @@ export class NotedBook {
   /** Undoes a branch in memory. `balances` has the accounts that get other balances. */
   undo(branch: string): UndoTransaction & { readonly balances: ReadonlyMap<string, Image> } {
     const balances = new Map<string, Image>()
+    const movedIn = (key: string): number => this.#others.movedIn(Number(key))
     return {
       balances,
       changes: () => Promise.resolve((this.#notes.get(branch) ?? []).toReversed()),
       lock: (changes) =>
         Promise.resolve(
-          changes.map(({ key }) => balances.get(key) ?? this.#balances.get(key) ?? null),
+          changes.map(({ key }) =>
+            shifted(balances.get(key) ?? this.#balances.get(key) ?? null, movedIn(key)),
+          ),
         ),
       restore: (changes) => {
-        for (const { key, before } of changes) balances.set(key, before)
+        for (const { key, before } of changes) balances.set(key, shifted(before, -movedIn(key)))
         return Promise.resolve()
       },
     }
@@ -91,7 +107,11 @@ export class NotedBook {
   #apply(entry: NotedEntry): void {
     switch (entry.type) {
       case 'changed':
-        for (const { key, after } of entry.changes) this.#balances.set(key, after)
+        for (const change of entry.changes)
+          this.#balances.set(
+            change.key,
+            shifted(this.#balances.get(change.key) ?? null, amountOf([change])),
+          )
         this.#notes.set(entry.branch, entry.changes)
         this.statements.add(
           entry.branch,
@@ -124,6 +144,10 @@ export class NotedBook {
     this.#ends.set(branch, 'committed')
     this.#bookings.push({ transaction: transactionOf(branch), amount })
   }
+}
+
+function shifted(balance: Image, amount: number): Image {
+  return balance === null ? null : `${Number(balance) + amount}`
 }
 
 /** The money that changes bring, all accounts together. */

@@ -10,6 +10,7 @@ import {
 import type { RowChange } from '../at/row-change.ts'
 import type { BranchEnd } from '../core/resource.ts'
 import type { BankReply, BankRequest, Booking, BranchRequest, Change, Read } from './messages.ts'
+import type { OtherModes } from './shared-accounts.ts'
 import { Statements, transactionOf } from './statements.ts'
 import { Xids } from './xids.ts'
 
@@ -71,13 +72,20 @@ export class BankServer implements Process<Message, BankEntry> {
   readonly #context: Context<Message, BankEntry>
   readonly #idleMs: Milliseconds
   readonly #rules: BankRules
+  readonly #others: OtherModes
   readonly #xids: Xids
   readonly #balances = Array.from({ length: accounts }, () => openingBalance)
   readonly #open = new Map<string, Branch>()
   readonly #bookings = new Map<string, Booking>()
   readonly #statements = new Statements('xa')
 
-  constructor(context: Context<Message, BankEntry>, idleMs: Milliseconds, rules: BankRules) {
+  constructor(
+    context: Context<Message, BankEntry>,
+    idleMs: Milliseconds,
+    rules: BankRules,
+    others: OtherModes,
+  ) {
+    this.#others = others
     this.#context = context
     this.#idleMs = idleMs
     this.#rules = rules
@@ -212,11 +220,13 @@ export class BankServer implements Process<Message, BankEntry> {
     if (!isNext || open.isPromised || this.#bookings.has(branch))
       return 'the changes were rolled back'
     const holder = this.#holderOf(account)
-    if (holder !== undefined && holder !== branch) return `account ${account} is locked`
+    if ((holder !== undefined && holder !== branch) || this.#others.lock(account))
+      return `account ${account} is locked`
     const balance = this.#balances[account - 1]
     if (balance === undefined) return `there is no account ${account}`
     const pending = pendingIn(open.changes, account)
-    if (balance + pending + amount < 0) return `account ${account} has too little money`
+    if (balance + this.#others.movedIn(account) + pending + amount < 0)
+      return `account ${account} has too little money`
     if (statement === 1) this.#xids.assign(branch)
     this.#open.set(branch, { changes: [...open.changes, [account, amount]], isPromised: false })
     this.#waitFor(branch)

@@ -14,6 +14,10 @@ import * as v from 'valibot'
 export const modes = ['xa', 'at', 'tcc', 'saga'] as const
 export type LabMode = (typeof modes)[number]
 
+/** Two modes on the same accounts. The nodes take turns: n1 has AT, n2 the other mode, and so on. */
+export const mixedModes = ['at+xa', 'at+tcc', 'at+saga'] as const
+type MixedMode = (typeof mixedModes)[number]
+
 /**
  * Who calls whom, if a service stands before each bank.
  *
@@ -29,13 +33,13 @@ export type Layout = (typeof layouts)[number]
 /** Settings of the lab. */
 export interface TxLabConfig {
   /** With `all`, n1 to n4 have one mode each, and each bank has a book of accounts for each mode. */
-  readonly mode: LabMode | 'all'
+  readonly mode: LabMode | MixedMode | 'all'
   /**
    * With `raft`, all nodes share one decision log in a cluster of Raft. One node coordinates, and the
-   * others stand by. Sagas, and runs of all modes, keep their logs on disk.
+   * others stand by. Sagas, and runs of several modes, keep their logs on disk.
    */
   readonly log: 'disk' | 'raft'
-  /** With a layout, only its own service reaches a bank. Sagas, and runs of all modes, have no services. */
+  /** With a layout, only its own service reaches a bank. Sagas, and runs of several modes, have no services. */
   readonly services: Layout | 'none'
   /** A transaction without a decision is rolled back after this time. */
   readonly timeoutMs: Milliseconds
@@ -62,7 +66,7 @@ const ms = v.pipe(v.number(), v.minValue(1), v.maxValue(60_000))
 
 /** Reads settings of unknown origin. */
 export const configSchema: v.GenericSchema = v.strictObject({
-  mode: v.optional(v.picklist([...modes, 'all'])),
+  mode: v.optional(v.picklist([...modes, ...mixedModes, 'all'])),
   log: v.optional(v.picklist(['disk', 'raft'])),
   services: v.optional(v.picklist([...layouts, 'none'])),
   timeoutMs: v.optional(ms),
@@ -71,7 +75,18 @@ export const configSchema: v.GenericSchema = v.strictObject({
   idleMs: v.optional(ms),
 })
 
+/** The modes that a run has. */
+export function modesIn(mode: TxLabConfig['mode']): readonly LabMode[] {
+  return mode === 'all' ? modes : (mode.split('+') as LabMode[])
+}
+
 /** The mode of the transactions of one node. */
 export function modeOf(node: NodeId, mode: TxLabConfig['mode']): LabMode {
-  return mode === 'all' ? (modes[(Number(node.slice(1)) - 1) % modes.length] ?? 'xa') : mode
+  const used = modesIn(mode)
+  return used[(Number(node.slice(1)) - 1) % used.length] ?? used[0] ?? 'xa'
+}
+
+/** Whether a run has one kind of coordinator, which can share a log or call services. */
+export function hasLikeCoordinators(mode: TxLabConfig['mode']): boolean {
+  return mode !== 'saga' && modesIn(mode).length === 1
 }

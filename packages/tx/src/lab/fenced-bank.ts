@@ -17,6 +17,7 @@ import {
   moveNow,
   moveOf,
 } from './fenced-ledger.ts'
+import type { OtherModes } from './shared-accounts.ts'
 import { transactionOf } from './statements.ts'
 
 const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
@@ -37,19 +38,26 @@ export class FencedBank implements Process<Message, BookEntry> {
   readonly #context: Context<Message, BookEntry>
   readonly #mode: FencedBankView['mode']
   readonly #rules: TccRules
+  readonly #others: OtherModes
   #book: FencedBook
   #participant: TccParticipant<Parameters<typeof move.try>[0]>
 
-  constructor(context: Context<Message, BookEntry>, mode: FencedBankView['mode'], rules: TccRules) {
+  constructor(
+    context: Context<Message, BookEntry>,
+    mode: FencedBankView['mode'],
+    rules: TccRules,
+    others: OtherModes,
+  ) {
+    this.#others = others
     this.#context = context
     this.#mode = mode
     this.#rules = rules
-    this.#book = new FencedBook(context, mode, [])
+    this.#book = new FencedBook(context, mode, [], others)
     this.#participant = new TccParticipant(this.#book, { move }, { [labRules]: rules })
   }
 
   start({ entries }: RecoveredState<BookEntry, unknown>): void {
-    this.#book = new FencedBook(this.#context, this.#mode, entries)
+    this.#book = new FencedBook(this.#context, this.#mode, entries, this.#others)
     this.#participant = new TccParticipant(this.#book, { move }, { [labRules]: this.#rules })
   }
 

@@ -2,6 +2,7 @@ import type { Context, Message } from '@lockstep/process'
 import type { Fence, FenceChange, Fences, TriedCall } from '../tcc/fence.ts'
 import type { TccAction } from '../tcc/action.ts'
 import { accounts, openingBalance } from './bank.ts'
+import type { OtherModes } from './shared-accounts.ts'
 import { Statements } from './statements.ts'
 
 /** An account of a bank that reserves money. */
@@ -83,6 +84,7 @@ export class FencedBook implements Fences<Accounts> {
       { balance: openingBalance, reserved: 0 },
     ]),
   )
+  readonly #others: OtherModes
   readonly #fences = new Map<string, Fence>()
   #last: Promise<unknown> = Promise.resolve()
 
@@ -90,7 +92,9 @@ export class FencedBook implements Fences<Accounts> {
     context: Context<Message, BookEntry>,
     mode: 'tcc' | 'saga',
     saved: readonly BookEntry[],
+    others: OtherModes,
   ) {
+    this.#others = others
     this.statements = new Statements(mode)
     this.#context = context
     for (const entry of saved) this.#apply(entry)
@@ -111,11 +115,16 @@ export class FencedBook implements Fences<Accounts> {
     work: (session: Accounts, fence: Fence) => Promise<FenceChange<Value>>,
   ): Promise<Value> {
     const changed = this.#last.then(async () => {
-      const session = new Map(this.#accounts)
+      const session = new Map(this.#shifted(this.#accounts, 1))
       const before = this.#fences.get(branch) ?? { state: 'trying', calls: [] }
       const { value, fence } = await work(session, before)
       if (fence === undefined) return value
-      const entry = { branch, fence, accounts: [...session] }
+      const entry = { branch, fence, accounts: this.#shifted(session, -1) }
+      for (const [number, { balance, reserved }] of entry.accounts) {
+        const old = accountOf(this.#accounts, number)
+        if ((balance !== old.balance || reserved !== old.reserved) && this.#others.lock(number))
+          throw new Error(`account ${number} is locked`)
+      }
       this.#apply(entry)
       this.#context.append(entry)
       this.#context.mark(markOf(before, fence), { branch })
@@ -135,6 +144,14 @@ export class FencedBook implements Fences<Accounts> {
         state === 'trying' && branch.startsWith(prefix) ? [branch] : [],
       ),
     )
+  }
+
+  /** Adds the changes of other modes to the balances, or takes them away. */
+  #shifted(book: Accounts, sign: 1 | -1): BookEntry['accounts'] {
+    return Array.from(book, ([number, { balance, reserved }]) => [
+      number,
+      { balance: balance + sign * this.#others.movedIn(number), reserved },
+    ])
   }
 
   #apply({ branch, fence, accounts: changed }: BookEntry): void {

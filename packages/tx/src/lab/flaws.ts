@@ -6,7 +6,7 @@ import { type ServiceRules, soundServiceRules } from '../services/rules.ts'
 import { soundTccRules, type TccRules } from '../tcc/rules.ts'
 import { soundXidRules, type XidRules } from '../sql/xid-rules.ts'
 import { type BankRules, soundBank } from './bank.ts'
-import type { LabMode, TxLabConfig } from './config.ts'
+import type { TxLabConfig } from './config.ts'
 import type { NotingRules } from './at-bank.ts'
 import type { TxOp } from './work.ts'
 
@@ -45,7 +45,7 @@ export type ReplacedRules = Pick<LabFlaw, 'coordinator' | 'tcc' | 'at' | 'saga'>
 
 /** The flaw shows only if the banks take part in this way. */
 const only = (
-  mode: LabMode,
+  mode: TxLabConfig['mode'],
   services: TxLabConfig['services'] = 'none',
 ): Pick<NonNullable<Flaw['where']>, 'config'> => ({
   config: { mode, log: 'disk', services },
@@ -181,6 +181,12 @@ export const flaws: readonly LabFlaw[] = [
     at: { mayOverwrite: () => true },
   },
   {
+    name: 'global-lock-only-for-at',
+    text: 'A transaction of another mode ignores the global locks of AT.',
+    where: only('at+xa'),
+    at: { mayOtherModesOverwrite: () => true },
+  },
+  {
     name: 'lost-answer-forgotten',
     text: 'A saga does not compensate a step whose reply was lost.',
     where: only('saga'),
@@ -252,7 +258,11 @@ export function tccRules(broken: readonly string[]): TccRules {
 
 /** The rules of banks that undo their changes, with some of them broken. */
 export function notingRules(broken: readonly string[]): NotingRules {
-  const sound: NotingRules = { ...soundAtRules, mayOverwrite: () => false }
+  const sound: NotingRules = {
+    ...soundAtRules,
+    mayOverwrite: () => false,
+    mayOtherModesOverwrite: () => false,
+  }
   return Object.assign({}, sound, ...chosen(broken).map((flaw) => flaw.at)) as NotingRules
 }
 

@@ -1,5 +1,4 @@
 import type {
-  Build,
   Context,
   Message,
   Milliseconds,
@@ -7,10 +6,12 @@ import type {
   Process,
   RecoveredState,
 } from '@lockstep/process'
+import { NotingBank } from './at-bank.ts'
 import { accounts, type BankView, openingBalance } from './bank.ts'
-import { type LabMode, modeOf, modes } from './config.ts'
+import { type LabMode, modeOf, modesIn, type TxLabConfig } from './config.ts'
 import type { FencedBankView } from './fenced-bank.ts'
 import type { Counted } from './messages.ts'
+import { noOtherModes, type OtherModes } from './shared-accounts.ts'
 
 /** How a book can keep something from other transactions. */
 export type Hold = 'row lock' | 'global lock' | 'reservation'
@@ -32,24 +33,32 @@ export interface FourBooksView {
   readonly books: readonly BookView[]
 }
 
-/** The book that a client uses, which has no mode of its own. */
-const booksOfClients: ReadonlyMap<string, LabMode> = new Map([
-  ['Deposit', 'at'],
-  ['Read', 'xa'],
-])
+/** Builds the bank of one mode. */
+export type BookBuild = (context: Context, others: OtherModes) => Process
 
-/** A bank with a book for each mode. Each book is the bank of its mode, and all share one disk. */
+/**
+ * A bank with a book for each mode of the run. Each book is the bank of its mode, and all share one disk. With `all`,
+ * each book has accounts of its own. With two modes they share the accounts, and a book holds its mode's changes.
+ */
 export class FourBooks implements Process<Message, ModeEntry> {
   readonly leavesPromises = true
   readonly #context: Context<Message, ModeEntry>
+  readonly #mode: TxLabConfig['mode']
   readonly #books: ReadonlyMap<LabMode, Process>
   readonly #seen = new Map<LabMode, { readonly view: BookView; readonly at: Milliseconds }>()
   /** The answers to one audit. All books answer within one step. */
   readonly #counts: Counted[] = []
 
-  constructor(context: Context<Message, ModeEntry>, builds: Readonly<Record<LabMode, Build>>) {
+  constructor(
+    context: Context<Message, ModeEntry>,
+    mode: TxLabConfig['mode'],
+    builds: Readonly<Record<LabMode, BookBuild>>,
+  ) {
     this.#context = context
-    this.#books = new Map(modes.map((mode) => [mode, builds[mode](this.#contextOf(mode))]))
+    this.#mode = mode
+    this.#books = new Map(
+      modesIn(mode).map((own) => [own, builds[own](this.#contextOf(own), this.#othersOf(own))]),
+    )
   }
 
   start(saved: RecoveredState<ModeEntry, unknown>): void {
@@ -61,7 +70,7 @@ export class FourBooks implements Process<Message, ModeEntry> {
   }
 
   receive(from: NodeId, message: Message): void {
-    const mode = booksOfClients.get(message.type) ?? modeOf(from, 'all')
+    const mode = this.#bookFor(from, message)
     for (const [own, book] of this.#books)
       if (own === mode || message.type === 'Count') book.receive(from, message)
   }
@@ -80,13 +89,30 @@ export class FourBooks implements Process<Message, ModeEntry> {
     return { is: 'four books', books: isUsed ? books : [] }
   }
 
+  /** A client has no mode of its own. */
+  #bookFor(from: NodeId, { type }: Message): LabMode {
+    if (type === 'Deposit') return 'at'
+    return modeOf(type === 'Read' ? 'n1' : from, this.#mode)
+  }
+
+  #othersOf(mode: LabMode): OtherModes {
+    if (this.#mode === 'all') return noOtherModes
+    const others = (): readonly Process[] =>
+      [...this.#books].flatMap(([own, book]) => (own === mode ? [] : [book]))
+    return {
+      movedIn: (account) =>
+        others().reduce((sum, book) => sum + balanceIn(book, account) - openingBalance, 0),
+      lock: (account) => others().some((book) => locks(book, account)),
+    }
+  }
+
   #contextOf(mode: LabMode): Context {
     const own: Partial<Context> = {
       append: (entry) => this.#context.append([mode, entry]),
       sendOnceSynced: (to, message) => {
         this.#look(mode)
         if (message.type !== 'Counted') this.#context.sendOnceSynced(to, message)
-        else if (this.#counts.push(message as Counted) === modes.length)
+        else if (this.#counts.push(message as Counted) === this.#books.size)
           this.#context.sendOnceSynced(to, this.#counts.splice(0).reduce(together))
       },
     }
@@ -105,9 +131,19 @@ export class FourBooks implements Process<Message, ModeEntry> {
     const last = this.#seen.get(mode)
     const heldMs = { 'row lock': 0, 'global lock': 0, reservation: 0, ...last?.view.heldMs }
     if (last !== undefined && last.view.hold !== null) heldMs[last.view.hold] += at - last.at
-    const balance = book.accounts[0]?.balance ?? 0
+    const balance = (book.accounts[0]?.balance ?? 0) + this.#othersOf(mode).movedIn(1)
     this.#seen.set(mode, { at, view: { mode, balance, hold: holdIn(mode, book), heldMs } })
   }
+}
+
+function balanceIn(book: Process, account: number): number {
+  return (book.view() as BankView | FencedBankView).accounts[account - 1]?.balance ?? openingBalance
+}
+
+function locks(book: Process, account: number): boolean {
+  if (book instanceof NotingBank) return book.locks(account)
+  const view = book.view() as BankView | FencedBankView
+  return view.is === 'bank' && (view.accounts[account - 1]?.lockedBy ?? null) !== null
 }
 
 function holdIn(mode: LabMode, book: BankView | FencedBankView): Hold | null {

@@ -1,5 +1,12 @@
 import { defineLab, type Lab, withServers } from '@lockstep/sim'
-import { configSchema, layouts, modes, type TxLabConfig, txLabConfig } from './config.ts'
+import {
+  configSchema,
+  layouts,
+  mixedModes,
+  modes,
+  type TxLabConfig,
+  txLabConfig,
+} from './config.ts'
 import { experiments } from './experiments.ts'
 import { exploring } from './exploring.ts'
 import { flaws, type ReplacedRules } from './flaws.ts'
@@ -79,11 +86,12 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   live: { config: { timeoutMs: 3_000, recoverEveryMs: 500, leaseMs: 3_000, idleMs: 5_000 } },
 })
 
-/** Programs that move money between banks. A swarm tries every mode, both logs, and services. */
+/** Programs that move money between banks. A swarm tries every mode, AT beside each other mode, both logs, and services. */
 export const txLab: Lab<TxLabConfig, TxOp, TxValue> = {
   ...lab,
   settings: (draw) => {
     const { net, disk = {} } = lab.settings(draw)
+    const choices = draw('mixed') < 0.25 ? mixedModes : modes
     return {
       net: {
         ...net,
@@ -92,7 +100,7 @@ export const txLab: Lab<TxLabConfig, TxOp, TxValue> = {
       },
       disk,
       config: {
-        mode: modes[Math.floor(draw('mode') * modes.length)] ?? 'xa',
+        mode: choices[Math.floor(draw('mode') * choices.length)] ?? 'xa',
         log: draw('log') < 0.15 ? 'raft' : 'disk',
         services: layouts[Math.floor(draw('services') * 3 * layouts.length)] ?? 'none',
       },

@@ -3,10 +3,9 @@ import { replicatedStore } from '@lockstep/raft'
 import { nodeIds, type ResolvedScenario, type ServerDefinition } from '@lockstep/sim'
 import type { LogRecord, LogSnapshot } from '../log/log-record.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
-import { type BankEntry, BankServer } from './bank.ts'
-import { modeOf, type TxLabConfig } from './config.ts'
+import { BankServer } from './bank.ts'
+import { type LabMode, modeOf, modesIn, type TxLabConfig } from './config.ts'
 import { FencedBank } from './fenced-bank.ts'
-import type { BookEntry } from './fenced-ledger.ts'
 import {
   bankRules,
   coordinatorRules,
@@ -18,14 +17,14 @@ import {
   tccRules,
   xidRules,
 } from './flaws.ts'
-import { FourBooks, type ModeEntry } from './four-mode-bank.ts'
-import type { NotedEntry } from './at-ledger.ts'
+import { type BookBuild, FourBooks } from './four-mode-bank.ts'
 import { NotingBank } from './at-bank.ts'
 import { RemoteBank } from './remote-bank.ts'
 import { RemoteFencedBank } from './remote-fenced-bank.ts'
 import { SagaNode } from './saga-node.ts'
 import { ServiceNode, type ServiceNodeOptions } from './service-node.ts'
 import { bankOf, layoutOf } from './services.ts'
+import { noOtherModes } from './shared-accounts.ts'
 import { isLogShared, logNodes } from './shared-log.ts'
 import { TxNode } from './tx-node.ts'
 import { banks, type TxOp } from './work.ts'
@@ -53,17 +52,21 @@ export function servers(
   const node: Build<Message, LogRecord, LogSnapshot> = (context) => new TxNode(context, options)
   const sagaNode: Build<Message, SagaRecord, readonly UnfinishedSaga[]> = (context) =>
     new SagaNode(context, { config, rules: { ...sagaRules(flaws), ...replaced.saga } })
-  const locking: Build<Message, BankEntry> = (context) =>
-    new BankServer(context, idleMs, bankRules(flaws))
   const fenced =
-    (own: 'tcc' | 'saga'): Build<Message, BookEntry> =>
-    (context) =>
-      new FencedBank(context, own, { ...tccRules(flaws), ...replaced.tcc })
-  const noting: Build<Message, NotedEntry> = (context) =>
-    new NotingBank(context, idleMs, { ...notingRules(flaws), ...replaced.at })
-  const books = { xa: locking, tcc: fenced('tcc'), at: noting, saga: fenced('saga') }
-  const all: Build<Message, ModeEntry> = (context) => new FourBooks(context, books)
-  const bank = { ...books, all }[mode]
+    (own: 'tcc' | 'saga'): BookBuild =>
+    (context, others) =>
+      new FencedBank(context, own, { ...tccRules(flaws), ...replaced.tcc }, others)
+  const books: Readonly<Record<LabMode, BookBuild>> = {
+    xa: (context, others) => new BankServer(context, idleMs, bankRules(flaws), others),
+    at: (context, others) =>
+      new NotingBank(context, idleMs, { ...notingRules(flaws), ...replaced.at }, others),
+    tcc: fenced('tcc'),
+    saga: fenced('saga'),
+  }
+  const bank: Build = (context) =>
+    modesIn(mode).length > 1
+      ? new FourBooks(context, mode, books)
+      : books[modeOf('n1', mode)](context, noOtherModes)
   const log = replicatedStore({ nodes: logNodes })
   return [
     ...nodeIds(nodes).map((id) => ({ id, build: modeOf(id, mode) === 'saga' ? sagaNode : node })),

@@ -6,7 +6,7 @@ import { TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from '../services/rules.ts'
 import { type Link, ServiceResource } from '../services/service-resource.ts'
 import type { Order } from '../services/wire.ts'
-import type { Layout, TxLabConfig } from './config.ts'
+import { hasLikeCoordinators, type Layout, type TxLabConfig } from './config.ts'
 import type { Answered, Obeyed, OrderKind, Posting } from './messages.ts'
 
 /** The bank of each service. */
@@ -27,7 +27,7 @@ const callees: Readonly<Record<Layout, Readonly<Record<string, readonly NodeId[]
 
 /** How the services of a run call each other, if it has any. Sagas call their banks directly. */
 export function layoutOf({ services, mode }: TxLabConfig): Layout | undefined {
-  return services === 'none' || mode === 'saga' || mode === 'all' ? undefined : services
+  return services === 'none' || !hasLikeCoordinators(mode) ? undefined : services
 }
 
 /** What a transaction does in a service. */

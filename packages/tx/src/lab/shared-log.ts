@@ -1,15 +1,15 @@
 import type { Milliseconds, NodeId, ProcessPort } from '@lockstep/process'
 import { StoreClient } from '@lockstep/raft'
 import { RaftLog, type RaftStore } from '../log/raft-log.ts'
-import type { TxLabConfig } from './config.ts'
+import { hasLikeCoordinators, type TxLabConfig } from './config.ts'
 import type { ProgramRules } from './flaws.ts'
 
 /** The cluster of Raft that holds the shared decision log. */
 export const logNodes: readonly NodeId[] = ['r1', 'r2', 'r3']
 
-/** Whether a run has that cluster. Sagas, and runs of all modes, keep their logs on disk. */
+/** Whether a run has that cluster. Sagas, and runs of several modes, keep their logs on disk. */
 export function isLogShared({ log, mode }: TxLabConfig): boolean {
-  return log === 'raft' && mode !== 'saga' && mode !== 'all'
+  return log === 'raft' && hasLikeCoordinators(mode)
 }
 
 /** The name of the coordinator, whichever node has the lease. */

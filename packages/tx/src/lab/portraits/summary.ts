@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import type { Label, Legend, ResolvedScenario, Summary } from '@lockstep/sim'
-import { modeOf, type TxLabConfig } from '../config.ts'
+import { modeOf, modesIn, type TxLabConfig } from '../config.ts'
 import { bankOf } from '../services.ts'
 import { logNodes } from '../shared-log.ts'
 import { banks } from '../work.ts'
@@ -34,7 +34,7 @@ export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label |
   if (logNodes.includes(id)) return { say: 'log-node', number }
   if (!/^n\d+$/.test(id)) return undefined
   const { mode } = config as TxLabConfig
-  if (mode === 'all' && nodes <= 4) return modeNames[modeOf(id, mode)]
+  if (modesIn(mode).length > 1 && nodes <= modesIn(mode).length) return modeNames[modeOf(id, mode)]
   const say = modeOf(id, mode) === 'saga' ? 'orchestrator' : 'coordinator'
   return nodes === 1 ? { say } : { say: `${say}-n`, number }
 }

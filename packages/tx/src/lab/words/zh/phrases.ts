@@ -58,6 +58,10 @@ const flaws: Phrases = [
     'XA 参与者让读者看到尚未提交的修改。',
   ],
   ['A transaction ignores the global lock of another one.', '事务无视另一个事务持有的全局锁。'],
+  [
+    'A transaction of another mode ignores the global locks of AT.',
+    '其他模式的事务无视 AT 的全局锁。',
+  ],
   ['A saga does not compensate a step whose reply was lost.', 'Saga 不补偿应答丢失的步骤。'],
   [
     'A saga starts to compensate before that decision is on disk.',

@@ -1,0 +1,10 @@
+/** What one mode of a bank sees of the other modes, if they share its accounts. */
+export interface OtherModes {
+  /** The sum of their committed changes of an account. */
+  movedIn(account: number): number
+  /** Whether they keep this mode from changing an account, by a row lock or a global lock. */
+  lock(account: number): boolean
+}
+
+/** For a mode with accounts of its own. */
+export const noOtherModes: OtherModes = { movedIn: () => 0, lock: () => false }
