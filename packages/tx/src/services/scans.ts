@@ -68,7 +68,11 @@ export class Scans {
     const id = idOf(scan)
     if (id === undefined) return work()
     const now = this.#clock.elapsed()
-    for (const [other, { untilMs }] of this.#seen) if (untilMs < now) this.#seen.delete(other)
+    for (const [other, { untilMs }] of this.#seen) {
+      if (untilMs < now) this.#seen.delete(other)
+      // The later ones are mostly younger.
+      else if (this.#seen.size < rememberedMax) break
+    }
     const sender = scan.via.at(-1)
     const seen = this.#seen.get(id + subject)
     if (seen !== undefined) {
