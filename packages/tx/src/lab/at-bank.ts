@@ -68,6 +68,7 @@ export class NotingBank implements Process<Message, NotedEntry> {
 
   timeout(branch: string): void {
     this.#open.delete(branch)
+    if (this.#others.exist && this.#disputed.has(branch)) this.#resolve(branch)
   }
 
   view(): BankView {
@@ -200,12 +201,30 @@ export class NotingBank implements Process<Message, NotedEntry> {
     try {
       await undoChanges(undo, this.#rules)
     } catch (error) {
+      if (this.#others.exist && !this.#disputed.has(branch))
+        this.#context.setTimer(branch, this.#idleMs)
       this.#disputed.add(branch)
       this.#context.mark('found a dirty write', { branch })
       throw error
     }
     this.#book.write({ type: 'undone', branch, balances: [...undo.balances] })
     this.#context.mark(end === 'open' ? 'undone' : 'rolled back', { branch })
+  }
+
+  /**
+   * What an operator does after a dirty write from outside: takes the branch's amounts back, and frees its global locks.
+   * Until then they also hold up a Confirm or a compensation of another mode.
+   */
+  #resolve(branch: string): void {
+    const { notes, deposits, balances } = this.#book
+    const changes = notes.get(branch) ?? []
+    if (!changes.some(({ key }) => deposits.has(key))) return
+    const corrected = changes.map(({ key }) => {
+      const amount = amountOf(changes.filter((one) => one.key === key))
+      return [key, `${Number(balances.get(key)) - amount}`] as const
+    })
+    this.#book.write({ type: 'undone', branch, balances: corrected })
+    this.#context.mark('undone', { branch })
   }
 
   /** How a branch ended. A branch that the bank does not know was rolled back. */

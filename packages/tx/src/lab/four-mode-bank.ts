@@ -100,6 +100,7 @@ export class FourBooks implements Process<Message, ModeEntry> {
     const others = (): readonly Process[] =>
       [...this.#books].flatMap(([own, book]) => (own === mode ? [] : [book]))
     return {
+      exist: true,
       movedIn: (account) =>
         others().reduce((sum, book) => sum + balanceIn(book, account) - openingBalance, 0),
       lock: (account) => others().some((book) => locks(book, account)),

@@ -1,5 +1,6 @@
 /** What one mode of a bank sees of the other modes, if they share its accounts. */
 export interface OtherModes {
+  readonly exist: boolean
   /** The sum of their committed changes of an account. */
   movedIn(account: number): number
   /** Whether they keep this mode from changing an account, by a row lock or a global lock. */
@@ -7,4 +8,4 @@ export interface OtherModes {
 }
 
 /** For a mode with accounts of its own. */
-export const noOtherModes: OtherModes = { movedIn: () => 0, lock: () => false }
+export const noOtherModes: OtherModes = { exist: false, movedIn: () => 0, lock: () => false }

@@ -2,6 +2,7 @@ import { run, swarm } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import type { FourBooksView } from '../../src/lab/four-mode-bank.ts'
 import { txLab } from '../../src/lab/lab.ts'
+import behindDirtyWrite from './confirm-behind-dirty-write.json' with { type: 'json' }
 
 const id = 'tx-four-modes'
 
@@ -53,3 +54,12 @@ test.each(['at+tcc', 'at+saga'] as const)(
     })
   },
 )
+
+test('a Confirm behind the global lock of a dirty write succeeds once that is resolved', async () => {
+  const { verdict, marks } = await run(txLab, behindDirtyWrite)
+  expect([verdict.is, marks.has('found a dirty write'), marks.get('confirmed')]).toEqual([
+    'holds',
+    true,
+    4,
+  ])
+})
