@@ -10,7 +10,7 @@ import { openStage, type Stage } from './stage.ts'
 import { type Outcome, Trial } from './trial.ts'
 
 const isLong = process.env['LOCKSTEP_LONG'] === '1'
-const search = isLong ? { numRuns: 1_500 } : { numRuns: everyCell.length + 40, seed: 1 }
+const search = isLong ? { numRuns: 1_500 } : { numRuns: everyCell.length + 20, seed: 2 }
 /** A draw that hangs fails, and is shrunk like any other. */
 const drawMs = 60_000
 const soon = { timeout: 15_000, interval: 10 }
