@@ -45,7 +45,7 @@ export class Borrower {
     }
     const session = (await this.#transaction.on(this.#resource as never)) as Session
     const send = session[method]
-    if (send !== undefined) return await send(...statement)
+    if (send !== undefined) return await send.call(session, ...statement)
     const text = `'${this.#resource}' takes no statements in this mode. In an action of TCC or a saga, use inSession()`
     throw new TxError('invalid-option', text)
   }

@@ -47,7 +47,10 @@ function expectTruth(outcome: Outcome | undefined, hasEffect: boolean): void {
 function expectReasons(draw: Draw, trial: Trial, own: Outcome, neighbour?: Outcome): void {
   const reason = textOf(own.error, trial.workError)
   const breaks = draw.failure === 'the connections break'
-  if (own.end === 'unknown') expect(breaks || draw.failure === 'the log fails', reason).toBe(true)
+  if (own.end === 'unknown')
+    expect(breaks || draw.failure === 'the log fails', `It is unknown because of ${reason}`).toBe(
+      true,
+    )
   if (!manual.get(cellOf(draw))?.includes(draw.mode)) {
     expect([own.end, trial.hasWritten], 'The manual says that this is refused').toEqual([
       'rolled-back',
@@ -57,7 +60,7 @@ function expectReasons(draw: Draw, trial: Trial, own: Outcome, neighbour?: Outco
   } else if (trial.isDoomed) {
     expect(own.end).toBe('rolled-back')
   } else if (own.end !== 'committed' && !(neighbour !== undefined && conflict.test(reason))) {
-    expect(trial.hasWritten && draw.failure, reason).toBeOneOf([
+    expect(trial.hasWritten && draw.failure, `It failed with ${reason}`).toBeOneOf([
       'a statement fails and is caught',
       'the connections break',
       'the log fails',
@@ -89,7 +92,8 @@ async function holds(stage: Stage, draw: Draw): Promise<void> {
   if (saga !== undefined && own.end !== 'unknown') expectTruth(saga, mine)
   expect([...trial.other.ends.values()].includes('committed')).toBe(mine && !draw.isAlone)
   // No cache has kept a row that was rolled back.
-  if (trial.access.items) expect(await trial.access.items.read(receipt)).toBe(amounts.get(receipt))
+  const { items } = trial.access
+  expect(await items?.read(receipt)).toBe(items && amounts.get(receipt))
   expect(trial.damaged).toEqual([])
   expectReasons(draw, trial, own, neighbour)
 }
@@ -119,7 +123,7 @@ test('the table of the manual has a cell for each combination, and no other', ()
 
 for (const kind of ['postgres', 'mariadb'] as const) {
   // MySQL has no AT.
-  describe.skipIf(!hasServer(kind) || (kind === 'mariadb' && usesMysql))(kind, () => {
+  describe.skipIf(!hasServer(kind) || (kind === 'mariadb' && usesMysql))(`on ${kind}`, () => {
     const create = sharedServer(kind)
     const stages = new Map<number, Stage>()
     beforeAll(async () => {

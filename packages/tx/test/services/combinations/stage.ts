@@ -41,7 +41,9 @@ async function found(pool: Pool | MysqlPool) {
   return { database, db: { xa, at, ...actionsOn(fences) } }
 }
 
-class Api {}
+class Api {
+  readonly name = 'stock'
+}
 
 async function serve(resources: Resources, handler: () => unknown) {
   const service = new Service({ name: 'stock', resources, secrets: { 'shop-*': secret } })

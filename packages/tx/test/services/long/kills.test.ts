@@ -98,19 +98,20 @@ async function expectWholeTransfers(pools: Pools): Promise<ReadonlySet<unknown>>
 }
 
 function counts(words: readonly (string | undefined)[]): string {
-  const groups = Map.groupBy(words.toSorted(), String)
+  const groups = Map.groupBy(words.map(String).toSorted(), String)
   return Array.from(groups, ([word, all]) => `${word} ${all.length}`).join(', ')
 }
 
 /** If the test fails, the ends of the files are printed. */
 async function newFiles(): Promise<Files> {
-  const { path: directory, remove } = await temporaryDirectory('lockstep-kills-')
+  const temporary = await temporaryDirectory('lockstep-kills-')
+  const directory = temporary.path
   const [output, journal] = [join(directory, 'output'), join(directory, 'journal')]
   for (const file of [output, journal]) writeFileSync(file, '')
   let last = ''
   onTestFinished(() => {
     last = [journal, output].map((file) => readFileSync(file, 'utf8').slice(-6_000)).join('\n')
-    return remove()
+    return temporary.remove()
   })
   onTestFailed(() => console.log(last))
   return { directory, output, journal }
