@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import type { Mode } from '../../../src/index.ts'
 import { type AccessName, accessNames } from './accesses.ts'
 
-export const modes = ['xa', 'at', 'tcc', 'saga'] as const
+const modes = ['xa', 'at', 'tcc', 'saga'] as const
 export const poolSizes = [8, 3, 2, 1] as const
 const contexts = ['plain', 'nested', 'in a saga', 'in a service', 'streaming'] as const
 const failures = [
@@ -96,7 +96,7 @@ export function cellOf({ access, context }: Draw): string {
   return `${access}: ${context}`
 }
 
-export const undisturbed: Draw = {
+const undisturbed: Draw = {
   mode: 'xa',
   access: "the driver's session",
   context: 'plain',
