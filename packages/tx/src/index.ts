@@ -1,5 +1,5 @@
 export type { AutocommitResource } from './at/autocommit/autocommit-resource.ts'
-export type { AtOptions } from './at/lock-wait.ts'
+export type { AtOptions } from './sql/lock-wait.ts'
 export { mariadbAtResource } from './at/mariadb/mariadb-at-resource.ts'
 export { PostgresAtResource } from './at/postgres/postgres-at-resource.ts'
 export { sqliteAtResource } from './at/sqlite/sqlite-at-resource.ts'

@@ -1,5 +1,5 @@
 import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
-import { whenUnlocked } from '../at/lock-wait.ts'
+import { whenUnlocked } from '../sql/lock-wait.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { provenEnd, type XidRules, type XidSource } from '../sql/xid-rules.ts'
 import type { BankReply, BankRequest, FencedRequest, Xid } from './messages.ts'

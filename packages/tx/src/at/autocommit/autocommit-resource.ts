@@ -13,7 +13,7 @@ import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../.
 import { Markers } from '../../sql/markers.ts'
 import { createIn, type SqlDatabase, type Statement } from '../../sql/sql-database.ts'
 import { TxError } from '../../core/tx-error.ts'
-import { type AtOptions, checkAtOptions } from '../lock-wait.ts'
+import { type AtOptions, checkAtOptions } from '../../sql/lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { undoChanges } from '../undo.ts'
 import { AutocommitStatements } from './autocommit-statements.ts'

@@ -7,7 +7,7 @@ import {
 } from '../../sql/mysql/mysql-session.ts'
 import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
 import type { Execute } from '../autocommit/engine.ts'
-import type { AtOptions } from '../lock-wait.ts'
+import type { AtOptions } from '../../sql/lock-wait.ts'
 import { mariadbEngine } from './mariadb-engine.ts'
 
 /**

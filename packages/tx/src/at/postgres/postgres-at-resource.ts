@@ -14,7 +14,7 @@ import {
 } from '../../sql/postgres/postgres-client.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
 import type { BranchPhase } from '../../sql/xid-rules.ts'
-import { type AtOptions, checkAtOptions } from '../lock-wait.ts'
+import { type AtOptions, checkAtOptions } from '../../sql/lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { enableTables } from './enable.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'

@@ -4,7 +4,7 @@ import type { SqlDatabase } from '../../sql/sql-database.ts'
 import type { SqliteSession } from '../../sql/sqlite-transactions.ts'
 import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
 import type { Execute } from '../autocommit/engine.ts'
-import type { AtOptions } from '../lock-wait.ts'
+import type { AtOptions } from '../../sql/lock-wait.ts'
 import { sqliteEngine } from './sqlite-engine.ts'
 
 /**

@@ -112,7 +112,7 @@ const globalLock: TxExperiment = {
   ...staged,
   id: 'tx-global-lock',
   chapter: 'at',
-  code: 'packages/tx/src/at/lock-wait.ts#whenUnlocked',
+  code: 'packages/tx/src/sql/lock-wait.ts#whenUnlocked',
   cast: ['n1', 'east', 'n2'],
   windowMs: [0, 480],
   minutes: 3,

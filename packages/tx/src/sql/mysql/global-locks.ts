@@ -10,7 +10,7 @@ import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { TxError } from '../../core/tx-error.ts'
 import { answered } from '../answered.ts'
-import { isRowLocked, whenUnlocked } from '../../at/lock-wait.ts'
+import { isRowLocked, whenUnlocked } from '../lock-wait.ts'
 
 /** Beyond so many rows, a transaction waits for every global lock of the database. */
 const rowsMax = 1_000
