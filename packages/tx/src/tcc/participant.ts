@@ -9,11 +9,12 @@
  * Source: Pat Helland, 'Life beyond distributed transactions', 2007, section 5 (tentative operations).
  */
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
+import { leavingTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { asStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { AnyAction, TccActions } from './action.ts'
-import type { Fence, Fences, TriedCall } from './fence.ts'
+import type { Fence, FenceChange, Fences, TriedCall } from './fence.ts'
 import { soundTccRules, type TccRules } from './rules.ts'
 
 /** A request to reserve. */
@@ -76,7 +77,7 @@ export class TccParticipant<Session> {
 
   /** Uses what was reserved. Returns how the part truly ended. */
   confirm(branch: string): Promise<Fence['state']> {
-    return this.#fences.change(branch, endMs, async (session, fence) => {
+    return this.#end(branch, async (session, fence) => {
       if (this.#rules.onConfirm(fence) !== 'run') return { value: fence.state }
       for (const { action, input, result } of fence.calls)
         await this.#action(action).confirm(session, input as never, result as never)
@@ -86,12 +87,20 @@ export class TccParticipant<Session> {
 
   /** Gives back what was reserved, the last try first. Returns how the part truly ended. */
   cancel(branch: string): Promise<Fence['state']> {
-    return this.#fences.change(branch, endMs, async (session, fence) => {
+    return this.#end(branch, async (session, fence) => {
       if (this.#rules.onCancel(fence) !== 'run') return { value: fence.state }
       for (const { action, input, result } of fence.calls.toReversed())
         await this.#action(action).cancel(session, input as never, result as never)
       return { value: 'cancelled', fence: { ...fence, state: 'cancelled' } }
     })
+  }
+
+  /** The caller may be in another transaction, whose rollback must not take back a confirm or a cancel. */
+  #end(
+    branch: string,
+    work: (session: Session, fence: Fence) => Promise<FenceChange<Fence['state']>>,
+  ): Promise<Fence['state']> {
+    return leavingTransactions(() => this.#fences.change(branch, endMs, work))
   }
 
   #action(name: string): AnyAction<Session> {
