@@ -20,9 +20,13 @@ import { WriteWatch } from '../sql/postgres/write-watch.ts'
  * A prepared transaction belongs to the current role, and the pool's role could not end one of another. So the
  * role of the work ends before the prepare. Its deferred triggers still run under it.
  */
-const noteRole = "select set_config('lockstep.pool_role', current_setting('role'), true)"
-const restoreRole =
-  "set constraints all immediate; select set_config('role', current_setting('lockstep.pool_role'), false)"
+function restoreRole([shown]: readonly unknown[]): string {
+  const { role = 'none' } = Object(shown) as { readonly role?: unknown }
+  return `set constraints all immediate; select set_config('role', ${postgresLiteral(String(role))}, false)`
+}
+
+/** A `select` would take the snapshot, after which the work could not choose its isolation level. */
+const showRole = 'show role'
 
 /** The connections that wait for the decision on their promise, by the name of the part. */
 type KeptConnections = Map<string, Pick<LocalTransaction, 'releaseAfter'>>
@@ -67,7 +71,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
         id,
         timeoutMs,
         branch: options,
-        settings: [noteRole],
+        settings: [showRole],
       })
       const home = { resource: this, kept: this.#kept, isPooled, isDetached }
       return new PostgresBranch(local, id, home)
@@ -128,8 +132,8 @@ class PostgresBranch<Connection extends PostgresConnection>
     this.#id = id
     this.#home = home
     const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
+      this.#hasNotified ||= notifies(textIn(statement), local.findStatement)
       // With a cursor or a callback, `pg` returns no promise.
-      this.#hasNotified ||= notifies(textIn(statement))
       const answer = local.run(...statement)
       return answer instanceof Promise ? answer.then(this.#writes.observe) : answer
     }
@@ -166,7 +170,7 @@ class PostgresBranch<Connection extends PostgresConnection>
     const wanted = isPooled ? 'pin' : wish
     // Without a spare connection, the log might find all of them kept.
     const then = this.#local.leavesSpare && !isDetached ? wanted : 'release'
-    const prepare = `${sql}${restoreRole}; prepare transaction ${postgresLiteral(this.#id)}`
+    const prepare = `${sql}${restoreRole(this.#local.shown())}; prepare transaction ${postgresLiteral(this.#id)}`
     const xid = await this.#local.end(prepare, 'PREPARE', then).catch(explained)
     if (then !== 'release') kept.set(this.#id, this.#local)
     return xid

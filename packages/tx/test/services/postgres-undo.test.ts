@@ -3,6 +3,7 @@ import { Client, type Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
 import type { PostgresConnection, PostgresSession } from '../../src/sql/postgres/postgres-client.ts'
+import { PostgresTransactions } from '../../src/sql/postgres/postgres-transactions.ts'
 import { openPool } from './pool.ts'
 import { oddTablesHold } from './postgres-odd-tables.ts'
 import { postgresSchemasHold } from './postgres-schemas.ts'
@@ -56,6 +57,37 @@ describe.skipIf(!hasServer('postgres'))('a rollback by images', () => {
   }
   const undo = (branch: string) => resource.finish({ id: branch, evidence: '' }, 'rollback')
   const rowsOf = async (sql: string): Promise<readonly unknown[]> => (await client.query(sql)).rows
+
+  test('a function or view that notifies is refused, also through another one', async () => {
+    await client.query(`
+      create function announce() returns void language plpgsql as $$begin notify news; end$$;
+      create function "Relay"() returns int language sql as $$select announce(); select 1$$;
+      create view relayed as select "Relay"();
+      create function quiet() returns int language sql as $$select notify from (select 1 as notify) a -- notify Ada, later
+      $$`)
+    const pool = openPool(server().url)
+    const part = await new PostgresAtResource(pool).begin({ id: 'news', timeoutMs: 60_000 })
+    try {
+      for (const sql of ['select announce()', 'select "Relay"()', 'table relayed'])
+        await expect(part.session.query(sql)).rejects.toMatchObject({ code: 'cannot-undo' })
+      await part.session.query('select quiet()')
+    } finally {
+      await part.rollback()
+      await pool.end()
+    }
+  })
+
+  test('another mode cannot truncate a table with a locked row', async () => {
+    await client.query('create table cart (id int primary key); insert into cart values (1)')
+    await PostgresAtResource.enable(client, ['cart'])
+    await promised('filled', 'insert into cart values (2)')
+    const truncate = () =>
+      new PostgresTransactions(client).transaction(60_000, (db) => db.query('truncate cart'))
+    await expect(truncate()).rejects.toMatchObject({ code: 'LS001' })
+    await undo('filled')
+    await truncate()
+    expect(await rowsOf('table cart')).toEqual([])
+  })
 
   test('a family of rows comes back, although its foreign keys are checked at once', async () => {
     await client.query(`

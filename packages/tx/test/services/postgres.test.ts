@@ -43,24 +43,38 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
     }),
   )
 
-  test.each(["select pg_notify('news', '')", 'notify news', 'select announce()'])(
-    'a branch that only runs `%s` does not commit before the decision',
-    (statement) =>
-      withCoordinator(async (coordinator) => {
-        const { west } = fixture.banks
-        if (statement.includes('announce'))
-          await west.query(
-            'create function announce() returns void language sql as $$notify news$$',
-          )
-        const both = coordinator.run(async (global) => {
-          await (await global.on('east')).query('update account set balance = balance')
-          await (await global.on('west')).query(statement)
-        })
-        await expect(both).rejects.toThrow(/'west'.*NOTIFY/)
-        await coordinator.run(async (global) => (await global.on('west')).query(statement))
-        await west.query('drop function if exists announce')
-      }),
+  test.each([
+    ["select pg_notify('news', '')", ''],
+    ['notify news', ''],
+    ['select announce()', 'function announce() returns void language sql as $$notify news$$'],
+    ['table announced', "view announced as select pg_notify('news', '')::text"],
+    [
+      'update account set balance = 0 where false',
+      `function announce() returns trigger language plpgsql as $$begin notify news; return null; end$$;
+      create trigger announce after update on account execute function announce()`,
+    ],
+  ])('a branch that only runs `%s` does not commit before the decision', (statement, definition) =>
+    withCoordinator(async (coordinator) => {
+      const { west } = fixture.banks
+      if (definition !== '') await west.query(`create ${definition}`)
+      const both = coordinator.run(async (global) => {
+        await (await global.on('east')).query('update account set balance = balance')
+        await (await global.on('west')).query(statement)
+      })
+      await expect(both).rejects.toThrow(/'west'.*NOTIFY/)
+      await coordinator.run(async (global) => (await global.on('west')).query(statement))
+      await west.query('drop function if exists announce cascade; drop view if exists announced')
+    }),
   )
+
+  test('the first statement of a branch may choose its isolation level', () =>
+    withCoordinator(async (coordinator) => {
+      await coordinator.run(async (global) => {
+        await (await global.on('west')).query('set transaction isolation level serializable')
+        await transfer(global, 'serializable')
+      })
+      await expectOnly('serializable')
+    }))
 
   test.each([
     'commit',

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ending } from '../../src/sql/postgres/local-transaction.ts'
+import { notifies } from '../../src/sql/postgres/notifications.ts'
 import { statementFinder } from '../../src/sql/postgres/statement-kind.ts'
 
 const find = await statementFinder()
@@ -39,4 +40,18 @@ test('the end of a transaction is found wherever it stands, but not in a value o
 test('a deep expression hides nothing, and a broken text is left to the database', () => {
   expect(find(`select 1${'+1'.repeat(20_000)}; commit`, ending)).toBe('commit')
   expect(find("select 'open; commit", ending)).toBeUndefined()
+})
+
+test.each([
+  ['notify"news"', true],
+  ['select 1; NOTIFY/**/新闻', true],
+  ["select PG_NOTIFY /**/ ('news', '')", true],
+  ['do $$begin notify news; end$$', true],
+  ['select shop."Announce"()', true],
+  ['select id,\n notify\n from person', false],
+  ['select case when true then notify else false end', false],
+  ["insert into task values ('Call, then notify Ada', 'pg_notify(') on conflict do nothing", false],
+  ["select announce, 'Announce'", false],
+])('whether %j notifies is %s', (sql, expected) => {
+  expect(notifies(sql, find, ['Announce'])).toBe(expected)
 })

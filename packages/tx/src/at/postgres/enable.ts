@@ -37,9 +37,10 @@ select lockstep.full_name(c.oid) as name,
   c.relhasrules as "hasRules",
   key, fixed, routine,
   (
-    select count(*) = 3 from pg_trigger join pg_proc p on p.oid = tgfoid where tgrelid = c.oid and (
+    select count(*) = 4 from pg_trigger join pg_proc p on p.oid = tgfoid where tgrelid = c.oid and (
       tgname = '${triggerName}' and tgenabled = 'A' and proname = routine
       or tgname = '${triggerName}_truncate' and tgenabled = 'O'
+      or tgname = '${triggerName}_guard_truncate' and tgenabled = 'O'
       or tgname = '${triggerName}_guard' and tgenabled = 'A' and proname = 'guard_' || routine
     )
   ) as "isReady",
@@ -169,6 +170,9 @@ drop trigger if exists ${triggerName}_guard on ${name};
 create trigger ${triggerName}_guard after insert or update or delete on ${name}
   for each row ${inOtherMode} execute function lockstep.guard_${routine}();
 alter table ${name} enable always trigger ${triggerName}_guard;
+drop trigger if exists ${triggerName}_guard_truncate on ${name};
+create trigger ${triggerName}_guard_truncate before truncate on ${name}
+  for each statement ${inOtherMode} execute function lockstep.await_table();
 drop trigger if exists ${triggerName} on ${name};
 create trigger ${triggerName} after insert or update or delete on ${name}
   for each row ${inBranch} execute function lockstep.${routine}();

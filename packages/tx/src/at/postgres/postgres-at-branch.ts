@@ -9,7 +9,7 @@ import { withForms } from '../../sql/query-forms.ts'
 import type { Branch } from '../../core/resource.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, whenUnlocked } from '../../sql/lock-wait.ts'
-import { notifies } from '../../sql/postgres/notifications.ts'
+import { notifies, sendersIn } from '../../sql/postgres/notifications.ts'
 import { refuseOutbox } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { checkedReading, checkForm, textOfStatement } from './checked-reading.ts'
@@ -126,6 +126,10 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       this.#savepoint = 'covered'
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
     }
+    const senders = await sendersIn(this.#local)
+    // After its end, the connection may serve somebody else.
+    if (this.#local.isEnded) throw this.#local.over()
+    if (senders.length > 0) this.#refuseNotification(sql, senders)
     const run = await checkedReading(this.#local, statement)
     if (this.#savepoint !== 'fresh') {
       const release = this.#savepoint === 'used' ? `release savepoint ${savepoint}; ` : ''
@@ -162,13 +166,19 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     )
   }
 
+  #refuseNotification(sql: string, senders: readonly string[]): void {
+    if (!notifies(sql, this.#local.findStatement, senders)) return
+    const text =
+      'a notification cannot be undone, also that of a function or view. Send it after the commit'
+    throw new TxError('cannot-undo', text)
+  }
+
   /** Refuses DDL before it runs. `lockstep.promise` finds the DDL of tables that a function has run. */
   #admit(sql: string): void {
     const refusal = this.#local.refusalOf(sql)
     if (refusal !== undefined) throw refusal
     refuseOutbox(sql)
-    if (notifies(sql))
-      throw new TxError('cannot-undo', 'a notification cannot be undone. Send it after the commit')
+    this.#refuseNotification(sql, [])
     const word = this.#local.findStatement(sql, definition)
     if (word === undefined) return
     const text = `${word.toUpperCase()} cannot be undone. Change the schema outside of the transaction`

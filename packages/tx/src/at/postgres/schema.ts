@@ -115,6 +115,15 @@ begin
     using errcode = '${sqlStates.locked}';
 end $$;
 
+-- It runs as its owner, because the role of another mode may have no rights in our schema.
+create or replace function lockstep.await_table() returns trigger language plpgsql
+security definer set search_path = pg_catalog, pg_temp as $$
+begin
+  perform lockstep.await_row(c.relation, c.key) from lockstep.change c
+  where c.relation = tg_relid or c.relation in (select relid from pg_partition_tree(tg_relid));
+  return null;
+end $$;
+
 create or replace function lockstep.refuse_truncate() returns trigger language plpgsql as $$
 begin
   raise exception 'TRUNCATE of % cannot be undone. Use DELETE', lockstep.full_name(tg_relid)

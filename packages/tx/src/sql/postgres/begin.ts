@@ -9,6 +9,8 @@ interface Begun<Query> {
   /** The `query` of the client. */
   readonly query: Query
   readonly whenBegun: <Result>(send: () => Promise<Result>) => Promise<Result>
+  /** The rows of the last statement of the opening, once it is answered. */
+  readonly shown: () => readonly unknown[]
 }
 
 /**
@@ -25,8 +27,13 @@ export function begin<Client extends Pick<PostgresConnection, 'query'>>(
   const run: Run = (...statement) => (client.query as Run)(...statement)
   const begun = client.query(opening.join('; '))
   let hasBegun = false
+  let shown: readonly unknown[] = []
   begun.then(
-    () => (hasBegun = true),
+    (answer) => {
+      hasBegun = true
+      // Several statements have a result each.
+      shown = [answer].flat().at(-1)?.rows ?? []
+    },
     () => undefined,
   )
   const query: Run = (...statement) =>
@@ -39,5 +46,6 @@ export function begin<Client extends Pick<PostgresConnection, 'query'>>(
   return {
     query: query as Client['query'],
     whenBegun: (send) => (hasBegun ? send() : begun.then(send)),
+    shown: () => shown,
   }
 }

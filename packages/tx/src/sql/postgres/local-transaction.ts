@@ -54,10 +54,12 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   readonly connection: Pick<Connection, 'query'>
   readonly own: OwnStatements
   readonly findStatement: FindStatement
+  readonly driver: SqlDriver
+  /** The rows of the last of the `settings`, once the transaction has begun. */
+  readonly shown: () => readonly unknown[]
   readonly #opening: readonly string[]
   /** The longest wait for the answer to a last statement. */
   readonly #endMs: Milliseconds
-  readonly #driver: SqlDriver
   readonly #pooled: TransactionConnection<Connection>
   readonly #id: string
   /** Whether the program may still use the transaction. */
@@ -104,12 +106,13 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
       limit,
     }: { readonly id: string; readonly opening: readonly string[]; readonly limit: Milliseconds },
   ) {
-    const { query, whenBegun } = begin(pooled.client, opening)
+    const { query, whenBegun, shown } = begin(pooled.client, opening)
+    this.shown = shown
     this.connection = { query }
     this.own = { query: (sql, values) => whenBegun(() => pooled.query(sql, values)) }
     this.findStatement = findStatement
     this.#pooled = pooled
-    this.#driver = driver
+    this.driver = driver
     this.#opening = opening
     this.#endMs = Math.max(answerMs, limit)
     this.#id = id
@@ -205,7 +208,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     if (this.#isEnded) return
     const ended = this.end('rollback', 'ROLLBACK', 'keep').catch(() => undefined)
     if (await endsWithin(ended, { timeoutMs: rollbackMs })) this.release()
-    else await interrupt(this.#driver, this.#pooled)
+    else await interrupt(this.driver, this.#pooled)
   }
 
   /** Gives the connection back. A broken one is closed. */

@@ -8,8 +8,13 @@ export interface StatementKind {
   readonly unless: RegExp
 }
 
-/** Returns the first word of the first statement of this kind in a text, if the text has one. */
-export type FindStatement = (sql: string, kind: StatementKind) => string | undefined
+/** Reads a text as the server does. */
+export interface FindStatement {
+  /** Returns the first word of the first statement of this kind, if the text has one. */
+  (sql: string, kind: StatementKind): string | undefined
+  /** The words and quoted names outside of values and comments, spelled as in the catalog. */
+  names(sql: string): readonly string[]
+}
 
 /** A comment, or a semicolon that more text follows. Other texts are one bare statement. */
 const needsScanner = /--|\/\*|;\s*\S/
@@ -27,16 +32,19 @@ export function statementFinder(): Promise<FindStatement> {
 async function load(): Promise<FindStatement> {
   const { loadModule, scanSync } = await import('libpg-query')
   await loadModule()
-  const statementsIn = (sql: string): readonly string[] => {
-    if (!needsScanner.test(sql)) return [sql]
+  const tokensIn = (sql: string): readonly ScanToken[] | undefined => {
     try {
-      return scanSync(sql.replace(controls, ' ')).tokens.map(outlineOf).join('').split(';')
+      return scanSync(sql.replace(controls, ' ')).tokens
     } catch {
       // What the scanner refuses, the database refuses too, and says why.
-      return [sql]
+      return undefined
     }
   }
-  return (sql, { word, unless }) => {
+  const statementsIn = (sql: string): readonly string[] =>
+    (needsScanner.test(sql) ? tokensIn(sql)?.map(outlineOf).join('').split(';') : undefined) ?? [
+      sql,
+    ]
+  const find = (sql: string, { word, unless }: StatementKind): string | undefined => {
     if (!word.test(sql)) return undefined
     for (const statement of statementsIn(sql).map((one) => one.trimStart())) {
       const found = word.exec(statement)
@@ -44,6 +52,13 @@ async function load(): Promise<FindStatement> {
     }
     return undefined
   }
+  return Object.assign(find, { names: (sql: string) => tokensIn(sql)?.flatMap(nameOf) ?? [] })
+}
+
+function nameOf({ text, tokenName, keywordKind }: ScanToken): readonly string[] {
+  if (tokenName !== 'IDENT' && keywordKind === 0) return []
+  if (text.startsWith('"')) return [text.slice(1, -1).replaceAll('""', '"')]
+  return [text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase())]
 }
 
 /** Keeps keywords and semicolons. Every name, value and sign becomes the same word. */
