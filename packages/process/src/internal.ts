@@ -1,4 +1,5 @@
 /** What only Lockstep's own packages use. These names may change in any release. */
+export { warn } from './async/observer.ts'
 export {
   type AsyncVariable,
   asyncLocalStorage,

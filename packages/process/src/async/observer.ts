@@ -6,7 +6,8 @@ interface Platform {
   readonly console: { warn(message: string): void }
 }
 
-function warn(message: string): void {
+/** Tells the operator of something that changes no outcome. */
+export function warn(message: string): void {
   const { process: node, console } = globalThis as unknown as Platform
   if (node?.emitWarning === undefined) console.warn(message)
   else node.emitWarning(message, 'LockstepWarning')

@@ -5,6 +5,7 @@
 import type { SqlConnection } from '@lockstep/drivers'
 import { messageOf } from '@lockstep/process/async'
 import { TxError } from '../core/tx-error.ts'
+import { bareOf, quotes } from './bare-text.ts'
 
 /** Its row never commits. So the triggers can tell such a transaction from other programs. */
 export const guardedTable = 'lockstep_guarded'
@@ -23,7 +24,7 @@ export function lockCheckingBody(
   end`
 }
 
-/** Turns the triggers on for a transaction that has begun. Returns false if the database has no AT. */
+/** Turns the triggers on for a transaction that has begun. Returns false if there is no global lock to respect. */
 export async function guardWrites(
   connection: SqlConnection,
   branch: string | undefined,
@@ -32,12 +33,42 @@ export async function guardWrites(
     guardedTable,
   ])
   if (rows.length === 0) return false
-  // Without this setting, `REPLACE` deletes rows and runs no trigger.
-  await connection.query('pragma recursive_triggers = on')
+  // The transaction has locked the database, so no global lock comes later.
+  const locks = await connection.query('select 1 from lockstep_change limit 1')
+  if (locks.rows.length === 0) return false
   await connection.query(`insert into ${guardedTable} values (?)`, [
     branch?.replace(/[^/]*$/, '') ?? '',
   ])
   return true
+}
+
+const replacing = /\breplace\b(?!\s*\()/i
+const replacingSchema = `select sql from sqlite_schema
+  where type in ('table', 'trigger') and name not glob 'lockstep_*' and sql like '%replace%'`
+
+/**
+ * Runs a statement of a guarded transaction. `REPLACE` runs the triggers of the rows that it deletes only under
+ * `recursive_triggers`. That setting is on no longer than needed, because with it a trigger of the program that updates its
+ * own table never ends.
+ */
+export async function withGuards<Result>(
+  connection: SqlConnection,
+  sql: string,
+  run: () => Promise<Result>,
+): Promise<Result> {
+  const definitions = (await connection.query(replacingSchema)).rows.map((row) =>
+    String(row['sql']),
+  )
+  const mayReplace = [sql, ...definitions].some((one) => replacing.test(bareOf(one, quotes.sqlite)))
+  if (!mayReplace) return await run()
+  const [setting] = (await connection.query('select * from pragma_recursive_triggers')).rows
+  if (Number(setting?.['recursive_triggers']) === 1) return await run()
+  await connection.execute('pragma recursive_triggers = on')
+  try {
+    return await run()
+  } finally {
+    await connection.execute('pragma recursive_triggers = off')
+  }
 }
 
 /** Throws an error again, and the refusal of a trigger as `row-locked`. */

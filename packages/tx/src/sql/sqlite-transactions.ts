@@ -1,8 +1,9 @@
 import type { SqlDriver, SqliteClient, SqlValue } from '@lockstep/drivers'
 import { type Milliseconds, orAborted } from '@lockstep/process'
 import { connectionTo, driverOf, within } from './drivers.ts'
+import { refuseEnding } from './ending-statements.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from './sql-database.ts'
-import { asRowLocked, guardedTable, guardWrites } from './sqlite-global-locks.ts'
+import { asRowLocked, guardedTable, guardWrites, withGuards } from './sqlite-global-locks.ts'
 import { StatementGuard } from './statement-guard.ts'
 
 /** Runs statements of one transaction in SQLite. */
@@ -53,8 +54,11 @@ export class SqliteTransactions implements SqlDatabase<SqliteSession> {
         query: async (sql, values) => {
           heard?.(sql)
           const { rows } = await guard.run(async () => {
+            refuseEnding(sql, 'sqlite')
             isGuarded ??= await guardWrites(connection, branch?.id)
-            return await connection.execute(sql, values as readonly SqlValue[]).catch(asRowLocked)
+            const execute = (): ReturnType<typeof connection.execute> =>
+              connection.execute(sql, values as readonly SqlValue[]).catch(asRowLocked)
+            return await (isGuarded ? withGuards(connection, sql, execute) : execute())
           })
           return { rows }
         },

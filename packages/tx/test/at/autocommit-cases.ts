@@ -269,6 +269,15 @@ function otherModes(database: AtDatabase): void {
     },
   )
 
+  test.each([...modes, 'saga'])('%s cannot commit its work by a statement', async (mode) => {
+    const committing =
+      mode === 'saga'
+        ? write(mode, '/* now */ COMMIT')
+        : inTransaction(mode, ['other', spend], ['other', '/* now */ COMMIT'])
+    await expect(committing).rejects.toThrow(/COMMIT would end|XAER_RMFAIL/)
+    expect(await moneyIn(database)).toEqual([100, 100])
+  })
+
   test.each(modes)('%s may change a row that its own transaction has locked', async (mode) => {
     await inTransaction(mode, ['at', spend], ['other', spend])
     expect(await moneyIn(database)).toEqual([40, 40])

@@ -1,6 +1,6 @@
 import { DatabaseSync } from 'node:sqlite'
-import { afterAll, expect, test } from 'vitest'
-import { LastResource, SqlFences, sqliteAtResource } from '../../src/index.ts'
+import { afterAll, expect, test, vi } from 'vitest'
+import { Barrier, LastResource, SqlFences, sqliteAtResource } from '../../src/index.ts'
 import { autocommitHolds, promised, undo } from './autocommit-cases.ts'
 
 const client = new DatabaseSync(':memory:')
@@ -76,4 +76,39 @@ test('a database with a table that no trigger can watch is refused', async () =>
   client.exec('create temporary table scratch (id primary key)')
   await expect(sqliteAtResource(client).enable()).rejects.toThrow('no trigger sees')
   client.exec('drop table scratch')
+})
+
+test('a step runs a trigger that updates its own table, and cannot replace a locked row', async () => {
+  using own = new DatabaseSync(':memory:')
+  own.exec(`
+    create table seat (id integer primary key, name unique);
+    create table note (id integer primary key, text, version);
+    create trigger touch after update on note begin update note set version = version + 1; end;
+    insert into seat values (1, 'a'); insert into note values (1, '', 0)`)
+  const at = sqliteAtResource(own)
+  await at.enable()
+  const id = await promised(at, "update seat set name = 'b'")
+  // As on a connection that has run no statement of AT.
+  own.exec('pragma recursive_triggers = off')
+  const fences = new SqlFences(own)
+  await fences.create()
+  const step = (sql: string) => new Barrier(fences).run(sql, (db) => db.query(sql))
+  await expect(step("replace into seat values (2, 'b')")).rejects.toMatchObject({
+    code: 'row-locked',
+  })
+  await step("update note set text = replace('a', 'a', 'b')")
+  expect(own.prepare('select version from note').all()).toEqual([{ version: 1 }])
+  expect(await undo(at, id)).toBe('rolled-back')
+})
+
+test('a database that an earlier release enabled works, with one warning', async () => {
+  using own = new DatabaseSync(':memory:')
+  own.exec('create table seat (id integer primary key)')
+  using warned = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  await sqliteAtResource(own).enable()
+  await promised(sqliteAtResource(own), 'insert into seat values (1)')
+  const guards = "select name from sqlite_schema where type = 'trigger' and name glob '*_guard_*'"
+  for (const { name } of own.prepare(guards).all()) own.exec(`drop trigger ${String(name)}`)
+  await promised(sqliteAtResource(own), 'insert into seat values (2)')
+  expect(warned.mock.calls).toEqual([[expect.stringMatching(/seat.*enable/), 'LockstepWarning']])
 })

@@ -8,6 +8,7 @@ import {
   MysqlResource,
   SqlFences,
 } from '../../src/index.ts'
+import { MysqlTransactions } from '../../src/sql/mysql/mysql-transactions.ts'
 import { autocommitHolds, promised, undo } from '../at/autocommit-cases.ts'
 import { mariadbSchemasHold, types } from './mariadb-schemas.ts'
 import {
@@ -93,6 +94,11 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
         await rows('create table 架 (id int primary key, amount int)')
         await rows(`create table box (id int primary key, amount int,
           shelf int references 架 (id) on delete cascade on update cascade)`)
+        await rows('create table label (code int unique)')
+        await rows(`create table jar (id int primary key, amount int,
+          code int references label (code) on delete cascade)`)
+        await rows('insert into label values (1)')
+        await rows('insert into jar values (1, 0, 1)')
         await rows('insert into 架 select seq, 0 from seq_1_to_1100')
         await rows('insert into box values (1, 0, 1)')
         await new SqlFences(pool).create()
@@ -101,6 +107,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
 
       test.each([
         ['update box set amount = 1', 'delete from 架 where id = 1'],
+        ['update jar set amount = 1', 'delete from label'],
         ['update box set amount = 1', 'update 架 set id = 0 where id = 1'],
         ['update 架 set amount = 1 where id = 1100', 'update 架 set amount = 2 order by id'],
         ['update 架 set amount = 1 where id = 7', 'update 架 set amount = 2 where id = 7'],
@@ -113,6 +120,44 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
         })
         expect(await undo(at, id)).toBe('rolled-back')
       })
+
+      test.each(['begin', 'truncate label', 'create table late (id int)'])(
+        'refuses `%s`, which would commit',
+        async (sql) => {
+          await expect(step('update jar set amount = 9', sql)).rejects.toThrow('would end')
+          expect(await rows('select amount from jar')).toEqual([{ amount: 0 }])
+        },
+      )
+
+      test('stops after a procedure that has committed', async () => {
+        await rows('create procedure finish() commit')
+        await expect(step('call finish()', 'update jar set amount = 9')).rejects.toMatchObject({
+          code: 'outcome-unknown',
+        })
+        await rows('drop procedure finish')
+        expect(await rows('select amount from jar')).toEqual([{ amount: 0 }])
+      })
+
+      test.each(["sql_mode = 'EMPTY_STRING_IS_NULL'", 'sql_select_limit = 0'])(
+        'a connection with %s sees the locks, and commits without them',
+        async (setting) => {
+          const own = createPool({ uri: fixture.server.url.replace(/\w+$/, 'own') })
+          own.on('connection', (connection) => void connection.query(`set ${setting}`))
+          const write = () =>
+            new MysqlTransactions(own).transaction(60_000, (db) =>
+              db.query('update jar set code = 1'),
+            )
+          const at = mariadbAtResource(pool)
+          const id = await promised(at, 'update jar set amount = 1')
+          try {
+            await expect(write()).rejects.toMatchObject({ code: 'row-locked' })
+            await undo(at, id)
+            await write()
+          } finally {
+            await own.end()
+          }
+        },
+      )
 
       test('goes on when the holder of the lock commits', async () => {
         const at = mariadbAtResource(pool)

@@ -9,6 +9,7 @@
  * Triggers write the undo records, and an undo record is the global lock of its row.
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
+import { warn } from '@lockstep/process/internal'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
 import { Markers } from '../../sql/markers.ts'
 import { createIn, type SqlDatabase, type Statement } from '../../sql/sql-database.ts'
@@ -35,6 +36,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   readonly #options: AtOptions
   readonly #markers: Markers
   #catalog: { readonly found: Catalog; readonly until: Milliseconds } | undefined
+  #hasWarned = false
 
   /** `sessionOf` makes the session of a branch, which hands each statement to `execute`. */
   constructor(
@@ -183,6 +185,12 @@ export class AutocommitResource<Session> implements Resource<Session> {
     const until = (this.#options.clock ?? systemClock).elapsed() + catalogMs
     const found = await this.#markers.transaction((run) => catalogOf(this.#engine, run))
     this.#catalog = { found, until }
+    if (found.unguarded !== undefined && !this.#hasWarned) {
+      this.#hasWarned = true
+      warn(
+        `XA, TCC and sagas ignore the global locks of AT on ${found.unguarded}. Call enable() again`,
+      )
+    }
     return found
   }
 }

@@ -5,6 +5,7 @@
  * Every statement that the patterns do not understand is refused.
  */
 import { TxError } from '../../core/tx-error.ts'
+import { bareOf } from '../../sql/bare-text.ts'
 
 /** The parts of a `SELECT … FOR UPDATE`. */
 export interface LockingRead {
@@ -48,13 +49,6 @@ export function lockingReadIn(
   const text =
     "a locking read must be 'SELECT … FROM table … FOR UPDATE', with one table and a ? for each value"
   throw new TxError('cannot-undo', text)
-}
-
-/** The statement with `"` for each character of a string or a quoted name, and with spaces for comments. */
-export function bareOf(sql: string, quotes: RegExp): string {
-  return sql.replace(quotes, (found, comment) =>
-    (comment === undefined ? '"' : ' ').repeat(found.length),
-  )
 }
 
 /** `bare` is as long as `sql`, so a place in one is a place in the other. */

@@ -1,7 +1,7 @@
 /** Tells which tables a statement may change, where no trigger would. */
 import { TxError } from '../../core/tx-error.ts'
+import { bareOf } from '../../sql/bare-text.ts'
 import type { Escapes, Routine } from './engine.ts'
-import { bareOf } from './locking-read.ts'
 import type { Catalog } from './triggers.ts'
 
 /** The first table that a statement changes, without quotes. */

@@ -55,6 +55,8 @@ export interface Catalog {
   /** Each name by which a statement may reach a table whose triggers would miss a change, and that table. */
   readonly unwatched: ReadonlyMap<string, string>
   readonly escapes: Escapes | undefined
+  /** A table that AT can change, but on which the other modes would ignore its global locks. */
+  readonly unguarded: string | undefined
 }
 
 /** Reads the catalog. */
@@ -65,11 +67,17 @@ export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog
     .map(({ name }) => name)
   const [first] = stale
   const escapes = await engine.escapes?.(run)
-  if (first === undefined) return { tables, escapes, unwatched: new Map() }
+  const unguarded = tables.find(
+    (table) =>
+      !stale.includes(table.name) &&
+      guardsOf(engine, table).some(({ name }) => !table.triggers.includes(name)),
+  )?.name
+  if (first === undefined) return { tables, escapes, unguarded, unwatched: new Map() }
   const indirect = (await engine.indirectNames(run)).map((name) => [name, first] as const)
   return {
     tables,
     escapes,
+    unguarded,
     unwatched: new Map([...indirect, ...stale.map((name) => [name, name] as const)]),
   }
 }
@@ -107,7 +115,7 @@ function triggersOf(engine: Engine, table: Table): readonly Trigger[] {
 
 /** A change of a locked row by another mode would keep its rollback from undoing anything. */
 function guardsOf(engine: Engine, table: Table): readonly Trigger[] {
-  if (keyOf(table).length === 0) return []
+  if (keyOf(table).length === 0) return cascadeGuardsOf(engine, table)
   const [before, after] = [
     imageOf(engine, 'old', keyOf(table)),
     imageOf(engine, 'new', keyOf(table)),
@@ -115,9 +123,20 @@ function guardsOf(engine: Engine, table: Table): readonly Trigger[] {
   const keys = { insert: [after], update: [before, after], delete: [before] }
   return events.map((event) => {
     const cascades = table.cascadesIf?.(event, `${before} <> ${after}`) ?? 'false'
-    const definition = `after ${event} on ${quoted(table.name)} for each row ${engine.guardBody(table.name, keys[event], cascades)}`
-    return { name: `lockstep_guard_${event}_${hashOf(definition)}`, definition }
+    return guardOf(table, event, engine.guardBody(table.name, keys[event], cascades))
   })
+}
+
+/** A table without a primary key has no global locks, but its changes may cascade to rows that have one. */
+function cascadeGuardsOf(engine: Engine, table: Table): readonly Trigger[] {
+  return events
+    .filter((event) => table.cascadesIf?.(event, 'true') === 'true')
+    .map((event) => guardOf(table, event, engine.guardBody(table.name, ["''"], 'true')))
+}
+
+function guardOf(table: Table, event: RowEvent, body: string): Trigger {
+  const definition = `after ${event} on ${quoted(table.name)} for each row ${body}`
+  return { name: `lockstep_guard_${event}_${hashOf(definition)}`, definition }
 }
 
 function notingStatements(engine: Engine, table: Table, event: RowEvent): readonly string[] {

@@ -1,6 +1,7 @@
 import { DriverError, type SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { quotes } from '../../sql/bare-text.ts'
 import { writeNotingBody } from '../../sql/mysql/global-locks.ts'
 import type { Statement } from '../../sql/sql-database.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
@@ -60,8 +61,7 @@ const statements: Omit<Engine, 'check' | 'tables'> = {
       key (relation, row_key(191))
     ) engine InnoDB collate ascii_bin`,
   ],
-  quotes:
-    /((?:#|--(?=\s))[^\n]*|\/\*(?!M?!)[\s\S]*?(?:\*\/|$))|'[^'\\]*(?:\\[\s\S][^'\\]*)*'|"[^"\\]*(?:\\[\s\S][^"\\]*)*"|`[^`]*`/g,
+  quotes: quotes.mysql,
   branch,
   database: 'database()',
   imageBytesMax: '@@max_allowed_packet * 15 div 16',

@@ -4,7 +4,7 @@
  */
 import type { Statement } from '../../sql/sql-database.ts'
 import type { Escapes, Routine } from '../autocommit/engine.ts'
-import { bareOf } from '../autocommit/locking-read.ts'
+import { bareOf } from '../../sql/bare-text.ts'
 import { mentions, name, unquoted } from '../autocommit/statement-reach.ts'
 
 interface Definition extends Routine {

@@ -1,3 +1,4 @@
+import { quotes } from '../../sql/bare-text.ts'
 import type { Statement } from '../../sql/sql-database.ts'
 import { guardedTable, lockCheckingBody } from '../../sql/sqlite-global-locks.ts'
 import { TxError } from '../../core/tx-error.ts'
@@ -31,7 +32,7 @@ export const sqliteEngine: Engine = {
     'create index if not exists lockstep_change_branch on lockstep_change (branch)',
     'create index if not exists lockstep_change_row on lockstep_change (relation, row_key)',
   ],
-  quotes: /(--[^\n]*|\/\*[\s\S]*?(?:\*\/|$))|'[^']*'|"[^"]*"|`[^`]*`|\[[^\]]*\]/g,
+  quotes: quotes.sqlite,
   branch,
   database: "'main'",
   imageBytesMax: String(2 ** 25),

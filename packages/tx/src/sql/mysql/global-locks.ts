@@ -58,9 +58,10 @@ export class GlobalLockCheck {
   async beforeStatement(): Promise<void> {
     if (this.#isNoting !== undefined) return
     this.#isNoting = (await this.#driver.server())?.product !== 'MySQL'
+    // Under the `sql_mode` EMPTY_STRING_IS_NULL, an empty list would be null.
     if (this.#isNoting)
       await this.#connection.query(
-        "set @lockstep_count = 0, @lockstep_rows = '', @lockstep_wide = ''",
+        "set @lockstep_count = 0, @lockstep_rows = ';', @lockstep_wide = ','",
       )
   }
 
@@ -77,7 +78,7 @@ export class GlobalLockCheck {
   }
 
   async #writes(): Promise<readonly Write[]> {
-    const sql = "select concat(@lockstep_rows, replace(@lockstep_wide, ',', ';')) as noted"
+    const sql = "select concat(@lockstep_rows, replace(@lockstep_wide, ',', ';')) as noted limit 1"
     const noted = (await answered(this.#connection.query(sql))).rows[0]?.['noted']
     if (typeof noted !== 'string') {
       const text =
@@ -95,8 +96,10 @@ export class GlobalLockCheck {
     const isWide = writes.some(({ table }) => table === undefined)
     const rows = isWide ? [] : writes.flatMap(({ table = '', key = '' }) => [table, key])
     const where = isWide ? 'true' : writes.map(() => 'relation = ? and row_key = ?').join(' or ')
+    // The limit overrides the `sql_select_limit` of the connection.
     const sql = `select branch, min(concat('the row ', row_key, ' of ', relation)) as place
-      from \`${writes[0]?.database.replaceAll('`', '``')}\`.lockstep_change where ${where} group by branch`
+      from \`${writes[0]?.database.replaceAll('`', '``')}\`.lockstep_change where ${where} group by branch
+      limit ${Number.MAX_SAFE_INTEGER}`
     // A lock that comes after the first look is of another row.
     let holders: ReadonlySet<unknown> | undefined
     const run = async (): Promise<void> => {

@@ -1,5 +1,7 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
+import { checkStillOpen, refuseEnding } from '../ending-statements.ts'
 import { textIn, withForms } from '../query-forms.ts'
+import type { LocalUse } from '../sql-database.ts'
 import type { StatementGuard } from '../statement-guard.ts'
 import type { GlobalLockCheck } from './global-locks.ts'
 
@@ -34,18 +36,21 @@ export function mysqlSession<Connection extends MysqlConnection>(
   return { query: formsOf('query'), execute: formsOf('execute') } as MysqlSession<Connection>
 }
 
-/** The session of one transaction on a connection. */
+/** The session of one transaction on a connection. `mayEnd` is set unless the server or AT refuses what would end it. */
 export function guardedSession<Connection extends MysqlConnection>(
   connection: Connection,
   guard: StatementGuard,
   locks: GlobalLockCheck | undefined,
-  heard?: (sql: string) => void,
+  { heard, mayEnd = false }: Pick<LocalUse, 'heard'> & { readonly mayEnd?: boolean } = {},
 ): MysqlSession<Connection> {
   return mysqlSession<Connection>((method, sql, values) => {
     heard?.(textIn([sql]))
     return guard.run(async () => {
+      if (mayEnd) refuseEnding(textIn([sql]), 'mysql')
       await locks?.beforeStatement()
-      return await connection[method](sql, values)
+      const answer = await connection[method](sql, values)
+      if (mayEnd) checkStillOpen(answer[0])
+      return answer
     })
   })
 }

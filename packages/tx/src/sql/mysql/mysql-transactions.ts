@@ -63,7 +63,8 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
       const begunWork = async (): Promise<Value> => {
         if (this.#isReadCommitted) await run('set transaction isolation level read committed')
         await run('start transaction')
-        return await work(guardedSession(connection.client, guard, locks, heard), run)
+        const use = { ...(heard && { heard }), mayEnd: !isAt }
+        return await work(guardedSession(connection.client, guard, locks, use), run)
       }
       try {
         const value = await orAborted(begunWork(), deadline)

@@ -1,0 +1,48 @@
+/**
+ * MariaDB and SQLite let the work end a local transaction, and then commit each further statement alone. Its changes would
+ * stay after a rollback, apart from their fence or marker, and unchecked for global locks.
+ */
+import { TxError } from '../core/tx-error.ts'
+import { bareOf, quotes } from './bare-text.ts'
+
+const ends = String.raw`commit|rollback(?!(?:\s+\w+)?\s+to\b)`
+const commitsImplicitly = [
+  String.raw`begin(?=(?:\s+work)?\s*(?:;|$))|start\s+transaction`,
+  String.raw`(?:create|drop)(?!(?:\s+or\s+replace)?\s+temporary\b|\s+prepare\b)`,
+  'alter|rename|truncate|grant|revoke|lock|flush|optimize|repair',
+  String.raw`(?:analyze|check)(?=(?:\s+\w+)?\s+tables?\b)`,
+].join('|')
+
+const endings = {
+  // MariaDB runs what a comment of the form `/*!` holds.
+  mysql: new RegExp(String.raw`(?:^|;)\s*(?:/\*M?!\d*\s*)?(${ends}|${commitsImplicitly})\b`, 'i'),
+  // The client runs only the first statement of a text.
+  sqlite: new RegExp(String.raw`^[\s;]*(${ends}|end)\b`, 'i'),
+}
+
+/** @throws {TxError} `invalid-option` if the text has a statement that ends its transaction. */
+export function refuseEnding(sql: string, dialect: keyof typeof endings): void {
+  const [, word] = endings[dialect].exec(bareOf(sql, quotes[dialect])) ?? []
+  if (word === undefined) return
+  const text = `${word.toUpperCase()} would end the local transaction of this session. Return to commit, or throw to roll back. Change the schema outside of it`
+  throw new TxError('invalid-option', text)
+}
+
+/** The flag `SERVER_STATUS_IN_TRANS` of MySQL's protocol. */
+const inTransaction = 1
+
+/**
+ * Looks at the result of a statement of `mysql2`, because a procedure can end the transaction too.
+ *
+ * @throws {TxError} `outcome-unknown`.
+ */
+export function checkStillOpen(result: unknown): void {
+  const last: unknown = Array.isArray(result) ? result.at(-1) : result
+  const header = Object(last) as { readonly serverStatus?: number }
+  // A row could have a column of that name.
+  if (header.constructor?.name !== 'ResultSetHeader') return
+  if (((header.serverStatus ?? inTransaction) & inTransaction) !== 0) return
+  const text =
+    'a statement, such as the call of a procedure, has ended the local transaction of this session. Its changes so far may have committed'
+  throw new TxError('outcome-unknown', text)
+}
