@@ -13,7 +13,7 @@ const commitsImplicitly = [
   String.raw`(?:analyze|check)(?=(?:\s+\w+)?\s+tables?\b)`,
 ].join('|')
 
-const endings = {
+const endings: Readonly<Record<keyof typeof quotes, RegExp>> = {
   // MariaDB runs what a comment of the form `/*!` holds.
   mysql: new RegExp(String.raw`(?:^|;)\s*(?:/\*M?!\d*\s*)?(${ends}|${commitsImplicitly})\b`, 'i'),
   // The client runs only the first statement of a text.
@@ -21,7 +21,7 @@ const endings = {
 }
 
 /** @throws {TxError} `invalid-option` if the text has a statement that ends its transaction. */
-export function refuseEnding(sql: string, dialect: keyof typeof endings): void {
+export function refuseEnding(sql: string, dialect: keyof typeof quotes): void {
   const [, word] = endings[dialect].exec(bareOf(sql, quotes[dialect])) ?? []
   if (word === undefined) return
   const text = `${word.toUpperCase()} would end the local transaction of this session. Return to commit, or throw to roll back. Change the schema outside of it`

@@ -41,7 +41,7 @@ const callOfPgNotify = "':funcid ' || 'pg_catalog.pg_notify(text, text)'::regpro
  * An SQL condition: the database has a function, view or rule by which a statement could send one without changing a row.
  * A replica sends none.
  */
-export const hasNotifyingFunction = `not pg_is_in_recovery() and (exists (
+export const hasNotifyingFunction: string = `not pg_is_in_recovery() and (exists (
   select from pg_proc p where oid >= ${firstOid} and ${body} ~* 'notify'
     and (prorettype <> 'trigger'::regtype or oid in (select tgfoid from pg_trigger where tgtype & 1 = 0))
 ) or exists (
