@@ -6,11 +6,12 @@ import {
   ProcessPort,
   type RecoveredState,
 } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
+import { type BackoffOptions, messageOf } from '@lockstep/process/async'
 import { labRules } from '../core/lab-rules.ts'
 import { Saga } from '../saga/definition.ts'
 import type { SagaRules } from '../saga/rules.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
+import { retryBackoff } from '../saga/saga-run.ts'
 import { Sagas } from '../saga/sagas.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { TxLabConfig } from './config.ts'
@@ -23,6 +24,9 @@ export interface SagaNodeOptions {
   readonly config: TxLabConfig
   readonly rules: SagaRules
 }
+
+/** A pause of up to a minute, as in a real program, would outlast the quiet end of a run. */
+const backoff: BackoffOptions = { ...retryBackoff, longestMs: 1_200 }
 
 type NodeContext = Context<Message, SagaRecord, readonly UnfinishedSaga[]>
 type Order = Pick<Transfer, 'from' | 'to' | 'account' | 'amount'>
@@ -72,7 +76,7 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
       store: contextStore(context, this.#port, saved),
       clock: this.#port,
       patienceMs: this.#options.config.timeoutMs,
-      [labRules]: this.#options.rules,
+      [labRules]: { ...this.#options.rules, backoff },
       observer: {
         undoing: (transaction) => context.mark('decided to undo', { transaction }),
         ended: (transaction, end) => {

@@ -1,3 +1,4 @@
+import type { BackoffOptions } from '@lockstep/process/async'
 import type { PlannedStep } from './planned-step.ts'
 
 type Ordered = Pick<PlannedStep, 'name' | 'after'>
@@ -22,6 +23,8 @@ export interface SagaRules {
    * forget the decision, and the saga would go on without the steps that were undone.
    */
   whenToUndo(): 'stored' | 'now'
+  /** The pauses between attempts, for a lab whose runs last only seconds. */
+  readonly backoff?: BackoffOptions
 }
 
 /** The correct rules. */

@@ -214,8 +214,8 @@ export class SagaRun {
   }
 
   #pause(attempt: number, signal: Signal): Promise<void> {
-    const { clock } = this.#world
-    const pauseMs = backoffMs(retryBackoff, attempt - 1, jitterOf(clock))
+    const { clock, rules } = this.#world
+    const pauseMs = backoffMs(rules.backoff ?? retryBackoff, attempt - 1, jitterOf(clock))
     return clock.sleep(pauseMs, { signal, background: true })
   }
 }
