@@ -75,10 +75,14 @@ export function transactionsOf<Session>(
 }
 
 /**
- * The same database, for the scans of recovery. The waiters of a prepared XA branch may hold the whole pool. A service
- * lists that branch only when all its resources have answered, and `close` waits for each scan too.
+ * The same database, for the scans of recovery and the release of global locks. The waiters of a lock may hold the whole
+ * pool. A service lists a prepared branch only when all its resources have answered, and `close` waits for each scan too.
  */
-export function forScans(database: SqlDatabase<unknown>): SqlDatabase<unknown> {
+export function withReserveConnection(database: SqlDatabase<unknown>): SqlDatabase<unknown> {
   const { builtOn } = database
-  return builtOn?.isPool === true ? transactionsOf(withReserve(builtOn)) : database
+  if (builtOn?.isPool !== true) return database
+  const options = database instanceof MysqlTransactions ? database.options : undefined
+  return options === undefined
+    ? transactionsOf(withReserve(builtOn))
+    : new MysqlTransactions(withReserve(builtOn), options)
 }

@@ -3,7 +3,7 @@ import * as v from 'valibot'
 import type { BranchEnd } from '../core/resource.ts'
 import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
-import { forScans } from './database.ts'
+import { withReserveConnection } from './database.ts'
 import { createTable, type SqlDatabase, type Statement } from './sql-database.ts'
 
 /** `open`: the part has committed in this database, and its transaction has not ended. */
@@ -47,13 +47,16 @@ export class Markers {
     return this.#database.transaction(timeoutMs, (_, run) => work(run))
   }
 
+  /** Like `transaction`, for short work that must not queue behind an exhausted pool. */
+  urgentTransaction<Value>(work: (run: Statement) => Promise<Value>): Promise<Value> {
+    return withReserveConnection(this.#database).transaction(usualMs, (_, run) => work(run))
+  }
+
   /** The names of the open parts that begin with the prefix. */
   async search(prefix: string): Promise<readonly string[]> {
-    const database = forScans(this.#database)
-    if (this.#searches++ % sweepEvery === 0)
-      await database.transaction(usualMs, (_, run) => this.#sweep(run))
+    if (this.#searches++ % sweepEvery === 0) await this.urgentTransaction((run) => this.#sweep(run))
     const sql = `select branch from ${this.#table} where state = 'open' and substr(branch, 1, ?) = ?`
-    const rows = await database.transaction(usualMs, (_, run) => run(sql, [prefix.length, prefix]))
+    const rows = await this.urgentTransaction((run) => run(sql, [prefix.length, prefix]))
     return rows.map(({ branch }) => String(branch))
   }
 

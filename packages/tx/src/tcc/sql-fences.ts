@@ -5,7 +5,12 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import * as v from 'valibot'
 import { checkTxOptions } from '../core/options.ts'
 import { asciiJson } from '../core/stored-value.ts'
-import { type Database, forScans, type SessionIn, transactionsOf } from '../sql/database.ts'
+import {
+  type Database,
+  withReserveConnection,
+  type SessionIn,
+  transactionsOf,
+} from '../sql/database.ts'
 import { createTable, type SqlDatabase, type Statement } from '../sql/sql-database.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { Fence, FenceChange, Fences } from './fence.ts'
@@ -126,7 +131,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
   async trying(prefix: string): Promise<readonly string[]> {
     const sql =
       "select branch from lockstep_fence where state = 'trying' and substr(branch, 1, ?) = ?"
-    const rows = await forScans(this.#database).transaction(quickMs, (_, run) =>
+    const rows = await withReserveConnection(this.#database).transaction(quickMs, (_, run) =>
       run(sql, [prefix.length, prefix]),
     )
     return rows.map(({ branch }) => String(branch))

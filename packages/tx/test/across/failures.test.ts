@@ -50,13 +50,13 @@ describe('a call', () => {
     [new TypeError('fetch failed', { cause: new Error('') }), /fetch failed|Error/],
     [new TypeError('no URL'), 'no URL'],
     [new Error('outer', { cause: new Error('inner') }), 'outer'],
-  ])('without an answer dooms the transaction, and says why (%#)', async (error, reason) => {
+  ])('without an answer dooms the transaction, and says why (%#)', async (thrown, reason) => {
     const { branch, sell, onCall, network } = await branchOf()
-    onCall(() => Promise.reject(error))
-    const failure = await sell().catch((thrown) => thrown)
+    onCall(() => Promise.reject(thrown))
+    const failure = await sell().catch((error) => error)
     expect(failure.message.split('did not answer: ')[1]).toMatch(reason)
     expect(failure.message).not.toMatch('committed alone')
-    expect([failure.cause, failure.cause.cause]).toContain(error)
+    expect([failure.cause, failure.cause.cause]).toContain(thrown)
     network.meddler = undefined
     await expect(sell()).rejects.toBe(failure)
     await expect(branch.changes()).rejects.toBe(failure)
@@ -108,7 +108,7 @@ describe('a call', () => {
   test('that only reads leaves nothing to decide', async () => {
     const { branch, sell, network } = await branchOf()
     await sell(posting({ reads: true }))
-    const orders = vi.fn()
+    const orders = vi.fn<(...given: never[]) => unknown>()
     network.meddler = orders
     expect(await branch.changes()).toBeUndefined()
     await branch.commit()
@@ -155,7 +155,7 @@ describe('an order', () => {
 
   test('is repeated eight times while another replica has the part', async () => {
     const { stock, onOrder } = await branchOf()
-    const answer = vi.fn(() => ['open'])
+    const answer = vi.fn<(...given: never[]) => unknown>(() => ['open'])
     onOrder(answer)
     await expect(commit(stock)).rejects.toThrow('another replica')
     expect(answer).toHaveBeenCalledTimes(8)
@@ -177,7 +177,7 @@ describe('an order', () => {
     [async () => new Response('down', { status: 503 }), 'status 503, down'],
     [() => new Promise(() => undefined), 'no answer within 5 ms'],
   ])('that is not taken says why (%#)', async (meddler, text) => {
-    const sent = vi.fn((url, init) => network.fetch(url, init))
+    const sent = vi.fn<(...given: never[]) => unknown>((url, init) => network.fetch(url, init))
     const { network, stock } = await branchOf({ orderTimeoutMs: 5, fetch: sent })
     network.meddler = meddler
     await expect(commit(stock)).rejects.toMatchObject({
@@ -350,7 +350,9 @@ describe('a service', () => {
       await service.join({ headers }, response, async () => undefined)
     }
     expect([heard, service.hasTransaction({ headers: {} })]).toEqual([['caller', 'caller'], false])
-    const refusal = await service.join({ headers: {} }, response, vi.fn()).catch((error) => error)
+    const refusal = await service
+      .join({ headers: {} }, response, vi.fn<(...given: never[]) => unknown>())
+      .catch((error) => error)
     expect(refusal).toMatchObject({
       kind: 'invalid',
       maybeApplied: false,

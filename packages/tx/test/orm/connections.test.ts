@@ -79,9 +79,12 @@ describe('the pool for PostgreSQL', () => {
     await shop.run(() => outsideTransaction(() => pool.query('b')))
     await shop.run(async () => (await called((reply) => pool.connect(reply)))[1].query('c'))
     expect([error, log]).toEqual([null, ['c1: a', 'c1 closed', 'pool: b', 'branch: c']])
-    expect([await pool.end(), await called(pool.end)]).toEqual([undefined, [null, undefined]])
-    const { listenerCount } = pool.on('error', () => undefined) && pool
-    expect([pool.options.max, listenerCount('error'), real.ended]).toEqual([7, 1, false])
+    expect([await pool.end(), await called((reply) => pool.end(reply))]).toEqual([
+      undefined,
+      [null, undefined],
+    ])
+    pool.on('error', () => undefined)
+    expect([pool.options.max, real.listenerCount('error'), real.ended]).toEqual([7, 1, false])
     expect([new pool.module.Pool(), pool.constructor.name]).toEqual([pool, 'OrmPool'])
   })
 
@@ -166,7 +169,7 @@ describe('the pool for MySQL', () => {
   test('with callbacks follows the transaction', async () => {
     const { real, shop, log, sent } = await fakeMysql()
     const pool = mysqlOrmPool(real, 'db')
-    await pool.execute('a')
+    pool.execute('a')
     await shop.run(async () => {
       expect(await called((reply) => pool.query('b', [1], reply))).toEqual([
         null,
@@ -174,7 +177,7 @@ describe('the pool for MySQL', () => {
         [],
       ])
       expect(sent.at(-1)).toEqual([{ sql: 'b' }, [1]])
-      const [, connection] = await called(pool.getConnection)
+      const [, connection] = await called((reply) => pool.getConnection(reply))
       expect(await called((reply) => connection.execute('fail', reply))).toEqual([
         expect.any(Error),
       ])
@@ -186,7 +189,7 @@ describe('the pool for MySQL', () => {
       expect(() => connection.query('c')).toThrow('cannot stream')
       await connection.promise().execute({ sql: 'd' })
     })
-    expect(await called(pool.end)).toEqual([null, undefined])
+    expect(await called((reply) => pool.end(reply))).toEqual([null, undefined])
     expect(log).toEqual([
       'core execute: a',
       'branch: b',
@@ -212,7 +215,7 @@ describe('the pool for MySQL', () => {
   test("gives a real connection the ORM's settings", async () => {
     const { real, sent } = await fakeMysql()
     const pool = mysqlOrmPool(real, 'db')
-    const [, plain] = await called(pool.getConnection)
+    const [, plain] = await called((reply) => pool.getConnection(reply))
     const [, own] = await called(pool.module.createPool(numbers).getConnection)
     await plain.query('a')
     await own.query('b', [1])

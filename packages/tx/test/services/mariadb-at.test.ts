@@ -1,6 +1,6 @@
 import { hasServer, usesMysql } from '@lockstep/servers'
 import { createPool, type Pool } from 'mysql2/promise'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import {
   Barrier,
   LastResource,
@@ -112,6 +112,20 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
           code: 'row-locked',
         })
         expect(await undo(at, id)).toBe('rolled-back')
+      })
+
+      test('cannot keep the holder of the lock from committing by taking the whole pool', async () => {
+        const single = createPool({
+          uri: fixture.server.url.replace(/\w+$/, 'own'),
+          connectionLimit: 1,
+        })
+        onTestFinished(() => single.end())
+        const at = mariadbAtResource(single)
+        const id = await promised(at, 'update 架 set amount = 5 where id = 9')
+        await new Barrier(new SqlFences(single)).run('beside/single', async (db) => {
+          await db.query('update 架 set amount = 6 where id = 9')
+          expect(await at.finish({ id, evidence: '' }, 'commit')).toBe('committed')
+        })
       })
 
       test('goes on when the holder of the lock commits', async () => {

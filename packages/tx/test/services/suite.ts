@@ -193,7 +193,8 @@ export function directConnectionsHold(fixture: Fixture): void {
         const waiting = coordinator.run(
           async (global) => {
             await insert('freed')(global)
-            const blocked = insert('held')(global)
+            // In AT the first insert has committed, so this one fails at once.
+            const blocked = insert('held')(global).catch(() => undefined)
             // This round trip gives the statement time to reach the server.
             await fixture.banks.east.query('select 1')
             leaving.abort(new Error('left'))

@@ -177,8 +177,14 @@ describe('the owner of a row', () => {
     () => ({ state, due: 0, progress })
   async function owning() {
     const { database, table } = await opened()
-    const [poked, stalled] = [vi.fn(), vi.fn()]
-    const clock = { ...systemClock, sleep: vi.fn((_, options) => systemClock.sleep(0, options)) }
+    const [poked, stalled] = [
+      vi.fn<(...given: never[]) => unknown>(),
+      vi.fn<(...given: never[]) => unknown>(),
+    ]
+    const clock = {
+      ...systemClock,
+      sleep: vi.fn<(...given: never[]) => unknown>((_, options) => systemClock.sleep(0, options)),
+    }
     const owned = new OwnedRow(await table.insert(rowOf('1')), { table, clock, stalled }, poked)
     return { database, table, owned, poked, stalled, clock }
   }

@@ -209,7 +209,7 @@ describe('an engine', () => {
 
   test('times a running step out, and tells its waiters at once', async () => {
     const { engine } = await opened([slow])
-    const end = vi.fn()
+    const end = vi.fn<(...given: never[]) => unknown>()
     void engine.run(slow, null, { id: '1', timeoutMs: 200 }).catch(end)
     await pass(199)
     void engine.result('1').catch(end)

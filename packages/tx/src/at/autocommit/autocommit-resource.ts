@@ -131,7 +131,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   }
 
   #keep(branch: string): Promise<BranchEnd> {
-    return this.#markers.transaction(async (run) => {
+    return this.#markers.urgentTransaction(async (run) => {
       const marker = await this.#markers.lock(run, branch)
       return marker === 'open' ? await this.#end(run, branch, 'committed') : marker
     })

@@ -1,4 +1,5 @@
 import { type PostgresClient, postgresLiteral, type SqlDriver } from '@lockstep/drivers'
+import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { Semaphore } from '@lockstep/process/async'
 import { answered } from '../../sql/answered.ts'
@@ -138,8 +139,9 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     return new Set(rows.map(({ id }) => String(id)))
   }
 
+  /** The waiters of a global lock or of a prepared branch may have taken all connections. */
   #query(sql: string, values: readonly string[]): ReturnType<SqlDriver['query']> {
-    return answered(this.#driver.query(sql, values))
+    return answered(withReserve(this.#driver).query(sql, values))
   }
 
   /** Undoes a branch if it has committed, and makes sure that it never commits later. */

@@ -32,14 +32,15 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
   readonly dialect: SqlDialect = dialect
   /** @internal */
   readonly builtOn: SqlDriver<Connection>
-  readonly #isReadCommitted: boolean
+  /** @internal */
+  readonly options: { readonly isolation?: 'read committed' }
 
   /** Without `isolation`, transactions have the level of their connection. */
   constructor(
     pool: MysqlSource<Connection>,
     options: { readonly isolation?: 'read committed' } = {},
   ) {
-    this.#isReadCommitted = options.isolation !== undefined
+    this.options = options
     this.builtOn = driverOf(pool, 'mysql')
   }
 
@@ -61,7 +62,8 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
       const run: Statement = async (sql, values) =>
         (await guard.run(() => connection.query(sql, values?.map(String)))).rows
       const begunWork = async (): Promise<Value> => {
-        if (this.#isReadCommitted) await run('set transaction isolation level read committed')
+        if (this.options.isolation !== undefined)
+          await run('set transaction isolation level read committed')
         await run('start transaction')
         return await work(guardedSession(connection.client, guard, locks, heard), run)
       }
