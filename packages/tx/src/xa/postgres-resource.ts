@@ -12,7 +12,7 @@ import type {
   PostgresSession,
   PostgresSource,
 } from '../sql/postgres/postgres-client.ts'
-import { hasNotifyingFunction, notifies } from '../sql/postgres/notifications.ts'
+import { hasNotifyingFunction, notifies, sendersIn } from '../sql/postgres/notifications.ts'
 import { textIn } from '../sql/query-forms.ts'
 import { WriteWatch } from '../sql/postgres/write-watch.ts'
 
@@ -143,7 +143,10 @@ class PostgresBranch<Connection extends PostgresConnection>
   async changes(): Promise<string | undefined> {
     this.#local.close()
     // A read-only branch commits at its vote, which would deliver a notification before the decision.
-    const isWriter = this.#writes.hasWritten || this.#hasNotified
+    const isWriter =
+      this.#writes.hasWritten || this.#hasNotified || (await sendersIn(this.#local)).length > 0
+    // After its end, the connection may serve somebody else.
+    if (this.#local.isEnded) throw this.#local.over()
     const xid = `case when ${isWriter || hasNotifyingFunction} then pg_current_xact_id() else pg_current_xact_id_if_assigned() end`
     const { rows } = await this.#local.own.query(selectEvidence(xid))
     return rows[0]?.['xid'] ?? undefined

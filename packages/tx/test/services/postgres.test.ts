@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
 import type { Decision } from '../../src/core/decision-log.ts'
@@ -15,6 +16,8 @@ import {
 
 /** The number of transactions that the server can keep prepared. */
 const places = 40
+/** A branch may rely on a look at the functions and views that is almost this old. */
+const catalogMs = 1_100
 
 const losingCommits: Effect = (begin, statement) =>
   statement?.sql === 'commit' ? Promise.reject(new Error('the connection was closed')) : begin()
@@ -57,6 +60,7 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
     withCoordinator(async (coordinator) => {
       const { west } = fixture.banks
       if (definition !== '') await west.query(`create ${definition}`)
+      if (definition.startsWith('view')) await sleep(catalogMs)
       const both = coordinator.run(async (global) => {
         await (await global.on('east')).query('update account set balance = balance')
         await (await global.on('west')).query(statement)
@@ -64,6 +68,7 @@ describe.skipIf(!hasServer('postgres'))('in two PostgreSQL databases', () => {
       await expect(both).rejects.toThrow(/'west'.*NOTIFY/)
       await coordinator.run(async (global) => (await global.on('west')).query(statement))
       await west.query('drop function if exists announce cascade; drop view if exists announced')
+      if (definition !== '') await sleep(catalogMs)
     }),
   )
 

@@ -35,33 +35,33 @@ export function notifies(
 const body = "case when prosrc = '' then pg_get_functiondef(p.oid) else prosrc end"
 /** Objects with a lower number came with the server. */
 const firstOid = 16_384
-const callOfPgNotify = "':funcid ' || 'pg_catalog.pg_notify(text, text)'::regprocedure::oid || ' '"
 
-/**
- * An SQL condition: the database has a function, view or rule by which a statement could send one without changing a row.
- * A replica sends none.
- */
-export const hasNotifyingFunction: string = `not pg_is_in_recovery() and (exists (
+/** An SQL condition: a statement could call a function that sends one without changing a row. A replica sends none. */
+export const hasNotifyingFunction: string = `not pg_is_in_recovery() and exists (
   select from pg_proc p where oid >= ${firstOid} and ${body} ~* 'notify'
-    and (prorettype <> 'trigger'::regtype or oid in (select tgfoid from pg_trigger where tgtype & 1 = 0))
-) or exists (
-  select from pg_rewrite where oid >= ${firstOid} and ev_action::text ~ (${callOfPgNotify} || '|NOTIFY')
-))`
+    and (prorettype <> 'trigger'::regtype or oid in (select tgfoid from pg_trigger where tgtype & 1 = 0)))`
 
-const sendersSql = String.raw`
-with recursive defined as (
-  select oid, proname as name, regexp_replace(${body}, '--[^\n]*', '', 'g') as source, '' as tree
-  from pg_proc p where oid >= ${firstOid} and prorettype <> 'trigger'::regtype
+const routines = `(select oid, proname, lower((${body}) collate "C") as source
+  from pg_proc p where oid >= ${firstOid} and prorettype <> 'trigger'::regtype offset 0) routine`
+const views = `pg_rewrite r join pg_class c on c.oid = ev_class and ev_type = '1' and r.oid >= ${firstOid}`
+
+/** The server notes no dependency on its own functions, so the trees of the views are searched for `pg_notify`. */
+const directSenders = String.raw`
+select oid::text, name::text from (
+  select oid, proname as name from ${routines}
+  where case when strpos(source, 'notify') > 0 then regexp_replace(source, '--[^\n]*', '', 'g') ~ $1 end
   union all
-  select ev_class, relname, '', ev_action::text from pg_rewrite r join pg_class c on c.oid = ev_class
-  where r.oid >= ${firstOid} and relkind = 'v'
-), sender as (
-  select oid, name from defined where source ~* $1 or tree ~ (${callOfPgNotify})
-  union
-  select d.oid, d.name from sender s join defined d on d.tree ~ (':(funcid|relid) ' || s.oid || ' ')
-    or d.source ~* ('\m' || regexp_replace(s.name, '\W', '.', 'g') || '\M')
-)
-select distinct name::text from sender`
+  select c.oid, relname from ${views}
+  where strpos(ev_action::text, ':funcid ' || 'pg_catalog.pg_notify(text, text)'::regprocedure::oid || ' ') > 0
+) found where not pg_is_in_recovery()`
+
+/** The routines that have one of some names, and the views that depend on one of some objects. */
+const usersOfSenders = `
+select oid::text, proname::text as name from ${routines} where source ~ lower($1 collate "C")
+union all
+select c.oid::text, relname::text from ${views}
+join pg_depend on classid = 'pg_rewrite'::regclass and objid = r.oid
+where refclassid in ('pg_proc'::regclass, 'pg_class'::regclass) and refobjid = any ($2::text::oid[])`
 
 /** The catalog is slow. So a branch trusts an earlier look at it for this time. */
 const catalogMs: Milliseconds = 1_000
@@ -71,13 +71,23 @@ const known = new WeakMap<
 >()
 
 /** The names of the routines and views that send a notification, also through each other. */
-export async function sendersIn({
-  driver,
-  own,
-}: Pick<LocalTransaction, 'driver' | 'own'>): Promise<readonly string[]> {
+export async function sendersIn(local: LocalTransaction): Promise<readonly string[]> {
+  const { driver, own } = local
+  if (local.isEnded) throw local.over()
   const last = known.get(driver)
   if (last !== undefined && systemClock.elapsed() < last.until) return last.names
-  const names = (await own.query(sendersSql, [inBody])).rows.map(({ name }) => String(name))
+  const found = new Map<unknown, string>()
+  let { rows } = await own.query(directSenders, [inBody])
+  // One recursive query would take a second, because the server would compile it.
+  while (rows.length > 0) {
+    // After its end, the connection may serve somebody else.
+    if (local.isEnded) throw local.over()
+    for (const { oid, name } of rows) found.set(oid, String(name))
+    const words = rows.map(({ name }) => String(name).replaceAll(/[^\w\P{ASCII}]/gu, '.'))
+    const values = [String.raw`\y(${words.join('|')})\y`, `{${rows.map(({ oid }) => oid).join()}}`]
+    rows = (await own.query(usersOfSenders, values)).rows.filter(({ oid }) => !found.has(oid))
+  }
+  const names = [...found.values()]
   known.set(driver, { names, until: systemClock.elapsed() + catalogMs })
   return names
 }
