@@ -12,9 +12,36 @@ const word = /\p{Script=Han}|[^\P{L}\p{Script=Han}]+|\p{N}+/gu
 /** Words that a question has around its subject. */
 const filler = /\b(?:the|an?|of|is|what|how|does|vs)\b|什么是|是什么|的/gu
 
-/** Full-width letters, case, punctuation, plurals and British spelling make no difference. */
+/** Common variants and misspellings of Chinese terms, each with the spelling of the lessons. */
+const variants: ReadonlyMap<string, string> = new Map([
+  ['模版', '模板'],
+  ['单利', '单例'],
+  ['单列', '单例'],
+  ['恶汉', '饿汉'],
+  ['饱汉', '懒汉'],
+  ['里式', '里氏'],
+  ['依赖倒转', '依赖倒置'],
+  ['迪米特原则', '迪米特法则'],
+  ['原形', '原型'],
+  ['亨元', '享元'],
+  ['装饰者', '装饰器'],
+  ['职责链', '责任链'],
+  ['构建者', '建造者'],
+  ['结点', '节点'],
+  ['事物', '事务'],
+  ['回播', '回拨'],
+  ['声明周期', '生命周期'],
+  ['申明式', '声明式'],
+])
+const variant = new RegExp([...variants.keys()].join('|'), 'gu')
+
+/** Full-width letters, case, punctuation, plurals, British spelling and those variants make no difference. */
 export function spellingOf(text: string): Spelling {
-  const plain = text.normalize('NFKC').toLowerCase().replaceAll(filler, ' ')
+  const plain = text
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(filler, ' ')
+    .replaceAll(variant, (found) => variants.get(found) ?? found)
   const words = (plain.match(word) ?? []).map((one) =>
     one
       .replace(/(?<=...)is(ation|e|ed|ing)(?=s?$)/, 'iz$1')

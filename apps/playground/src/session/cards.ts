@@ -35,11 +35,11 @@ export function experimentCards(
   )
   const traced = tracedAreas.flatMap(({ name, experiments }) =>
     experiments.map(
-      ({ id, group, minutes, steps }): TracedCard => ({
+      ({ id, group, minutes, after = [], steps }): TracedCard => ({
         kind: 'traced',
         id,
         minutes,
-        after: [],
+        after,
         steps,
         compare: [],
         area: name,

@@ -19,9 +19,10 @@ async function callAt(page: Page, step: number): Promise<string> {
 }
 
 /** A line of a trace as the page shows it. */
-function shownLine(line: string): string {
+function shownLine(line: string, labels: Readonly<Record<string, string>> = {}): string {
   return line
     .trim()
+    .replace(/^\w+|(?<=^\S+ (?:->|<-) )\w+/g, (name) => labels[name] ?? name)
     .replace(' -> ', ' → ')
     .replace(' <- ', ' ← ')
     .replace(/^== (.*) ==$/, '$1')
@@ -39,6 +40,7 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
   test('is opened by its link, walked through by keys, scrubber and clicks, and shared', async () => {
     const { page, errors } = await playground.open('?experiment=pattern-strategy&view=workbench')
     await page.getByText(words.en.experiments['pattern-strategy']?.summary ?? '').waitFor()
+    await page.getByRole('button', { name: texts.sequence.pattern }).click()
     await page
       .getByRole('list', { name: 'Relations' })
       .getByText('StrategySelector has Candidate')
@@ -66,23 +68,21 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
     await page.close()
   })
 
-  test('tells its intent, when not to use it, and shows the line that makes each call', async () => {
-    const { page, errors } = await playground.open('?experiment=pattern-facade')
+  test('marks the line of each call in Java and TypeScript, prints as it goes, and tells its intent', async () => {
+    const { page, errors } = await playground.open('?experiment=pattern-facade&step=2')
+    const line = page.getByTestId('code').locator('[aria-current]')
+    const output = () => page.getByTestId('output').textContent()
+    await line.getByText('Template.transaction(sql -> sql.run("DELETE FROM orders"));').waitFor()
+    expect(await output()).toBe('begin\n')
+    await page.getByTestId('next').click()
+    await line.getByText('connection.call("release");').waitFor()
+    expect(await output()).toBe('begin\ncommit\nrelease\n')
+    await page.getByRole('button', { name: 'TypeScript' }).click()
+    await line.getByText("connection.call('release')").waitFor()
+
+    await page.getByRole('button', { name: texts.sequence.pattern }).click()
     await page.getByText('one simple call replaces many steps').waitFor()
     await page.getByRole('heading', { name: 'When not to use it' }).waitFor()
-    const code = page.getByTestId('code')
-    await code.getByText('class SqlTemplate').waitFor()
-
-    const lines = code.locator('[data-mark]')
-    await page.locator('[data-step="5"]').click()
-    await page
-      .locator(current)
-      .filter({ hasText: "template → connection.prepare('DELETE'): statement" })
-      .waitFor()
-    expect(await lines.filter({ hasText: 'connection.prepare(sql)' }).isVisible()).toBe(true)
-    expect(await lines.filter({ hasText: "update('DELETE')" }).count()).toBe(1)
-    expect(await lines.count()).toBe(2)
-
     const api = await page.getByRole('link', { name: texts.sequence.apiPage }).getAttribute('href')
     expect((await page.request.get(new URL(api ?? '', page.url()).href)).status()).toBe(200)
     expect(errors).toEqual([])
@@ -91,8 +91,10 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
 
   test('speaks Chinese in its guide, beside the pattern and in the diagram', async () => {
     const { page, errors } = await playground.open('?experiment=pattern-facade')
-    await page.getByText('one simple call replaces many steps').waitFor()
+    await page.getByText('// the subsystem').waitFor()
     await page.getByRole('button', { name: '中文' }).click()
+    await page.getByText('// 子系统').waitFor()
+    await page.getByRole('button', { name: '类图与说明' }).click()
     await page.getByText('一次简单的调用代替子系统的许多步骤').waitFor()
     await page.locator('.sequence svg text', { hasText: '处理成功' }).waitFor()
     await page
@@ -151,6 +153,7 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
 
   test('shows the design before and after a change in two pictures', async () => {
     const { page } = await playground.open('?experiment=pattern-dependency-inversion')
+    await page.getByRole('button', { name: texts.sequence.pattern }).click()
     const relation = page.getByText('Report uses Database')
     const [before, after] = [page.locator('figure').first(), page.locator('figure').last()]
     await before.getByText('before: policy knows detail').waitFor()
@@ -167,7 +170,9 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
     await page.getByText('Principles').click()
     await page.locator('[data-experiment="pattern-law-of-demeter"]').click()
     await page.getByText(texts.sequence.unexplained).waitFor()
+    await page.getByRole('button', { name: texts.sequence.pattern }).click()
     await page.getByRole('list', { name: 'Relations' }).first().waitFor()
+    await page.getByRole('button', { name: 'Java', exact: true }).click()
     await page.unroute('**/patterns/en/*.json')
     await page.getByRole('button', { name: texts.sequence.again }).click()
     await page.getByTestId('code').waitFor()
@@ -206,12 +211,12 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
           hasText: wordsIn('en', [], tracedAreas).experiments[experiment.id]?.title ?? '',
         })
         .waitFor()
-      await page.locator('figure').first().waitFor()
+      await page.getByTestId('code').waitFor()
       const { lines } = await trace(experiment)
       const calls = page.getByTestId('call-list').locator('li')
       await expect
         .poll(() => calls.allTextContents(), { timeout: 30_000, message: experiment.id })
-        .toEqual(lines.map(shownLine))
+        .toEqual(lines.map((line) => shownLine(line, experiment.labels)))
     }
     expect(errors).toEqual([])
     await page.close()

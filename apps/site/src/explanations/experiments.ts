@@ -10,8 +10,6 @@ export interface Origin {
   readonly home: string
   /** The entry point that has the module of the experiment. */
   readonly entryPoint: string
-  /** Whether the calls come from files that the experiment does not import. */
-  readonly showsInternals: boolean
 }
 
 export function originOf({ group, module }: TracedExperiment): Origin {
@@ -19,11 +17,9 @@ export function originOf({ group, module }: TracedExperiment): Origin {
     ? {
         home: 'packages/framework/src',
         entryPoint: `@lockstep/framework/${module.split('/')[0]}`,
-        showsInternals: true,
       }
     : {
         home: 'packages/patterns/src',
         entryPoint: `@lockstep/patterns/${module}`,
-        showsInternals: false,
       }
 }

@@ -4,17 +4,15 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { inChinese } from './chinese.ts'
 import { experiments } from './experiments.ts'
-import { explanationOf } from './explanation.ts'
+import { explanationsOf } from './explanation.ts'
 
 const root = join(import.meta.dirname, '..', '..', '..', '..')
 const [folder] = process.argv.slice(2)
 if (folder === undefined) throw new RangeError('name the folder: main.ts folder')
 rmSync(resolve(folder), { recursive: true, force: true })
 for (const experiment of experiments) {
-  const en = await explanationOf(root, experiment)
-  for (const [language, words] of Object.entries({ en, zh: inChinese(en) })) {
+  for (const [language, words] of Object.entries(await explanationsOf(root, experiment))) {
     mkdirSync(join(resolve(folder), language), { recursive: true })
     writeFileSync(join(resolve(folder), language, `${experiment.id}.json`), JSON.stringify(words))
   }

@@ -7,6 +7,7 @@ import { container } from './experiments/container.ts'
 import { dispatch } from './experiments/dispatch.ts'
 import { lifetimes } from './experiments/lifetimes.ts'
 import { patterns } from './experiments/patterns.ts'
+import { propagation } from './experiments/propagation.ts'
 import { transactions } from './experiments/transactions.ts'
 import { en } from './words/en.ts'
 import { zh } from './words/zh.ts'
@@ -19,6 +20,7 @@ export const experiments: readonly TracedExperiment[] = [
   ...configuration,
   ...advice,
   transactions,
+  propagation,
   ...dispatch,
   ...caches,
   ...patterns,

@@ -30,10 +30,14 @@ export interface TracedExperiment {
   readonly module: string
   /** How long a reader needs. */
   readonly minutes: number
+  /** The ids of the lessons that a reader should know before. */
+  readonly after?: readonly string[]
   /** The guide through the calls. Its words are in `words`. */
   readonly steps: readonly TracedStep[]
   /** The participants from left to right, each with the name of its type. */
   readonly participants: Readonly<Record<string, string>>
+  /** What the lanes are called on the page, such as the names of Spring's classes. By default, as the participants. */
+  readonly labels?: Readonly<Record<string, string>>
   /** The declared types. All other types are actors. */
   readonly types: Design
   /**
@@ -90,11 +94,11 @@ export interface Difference {
  * ```
  */
 export async function trace(experiment: TracedExperiment): Promise<TracedRun> {
-  const { participants, run, calls } = experiment
+  const { participants, labels, run, calls } = experiment
   const names = Object.keys(participants)
   const tracer = new Tracer(names)
   await run(tracer)
-  const diagram = sequenceOf(names, tracer.moments)
+  const diagram = { ...sequenceOf(names, tracer.moments), ...(labels && { labels }) }
   const pictures = picturesOf(experiment, tracer.moments)
   const lines = diagram.steps.map(lineOf)
   const difference = differenceOf(expectedLines(calls), lines)

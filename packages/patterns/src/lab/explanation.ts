@@ -15,12 +15,14 @@ export interface CodeLine {
   readonly tokens: readonly CodeToken[]
 }
 
-/** The declarations of one source file that belong to an experiment. */
+/** The listing of a traced lesson, or the declarations of a source file that belong to a simulated one. */
 export interface SourceExcerpt {
-  /** The path from the root of the repository. */
+  /** The name of a listing, or the path from the root of the repository. */
   readonly path: string
-  /** The lines of each declaration, with its doc comment. */
+  /** The lines of each declaration, with its doc comment. A listing has two parts: its imports, and the rest. */
   readonly parts: readonly (readonly CodeLine[])[]
+  /** What a listing prints, each line with the step of the diagram from which it is shown. */
+  readonly output?: readonly { readonly text: string; readonly row: number }[]
 }
 
 /** A line of code that was busy during a call. */
@@ -43,11 +45,8 @@ export interface Explanation {
   readonly inLockstep: string
   /** The page of the module, as a path from the folder of the API pages. */
   readonly apiPage: string
-  /** The function `run` of the experiment comes first, without its tracing. */
+  /** The same program in Java and in TypeScript. */
   readonly sources: readonly SourceExcerpt[]
-  /**
-   * For each step of the diagram, the lines on the stack at the beginning of its call. There is at
-   * most one line of each source. The first one makes the call.
-   */
+  /** For each step of the diagram, the line of each source that runs. */
   readonly steps: readonly (readonly CodePlace[])[]
 }

@@ -48,6 +48,8 @@ export interface Activation {
 /** A diagram. Time runs along the steps. */
 export interface SequenceDiagram {
   readonly participants: readonly string[]
+  /** The headings of the lanes that differ from their participants. */
+  readonly labels?: Readonly<Record<string, string>>
   readonly steps: readonly Step[]
   readonly activations: readonly Activation[]
 }

@@ -74,7 +74,18 @@ function chipsOf(model: Model, { cards }: Group): readonly Chip[] {
   })
 }
 
-/** The main picture of the area's first lesson. */
-function sketchOf({ cards: [first] }: Group): SketchKind {
-  return first?.kind === 'simulated' ? (first.staging.pictures?.[0] ?? 'ring') : 'sequence'
+const sketches: ReadonlyMap<string, SketchKind> = new Map([
+  ['zab', 'logs'],
+  ['lock', 'lanes'],
+  ['tx', 'phases'],
+  ['patterns.creational', 'products'],
+  ['patterns.structural', 'wrappers'],
+  ['patterns.principles', 'inheritance'],
+  ['framework.framework', 'container'],
+])
+
+/** The area's own sign, or else the main picture of its first lesson. */
+function sketchOf({ name, cards: [first] }: Group): SketchKind {
+  const picture = first?.kind === 'simulated' ? (first.staging.pictures?.[0] ?? 'ring') : 'sequence'
+  return sketches.get(name) ?? picture
 }

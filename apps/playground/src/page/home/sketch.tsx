@@ -2,8 +2,16 @@ import type { PictureKind } from '@lockstep/sim'
 import { For, type JSX } from 'solid-js'
 import { epochVariable } from '../stage/ink.ts'
 
-/** A picture, the sequence diagram of a traced lesson, or the editor of a challenge. */
-export type SketchKind = PictureKind | 'sequence' | 'code'
+/** A picture, a sign for an area whose picture others have too, or the editor of a challenge. */
+export type SketchKind =
+  | PictureKind
+  | 'phases'
+  | 'products'
+  | 'wrappers'
+  | 'sequence'
+  | 'inheritance'
+  | 'container'
+  | 'code'
 
 type Block = readonly [x: number, y: number, width: number, height: number, colour: number]
 
@@ -65,6 +73,47 @@ const sketches: Readonly<
       [142, 32, 10, 10, 1],
     ],
     lines: 'M20 64L120 15V50L180 21',
+  },
+  phases: {
+    blocks: [
+      [88, 2, 24, 12, 0],
+      [30, 32, 136, 12, 1],
+      [52, 56, 136, 12, 1],
+    ],
+    lines: 'M10 8H88M112 8H190M16 8L30 32M28 8L52 56M140 8L166 32M150 8L188 56',
+  },
+  products: {
+    blocks: [
+      [30, 24, 54, 24, 0],
+      [140, 2, 16, 16, 1],
+      [140, 28, 16, 16, 2],
+      [140, 54, 16, 16, 3],
+    ],
+    lines: 'M84 36L140 10M84 36H140M84 36L140 62',
+  },
+  wrappers: {
+    blocks: [
+      [50, 4, 120, 64, 0],
+      [74, 14, 84, 44, 2],
+      [98, 24, 48, 24, 1],
+    ],
+    lines: 'M14 36H50',
+  },
+  inheritance: {
+    blocks: [
+      [72, 4, 56, 18, 2],
+      [30, 50, 56, 18, 0],
+      [114, 50, 56, 18, 0],
+    ],
+    lines: 'M100 22L94 30H106ZM100 30V40M58 50V40H142V50',
+  },
+  container: {
+    blocks: [
+      [30, 4, 140, 64, 0],
+      [46, 14, 16, 16, 3],
+      [92, 42, 16, 16, 3],
+      [138, 14, 16, 16, 3],
+    ],
   },
   sequence: {
     blocks: [

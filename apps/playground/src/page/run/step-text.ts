@@ -5,5 +5,12 @@ import { say } from '../texts.ts'
 export function stepText({ diagram, lines }: TracedRun, row: number): string {
   const step = diagram.steps[row]
   if (step?.type === 'scene') return say(step.title)
-  return (lines[row] ?? '').trim().replace(' -> ', ' → ').replace(' <- ', ' ← ')
+  const headingOf = (name: string): string => diagram.labels?.[name] ?? name
+  return (lines[row] ?? '')
+    .trim()
+    .replace(
+      /^(\S+) (->|<-) (\w+)/,
+      (_, caller: string, arrow: string, callee: string) =>
+        `${headingOf(caller)} ${arrow === '->' ? '→' : '←'} ${headingOf(callee)}`,
+    )
 }

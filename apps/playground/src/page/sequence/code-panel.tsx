@@ -1,22 +1,26 @@
-import type { Explanation } from '@lockstep/patterns/lab'
-import { createEffect, createMemo, For, type JSX, on } from 'solid-js'
+import type { Explanation, SourceExcerpt } from '@lockstep/patterns/lab'
+import { createEffect, createMemo, For, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { CodeLines, type LineMark } from '../code/code-lines.tsx'
-import type { TracedRun } from '../run/traced-run.ts'
+import { CodeLines } from '../code/code-lines.tsx'
 import { texts } from '../texts.ts'
 
-/** The code of the experiment and of its components. The lines of the current call are marked. */
-export function CodePanel(props: { run: TracedRun; explanation: Explanation }): JSX.Element {
+/** A listing without its imports, with the current line marked, and what it has printed so far. */
+export function CodePanel(props: {
+  listing: SourceExcerpt
+  steps: Explanation['steps']
+}): JSX.Element {
   const { player } = useApp().model
   let box!: HTMLDivElement
-  const places = createMemo(() => props.explanation.steps[player.shown().row] ?? [])
-  const markOf = (path: string, line: number): LineMark => {
-    const at = places().findIndex((place) => place.path === path && place.line === line)
-    return at === -1 ? undefined : at === 0 ? 'now' : 'open'
-  }
+  let output!: HTMLElement
+  const row = (): number => player.shown().row
+  const current = createMemo(
+    () => props.steps[row()]?.find(({ path }) => path === props.listing.path)?.line,
+  )
+  const printed = createMemo(() => props.listing.output?.filter((line) => line.row <= row()) ?? [])
   createEffect(
-    on(places, () => {
-      const line = box.querySelector<HTMLElement>('[data-mark="now"]')
+    on([current, printed], () => {
+      output.scrollTop = output.scrollHeight
+      const line = box.querySelector<HTMLElement>('[aria-current]')
       if (line === null) return
       const [top, bottom] = [line.offsetTop, line.offsetTop + line.offsetHeight]
       if (top < box.scrollTop + 24 || bottom > box.scrollTop + box.clientHeight - 24)
@@ -24,30 +28,35 @@ export function CodePanel(props: { run: TracedRun; explanation: Explanation }): 
     }),
   )
   return (
-    <section class="code panel-part" aria-label={texts.sequence.code}>
-      <div class="part-head">
-        <h2>{texts.sequence.code}</h2>
-        <span class="meta">{texts.sequence.codeHint}</span>
-      </div>
+    <>
       <div
-        class="part-body code-body"
+        class="listing"
+        role="group"
+        aria-label={props.listing.path}
         tabindex="0"
         data-testid="code"
         ref={(element) => {
           box = element
         }}
       >
-        <For each={props.explanation.sources}>
-          {({ path, parts }) => (
-            <section aria-label={path}>
-              <h3>{path.replace(/^packages\/\w+\/src\//, '')}</h3>
-              <For each={parts}>
-                {(lines) => <CodeLines lines={lines} markOf={(line) => markOf(path, line)} />}
-              </For>
-            </section>
-          )}
-        </For>
+        <CodeLines lines={props.listing.parts.at(-1) ?? []} current={current()} />
       </div>
-    </section>
+      <section
+        class="listing-output"
+        aria-label={texts.sequence.output}
+        tabindex="0"
+        ref={(element) => {
+          output = element
+        }}
+      >
+        <h2>{texts.sequence.output}</h2>
+        <pre data-testid="output">
+          <For each={printed()}>{({ text }) => `${text}\n`}</For>
+        </pre>
+        <Show when={printed().length === 0}>
+          <p class="meta">{texts.sequence.noOutput}</p>
+        </Show>
+      </section>
+    </>
   )
 }

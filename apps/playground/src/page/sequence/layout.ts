@@ -6,6 +6,8 @@ export interface SequenceLayout {
   readonly height: number
   /** The middle of each participant's lifeline. */
   readonly columns: ReadonlyMap<string, number>
+  /** The distance between two lifelines. */
+  readonly gap: number
   /** The line of each step, from the top. */
   readonly rows: readonly number[]
 }
@@ -20,8 +22,8 @@ export interface Arrow {
   readonly label: { readonly x: number; readonly text: string; readonly answer: string }
 }
 
-const marginPx = 64
-const gapMinPx = 92
+const marginPx = 52
+const gapMinPx = 76
 const gapMaxPx = 220
 const topPx = 30
 const rowPx = 34
@@ -46,8 +48,22 @@ export function arrangeSequence(diagram: SequenceDiagram, room: number): Sequenc
     width,
     height: y + rowPx,
     columns: new Map(participants.map((name, i) => [name, left + gap * i])),
+    gap,
     rows,
   }
+}
+
+/** The heading of a lane in lines that fit above it. A long class name breaks before a capital. */
+export function headingOf(name: string, { gap }: SequenceLayout): readonly string[] {
+  const lettersMax = Math.min(gap - edgePx / 2, 2 * marginPx + edgePx) / letterPx
+  const lines: string[] = []
+  for (const word of name.split(/(?<=[a-z])(?=[A-Z ])/)) {
+    const last = lines.at(-1)
+    if (last !== undefined && last.length + word.length <= lettersMax)
+      lines[lines.length - 1] = last + word
+    else lines.push(word.trim())
+  }
+  return lines
 }
 
 /** The arrow of a step. Scenes have none. */

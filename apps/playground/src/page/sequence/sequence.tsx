@@ -13,7 +13,14 @@ import {
 import { useApp } from '../app/context.ts'
 import { say, texts } from '../texts.ts'
 import { CallList } from './call-list.tsx'
-import { type Arrow, arrangeSequence, arrowOf, extentOf, type SequenceLayout } from './layout.ts'
+import {
+  type Arrow,
+  arrangeSequence,
+  arrowOf,
+  extentOf,
+  headingOf,
+  type SequenceLayout,
+} from './layout.ts'
 import type { TracedRun } from '../run/traced-run.ts'
 import { stepText } from '../run/step-text.ts'
 
@@ -81,16 +88,19 @@ function Heads(props: { run: TracedRun; layout: SequenceLayout; row: number }): 
     const step = props.run.diagram.steps[props.row]
     return step !== undefined && step.type !== 'scene' && [step.caller, step.callee].includes(name)
   }
+  const heading = (name: string) =>
+    headingOf(props.run.diagram.labels?.[name] ?? name, props.layout)
+  const lines = () => Math.max(...props.run.diagram.participants.map((one) => heading(one).length))
   return (
     <ol
       class="sequence-head"
-      style={{ width: `${props.layout.width}px` }}
+      style={{ width: `${props.layout.width}px`, '--lines': lines() }}
       aria-label={texts.sequence.participants}
     >
       <For each={[...props.layout.columns]}>
         {([name, x]) => (
           <li style={{ left: `${x}px` }} classList={{ here: here(name) }}>
-            <code>{name}</code>
+            <code>{heading(name).join('\n')}</code>
           </li>
         )}
       </For>

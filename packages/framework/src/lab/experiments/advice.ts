@@ -9,6 +9,7 @@ import {
   Token,
 } from '../../ioc/index.ts'
 import { onResult, Probe } from '../probe.ts'
+import { springNames } from '../spring-names.ts'
 
 /** A factory that gives the advice of one aspect to its beans. */
 function advising(aspect: Aspect, options?: AutoProxyOptions): DefaultBeanFactory {
@@ -21,6 +22,7 @@ function advising(aspect: Aspect, options?: AutoProxyOptions): DefaultBeanFactor
 const autoProxy: TracedExperiment = {
   id: 'framework-auto-proxy',
   minutes: 4,
+  after: ['framework-bean-life', 'pattern-proxy'],
   group: 'framework',
   module: 'aop/auto-proxy',
   steps: [
@@ -42,6 +44,7 @@ const autoProxy: TracedExperiment = {
     aspect: 'Aspect',
     processor: 'BeanPostProcessor',
   },
+  labels: springNames,
   types: {
     BeanCreator: { kind: 'class', has: ['BeanPostProcessor'] },
     AutoProxyCreator: { kind: 'class', implements: ['BeanPostProcessor'] },
@@ -114,6 +117,7 @@ const autoProxy: TracedExperiment = {
 const proxiedCall: TracedExperiment = {
   id: 'framework-proxied-call',
   minutes: 5,
+  after: ['framework-auto-proxy'],
   group: 'framework',
   module: 'aop/chain',
   steps: [
@@ -131,6 +135,7 @@ const proxiedCall: TracedExperiment = {
     aspect: 'Aspect',
     shop: 'Shop',
   },
+  labels: { ...springNames, proxy: 'AopProxy' },
   types: {
     Proxy: { kind: 'object', has: ['InterceptorChain'] },
     InterceptorChain: { kind: 'class', has: ['Aspect', 'Shop'] },

@@ -68,6 +68,14 @@ const twoCaches: TracedExperiment = {
     secondLevel: 'SharedCache',
     database: 'DataSource',
   },
+  labels: {
+    program: 'main',
+    a: 'SqlSession a',
+    firstLevelA: 'BaseExecutor a',
+    b: 'SqlSession b',
+    firstLevelB: 'BaseExecutor b',
+    secondLevel: 'Cache',
+  },
   types: {
     SqlSession: { kind: 'class', has: ['BaseExecutor'] },
     SharedCache: { kind: 'interface' },
@@ -179,6 +187,7 @@ function resultsIn(hash: ReadonlyMap<string, string>): Results {
 const thirdParty: TracedExperiment = {
   id: 'framework-redis-cache',
   minutes: 3,
+  after: ['framework-two-caches'],
   group: 'framework',
   module: 'sql-session/caching-executor',
   steps: [
@@ -199,6 +208,7 @@ const thirdParty: TracedExperiment = {
     redis: 'Redis',
     database: 'DataSource',
   },
+  labels: { program: 'main', app1: 'SqlSession app1', app2: 'SqlSession app2' },
   types: {
     SqlSession: { kind: 'class' },
     Redis: { kind: 'object' },

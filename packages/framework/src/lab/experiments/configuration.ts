@@ -16,6 +16,7 @@ import {
   Token,
 } from '../../ioc/index.ts'
 import { Probe } from '../probe.ts'
+import { springNames } from '../spring-names.ts'
 
 function definitionsBox({ definitions }: DefaultBeanFactory): TracedBox {
   return {
@@ -37,6 +38,7 @@ function scannerOf(modules: Readonly<Record<string, Record<string, unknown>>>): 
 const register: TracedExperiment = {
   id: 'framework-register',
   minutes: 4,
+  after: ['framework-get-bean'],
   group: 'framework',
   module: 'ioc/default-bean-factory',
   steps: [
@@ -58,6 +60,7 @@ const register: TracedExperiment = {
     factory: 'DefaultBeanFactory',
     connections: 'FactoryBean',
   },
+  labels: { ...springNames, connections: 'FactoryBean' },
   types: {
     ComponentScanner: { kind: 'class' },
     DefaultBeanFactory: { kind: 'class' },
@@ -119,6 +122,7 @@ const register: TracedExperiment = {
 const factoryAndContext: TracedExperiment = {
   id: 'framework-factory-and-context',
   minutes: 3,
+  after: ['framework-refresh'],
   group: 'framework',
   module: 'ioc/context/application-context',
   steps: [
@@ -139,6 +143,7 @@ const factoryAndContext: TracedExperiment = {
     shop: 'Shop',
     processor: 'BeanPostProcessor',
   },
+  labels: springNames,
   types: {
     Program: { kind: 'actor', uses: ['BeanFactory'] },
     BeanFactory: { kind: 'interface' },
@@ -192,6 +197,7 @@ const SOURCE = new Token<string>('DataSource')
 const springBoot: TracedExperiment = {
   id: 'framework-spring-boot',
   minutes: 3,
+  after: ['framework-register'],
   group: 'framework',
   module: 'ioc/context/application-context',
   steps: [
@@ -211,6 +217,7 @@ const springBoot: TracedExperiment = {
     starter: 'Configuration',
     application: 'Configuration',
   },
+  labels: springNames,
   types: { ApplicationContext: { kind: 'class' }, Configuration: { kind: 'interface' } },
   async run(trace) {
     const probe = new Probe(trace)

@@ -13,6 +13,7 @@ import {
 } from '../../ioc/index.ts'
 import { threeCaches } from '../bean-boxes.ts'
 import { Probe } from '../probe.ts'
+import { springNames } from '../spring-names.ts'
 
 const SHOP = new Token<{ stock?: object }>('Shop')
 const STOCK = new Token<{ shop?: object }>('Stock')
@@ -35,6 +36,7 @@ const refreshSteps = [
 const refresh: TracedExperiment = {
   id: 'framework-refresh',
   minutes: 4,
+  after: ['framework-get-bean'],
   group: 'framework',
   module: 'ioc/context/application-context',
   steps: [
@@ -57,6 +59,7 @@ const refresh: TracedExperiment = {
     server: 'Lifecycle',
     listener: 'Listener',
   },
+  labels: { ...springNames, processor: 'BeanFactoryPostProcessor' },
   types: {
     ApplicationContext: { kind: 'class', has: ['Lifecycle', 'Listener'] },
     PostProcessor: { kind: 'interface' },
@@ -124,6 +127,7 @@ const makers: Pick<TracedExperiment, 'participants' | 'types'> = {
 const getBean: TracedExperiment = {
   id: 'framework-get-bean',
   minutes: 4,
+  after: ['pattern-simple-factory'],
   group: 'framework',
   module: 'ioc/default-bean-factory',
   steps: [
@@ -140,6 +144,7 @@ const getBean: TracedExperiment = {
     { id: 'found', when: "factory -> factory.getSingleton('stock'): stock" },
   ],
   participants: { ...makers.participants, bean: 'Bean' },
+  labels: springNames,
   types: { ...makers.types, Bean: { kind: 'object' } },
   run(trace) {
     const probe = new Probe(trace)
@@ -208,6 +213,7 @@ const getBean: TracedExperiment = {
 const circle: TracedExperiment = {
   id: 'framework-circle',
   minutes: 4,
+  after: ['framework-get-bean'],
   group: 'framework',
   module: 'ioc/creation',
   steps: [
@@ -280,6 +286,7 @@ const circle: TracedExperiment = {
 const life: TracedExperiment = {
   id: 'framework-bean-life',
   minutes: 4,
+  after: ['framework-get-bean'],
   group: 'framework',
   module: 'ioc/bean-life',
   steps: [
@@ -295,6 +302,7 @@ const life: TracedExperiment = {
     { id: 'end', when: 'factory -> pool.close' },
   ],
   participants: { ...makers.participants, processor: 'BeanPostProcessor', pool: 'Pool' },
+  labels: springNames,
   types: { ...makers.types, BeanPostProcessor: { kind: 'interface' }, Pool: { kind: 'object' } },
   async run(trace) {
     const probe = new Probe(trace)

@@ -1,5 +1,5 @@
-import type { TracedBox, TracedExperiment } from '@lockstep/patterns/lab'
-import { ApplicationContext, DefaultBeanFactory, existing, Token } from '../../ioc/index.ts'
+import type { TracedExperiment } from '@lockstep/patterns/lab'
+import { ApplicationContext, existing, Token } from '../../ioc/index.ts'
 import {
   controller,
   DispatcherServlet,
@@ -12,9 +12,10 @@ import {
   ViewResolver,
   webMvc,
 } from '../../mvc/index.ts'
-import { singletonsOf } from '../bean-boxes.ts'
 import { getRequest } from '../get-request.ts'
 import { onResult, Probe } from '../probe.ts'
+import { springNames } from '../spring-names.ts'
+import { initStrategies } from './init-strategies.ts'
 
 const SHOP = new Token<{ readonly show: typeof show }>('Shop')
 
@@ -26,6 +27,7 @@ function show(name: string): ModelAndView {
 const twoRequests: TracedExperiment = {
   id: 'framework-dispatch',
   minutes: 5,
+  after: ['framework-init-strategies'],
   group: 'framework',
   module: 'mvc/dispatcher-servlet',
   steps: [
@@ -48,6 +50,7 @@ const twoRequests: TracedExperiment = {
     adapter: 'HandlerAdapter',
     shop: 'Shop',
   },
+  labels: { ...springNames, program: 'Tomcat' },
   types: {
     DispatcherServlet: {
       kind: 'class',
@@ -138,58 +141,5 @@ const twoRequests: TracedExperiment = {
   `,
 }
 
-const initStrategies: TracedExperiment = {
-  id: 'framework-init-strategies',
-  minutes: 3,
-  group: 'framework',
-  module: 'mvc/dispatcher-servlet',
-  steps: [
-    { id: 'problem' },
-    { id: 'lookup', when: "factory -> factory.getBeanNamesForType('ViewResolver')" },
-    { id: 'defaults', when: 'program <- factory' },
-    { id: 'nine' },
-  ],
-  participants: { program: 'Program', factory: 'DefaultBeanFactory' },
-  types: {
-    DefaultBeanFactory: { kind: 'class', has: ['DispatcherServlet'] },
-    DispatcherServlet: { kind: 'class' },
-  },
-  run(trace) {
-    const probe = new Probe(trace)
-    const factory = new DefaultBeanFactory()
-    factory.register(
-      ...(webMvc.beans ?? []),
-      existing(ViewResolver, templateViews({ renderAsync: async (view) => view })),
-      existing(HandlerInterceptor, { preHandle: () => true }),
-    )
-    const singletons = singletonsOf(factory)
-    probe.watch('factory', factory, ['getBean', 'getBeanNamesForType'])
-    trace.showing(() => [strategiesBox(singletons()?.get('dispatcherServlet'))])
-    factory.getBean('dispatcherServlet')
-  },
-  calls: `
-    program -> factory.getBean('dispatcherServlet')
-      factory -> factory.getBeanNamesForType('Controller')
-      factory -> factory.getBeanNamesForType('HandlerMapping')
-      factory -> factory.getBeanNamesForType('HandlerAdapter')
-      factory -> factory.getBeanNamesForType('HandlerInterceptor'): 'handlerInterceptor'
-      factory -> factory.getBeanNamesForType('HandlerExceptionResolver')
-      factory -> factory.getBeanNamesForType('ViewResolver'): 'viewResolver'
-      factory -> factory.getBeanNamesForType('HttpMessageConverter')
-      factory -> factory.getBeanNamesForType('ReturnValueHandler')
-    program <- factory
-  `,
-}
-
-function strategiesBox(dispatcher: unknown): TracedBox {
-  const strategies: Readonly<Record<string, readonly unknown[]>> =
-    dispatcher instanceof DispatcherServlet ? { ...dispatcher['strategies'] } : {}
-  const rows = Object.entries(strategies).map(([name, { length }]) => ({
-    name,
-    value: `${length}`,
-  }))
-  return { title: 'Strategies of the dispatcher', note: 'how many of each kind', rows }
-}
-
-/** How a dispatcher starts, and the way of two web requests. */
+/** The start of the dispatcher, and its requests. */
 export const dispatch: readonly TracedExperiment[] = [initStrategies, twoRequests]

@@ -14,6 +14,7 @@ import {
 } from '../../ioc/index.ts'
 import { singletonsOf } from '../bean-boxes.ts'
 import { Probe } from '../probe.ts'
+import { springNames } from '../spring-names.ts'
 
 interface Numbered {
   readonly name: string
@@ -49,6 +50,7 @@ function storeBox(
 const scopes: TracedExperiment = {
   id: 'framework-scopes',
   minutes: 4,
+  after: ['framework-get-bean'],
   group: 'framework',
   module: 'ioc/default-bean-factory',
   steps: [
@@ -65,6 +67,7 @@ const scopes: TracedExperiment = {
     { id: 'other', when: "program <- factory: 'cart2'" },
   ],
   participants: { program: 'Program', factory: 'DefaultBeanFactory', bean: 'Bean' },
+  labels: springNames,
   types: { DefaultBeanFactory: { kind: 'class' }, Bean: { kind: 'object' } },
   async run(trace) {
     const probe = new Probe(trace)
@@ -141,6 +144,7 @@ const scopes: TracedExperiment = {
 const lazyBeans: TracedExperiment = {
   id: 'framework-lazy-beans',
   minutes: 3,
+  after: ['framework-scopes'],
   group: 'framework',
   module: 'ioc/context/application-context',
   steps: [
@@ -155,6 +159,7 @@ const lazyBeans: TracedExperiment = {
     { id: 'closed', when: "context -> bean.destroy('shop1')" },
   ],
   participants: { program: 'Program', context: 'ApplicationContext', bean: 'Bean' },
+  labels: springNames,
   types: { ApplicationContext: { kind: 'class' }, Bean: { kind: 'object' } },
   async run(trace) {
     const probe = new Probe(trace)
@@ -195,6 +200,7 @@ const SOURCE = new Token<string>('DataSource')
 const postConstruct: TracedExperiment = {
   id: 'framework-post-construct',
   minutes: 3,
+  after: ['framework-bean-life'],
   group: 'framework',
   module: 'ioc/bean-life',
   steps: [
@@ -214,6 +220,7 @@ const postConstruct: TracedExperiment = {
     annotations: 'BeanPostProcessor',
     pool: 'Pool',
   },
+  labels: { ...springNames, annotations: 'BeanPostProcessor' },
   types: {
     DefaultBeanFactory: { kind: 'class', has: ['BeanPostProcessor'] },
     BeanPostProcessor: { kind: 'interface' },

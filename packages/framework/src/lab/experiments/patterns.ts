@@ -12,10 +12,12 @@ import {
 import { lruCache, perpetualCache } from '../../sql-session/index.ts'
 import { getRequest } from '../get-request.ts'
 import { Probe } from '../probe.ts'
+import { springNames } from '../spring-names.ts'
 
 const inContainer: TracedExperiment = {
   id: 'framework-container-patterns',
   minutes: 4,
+  after: ['framework-refresh'],
   group: 'framework',
   module: 'ioc/context/application-context',
   steps: [
@@ -39,6 +41,7 @@ const inContainer: TracedExperiment = {
     parent: 'DefaultBeanFactory',
     bean: 'Bean',
   },
+  labels: { ...springNames, parent: 'parent BeanFactory' },
   types: {
     ApplicationContext: { kind: 'class', has: ['DefaultBeanFactory'] },
     DefaultBeanFactory: { kind: 'class' },
@@ -137,6 +140,7 @@ const inContainer: TracedExperiment = {
 const inRequest: TracedExperiment = {
   id: 'framework-request-patterns',
   minutes: 3,
+  after: ['framework-dispatch'],
   group: 'framework',
   module: 'mvc/dispatcher-servlet',
   steps: [
@@ -159,6 +163,7 @@ const inRequest: TracedExperiment = {
     map: 'Cache',
     csv: 'Converter',
   },
+  labels: { ...springNames, program: 'DispatcherServlet', csv: 'HttpMessageConverter' },
   types: {
     DispatcherServlet: { kind: 'class', has: ['HandlerAdapter'] },
     HandlerAdapter: { kind: 'interface', has: ['Converter'] },

@@ -4,6 +4,7 @@ import { ApplicationContext, component, existing } from '../../ioc/index.ts'
 import { Transactions, transactional, transactionAspect } from '../../transactions/index.ts'
 import { Probe } from '../probe.ts'
 import { SerialVariable } from '../serial-variable.ts'
+import { springNames } from '../spring-names.ts'
 
 type Balances = Record<'ann' | 'bob', number>
 
@@ -21,6 +22,7 @@ function committedBox(balances: Balances): TracedBox {
 export const transactions: TracedExperiment = {
   id: 'framework-transactional',
   minutes: 5,
+  after: ['framework-proxied-call'],
   group: 'framework',
   module: 'aop/chain',
   steps: [
@@ -39,6 +41,7 @@ export const transactions: TracedExperiment = {
     bank: 'Bank',
     table: 'Table',
   },
+  labels: { ...springNames, proxy: 'TransactionInterceptor' },
   types: {
     Proxy: { kind: 'object', has: ['Bank'] },
     TransactionManager: { kind: 'interface' },

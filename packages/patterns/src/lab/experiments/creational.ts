@@ -64,6 +64,7 @@ const simpleFactory: TracedExperiment = {
 const factoryMethod: TracedExperiment = {
   id: 'pattern-factory-method',
   minutes: 2,
+  after: ['pattern-simple-factory'],
   group: 'creational',
   module: 'creational/factory-method',
   steps: [
@@ -112,6 +113,7 @@ const factoryMethod: TracedExperiment = {
 const abstractFactory: TracedExperiment = {
   id: 'pattern-abstract-factory',
   minutes: 2,
+  after: ['pattern-simple-factory'],
   group: 'creational',
   module: 'creational/abstract-factory',
   steps: [
@@ -208,6 +210,7 @@ const lazySingleton: TracedExperiment = {
 const onceSingleton: TracedExperiment = {
   id: 'pattern-singleton-once',
   minutes: 2,
+  after: ['pattern-singleton-lazy'],
   group: 'creational',
   module: 'creational/singleton',
   steps: [
@@ -274,6 +277,7 @@ const theLedger = singleton('lockstep/lab/ledger', Ledger)
 const guardedSingleton: TracedExperiment = {
   id: 'pattern-singleton-attacks',
   minutes: 3,
+  after: ['pattern-singleton-holder'],
   group: 'creational',
   module: 'creational/singleton-class',
   steps: [

@@ -17,6 +17,7 @@ import { refused } from './refused.ts'
 export const doubleChecked: TracedExperiment = {
   id: 'pattern-singleton-double-checked',
   minutes: 6,
+  after: ['pattern-singleton-lazy'],
   group: 'creational',
   module: 'creational/singleton',
   steps: [
@@ -98,63 +99,88 @@ export const doubleChecked: TracedExperiment = {
 export const lockFree: TracedExperiment = {
   id: 'pattern-singleton-holder',
   minutes: 3,
+  after: ['pattern-singleton-double-checked'],
   group: 'creational',
   module: 'creational/singleton',
   steps: [
     { id: 'problem' },
-    { id: 'eager', when: 'Eager -> new config' },
-    { id: 'loaded', when: 'client -> Holder.load', ask: { choices: ['0', '1'], right: '1' } },
-    { id: 'holder', when: 'client -> Holder.getInstance(): table' },
-    { id: 'enum', when: "client -> Enum.valueOf('CLOCK'): clock" },
+    { id: 'eager', when: 'Eager -> new eager' },
+    { id: 'loaded', when: 'client -> Lazy.version', ask: { choices: ['0', '1', '2'], right: '1' } },
+    { id: 'holder', when: 'Lazy <- Holder' },
+    { id: 'enum', when: 'client -> Clock.valueOf' },
     { id: 'same' },
   ],
   participants: {
     client: 'Client',
     Eager: 'eager',
-    config: 'Config',
+    eager: 'Eager',
+    Lazy: 'Lazy',
     Holder: 'holder',
-    table: 'Table',
-    Enum: 'registered',
+    lazy: 'Lazy',
+    Clock: 'registered',
   },
+  labels: { Holder: 'Lazy$Holder' },
   types: {
-    eager: { kind: 'function', has: ['Config'] },
-    holder: { kind: 'function', has: ['Table'] },
+    eager: { kind: 'function', has: ['Eager'] },
+    holder: { kind: 'function', has: ['Lazy'] },
     registered: { kind: 'function' },
-    Config: { kind: 'class' },
-    Table: { kind: 'class' },
+    Eager: { kind: 'class' },
+    Lazy: { kind: 'class' },
   },
   run(trace) {
-    const newConfig = trace.creating('Eager', 'config', () => ({ port: 80 }))
-    const newTable = trace.creating('Holder', 'table', () => ({ rows: 3 }))
+    const initialized = new Set<string>()
+    /** Like the JVM, this initializes a class at its first use. */
+    const use = <R>(caller: string, type: string, member: string, work: () => R): R => {
+      initialized.add(type)
+      return trace.calling(caller, type, work, member)()
+    }
+    trace.showing(() => ['Eager', 'Lazy', 'Holder'].map((type) => classBox(type, initialized)))
     trace.scene('eager')
-    const getConfig = trace.calling('client', 'Eager', () => eager(newConfig), 'load')()
-    trace.calling('client', 'Eager', getConfig, 'getInstance')()
+    let getEager: (() => object) | undefined
+    use('client', 'Eager', 'version', () => {
+      getEager = eager(trace.creating('Eager', 'eager', () => ({})))
+      return '1.0'
+    })
+    use('client', 'Eager', 'getInstance', () => getEager?.())
     trace.scene('static holder')
-    const load = () => trace.called('Holder', holder({}, 'instance', newTable))
-    const Holder = trace.calling('client', 'Holder', load, 'load')()
-    const getTable = trace.calling('client', 'Holder', () => Holder.instance, 'getInstance')
-    getTable()
-    getTable()
+    const newLazy = trace.creating('Holder', 'lazy', () => ({}))
+    const Holder = holder({}, 'instance', newLazy)
+    const getLazy = (): object => use('Lazy', 'Holder', 'INSTANCE', () => Holder.instance)
+    use('client', 'Lazy', 'version', () => '1.0')
+    use('client', 'Lazy', 'getInstance', getLazy)
+    use('client', 'Lazy', 'getInstance', getLazy)
     trace.scene('enum, or registered by name')
     const constant = (name: string) => registered(`lockstep/lab/${name}`, () => ({ ticks: 0 }))()
-    trace.called('clock', constant('CLOCK'))
-    trace.calling('client', 'Enum', constant, 'valueOf')('CLOCK')
+    trace.called('clock', constant('INSTANCE'))
+    trace.calling('client', 'Clock', constant, 'valueOf')('INSTANCE')
   },
   calls: `
     == eager ==
-    client -> Eager.load()
-      Eager -> new config(): config
-    client <- Eager: function
-    client -> Eager.getInstance(): config
+    client -> Eager.version()
+      Eager -> new eager(): eager
+    client <- Eager: '1.0'
+    client -> Eager.getInstance(): eager
     == static holder ==
-    client -> Holder.load(): Holder
-    client -> Holder.getInstance()
-      Holder -> new table(): table
-    client <- Holder: table
-    client -> Holder.getInstance(): table
+    client -> Lazy.version(): '1.0'
+    client -> Lazy.getInstance()
+      Lazy -> Holder.INSTANCE()
+        Holder -> new lazy(): lazy
+      Lazy <- Holder: lazy
+    client <- Lazy: lazy
+    client -> Lazy.getInstance()
+      Lazy -> Holder.INSTANCE(): lazy
+    client <- Lazy: lazy
     == enum, or registered by name ==
-    client -> Enum.valueOf('CLOCK'): clock
+    client -> Clock.valueOf('INSTANCE'): clock
   `,
+}
+
+function classBox(type: string, initialized: ReadonlySet<string>): TracedBox {
+  const name = type === 'Holder' ? 'Lazy$Holder' : type
+  const row = initialized.has(type)
+    ? { name, note: 'initialized', colour: 3 }
+    : { name, note: 'not initialized' }
+  return { title: type === 'Holder' ? 'Nested class' : 'Class', rows: [row] }
 }
 
 class Order {

@@ -254,6 +254,7 @@ const iterator: TracedExperiment = {
 const asyncIterator: TracedExperiment = {
   id: 'pattern-iterator-async',
   minutes: 3,
+  after: ['pattern-iterator'],
   group: 'behavioral',
   module: 'behavioral/async-iterator',
   steps: [

@@ -64,11 +64,30 @@ class Greeter {
   name(): string {
     return 'Ada'
   }
+
+  /** In Java, a final method. */
+  id(): number {
+    return 7
+  }
+}
+
+/** Proxy classes with CGLIB's limits. A final method cannot be overridden, and each proxy class has some of its own. */
+function enhancer(handler: InvocationHandler): (Class: typeof Greeter) => typeof Greeter {
+  const generated = new Set<typeof Greeter>()
+  return (Class) => {
+    if (generated.has(Class)) throw new TypeError('duplicate method newInstance')
+    const Proxied = subclassProxy(Class, handler, (method) =>
+      method === 'id' ? Reflect.get(Class.prototype, method) : undefined,
+    )
+    generated.add(Proxied)
+    return Proxied
+  }
 }
 
 const subclassStyle: TracedExperiment = {
   id: 'pattern-proxy-subclass',
-  minutes: 2,
+  minutes: 3,
+  after: ['pattern-proxy'],
   group: 'structural',
   module: 'structural/subclass-proxy',
   steps: [
@@ -76,10 +95,15 @@ const subclassStyle: TracedExperiment = {
     { id: 'front', when: 'proxy -> greeter.greet(): ' },
     { id: 'subclass', when: 'greeter -> proxy.name' },
     { id: 'cost', when: 'client <- proxy' },
+    { id: 'final', when: 'client -> greeter.id' },
+    { id: 'nested', when: 'client -> Enhancer.create' },
   ],
-  participants: { client: 'Client', proxy: 'Proxy', greeter: 'Greeter' },
-  before: { Proxy: { kind: 'object', has: ['Greeter'] }, Greeter: { kind: 'class' } },
-  types: { Proxy: { kind: 'class', extends: 'Greeter' }, Greeter: { kind: 'class' } },
+  participants: { client: 'Client', proxy: 'Proxy', greeter: 'Greeter', Enhancer: 'Enhancer' },
+  types: {
+    Proxy: { kind: 'class', extends: 'Greeter' },
+    Greeter: { kind: 'class' },
+    Enhancer: { kind: 'function' },
+  },
   run(trace) {
     let inside = 0
     const handler: InvocationHandler = ({ method, proceed }) => {
@@ -95,8 +119,13 @@ const subclassStyle: TracedExperiment = {
     trace.scene('a proxy in front of the object')
     trace.between('client', 'proxy', proxied(new Greeter(), handler)).greet()
     trace.scene('a proxy that is a subclass')
-    const Watched = subclassProxy(Greeter, handler)
+    const create = enhancer(handler)
+    const Watched = trace.called('Proxy', create(Greeter))
     trace.between('client', 'proxy', new Watched()).greet()
+    trace.scene('a final method')
+    trace.between('client', 'greeter', new Watched()).id()
+    trace.scene('a proxy of the proxy class')
+    refused(() => trace.calling('client', 'Enhancer', create, 'create')(Watched))
   },
   calls: `
     == a proxy in front of the object ==
@@ -111,6 +140,10 @@ const subclassStyle: TracedExperiment = {
         greeter <- proxy: 'Ada'
       proxy <- greeter: 'hello Ada'
     client <- proxy: 'hello Ada'
+    == a final method ==
+    client -> greeter.id(): 7
+    == a proxy of the proxy class ==
+    client -> Enhancer.create(Proxy) ! TypeError: duplicate method newInstance
   `,
 }
 

@@ -65,16 +65,19 @@ export const dispatch: LessonWords = {
     summary: 'Before its first request, the dispatcher collects its parts.',
     steps: {
       problem: {
-        text: "In Spring, the servlet's `init` calls `initServletBean`, which leads to `onRefresh` and `initStrategies`. Lockstep has no servlet container, and does the same work when it creates the dispatcher bean.",
+        text: "Tomcat calls the servlet's `init`. That leads through `initServletBean` and `onRefresh` to `initStrategies`, which collects nine components.",
       },
-      lookup: {
-        text: 'Each kind of component is looked up in the container by its type. This application defines an interceptor and a view resolver.',
+      optional: {
+        text: 'Each component is looked up in the container first. `MultipartResolver` parses uploads. It is the only one without a default, so here it stays `null`.',
       },
       defaults: {
-        text: 'The application defines no mapping and no adapter, so the dispatcher has the default ones. Spring reads its defaults from `DispatcherServlet.properties`.',
+        text: 'The next four are defaults from `DispatcherServlet.properties`. They choose the locale, choose the theme, find the handler of a request, and call it.',
+      },
+      lookup: {
+        text: 'Three more turn an exception into a view, derive a missing view name from the path, and find the view of a name. For two of them the application has a bean, which replaces the default.',
       },
       nine: {
-        text: "Four of Spring's nine are here: `HandlerMapping`, `HandlerAdapter`, `HandlerExceptionResolver` and `ViewResolver`. The others are `MultipartResolver`, `LocaleResolver`, `ThemeResolver`, `RequestToViewNameTranslator` and `FlashMapManager`.",
+        text: "`FlashMapManager` carries attributes across a redirect. That makes nine, or eight since Spring 7 removed `ThemeResolver`. Lockstep's dispatcher has the mapping, the adapter, and the resolvers of exceptions and views.",
       },
     },
     remember: [

@@ -78,10 +78,10 @@ export const advice: LessonWords = {
         text: '调用从 `invoke` 进入，在 CGLIB 中则是 `intercept`。Spring 在这里获取该方法的通知，组成拦截器链。`proceed(0)` 执行第一个拦截器。',
       },
       proceed: {
-        text: '环绕通知调用 proceed，下一个拦截器才会执行。如果不调用，商店就收不到这次调用。',
+        text: '环绕通知调用 proceed，下一个拦截器才会执行。如果不调用，目标方法就不会执行。',
       },
       target: {
-        text: '拦截器已经用完，于是在商店上执行 sell。它要调用自己的方法 price。',
+        text: '拦截器链执行到末尾，开始执行目标方法 sell。它会自调用 price。',
         ask: 'price 也会得到通知吗？',
         answer: '不会。这是自调用（self-invocation），不经过代理。',
         choices: { yes: '会', no: '不会' },

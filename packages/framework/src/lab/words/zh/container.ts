@@ -7,7 +7,7 @@ export const container: LessonWords = {
     summary: '商店需要库存，容器把两者都创建出来。',
     steps: {
       problem: {
-        text: 'bean 是由容器（container）创建的对象。程序要名为 shop 的 bean，而 shop 需要名为 stock 的 bean。',
+        text: 'bean 是由容器（container）创建的对象。程序获取名为 shop 的 bean，而 shop 需要名为 stock 的 bean。',
       },
       missing: {
         text: 'shop 是单例（singleton）：所有调用者共用一个对象。所以 doGetBean 先调用 getSingleton，此时还找不到。',
@@ -16,10 +16,10 @@ export const container: LessonWords = {
         text: '`createBean` 分三步，Spring 把它们写在 `doCreateBean` 中。第一步 `createBeanInstance` 调用构造器完成实例化（`instantiate`），此时属性还是空的。',
       },
       populate: {
-        text: '第二步 populateBean 填充属性，这就是依赖注入（dependency injection）。它向工厂要 stock，于是对 stock 执行同样的步骤。',
+        text: '第二步 populateBean 填充属性，这就是依赖注入（dependency injection）。它从工厂获取 stock，于是对 stock 执行同样的步骤。',
       },
       again: {
-        text: '第三步 initializeBean 完成了 shop 的初始化。现在程序要 stock。',
+        text: '第三步 initializeBean 完成了 shop 的初始化。现在程序获取 stock。',
         ask: '工厂这次会创建几个对象？',
         answer: '一个也不创建。工厂保存着为 shop 创建的那个 stock。',
       },
@@ -154,7 +154,7 @@ export const container: LessonWords = {
     summary: '上下文把 bean 定义变成运行中的服务器。',
     steps: {
       problem: {
-        text: '所有部件就绪之前，服务器不能接收请求。应用上下文（application context）按固定的顺序启动这些部件。',
+        text: '所有组件就绪之前，服务器不能接收请求。应用上下文（application context）按固定的顺序启动这些组件。',
       },
       definitions: {
         text: '上下文读取 bean 定义（bean definition）。定义只说明怎样创建 bean。接下来两步加入环境和作用域（scope）。',

@@ -79,16 +79,19 @@ export const dispatch: LessonWords = {
     summary: '处理第一个请求之前，分发器先收集自己的组件。',
     steps: {
       problem: {
-        text: '在 Spring 中，Servlet 的 `init` 调用 `initServletBean`，再经 `onRefresh` 到达 `initStrategies`。Lockstep 没有 Servlet 容器，它在创建分发器 bean 时完成同样的工作。',
+        text: 'Tomcat 调用 Servlet 的 `init`，再经 `initServletBean` 和 `onRefresh` 到达 `initStrategies`，在这里初始化九大组件。',
       },
-      lookup: {
-        text: '每类组件都按类型到容器中查找。这个应用定义了一个拦截器和一个视图解析器。',
+      optional: {
+        text: '每个组件都先到容器中查找。`MultipartResolver` 负责文件上传，只有它没有默认实现，所以这里是 `null`。',
       },
       defaults: {
-        text: '应用没有定义映射器和适配器，所以分发器使用默认实现。Spring 的默认实现写在 `DispatcherServlet.properties` 中。',
+        text: '接下来四个取自 `DispatcherServlet.properties` 中的默认实现：语言环境解析器、主题解析器、处理器映射器和处理器适配器。',
+      },
+      lookup: {
+        text: '然后是异常解析器、视图名转换器和视图解析器。其中两个由应用定义了 bean，就不再使用默认实现。',
       },
       nine: {
-        text: '九大组件中，这里有四个：`HandlerMapping`、`HandlerAdapter`、`HandlerExceptionResolver` 和 `ViewResolver`。另外五个是 `MultipartResolver`、`LocaleResolver`、`ThemeResolver`、`RequestToViewNameTranslator` 和 `FlashMapManager`。',
+        text: '最后的 `FlashMapManager` 在重定向时传递参数。Spring 7 移除了 `ThemeResolver`，只剩八个。Lockstep 的分发器有其中四个：映射器、适配器、异常解析器和视图解析器。',
       },
     },
     remember: [

@@ -10,7 +10,7 @@ export const explanations: readonly (readonly [english: string, chinese: string]
   ],
   [
     'Lockstep has a factory method here: `getBean`. The singletons stand in a registry, and a factory delegates unknown beans to its parent.',
-    'Lockstep 在这里用了工厂方法：`getBean`。单例保存在注册表中，工厂把不认识的 bean 委派给父工厂。',
+    'Lockstep 在这里用了工厂方法：`getBean`。单例保存在注册表中，工厂把没有定义的 bean 委派给父工厂。',
   ],
   [
     'The life of a bean: the container makes it, fills it, initializes it, and destroys it at the end.',

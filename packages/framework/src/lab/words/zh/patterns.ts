@@ -13,7 +13,7 @@ export const patterns: LessonWords = {
         text: '模板方法模式（Template Method）：refresh 的步骤是固定的，你的代码填写其中的 onRefresh。',
       },
       factory: {
-        text: '门面模式（Facade）：程序只认识上下文，由它转交调用。工厂模式（Factory）：getBean 隐藏了 shop 的创建过程。',
+        text: '门面模式（Facade）：程序只依赖上下文，由它转发调用。工厂模式（Factory）：getBean 隐藏了 shop 的创建过程。',
       },
       singleton: {
         text: '单例模式（Singleton）：第二次调用从注册表得到同一个 shop。basket 的作用域则是 prototype。',
@@ -30,7 +30,7 @@ export const patterns: LessonWords = {
         text: '解释器模式（Interpreter）：定义中写着文本 port + 1。容器对它求值，server 得到 81。',
       },
       observer: {
-        text: '观察者模式（Observer）：程序发布事件，却不必认识监听器。',
+        text: '观察者模式（Observer）：程序发布事件，不依赖具体的监听器。',
       },
     },
     remember: [

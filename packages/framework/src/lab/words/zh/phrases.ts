@@ -1,6 +1,6 @@
 /** The titles of scenes, and the titles and notes of boxes. */
 export const phrases: readonly (readonly [english: string, chinese: string])[] = [
-  ['the program asks for the stock', '程序要 stock'],
+  ['the program asks for the stock', '程序获取 stock'],
   ['a cycle of properties', '属性的循环依赖'],
   ['a cycle of constructors', '构造器的循环依赖'],
   ['a bean without advice', '没有通知的 bean'],
@@ -56,6 +56,11 @@ export const phrases: readonly (readonly [english: string, chinese: string])[] =
   ['the method returns', '方法正常返回'],
   ['the method throws', '方法抛出异常'],
   ['a self-invocation', '自调用'],
-  ['Strategies of the dispatcher', '分发器的组件'],
-  ['how many of each kind', '每类的数量'],
+  ['The nine components', '九大组件'],
+  ['beans are coloured', '彩色的是应用定义的 bean'],
+  ['REQUIRED joins', 'REQUIRED：加入当前事务'],
+  ['NESTED sets a savepoint', 'NESTED：设置保存点'],
+  ['REQUIRES_NEW begins another transaction', 'REQUIRES_NEW：另开一个事务'],
+  ['Outer transaction', '外层事务'],
+  ['Inner transaction', '内层事务'],
 ]

@@ -48,4 +48,50 @@ export const transactions: LessonWords = {
       { name: '事务失效', also: ['自调用'], step: 'self' },
     ],
   },
+  'framework-propagation': {
+    title: '事务传播行为：REQUIRED、NESTED 和 REQUIRES_NEW',
+    summary: '一个事务方法调用另一个事务方法，其中一个失败了。',
+    steps: {
+      problem: {
+        text: '事务方法 `place` 调用另一个 bean 的事务方法 `save`。`save` 在哪个事务中执行，由它的**传播行为**决定。',
+      },
+      joins: {
+        text: '默认的 `REQUIRED` 加入当前事务。`save` 插入优惠券后抛出异常，`place` 捕获异常并正常返回。',
+        ask: '最终提交了什么？',
+        choices: { order: '只有订单', both: '订单和优惠券', nothing: '什么也没有' },
+        answer: '什么也没有。内层失败时，已经把整个事务标记为 rollback-only。',
+      },
+      marked: {
+        text: '异常虽然被捕获，整个事务还是回滚了。Spring 会向调用方抛出 `UnexpectedRollbackException`。',
+      },
+      savepoint: {
+        text: '`NESTED` 仍在同一个事务中，但会先设置保存点。失败后只回滚到保存点，撤销的只有优惠券。',
+      },
+      kept: {
+        text: '订单正常提交。反过来，如果外层事务回滚，嵌套事务也会一起回滚。',
+      },
+      second: {
+        text: '`REQUIRES_NEW` 挂起外层事务，用另一个连接开启新事务。现在两个事务都未结束。',
+      },
+      stays: {
+        text: '审计记录已经独立提交。随后订单失败并回滚，审计记录不受影响。',
+      },
+    },
+    remember: [
+      '`REQUIRED` 加入当前事务，内层失败则整个事务只能回滚。',
+      '`NESTED` 可以单独回滚，`REQUIRES_NEW` 还可以单独提交。',
+      '`SUPPORTS` 有事务就加入，`MANDATORY` 必须有事务；`NOT_SUPPORTED` 挂起事务，`NEVER` 有事务就报错。',
+    ],
+    elsewhere: ['Spring：`Propagation`、`AbstractPlatformTransactionManager.getTransaction`'],
+    topics: [
+      {
+        name: '事务传播行为',
+        also: ['事务传播', '传播机制', '传播级别', '七种传播行为'],
+        isOnMap: true,
+      },
+      { name: 'rollback-only', also: ['UnexpectedRollbackException'], step: 'marked' },
+      { name: '嵌套事务', also: ['NESTED', '保存点'], step: 'savepoint' },
+      { name: 'REQUIRES_NEW', step: 'second' },
+    ],
+  },
 }

@@ -62,19 +62,19 @@ export const instances: LessonWords = {
     summary: 'Three singletons that need no lock of their own.',
     steps: {
       problem: {
-        text: 'The JVM initializes each class once, under a lock of its own. Three singletons build on this. Here their TypeScript counterparts run.',
+        text: 'The JVM initializes each class once, under a lock of its own. Three singletons build on this. A class is initialized at its first use, and not before.',
       },
       eager: {
-        text: 'An **eager** singleton creates its instance while the class loads, even if nobody ever uses it.',
+        text: 'The client only asks for the version. That initializes the class, so the **eager** singleton creates its instance, which nobody needs yet.',
       },
       loaded: {
-        text: 'A **static holder** keeps the instance in a nested class. The outer class has loaded, and no table exists yet.',
-        ask: 'The client calls `getInstance` twice. How many tables are created?',
+        text: 'A **static holder** keeps the instance in a nested class. `version` has initialized `Lazy`, but `Holder` is **not initialized**, so no instance exists.',
+        ask: 'The client calls `getInstance` twice. How many instances are created?',
         answer:
           'One. The first call initializes the holder, and the second one only reads its field.',
       },
       holder: {
-        text: 'The second call finds the table. The holder is lazy, and later calls need neither a check nor a lock.',
+        text: 'The first `getInstance` reads `Holder.INSTANCE`, and only now does the JVM initialize `Holder`. So it is lazy and thread-safe, and later calls need no lock.',
       },
       enum: {
         text: "An **enum** constant is registered under its name, and `valueOf` looks it up. Java's deserialization does the same, so it creates no second object.",

@@ -59,6 +59,12 @@ export const wrapping: LessonWords = {
       cost: {
         text: 'This matters if a proxy starts transactions or checks rights. By default, Spring does neither when an object calls itself.',
       },
+      final: {
+        text: 'A subclass cannot override a `final` method. So the call of `id` skips the proxy, without any error. A `final` class cannot be proxied at all.',
+      },
+      nested: {
+        text: "CGLIB cannot proxy its own proxy class: the generated methods would exist twice. JDK proxies can be nested, and so can those of Lockstep's `subclassProxy`.",
+      },
     },
     remember: [
       'A CGLIB proxy is a subclass, and needs no interface.',

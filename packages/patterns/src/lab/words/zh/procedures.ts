@@ -3,32 +3,32 @@ import type { LessonWords } from '../../lesson-words.ts'
 /** The Chinese words of the experiments in `experiments/procedures.ts`. */
 export const procedures: LessonWords = {
   'pattern-template-method': {
-    title: '模板方法模式：顺序固定，步骤开放',
+    title: '模板方法模式：父类定流程，子类填步骤',
     summary: '付款失败了，账户仍然必须释放。',
     steps: {
       problem: {
-        text: '每次转账都要取得账户、处理、再释放账户。如果每个类都重写这些步骤，总有一个会忘记释放。',
+        text: '每次转账都要获取账户、执行业务、释放账户。如果每个类都自己写一遍流程，难免有人忘记释放。',
       },
       order: {
-        text: '这里用的是模板方法模式（Template Method）：基类 Procedure 按固定顺序调用各个步骤，子类 Transfer 只说明每一步做什么。',
+        text: '父类 Procedure 的**模板方法**定义了算法骨架，子类 Transfer 只实现其中的各个步骤。',
       },
       fails: {
-        text: '第二次转账金额太大，处理时抛出了错误。',
+        text: '第二次转账余额不足，抛出异常。',
         ask: '哪一步仍然会执行？',
-        answer: '无论成功还是失败，基类都会调用 release。',
+        answer: '无论成功还是失败，父类都会调用 release。',
         choices: { succeeded: 'succeeded', release: 'release' },
       },
       released: {
-        text: '虽然处理失败，账户还是释放了。子类不必记住这件事。',
+        text: '业务虽然失败，账户仍然被释放了。这由父类保证，子类无须关心。',
       },
       cost: {
-        text: '许多任务的顺序相同时，适合用这个模式。如果各个步骤来自不同的地方，就改为传入函数。',
+        text: '流程固定、个别步骤不同时，适合用模板方法。如果各步骤需要自由组合，改用回调更灵活。',
       },
     },
     remember: [
-      '基类固定算法的步骤顺序。',
+      '父类固定算法的步骤顺序。',
       '子类实现具体步骤和钩子方法。',
-      '清理工作写在基类中，子类不会遗漏。',
+      '清理工作写在父类中，子类不会遗漏。',
     ],
     elsewhere: [
       'JDK：`AbstractList`、`AbstractQueuedSynchronizer`',
@@ -38,20 +38,20 @@ export const procedures: LessonWords = {
     topics: [{ name: '模板方法', also: ['模板方法模式', '模板模式', '钩子方法'], isOnMap: true }],
   },
   'pattern-strategy': {
-    title: '策略模式：大小决定打包方式',
-    summary: '大数据和小数据用不同的方式打包。',
+    title: '策略模式：按数据大小选择压缩算法',
+    summary: '把算法封装成可以互相替换的策略。',
     steps: {
       problem: {
-        text: '客户端有两种方式打包数据。如果客户端自己用 if 选择，每增加一种方式都要修改客户端。',
+        text: '有两种压缩算法可选。如果在客户端用 if-else 判断，每新增一种算法都要修改客户端。',
       },
       large: {
-        text: '在策略模式（Strategy）中，由选择器询问每种方式是否支持这个大小。5,000 字节足够用 deflate，客户端就得到了它。',
+        text: '**策略模式**把每种算法封装成一个策略，由选择器挑选。5,000 字节的数据适用 deflate。',
       },
       small: {
-        text: '10 字节对 deflate 来说太少。选择器接着询问下一种方式，store 可以处理。',
+        text: '10 字节的数据不值得压缩，deflate 不支持，于是选中了 store。',
       },
       use: {
-        text: '客户端每次都是同样的两个调用。要增加第三种方式，只需在选择器的列表里加一项。',
+        text: '无论选中哪种策略，客户端的代码都相同。新增算法只需再注册一个策略。',
       },
     },
     remember: [
@@ -64,22 +64,22 @@ export const procedures: LessonWords = {
   },
   'pattern-chain-of-responsibility': {
     title: '责任链模式：请求依次经过日志和鉴权',
-    summary: '请求要先经过日志和守卫，才会得到回答。',
+    summary: '请求沿着链传递，每个处理者都可以拦截或放行。',
     steps: {
       problem: {
-        text: '每个请求都要记录和检查。如果服务器的每个部分都自己做，总有一个部分会忘记检查。',
+        text: '每个请求都要记录日志并鉴权。如果分散在各个业务方法里，难免会有遗漏。',
       },
       refused: {
-        text: '责任链模式（Chain of Responsibility）把处理者连成一条链。第一个请求没有令牌，守卫直接回答，最后一环根本看不到它。',
+        text: '**责任链**把处理者串成一条链。第一个请求没有令牌，被鉴权处理者 guard 拦截，不再向后传递。',
       },
       passed: {
-        text: '第二个请求带有令牌，守卫把它传下去。回答再经过守卫和日志原路返回。',
+        text: '第二个请求带有令牌，鉴权通过后放行。响应再沿着链原路返回。',
       },
       twice: {
-        text: '这个守卫有错误：它把同一个请求传了两次。责任链拒绝第二次，所以请求只被处理一次。',
+        text: '这个处理者有缺陷，把同一个请求放行了两次。责任链拒绝了第二次，请求只处理一次。',
       },
       cost: {
-        text: '增加一项检查就是增加一环，其他环不变。如果每一步总要执行，用一个函数列表就够了。',
+        text: '新增校验只需增加一个处理者，其他处理者不受影响。如果每一步都必须执行，依次调用即可。',
       },
     },
     remember: [
@@ -92,24 +92,24 @@ export const procedures: LessonWords = {
   },
   'pattern-iterator': {
     title: '迭代器模式：需要时才取元素',
-    summary: '数据源没有尽头，程序却能结束。',
+    summary: '按需遍历，无限序列也能处理。',
     steps: {
       problem: {
-        text: '数据源依次给出 1、2、3……没有尽头。客户端只要前两个奇数，不可能先读完所有的数。',
+        text: '数据源是无限序列 1、2、3……客户端只要前两个奇数，不可能先全部读出来。',
       },
       demand: {
-        text: '在迭代器模式（Iterator）中，客户端一次要一个元素。直到这时，序列才从数据源读一个数。',
+        text: '客户端通过**迭代器**逐个获取元素。每调用一次 `next`，才从数据源读取。',
         ask: '为了找到两个奇数，序列要读几个数？',
         answer: '三个：1、2、3。一个也不多读。',
       },
       skips: {
-        text: '2 不是奇数，所以序列继续读下一个数。客户端并不知道。',
+        text: '2 不是奇数，迭代器跳过它继续读取，客户端对此没有感知。',
       },
       closes: {
-        text: '客户端拿到了两个数，序列就关闭数据源。如果数据源是打开的文件，也会这样关闭。',
+        text: '取够两个数后，迭代器关闭数据源。如果数据源是文件，也会在这时关闭。',
       },
       cost: {
-        text: '数据很长、又不一定要读完时，适合用迭代器。对小数组来说，数组自己的方法更清楚，也更快。',
+        text: '迭代器隐藏了集合的内部结构，适合数据量大、又不一定读完的场景。小数组直接遍历即可。',
       },
     },
     remember: [
@@ -122,13 +122,13 @@ export const procedures: LessonWords = {
   },
   'pattern-iterator-async': {
     title: '异步迭代器：同时取两个，顺序不变',
-    summary: '第二页先到，读者却仍然先拿到第一页。',
+    summary: '并发获取，按顺序返回。',
     steps: {
       problem: {
-        text: '程序要获取三个页面。一个一个取太慢，一次全取又可能让服务器承受不了。',
+        text: '程序要获取三个页面。串行太慢，全部并发又可能压垮服务器。',
       },
       together: {
-        text: '异步迭代器（asynchronous iterator）同时获取两个页面：a 和 b。页面 c 要等待。',
+        text: '**异步迭代器**把并发数限制为两个：先获取 a 和 b，c 排队等待。',
       },
       order: {
         text: '页面 b 比 a 先准备好。但结果保持原来的顺序，所以客户端还是先得到 a。',
@@ -137,7 +137,7 @@ export const procedures: LessonWords = {
         text: '客户端取走了一个页面，空出了位置。现在序列开始获取页面 c。',
       },
       cost: {
-        text: '限制数量可以保护服务器和内存。如果只有几个元素，用 Promise.all 就够了。',
+        text: '限制并发数可以保护服务器，也能控制内存占用。元素很少时，用 `Promise.all` 即可。',
       },
     },
     remember: [
@@ -149,23 +149,23 @@ export const procedures: LessonWords = {
     topics: [{ name: '异步迭代器', also: ['背压'] }],
   },
   'pattern-visitor': {
-    title: '访问者模式：一次遍历，由访问者指路',
-    summary: '同一段遍历文件夹的代码，可以完成许多不同的任务。',
+    title: '访问者模式：遍历与操作分离',
+    summary: '同一套目录遍历逻辑，可以搭配不同的操作。',
     steps: {
       problem: {
-        text: '一个程序统计文件，另一个程序查找文件。两者都要遍历所有文件夹，这段遍历的代码只应该写一次。',
+        text: '统计文件和查找文件都要遍历目录，遍历逻辑不应重复。',
       },
       visits: {
-        text: '在访问者模式（Visitor）中，遍历函数了解文件夹，访问者了解任务。每到一处，遍历函数都问访问者接下来怎么走。',
+        text: '**访问者模式**把数据结构与操作分开。`walk` 负责遍历，每到一个节点就回调访问者，由返回值决定如何继续。',
       },
       skips: {
-        text: '访问者不需要文件夹 old，回答 skip-subtree。于是遍历跳过里面的所有内容。',
+        text: '访问者对目录 old 返回 skip-subtree，整个子目录被跳过。',
       },
       ends: {
-        text: '访问者找到了要找的文件，回答 terminate。遍历到此结束，d.ts 不会被访问。',
+        text: '访问者找到目标文件，返回 terminate。遍历结束，不再访问 d.ts。',
       },
       cost: {
-        text: '增加一项任务就是增加一个访问者，遍历的代码不变。但是增加一种节点，就要修改每个访问者。',
+        text: '新增操作只需增加一个访问者。但新增一种节点类型，所有访问者都要修改。',
       },
     },
     remember: [

@@ -3,23 +3,23 @@ import type { LessonWords } from '../../lesson-words.ts'
 /** The Chinese words of the experiments in `experiments/wrapping.ts`. */
 export const wrapping: LessonWords = {
   'pattern-proxy': {
-    title: '代理模式：远程对象前面的守卫',
-    summary: '客户端和报告之间，还有两个对象。',
+    title: '代理模式：保护代理与远程代理',
+    summary: '不修改目标对象，为它加上权限控制和远程调用。',
     steps: {
       problem: {
-        text: '报告在另一台计算机上。客户端可以查询页数，但不能销毁报告。',
+        text: '目标对象 report 部署在远程服务器上。客户端可以查询页数，但无权销毁它。',
       },
       refused: {
-        text: '所以报告前面有一个守卫，客户端调用的是守卫。它是一个代理（Proxy）：它拒绝了 shred，没有发送任何消息。',
+        text: '客户端调用的是**保护代理** guard。它拦截了 `shred`，请求不会到达目标对象。',
       },
       allowed: {
-        text: 'pages 是允许的，所以守卫把调用传下去。守卫和报告有相同的方法，客户端看不出区别。',
+        text: '`pages` 通过了权限校验，代理将它转发出去。代理与目标对象实现同一个接口，对客户端是透明的。',
       },
       remote: {
-        text: '第二个代理 remote 把调用发送到另一台计算机，由那里的报告回答。',
+        text: '**远程代理** remote 再把调用发往远程服务器，由目标对象执行。可见 JDK 动态代理是可以嵌套的。',
       },
       cost: {
-        text: '这样就加上了权限检查和网络，而报告没有修改。但每个代理都要花时间，看起来是本地的调用也可能失败。',
+        text: '目标类一行未改，就增强了权限控制和远程调用。代价是每层代理都有开销，看似本地的调用也可能失败。',
       },
     },
     remember: [
@@ -39,21 +39,27 @@ export const wrapping: LessonWords = {
   },
   'pattern-proxy-subclass': {
     title: 'CGLIB 代理：子类能拦截自调用',
-    summary: '一种代理漏掉了一次调用，另一种看到了。',
+    summary: '子类代理能拦截自调用，但不能代理 final 方法，也不能嵌套。',
     steps: {
       problem: {
-        text: '代理（Proxy）应该看到对 greeter 的每一次调用。greet 方法会调用同一个对象的 name 方法。',
-        ask: '客户端调用 greet。站在对象前面的代理能看到几次调用？',
-        answer: '代理只能看到来自外部的调用。',
+        text: '我们希望代理拦截 greeter 的所有方法。其中 `greet` 会调用同一个对象的 `name`，也就是自调用。',
+        ask: '客户端调用 greet。持有目标对象的代理能拦截几次调用？',
+        answer: '这种代理只能拦截来自外部的调用。',
       },
       front: {
-        text: '代理看到了 greet。对 name 的调用发生在对象内部，所以代理漏掉了它。',
+        text: '代理拦截到了 `greet`。`name` 是目标对象内部的自调用，不经过代理。',
       },
       subclass: {
-        text: '现在代理是一个子类，代理和 greeter 是同一个对象。所以对 name 的调用也会经过代理。',
+        text: 'CGLIB 生成目标类的子类，代理和目标是同一个对象，所以自调用 `name` 也被拦截了。',
       },
       cost: {
-        text: '如果由代理开启事务或检查权限，这一点就很重要。默认情况下，在 Spring 中对象调用自己时，两者都不会执行。',
+        text: '事务和权限校验都依赖代理，所以这一点很关键。Spring 的代理把调用转给另一个目标对象，因此自调用时两者都会失效。',
+      },
+      final: {
+        text: '子类不能重写 `final` 方法，所以对 `id` 的调用绕过了代理，而且不会报错。`final` 类则根本无法代理。',
+      },
+      nested: {
+        text: 'CGLIB 不能再次代理自己生成的代理类，否则生成的方法会重名。JDK 动态代理可以嵌套，Lockstep 的 `subclassProxy` 也可以。',
       },
     },
     remember: [
@@ -75,22 +81,22 @@ export const wrapping: LessonWords = {
   },
   'pattern-facade': {
     title: '门面模式（外观模式）：一次调用完成整个事务',
-    summary: '客户端只做一次简单的调用，其余步骤由外观按顺序完成。',
+    summary: '客户端只调用门面，由门面依次调用子系统。',
     steps: {
       problem: {
-        text: '要修改一行数据，程序必须依次开始事务、准备语句、执行、关闭语句、提交、释放连接。如果总是忘记释放，很快就没有连接可用了。',
+        text: '修改一行数据，要依次开启事务、预编译、执行、关闭语句、提交、释放连接。一旦忘记释放，连接池很快就会耗尽。',
       },
       inside: {
-        text: '这里的外观（Facade）叫 template，它会完成所有这些调用。客户端只需要说明修改什么。',
+        text: '**门面** template 封装了这些步骤，客户端只需给出 SQL。',
       },
       done: {
-        text: '修改已经提交，连接可以给别人使用了。',
+        text: '事务已提交，连接也已释放。',
       },
       failed: {
-        text: '这一次，表不存在。外观关闭语句，并撤销这个事务的所有修改。',
+        text: '这次表不存在。门面关闭语句，并回滚事务。',
       },
       cost: {
-        text: '失败之后，连接同样会释放。如果外观提供的功能不够，程序仍然可以直接使用连接。',
+        text: '即使失败，连接也会释放。门面并不禁止直接访问子系统，需要时仍可以自己操作连接。',
       },
     },
     remember: [
@@ -103,24 +109,24 @@ export const wrapping: LessonWords = {
   },
   'pattern-decorator': {
     title: '装饰器模式：给函数加上重试和缓存',
-    summary: '函数有了新的能力，代码却没有修改。',
+    summary: '不修改原有代码，动态地增强功能。',
     steps: {
       problem: {
-        text: '函数 fetch 负责获取页面，但有时得不到回答。它应该能重试，还能记住页面，而代码不能修改。',
+        text: '`fetch` 负责获取页面，偶尔会超时。现在要为它增加重试和缓存，但不能修改它的代码。',
       },
       fails: {
-        text: 'fetch 外面有两层装饰器（Decorator）：里层是 cached，外层是 retrying。第一次尝试失败，错误传到 retrying。',
+        text: '给 `fetch` 套上两层**装饰器**：内层是 cached，外层是 retrying。第一次调用失败，异常传到 retrying。',
       },
       again: {
-        text: 'retrying 再次调用，这次得到了页面。返回的途中，cached 把页面保存下来。',
+        text: 'retrying 重试成功。结果返回时，cached 将它写入缓存。',
         ask: '客户端再次请求同一个页面。fetch 会被调用几次？',
         answer: '页面已经在缓存中。',
       },
       cached: {
-        text: '调用到 cached 就结束了，因为它已经有这个页面。所以没有调用 fetch。',
+        text: '这次命中缓存，不再调用 `fetch`。',
       },
       cost: {
-        text: '每一层都可以用在任何函数外面。但顺序很重要：限时放在重试里层，每次尝试各自限时；放在外层，所有尝试共用一个时限。',
+        text: '装饰器可以任意组合，但顺序有影响：超时放在重试内层，限制的是单次尝试；放在外层，限制的是总耗时。',
       },
     },
     remember: [
@@ -145,19 +151,19 @@ export const wrapping: LessonWords = {
     summary: '在客户端和旧代码之间加一层转换。',
     steps: {
       problem: {
-        text: '客户端想调用 read 和 write。程序里有一个 Map，它的方法却叫 get 和 set。',
+        text: '客户端需要的接口是 `read` 和 `write`，而现有的 Map 提供的是 `get` 和 `set`，两者不兼容。',
       },
       renamed: {
-        text: '客户端调用 write，适配器（Adapter）就调用 set。客户端和 Map 都不用修改。',
+        text: '**适配器**把 `write` 转换成 `set`，客户端和 Map 都不用修改。',
       },
       promised: {
-        text: '旧函数把结果交给回调函数，而客户端想要 promise。另一个适配器负责转换。',
+        text: '旧函数通过回调返回结果，客户端却需要 Promise。另一个适配器负责这种转换。',
       },
       failed: {
-        text: '错误也会转换。旧函数把错误交给回调函数，promise 就以这个错误失败。',
+        text: '异常同样要适配：回调收到错误时，Promise 随之失败。',
       },
       cost: {
-        text: '适配器适合不能修改的代码。如果是自己的代码，直接修改接口就好。',
+        text: '适配器适用于无法修改的代码。如果是自己的代码，直接重构接口更好。',
       },
     },
     remember: [
@@ -173,25 +179,25 @@ export const wrapping: LessonWords = {
   },
   'pattern-delegate': {
     title: '委派模式：类加载器的双亲委派',
-    summary: '核心已经定义的内容，插件无法替换。',
+    summary: '先委派给父加载器，父加载器找不到才自己加载。',
     steps: {
       problem: {
-        text: '应用通过插件加载定义。插件和核心都能定义 text，而插件总是先问核心。',
-        ask: '应用会得到谁的 text？',
-        answer: '核心有 text，所以插件不会再定义自己的。',
+        text: '应用通过子加载器 plugin 加载类。它和父加载器 core 都能加载 text，但它总是先委派给父加载器。',
+        ask: 'text 由谁加载？',
+        answer: '父加载器能加载 text，子加载器就不再加载。',
         choices: { core: '核心的', plugin: '插件的' },
       },
       core: {
-        text: '应用得到了核心的 text。插件只是把请求转交给核心，这就是委派（Delegate）。',
+        text: '应用得到的是 core 加载的 text。plugin 自己没有加载，只是把任务**委派**了出去。',
       },
       own: {
-        text: '核心没有 table。这时插件才自己定义它。',
+        text: '父加载器找不到 table，这时才由 plugin 自己加载。',
       },
       kept: {
-        text: '应用再次请求 table。插件已经记住了它，不用再问别人。',
+        text: '再次加载 table 时，直接返回已加载的结果。',
       },
       cost: {
-        text: 'Java 的类加载也是这样，称为双亲委派，所以程序库无法替换 String 类。如果允许插件替换定义，就应该先问插件。',
+        text: '这就是 Java 的**双亲委派**，它保证 `String` 等核心类不会被替换。要允许插件覆盖，就得打破双亲委派，先自己加载。',
       },
     },
     remember: [

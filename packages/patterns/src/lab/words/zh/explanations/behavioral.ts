@@ -4,15 +4,15 @@ import type { Translations } from '../../../translations.ts'
 export const behavioral: Translations = [
   [
     'Chain of responsibility: each link answers a request, or hands it to the next link.',
-    '责任链模式（Chain of Responsibility）：每一环或者回答请求，或者把请求交给下一环。',
+    '责任链模式（Chain of Responsibility）：每个处理者要么处理请求，要么把它传给下一个处理者。',
   ],
   [
     'If every step always runs and no step looks at the answer, use a list of functions. If the kind of the request decides, use a map.',
-    '如果每一步总要执行，而且没有一步查看回答，用一个函数列表。如果由请求的种类决定，用映射表。',
+    '如果每一步都要执行，而且都不关心响应，依次调用即可。如果只是按请求类型分发，用 Map 即可。',
   ],
   [
     "Lockstep has the idea in `apps/playground/src/server/server.ts`: headers, method, static files and 'not found'. Each step answers a request or hands it on.",
-    'Lockstep 在 `apps/playground/src/server/server.ts` 中用了这个思想：响应头、请求方法、静态文件和“未找到”。每一步或者回答请求，或者把它交给下一步。',
+    'Lockstep 在 `apps/playground/src/server/server.ts` 中用了这个思想：响应头、请求方法、静态文件和“未找到”。每一步或者处理请求，或者把它交给下一步。',
   ],
   [
     'Command: a change is a value, so a program can undo, repeat, group, log and send it.',
@@ -64,7 +64,7 @@ export const behavioral: Translations = [
   ],
   [
     'Mediator: services find each other through a registry, and no service knows another (service discovery).',
-    '中介者模式（Mediator）：服务通过注册中心找到对方，任何服务都不认识别的服务（服务发现）。',
+    '中介者模式（Mediator）：服务通过注册中心找到对方，彼此之间没有直接依赖（服务发现）。',
   ],
   [
     'Within one process, pass the collaborator as a parameter. This is one registry. Several registries that must agree need a consensus protocol.',
@@ -88,11 +88,11 @@ export const behavioral: Translations = [
   ],
   [
     'Observer: listeners subscribe to a subject, and the subject does not know them.',
-    '观察者模式（Observer）：监听器向主题订阅，而主题不认识它们。',
+    '观察者模式（Observer）：监听器向主题订阅，主题不依赖具体的监听器。',
   ],
   [
     'If there is one receiver, or the sender needs an answer, call the receiver. Events hide dependencies. Between processes, delivery needs a protocol and not a bus.',
-    '如果只有一个接收者，或者发送者需要回答，就直接调用接收者。事件会隐藏依赖。在进程之间传递消息，需要的是协议，而不是事件总线。',
+    '如果只有一个接收者，或者发送者需要返回值，就直接调用接收者。事件会隐藏依赖。在进程之间传递消息，需要的是协议，而不是事件总线。',
   ],
   [
     'Lockstep uses it in `packages/framework/src/ioc/context/events.ts`: beans hear the events of their program.',

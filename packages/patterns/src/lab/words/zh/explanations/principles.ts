@@ -8,7 +8,7 @@ export const principles: Translations = [
   ],
   [
     'If the parts must call back into the whole, write one object or pass a strategy. A subtype that keeps every promise of its base may inherit.',
-    '如果各部分必须反过来调用整体，就写成一个对象，或者传入策略。遵守基类每一个承诺的子类型可以继承。',
+    '如果各部分必须反过来调用整体，就写成一个对象，或者传入策略。子类完全遵守父类的约定时，可以使用继承。',
   ],
   [
     'Lockstep uses it in `test/principles.test.ts`: in its worlds and protocols, only errors extend a class of the project. A node holds its log, its progress and its store.',
@@ -40,7 +40,7 @@ export const principles: Translations = [
   ],
   [
     'The law of Demeter: talk to friends, not to friends of friends.',
-    '迪米特法则（Law of Demeter）：只和朋友交谈，不和朋友的朋友交谈。',
+    '迪米特法则（Law of Demeter）：只与直接的朋友通信，不访问朋友的朋友。',
   ],
   [
     'For code about the structure of other objects. A compiler must walk its trees.',

@@ -1,0 +1,17 @@
+/** The classes of Spring that do the work of the participants with these names. */
+export const springNames = {
+  program: 'main',
+  factory: 'DefaultListableBeanFactory',
+  creator: 'AbstractAutowireCapableBeanFactory',
+  context: 'AbstractApplicationContext',
+  processor: 'BeanPostProcessor',
+  scanner: 'ClassPathBeanDefinitionScanner',
+  autoProxy: 'AbstractAutoProxyCreator',
+  chain: 'ReflectiveMethodInvocation',
+  manager: 'PlatformTransactionManager',
+  dispatcher: 'DispatcherServlet',
+  mapping: 'RequestMappingHandlerMapping',
+  adapter: 'RequestMappingHandlerAdapter',
+  interceptor: 'HandlerInterceptor',
+  listener: 'ApplicationListener',
+} as const
