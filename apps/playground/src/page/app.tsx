@@ -14,7 +14,7 @@ import { type Address, readAddress } from './app/address.ts'
 import { shownGroup } from './app/catalogue.ts'
 import { keyCommands } from './app/commands.ts'
 import { type App as Parts, AppContext } from './app/context.ts'
-import { createFinished } from './app/finished.ts'
+import { createStoredIds } from './app/finished.ts'
 import { followAddress } from './app/history.ts'
 import { listenForKeys } from './app/keys.ts'
 import { Model } from './app/model.ts'
@@ -48,9 +48,20 @@ export function App(props: { connect: Connect }): JSX.Element {
     openings--
   }
   const model = new Model(props.connect, () => void open(readAddress(location)))
-  const finished = createFinished()
+  const finished = createStoredIds('finished')
+  const answered = {
+    right: createStoredIds('answered.right'),
+    wrong: createStoredIds('answered.wrong'),
+  }
   const guide = createGuide(model, finished)
-  const app: Parts = { model, view, finished, guide, open: (address) => void open(address) }
+  const app: Parts = {
+    model,
+    view,
+    finished,
+    answered,
+    guide,
+    open: (address) => void open(address),
+  }
   followAddress(app, () => openings > 0)
   createEffect(() => {
     if (view.face() === 'challenge') return

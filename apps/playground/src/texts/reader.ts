@@ -1,3 +1,4 @@
+import { course } from './course.ts'
 import { numbersIn } from './numbers.ts'
 import { termOf } from '../search/term.ts'
 
@@ -29,7 +30,7 @@ export const reader = {
     mark: (name: string, times: number) => `${name}: ${count.format(times)}`,
   },
   home: {
-    open: 'All areas',
+    open: 'First page',
     title: 'Distributed systems: run them, break them, understand them.',
     lead: 'Consensus, locks, transactions, IDs, Spring and design patterns. Every lesson runs real code, and a checker judges every result.',
     search: 'Search for a topic',
@@ -49,18 +50,18 @@ export const reader = {
     minutes: (n: number) => `${count.format(n)} min`,
   },
 
+  course,
+
   lesson: {
     story: 'Guide',
-    about: (n: number, before: readonly string[]) =>
-      before.length === 0
-        ? `${minutes(n)} · nothing to know before`
-        : `${minutes(n)} · after: ${before.map(termOf).join(', ')}`,
+    about: (place: string, n: number, before: readonly string[]) =>
+      `${place} · ${minutes(n)}${before.length === 0 ? '' : ` · after: ${before.map(termOf).join(', ')}`}`,
     stepOf: (n: number, of: number) => `Step ${count.format(n)} of ${count.format(of)}`,
     toStep: (n: number) => `Go to step ${count.format(n)}`,
     back: 'Back',
     next: 'Next',
     onward: (title: string) => `Next: ${title}`,
-    all: 'All areas',
+    all: 'Back to the course',
     missing:
       'This moment does not come in the run as it is now. Go on, or return to the original run.',
     right: 'Right.',

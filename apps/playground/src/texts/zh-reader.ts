@@ -1,5 +1,6 @@
 import { numbersIn } from './numbers.ts'
 import type { reader } from './reader.ts'
+import { courseZh } from './zh-course.ts'
 import { termOf } from '../search/term.ts'
 
 const { count, aboutMs } = numbersIn('zh-Hans')
@@ -26,7 +27,7 @@ export const readerZh: typeof reader = {
     mark: (name, times) => `${name}：${count.format(times)} 次`,
   },
   home: {
-    open: '全部领域',
+    open: '首页',
     title: '看懂分布式系统：运行它，破坏它，理解它。',
     lead: '共识、锁、事务、ID、Spring 与设计模式。每一课运行的都是真实代码，每个结果都由检查器判定。',
     search: '搜索知识点',
@@ -44,18 +45,18 @@ export const readerZh: typeof reader = {
     minutes: (n) => `${count.format(n)} 分钟`,
   },
 
+  course: courseZh,
+
   lesson: {
     story: '讲解',
-    about: (n, before) =>
-      before.length === 0
-        ? `${count.format(n)} 分钟 · 不需要预备知识`
-        : `${count.format(n)} 分钟 · 建议先看：${before.map(termOf).join('、')}`,
+    about: (place, n, before) =>
+      `${place} · ${count.format(n)} 分钟${before.length === 0 ? '' : ` · 建议先看：${before.map(termOf).join('、')}`}`,
     stepOf: (n, of) => `第 ${count.format(n)} 步，共 ${count.format(of)} 步`,
     toStep: (n) => `转到第 ${count.format(n)} 步`,
     back: '上一步',
     next: '下一步',
     onward: (title) => `下一个：${title}`,
-    all: '全部领域',
+    all: '返回课程',
     missing: '在现在的运行中，这个时刻不会出现。请继续，或者回到原来的运行。',
     right: '正确。',
     wrong: '不太对。',

@@ -35,7 +35,7 @@ describe.skipIf(!findChromium()).for([
   afterAll(() => site.end())
 
   test('is failed and then solved by typing, and both survive a reload', async () => {
-    const { page, errors } = await site.open('')
+    const { page, errors } = await site.open('?tab=map')
     await page.locator('[data-challenge="raft-commit"]').click()
     await typeRule(page, 'return copies > leader.voters / 2')
     expect(await graded(page)).toBe('unsafe')

@@ -31,7 +31,7 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
 
   test('begins on the first page, answers a question, and follows an election to its end', async () => {
     const { page, errors } = await open('')
-    await page.locator(`[data-experiment="${election}"]`).first().waitFor()
+    await page.getByTestId('continue').waitFor()
     await page.getByTestId('way-see').click()
     await page.getByTestId('step').getByText(beginningOf('start')).waitFor()
     const ask = page.getByTestId('ask')

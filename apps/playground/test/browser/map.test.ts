@@ -12,6 +12,7 @@ describe.skipIf(!findChromium())('a reader with a question', () => {
 
   test('searches in another language, lands at the step, and finds the area again by Back', async () => {
     const { page, errors } = await playground.open('?session=worker')
+    await page.getByTestId('to-map').click()
     await page.locator('[data-area="lock"]').click()
     await page.waitForURL(/area=lock/)
     await page.keyboard.press('/')
@@ -39,7 +40,7 @@ describe.skipIf(!findChromium())('a reader with a question', () => {
   )
 
   test.for(['a search', 'a lesson'])('is told when %s cannot be downloaded', async (what) => {
-    const { page } = await playground.open('?session=worker')
+    const { page } = await playground.open('?session=worker&tab=map')
     const topic = page.locator('a[href*="lock-pause"]').first()
     await topic.waitFor()
     await page.context().route('**/assets/*.js', (route) => route.fulfill({ status: 404 }))

@@ -8,12 +8,12 @@ const endings = [
   ['zh', '.zh.png'],
 ] as const
 
-/** Draws the map and a step of a lesson for the README of each language: `npm run picture`. */
+/** Draws the first page and a step of a lesson for the README of each language: `npm run picture`. */
 const playground = await Playground.start()
 try {
   for (const [lang, ending] of endings) {
     const { page } = await playground.open(`?lang=${lang}`)
-    await page.locator('a[href*="lock-pause"]').first().waitFor()
+    await page.getByTestId('continue').waitFor()
     await page.screenshot({ path: join(docs, `map${ending}`) })
     await showStep(page, { lang, experiment: 'lock-pause', step: '7' })
     await page.screenshot({ path: join(docs, `playground${ending}`) })

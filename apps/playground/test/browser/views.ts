@@ -34,6 +34,14 @@ const startsLive = async (page: Page): Promise<void> => {
 /** The main views of the page. */
 export const views: readonly PageView[] = [
   { name: 'home', query: '', shows: '[data-experiment]' },
+  { name: 'map', query: 'tab=map', shows: '[data-area]' },
+  {
+    name: 'quiz',
+    query: 'tab=quiz&chapter=spring',
+    shows: '[data-question]',
+    steps: (page) => page.locator('.choice').first().click(),
+  },
+  { name: 'sheet', query: 'tab=sheet&chapter=spring', shows: '.review-sheet li' },
   { name: 'lesson', query: 'experiment=raft-election', shows: started },
   { name: 'lesson-2', query: 'experiment=raft-election&step=2', shows: '[data-role="candidate"]' },
   { name: 'lesson-5', query: 'experiment=raft-election&step=5', shows: '[data-role="leader"]' },

@@ -1,16 +1,25 @@
 /**
- * What the page shows: the map or an area, one experiment for a reader, the same run with every
+ * What the page shows: the first page, one experiment for a reader, the same run with every
  * instrument, the run beside another one, or the challenges.
  */
 export type Face = 'home' | 'lesson' | 'workbench' | 'compare' | 'challenge'
 
 const named: readonly Face[] = ['workbench', 'compare', 'challenge']
 
+/** The parts of the first page: the course, the map of all topics, a quiz, or a chapter's sheet. */
+export type Tab = 'course' | 'map' | 'quiz' | 'sheet'
+
+const tabs: readonly Tab[] = ['course', 'map', 'quiz', 'sheet']
+
 /** What the address of the page says: which face, which run, and which moment of it. */
 export interface Address {
   readonly face: Face
   /** On the first page: the name of the area whose lessons it lists. */
   readonly area: string | undefined
+  /** On the first page: the part that the reader chose. */
+  readonly tab: Tab | undefined
+  /** The chapter of a quiz or a sheet. A quiz without one asks what was answered wrongly. */
+  readonly chapter: string | undefined
   /** The id of an experiment. */
   readonly experiment: string | undefined
   /** The id of a challenge. Without one, the face of the challenges lists them. */
@@ -23,10 +32,12 @@ export interface Address {
   readonly atMs: number | undefined
 }
 
-/** The map of all areas. */
+/** The first page. */
 export const homeAddress: Address = {
   face: 'home',
   area: undefined,
+  tab: undefined,
+  chapter: undefined,
   experiment: undefined,
   challenge: undefined,
   link: undefined,
@@ -35,7 +46,7 @@ export const homeAddress: Address = {
 }
 
 /** These parameters belong to the run. All others, such as the language, stay. */
-const own = ['area', 'experiment', 'challenge', 'view', 'step', 'at'] as const
+const own = ['area', 'tab', 'chapter', 'experiment', 'challenge', 'view', 'step', 'at'] as const
 
 /** Reads an address. A number that makes no sense counts as missing. */
 export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Address {
@@ -50,6 +61,8 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
   return {
     face: named.find((face) => face === view) ?? (isHome ? 'home' : 'lesson'),
     area: given.get('area') ?? undefined,
+    tab: tabs.find((tab) => tab === given.get('tab')),
+    chapter: given.get('chapter') ?? undefined,
     experiment,
     challenge,
     link,
@@ -61,12 +74,14 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
 /** Writes an address into a URL. */
 export function writeAddress(
   into: URL,
-  { face, area, experiment, challenge, link, step, atMs }: Address,
+  { face, area, tab, chapter, experiment, challenge, link, step, atMs }: Address,
 ): URL {
   const url = new URL(into)
   for (const name of own) url.searchParams.delete(name)
   url.hash = link ?? ''
   if (area !== undefined) url.searchParams.set('area', area)
+  if (tab !== undefined) url.searchParams.set('tab', tab)
+  if (chapter !== undefined) url.searchParams.set('chapter', chapter)
   if (experiment !== undefined) url.searchParams.set('experiment', experiment)
   if (challenge !== undefined) url.searchParams.set('challenge', challenge)
   else if (named.includes(face)) url.searchParams.set('view', face)

@@ -1,6 +1,7 @@
 import type { ExperimentCard } from '../../session/protocol.ts'
 import type { Model } from './model.ts'
 import type { View } from './view.ts'
+import { coreLessons } from './course.ts'
 import { say, texts } from '../texts.ts'
 
 /** Experiments that belong together, in the order in which they teach. */
@@ -34,11 +35,19 @@ export function groupsOf(model: Model): readonly Group[] {
 
 /** The group whose lessons the first page lists. `undefined` on the map. */
 export function shownGroup(model: Model, view: View): Group | undefined {
-  return groupsOf(model).find(({ name }) => name === view.area())
+  return groupsOf(model).find(({ name }) => name === view.home().area)
 }
 
-/** The experiment that follows in its group. */
+/** The lesson that follows in the course, or for an optional one in its group. */
 export function following(model: Model, card: ExperimentCard): ExperimentCard | undefined {
-  const { cards = [] } = groupsOf(model).find(({ name }) => name === groupOf(card)) ?? {}
+  const cards = coreLessons.includes(card.id)
+    ? cardsOf(model, coreLessons)
+    : (groupsOf(model).find(({ name }) => name === groupOf(card))?.cards ?? [])
   return cards[cards.findIndex(({ id }) => id === card.id) + 1]
+}
+
+/** Those of some lessons that the session has, in the given order. */
+export function cardsOf(model: Model, ids: readonly string[]): readonly ExperimentCard[] {
+  const known = model.welcome()?.experiments ?? []
+  return ids.flatMap((id) => known.find((card) => card.id === id) ?? [])
 }

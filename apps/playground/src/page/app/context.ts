@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'solid-js'
 import type { Address } from './address.ts'
 import type { Guide } from './guide.ts'
-import type { Finished } from './finished.ts'
+import type { Answered, Finished } from './finished.ts'
 import type { View } from './view.ts'
 import type { Model } from './model.ts'
 
@@ -11,6 +11,7 @@ export interface App {
   readonly view: View
   readonly guide: Guide
   readonly finished: Finished
+  readonly answered: Answered
   /** Goes to a place of the page. */
   readonly open: (address: Address) => void
 }

@@ -14,16 +14,18 @@ function presentAddress({ model, view, guide }: App): Address {
   const experiment = model.experiment()
   const isSimulated = run?.opening.world === 'simulated'
   const isOwn = isSimulated && (experiment === undefined || isEdited(model))
-  if (face === 'home') return { ...homeAddress, area: view.area() }
+  if (face === 'home') {
+    const { area, tab, chapter } = view.home()
+    return { ...homeAddress, area, tab, chapter }
+  }
   if (face === 'challenge') {
     const { challenge, link } = view.challenge()
     return { ...homeAddress, face, challenge, link }
   }
   const isAtStep = face === 'lesson' && (guide.place()?.row ?? -1) === row
   return {
+    ...homeAddress,
     face,
-    area: undefined,
-    challenge: undefined,
     experiment: experiment?.id,
     link: isOwn ? run.opening.link : undefined,
     step: face === 'lesson' ? guide.index() : 0,
@@ -72,8 +74,8 @@ export function followAddress(app: App, isOpening: () => boolean): void {
   })
 }
 
-function placeOf({ face, area, experiment, challenge }: Address): string {
-  return `${face} ${experiment ?? challenge ?? area ?? ''}`
+function placeOf({ face, area, tab, chapter, experiment, challenge }: Address): string {
+  return [face, experiment ?? challenge ?? area, tab, chapter].join(' ')
 }
 
 /** Copies the address of the run, with its moment and its step, or another address. */

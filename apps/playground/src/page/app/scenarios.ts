@@ -17,7 +17,7 @@ const seeds = 2 ** 32
 export async function openAddress(app: App, address: Address): Promise<void> {
   const { model, view, guide } = app
   const { face, experiment, link, step, atMs } = address
-  view.setArea(address.area)
+  view.setHome(address)
   view.setChallenge(address)
   view.setFace(face)
   if (face === 'home' || face === 'challenge') {

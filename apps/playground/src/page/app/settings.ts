@@ -29,3 +29,12 @@ export function createSetting<T>(key: string, initial: T): [Accessor<T>, (value:
     },
   ]
 }
+
+/** Reports what other tabs store for a setting. Returns the function that ends this. */
+export function followSetting<T>(key: string, initial: T, changed: (value: T) => void): () => void {
+  const onStorage = (event: StorageEvent): void => {
+    if (event.key === prefix + key) changed(read(key, initial))
+  }
+  addEventListener('storage', onStorage)
+  return () => removeEventListener('storage', onStorage)
+}

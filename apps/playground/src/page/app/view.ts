@@ -7,15 +7,16 @@ import { createTheme, type Theme } from './theme.ts'
 /** The dialog that is open. */
 type Dialog = 'help' | 'palette' | 'partition'
 
+type HomePart = Pick<Address, 'area' | 'tab' | 'chapter'>
 type OpenChallenge = Pick<Address, 'challenge' | 'link'>
 
 /** The arrangement of the page: open panels, and their filters. */
 export interface View {
   readonly face: Accessor<Face>
   readonly setFace: (face: Face) => void
-  /** The area whose lessons the first page lists in place of the map. */
-  readonly area: Accessor<string | undefined>
-  readonly setArea: (area: string | undefined) => void
+  /** What the first page shows. */
+  readonly home: Accessor<HomePart>
+  readonly setHome: (part: HomePart) => void
   /** The challenge that is open, and the code that came with its link. */
   readonly challenge: Accessor<OpenChallenge>
   readonly setChallenge: (challenge: OpenChallenge) => void
@@ -73,7 +74,9 @@ export function createView(): View {
   const [dialog, setDialog] = createSignal<Dialog>()
   const [query, setQuery] = createSignal('')
   const [picture, setPicture] = createSignal<PictureKind | 'code'>()
-  const [area, setArea] = createSignal(readAddress(location).area)
+  const [home, setHome] = createSignal<HomePart>(readAddress(location), {
+    equals: (a, b) => a.area === b.area && a.tab === b.tab && a.chapter === b.chapter,
+  })
   const [challenge, setChallenge] = createSignal<OpenChallenge>(readAddress(location))
   const [challengeArea, setChallengeArea] = createSignal<string>()
   return {
@@ -81,8 +84,8 @@ export function createView(): View {
     setChallenge: (next) => setChallenge(next),
     challengeArea,
     setChallengeArea: (next) => setChallengeArea(next),
-    area,
-    setArea: (next) => setArea(next),
+    home,
+    setHome: (next) => setHome(next),
     picture,
     setPicture: (next) => setPicture(next),
     face,

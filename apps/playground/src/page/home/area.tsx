@@ -2,6 +2,7 @@ import { For, type JSX, Show } from 'solid-js'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import type { Group } from '../app/catalogue.ts'
 import { useApp } from '../app/context.ts'
+import { coreLessons } from '../app/course.ts'
 import { titleOf } from '../app/scenarios.ts'
 import { Link } from '../parts/link.tsx'
 import { texts } from '../texts.ts'
@@ -51,7 +52,10 @@ function Entry(props: { card: ExperimentCard; number: number }): JSX.Element {
           <strong>{titleOf(model, props.card)}</strong>
           <span>{model.words().experiments[props.card.id]?.summary}</span>
         </span>
-        <span class="minutes">{texts.home.minutes(props.card.minutes)}</span>
+        <span class="minutes">
+          {coreLessons.includes(props.card.id) || `${texts.course.optional} · `}
+          {texts.home.minutes(props.card.minutes)}
+        </span>
       </Link>
     </li>
   )

@@ -1,25 +1,33 @@
-import { createEffect, type JSX, on, Show } from 'solid-js'
-import { shownGroup } from '../app/catalogue.ts'
+import { createEffect, For, type JSX, lazy, Match, on, Show, Switch } from 'solid-js'
+import type { Tab } from '../app/address.ts'
+import { groupsOf, shownGroup } from '../app/catalogue.ts'
 import { useApp } from '../app/context.ts'
+import { chapters } from '../app/course.ts'
 import { CentreState } from '../panels/centre-state.tsx'
 import { LanguageSwitch } from '../panels/language-switch.tsx'
 import { Notices } from '../panels/notices.tsx'
 import { Brand } from '../parts/brand.tsx'
+import { Downloaded } from '../parts/downloaded.tsx'
 import { Link } from '../parts/link.tsx'
 import { PageButtons } from '../parts/page-buttons.tsx'
 import { texts } from '../texts.ts'
 import { Area } from './area.tsx'
 import { Campaigns } from './campaigns.tsx'
+import { Continue, Course } from './course.tsx'
 import { AreaMap } from './map.tsx'
 import { Search } from './search.tsx'
 import { Ways } from './ways.tsx'
 
-/** The first page: a search, three ways in, and the map of all areas. With an area in its address, that area. */
+/** The questions are a download of their own. */
+const Review = lazy(async () => ({ default: (await import('../review/review.tsx')).Review }))
+
+/** The first page: a search, the ways in, and the course or the map. Its address may name an area or a review. */
 export function Home(): JSX.Element {
   const { model, view } = useApp()
   const group = () => shownGroup(model, view)
+  const isReview = (): boolean => ['quiz', 'sheet'].includes(view.home().tab ?? '')
   let page!: HTMLDivElement
-  createEffect(on(view.area, () => page.scrollTo(0, 0), { defer: true }))
+  createEffect(on(view.home, () => page.scrollTo(0, 0), { defer: true }))
   return (
     <div
       class="home"
@@ -37,37 +45,69 @@ export function Home(): JSX.Element {
         </div>
       </header>
       <main>
-        <Show when={group()}>
-          <Link to={{}} class="to-map">
-            ‹ {texts.home.open}
-          </Link>
-        </Show>
-        <h1>{group()?.title ?? texts.home.title}</h1>
-        <Show when={group() === undefined}>
-          <p class="lead">{texts.home.lead}</p>
-        </Show>
-        <div class="ways-in">
-          <Search />
-          <Show when={group() === undefined}>
-            <Ways />
-          </Show>
-        </div>
-        <Show
-          when={group()}
-          fallback={
-            <>
-              <Campaigns />
-              <AreaMap />
-            </>
-          }
-        >
-          {(shown) => <Area group={shown()} />}
-        </Show>
+        <Switch fallback={<Overview />}>
+          <Match when={group()}>
+            {(shown) => (
+              <>
+                <Link to={{ tab: 'map' }} class="to-map">
+                  ‹ {texts.course.tabs.map}
+                </Link>
+                <h1>{shown().title}</h1>
+                <div class="ways-in">
+                  <Search />
+                </div>
+                <Area group={shown()} />
+              </>
+            )}
+          </Match>
+          <Match when={isReview()}>
+            <Downloaded>
+              <Review />
+            </Downloaded>
+          </Match>
+        </Switch>
       </main>
       <Show when={model.status() === 'failed'}>
         <CentreState />
       </Show>
       <Notices />
     </div>
+  )
+}
+
+function Overview(): JSX.Element {
+  const { model, view } = useApp()
+  /** Somebody who has brought a lab of their own finds it on the map. */
+  const hasOwnLab = (): boolean =>
+    groupsOf(model).some(({ name }) => !chapters.some(({ groups }) => groups.includes(name)))
+  const tab = (): Tab => view.home().tab ?? (hasOwnLab() ? 'map' : 'course')
+  return (
+    <>
+      <h1>{texts.home.title}</h1>
+      <p class="lead">{texts.home.lead}</p>
+      <div class="ways-in">
+        <Search />
+        <Continue />
+        <Ways />
+      </div>
+      <Campaigns />
+      <nav class="home-tabs" aria-label={texts.course.parts}>
+        <For each={['course', 'map'] as const}>
+          {(own) => (
+            <Link
+              to={{ tab: own }}
+              aria-current={tab() === own ? 'page' : undefined}
+              data-testid={`to-${own}`}
+            >
+              {texts.course.tabs[own]}
+            </Link>
+          )}
+        </For>
+        <Link to={{ face: 'challenge' }}>{texts.course.tabs.challenges}</Link>
+      </nav>
+      <Show when={tab() === 'map'} fallback={<Course />}>
+        <AreaMap />
+      </Show>
+    </>
   )
 }

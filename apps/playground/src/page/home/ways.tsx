@@ -41,7 +41,6 @@ export function Ways(): JSX.Element {
         <button
           type="button"
           class="button large"
-          classList={{ primary: way === 'see' }}
           data-testid={`way-${way}`}
           title={texts.home[way].text}
           onClick={() => choose(way)}

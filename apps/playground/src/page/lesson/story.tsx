@@ -5,6 +5,8 @@ import type { Model } from '../app/model.ts'
 import { openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
 import { following } from '../app/catalogue.ts'
 import { LessonChallenges } from '../home/challenge-links.tsx'
+import { ChapterEnd } from '../home/course.tsx'
+import { coreLessons } from '../app/course.ts'
 import { texts } from '../texts.ts'
 import { Ask } from '../telling/ask.tsx'
 import { Deeds } from './deeds.tsx'
@@ -48,6 +50,7 @@ export function Story(): JSX.Element {
           </Show>
           <Show when={isLast()}>
             <Takeaways title={texts.lesson.remember} lines={guide.words()?.remember} />
+            <ChapterEnd />
             <LessonChallenges />
           </Show>
         </div>
@@ -82,13 +85,15 @@ export function Story(): JSX.Element {
   )
 }
 
-/** How long the lesson takes, and which ones come before it. */
+/** Where the lesson is in the course, how long it takes, and which ones come before it. */
 function aboutOf(model: Model): string {
   const card = model.experiment()
   if (card === undefined) return ''
   const known = model.welcome()?.experiments ?? []
   const before = known.filter(({ id }) => card.after.includes(id))
+  const number = coreLessons.indexOf(card.id) + 1
   return texts.lesson.about(
+    number === 0 ? texts.course.optional : texts.course.lessonOf(number, coreLessons.length),
     card.minutes,
     before.map((one) => titleOf(model, one)),
   )

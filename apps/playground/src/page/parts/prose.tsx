@@ -4,9 +4,16 @@ import { For, type JSX } from 'solid-js'
 export function Prose(props: { text: string }): JSX.Element {
   return (
     <p class="prose">
-      <For each={props.text.split('`')}>
-        {(part, i) => (i() % 2 === 0 ? part : <code>{part}</code>)}
-      </For>
+      <CodeText text={props.text} />
     </p>
+  )
+}
+
+/** The same within a line. */
+export function CodeText(props: { text: string }): JSX.Element {
+  return (
+    <For each={props.text.split('`')}>
+      {(part, i) => (i() % 2 === 0 ? part : <code>{part}</code>)}
+    </For>
   )
 }

@@ -38,8 +38,15 @@ const edgePx = 10
 export function arrangeSequence(diagram: SequenceDiagram, room: number): SequenceLayout {
   const { participants, steps } = diagram
   const gaps = Math.max(1, participants.length - 1)
-  const gap = Math.max(gapMinPx, Math.min(gapMaxPx, (room - 2 * marginPx) / gaps))
-  const needed = gap * (participants.length - 1) + 2 * marginPx
+  const last = participants.at(-1)
+  const loops = steps.some(
+    (one) => one.type === 'call' && one.caller === last && one.callee === last,
+  )
+  // The label of a call to itself stands to the right of its lifeline.
+  const free = Math.max(0, room - 2 * marginPx - gaps * gapMinPx)
+  const spare = loops ? Math.min(gapMaxPx, free) : 0
+  const gap = Math.max(gapMinPx, Math.min(gapMaxPx, (room - spare - 2 * marginPx) / gaps))
+  const needed = gap * (participants.length - 1) + 2 * marginPx + spare
   const width = Math.max(room, needed)
   const left = marginPx + (width - needed) / 2
   let y = topPx - rowPx

@@ -1,0 +1,164 @@
+/** The course: the core lessons by chapter. All other lessons are optional. */
+
+/** A chapter. Its title is `texts.course.chapters[id]`. */
+export interface Chapter {
+  readonly id: ChapterId
+  /** The groups of the map whose other lessons are its optional ones. */
+  readonly groups: readonly string[]
+  readonly lessons: readonly string[]
+}
+
+export type ChapterId =
+  | 'principles'
+  | 'creational'
+  | 'structural'
+  | 'behavioral'
+  | 'spring'
+  | 'mybatis'
+  | 'ids'
+  | 'transactions'
+  | 'zab'
+  | 'raft'
+  | 'locks'
+
+export const chapters: readonly Chapter[] = [
+  {
+    id: 'principles',
+    groups: ['patterns.principles'],
+    lessons: [
+      'pattern-open-closed',
+      'pattern-dependency-inversion',
+      'pattern-single-responsibility',
+      'pattern-interface-segregation',
+      'pattern-law-of-demeter',
+      'pattern-liskov-substitution',
+      'pattern-composite-reuse',
+    ],
+  },
+  {
+    id: 'creational',
+    groups: ['patterns.creational'],
+    lessons: [
+      'pattern-simple-factory',
+      'pattern-abstract-factory',
+      'pattern-singleton-double-checked',
+      'pattern-singleton-holder',
+      'pattern-singleton-attacks',
+      'pattern-prototype-clones',
+      'pattern-builder',
+    ],
+  },
+  {
+    id: 'structural',
+    groups: ['patterns.structural'],
+    lessons: [
+      'pattern-proxy',
+      'pattern-proxy-subclass',
+      'pattern-decorator',
+      'pattern-flyweight',
+      'pattern-adapter',
+    ],
+  },
+  {
+    id: 'behavioral',
+    groups: ['patterns.behavioral'],
+    lessons: [
+      'pattern-template-method',
+      'pattern-strategy',
+      'pattern-chain-of-responsibility',
+      'pattern-observer',
+    ],
+  },
+  {
+    id: 'spring',
+    groups: ['framework.framework'],
+    lessons: [
+      'framework-scopes',
+      'framework-register',
+      'framework-bean-life',
+      'framework-refresh',
+      'framework-get-bean',
+      'framework-auto-proxy',
+      'framework-proxied-call',
+      'framework-dispatch',
+      'framework-factory-and-context',
+      'framework-transactional',
+    ],
+  },
+  {
+    id: 'mybatis',
+    groups: [],
+    lessons: ['framework-two-caches', 'framework-redis-cache'],
+  },
+  {
+    id: 'ids',
+    groups: ['idgen'],
+    lessons: [
+      'ids-random-keys-in-an-index',
+      'ids-redis-loses-increments',
+      'ids-snowflake',
+      'ids-clock-set-back',
+      'ids-leaf-segments',
+    ],
+  },
+  {
+    id: 'transactions',
+    groups: ['tx'],
+    lessons: [
+      'tx-two-phase-commit',
+      'tx-blocked',
+      'tx-at',
+      'tx-tcc',
+      'tx-saga-forward',
+      'tx-saga-backward',
+    ],
+  },
+  {
+    id: 'zab',
+    groups: ['zab', 'zk'],
+    lessons: [
+      'zab-zxid',
+      'zab-crash-in-broadcast',
+      'zab-away',
+      'zab-surplus-and-gap',
+      'zab-broadcast',
+      'zab-cap',
+    ],
+  },
+  {
+    id: 'raft',
+    groups: ['raft'],
+    lessons: [
+      'raft-election',
+      'raft-log-replication',
+      'raft-election-restriction',
+      'raft-figure-7',
+      'raft-snapshot',
+      'raft-commit-apply',
+      'raft-read-index',
+    ],
+  },
+  {
+    id: 'locks',
+    groups: ['lock'],
+    lessons: [
+      'lock-set-nx-px',
+      'lock-failover',
+      'lock-redlock',
+      'lock-redlock-clock',
+      'lock-zookeeper',
+    ],
+  },
+]
+
+export const coreLessons: readonly string[] = chapters.flatMap(({ lessons }) => lessons)
+
+/**
+ * Where 'Continue' leads: the first open core lesson after the one that was finished last, or else the first open
+ * one. `undefined` once the course is complete.
+ */
+export function nextLesson(finished: ReadonlySet<string>): string | undefined {
+  const last = [...finished].findLast((id) => coreLessons.includes(id))
+  const later = coreLessons.slice(coreLessons.indexOf(last ?? '') + 1)
+  return [...later, ...coreLessons].find((id) => !finished.has(id))
+}

@@ -1,0 +1,73 @@
+import { type JSX, Show } from 'solid-js'
+import { useApp } from '../app/context.ts'
+import { coreLessons } from '../app/course.ts'
+import { progressBytesMax, progressText, readProgress } from '../app/progress-file.ts'
+import { saveFile } from '../app/save-file.ts'
+import { Link } from '../parts/link.tsx'
+import { texts } from '../texts.ts'
+
+/** Beside the course: the questions that wait for another try, and the progress as a file. */
+export function Progress(): JSX.Element {
+  const { model, finished, answered } = useApp()
+  const { right, wrong } = answered
+  let picker!: HTMLInputElement
+  const save = (): void => {
+    const progress = {
+      finished: [...finished.ids()],
+      right: [...right.ids()],
+      wrong: [...wrong.ids()],
+    }
+    saveFile('lockstep-progress.json', progressText(progress), 'application/json')
+  }
+  /** Adds to what this browser knows. Where both have an answer, this browser's stays. */
+  const load = async (file: File): Promise<void> => {
+    const text = file.size > progressBytesMax ? '' : await file.text().catch(() => '')
+    const progress = readProgress(text)
+    if (progress === undefined)
+      return model.notices.tell(texts.course.notProgress(file.name), 'error')
+    const isNew = (id: string): boolean => !right.ids().has(id) && !wrong.ids().has(id)
+    finished.add(...progress.finished)
+    wrong.add(...progress.wrong.filter(isNew))
+    right.add(...progress.right.filter(isNew))
+    model.notices.tell(texts.course.imported)
+  }
+  const done = (): number => coreLessons.filter((id) => finished.ids().has(id)).length
+  return (
+    <div class="progress">
+      <section>
+        <h2>{texts.course.review}</h2>
+        <Show when={wrong.ids().size > 0} fallback={<p>{texts.course.noneWrong}</p>}>
+          <p>{texts.course.wrongOnes(wrong.ids().size)}</p>
+          <Link to={{ tab: 'quiz' }} class="button" data-testid="to-wrong">
+            {texts.course.tryAgain}
+          </Link>
+        </Show>
+      </section>
+      <section>
+        <h2>{texts.home.progress(done(), coreLessons.length)}</h2>
+        <p>{texts.course.stored}</p>
+        <div class="row">
+          <button type="button" class="button" onClick={save}>
+            {texts.course.export}
+          </button>
+          <button type="button" class="button" onClick={() => picker.click()}>
+            {texts.course.import}
+          </button>
+        </div>
+        <input
+          type="file"
+          accept=".json,application/json"
+          hidden
+          ref={(element) => {
+            picker = element
+          }}
+          onChange={() => {
+            const file = picker.files?.[0]
+            picker.value = ''
+            if (file !== undefined) void load(file)
+          }}
+        />
+      </section>
+    </div>
+  )
+}

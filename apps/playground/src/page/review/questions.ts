@@ -1,0 +1,28 @@
+import type { ChapterId } from '../app/course.ts'
+import type { ReviewQuestion } from './question.ts'
+import { behavioral } from './questions/behavioral.ts'
+import { creational } from './questions/creational.ts'
+import { ids } from './questions/ids.ts'
+import { locks } from './questions/locks.ts'
+import { mybatis } from './questions/mybatis.ts'
+import { principles } from './questions/principles.ts'
+import { raft } from './questions/raft.ts'
+import { spring } from './questions/spring.ts'
+import { structural } from './questions/structural.ts'
+import { transactions } from './questions/transactions.ts'
+import { zab } from './questions/zab.ts'
+
+/** The interview questions of each chapter. They also cover its optional lessons. */
+export const questions: Readonly<Record<ChapterId, readonly ReviewQuestion[]>> = {
+  principles,
+  creational,
+  structural,
+  behavioral,
+  spring,
+  mybatis,
+  ids,
+  transactions,
+  zab,
+  raft,
+  locks,
+}

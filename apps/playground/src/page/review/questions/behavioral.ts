@@ -1,0 +1,185 @@
+import type { ReviewQuestion } from '../question.ts'
+
+export const behavioral: readonly ReviewQuestion[] = [
+  {
+    id: 'template-method',
+    lesson: 'pattern-template-method',
+    step: 'order',
+    en: {
+      ask: 'Who fixes the order of the steps in a template method?',
+      choices: ['The base class', 'The subclass', 'The client'],
+      why: 'Subclasses only fill in steps, so none can forget the cleanup.',
+    },
+    zh: {
+      ask: '模板方法中，步骤的顺序由谁决定？',
+      choices: ['父类', '子类', '客户端'],
+      why: '子类只实现各个步骤，不会遗漏收尾工作。',
+    },
+  },
+  {
+    id: 'strategy',
+    lesson: 'pattern-strategy',
+    step: 'small',
+    en: {
+      ask: 'What does the strategy pattern replace?',
+      choices: [
+        'Conditionals that choose an algorithm',
+        'A long list of parameters',
+        'Casts between types',
+      ],
+      why: 'The algorithms share an interface, so a new one does not change the client.',
+    },
+    zh: {
+      ask: '策略模式用来消除什么？',
+      choices: ['选择算法的 if-else', '过长的参数列表', '强制类型转换'],
+      why: '各算法实现同一个接口，新增算法不用修改客户端。',
+    },
+  },
+  {
+    id: 'chain',
+    lesson: 'pattern-chain-of-responsibility',
+    step: 'refused',
+    en: {
+      ask: 'What may a handler in a chain of responsibility do?',
+      choices: [
+        'Answer the request or pass it on',
+        'Only pass it on',
+        'Only change the order of the chain',
+      ],
+      why: 'Without a token, the guard answers, and later handlers never see the request.',
+    },
+    zh: {
+      ask: '责任链上的处理者可以做什么？',
+      choices: ['自己处理，或者传给下一个', '只能传给下一个', '只能调整链的顺序'],
+      why: '请求没有令牌时被直接拦截，后面的处理者不会执行。',
+    },
+  },
+  {
+    id: 'iterator',
+    lesson: 'pattern-iterator',
+    step: 'demand',
+    en: {
+      ask: 'What does an iterator hide?',
+      choices: [
+        'How the elements are stored or made',
+        'The type of the elements',
+        'The order of the elements',
+      ],
+      why: 'The client takes one element at a time, so even an endless source works.',
+    },
+    zh: {
+      ask: '迭代器隐藏了什么？',
+      choices: ['集合的内部结构', '元素的类型', '元素的顺序'],
+      why: '客户端逐个获取元素，所以无限序列也能遍历。',
+    },
+  },
+  {
+    id: 'command',
+    lesson: 'pattern-command',
+    step: 'execute',
+    en: {
+      ask: 'Which pattern does `Runnable` stand for?',
+      choices: ['Command', 'Strategy', 'State'],
+      why: 'A request becomes an object, which can be queued, logged or undone.',
+    },
+    zh: {
+      ask: '`Runnable` 体现了哪种模式？',
+      choices: ['命令模式', '策略模式', '状态模式'],
+      why: '把请求封装成对象，就可以排队、记录或撤销。',
+    },
+  },
+  {
+    id: 'state',
+    lesson: 'pattern-state',
+    step: 'refused',
+    en: {
+      ask: 'In the state pattern, what decides how an order reacts to an event?',
+      choices: ['Its current state', 'The caller', 'A global flag'],
+      why: 'Each state allows some transitions, so an order that is not shipped cannot be delivered.',
+    },
+    zh: {
+      ask: '状态模式中，订单如何响应事件由什么决定？',
+      choices: ['它当前的状态', '调用方', '全局标志'],
+      why: '每个状态只允许特定的转换，未发货的订单不能变成已送达。',
+    },
+  },
+  {
+    id: 'memento',
+    lesson: 'pattern-memento',
+    step: 'snapshot',
+    en: {
+      ask: 'Who may read a memento?',
+      choices: ['Only the object that made it', 'The caretaker that keeps it', 'Any observer'],
+      why: 'So a state can be restored without breaking encapsulation.',
+    },
+    zh: {
+      ask: '谁可以读取备忘录的内容？',
+      choices: ['只有创建它的发起人', '保管它的管理者', '任何观察者'],
+      why: '这样既能恢复快照，又不破坏封装。',
+    },
+  },
+  {
+    id: 'mediator',
+    lesson: 'pattern-mediator',
+    step: 'pick',
+    en: {
+      ask: 'Which pattern is a service registry?',
+      choices: ['Mediator', 'Facade', 'Proxy'],
+      why: 'Clients and services know only the registry, and not each other.',
+    },
+    zh: {
+      ask: '服务注册中心体现了哪种模式？',
+      choices: ['中介者', '门面', '代理'],
+      why: '客户端和服务都只依赖注册中心，网状依赖变成了星形。',
+    },
+  },
+  {
+    id: 'interpreter',
+    lesson: 'pattern-interpreter',
+    step: 'first',
+    en: {
+      ask: 'When does an interpreter fit?',
+      choices: [
+        'When rules arrive as text at run time',
+        'When a fixed rule must be fast',
+        'When many objects share state',
+      ],
+      why: "The rule becomes a syntax tree that is evaluated, as in Spring's SpEL.",
+    },
+    zh: {
+      ask: '什么时候适合用解释器模式？',
+      choices: ['规则在运行时以文本给出', '固定的规则需要高性能', '大量对象共享状态'],
+      why: '规则被解析成语法树再求值，例如 Spring 的 SpEL。',
+    },
+  },
+  {
+    id: 'observer',
+    lesson: 'pattern-observer',
+    step: 'hears',
+    en: {
+      ask: 'What does a subject know of its observers?',
+      choices: ['Only their interface', 'Their classes', 'What each will do'],
+      why: 'That is publish–subscribe: a new listener does not change the publisher.',
+    },
+    zh: {
+      ask: '被观察者对观察者了解多少？',
+      choices: ['只知道它们的接口', '知道它们的具体类', '知道它们各自的处理逻辑'],
+      why: '这就是发布订阅：新增监听器不用修改发布者。',
+    },
+  },
+  {
+    id: 'visitor',
+    lesson: 'pattern-visitor',
+    step: 'cost',
+    en: {
+      ask: 'Which change is easy with visitors?',
+      choices: ['Adding an operation', 'Adding a kind of node', 'Both'],
+      why: 'An operation is one new visitor, such as a `FileVisitor`. A new kind of node changes them all.',
+    },
+    zh: {
+      ask: '访问者模式便于哪种扩展？',
+      choices: ['新增操作', '新增节点类型', '两者都方便'],
+      why: '新增操作只需加一个访问者，如 `FileVisitor`；新增节点类型则要改所有访问者。',
+    },
+  },
+]

@@ -1,0 +1,122 @@
+import type { ReviewQuestion } from '../question.ts'
+
+export const ids: readonly ReviewQuestion[] = [
+  {
+    id: 'uuid',
+    lesson: 'ids-random-keys-in-an-index',
+    step: 'end',
+    en: {
+      ask: 'Why is a random UUID a poor primary key?',
+      choices: [
+        'Inserts touch pages all over the index',
+        'It often collides',
+        'It needs a central server',
+      ],
+      why: 'It needs no coordination, but it is long and has no order.',
+    },
+    zh: {
+      ask: '随机 UUID 为什么不适合做主键？',
+      choices: ['插入会分散到索引的各个页', '很容易重复', '需要中心服务器'],
+      why: '它无需协调就能生成，但又长又无序。',
+    },
+  },
+  {
+    id: 'sequence',
+    lesson: 'ids-leaf-segments',
+    step: 'start',
+    en: {
+      ask: 'What is the price of a database sequence?',
+      choices: [
+        'Each ID needs the one database',
+        'Its IDs have no order',
+        'Its IDs depend on a clock',
+      ],
+      why: 'The database is a bottleneck and a single point of failure.',
+    },
+    zh: {
+      ask: '用数据库序列生成 ID 的代价是什么？',
+      choices: ['每个 ID 都要访问同一个数据库', 'ID 无序', 'ID 依赖时钟'],
+      why: '数据库会成为性能瓶颈和单点。',
+    },
+  },
+  {
+    id: 'incr',
+    lesson: 'ids-redis-loses-increments',
+    step: 'back',
+    en: {
+      ask: 'How can Redis `INCR` repeat an ID?',
+      choices: [
+        'A crash loses the latest increments',
+        '`INCR` is not atomic',
+        'Two clients call it at once',
+      ],
+      why: 'Redis saves and replicates after it has answered.',
+    },
+    zh: {
+      ask: 'Redis `INCR` 在什么情况下会产生重复 ID？',
+      choices: ['宕机丢失了最近的自增', '`INCR` 不是原子操作', '两个客户端同时调用'],
+      why: 'Redis 先响应，之后才持久化和复制。',
+    },
+  },
+  {
+    id: 'snowflake-bits',
+    lesson: 'ids-snowflake',
+    step: 'parts',
+    en: {
+      ask: 'How does Snowflake divide its 64 bits?',
+      choices: [
+        '1 sign, 41 time, 10 worker, 12 sequence',
+        '32 time, 32 sequence',
+        '1 sign, 41 worker, 10 time, 12 sequence',
+      ],
+      why: 'Time is in the high bits, so IDs sort by time. A worker has 4,096 for each millisecond.',
+    },
+    zh: {
+      ask: '雪花算法如何划分 64 位？',
+      choices: [
+        '1 位符号、41 位时间戳、10 位机器号、12 位序列号',
+        '32 位时间戳、32 位序列号',
+        '1 位符号、41 位机器号、10 位时间戳、12 位序列号',
+      ],
+      why: '时间戳在高位，所以 ID 趋势递增。每台机器每毫秒可生成 4,096 个。',
+    },
+  },
+  {
+    id: 'clock-rollback',
+    lesson: 'ids-clock-set-back',
+    step: 'waits',
+    en: {
+      ask: 'How does Snowflake notice a clock rollback?',
+      choices: [
+        'It compares the time with its last timestamp',
+        'It asks the other workers',
+        'Its sequence overflows',
+      ],
+      why: 'It then waits or refuses, because following the clock would repeat IDs.',
+    },
+    zh: {
+      ask: '雪花算法如何发现时钟回拨？',
+      choices: ['与上次的时间戳比较', '询问其他机器', '序列号溢出'],
+      why: '发现后等待或报错，否则会生成重复的 ID。',
+    },
+  },
+  {
+    id: 'double-buffer',
+    lesson: 'ids-leaf-segments',
+    step: 'buffer',
+    en: {
+      ask: "What is Leaf's double buffer for?",
+      choices: [
+        'Loading the next segment before this one is used up',
+        'Keeping a copy of each ID',
+        'Tolerating a clock rollback',
+      ],
+      why: 'One write reserves a whole segment, and no caller waits for the next one.',
+    },
+    zh: {
+      ask: 'Leaf 的双 Buffer 有什么用？',
+      choices: ['在当前号段用完前预加载下一个号段', '为每个 ID 保留备份', '容忍时钟回拨'],
+      why: '一次写库取得一个号段，切换号段时调用方不必等待。',
+    },
+  },
+]

@@ -1,0 +1,133 @@
+import type { ReviewQuestion } from '../question.ts'
+
+export const locks: readonly ReviewQuestion[] = [
+  {
+    id: 'nx-px',
+    lesson: 'lock-set-nx-px',
+    step: 'lock',
+    en: {
+      ask: 'Why must `NX` and `PX` be in one `SET`?',
+      choices: [
+        'A crash between two commands would leave a lock that never expires',
+        'Two commands are too slow',
+        '`PX` works only with `NX`',
+      ],
+      why: '`NX` gives mutual exclusion, and the TTL frees the lock of a crashed holder.',
+    },
+    zh: {
+      ask: '为什么 `NX` 和 `PX` 必须写在同一条 `SET` 中？',
+      choices: ['两条命令之间宕机，锁将永不过期', '两条命令太慢', '`PX` 只能和 `NX` 一起用'],
+      why: '`NX` 保证互斥，过期时间保证持有者宕机后锁能释放。',
+    },
+  },
+  {
+    id: 'release',
+    lesson: 'lock-set-nx-px',
+    step: 'release',
+    en: {
+      ask: "Why does a release compare the key's value first?",
+      choices: [
+        'The lock may have expired, and belong to another client',
+        '`DEL` needs the value',
+        'To renew the TTL',
+      ],
+      why: 'A Lua script makes the comparison and the deletion atomic.',
+    },
+    zh: {
+      ask: '释放锁之前为什么要先比较 value？',
+      choices: ['锁可能已过期，并被别人持有', '`DEL` 需要 value', '为了续期'],
+      why: '比较和删除要放在一个 Lua 脚本里，保证原子性。',
+    },
+  },
+  {
+    id: 'failover',
+    lesson: 'lock-failover',
+    step: 'second',
+    en: {
+      ask: 'Why can a Sentinel failover lose a lock?',
+      choices: [
+        'Replication is asynchronous',
+        'Sentinel deletes keys with a TTL',
+        'Replicas do not copy TTLs',
+      ],
+      why: 'The promoted replica never got the key, and grants the lock again.',
+    },
+    zh: {
+      ask: '哨兵主从切换为什么会丢锁？',
+      choices: ['主从复制是异步的', '哨兵会删除带 TTL 的键', '从节点不复制 TTL'],
+      why: '被提升的从节点还没收到这个键，于是把锁又给了别人。',
+    },
+  },
+  {
+    id: 'redlock',
+    lesson: 'lock-redlock',
+    step: 'lock',
+    en: {
+      ask: 'When does a client hold a Redlock?',
+      choices: [
+        'When a majority of independent masters granted it within the TTL',
+        'When all masters granted it',
+        'When a master and its replica have it',
+      ],
+      why: 'The masters do not replicate, so no failover can lose the key.',
+    },
+    zh: {
+      ask: 'RedLock 何时算加锁成功？',
+      choices: [
+        '在 TTL 内得到过半独立主节点的同意',
+        '所有主节点都同意',
+        '主节点及其从节点都有这个键',
+      ],
+      why: '各节点之间不复制，也就不存在主从切换丢锁。',
+    },
+  },
+  {
+    id: 'drift',
+    lesson: 'lock-redlock-clock',
+    step: 'second',
+    en: {
+      ask: 'What can give a Redlock two holders?',
+      choices: ["A server's clock jumps ahead", 'One server is down', 'Two clients ask at once'],
+      why: 'Its key expires early there, and a second client finds a majority.',
+    },
+    zh: {
+      ask: '什么情况会让 RedLock 出现两个持有者？',
+      choices: ['某个节点的时钟向前跳变', '一个节点宕机', '两个客户端同时加锁'],
+      why: '该节点上的键提前过期，第二个客户端也能凑够过半。',
+    },
+  },
+  {
+    id: 'predecessor',
+    lesson: 'lock-zookeeper',
+    step: 'third',
+    en: {
+      ask: 'Which znode does a waiter for a ZooKeeper lock watch?',
+      choices: ['The one just before its own', "The holder's", 'The parent'],
+      why: 'The lowest ephemeral sequential znode holds the lock. A release wakes one waiter, and not a herd.',
+    },
+    zh: {
+      ask: '等待 ZooKeeper 锁的客户端监听哪个节点？',
+      choices: ['排在自己前面的那一个', '持有者的节点', '父节点'],
+      why: '序号最小的临时顺序节点持有锁。释放时只唤醒一个等待者，避免惊群。',
+    },
+  },
+  {
+    id: 'fencing',
+    lesson: 'lock-pause',
+    step: 'twice',
+    en: {
+      ask: 'A holder pauses beyond its TTL, and then writes. What can stop the write?',
+      choices: [
+        'A fencing token that the database checks',
+        'A check of the lock before the write',
+        'A watchdog',
+      ],
+      why: 'A pause can come after any check, and it stops the watchdog too.',
+    },
+    zh: {
+      ask: '持有者停顿超过 TTL 后继续写入，什么能阻止它？',
+      choices: ['由数据库校验的 fencing token', '写入前再检查一次锁', '看门狗续期'],
+      why: '停顿可能发生在任何检查之后，看门狗也会一起停顿。',
+    },
+  },
+]

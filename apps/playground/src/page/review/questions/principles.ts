@@ -1,0 +1,133 @@
+import type { ReviewQuestion } from '../question.ts'
+
+export const principles: readonly ReviewQuestion[] = [
+  {
+    id: 'open-closed',
+    lesson: 'pattern-open-closed',
+    step: 'after',
+    en: {
+      ask: 'What does the open–closed principle ask for?',
+      choices: [
+        'Add behaviour by new code, without editing what works',
+        'Make all fields private',
+        'Close each resource that was opened',
+      ],
+      why: 'A new format is one more class in a registry, and the exporter stays as it is.',
+    },
+    zh: {
+      ask: '开闭原则要求什么？',
+      choices: ['通过扩展增加功能，不修改原有代码', '所有字段都设为私有', '打开的资源必须关闭'],
+      why: '对扩展开放，对修改关闭。新增格式只需注册一个实现类。',
+    },
+  },
+  {
+    id: 'dependency-inversion',
+    lesson: 'pattern-dependency-inversion',
+    step: 'adapter',
+    en: {
+      ask: 'After dependency inversion, what does a high-level module depend on?',
+      choices: [
+        'An interface that the low-level module implements',
+        'The low-level module, through a setter',
+        'A subclass of the low-level module',
+      ],
+      why: 'Both depend on an abstraction, so a test can replace the database.',
+    },
+    zh: {
+      ask: '依赖倒置之后，高层模块依赖什么？',
+      choices: ['由低层模块实现的接口', '通过 setter 传入的低层模块', '低层模块的子类'],
+      why: '两者都依赖抽象，所以测试时可以替换掉数据库。',
+    },
+  },
+  {
+    id: 'single-responsibility',
+    lesson: 'pattern-single-responsibility',
+    step: 'after',
+    en: {
+      ask: 'When does a class have a single responsibility?',
+      choices: [
+        'When it has one reason to change',
+        'When it has one public method',
+        'When it has one instance',
+      ],
+      why: 'Prices and printing change for different reasons, so they belong in two classes.',
+    },
+    zh: {
+      ask: '怎样才算单一职责？',
+      choices: ['只有一个引起它变化的原因', '只有一个公有方法', '只有一个实例'],
+      why: '计价和打印因不同的原因而变化，应拆成两个类。',
+    },
+  },
+  {
+    id: 'interface-segregation',
+    lesson: 'pattern-interface-segregation',
+    step: 'after',
+    en: {
+      ask: 'What does interface segregation forbid?',
+      choices: [
+        'That a client depends on methods it does not use',
+        'That a class implements several interfaces',
+        'That an interface extends another',
+      ],
+      why: 'A guest who sees only `print` cannot call `reset` by mistake.',
+    },
+    zh: {
+      ask: '接口隔离原则反对什么？',
+      choices: ['客户端依赖它用不到的方法', '一个类实现多个接口', '接口继承接口'],
+      why: '访客只看得到 `print`，就不会误调 `reset`。',
+    },
+  },
+  {
+    id: 'demeter',
+    lesson: 'pattern-law-of-demeter',
+    step: 'before',
+    en: {
+      ask: 'Which call breaks the law of Demeter?',
+      choices: ['`order.customer().address().city()`', '`order.city()`', '`this.total()`'],
+      why: 'An object should talk only to its direct friends. The chain ties the caller to three classes.',
+    },
+    zh: {
+      ask: '哪个调用违反了迪米特法则？',
+      choices: ['`order.customer().address().city()`', '`order.city()`', '`this.total()`'],
+      why: '只和直接的朋友通信。链式调用让调用方与三个类耦合。',
+    },
+  },
+  {
+    id: 'liskov',
+    lesson: 'pattern-liskov-substitution',
+    step: 'square',
+    en: {
+      ask: 'Why should a mutable `Square` not extend `Rectangle`?',
+      choices: [
+        'Setting its height also changes its width',
+        'It has fewer fields',
+        'It cannot override `area`',
+      ],
+      why: 'Code that is right for the base class must stay right for each subclass.',
+    },
+    zh: {
+      ask: '可变的 `Square` 为什么不应继承 `Rectangle`？',
+      choices: ['设置高的同时会改变宽', '它的字段更少', '它无法重写 `area`'],
+      why: '里氏替换：凡是使用父类的地方，换成子类后行为都不应改变。',
+    },
+  },
+  {
+    id: 'composite-reuse',
+    lesson: 'pattern-composite-reuse',
+    step: 'wrong',
+    en: {
+      ask: 'Why prefer composition to inheritance?',
+      choices: [
+        'A subclass depends on the internals of its base class',
+        'Inherited methods are slower',
+        'Composition needs fewer objects',
+      ],
+      why: '`addAll` calls `add` internally, so a counting subclass counts twice.',
+    },
+    zh: {
+      ask: '为什么优先使用组合而不是继承？',
+      choices: ['子类会依赖父类的实现细节', '继承来的方法更慢', '组合需要的对象更少'],
+      why: '父类的 `addAll` 内部调用了 `add`，导致子类重复计数。',
+    },
+  },
+]

@@ -1,0 +1,179 @@
+import type { ReviewQuestion } from '../question.ts'
+
+export const raft: readonly ReviewQuestion[] = [
+  {
+    id: 'random-timeout',
+    lesson: 'raft-split-vote',
+    step: 'again',
+    en: {
+      ask: "Why are Raft's election timeouts random?",
+      choices: [
+        'So that split votes are rare',
+        'So that each node leads equally often',
+        'To allow for clock drift',
+      ],
+      why: 'One node usually asks first, and wins a majority.',
+    },
+    zh: {
+      ask: 'Raft 的选举超时为什么是随机的？',
+      choices: ['减少选票被瓜分', '让各节点轮流当 Leader', '容忍时钟漂移'],
+      why: '通常会有一个节点先发起选举，并获得过半选票。',
+    },
+  },
+  {
+    id: 'rpcs',
+    lesson: 'raft-log-replication',
+    step: 'snapshot',
+    en: {
+      ask: 'Which RPC helps a follower whose missing entries have been compacted?',
+      choices: ['InstallSnapshot', 'AppendEntries', 'RequestVote'],
+      why: 'RequestVote elects, and AppendEntries replicates and serves as the heartbeat.',
+    },
+    zh: {
+      ask: 'Follower 缺少的条目已被压缩，Leader 发送哪种 RPC？',
+      choices: ['InstallSnapshot', 'AppendEntries', 'RequestVote'],
+      why: 'RequestVote 用于选举，AppendEntries 用于日志复制和心跳。',
+    },
+  },
+  {
+    id: 'entry',
+    lesson: 'raft-log-replication',
+    step: 'entry',
+    en: {
+      ask: 'What does a log entry hold?',
+      choices: [
+        'A term, an index and a command',
+        'A timestamp and a command',
+        'A vote and a value',
+      ],
+      why: 'Equal term and index mean equal logs up to there.',
+    },
+    zh: {
+      ask: '一个日志条目包含什么？',
+      choices: ['任期号、索引和命令', '时间戳和命令', '选票和值'],
+      why: '任期号和索引都相同，则此前的日志完全一致。',
+    },
+  },
+  {
+    id: 'retries',
+    lesson: 'raft-log-replication',
+    step: 'retry',
+    en: {
+      ask: 'A follower misses an entry that a majority has. What does the leader do?',
+      choices: [
+        'It commits, and retries that follower',
+        'It waits before it commits',
+        'It removes the follower',
+      ],
+      why: 'It retries until every follower has every entry.',
+    },
+    zh: {
+      ask: '过半节点已有某条目，但一个 Follower 没收到。Leader 怎么办？',
+      choices: ['照常提交，并向它重试', '等它收到后再提交', '把它移出集群'],
+      why: 'Leader 会一直重试，直到所有 Follower 都有这个条目。',
+    },
+  },
+  {
+    id: 'up-to-date',
+    lesson: 'raft-election-restriction',
+    step: 'refuses',
+    en: {
+      ask: "Which candidate gets a node's vote?",
+      choices: [
+        'One whose log is at least as up to date',
+        'One whose log is at least as long',
+        'The one with the highest ID',
+      ],
+      why: 'The last term counts first, and then the length. So a leader has all committed entries.',
+    },
+    zh: {
+      ask: '节点会把票投给怎样的候选者？',
+      choices: ['日志至少和自己一样新', '日志至少和自己一样长', 'ID 最大'],
+      why: '先比较最后条目的任期号，再比较长度。所以 Leader 一定拥有全部已提交的条目。',
+    },
+  },
+  {
+    id: 'conflicts',
+    lesson: 'raft-figure-7',
+    step: 'cuts',
+    en: {
+      ask: 'How is a log conflict resolved?',
+      choices: [
+        "The follower truncates, and takes the leader's entries",
+        'The longer log wins',
+        "The leader takes the follower's entries",
+      ],
+      why: 'The leader steps `nextIndex` back until both logs match.',
+    },
+    zh: {
+      ask: '日志冲突如何解决？',
+      choices: [
+        'Follower 截断日志，以 Leader 为准',
+        '以较长的日志为准',
+        'Leader 采用 Follower 的条目',
+      ],
+      why: 'Leader 逐步回退 `nextIndex`，直到找到两者一致的位置。',
+    },
+  },
+  {
+    id: 'snapshot',
+    lesson: 'raft-snapshot',
+    step: 'takes',
+    en: {
+      ask: 'What does a snapshot keep besides the state?',
+      choices: [
+        'The index and term of its last entry',
+        'All commands so far',
+        'The votes of the term',
+      ],
+      why: 'The next AppendEntries is checked against them. Copy-on-write lets writes go on meanwhile.',
+    },
+    zh: {
+      ask: '快照除了状态还保存什么？',
+      choices: ['最后一个条目的索引和任期号', '此前的所有命令', '本任期的选票'],
+      why: '下一次 AppendEntries 的一致性检查要用到它们。写时复制使快照期间仍能写入。',
+    },
+  },
+  {
+    id: 'commit-apply',
+    lesson: 'raft-commit-apply',
+    step: 'answered',
+    en: {
+      ask: 'How does committed differ from applied?',
+      choices: [
+        'Committed is safe on a majority; applied has run on one state machine',
+        'They mean the same',
+        'An entry is applied first',
+      ],
+      why: 'Apply lags behind commit, so a local read may be stale.',
+    },
+    zh: {
+      ask: '提交和应用有什么区别？',
+      choices: ['提交是已复制到过半节点，应用是状态机已执行', '没有区别', '先应用，后提交'],
+      why: '应用落后于提交，所以本地读可能读到旧值。',
+    },
+  },
+  {
+    id: 'read-index',
+    lesson: 'raft-read-index',
+    step: 'cost',
+    en: {
+      ask: 'What does a ReadIndex read wait for?',
+      choices: [
+        "A majority's confirmation, and the apply of the noted commit index",
+        "A new entry on a majority's disks",
+        'The end of a lease',
+      ],
+      why: 'etcd 3.0 read through the log. 3.1 brought ReadIndex, and 3.2 finer locks and a buffer.',
+    },
+    zh: {
+      ask: 'ReadIndex 读要等待什么？',
+      choices: [
+        '过半节点确认 Leader 身份，且状态机应用到记下的提交索引',
+        '新条目在过半节点落盘',
+        '租约到期',
+      ],
+      why: 'etcd 3.0 的读走日志；3.1 引入 ReadIndex；3.2 细化了锁并加入 buffer。',
+    },
+  },
+]

@@ -1,0 +1,140 @@
+import type { ReviewQuestion } from '../question.ts'
+
+export const transactions: readonly ReviewQuestion[] = [
+  {
+    id: 'prepare',
+    lesson: 'tx-two-phase-commit',
+    step: 'prepare',
+    en: {
+      ask: 'What does a participant promise by its YES vote in 2PC?',
+      choices: [
+        'That it can commit, even after a crash',
+        'That it has committed',
+        'That it has released its locks',
+      ],
+      why: 'It has saved its changes, and keeps its locks until phase two. XA is this protocol.',
+    },
+    zh: {
+      ask: '2PC 中，参与者投赞成票意味着什么？',
+      choices: ['即使崩溃重启也一定能提交', '已经提交', '已经释放了锁'],
+      why: '修改已落盘，锁一直持有到第二阶段。XA 就是这个协议。',
+    },
+  },
+  {
+    id: 'blocking',
+    lesson: 'tx-blocked',
+    step: 'locked',
+    en: {
+      ask: 'The coordinator crashes after all have prepared. What do the participants do?',
+      choices: [
+        'They wait, and keep their locks',
+        'They commit after a timeout',
+        'They elect a new coordinator',
+      ],
+      why: 'None knows the decision. The coordinator is a single point of failure.',
+    },
+    zh: {
+      ask: '参与者都已准备，协调者却宕机了。参与者怎么办？',
+      choices: ['持有锁，继续等待', '超时后提交', '选举新的协调者'],
+      why: '它们都不知道决议。协调者是单点故障，资源一直被锁定。',
+    },
+  },
+  {
+    id: 'at-row-lock',
+    lesson: 'tx-at',
+    step: 'local',
+    en: {
+      ask: "When does Seata's AT mode release a local row lock?",
+      choices: [
+        'At the local commit in phase one',
+        'After phase two',
+        'When the TM asks for the global commit',
+      ],
+      why: 'The branch commits together with its undo log. Only the global lock stays until phase two.',
+    },
+    zh: {
+      ask: 'Seata AT 模式下，本地行锁何时释放？',
+      choices: ['一阶段本地提交时', '二阶段完成之后', 'TM 发起全局提交时'],
+      why: '分支连同 undo log 一起本地提交。留到二阶段的是全局锁，不是行锁。',
+    },
+  },
+  {
+    id: 'at-phase-two',
+    lesson: 'tx-at',
+    step: 'clean',
+    en: {
+      ask: 'What is left for phase two of a commit in AT mode?',
+      choices: ['Deleting the undo log', 'Running the SQL', 'Committing the local transaction'],
+      why: 'The data is in place already. A rollback would restore the before image instead.',
+    },
+    zh: {
+      ask: 'AT 模式提交时，二阶段还要做什么？',
+      choices: ['删除 undo log', '执行业务 SQL', '提交本地事务'],
+      why: '数据在一阶段已经提交。如果是回滚，则用前镜像恢复。',
+    },
+  },
+  {
+    id: 'tcc-try',
+    lesson: 'tx-tcc',
+    step: 'try',
+    en: {
+      ask: 'What does Try do in TCC?',
+      choices: [
+        'It checks and reserves, and commits that locally',
+        'It locks rows until Confirm',
+        'It makes the final change',
+      ],
+      why: 'Confirm uses the reservation, and Cancel releases it. The application writes all three.',
+    },
+    zh: {
+      ask: 'TCC 的 Try 做什么？',
+      choices: ['检查并预留资源，随即本地提交', '锁住数据行直到 Confirm', '完成最终的修改'],
+      why: 'Confirm 使用预留的资源，Cancel 释放它。三个方法都由业务实现。',
+    },
+  },
+  {
+    id: 'suspension',
+    lesson: 'tx-late-try',
+    step: 'late',
+    en: {
+      ask: 'Cancel arrives before Try. What must the late Try do?',
+      choices: ['Be refused', 'Reserve as usual', 'Call Cancel again'],
+      why: 'The empty rollback left a record. Without that check, the reservation would stay suspended.',
+    },
+    zh: {
+      ask: 'Cancel 比 Try 先到。迟到的 Try 应该怎么办？',
+      choices: ['被拒绝', '照常预留资源', '再调用一次 Cancel'],
+      why: '空回滚时留下了记录。如果不检查，预留的资源将永远悬挂。',
+    },
+  },
+  {
+    id: 'forward',
+    lesson: 'tx-saga-forward',
+    step: 'repeated',
+    en: {
+      ask: "What does a saga's forward recovery do?",
+      choices: ['It retries the step', 'It compensates finished steps', 'It restores an undo log'],
+      why: 'So each step must be idempotent.',
+    },
+    zh: {
+      ask: 'Saga 的向前恢复做什么？',
+      choices: ['重试未完成的步骤', '补偿已完成的步骤', '用 undo log 还原'],
+      why: '因此每个步骤都必须幂等。',
+    },
+  },
+  {
+    id: 'backward',
+    lesson: 'tx-saga-backward',
+    step: 'undone',
+    en: {
+      ask: 'T1 and T2 of a saga have committed, and T3 fails. What does backward recovery run?',
+      choices: ['C2, then C1', 'C1, then C2', 'A database rollback'],
+      why: 'Compensations are new transactions, so others can see the state in between.',
+    },
+    zh: {
+      ask: 'Saga 的 T1、T2 已提交，T3 失败。向后恢复执行什么？',
+      choices: ['先 C2，后 C1', '先 C1，后 C2', '数据库回滚'],
+      why: '补偿是新的本地事务，所以中间状态对外可见。',
+    },
+  },
+]

@@ -1,0 +1,167 @@
+import type { ReviewQuestion } from '../question.ts'
+
+export const zab: readonly ReviewQuestion[] = [
+  {
+    id: 'zxid',
+    lesson: 'zab-zxid',
+    step: 'first',
+    en: {
+      ask: 'What does a zxid consist of?',
+      choices: [
+        '32 bits of epoch and 32 bits of counter',
+        'A timestamp and a server ID',
+        'A session ID and a counter',
+      ],
+      why: 'Each leader has a new epoch, so it never reuses a zxid.',
+    },
+    zh: {
+      ask: 'zxid 由什么组成？',
+      choices: ['高 32 位 epoch，低 32 位计数器', '时间戳和服务器 ID', '会话 ID 和计数器'],
+      why: '每个新 Leader 都使用新的 epoch，所以 zxid 不会重复。',
+    },
+  },
+  {
+    id: 'zab-election',
+    lesson: 'zab-crash-in-broadcast',
+    step: 'votes',
+    en: {
+      ask: "Within one epoch, which server wins ZAB's election?",
+      choices: [
+        'The one with the largest zxid',
+        'The one that times out first',
+        'The one with the most clients',
+      ],
+      why: 'So the leader has every committed proposal. The server ID breaks a tie.',
+    },
+    zh: {
+      ask: 'epoch 相同时，ZAB 选谁做 Leader？',
+      choices: ['zxid 最大的节点', '最先超时的节点', '客户端最多的节点'],
+      why: '这样 Leader 一定拥有所有已提交的提议。zxid 相同时比较服务器 ID。',
+    },
+  },
+  {
+    id: 'trunc',
+    lesson: 'zab-surplus',
+    step: 'removes',
+    en: {
+      ask: 'An old leader returns with a proposal that only it has logged. What happens to it?',
+      choices: ['TRUNC drops it', 'It is committed', 'It is proposed again'],
+      why: 'No client was told of its success. Committed proposals always survive.',
+    },
+    zh: {
+      ask: '旧 Leader 恢复后带着一条只有它自己有的提议，会怎样？',
+      choices: ['通过 TRUNC 回滚同步丢弃', '被提交', '被重新提议'],
+      why: '它从未向客户端确认过。已提交的提议则一定保留。',
+    },
+  },
+  {
+    id: 'snap',
+    lesson: 'zab-away',
+    step: 'snap',
+    en: {
+      ask: "A follower's last zxid is below the leader's min zxid. How does it synchronize?",
+      choices: ['SNAP', 'DIFF', 'TRUNC'],
+      why: 'Between min and max it gets DIFF, and above max TRUNC.',
+    },
+    zh: {
+      ask: 'Follower 的 zxid 小于 Leader 的 minZxid，如何同步？',
+      choices: ['SNAP 全量同步', 'DIFF 差异化同步', 'TRUNC 回滚同步'],
+      why: '介于 minZxid 和 maxZxid 之间用 DIFF，大于 maxZxid 用 TRUNC。',
+    },
+  },
+  {
+    id: 'trunc-diff',
+    lesson: 'zab-surplus-and-gap',
+    step: 'adds',
+    en: {
+      ask: 'When does a follower need TRUNC+DIFF?',
+      choices: [
+        'It has a proposal that the leader lacks, and misses newer ones',
+        'Its log is empty',
+        'It is one proposal behind',
+      ],
+      why: 'It goes back to the last common zxid, and then gets the rest.',
+    },
+    zh: {
+      ask: '什么时候需要 TRUNC+DIFF？',
+      choices: [
+        'Follower 有 Leader 没有的提议，又缺少新提议',
+        'Follower 的日志为空',
+        'Follower 只落后一条',
+      ],
+      why: '先回滚到最后一个共同的 zxid，再差异化同步。',
+    },
+  },
+  {
+    id: 'broadcast',
+    lesson: 'zab-broadcast',
+    step: 'commits',
+    en: {
+      ask: "When does ZAB's leader commit a proposal?",
+      choices: [
+        'Once a majority has acknowledged it',
+        'Once all followers have',
+        'Once it is on its own disk',
+      ],
+      why: 'Followers forward writes to the leader. A FIFO queue for each of them keeps the order.',
+    },
+    zh: {
+      ask: 'ZAB 的 Leader 何时提交提议？',
+      choices: ['收到过半 ACK 后', '收到全部 ACK 后', '自己落盘后'],
+      why: '写请求都转发给 Leader。它为每个 Follower 维护一个 FIFO 队列来保证顺序。',
+    },
+  },
+  {
+    id: 'cap',
+    lesson: 'zab-cap',
+    step: 'refused',
+    en: {
+      ask: 'What does the minority side of a partitioned ZooKeeper do?',
+      choices: [
+        'It stops serving',
+        'It elects its own leader',
+        'It accepts writes and merges them later',
+      ],
+      why: 'ZooKeeper is CP. It also serves nobody during a recovery.',
+    },
+    zh: {
+      ask: '网络分区时，ZooKeeper 的少数派会怎样？',
+      choices: ['停止服务', '选出自己的 Leader', '继续接受写入，之后再合并'],
+      why: 'ZooKeeper 是 CP 系统，崩溃恢复期间同样不可用。',
+    },
+  },
+  {
+    id: 'sync',
+    lesson: 'zk-stale-read',
+    step: 'fresh',
+    en: {
+      ask: 'How does a client avoid a stale read at a follower?',
+      choices: ['It calls `sync()` first', 'It sets a watch', 'It reads twice'],
+      why: 'A follower answers from its own tree, which may lag behind.',
+    },
+    zh: {
+      ask: '如何避免从 Follower 读到过期数据？',
+      choices: ['先调用 `sync()`', '设置监听', '连续读两次'],
+      why: 'Follower 用本地数据响应读请求，而它可能落后于 Leader。',
+    },
+  },
+  {
+    id: 'stw',
+    lesson: 'zab-paused-leader',
+    step: 'new',
+    en: {
+      ask: 'What can a long GC pause of the leader cause?',
+      choices: [
+        'An election, although the leader has not crashed',
+        'The loss of committed writes',
+        'Nothing, because its connections stay open',
+      ],
+      why: 'It sends no heartbeats, so the followers time out.',
+    },
+    zh: {
+      ask: 'Leader 长时间 GC 停顿（STW）会导致什么？',
+      choices: ['Leader 没有宕机也会重新选举', '已提交的写入丢失', '连接还在，所以没有影响'],
+      why: '停顿期间发不出心跳，Follower 会超时。',
+    },
+  },
+]

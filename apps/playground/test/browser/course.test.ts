@@ -1,0 +1,114 @@
+import { readFile } from 'node:fs/promises'
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { chapters } from '../../src/page/app/course.ts'
+import { questions } from '../../src/page/review/questions.ts'
+import { course as texts } from '../../src/texts/course.ts'
+import { findChromium, Playground } from './browser.ts'
+
+/** Goes through the steps of the open lesson. */
+async function finishLesson(page: Page): Promise<void> {
+  await page.getByTestId('code').waitFor()
+  while (!(await page.getByTestId('onward').isVisible())) await page.getByTestId('next').click()
+}
+
+/** Answers the question on the page with one of its choices, of which the first is right. Returns its id. */
+async function answer(page: Page, choice: number): Promise<string | undefined> {
+  const asked = await page.locator('[data-question]').getAttribute('data-question')
+  const question = questions.mybatis.find(({ id }) => id === asked)
+  const name = question?.en.choices[choice]?.replaceAll('`', '') ?? ''
+  await page.getByRole('button', { name, exact: true }).click()
+  return question?.id
+}
+
+const countOf = (page: Page, chapter: string) =>
+  page.locator(`[data-chapter="${chapter}"] > details > summary .count`)
+
+describe.skipIf(!findChromium())('a reader of the course', () => {
+  let playground: Playground
+
+  beforeAll(async () => {
+    playground = await Playground.start()
+  })
+
+  afterAll(() => playground.end())
+
+  test('walks through a chapter, fails a question, reloads, and meets that question again', async () => {
+    const { page, errors } = await playground.open('')
+    await page.getByText(texts.chapters.mybatis).click()
+    await page.locator('[data-experiment="framework-two-caches"]').click()
+    await finishLesson(page)
+    await page.getByTestId('home').click()
+    await page.getByTestId('continue').getByText(texts.resume('Third-party cache')).click()
+    await page.getByRole('heading', { name: /^Third-party cache/ }).waitFor()
+    await finishLesson(page)
+    await page.getByTestId('to-quiz').click()
+
+    const next = () => page.getByRole('button', { name: texts.nextQuestion }).click()
+    await answer(page, 0)
+    await next()
+    const failed = await answer(page, 1)
+    await page.getByText(texts.comesBack).waitFor()
+    await next()
+    await answer(page, 0)
+    await page.waitForURL(/tab=quiz/)
+    await page.reload()
+    await page.getByText(`${texts.left(3)} · ${texts.missedBefore}`).waitFor()
+    expect(await answer(page, 2)).toBe(failed)
+
+    await page.getByRole('link', { name: texts.seeIt }).click()
+    await page.getByText('Only now does its result enter the second level').waitFor()
+    await page.getByTestId('home').click()
+    expect(await countOf(page, 'mybatis').textContent()).toBe('2 / 2')
+    await page.getByTestId('to-wrong').click()
+    await answer(page, 1)
+    await next()
+    expect(await answer(page, 0)).toBe(failed)
+    await next()
+    await page.getByText(texts.allRight).waitFor()
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test('keeps the progress of earlier releases, exports it, and imports it in another browser', async () => {
+    const { page } = await playground.open('')
+    const earlier = 'pattern-open-closed raft-election a-lesson-that-is-gone'
+    await page.evaluate(`localStorage.setItem('lockstep.finished', '"${earlier}"')`)
+    await page.reload()
+    await page.getByText(texts.resume('Log replication')).waitFor()
+    const downloading = page.waitForEvent('download')
+    await page.getByRole('button', { name: texts.export }).click()
+    const buffer = await readFile(await (await downloading).path())
+    expect(JSON.parse(buffer.toString())).toMatchObject({ finished: earlier.split(' ') })
+    await page.close()
+
+    const { page: other } = await playground.open('')
+    const upload = (name: string, content: Buffer) =>
+      other
+        .locator('input[type=file]')
+        .setInputFiles({ name, mimeType: 'application/json', buffer: content })
+    await upload('notes.json', Buffer.from('{}'))
+    await other.getByText(texts.notProgress('notes.json')).first().waitFor()
+    await upload('progress.json', buffer)
+    await countOf(other, 'raft').getByText('1 / 7').waitFor()
+    await other.close()
+  })
+
+  test.for(['en', 'zh'])('prints each chapter on one sheet in %s', async (language) => {
+    const { page, errors } = await playground.open(`?lang=${language}`)
+    const lengths: Record<string, number | undefined> = {}
+    for (const { id, lessons } of chapters) {
+      await page.locator(`[data-chapter="${id}"] a[href*="tab=sheet"]`).dispatchEvent('click')
+      await page
+        .locator('.review-sheet ul')
+        .nth(lessons.length - 1)
+        .waitFor()
+      const pdf = await page.pdf({ format: 'A4' })
+      lengths[id] = pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length
+      await page.locator('.to-map').dispatchEvent('click')
+    }
+    expect(lengths).toEqual(Object.fromEntries(chapters.map(({ id }) => [id, 1])))
+    expect(errors).toEqual([])
+    await page.close()
+  })
+})
