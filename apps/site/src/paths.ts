@@ -2,7 +2,7 @@ import { globSync } from 'node:fs'
 import { sep } from 'node:path'
 
 /** A path with `/` between its segments, as links and import specifiers have it on Windows too. */
-export function withSlashes(path: string): string {
+function withSlashes(path: string): string {
   return path.split(sep).join('/')
 }
 

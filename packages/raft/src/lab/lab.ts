@@ -57,7 +57,7 @@ function leaderOf(views: ReadonlyMap<NodeId, unknown>): NodeId | undefined {
 /** Raft and its store as a lab, which every world can run, break, judge and show. */
 export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   name: 'raft',
-  title: 'Raft: a replicated key-value store',
+  title: 'Raft: a replicated key-value store, like etcd',
   config: {
     ...raftDefaults,
     ...storeDefaults,

@@ -85,7 +85,7 @@ export function Story(): JSX.Element {
   )
 }
 
-/** Where the lesson is in the course, how long it takes, and which ones come before it. */
+/** How long the lesson takes, and which ones come before it. */
 function aboutOf(model: Model): string {
   const card = model.experiment()
   if (card === undefined) return ''

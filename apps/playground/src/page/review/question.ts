@@ -1,7 +1,7 @@
 import type { Language } from '../../session/protocol.ts'
 
 /** A question in one language. Backticks mark code. */
-export interface QuestionWords {
+interface QuestionWords {
   readonly ask: string
   /** The right one comes first. The quiz shuffles them. */
   readonly choices: readonly [right: string, ...wrong: string[]]

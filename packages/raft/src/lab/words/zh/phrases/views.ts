@@ -2,7 +2,7 @@ import type { Phrases } from '@lockstep/sim'
 
 /** Names on the stage, and its legend. */
 export const stage: Phrases = [
-  ['Raft: a replicated key-value store', 'Raft：多副本键值存储'],
+  ['Raft: a replicated key-value store, like etcd', 'etcd 与 Raft：多副本键值存储'],
   ['term', '任期'],
   ['term {#n}', '任期 {n}'],
   ['leader', '领导者'],
