@@ -39,14 +39,14 @@ export const structural: readonly ReviewQuestion[] = [
       ask: 'Can CGLIB proxy one of its own proxy classes?',
       choices: [
         'No: the generated methods would exist twice',
-        'Yes, to any depth',
-        'Only if it has an interface',
+        'Yes: each proxy simply extends the one before',
+        'Only if the target also implements an interface',
       ],
       why: 'JDK proxies can be nested, because each only holds the next one.',
     },
     zh: {
       ask: 'CGLIB 能再次代理自己生成的代理类吗？',
-      choices: ['不能，生成的方法会重名', '能，层数不限', '有接口时才能'],
+      choices: ['不能，生成的方法会重名', '能，每层代理继承上一层即可', '目标类同时实现了接口才能'],
       why: 'JDK 动态代理只是持有下一层对象，所以可以嵌套。',
     },
   },
@@ -90,12 +90,16 @@ export const structural: readonly ReviewQuestion[] = [
     step: 'place',
     en: {
       ask: "Where does a flyweight's extrinsic state live?",
-      choices: ['With the caller, who passes it in', 'In the shared object', 'In the pool'],
+      choices: [
+        'With the caller, who passes it in',
+        'In the shared object, beside the intrinsic state',
+        "In the factory's pool, under the same key",
+      ],
       why: 'Only the immutable intrinsic state is shared. `Integer.valueOf` shares -128 to 127 in this way.',
     },
     zh: {
       ask: '享元的外部状态保存在哪里？',
-      choices: ['由调用方保存，调用时传入', '共享的享元对象中', '享元池中'],
+      choices: ['由调用方保存，调用时传入', '与内部状态一起放在享元中', '按相同的键保存在享元池中'],
       why: '只有不可变的内部状态才共享。`Integer.valueOf` 就这样缓存了 -128 到 127。',
     },
   },
@@ -122,14 +126,18 @@ export const structural: readonly ReviewQuestion[] = [
       ask: 'Why does Spring MVC have a `HandlerAdapter`?',
       choices: [
         'To call different kinds of handlers through one interface',
-        'To find the handler of a path',
-        'To add logging to handlers',
+        'To find the handler that belongs to the path of a request',
+        'To add logging and access checks around each handler',
       ],
       why: 'An adapter converts an existing interface into the one that the client expects.',
     },
     zh: {
       ask: 'Spring MVC 为什么需要 `HandlerAdapter`？',
-      choices: ['用统一的接口调用各种处理器', '按路径查找处理器', '给处理器增加日志'],
+      choices: [
+        '用统一的接口调用各种处理器',
+        '根据请求路径查找对应的处理器',
+        '在处理器前后增加日志和鉴权',
+      ],
       why: '适配器把已有的接口转换成客户端期望的接口。',
     },
   },
