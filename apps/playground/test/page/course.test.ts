@@ -17,6 +17,16 @@ describe('the course', () => {
     expect(cards.flatMap(({ after }) => after).filter((id) => !known.includes(id))).toEqual([])
   })
 
+  test('teaches what a pattern or Spring lesson builds on before that lesson', () => {
+    const early = cards.filter(({ kind, id, after }) => {
+      const before = coreLessons.slice(0, coreLessons.indexOf(id))
+      return (
+        kind === 'traced' && coreLessons.includes(id) && after.some((one) => !before.includes(one))
+      )
+    })
+    expect(early.map(({ id }) => id)).toEqual([])
+  })
+
   test('takes its optional lessons from groups that exist', () => {
     const groups = cards.map((card) =>
       card.kind === 'traced' ? `${card.area}.${card.group}` : card.area,

@@ -41,6 +41,7 @@ export const chapters: readonly Chapter[] = [
     lessons: [
       'pattern-simple-factory',
       'pattern-abstract-factory',
+      'pattern-singleton-lazy',
       'pattern-singleton-double-checked',
       'pattern-singleton-holder',
       'pattern-singleton-attacks',
@@ -80,6 +81,7 @@ export const chapters: readonly Chapter[] = [
       'framework-get-bean',
       'framework-auto-proxy',
       'framework-proxied-call',
+      'framework-init-strategies',
       'framework-dispatch',
       'framework-factory-and-context',
       'framework-transactional',

@@ -122,7 +122,7 @@ export function ChapterEnd(): JSX.Element {
       {(chapter) => (
         <div class="takeaways">
           <h2>{texts.course.chapterEnd}</h2>
-          <Link to={{ tab: 'quiz', chapter: chapter().id }} data-testid="to-quiz">
+          <Link to={{ tab: 'quiz', chapter: chapter().id }} class="button" data-testid="to-quiz">
             {texts.course.quizOf(texts.course.chapters[chapter().id])}
           </Link>
         </div>

@@ -38,7 +38,7 @@ function scannerOf(modules: Readonly<Record<string, Record<string, unknown>>>): 
 const register: TracedExperiment = {
   id: 'framework-register',
   minutes: 4,
-  after: ['framework-get-bean'],
+  after: ['framework-scopes'],
   group: 'framework',
   module: 'ioc/default-bean-factory',
   steps: [

@@ -36,7 +36,7 @@ const refreshSteps = [
 const refresh: TracedExperiment = {
   id: 'framework-refresh',
   minutes: 4,
-  after: ['framework-get-bean'],
+  after: ['framework-bean-life'],
   group: 'framework',
   module: 'ioc/context/application-context',
   steps: [
@@ -127,7 +127,7 @@ const makers: Pick<TracedExperiment, 'participants' | 'types'> = {
 const getBean: TracedExperiment = {
   id: 'framework-get-bean',
   minutes: 4,
-  after: ['pattern-simple-factory'],
+  after: ['framework-refresh'],
   group: 'framework',
   module: 'ioc/default-bean-factory',
   steps: [
@@ -286,7 +286,7 @@ const circle: TracedExperiment = {
 const life: TracedExperiment = {
   id: 'framework-bean-life',
   minutes: 4,
-  after: ['framework-get-bean'],
+  after: ['framework-register'],
   group: 'framework',
   module: 'ioc/bean-life',
   steps: [

@@ -50,7 +50,7 @@ function storeBox(
 const scopes: TracedExperiment = {
   id: 'framework-scopes',
   minutes: 4,
-  after: ['framework-get-bean'],
+  after: ['pattern-singleton-holder'],
   group: 'framework',
   module: 'ioc/default-bean-factory',
   steps: [

@@ -41,7 +41,7 @@ export const transactions: TracedExperiment = {
     bank: 'Bank',
     table: 'Table',
   },
-  labels: { ...springNames, proxy: 'TransactionInterceptor' },
+  labels: { ...springNames, proxy: 'AopProxy' },
   types: {
     Proxy: { kind: 'object', has: ['Bank'] },
     TransactionManager: { kind: 'interface' },
