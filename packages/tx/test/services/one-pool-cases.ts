@@ -7,8 +7,10 @@ import {
   SqlSessionTemplate,
 } from '@lockstep/framework/sql-session'
 import { beforeAll, beforeEach, expect, test } from 'vitest'
-import { Coordinator, type Resource, Saga } from '../../src/index.ts'
+import { Coordinator, type Resource, Saga, SqlFences } from '../../src/index.ts'
 import { type Following, outsideTransaction } from '../../src/orm/index.ts'
+import { Markers } from '../../src/sql/markers.ts'
+import { transactionsOf } from '../../src/sql/database.ts'
 import { SqlSagas } from '../../src/sql-sagas/index.ts'
 import { MemoryLog, MemoryResource } from '../memory-resource.ts'
 import { sequelizeOn } from './orms.ts'
@@ -62,6 +64,21 @@ export function onePoolHolds(dialect: 'postgres' | 'mysql', stage: () => Stage):
       for (const connection of taken) connection.release()
     }
     expect(await free()).toBe(99)
+  })
+
+  test('recovery lists fences and markers although the pool has no connection left', async () => {
+    const fences = new SqlFences(stage().pool)
+    const markers = new Markers(transactionsOf(stage().pool), 'lockstep_branch')
+    await Promise.all([fences.create(), markers.create()])
+    const taken = await takeAll()
+    try {
+      expect([await fences.trying('lockstep/'), await markers.search('lockstep/')]).toEqual([
+        [],
+        [],
+      ])
+    } finally {
+      for (const connection of taken) connection.release()
+    }
   })
 
   test('an engine of sagas renews its lease although the pool has no connection left', async () => {
@@ -119,6 +136,18 @@ export function onePoolHolds(dialect: 'postgres' | 'mysql', stage: () => Stage):
     }
     await expect(globally(work)).rejects.toMatchObject({ code: 'global-transaction' })
     expect(await sql.selectOne(read)).toEqual({ free: 100 })
+  })
+
+  test('Sequelize connects in a transaction although the pool has no connection left', async () => {
+    const db = sequelizeOn(dialect, stage().ormPool)
+    const taken = await takeAll()
+    try {
+      await stage().ormPool.inSession(taken[0].client, () => db.query('update stock set free = 99'))
+    } finally {
+      for (const connection of taken) connection.release()
+    }
+    await db.close()
+    expect(await free()).toBe(99)
   })
 
   test('no setting of a transaction keeps a client of Sequelize out of later global ones', async () => {
