@@ -72,6 +72,7 @@ export type {
   Lab,
   Stranger,
 } from './lab/lab.ts'
+export type { Outcome } from './lab/outcome.ts'
 export type { Administration, Fleet, LiveSupport, Verb } from './lab/live.ts'
 export type { Measure, Measures } from './lab/measures.ts'
 export {

@@ -63,6 +63,8 @@ export const reader = {
     all: 'All areas',
     missing:
       'This moment does not come in the run as it is now. Go on, or return to the original run.',
+    changed: 'You have changed the run. This text describes the original one.',
+    differs: 'How Lockstep’s library differs',
     right: 'Right.',
     wrong: 'Not quite.',
     done: 'Done.',

@@ -57,6 +57,8 @@ export const readerZh: typeof reader = {
     onward: (title) => `下一个：${title}`,
     all: '全部领域',
     missing: '在现在的运行中，这个时刻不会出现。请继续，或者回到原来的运行。',
+    changed: '你修改了这次运行。这段文字描述的是原来的运行。',
+    differs: 'Lockstep 的库有何不同',
     right: '正确。',
     wrong: '不太对。',
     done: '完成。',

@@ -2,6 +2,7 @@ import type { Milliseconds, NodeId, Verdict } from '@lockstep/process'
 import type { Scenario } from '../scenario.ts'
 import type { Step } from './guide.ts'
 import type { Knob } from './knob.ts'
+import type { Outcome } from './outcome.ts'
 import type { PictureKind } from './pictures.ts'
 
 /** How the page shows an experiment. */
@@ -15,6 +16,8 @@ export interface Staging {
   /** The time that lanes and charts show. By default, from the first message to the last step. */
   readonly windowMs?: readonly [from: Milliseconds, to: Milliseconds]
   readonly knobs?: readonly Knob[]
+  /** What the guide says instead, for the settings of the knobs that make it false. */
+  readonly outcomes?: readonly Outcome[]
   /** The declaration that decides, for steps that name none: `packages/lock/src/rules.ts#mayPass`. */
   readonly code?: string
 }

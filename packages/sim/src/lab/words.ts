@@ -28,8 +28,12 @@ export interface ExperimentWords {
   readonly remember?: readonly string[]
   /** What the subject is called in other systems, one line for each: 'Redisson: `RFencedLock`'. */
   readonly elsewhere?: readonly string[]
+  /** In a lesson on a textbook's protocol: how Lockstep's library differs, in one line. */
+  readonly differs?: string
   /** By the id of the knob. */
   readonly knobs?: Readonly<Record<string, KnobWords>>
+  /** By the id of the outcome: the text of the last step. */
+  readonly outcomes?: Readonly<Record<string, string>>
   /** The textbook terms that this lesson explains best. */
   readonly topics?: readonly Topic[]
 }

@@ -24,6 +24,7 @@ export function mustBeTold({ experiments, words }: Told): void {
       must(hasChapter, `the chapter ${chapter} has no title in ${language}`)
       mustFitSteps(experiment, own, language)
       mustFitKnobs(experiment, own, language)
+      mustFitOutcomes(experiment, own, language)
     }
   }
 }
@@ -72,6 +73,24 @@ function mustFitKnobs(
     const isSlider = said.choices === undefined && knob.values.every(Number.isFinite)
     const hasChoices = said.choices?.length === knob.values.length
     must(isSlider || hasChoices, `${name} needs a choice for each value in ${language}`)
+  }
+}
+
+function mustFitOutcomes(
+  { id, steps, knobs = [], outcomes = [] }: Experiment<unknown>,
+  own: ExperimentWords,
+  language: string,
+): void {
+  const isStep = (name: string): boolean => steps.some((step) => step.id === name)
+  for (const outcome of outcomes) {
+    const name = `the outcome ${outcome.id} of ${id}`
+    must(own.outcomes?.[outcome.id] !== undefined, `${name} has no words in ${language}`)
+    must(!isStep(outcome.id), `${name} has the id of a step`)
+    const unknown = [
+      ...outcome.keeps.filter((step) => !isStep(step)),
+      ...Object.keys(outcome.knobs).filter((knob) => !knobs.some((one) => one.id === knob)),
+    ]
+    must(unknown.length === 0, `${name} names unknown steps or knobs: ${unknown.join(', ')}`)
   }
 }
 

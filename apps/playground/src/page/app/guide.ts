@@ -1,6 +1,7 @@
 import {
   type ExperimentWords,
   type Knob,
+  type Outcome,
   type OwnGuide,
   type Question,
   type Step,
@@ -10,6 +11,7 @@ import { type Accessor, createEffect, createMemo, createSignal, on } from 'solid
 import { texts } from '../texts.ts'
 import type { Finished } from './finished.ts'
 import type { Model } from './model.ts'
+import { outcomeOf, stepsTo, wordsTo } from '../guide/outcomes.ts'
 import { doneAt, type Place, placesOf, tracedPlaces } from '../guide/places.ts'
 
 /** The guide through the run that is shown: its steps, the present one, and the reader's answers. */
@@ -38,14 +40,14 @@ export interface Guide {
   readonly go: (index: number) => void
   /** Opens the guide at a step, and rests at its moment once the run is there, if that is wanted. */
   readonly arrive: (index: number, rests: boolean) => void
-  /** Rests at the present step once the run, which has been changed, is complete again. */
-  readonly stay: () => void
+  /** Rests at a step once the changed run is complete again; at the last one if its guide lacks that step. */
+  readonly stay: (step: string | undefined) => void
 }
 
 const noSteps: readonly Step[] = []
 
 export function createGuide(model: Model, finished: Finished): Guide {
-  const [index, setIndex] = createSignal(0)
+  const [chosen, setIndex] = createSignal(0)
   const [arriving, setArriving] = createSignal(false)
   const [answers, setAnswers] = createSignal<ReadonlyMap<string, string>>(new Map())
   const id = (): string | undefined => model.experiment()?.id
@@ -53,7 +55,8 @@ export function createGuide(model: Model, finished: Finished): Guide {
   const own = createMemo(() => ownGuide(model.run()?.opening.scenario.guide), undefined, {
     equals: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   })
-  const steps = (): readonly Step[] => own()?.steps ?? model.experiment()?.steps ?? noSteps
+  const { steps, words } = createTelling(model, own)
+  const index = (): number => Math.max(0, Math.min(chosen(), steps().length - 1))
   const places = createPlaces(model, steps)
   createEffect(on(own, () => warnOfUnknownTargets(model)))
   createEffect(
@@ -80,7 +83,7 @@ export function createGuide(model: Model, finished: Finished): Guide {
   })
   return {
     steps,
-    words: () => own()?.words ?? model.words().experiments[id() ?? ''],
+    words,
     places,
     lastAt: createMemo(() => model.run()?.timeOf(places().at(-1)?.row ?? 0) ?? 0),
     knobs: () => knobsOf(model),
@@ -106,7 +109,34 @@ export function createGuide(model: Model, finished: Finished): Guide {
       setIndex(Math.min(next, steps().length - 1))
       setArriving(rests)
     },
-    stay: () => setArriving(true),
+    stay: (name) => {
+      const kept = steps().findIndex((one) => one.id === name)
+      setIndex(kept < 0 ? steps().length - 1 : kept)
+      setArriving(true)
+    },
+  }
+}
+
+/** The steps and words of the scenario's own guide, or of the experiment with its knobs as they are. */
+function createTelling(
+  model: Model,
+  own: Accessor<ReturnType<typeof ownGuide>>,
+): Pick<Guide, 'steps' | 'words'> {
+  const outcome = createMemo((): Outcome | undefined => {
+    const [card, scenario] = [model.experiment(), model.run()?.opening.scenario]
+    const isOpen = card?.kind === 'simulated' && scenario !== undefined && !model.isSwitching()
+    return isOpen ? outcomeOf(card.staging, scenario) : undefined
+  })
+  const usual = (): readonly Step[] => model.experiment()?.steps ?? noSteps
+  return {
+    steps: createMemo(() => {
+      const ending = outcome()
+      return own()?.steps ?? (ending === undefined ? usual() : stepsTo(ending, usual()))
+    }),
+    words: () => {
+      const [ending, words] = [outcome(), model.words().experiments[model.experiment()?.id ?? '']]
+      return own()?.words ?? (ending && words ? wordsTo(ending, usual(), words) : words)
+    },
   }
 }
 

@@ -150,6 +150,14 @@ export function isEdited(model: Model): boolean {
   )
 }
 
+/** Whether the run differs from its experiment by more than its knobs, so that no words describe it. */
+export function isOffGuide(model: Model): boolean {
+  const card = model.experiment()
+  const scenario = model.run()?.opening.scenario
+  if (card?.kind !== 'simulated' || scenario === undefined || model.isSwitching()) return false
+  return canonical(turnedLike(card.scenario, scenario, card.staging)) !== canonical(scenario)
+}
+
 function cardOf(model: Model, scenario: Scenario): ExperimentCard | undefined {
   const text = canonical(scenario)
   return model

@@ -14,7 +14,8 @@ export function Knobs(): JSX.Element {
     const now = scenario()
     if (now === undefined || position === knobPosition(now, knob)) return
     const { at } = model.player.moment
-    if (await model.open(withKnob(now, knob, position), model.experiment(), at)) guide.stay()
+    const step = guide.steps()[guide.index()]?.id
+    if (await model.open(withKnob(now, knob, position), model.experiment(), at)) guide.stay(step)
   }
   return (
     <For each={guide.knobs()}>

@@ -2,7 +2,7 @@ import { For, type JSX, Show } from 'solid-js'
 import { homeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
 import type { Model } from '../app/model.ts'
-import { openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
+import { isOffGuide, openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
 import { following } from '../app/catalogue.ts'
 import { LessonChallenges } from '../home/challenge-links.tsx'
 import { texts } from '../texts.ts'
@@ -39,8 +39,10 @@ export function Story(): JSX.Element {
           <p class="story-text">
             <Said text={words()?.text ?? ''} />
           </p>
-          <Show when={guide.place()?.isFound === false}>
-            <p class="story-missing">{texts.lesson.missing}</p>
+          <Show when={guide.place()?.isFound === false || isOffGuide(model)}>
+            <p class="story-missing">
+              {guide.place()?.isFound === false ? texts.lesson.missing : texts.lesson.changed}
+            </p>
           </Show>
           <Ask />
           <Show when={guide.targets().includes('verdict')}>
@@ -74,6 +76,9 @@ export function Story(): JSX.Element {
         <Knobs />
       </Show>
       <span class="spring" />
+      <Show when={guide.words()?.differs}>
+        {(line) => <Takeaways title={texts.lesson.differs} lines={[line()]} />}
+      </Show>
       <Show when={isLast()}>
         <Takeaways title={texts.lesson.elsewhere} lines={guide.words()?.elsewhere} />
       </Show>

@@ -2,28 +2,9 @@ import { run as simulate, withKnob } from '@lockstep/sim'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { labs } from '../../../src/areas.ts'
 import { type Played, played } from '../played.ts'
+import { illustrated } from './exceptions.ts'
 import { guideProblemsOf } from './guide.ts'
-import { type Exceptions, readingProblemsOf } from './reading.ts'
-
-/** The labs whose lessons have pictures. A new lab needs only guides that fit their runs. */
-const illustrated: Readonly<Record<string, Exceptions>> = {
-  raft: {
-    terms: [
-      'RequestVote',
-      'AppendEntries',
-      'InstallSnapshot',
-      'PreVote',
-      'TimeoutNow',
-      'ReadIndex',
-    ],
-    general: { 'raft-read-log/trust': ['3.0'], 'raft-read-index/etcd': ['3.1', '3.2'] },
-  },
-  zab: {},
-  zk: {},
-  idgen: {},
-  lock: {},
-  tx: {},
-}
+import { readingProblemsOf } from './reading.ts'
 
 const lessons = labs.flatMap((lab) =>
   lab.experiments.map((lesson) => ({ id: lesson.id, lab, lesson })),

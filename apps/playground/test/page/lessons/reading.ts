@@ -37,6 +37,7 @@ export async function readingProblemsOf(
   { page, run, verdicts }: Played,
   language: 'en' | 'zh',
   exceptions: Exceptions,
+  words = lab.words[language]?.experiments[lesson.id],
 ) {
   const { id, steps, knobs = [] } = lesson
   const { general = {}, terms = [] } = exceptions
@@ -44,7 +45,6 @@ export async function readingProblemsOf(
   // The files of a worker share the page's language.
   onTestFinished(() => speak('en'))
   await speak(language)
-  const words = lab.words[language]?.experiments[id]
   const places = placesOf(run, steps)
   const lastAt = run.timeOf(places.at(-1)?.row ?? 0)
   const wireNames = [...new Set(run.flights.all.map(({ name }) => name))].filter(

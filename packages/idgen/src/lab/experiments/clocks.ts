@@ -115,6 +115,22 @@ const clockSetBack: IdExperiment = {
       ask: { task: { violated: 'uniqueness' } },
     },
   ],
+  outcomes: [
+    {
+      id: 'small',
+      knobs: { jump: [-20, 0] },
+      keeps: ['start'],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'followed',
+      knobs: { rule: 0 },
+      keeps: ['start', 'back'],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'violated' },
+    },
+  ],
   scenario: setBack,
   expect: { is: 'holds' },
   marks: ['waited for its clock'],
@@ -142,6 +158,22 @@ const clockFollowedBack: IdExperiment = {
     { id: 'twice', when: { kind: 'ok', node: 'c1' }, look: ['n1'] },
     { id: 'verdict', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'small',
+      knobs: { jump: [-20, 0] },
+      keeps: [],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'waits',
+      knobs: { rule: 1 },
+      keeps: [],
+      when: { mark: 'waited for its clock' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: { ...setBack, flaws: ['rollback-ignored'] },
   expect: { is: 'violated', by: 'uniqueness' },
 }
@@ -168,6 +200,22 @@ const borrowedTime: IdExperiment = {
     },
     { id: 'price', when: { kind: 'ok', node: 'c1' }, look: ['n1'] },
   ],
+  outcomes: [
+    {
+      id: 'small',
+      knobs: { jump: [-20, 0] },
+      keeps: ['start', 'back'],
+      when: { kind: 'ok', node: 'c1' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'too-far',
+      knobs: { jump: [-160, -130] },
+      keeps: ['start', 'back'],
+      when: { mark: 'waited for its clock' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: { ...setBack, config: { ...standard, clockBack: 'borrow', aheadMaxMs: 100 } },
   expect: { is: 'holds' },
 }
@@ -192,6 +240,15 @@ const reservedTurns: IdExperiment = {
       when: { kind: 'ok', node: 'c1' },
       look: ['n1'],
       ask: { choices: ['unique', 'sorted'], right: 'sorted' },
+    },
+  ],
+  outcomes: [
+    {
+      id: 'small',
+      knobs: { jump: [-20, 0] },
+      keeps: ['start', 'back'],
+      when: { kind: 'ok', node: 'c1' },
+      expect: { is: 'holds' },
     },
   ],
   scenario: {

@@ -98,6 +98,15 @@ const segmentBeforeSync: IdExperiment = {
     { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'verdict', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'synced',
+      knobs: { rule: 1 },
+      keeps: [],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: {
     ...database,
     disk: { syncMinMs: 60, syncSpreadMs: 0, loseAll: 1 },
@@ -148,6 +157,15 @@ const redisLosesIncrements: IdExperiment = {
     { id: 'jumps', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'break', look: ['verdict'], ask: { task: { violated: 'uniqueness' } } },
   ],
+  outcomes: [
+    {
+      id: 'ignored',
+      knobs: { rule: 0 },
+      keeps: ['start', 'crash'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'violated', by: 'uniqueness' },
+    },
+  ],
   scenario: redisFailOver,
   expect: { is: 'holds' },
 }
@@ -167,6 +185,15 @@ const redisFloorUnchecked: IdExperiment = {
     { id: 'crash', when: { kind: 'crash', node: 'redis' }, look: ['redis'] },
     { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'verdict', look: ['verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'bounded',
+      knobs: { rule: 1 },
+      keeps: ['crash'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: { ...redisFailOver, flaws: ['redis-floor-unchecked'] },
   expect: { is: 'violated', by: 'uniqueness' },

@@ -57,6 +57,15 @@ const workerShared: IdExperiment = {
     { id: 'twice', when: { kind: 'ok', node: 'c3' }, look: ['n1', 'n2'], pictures: ['bits'] },
     { id: 'verdict', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'checked',
+      knobs: { rule: 1 },
+      keeps: [],
+      when: { mark: 'refused a caller because no worker id is free' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: {
     ...crowded,
     // No node extends its lease before the clients ask.
@@ -100,6 +109,36 @@ const leaseLost: IdExperiment = {
       ask: { task: { violated: 'uniqueness' } },
     },
   ],
+  outcomes: [
+    {
+      id: 'short',
+      knobs: { pause: [55, 205] },
+      keeps: ['start', 'lease', 'pause'],
+      when: { kind: 'resume', node: 'n1' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'lucky',
+      knobs: { rule: 0, pause: [255, 255] },
+      keeps: ['start', 'lease', 'pause'],
+      when: { kind: 'resume', node: 'n1' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'unchecked',
+      knobs: { rule: 0 },
+      keeps: ['start', 'lease', 'pause'],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'violated', by: 'uniqueness' },
+    },
+    {
+      id: 'just-over',
+      knobs: { pause: [255, 305] },
+      keeps: ['start', 'lease', 'pause'],
+      when: { mark: 'lost its worker id', node: 'n1' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: longPause,
   expect: { is: 'holds' },
   marks: ['refused a caller because its lease is over', 'lost its worker id'],
@@ -121,6 +160,29 @@ const leaseNotFenced: IdExperiment = {
     { id: 'next', when: { mark: 'has a worker id', node: 'n3' }, look: ['n3'] },
     { id: 'twice', when: { kind: 'ok', node: 'c1' }, look: ['n1', 'n3'] },
     { id: 'verdict', look: ['verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'short',
+      knobs: { pause: [55, 205] },
+      keeps: ['pause'],
+      when: { kind: 'resume', node: 'n1' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'checked',
+      knobs: { rule: 1 },
+      keeps: ['pause'],
+      when: { mark: 'lost its worker id', node: 'n1' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'lucky',
+      knobs: { pause: [255, 255] },
+      keeps: ['start', 'pause'],
+      when: { kind: 'resume', node: 'n1' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: { ...longPause, flaws: ['lease-not-fenced'] },
   expect: { is: 'violated', by: 'uniqueness' },

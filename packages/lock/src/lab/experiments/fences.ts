@@ -45,6 +45,29 @@ const pause: LockExperiment = {
     { id: 'twice', when: { kind: 'deliver', node: 'db', peer: 'n1' }, look: ['db'] },
     { id: 'verdict', when: { kind: 'ok', node: 'c1' }, look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'short',
+      knobs: { pause: [50, 350] },
+      keeps: ['lock'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'fenced',
+      knobs: { rule: 1 },
+      keeps: ['lock', 'pause', 'second'],
+      when: { mark: 'refused an old token', node: 'db' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'racing',
+      knobs: { pause: [400, 600] },
+      keeps: ['start', 'lock', 'pause', 'second'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'violated', by: 'exclusion' },
+    },
+  ],
   scenario: { ...paused, flaws: ['fence-ignored'] },
   expect: { is: 'violated', by: 'exclusion' },
 }
@@ -71,6 +94,22 @@ const fenced: LockExperiment = {
     { id: 'told', when: { kind: 'fail', node: 'c1' }, look: ['n1'] },
     { id: 'break', look: ['verdict'], ask: { task: { violated: 'exclusion' } } },
   ],
+  outcomes: [
+    {
+      id: 'short',
+      knobs: { pause: [50, 350] },
+      keeps: ['lock'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'unchecked',
+      knobs: { rule: 0 },
+      keeps: ['lock', 'second'],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'violated', by: 'exclusion' },
+    },
+  ],
   scenario: paused,
   expect: { is: 'holds' },
   marks: ['refused an old token', 'lost the lock'],
@@ -83,7 +122,7 @@ const forgets: LockExperiment = {
   cast: ['n1', 'redis', 'n2'],
   code: source('redis/scripts.ts#askAlone'),
   knobs: [
-    { id: 'crash', path: 'faults.0.at', values: evenly(340, 520, 20) },
+    { id: 'crash', path: 'faults.0.at', values: evenly(360, 520, 20) },
     ruleKnob('redis-answers-early'),
   ],
   minutes: 3,
@@ -99,6 +138,22 @@ const forgets: LockExperiment = {
     },
     { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
     { id: 'verdict', when: { kind: 'send', node: 'n2', name: 'Write' }, look: ['verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'saved',
+      knobs: { crash: [440, 520] },
+      keeps: [],
+      when: { mark: 'waits for the lock', node: 'n2' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'unanswered',
+      knobs: { rule: 1 },
+      keeps: [],
+      when: { mark: 'has the lock', node: 'n2' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: {
     ...readable,
@@ -118,7 +173,7 @@ const slowAnswer: LockExperiment = {
   cast: ['n1', 'redis', 'n2'],
   code: source('rules.ts#soundLock'),
   knobs: [
-    { id: 'delay', path: 'faults.0.by', values: evenly(20, 220, 20) },
+    { id: 'delay', path: 'faults.0.by', values: evenly(20, 200, 20) },
     ruleKnob('time-from-answer'),
   ],
   minutes: 3,
@@ -134,6 +189,43 @@ const slowAnswer: LockExperiment = {
     },
     { id: 'late', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'n2'] },
     { id: 'verdict', when: { kind: 'deliver', node: 'n1', peer: 'db' }, look: ['verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'quick',
+      knobs: { delay: [20, 20] },
+      keeps: [],
+      when: { mark: 'has the lock', node: 'n2' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'lucky',
+      knobs: { rule: 0, delay: [40, 60] },
+      keeps: ['start', 'grant'],
+      when: { mark: 'has the lock', node: 'n2' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'overlap',
+      knobs: { rule: 0, delay: [80, 80] },
+      keeps: ['start', 'grant'],
+      when: { mark: 'has the lock', node: 'n2' },
+      expect: { is: 'violated', by: 'one holder' },
+    },
+    {
+      id: 'little-left',
+      knobs: { rule: 1, delay: [40, 100] },
+      keeps: ['grant'],
+      when: { mark: 'lost the lock', node: 'n1' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'expired',
+      knobs: { rule: 1 },
+      keeps: ['grant'],
+      when: { mark: 'waits for the lock', node: 'n1' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: {
     ...readable,

@@ -92,6 +92,15 @@ const unfair: LockExperiment = {
     { id: 'served', when: { mark: 'has the lock', node: 'n3' }, look: ['n2', 'n3'] },
     { id: 'verdict', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'fifo',
+      knobs: { rule: 1 },
+      keeps: ['early'],
+      when: { mark: 'has the lock', node: 'n2' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: { ...turns.scenario, flaws: ['newest-first'] },
   expect: { is: 'violated', by: 'fairness' },
 }

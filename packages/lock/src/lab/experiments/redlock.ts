@@ -71,6 +71,15 @@ const early: LockExperiment = {
     { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
     { id: 'verdict', when: { kind: 'send', node: 'n2', name: 'Write' }, look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'delayed',
+      knobs: { rule: 1 },
+      keeps: ['start', 'lock', 'crash'],
+      when: { mark: 'waits for the lock', node: 'n2' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: { ...forgetful, flaws: ['redis-votes-early'] },
   expect: { is: 'violated', by: 'one holder' },
 }
@@ -90,6 +99,15 @@ const late: LockExperiment = {
     { id: 'ask', when: { kind: 'deliver', node: 'r2', peer: 'n2' }, look: ['n2', 'r2'] },
     { id: 'sold', when: { kind: 'ok', node: 'c1' }, look: ['n1'] },
     { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n2', 'verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'at-once',
+      knobs: { rule: 0 },
+      keeps: ['crash'],
+      when: { mark: 'has the lock', node: 'n2' },
+      expect: { is: 'violated', by: 'one holder' },
+    },
   ],
   scenario: forgetful,
   expect: { is: 'holds' },
@@ -113,6 +131,15 @@ const clock: LockExperiment = {
       when: { kind: 'deliver', node: 'n1', peer: 'db' },
       look: ['verdict'],
       ask: { choices: ['yes', 'no'], right: 'no' },
+    },
+  ],
+  outcomes: [
+    {
+      id: 'small',
+      knobs: { jump: [0, 200] },
+      keeps: ['lock'],
+      when: { mark: 'waits for the lock', node: 'n2' },
+      expect: { is: 'holds' },
     },
   ],
   scenario: { ...three, faults: [cut, { at: 420, do: 'clock', node: 'r2', jump: 500 }] },

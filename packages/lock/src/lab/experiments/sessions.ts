@@ -69,6 +69,15 @@ const herd: LockExperiment = {
     { id: 'woken', when: { mark: 'was woken', node: 'n3' }, look: ['n3'] },
     { id: 'verdict', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'predecessor',
+      knobs: { rule: 1 },
+      keeps: [],
+      when: { mark: 'was woken', node: 'n2' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: { ...queue, flaws: ['herd'] },
   expect: { is: 'violated', by: 'no herd' },
 }

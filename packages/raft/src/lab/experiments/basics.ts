@@ -149,6 +149,15 @@ export const electionRestriction: RaftExperiment = {
     { id: 'leads', when: { mark: 'became leader', node: 'n2' }, look: ['n2'] },
     { id: 'equal', when: 'nodes.n3.log.end > 4', look: ['n3'] },
   ],
+  outcomes: [
+    {
+      id: 'ignored',
+      knobs: { rule: 0 },
+      keeps: ['behind'],
+      when: { mark: 'truncated its log', node: 'n2' },
+      expect: { is: 'violated', by: 'linearizability' },
+    },
+  ],
   scenario: {
     ...calm,
     work: writes([200, 'x', 1], [280, 'x', 2]),

@@ -76,6 +76,15 @@ export const voteWithoutSync: RaftExperiment = {
     },
     { id: 'two', when: { mark: 'became leader', node: 'second' }, look: ['second', 'verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'synced',
+      knobs: { rule: 1 },
+      keeps: ['founded'],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: {
     ...steady,
     nodes: 3,
@@ -130,6 +139,15 @@ export const lostDisk: RaftExperiment = {
       ask: { choices: ['yes', 'no'], right: 'no' },
     },
     { id: 'leads', when: { mark: 'became leader', node: 'n3' }, look: ['n3', 'verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'waits',
+      knobs: { rule: 1 },
+      keeps: ['committed', 'lost', 'asks'],
+      when: { mark: 'became leader', node: 'n1' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: {
     ...steady,

@@ -94,6 +94,15 @@ export const figure8Flawed: RaftExperiment = {
     { id: 'lost', when: { mark: 'truncated its log', node: 'n4' }, look: ['logs'] },
     { id: 'reads', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'own-term',
+      knobs: { rule: 1 },
+      keeps: ['write', 'rival'],
+      when: { mark: 'committed an older term through its own', node: 'n1' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: { ...figure8, flaws: ['commit-older-term'] },
   expect: { is: 'violated', by: 'leader completeness' },
   marks: ['became leader', 'truncated its log'],
@@ -124,6 +133,15 @@ export const figure8Safe: RaftExperiment = {
       when: { kind: 'phase', name: 'heal' },
       look: ['verdict'],
       ask: { task: { violated: 'linearizability' } },
+    },
+  ],
+  outcomes: [
+    {
+      id: 'counted',
+      knobs: { rule: 0 },
+      keeps: [],
+      when: { mark: 'truncated its log', node: 'n4' },
+      expect: { is: 'violated', by: 'linearizability' },
     },
   ],
   scenario: figure8,

@@ -207,6 +207,15 @@ const oneMajority: RaftExperiment = {
     { id: 'both', when: { kind: 'ok', node: 'c3' }, look: ['leader', 'rival', 'logs'] },
     { id: 'lost', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'both',
+      knobs: { rule: 1 },
+      keeps: ['cut'],
+      when: { mark: 'fell back to an earlier configuration' },
+      expect: { is: 'holds' },
+    },
+  ],
   compare: ['raft-joint-consensus'],
   scenario: { ...exchange(702), flaws: ['one-majority-of-two'] },
   expect: { is: 'violated', by: 'leader completeness' },
@@ -295,6 +304,15 @@ const rivalChangesFlawed: RaftExperiment = {
     { id: 'back', when: { mark: 'became leader', node: 'first' }, look: ['first', 'logs'] },
     { id: 'lost', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'refused',
+      knobs: { rule: 1 },
+      keeps: ['adds', 'rival'],
+      when: { mark: 'refused a change', node: 'second' },
+      expect: { is: 'holds' },
+    },
+  ],
   compare: ['raft-rival-changes-safe'],
   scenario: { ...rivalChanges, flaws: ['change-before-own-commit'] },
   expect: { is: 'violated', by: 'leader completeness' },
@@ -321,6 +339,15 @@ const rivalChangesSafe: RaftExperiment = {
     { id: 'waits', when: { mark: 'heard no majority', node: 'second' }, look: ['second'] },
     { id: 'back', when: { mark: 'became leader', node: 'first' }, look: ['first', 'logs'] },
     { id: 'wrote', when: { kind: 'ok', node: 'c4' }, look: ['first', 'logs'] },
+  ],
+  outcomes: [
+    {
+      id: 'at-once',
+      knobs: { rule: 0 },
+      keeps: ['adds', 'rival'],
+      when: { mark: 'became leader', node: 'first' },
+      expect: { is: 'violated', by: 'linearizability' },
+    },
   ],
   compare: ['raft-rival-changes'],
   scenario: rivalChanges,

@@ -33,6 +33,15 @@ const staleRead: RaftExperiment = {
     { id: 'stale', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'leader'] },
     { id: 'rule', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'confirmed',
+      knobs: { rule: 1 },
+      keeps: ['leads', 'cut', 'next', 'wrote'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: {
     ...steady,
     nodes: 3,
@@ -118,6 +127,15 @@ const lostLease: RaftExperiment = {
     { id: 'stale', when: { mark: 'read under its lease', node: 'leader' }, look: ['leader', 'c2'] },
     { id: 'rule', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'shorter',
+      knobs: { rule: 1 },
+      keeps: ['clocks', 'lease', 'cut', 'next', 'wrote'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+  ],
   compare: ['raft-lost-lease-safe'],
   scenario: { ...slowLeader, flaws: ['lease-with-drift'] },
   expect: { is: 'violated', by: 'linearizability' },
@@ -145,6 +163,15 @@ const lostLeaseSafe: RaftExperiment = {
       ask: { choices: ['old', 'nothing'], right: 'nothing' },
     },
     { id: 'answer', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'next'] },
+  ],
+  outcomes: [
+    {
+      id: 'longer',
+      knobs: { rule: 0 },
+      keeps: [],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'violated', by: 'linearizability' },
+    },
   ],
   compare: ['raft-lost-lease'],
   scenario: slowLeader,
@@ -258,6 +285,15 @@ const readByLease: RaftExperiment = {
   minutes: 4,
   after: ['raft-read-index'],
   steps: readSteps('0', 'old'),
+  outcomes: [
+    {
+      id: 'expired',
+      knobs: { rate: [0.6, 1] },
+      keeps: ['clock', 'again', 'cost', 'next'],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'holds' },
+    },
+  ],
   compare: ['raft-read-log', 'raft-read-index'],
   scenario: { ...threeReads, config: { ...threeReads.config, reads: 'lease' } },
   expect: { is: 'violated', by: 'linearizability' },

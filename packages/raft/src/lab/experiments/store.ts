@@ -126,6 +126,15 @@ const watchSkips: RaftExperiment = {
     { id: 'skips', when: { kind: 'ok', node: 'c3' }, look: ['c3'] },
     { id: 'rule', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'resumes',
+      knobs: { rule: 1 },
+      keeps: ['late'],
+      when: { kind: 'ok', node: 'c3' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: {
     ...watchAcrossCrash.scenario,
     config: { watchBytesMax: 1 },

@@ -40,6 +40,29 @@ const dirtyRead: TxExperiment = {
     { id: 'undone', when: { mark: 'undone', node: 'east' }, look: ['east', 'logs'] },
     verdict,
   ],
+  outcomes: [
+    {
+      id: 'xa',
+      knobs: { mode: 0 },
+      keeps: [],
+      when: { mark: 'rolled back', node: 'east' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'tcc',
+      knobs: { mode: 2 },
+      keeps: [],
+      when: { mark: 'cancelled', node: 'east' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'saga',
+      knobs: { mode: 3 },
+      keeps: [],
+      when: { mark: 'moved back', node: 'east' },
+      expect: { is: 'violated', by: 'anomalies' },
+    },
+  ],
   scenario: {
     ...inMode('at'),
     work: { script: [transfer(0, 0, 'n1'), read(1, 140, 'east')], timeoutMs: 1_500 },
@@ -71,6 +94,43 @@ const readSkew: TxExperiment = {
     },
     { id: 'read', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'east', 'west'] },
     verdict,
+  ],
+  outcomes: [
+    {
+      id: 'at',
+      knobs: { mode: 1 },
+      keeps: [],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'violated', by: 'anomalies' },
+    },
+    {
+      id: 'tcc',
+      knobs: { mode: 2 },
+      keeps: [],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'violated', by: 'anomalies' },
+    },
+    {
+      id: 'saga',
+      knobs: { mode: 3 },
+      keeps: [],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'violated', by: 'anomalies' },
+    },
+    {
+      id: 'early',
+      knobs: { read: [340, 360] },
+      keeps: ['start'],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'late',
+      knobs: { read: [460, 520] },
+      keeps: ['start', 'prepared', 'half'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: {
     ...inMode('xa'),
@@ -104,6 +164,29 @@ const writeCycle: TxExperiment = {
     },
     { id: 'second', when: { kind: 'ok', node: 'c1' }, look: ['east', 'west', 'logs'] },
     verdict,
+  ],
+  outcomes: [
+    {
+      id: 'xa',
+      knobs: { mode: 0 },
+      keeps: [],
+      when: { kind: 'phase', name: 'final' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'at',
+      knobs: { mode: 1 },
+      keeps: [],
+      when: { kind: 'phase', name: 'final' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'tcc',
+      knobs: { mode: 2 },
+      keeps: [],
+      when: { kind: 'phase', name: 'final' },
+      expect: { is: 'violated', by: 'anomalies' },
+    },
   ],
   scenario: {
     ...inMode('saga'),

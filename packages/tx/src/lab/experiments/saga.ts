@@ -137,6 +137,15 @@ const lostAnswer: TxExperiment = {
     { id: 'half', when: { mark: 'moved back', node: 'east' }, look: ['east', 'west', 'logs'] },
     verdict,
   ],
+  outcomes: [
+    {
+      id: 'compensated',
+      knobs: { rule: 1 },
+      keeps: ['moved'],
+      when: { mark: 'moved back', node: 'west' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: { ...unheard, healMs: 380, flaws: ['lost-answer-forgotten'] },
   expect: { is: 'violated', by: 'atomicity' },
 }

@@ -68,6 +68,15 @@ const lateRequest: TxExperiment = {
     { id: 'sweep', when: { mark: 'rolled back', node: 'east' }, look: ['n1', 'east', 'west'] },
     verdict,
   ],
+  outcomes: [
+    {
+      id: 'stops',
+      knobs: { rule: 0 },
+      keeps: ['start', 'rollback', 'late'],
+      when: { kind: 'phase', name: 'final' },
+      expect: { is: 'violated', by: 'decisions' },
+    },
+  ],
   scenario: {
     ...steady,
     config: { recoverEveryMs: 600, services: 'chain' },

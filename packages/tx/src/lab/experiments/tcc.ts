@@ -73,6 +73,15 @@ const lateTry: TxExperiment = {
     { id: 'late', when: { mark: 'refused a late try', node: 'east' }, look: ['east', 'logs'] },
     verdict,
   ],
+  outcomes: [
+    {
+      id: 'accepted',
+      knobs: { rule: 0 },
+      keeps: ['start', 'try', 'cancel', 'told'],
+      when: { mark: 'tried', node: 'east' },
+      expect: { is: 'violated', by: 'reservations' },
+    },
+  ],
   scenario: overtaken,
   expect: { is: 'holds' },
   marks: ['cancelled nothing', 'refused a late try'],
@@ -96,6 +105,29 @@ const lateTryAccepted: TxExperiment = {
     { id: 'cancel', when: { mark: 'cancelled nothing', node: 'east' }, look: ['east'] },
     { id: 'late', when: { mark: 'tried', node: 'east' }, look: ['east', 'logs'] },
     verdict,
+  ],
+  outcomes: [
+    {
+      id: 'in-time',
+      knobs: { delay: [40, 120] },
+      keeps: [],
+      when: { mark: 'confirmed', node: 'east' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'before-cancel',
+      knobs: { delay: [160, 200] },
+      keeps: [],
+      when: { mark: 'cancelled', node: 'east' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'rejected',
+      knobs: { rule: 1 },
+      keeps: ['cancel'],
+      when: { mark: 'refused a late try', node: 'east' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: { ...overtaken, flaws: ['late-try-accepted'] },
   expect: { is: 'violated', by: 'reservations' },
@@ -130,6 +162,15 @@ const confirmTwice: TxExperiment = {
       when: { kind: 'phase', name: 'final' },
       look: ['verdict'],
       ask: { task: { violated: 'money' } },
+    },
+  ],
+  outcomes: [
+    {
+      id: 'again',
+      knobs: { rule: 0 },
+      keeps: ['start', 'tried', 'decision', 'first', 'lost'],
+      when: { kind: 'deliver', name: 'Confirm', node: 'east' },
+      expect: { is: 'violated', by: 'money' },
     },
   ],
   scenario: {

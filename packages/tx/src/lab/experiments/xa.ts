@@ -118,6 +118,15 @@ const completed: TxExperiment = {
       ask: { task: { violated: 'atomicity' } },
     },
   ],
+  outcomes: [
+    {
+      id: 'gave-up',
+      knobs: { rule: 0 },
+      keeps: ['start', 'decision', 'half'],
+      when: { mark: 'gave up', node: 'west' },
+      expect: { is: 'violated', by: 'atomicity' },
+    },
+  ],
   scenario: halfTold,
   expect: { is: 'holds' },
   marks: ['decided', 'committed a part after a failure'],
@@ -147,6 +156,22 @@ const givenUp: TxExperiment = {
     { id: 'gives-up', when: { mark: 'gave up', node: 'west' }, look: ['west', 'logs'] },
     { id: 'damage', when: { mark: 'found damage' }, look: ['n1', 'west'] },
     verdict,
+  ],
+  outcomes: [
+    {
+      id: 'waits',
+      knobs: { rule: 1 },
+      keeps: ['half'],
+      when: { mark: 'committed', node: 'west' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'in-time',
+      knobs: { downtime: [40, 80] },
+      keeps: ['start', 'half'],
+      when: { mark: 'committed', node: 'west' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: { ...halfTold, flaws: ['promise-given-up'] },
   expect: { is: 'violated', by: 'atomicity' },

@@ -101,6 +101,22 @@ const pausedLeader: ZabExperiment = {
     { id: 'stops', when: { mark: 'stopped leading', node: 'old' }, look: ['old'] },
     { id: 'follows', when: { mark: 'became up to date', node: 'old' }, look: ['old', 'logs'] },
   ],
+  outcomes: [
+    {
+      id: 'short',
+      knobs: { pause: [100, 300] },
+      keeps: ['pause'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'early',
+      knobs: { pause: [400, 500] },
+      keeps: ['pause'],
+      when: { mark: 'stopped leading', node: 'old' },
+      expect: { is: 'holds' },
+    },
+  ],
 }
 
 /** What clients lose when the ensemble keeps its order. */

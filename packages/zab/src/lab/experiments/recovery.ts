@@ -108,6 +108,15 @@ const crashInBroadcast: ZabExperiment = {
       pictures: ['boxes', 'logs'],
     },
   ],
+  outcomes: [
+    {
+      id: 'by-id',
+      knobs: { rule: 1 },
+      keeps: ['cut', 'saved'],
+      when: { mark: 'stopped leading', node: 'n2' },
+      expect: { is: 'holds' },
+    },
+  ],
 }
 
 /** A leader crashes, and a client must wait for the next one. */

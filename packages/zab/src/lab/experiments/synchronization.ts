@@ -219,6 +219,15 @@ const epochFirst: ZabExperiment = {
       pictures: ['boxes', 'logs'],
     },
   ],
+  outcomes: [
+    {
+      id: 'log-first',
+      knobs: { rule: 1 },
+      keeps: ['writes', 'crash'],
+      when: { kind: 'ok', node: 'c3' },
+      expect: { is: 'holds' },
+    },
+  ],
 }
 
 /** A follower gets the log of its leader. */

@@ -137,6 +137,15 @@ const staleRead: TreeExperiment = {
     },
     { id: 'fresh', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'synced-first',
+      knobs: { sync: 1 },
+      keeps: ['reads', 'writes'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+  ],
 }
 
 /** ZOOKEEPER-1675: a deposed leader answers a sync without asking anybody. No rule is broken here. */
@@ -181,6 +190,15 @@ const syncHole: TreeExperiment = {
     },
     { id: 'old', when: { kind: 'ok', node: 'c3' }, look: ['c3', 'verdict'] },
     { id: 'latest', when: { kind: 'ok', node: 'c3' }, look: ['c3', 'logs'] },
+  ],
+  outcomes: [
+    {
+      id: 'quorum',
+      knobs: { read: 1 },
+      keeps: ['reads', 'cut', 'new', 'writes'],
+      when: { kind: 'ok', node: 'c3' },
+      expect: { is: 'holds' },
+    },
   ],
 }
 
@@ -280,6 +298,15 @@ const watchOrder: TreeExperiment = {
       ask: { choices: ['event', 'data'], right: 'event' },
     },
     { id: 'sees', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'ordered',
+      knobs: { rule: 1 },
+      keeps: ['creates', 'watches'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
   ],
 }
 

@@ -95,6 +95,12 @@ export const clocks: AreaWords['experiments'] = {
       jump: { label: 'Step of the clock', unit: 'ms' },
       rule: { label: 'When the clock is behind, the generator', choices: ['Follows it', 'Waits'] },
     },
+    outcomes: {
+      small:
+        'The step is no longer than the time between two requests. The clock is never behind the last timestamp, so nobody waits.',
+      followed:
+        '{n1} follows its clock back. Its IDs fall out of order, and they repeat wherever a used millisecond comes again.',
+    },
     remember: [
       'Compare the clock with the last timestamp.',
       'After a small rollback, wait.',
@@ -122,7 +128,7 @@ export const clocks: AreaWords['experiments'] = {
         choices: { old: 'Like an old one', 'new': 'Like no other' },
       },
       twice: {
-        text: 'The timestamp repeats, and so do the worker ID and the sequence. All bits are equal.',
+        text: 'The timestamps run through the same time again. Where one repeats, the worker ID and the sequence do too, and all bits are equal.',
       },
       verdict: {
         text: 'Even a rollback that hits no used millisecond breaks the order of the IDs. Under load, every millisecond is used.',
@@ -131,6 +137,12 @@ export const clocks: AreaWords['experiments'] = {
     knobs: {
       jump: { label: 'Step of the clock', unit: 'ms' },
       rule: { label: 'When the clock is behind, the generator', choices: ['Follows it', 'Waits'] },
+    },
+    outcomes: {
+      small:
+        'The step is no longer than the time between two requests. The clock is never behind the last timestamp, so no ID repeats.',
+      waits:
+        '{n1} compares its clock with its last timestamp, and waits until the clock has caught up. No ID repeats.',
     },
     remember: [
       'A wall clock can go back.',
@@ -159,6 +171,12 @@ export const clocks: AreaWords['experiments'] = {
       },
     },
     knobs: { jump: { label: 'Step of the clock', unit: 'ms' } },
+    outcomes: {
+      small:
+        'The clock is not behind the last timestamp when the next request comes. {n1} has nothing to borrow.',
+      'too-far':
+        '{n1} may borrow only a limited time, and this step is larger. So it has waited for its clock after all.',
+    },
     remember: [
       'Keep the last timestamp, and count on.',
       'IDs stay unique and ordered.',
@@ -186,6 +204,10 @@ export const clocks: AreaWords['experiments'] = {
       },
     },
     knobs: { jump: { label: 'Step of the clock', unit: 'ms' } },
+    outcomes: {
+      small:
+        'The clock is not behind the last timestamp when the next request comes. {n1} stays in the same [turn].',
+    },
     remember: [
       'Spare bits tell the turns apart.',
       'IDs stay unique, but are no longer ordered.',

@@ -86,6 +86,10 @@ export const counters: AreaWords['experiments'] = {
       verdict: { text: 'A failover to an asynchronous replica has the same effect.' },
     },
     knobs: { rule: { label: 'Sync before responding', choices: ['Off', 'On'] } },
+    outcomes: {
+      synced:
+        'The database responds only after its sync. The crash loses a [segment] that nobody was given, so no ID repeats.',
+    },
     remember: [
       'A segment must be durable before it is used.',
       'Relaxed syncs can lose a grant.',
@@ -120,6 +124,10 @@ export const counters: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: 'Resume above the upper bound', choices: ['Off', 'On'] } },
+    outcomes: {
+      ignored:
+        '{n2} ignores the [upper bound]. It counts on from what Redis remembers, and repeats the IDs of {n1}.',
+    },
     remember: [
       '`INCR` is atomic, but not durable by default.',
       'A restart or a failover can set it back.',
@@ -142,6 +150,10 @@ export const counters: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: 'Resume above the upper bound', choices: ['Off', 'On'] } },
+    outcomes: {
+      bounded:
+        '{n2} notices the restart, and moves the counter above the [upper bound]. That leaves a gap, but no duplicate.',
+    },
     remember: [
       'Redis alone cannot guarantee unique IDs.',
       'Whatever it forgets is issued again.',

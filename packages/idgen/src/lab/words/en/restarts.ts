@@ -27,6 +27,13 @@ export const restarts: AreaWords['experiments'] = {
       jump: { label: 'Step of the clock', unit: 'ms' },
       rule: { label: 'A restart reads the high-water mark', choices: ['Off', 'On'] },
     },
+    outcomes: {
+      lucky:
+        '{n1} ignores its mark, and is lucky: the restart took longer than the clock went back. No timestamp repeats.',
+      ignored:
+        '{n1} ignores its mark and trusts its clock. It issues the IDs from before its crash again.',
+      level: 'The clock has not gone back. {n1} continues above its mark, and its IDs are new.',
+    },
     remember: [
       'The last timestamp must survive a restart.',
       'A mark ahead of time saves a sync for each ID.',
@@ -52,6 +59,12 @@ export const restarts: AreaWords['experiments'] = {
     knobs: {
       jump: { label: 'Step of the clock', unit: 'ms' },
       rule: { label: 'A restart reads the high-water mark', choices: ['Off', 'On'] },
+    },
+    outcomes: {
+      marked:
+        '{n1} reads its [high-water mark|mark], and issues only later timestamps. {c2} gets a new ID.',
+      lucky:
+        '{n1} is lucky: the restart took longer than the clock went back. No timestamp repeats.',
     },
     remember: [
       'A check in memory ends with the process.',

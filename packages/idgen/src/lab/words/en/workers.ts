@@ -23,6 +23,10 @@ export const workers: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: 'The store checks what is taken', choices: ['Off', 'On'] } },
+    outcomes: {
+      checked:
+        'The store lends each [worker ID] only once. A generator that gets none rejects its requests, and no ID repeats.',
+    },
     remember: [
       'Two generators must never share a worker ID.',
       'A hash of the address can collide.',
@@ -68,6 +72,15 @@ export const workers: AreaWords['experiments'] = {
       pause: { label: 'Pause of {n1}', unit: 'ms' },
       rule: { label: 'Check the lease before each ID', choices: ['Off', 'On'] },
     },
+    outcomes: {
+      short: 'The pause ends before the [lease] does. {n1} keeps its worker ID, and goes on.',
+      lucky:
+        '{n1} goes on without checking its lease. It is lucky: nobody has taken its worker ID yet.',
+      unchecked:
+        '{n1} goes on without checking its lease, and {n3} has become the same worker. Some of their IDs are equal.',
+      'just-over':
+        '{n1} resumes, and can no longer be sure of its [lease]. It gives its worker ID up before anybody else gets it.',
+    },
     remember: [
       'A lease frees the worker ID of a dead generator.',
       'A pause can outlast a lease.',
@@ -93,6 +106,12 @@ export const workers: AreaWords['experiments'] = {
     knobs: {
       pause: { label: 'Pause of {n1}', unit: 'ms' },
       rule: { label: 'Check the lease before each ID', choices: ['Off', 'On'] },
+    },
+    outcomes: {
+      short: 'The pause ends before the [lease] does. {n1} keeps its worker ID, and goes on.',
+      checked:
+        '{n1} checks its [lease] before each ID. It can no longer be sure of it, so it rejects the request.',
+      lucky: '{n1} is lucky: nobody has taken its worker ID yet.',
     },
     remember: [
       'Renewal runs in the background, and pauses with the process.',

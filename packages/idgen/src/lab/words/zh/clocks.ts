@@ -84,6 +84,10 @@ export const clocks: AreaWords['experiments'] = {
       jump: { label: '时钟跳变', unit: 'ms' },
       rule: { label: '时钟落后时，发号器', choices: ['照常发号', '等待'] },
     },
+    outcomes: {
+      small: '回拨的幅度不超过两次请求的间隔。时钟始终没有落后于上次的时间戳，所以不需要等待。',
+      followed: '{n1} 跟着时钟回拨。ID 不再递增；一旦碰上用过的毫秒，ID 就会重复。',
+    },
     remember: [
       '把当前时钟与上次的时间戳比较。',
       '回拨较小就等待。',
@@ -110,7 +114,9 @@ export const clocks: AreaWords['experiments'] = {
         answer: '时间戳是旧的，机器号相同，序列号又从头开始。',
         choices: { old: '和某个旧 ID 相同', 'new': '全新的 ID' },
       },
-      twice: { text: '时间戳重复了，机器号和序列号也一样，每一位都相同。' },
+      twice: {
+        text: '时间戳把同一段时间又走了一遍。只要时间戳重复，worker ID 和序列号也会重复，所有的位都相同。',
+      },
       verdict: {
         text: '即使回拨没有落在用过的毫秒上，ID 也不再递增。而在高并发时，每一毫秒都被用过。',
       },
@@ -118,6 +124,10 @@ export const clocks: AreaWords['experiments'] = {
     knobs: {
       jump: { label: '时钟跳变', unit: 'ms' },
       rule: { label: '时钟落后时，发号器', choices: ['照常发号', '等待'] },
+    },
+    outcomes: {
+      small: '回拨的幅度不超过两次请求的间隔。时钟始终没有落后于上次的时间戳，所以 ID 不会重复。',
+      waits: '{n1} 把时钟和上次的时间戳作比较，等时钟追上来才继续发号。ID 没有重复。',
     },
     remember: [
       '墙上时钟可能回拨。',
@@ -142,6 +152,10 @@ export const clocks: AreaWords['experiments'] = {
       price: { text: '不用等待，ID 也保持递增。代价是时间戳会暂时超前于时钟。' },
     },
     knobs: { jump: { label: '时钟跳变', unit: 'ms' } },
+    outcomes: {
+      small: '下一个请求到来时，时钟并没有落后于上次的时间戳，{n1} 不需要借用时间。',
+      'too-far': '{n1} 能借用的时间有上限，而这次回拨超过了上限，所以它还是等待了时钟。',
+    },
     remember: [
       '沿用上次的时间戳，序列号继续递增。',
       'ID 仍然唯一且递增。',
@@ -165,6 +179,9 @@ export const clocks: AreaWords['experiments'] = {
       },
     },
     knobs: { jump: { label: '时钟跳变', unit: 'ms' } },
+    outcomes: {
+      small: '下一个请求到来时，时钟并没有落后于上次的时间戳，{n1} 仍使用原来的[轮次|turn]。',
+    },
     remember: [
       '用额外的位区分轮次。',
       'ID 仍然唯一，但不再递增。',

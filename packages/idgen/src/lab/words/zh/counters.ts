@@ -82,6 +82,10 @@ export const counters: AreaWords['experiments'] = {
       verdict: { text: '切换到异步复制的从库也会有同样的后果。' },
     },
     knobs: { rule: { label: '先落盘再响应', choices: ['关', '开'] } },
+    outcomes: {
+      synced:
+        '数据库刷盘之后才响应。崩溃时丢失的[号段|segment]还没有发给任何人，所以 ID 不会重复。',
+    },
     remember: ['号段必须先持久化，再使用。', '放宽刷盘可能丢掉分配记录。', '异步复制也一样。'],
     elsewhere: ['MySQL：`innodb_flush_log_at_trx_commit=1`', 'PostgreSQL：`synchronous_commit`'],
     topics: [{ name: '号段重复' }],
@@ -112,6 +116,9 @@ export const counters: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '从上界之后继续', choices: ['关', '开'] } },
+    outcomes: {
+      ignored: '{n2} 不理会[上界|upper bound]，从 Redis 记得的值继续计数，重复了 {n1} 发过的 ID。',
+    },
     remember: [
       '`INCR` 是原子的，但默认不保证持久。',
       '重启或主从切换都可能让它倒退。',
@@ -130,6 +137,10 @@ export const counters: AreaWords['experiments'] = {
       verdict: { text: '从节点还没收到最新的自增就接替主节点时，也会这样。' },
     },
     knobs: { rule: { label: '从上界之后继续', choices: ['关', '开'] } },
+    outcomes: {
+      bounded:
+        '{n2} 发现 Redis 重启过，把计数器移到[上界|upper bound]之上。ID 出现空洞，但没有重复。',
+    },
     remember: [
       '只靠 Redis 不能保证 ID 唯一。',
       '它忘掉的 ID 都会再发一次。',

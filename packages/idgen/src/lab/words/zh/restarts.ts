@@ -27,6 +27,11 @@ export const restarts: AreaWords['experiments'] = {
       jump: { label: '时钟跳变', unit: 'ms' },
       rule: { label: '重启后读取高水位', choices: ['关', '开'] },
     },
+    outcomes: {
+      lucky: '{n1} 没有理会高水位，只是运气好：重启花的时间比回拨的幅度长，时间戳没有重复。',
+      ignored: '{n1} 不理会高水位，只相信时钟，于是再次发出了崩溃之前的 ID。',
+      level: '时钟没有回拨。{n1} 从高水位之后继续发号，ID 都是新的。',
+    },
     remember: [
       '上次的时间戳必须在重启后依然可知。',
       '提前保存高水位，就不必为每个 ID 刷盘。',
@@ -48,6 +53,10 @@ export const restarts: AreaWords['experiments'] = {
     knobs: {
       jump: { label: '时钟跳变', unit: 'ms' },
       rule: { label: '重启后读取高水位', choices: ['关', '开'] },
+    },
+    outcomes: {
+      marked: '{n1} 读取[高水位|mark]，只使用比它更晚的时间戳。{c2} 得到的是新的 ID。',
+      lucky: '{n1} 运气好：重启花的时间比回拨的幅度长，时间戳没有重复。',
     },
     remember: [
       '内存中的检查随进程一起消失。',

@@ -19,6 +19,9 @@ export const workers: AreaWords['experiments'] = {
       verdict: { text: '负载低时这很少见，测试发现不了；上线后却天天发生。' },
     },
     knobs: { rule: { label: '存储检查机器号是否被占用', choices: ['关', '开'] } },
+    outcomes: {
+      checked: '每个 [worker ID] 只会分配一次。没有分到的生成器拒绝请求，ID 不会重复。',
+    },
     remember: [
       '两个发号器绝不能使用同一个机器号。',
       '用地址的哈希作机器号可能冲突。',
@@ -55,6 +58,14 @@ export const workers: AreaWords['experiments'] = {
       pause: { label: '{n1} 的停顿', unit: 'ms' },
       rule: { label: '每次发号前检查租约', choices: ['关', '开'] },
     },
+    outcomes: {
+      short: '停顿在[租约|lease]到期之前就结束了。{n1} 保住了 worker ID，继续发号。',
+      lucky: '{n1} 不检查租约就继续发号。它运气好：这个 worker ID 还没有被别人拿走。',
+      unchecked:
+        '{n1} 不检查租约就继续发号，而 {n3} 已经拿到同一个 worker ID。它们发出了相同的 ID。',
+      'just-over':
+        '{n1} 恢复后已无法确定[租约|lease]是否有效，于是在别人拿到这个 worker ID 之前就放弃了它。',
+    },
     remember: [
       '租约让宕机者的机器号可以回收。',
       '停顿可能比租约更长。',
@@ -76,6 +87,11 @@ export const workers: AreaWords['experiments'] = {
     knobs: {
       pause: { label: '{n1} 的停顿', unit: 'ms' },
       rule: { label: '每次发号前检查租约', choices: ['关', '开'] },
+    },
+    outcomes: {
+      short: '停顿在[租约|lease]到期之前就结束了。{n1} 保住了 worker ID，继续发号。',
+      checked: '{n1} 每次发号前都检查[租约|lease]。它已无法确定租约有效，于是拒绝了请求。',
+      lucky: '{n1} 运气好：这个 worker ID 还没有被别人拿走。',
     },
     remember: [
       '续约在后台进行，会随进程一起停顿。',

@@ -34,6 +34,14 @@ export const fences: AreaWords['experiments'] = {
       pause: { label: 'Pause of {n1}', unit: 'ms' },
       rule: { label: 'The database checks the fencing token', choices: ['Off', 'On'] },
     },
+    outcomes: {
+      short:
+        'This pause is short enough: the write of {n1} arrives before {n2} reads. {n2} sells seat 2.',
+      fenced:
+        '{n1} resumes and writes. The database has seen the higher [fencing token] of {n2}, and rejects the write. No seat is sold twice.',
+      racing:
+        '{n1} resumes and writes while {n2} is in its sale. Both have read the same count, and both sell seat 1.',
+    },
     remember: [
       'A holder can lose its lock without knowing it.',
       'A longer TTL only makes that rarer.',
@@ -74,6 +82,12 @@ export const fences: AreaWords['experiments'] = {
       pause: { label: 'Pause of {n1}', unit: 'ms' },
       rule: { label: 'The database checks the fencing token', choices: ['Off', 'On'] },
     },
+    outcomes: {
+      short:
+        'This pause is short enough: the write of {n1} arrives before {n2} reads. There is nothing to reject.',
+      unchecked:
+        'The database ignores the tokens. It accepts the writes of both, and seat 1 is sold twice.',
+    },
     remember: [
       'Tokens rise with each new holder.',
       'The resource rejects any token below the highest that it has seen.',
@@ -107,6 +121,18 @@ export const fences: AreaWords['experiments'] = {
       delay: { label: 'Delay of the response', unit: 'ms' },
       rule: { label: 'The holder counts from', choices: ['The response', 'The request'] },
     },
+    outcomes: {
+      quick:
+        'The delay is small. {n1} has finished long before its [TTL] has passed, however it counts.',
+      lucky:
+        '{n1} counts from the response, and overestimates its lock. It is lucky, and finishes before {n2} gets the lock.',
+      overlap:
+        'The key has expired, and {n2} gets the lock. {n1} counts from the response, and believes that it still has time.',
+      'little-left':
+        '{n1} counts from its request, so it knows how little time is left. It regards the lock as lost before Redis gives it away.',
+      expired:
+        '{n1} counts from its request, and sees that the lock expired on its way. It does not use it, and asks again.',
+    },
     remember: [
       'The TTL starts in Redis, not at the client.',
       'Validity is the TTL minus the time of the request.',
@@ -137,6 +163,12 @@ export const fences: AreaWords['experiments'] = {
     knobs: {
       crash: { label: 'Time of the crash', unit: 'ms' },
       rule: { label: '`appendfsync always`', choices: ['Off', 'On'] },
+    },
+    outcomes: {
+      saved:
+        'The key reached the disk before the crash. Redis restarts with the [lock] of {n1}, and {n2} has to wait.',
+      unanswered:
+        'Redis crashed before its sync, so it never responded. {n1} does not hold the [lock], and {n2} may have it.',
     },
     remember: [
       'By default, Redis acknowledges writes that are not on disk.',

@@ -85,6 +85,9 @@ export const queues: AreaWords['experiments'] = {
       verdict: { text: 'No seat was sold twice, but the lock did not keep its order.' },
     },
     knobs: { rule: { label: 'Order of the queue', choices: ['Newest first', 'FIFO'] } },
+    outcomes: {
+      fifo: 'The queue is first in, first out. {n2} has waited longer, and gets the [lock] before {n3}.',
+    },
     remember: [
       'Mutual exclusion does not imply fairness.',
       'Retrying `SET NX` is an unfair lock.',

@@ -53,6 +53,10 @@ export const redlock: AreaWords['experiments'] = {
       verdict: { text: 'Turn on the delayed restart: {r2} then waits before it grants anything.' },
     },
     knobs: { rule: { label: 'Delayed restart', choices: ['Off', 'On'] } },
+    outcomes: {
+      delayed:
+        '{r2} grants nothing until its forgotten keys would have expired. {n2} finds no majority, and has to wait.',
+    },
     remember: [
       'Majorities only exclude each other if servers remember.',
       'A restart without data breaks that.',
@@ -73,6 +77,10 @@ export const redlock: AreaWords['experiments'] = {
       second: { text: 'Only then does {n2} get the lock.' },
     },
     knobs: { rule: { label: 'Delayed restart', choices: ['Off', 'On'] } },
+    outcomes: {
+      'at-once':
+        '{r2} grants the [lock] again at once. {n2} has a majority, while {n1} still holds the lock.',
+    },
     remember: [
       'After a restart, a server must sit out the longest TTL.',
       'By then, every lock that it forgot has expired.',
@@ -100,6 +108,10 @@ export const redlock: AreaWords['experiments'] = {
       },
     },
     knobs: { jump: { label: 'Jump of the clock', unit: 'ms' } },
+    outcomes: {
+      small:
+        'A jump of {knob.jump} ms is too small to expire the key on {r2}. {n2} finds no majority, and has to wait.',
+    },
     remember: [
       'Redlock assumes that clocks drift little against the TTL.',
       'One clock that jumps can give two holders.',

@@ -53,6 +53,10 @@ export const sessions: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: 'Each waiter watches', choices: ['The holder', 'Its predecessor'] } },
+    outcomes: {
+      predecessor:
+        'Each waiter has a [watch] on the znode before its own. The release wakes only {n2}, and {n3} sleeps on.',
+    },
     remember: [
       'One release can wake all waiters.',
       'The load then grows with the length of the queue.',

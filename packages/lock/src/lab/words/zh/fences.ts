@@ -26,6 +26,12 @@ export const fences: AreaWords['experiments'] = {
       pause: { label: '{n1} 的停顿', unit: 'ms' },
       rule: { label: '数据库校验 fencing token', choices: ['关', '开'] },
     },
+    outcomes: {
+      short: '这次停顿足够短：{n1} 的写入在 {n2} 读取之前就到达了。{n2} 卖出的是 2 号座位。',
+      fenced:
+        '{n1} 恢复后发出写入。数据库已经见过 {n2} 更大的 [fencing token]，于是拒绝写入。没有座位被重复卖出。',
+      racing: '{n2} 还在售票时，{n1} 恢复并写入。两者读到的是同一个数，都卖出了 1 号座位。',
+    },
     remember: [
       '持有者可能在不知情时失去锁。',
       '加长过期时间只能降低概率。',
@@ -56,6 +62,10 @@ export const fences: AreaWords['experiments'] = {
     knobs: {
       pause: { label: '{n1} 的停顿', unit: 'ms' },
       rule: { label: '数据库校验 fencing token', choices: ['关', '开'] },
+    },
+    outcomes: {
+      short: '这次停顿足够短：{n1} 的写入在 {n2} 读取之前就到达了，没有需要拒绝的请求。',
+      unchecked: '数据库不检查 token，两边的写入都被接受，1 号座位卖出了两次。',
     },
     remember: [
       '令牌随持有者单调递增。',
@@ -93,6 +103,14 @@ export const fences: AreaWords['experiments'] = {
       delay: { label: '响应延迟', unit: 'ms' },
       rule: { label: '持有者的计时起点', choices: ['收到响应', '发出请求'] },
     },
+    outcomes: {
+      quick: '延迟很小。无论从何时算起，{n1} 都在 [TTL] 到期之前完成了工作。',
+      lucky: '{n1} 从收到响应算起，高估了锁的有效期。它运气好，在 {n2} 获得锁之前完成了工作。',
+      overlap: 'key 已经过期，{n2} 获得了锁。{n1} 从收到响应算起，以为自己还有时间。',
+      'little-left':
+        '{n1} 从发出请求算起，知道剩下的时间不多。在 Redis 把锁交给别人之前，它就认定锁已失效。',
+      expired: '{n1} 从发出请求算起，发现锁在途中就已过期。它没有使用这把锁，而是重新申请。',
+    },
     remember: [
       '过期时间从 Redis 一侧开始计算。',
       '有效期等于过期时间减去加锁耗时。',
@@ -119,6 +137,10 @@ export const fences: AreaWords['experiments'] = {
     knobs: {
       crash: { label: '崩溃时刻', unit: 'ms' },
       rule: { label: '`appendfsync always`', choices: ['关', '开'] },
+    },
+    outcomes: {
+      saved: '崩溃之前 key 已经写入磁盘。Redis 重启后仍有 {n1} 的[锁|lock]，{n2} 只能等待。',
+      unanswered: 'Redis 在刷盘之前崩溃，所以从未响应。{n1} 并没有持有[锁|lock]，{n2} 可以获得它。',
     },
     remember: [
       '默认情况下，Redis 确认写入时数据还没有落盘。',

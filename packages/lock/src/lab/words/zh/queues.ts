@@ -78,6 +78,9 @@ export const queues: AreaWords['experiments'] = {
       verdict: { text: '没有座位被重复售出，但锁没有遵守顺序。' },
     },
     knobs: { rule: { label: '队列顺序', choices: ['后来先得', '先来先得'] } },
+    outcomes: {
+      fifo: '队列先进先出。{n2} 等得更久，所以先于 {n3} 获得[锁|lock]。',
+    },
     remember: [
       '互斥不等于公平。',
       '反复重试 `SET NX` 就是非公平锁。',

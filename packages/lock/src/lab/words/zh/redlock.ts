@@ -42,6 +42,9 @@ export const redlock: AreaWords['experiments'] = {
       verdict: { text: '请打开延迟重启：{r2} 重启后会先等待一段时间再授予锁。' },
     },
     knobs: { rule: { label: '延迟重启', choices: ['关', '开'] } },
+    outcomes: {
+      delayed: '在丢失的 key 本应过期之前，{r2} 不授予任何锁。{n2} 凑不齐多数，只能等待。',
+    },
     remember: [
       '节点记得住，多数派才能互斥。',
       '丢失数据的重启破坏了这个前提。',
@@ -62,6 +65,9 @@ export const redlock: AreaWords['experiments'] = {
       second: { text: '此后 {n2} 才获得锁。' },
     },
     knobs: { rule: { label: '延迟重启', choices: ['关', '开'] } },
+    outcomes: {
+      'at-once': '{r2} 重启后立即再次授予[锁|lock]。{n2} 凑齐了多数，而 {n1} 仍然持有锁。',
+    },
     remember: [
       '节点重启后必须等过最长的过期时间。',
       '那时它忘记的锁都已过期。',
@@ -85,6 +91,9 @@ export const redlock: AreaWords['experiments'] = {
       },
     },
     knobs: { jump: { label: '时钟跳变', unit: 'ms' } },
+    outcomes: {
+      small: '{knob.jump} ms 的跳变不足以让 {r2} 上的 key 过期。{n2} 凑不齐多数，只能等待。',
+    },
     remember: [
       'RedLock 假设时钟漂移远小于过期时间。',
       '一个节点的时钟跳变就可能产生两个持有者。',

@@ -51,6 +51,10 @@ export const sessions: AreaWords['experiments'] = {
       verdict: { text: '如果有一千个等待者，每次释放就会引发一千次通知和一千次读取。' },
     },
     knobs: { rule: { label: '等待者监听的对象', choices: ['持有者', '前一个节点'] } },
+    outcomes: {
+      predecessor:
+        '每个等待者只[监听|watch]排在自己前面的 znode。释放锁只唤醒 {n2}，{n3} 不受打扰。',
+    },
     remember: [
       '一次释放可能唤醒所有等待者。',
       '负载因此随队列长度增长。',

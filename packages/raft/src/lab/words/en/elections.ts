@@ -159,6 +159,10 @@ export const elections: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: 'A vote is sent', choices: ['at once', 'once it is on disk'] } },
+    outcomes: {
+      synced:
+        'Each vote is on disk before it is sent. A node that restarts remembers it, so no [term] has two leaders.',
+    },
     remember: [
       'The term, the vote and the log must survive a crash.',
       'A node syncs them before it replies.',
@@ -190,6 +194,10 @@ export const elections: AreaWords['experiments'] = {
     },
     knobs: {
       rule: { label: 'The vote of an empty disk', choices: ['counts', 'does not count'] },
+    },
+    outcomes: {
+      waits:
+        'The vote of the empty n2 does not count, so n3 cannot win. n1 returns and leads, and the write survives.',
     },
     remember: [
       'Raft assumes that a node keeps what it has acknowledged.',

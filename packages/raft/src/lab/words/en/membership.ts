@@ -129,6 +129,9 @@ export const membership: AreaWords['experiments'] = {
         choices: ['the new majority', 'both majorities'],
       },
     },
+    outcomes: {
+      both: 'The change needs a majority of the old configuration too, and does not get one. It is never committed, and the next leader overwrites it.',
+    },
     remember: [
       'Old and new majorities need not share a node.',
       'Then each can elect a leader and commit.',
@@ -168,6 +171,10 @@ export const membership: AreaWords['experiments'] = {
         choices: ['at once', 'after its first commit'],
       },
     },
+    outcomes: {
+      refused:
+        '{second} refuses to remove {first}, because it has committed nothing in its own term. No two majorities can be disjoint, and no write is lost.',
+    },
     remember: [
       'Configurations that differ by one node have overlapping majorities.',
       'Two changes from different terms can differ by two.',
@@ -206,6 +213,10 @@ export const membership: AreaWords['experiments'] = {
         label: 'A new leader changes the membership',
         choices: ['at once', 'after its first commit'],
       },
+    },
+    outcomes: {
+      'at-once':
+        '{second} removed {first} at once, and committed a write with the smaller majority. Now {first} leads again, without that write.',
     },
     remember: [
       'A new leader first commits an entry of its own term.',

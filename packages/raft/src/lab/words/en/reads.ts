@@ -50,6 +50,10 @@ export const reads: AreaWords['experiments'] = {
         choices: ['from its own state', 'after asking a majority'],
       },
     },
+    outcomes: {
+      confirmed:
+        '{leader} must ask a [majority] before it answers, and reaches none. The client turns to {next}, and reads the new value.',
+    },
     remember: [
       'A leader cannot tell by itself that it was deposed.',
       'So even a local read at the leader can be stale.',
@@ -135,7 +139,9 @@ export const reads: AreaWords['experiments'] = {
     title: 'Lease read: no messages, but it trusts the clock',
     summary: 'The cheapest way to read trusts a clock. This clock is wrong.',
     steps: {
-      clock,
+      clock: {
+        text: '{leader} leads, and x is 1. From now on its clock runs at {knob.rate} times the true speed, and nobody notices.',
+      },
       next,
       asks: {
         ...asks,
@@ -153,6 +159,10 @@ export const reads: AreaWords['experiments'] = {
       },
     },
     knobs: { rate: { label: 'Speed of the leader’s clock', unit: '×' } },
+    outcomes: {
+      expired:
+        'This clock is good enough: the [lease] of {leader} has expired before {c2} asks again. {c2} has to wait, and then reads the new value.',
+    },
     remember: [
       'During its lease, a leader answers reads alone.',
       'The lease must expire before anybody else can be elected.',
@@ -187,6 +197,10 @@ export const reads: AreaWords['experiments'] = {
     knobs: {
       rule: { label: 'Clock drift makes the lease', choices: ['longer', 'shorter'] },
     },
+    outcomes: {
+      shorter:
+        '{leader} has shortened its [lease] by the worst drift, so the lease ended before {next} was elected. {c2} waits, and reads the new value.',
+    },
     remember: [
       'Each node measures the lease with its own clock.',
       'The worst case is a slow leader with fast followers.',
@@ -217,6 +231,10 @@ export const reads: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: 'Clock drift makes the lease', choices: ['longer', 'shorter'] } },
+    outcomes: {
+      longer:
+        'The [lease] of the old leader outlasts the election. It answers {c2} with an old value, after the new leader has committed a write.',
+    },
     remember: [
       'Shorten the lease by the worst drift of both clocks.',
       'Without a lease, the leader falls back to ReadIndex.',

@@ -121,6 +121,10 @@ export const replication: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: 'A voter', choices: ['ignores the logs', 'compares the logs'] } },
+    outcomes: {
+      ignored:
+        '{n2} ignores the logs and elects {n3}. It must then copy the log of {n3}, and deletes the committed write.',
+    },
     remember: [
       'Compare the last terms first, and then the last indexes.',
       'Every majority of voters includes a node with each committed entry.',
@@ -257,6 +261,10 @@ export const replication: AreaWords['experiments'] = {
         choices: ['every entry', 'entries of its own term'],
       },
     },
+    outcomes: {
+      'own-term':
+        '{n1} does not count replicas of the old write. It commits the write only with an entry of its own term, and then {n5} can no longer win.',
+    },
     remember: [
       'An entry on a majority is not always safe.',
       'A candidate whose last term is higher can still win and overwrite it.',
@@ -300,6 +308,10 @@ export const replication: AreaWords['experiments'] = {
         label: 'A leader counts replicas for',
         choices: ['every entry', 'entries of its own term'],
       },
+    },
+    outcomes: {
+      counted:
+        '{n1} counted replicas, and told the client that its write was committed. Now {n4} deletes that write for the new leader {n5}.',
     },
     remember: [
       'Entries of earlier terms commit only with an entry of the current term.',

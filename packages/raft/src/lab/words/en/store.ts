@@ -96,6 +96,10 @@ export const store: AreaWords['experiments'] = {
         choices: ['the newest revision', 'its last event'],
       },
     },
+    outcomes: {
+      resumes:
+        'Each partial answer names the [revision] after its last event. {c3} continues from there, and misses no change.',
+    },
     remember: [
       'A watch must deliver every revision, in order.',
       'The next revision follows the last event that was delivered.',

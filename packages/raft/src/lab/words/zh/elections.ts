@@ -148,6 +148,10 @@ export const elections: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '发出投票的时机', choices: ['立即', '落盘之后'] } },
+    outcomes: {
+      synced:
+        '每一票都先写入磁盘再发出。节点重启后仍记得投过票，所以任何[任期|term]都不会有两个 Leader。',
+    },
     remember: [
       '任期、投票和日志必须持久化。',
       '节点先落盘，再应答。',
@@ -177,6 +181,9 @@ export const elections: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '空磁盘的票', choices: ['算数', '不算数'] } },
+    outcomes: {
+      waits: '空盘的 n2 投的票不算数，n3 无法当选。n1 恢复后成为 Leader，写入没有丢失。',
+    },
     remember: [
       'Raft 假设节点不会丢失自己确认过的内容。',
       '空磁盘在选举和提交中都不算数。',

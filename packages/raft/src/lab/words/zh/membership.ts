@@ -121,6 +121,9 @@ export const membership: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '变更期间的决定需要', choices: ['新配置过半', '新旧配置都过半'] } },
+    outcomes: {
+      both: '变更还需要旧配置的多数派同意，但没有得到。它始终没有提交，随后被下一任 Leader 覆盖。',
+    },
     remember: [
       '新旧配置的多数派可能没有交集。',
       '于是它们可以各自选出领导者、各自提交。',
@@ -155,6 +158,10 @@ export const membership: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '新领导者变更成员', choices: ['立即进行', '在首次提交之后'] } },
+    outcomes: {
+      refused:
+        '{second} 在自己的任期里还没有提交过条目，所以拒绝移除 {first}。不会出现互不相交的多数派，写入也不会丢失。',
+    },
     remember: [
       '只差一个节点的两个配置，多数派必然相交。',
       '来自不同任期的两次变更却可能相差两个节点。',
@@ -185,6 +192,10 @@ export const membership: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '新领导者变更成员', choices: ['立即进行', '在首次提交之后'] } },
+    outcomes: {
+      'at-once':
+        '{second} 立即移除了 {first}，并靠更小的多数派提交了一次写入。现在 {first} 再次当选，却没有这条写入。',
+    },
     remember: [
       '新领导者先提交一个本任期的条目。',
       '这样，它没见过的未提交变更就不可能再生效。',

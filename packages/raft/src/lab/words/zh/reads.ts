@@ -43,6 +43,10 @@ export const reads: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '领导者应答读请求', choices: ['直接读本地状态', '先经多数节点确认'] } },
+    outcomes: {
+      confirmed:
+        '{leader} 答复之前必须询问[多数派|majority]，却联系不上。客户端转向 {next}，读到了新值。',
+    },
     remember: [
       '领导者自己无法知道是否已被取代。',
       '所以即使在领导者上直接读，也可能读到过期数据。',
@@ -122,7 +126,9 @@ export const reads: AreaWords['experiments'] = {
     title: '租约读：不发消息，但依赖时钟',
     summary: '最省开销的读取方式要相信时钟，而这个时钟是错的。',
     steps: {
-      clock,
+      clock: {
+        text: '{leader} 是 Leader，x 为 1。从现在起，它的时钟以真实速度的 {knob.rate} 倍运行，而且没有人察觉。',
+      },
       next,
       asks: { ...asks, answer: 'x = 1，这是旧值：{leader} 以为自己的租约还没有到期。' },
       again: { ...again, answer: '零条：{leader} 立刻应答。' },
@@ -135,6 +141,10 @@ export const reads: AreaWords['experiments'] = {
       },
     },
     knobs: { rate: { label: '领导者时钟的速度', unit: '倍' } },
+    outcomes: {
+      expired:
+        '这个时钟足够准：{c2} 再次读取之前，{leader} 的[租约|lease]已经到期。{c2} 等了一会儿，读到的是新值。',
+    },
     remember: [
       '租约期内，领导者独自应答读请求。',
       '租约必须在别人可能当选之前过期。',
@@ -167,6 +177,10 @@ export const reads: AreaWords['experiments'] = {
     knobs: {
       rule: { label: '考虑时钟漂移后，租约', choices: ['变长', '变短'] },
     },
+    outcomes: {
+      shorter:
+        '{leader} 按最大的时钟漂移缩短了[租约|lease]，租约在 {next} 当选之前就已到期。{c2} 等待之后读到了新值。',
+    },
     remember: [
       '每个节点都用自己的时钟计量租约。',
       '最坏的情况是领导者的时钟慢、跟随者的时钟快。',
@@ -195,6 +209,10 @@ export const reads: AreaWords['experiments'] = {
       answer: { text: '{c2} 转向 {next}，读到 x = 2。它等了一会儿，但从未看到旧值。' },
     },
     knobs: { rule: { label: '考虑时钟漂移后，租约', choices: ['变长', '变短'] } },
+    outcomes: {
+      longer:
+        '旧 Leader 的[租约|lease]在选举结束后仍未到期。新 Leader 已经提交了写入，它却把旧值返回给 {c2}。',
+    },
     remember: [
       '按双方时钟的最大漂移缩短租约。',
       '租约过期后，领导者退回到 ReadIndex。',

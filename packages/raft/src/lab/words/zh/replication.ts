@@ -113,6 +113,9 @@ export const replication: AreaWords['experiments'] = {
       equal: { text: '{n3} 从新领导者那里得到 x = 2。条目永远只从领导者流向跟随者。' },
     },
     knobs: { rule: { label: '投票时', choices: ['不看日志', '比较日志'] } },
+    outcomes: {
+      ignored: '{n2} 不比较日志就选出了 {n3}。随后它必须服从 {n3} 的日志，删掉了已提交的写入。',
+    },
     remember: [
       '先比较最后的任期号，再比较最后的索引。',
       '任何多数派里，都至少有一个节点保存着某个已提交的条目。',
@@ -232,6 +235,10 @@ export const replication: AreaWords['experiments'] = {
       reads: { text: '{c2} 读取 x，得到旧值 1。如果 x 是账户余额，就有一笔付款不见了。' },
     },
     knobs: { rule: { label: '领导者统计副本数来提交', choices: ['任何条目', '仅本任期的条目'] } },
+    outcomes: {
+      'own-term':
+        '{n1} 不按副本数提交旧任期的写入，而是随自己任期的条目一起提交。此后 {n5} 再也无法当选。',
+    },
     remember: [
       '条目存在于多数节点上，并不一定安全。',
       '最后任期号更大的候选者仍可能当选并覆盖它。',
@@ -269,6 +276,10 @@ export const replication: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '领导者统计副本数来提交', choices: ['任何条目', '仅本任期的条目'] } },
+    outcomes: {
+      counted:
+        '{n1} 按副本数提交了写入，并答复了客户端。现在 {n4} 却要服从新 Leader {n5}，删掉这条写入。',
+    },
     remember: [
       '以前任期的条目只能随当前任期的条目一起提交。',
       '所以新领导者会先追加一个空操作条目。',

@@ -88,6 +88,10 @@ export const store: AreaWords['experiments'] = {
         choices: ['最新版本之后', '本批最后一个事件之后'],
       },
     },
+    outcomes: {
+      resumes:
+        '每个部分响应都给出最后一个事件之后的[版本号|revision]。{c3} 从那里继续，不会漏掉任何变更。',
+    },
     remember: [
       '监听必须按顺序送达每一个版本。',
       '续传的起点紧接着最后送达的那个事件。',

@@ -110,6 +110,10 @@ export const lessons: AreaWords['experiments'] = {
     knobs: {
       rule: { label: 'A rollback', choices: ['restores blindly', 'checks the after image'] },
     },
+    outcomes: {
+      blind:
+        '{east} restores its before image without looking at the row. The balance is 100, and the deposit is gone.',
+    },
     remember: [
       'A global lock stops only those who check it.',
       'A rollback first compares the row with the after image.',
@@ -136,6 +140,15 @@ export const lessons: AreaWords['experiments'] = {
     knobs: {
       deposit: { label: 'Time of the deposit', unit: 'ms' },
       rule: { label: 'A rollback', choices: ['restores blindly', 'checks the after image'] },
+    },
+    outcomes: {
+      before:
+        'The deposit came before the transfer, so the before image includes it. The rollback loses nothing.',
+      locked:
+        'The deposit meets the [row lock] of the local transaction, and fails. Nothing can be overwritten.',
+      after: 'The deposit comes after the rollback, so nothing overwrites it.',
+      checked:
+        '{east} finds that the row differs from its after image, and refuses the rollback. The deposit survives.',
     },
     remember: [
       'A before image is valid only while nobody else writes the row.',

@@ -25,6 +25,11 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs,
+    outcomes: {
+      xa: 'XA changes no balance before the decision. {c2} has read 100, and the rollback leaves it so.',
+      tcc: 'Try only reserves the money. {c2} has read 100, and Cancel leaves it so.',
+      saga: 'The saga committed its debit at once, and {c2} has read 90. The compensation restores 100: a [dirty read].',
+    },
     remember: [
       'AT and Saga commit locally first, so their global isolation level is at most read uncommitted.',
       'XA and TCC have no dirty reads.',
@@ -60,6 +65,13 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs: { ...knobs, read: { label: 'Time of the last read', unit: 'ms' } },
+    outcomes: {
+      at: 'In AT each bank commits locally in phase one. {c2} has read the debit without its credit: [read skew].',
+      tcc: 'In TCC the two Confirm calls arrive at different times. {c2} has read between them: [read skew].',
+      saga: 'Each step of a saga commits on its own. {c2} has read the debit without its credit: [read skew].',
+      early: 'The last read comes before either bank commits. It sees nothing of the transfer.',
+      late: 'The last read comes after both banks have committed. It sees the whole transfer.',
+    },
     remember: [
       'Two-phase commit makes all databases commit, but not at the same moment.',
       'So even XA gives plain reads only read committed across databases.',
@@ -91,6 +103,11 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs,
+    outcomes: {
+      xa: 'In XA a [row lock] lasts until the decision. One transfer commits, and the other rolls back.',
+      at: 'In AT the [global lock] keeps the second writer out. One transfer commits, and the other rolls back.',
+      tcc: 'TCC holds no lock between Try and Confirm. The banks confirm the transfers in opposite orders: a [write cycle].',
+    },
     remember: [
       'XA and AT hold locks until the decision, so all banks see their writers in one order.',
       'TCC and Saga hold none, and meet no isolation level.',

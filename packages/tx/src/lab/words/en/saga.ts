@@ -117,6 +117,10 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: 'A step without a reply', choices: ['is skipped', 'is compensated'] } },
+    outcomes: {
+      compensated:
+        'The orchestrator also compensates the step without a reply. {west} is back at 100.',
+    },
     remember: [
       'After a timeout, the outcome of a step is unknown.',
       'Compensate it anyway.',

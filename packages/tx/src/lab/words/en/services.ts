@@ -66,6 +66,10 @@ export const lessons: AreaWords['experiments'] = {
     knobs: {
       rule: { label: 'The recovery scan', choices: ['stops at the first service', 'is passed on'] },
     },
+    outcomes: {
+      stops:
+        'The recovery scan stops at {s1}, and never reaches {west}. That branch stays [in doubt], with its row locked.',
+    },
     remember: [
       'Only branches that a vote has named can commit.',
       'A late or repeated request holds its locks until the next recovery scan.',

@@ -60,6 +60,10 @@ export const lessons: AreaWords['experiments'] = {
       verdict: { text: 'Nothing is reserved, and the balance is still 100.' },
     },
     knobs: { rule: { label: 'A Try after its Cancel', choices: ['is accepted', 'is rejected'] } },
+    outcomes: {
+      accepted:
+        '{east} accepts the late Try, and reserves 10. No Confirm or Cancel will come: this is [suspension].',
+    },
     remember: [
       'Cancel can arrive without a Try, and must then succeed without effect.',
       'An empty rollback leaves a record.',
@@ -94,6 +98,13 @@ export const lessons: AreaWords['experiments'] = {
     knobs: {
       delay: { label: 'Delay of the Try', unit: 'ms' },
       rule: { label: 'A Try after its Cancel', choices: ['is accepted', 'is rejected'] },
+    },
+    outcomes: {
+      'in-time': 'The Try arrives before the coordinator times out. The transfer commits as usual.',
+      'before-cancel':
+        'The coordinator times out, but the Try still arrives before the Cancel. So the Cancel releases its reservation.',
+      rejected:
+        '{east} finds its [fence] record, and rejects the late Try. Nothing stays reserved.',
     },
     remember: [
       'A timeout does not stop a message that is in flight.',
@@ -130,6 +141,10 @@ export const lessons: AreaWords['experiments'] = {
     },
     knobs: {
       rule: { label: 'A repeated Confirm', choices: ['runs again', 'is only acknowledged'] },
+    },
+    outcomes: {
+      again:
+        'Confirm arrives again, and {east} runs it again. It has been debited twice, and has 80.',
     },
     remember: [
       'Phase two is delivered at least once.',

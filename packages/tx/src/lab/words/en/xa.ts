@@ -132,6 +132,10 @@ export const lessons: AreaWords['experiments'] = {
     knobs: {
       rule: { label: 'A prepared bank that times out', choices: ['rolls back', 'keeps waiting'] },
     },
+    outcomes: {
+      'gave-up':
+        '{west} stops waiting and rolls back, although {east} has committed. Only half of the transfer has happened.',
+    },
     remember: [
       'The coordinator logs its decision before it sends it.',
       'Recovery repeats phase two from the log.',
@@ -171,6 +175,12 @@ export const lessons: AreaWords['experiments'] = {
     knobs: {
       downtime: { label: 'Downtime of the coordinator', unit: 'ms' },
       rule: { label: 'A prepared bank that times out', choices: ['rolls back', 'keeps waiting'] },
+    },
+    outcomes: {
+      waits:
+        '{west} keeps its row locked until the coordinator is back. Then it commits too, and has 110.',
+      'in-time':
+        'The coordinator is back before {west} times out. {west} commits too, and has 110.',
     },
     remember: [
       'A timeout does not tell a participant what was decided.',

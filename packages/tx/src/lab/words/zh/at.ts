@@ -84,6 +84,9 @@ export const lessons: AreaWords['experiments'] = {
       verdict: { text: '没有数据被覆盖，但这个分支会一直挂着，直到人工处理。' },
     },
     knobs: { rule: { label: '回滚时', choices: ['直接恢复', '先校验后镜像'] } },
+    outcomes: {
+      blind: '{east} 不检查当前的行就恢复了前镜像。余额变回 100，那笔存款丢失了。',
+    },
     remember: [
       '全局锁只能挡住会检查它的写入。',
       '回滚之前，先用后镜像校验当前数据。',
@@ -104,6 +107,12 @@ export const lessons: AreaWords['experiments'] = {
     knobs: {
       deposit: { label: '存款的时刻', unit: '毫秒' },
       rule: { label: '回滚时', choices: ['直接恢复', '先校验后镜像'] },
+    },
+    outcomes: {
+      before: '存款发生在转账之前，前镜像里已经包含了它。回滚不会丢失任何数据。',
+      locked: '存款遇到本地事务的[行锁|row lock]而失败，也就没有数据会被覆盖。',
+      after: '存款发生在回滚之后，不会被覆盖。',
+      checked: '{east} 发现当前的行与后镜像不一致，拒绝回滚。那笔存款得以保留。',
     },
     remember: [
       '只有没人再写这一行，前镜像才有效。',

@@ -23,6 +23,11 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs,
+    outcomes: {
+      xa: 'XA 在决议之前不改变余额。{c2} 读到的是 100，回滚之后仍是 100。',
+      tcc: 'Try 只是冻结金额。{c2} 读到的是 100，Cancel 之后仍是 100。',
+      saga: 'Saga 立即提交了扣款，{c2} 读到了 90。补偿又把余额恢复为 100：这就是[脏读|dirty read]。',
+    },
     remember: [
       'AT 和 Saga 先在本地提交，所以全局隔离级别至多是读未提交。',
       'XA 和 TCC 没有脏读。',
@@ -54,6 +59,13 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs: { ...knobs, read: { label: '最后一次读取的时刻', unit: '毫秒' } },
+    outcomes: {
+      at: 'AT 的各个分支在一阶段就提交本地事务。{c2} 读到了扣款，却没读到入账：这就是[读偏斜|read skew]。',
+      tcc: 'TCC 的两个 Confirm 先后到达。{c2} 恰好在两者之间读取：这就是[读偏斜|read skew]。',
+      saga: 'Saga 的每一步各自提交。{c2} 读到了扣款，却没读到入账：这就是[读偏斜|read skew]。',
+      early: '最后一次读取发生在两家银行提交之前，完全看不到这笔转账。',
+      late: '最后一次读取发生在两家银行都提交之后，看到的是完整的转账。',
+    },
     remember: [
       '两阶段提交保证所有数据库都提交，但不保证同时提交。',
       '所以即使是 XA，跨库的普通读也只有读已提交。',
@@ -81,6 +93,11 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs,
+    outcomes: {
+      xa: 'XA 的[行锁|row lock]一直保持到决议。一笔转账提交，另一笔回滚。',
+      at: 'AT 的[全局锁|global lock]挡住了第二个写入者。一笔转账提交，另一笔回滚。',
+      tcc: 'TCC 在 Try 和 Confirm 之间不持有锁。两家银行以相反的顺序确认了两笔转账：这就是[写循环|write cycle]。',
+    },
     remember: [
       'XA 和 AT 持锁直到决议，所以各家银行看到的写入顺序相同。',
       'TCC 和 Saga 不持锁，不满足任何隔离级别。',

@@ -97,6 +97,9 @@ export const lessons: AreaWords['experiments'] = {
       verdict: { text: '钱凭空多了出来。没有应答，不代表什么都没发生。' },
     },
     knobs: { rule: { label: '没有应答的步骤', choices: ['不补偿', '也补偿'] } },
+    outcomes: {
+      compensated: '没有收到响应的步骤也得到了补偿。{west} 的余额回到 100。',
+    },
     remember: [
       '超时之后，步骤的结果是未知的。',
       '结果未知的步骤也要补偿。',

@@ -55,6 +55,10 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '恢复扫描', choices: ['停在第一个服务', '逐级传递'] } },
+    outcomes: {
+      stops:
+        '恢复扫描停在 {s1}，始终到不了 {west}。那个分支一直[悬而未决|in doubt]，行锁也不会释放。',
+    },
     remember: [
       '只有投票中列出的分支才能提交。',
       '迟到或重复的请求会持有锁，直到下一次恢复扫描。',

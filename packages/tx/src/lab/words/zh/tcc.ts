@@ -55,6 +55,10 @@ export const lessons: AreaWords['experiments'] = {
       verdict: { text: '没有金额被冻结，余额仍是 100。' },
     },
     knobs: { rule: { label: 'Cancel 之后到达的 Try', choices: ['被接受', '被拒绝'] } },
+    outcomes: {
+      accepted:
+        '{east} 接受了迟到的 Try，冻结了 10。之后不会再有 Confirm 或 Cancel：这就是[悬挂|suspension]。',
+    },
     remember: [
       'Cancel 可能在没有 Try 的情况下到达，此时必须直接返回成功。',
       '空回滚要留下记录。',
@@ -80,6 +84,11 @@ export const lessons: AreaWords['experiments'] = {
     knobs: {
       delay: { label: 'Try 的延迟', unit: '毫秒' },
       rule: { label: 'Cancel 之后到达的 Try', choices: ['被接受', '被拒绝'] },
+    },
+    outcomes: {
+      'in-time': 'Try 在协调者超时之前到达，转账正常提交。',
+      'before-cancel': '协调者超时了，但 Try 仍然先于 Cancel 到达，所以 Cancel 释放了冻结的金额。',
+      rejected: '{east} 查到[防悬挂记录|fence]，拒绝了迟到的 Try。没有金额被冻结。',
     },
     remember: [
       '超时拦不住已经在途的消息。',
@@ -113,6 +122,9 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '重复的 Confirm', choices: ['再执行一次', '只回复确认'] } },
+    outcomes: {
+      again: 'Confirm 再次到达，{east} 又执行了一遍。它被扣款两次，余额只剩 80。',
+    },
     remember: [
       '二阶段的消息至少送达一次。',
       '因此 Confirm 和 Cancel 必须幂等。',

@@ -106,6 +106,9 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '已准备的银行等待超时后', choices: ['自行回滚', '继续等待'] } },
+    outcomes: {
+      'gave-up': '{east} 已经提交，{west} 却不再等待，自行回滚。转账只完成了一半。',
+    },
     remember: [
       '协调者先记录决议，再发送决议。',
       '恢复程序根据日志重做第二阶段。',
@@ -131,6 +134,10 @@ export const lessons: AreaWords['experiments'] = {
     knobs: {
       downtime: { label: '协调者的宕机时间', unit: '毫秒' },
       rule: { label: '已准备的银行等待超时后', choices: ['自行回滚', '继续等待'] },
+    },
+    outcomes: {
+      waits: '{west} 一直锁着这一行，直到协调者恢复。随后它也提交了，余额为 110。',
+      'in-time': '协调者在 {west} 超时之前就恢复了。{west} 也提交了，余额为 110。',
     },
     remember: [
       '超时并不能告诉参与者决议是什么。',

@@ -73,6 +73,12 @@ export const availability: AreaWords['experiments'] = {
       follows: { text: '{old} follows {leader}, and has 2:1 too.' },
     },
     knobs: { pause: { label: 'GC pause of {n3}', unit: 'ms' } },
+    outcomes: {
+      short:
+        "The pause is shorter than the followers' timeout. {old} resumes as the leader, and commits the next write.",
+      early:
+        'The followers have timed out and left. {old} resumes, finds no [majority], and steps down.',
+    },
     remember: [
       'A pause longer than the heartbeat timeout causes an election.',
       'Two servers can believe that they lead, but in different epochs.',

@@ -69,6 +69,10 @@ export const recovery: AreaWords['experiments'] = {
         choices: ['zxid, then server ID', 'Server ID alone'],
       },
     },
+    outcomes: {
+      'by-id':
+        'By server ID alone {n2} wins, although it lacks 1:2. Discovery shows that {n1} has a newer log, so {n2} gives up, and the election starts again.',
+    },
     remember: [
       'A committed proposal is on a majority, and any two majorities overlap.',
       'So the most recent log of a majority has every committed proposal.',

@@ -139,6 +139,10 @@ export const synchronization: AreaWords['experiments'] = {
       reads: { text: '{c3} reads 1, although the write of 2 had succeeded.' },
     },
     knobs: { rule: { label: 'A follower first saves', choices: ['The epoch', 'The log'] } },
+    outcomes: {
+      'log-first':
+        '{n1} saves the new [epoch] only after the log, so it cannot outvote a server that has more. The write survives, and {c3} reads 2.',
+    },
     remember: [
       '`currentEpoch` claims that a server has the log with which that epoch began.',
       'Elections trust this claim more than the zxid.',

@@ -62,6 +62,10 @@ export const availability: AreaWords['experiments'] = {
       follows: { text: '{old} 成为 {leader} 的 Follower，也得到了 2:1。' },
     },
     knobs: { pause: { label: '{n3} 的 GC 停顿', unit: '毫秒' } },
+    outcomes: {
+      short: '停顿比 Follower 的超时时间短。{old} 恢复后仍是 Leader，并提交了下一次写入。',
+      early: 'Follower 已经超时离开。{old} 恢复后找不到[多数派|majority]，于是退位。',
+    },
     remember: [
       '停顿超过心跳超时，就会触发选举。',
       '可能有两个节点都自认为是 Leader，但 epoch 不同。',

@@ -66,6 +66,10 @@ export const recovery: AreaWords['experiments'] = {
       reads: { text: '{c2} 读到 2。旧 Leader 崩溃了，但已提交的写入还在。' },
     },
     knobs: { rule: { label: '选票的比较方式', choices: ['先比 zxid，再比 myid', '只比 myid'] } },
+    outcomes: {
+      'by-id':
+        '只比较服务器 ID，当选的是缺少 1:2 的 {n2}。发现阶段表明 {n1} 的日志更新，{n2} 只好放弃，选举重新开始。',
+    },
     remember: [
       '已提交的提议存在于过半节点，而任意两个过半集合必有交集。',
       '所以过半节点中日志最新的那个，拥有全部已提交的提议。',

@@ -134,6 +134,10 @@ export const synchronization: AreaWords['experiments'] = {
       reads: { text: '写入 2 明明已经成功，{c3} 却读到 1。' },
     },
     knobs: { rule: { label: 'Follower 先落盘的是', choices: ['epoch', '日志'] } },
+    outcomes: {
+      'log-first':
+        '{n1} 先保存日志，再保存新的 [epoch]，因此不会胜过日志更全的服务器。写入得以保留，{c3} 读到 2。',
+    },
     remember: [
       '`currentEpoch` 表示节点已拥有该 epoch 开始时的日志。',
       '选举时，它比 zxid 更优先。',

@@ -120,6 +120,10 @@ export const model: AreaWords['experiments'] = {
     knobs: {
       rule: { label: 'The server sends the event', choices: ['Late', 'Before the new data'] },
     },
+    outcomes: {
+      ordered:
+        '{n2} sends the event before the new data. When {c2} reads `blue`, it already knows that its cache is out of date.',
+    },
     remember: [
       'A client gets the event before it can see the new data.',
       'Events arrive in the order of the transactions.',

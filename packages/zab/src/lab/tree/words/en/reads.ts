@@ -28,6 +28,10 @@ export const reads: AreaWords['experiments'] = {
       },
     },
     knobs: { sync: { label: '{c2} calls sync() before its second read', choices: ['No', 'Yes'] } },
+    outcomes: {
+      'synced-first':
+        '{c2} calls `sync()` first. It waits until {n2} has caught up with the leader, and reads 20.',
+    },
     remember: [
       'Reads are local, so they are fast, and can be stale.',
       'A client never sees an older state than it has seen before.',
@@ -71,6 +75,10 @@ export const reads: AreaWords['experiments'] = {
       },
     },
     knobs: { read: { label: '{c3} reads with', choices: ['sync(), then get', 'A quorum read'] } },
+    outcomes: {
+      quorum:
+        'A quorum read goes through the log, so {n3} cannot answer it alone. {c3} waits until the partition heals, and reads 20.',
+    },
     remember: [
       '`sync()` needs no majority.',
       'A deposed leader answers it until its own timeout ends.',

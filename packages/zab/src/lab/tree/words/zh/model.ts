@@ -110,6 +110,9 @@ export const model: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '节点何时发送事件', choices: ['延后发送', '先于新数据'] } },
+    outcomes: {
+      ordered: '{n2} 先发送事件，再返回新数据。{c2} 读到 `blue` 时，已经知道自己的缓存过期了。',
+    },
     remember: [
       '客户端先收到事件，之后才可能看到新数据。',
       '事件按事务的顺序到达。',

@@ -24,6 +24,9 @@ export const reads: AreaWords['experiments'] = {
       },
     },
     knobs: { sync: { label: '{c2} 第二次读取前调用 sync()', choices: ['不调用', '调用'] } },
+    outcomes: {
+      'synced-first': '{c2} 先调用 `sync()`，等 {n2} 追上 Leader 之后读到了 20。',
+    },
     remember: [
       '读请求在本地处理，速度快，但可能读到过期数据。',
       '同一个客户端不会看到比之前更旧的状态。',
@@ -62,6 +65,9 @@ export const reads: AreaWords['experiments'] = {
       },
     },
     knobs: { read: { label: '{c3} 的读取方式', choices: ['先 sync() 再读', '过半确认的读'] } },
+    outcomes: {
+      quorum: '多数派读要经过日志，{n3} 无法独自答复。{c3} 等到分区恢复，读到了 20。',
+    },
     remember: [
       '`sync()` 不需要过半确认。',
       '被取代的 Leader 在自己超时之前，仍会响应它。',

@@ -1,0 +1,58 @@
+import {
+  type ExperimentWords,
+  knobPosition,
+  type Outcome,
+  type Scenario,
+  type Staging,
+  type Step,
+  withKnob,
+} from '@lockstep/sim'
+
+/** The first outcome whose settings a scenario has. Without one, the experiment's own guide is true. */
+export function outcomeOf(
+  { knobs = [], outcomes = [] }: Staging,
+  scenario: Scenario,
+): Outcome | undefined {
+  return outcomes.find((outcome) =>
+    knobs.every((knob) => {
+      const wanted = outcome.knobs[knob.id]
+      const position = knobPosition(scenario, knob)
+      if (typeof wanted !== 'object') return wanted === undefined || wanted === position
+      const value = Number(knob.values[position])
+      return wanted[0] <= value && value <= wanted[1]
+    }),
+  )
+}
+
+/** The guide to an outcome. Its last step takes over the guide's task, which a knob may have just solved. */
+export function stepsTo({ id, keeps, when }: Outcome, steps: readonly Step[]): readonly Step[] {
+  const ask = taskOf(steps)?.ask
+  return [
+    ...steps.filter((step) => keeps.includes(step.id)),
+    { id, when, look: ['verdict'], ...(ask && { ask }) },
+  ]
+}
+
+/** The words of the guide to an outcome. */
+export function wordsTo(
+  { id }: Outcome,
+  steps: readonly Step[],
+  words: ExperimentWords,
+): ExperimentWords {
+  const last = { ...words.steps[taskOf(steps)?.id ?? ''], text: words.outcomes?.[id] ?? '' }
+  return { ...words, steps: { ...words.steps, [id]: last } }
+}
+
+function taskOf(steps: readonly Step[]): Step | undefined {
+  return steps.find(({ ask }) => ask !== undefined && 'task' in ask)
+}
+
+/** A scenario with its knobs where another one has them. Values that no knob offers stay as they are. */
+export function turnedLike(scenario: Scenario, other: Scenario, { knobs = [] }: Staging): Scenario {
+  return knobs.reduce((turned, knob) => {
+    const position = knobPosition(other, knob)
+    return position < 0 || position === knobPosition(turned, knob)
+      ? turned
+      : withKnob(turned, knob, position)
+  }, scenario)
+}

@@ -1,0 +1,21 @@
+import type { Exceptions } from './reading.ts'
+
+/** The labs whose lessons have pictures. A new lab needs only guides that fit their runs. */
+export const illustrated: Readonly<Record<string, Exceptions>> = {
+  raft: {
+    terms: [
+      'RequestVote',
+      'AppendEntries',
+      'InstallSnapshot',
+      'PreVote',
+      'TimeoutNow',
+      'ReadIndex',
+    ],
+    general: { 'raft-read-log/trust': ['3.0'], 'raft-read-index/etcd': ['3.1', '3.2'] },
+  },
+  zab: {},
+  zk: {},
+  idgen: {},
+  lock: {},
+  tx: {},
+}
