@@ -45,6 +45,13 @@ export interface TxLabConfig {
   readonly leaseMs: Milliseconds
   /** A bank rolls back changes without a promise if it hears nothing for this time. */
   readonly idleMs: Milliseconds
+  /**
+   * Runs a textbook's protocol in place of the library's: Seata's TM, TC and RM in the given mode, an outbox, or
+   * the dual write that an outbox replaces. They have their own timeouts, no services, and none of the lab's flaws.
+   */
+  readonly textbook?: 'seata' | 'outbox' | 'dual-write'
+  /** With `seata`: the bank that rejects every change. */
+  readonly closed?: NodeId
 }
 
 /** Short enough that everything happens while a person looks. */
@@ -69,6 +76,8 @@ export const configSchema: v.GenericSchema = v.strictObject({
   recoverEveryMs: v.optional(ms),
   leaseMs: v.optional(ms),
   idleMs: v.optional(ms),
+  textbook: v.optional(v.picklist(['seata', 'outbox', 'dual-write'])),
+  closed: v.optional(v.picklist(['none', 'east', 'west', 'north'])),
 })
 
 /** The mode of the transactions of one node. */

@@ -7,10 +7,13 @@ import {
   servicePortrait,
 } from './portraits/coordinators.ts'
 import { fourModesPortrait } from './portraits/four-modes.ts'
+import { textbookPortrait } from './seata/views.ts'
 import type { View } from './views.ts'
 
 /** The spans and the boxes of a participant. */
 export function portrait(any: unknown): Portrait {
+  const textbook = textbookPortrait(any)
+  if (textbook !== undefined) return textbook
   const view = any as View
   if (view.is === 'node') return coordinatorPortrait(view)
   if (view.is === 'saga node') return orchestratorPortrait(view)

@@ -1,5 +1,6 @@
 import type { Fact, TraceEvent } from '@lockstep/process'
 import { commonReport } from '@lockstep/sim'
+import { textbookMarks, textbookReport } from './seata/views.ts'
 import { shortName } from './transaction-text.ts'
 
 /** The sentence of each mark. */
@@ -32,13 +33,14 @@ const codes: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Every mark of the lab's processes. */
-export const marks: readonly string[] = [...codes.keys()]
+export const marks: readonly string[] = [...codes.keys(), ...textbookMarks]
 
 /** No run finds damage while all rules hold. Experiments have the others. */
 export const rareMarks: readonly string[] = [
   'found damage',
   'refused a late try',
   'found a dirty write',
+  ...textbookMarks,
 ]
 
 /** What a mark says of a transaction or of one of its branches. */
@@ -53,7 +55,7 @@ export function report(event: TraceEvent): Fact | undefined {
   const { kind, node = '', name, data } = event
   if (kind !== 'mark') return commonReport(event)
   const say = codes.get(name)
-  if (say === undefined) return undefined
+  if (say === undefined) return textbookReport(event)
   const { branch = '', transaction = branch, bank = '' } = (data ?? {}) as Marked
   return { say, node, bank, transaction: shortName(transaction) }
 }

@@ -24,6 +24,7 @@ import { NotingBank } from './at-bank.ts'
 import { RemoteBank } from './remote-bank.ts'
 import { RemoteFencedBank } from './remote-fenced-bank.ts'
 import { SagaNode } from './saga-node.ts'
+import { textbookServers } from './seata/servers.ts'
 import { ServiceNode, type ServiceNodeOptions } from './service-node.ts'
 import { bankOf, layoutOf } from './services.ts'
 import { isLogShared, logNodes } from './shared-log.ts'
@@ -35,6 +36,7 @@ export function servers(
   { nodes, config, flaws }: ResolvedScenario<TxLabConfig, TxOp>,
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
+  if (config.textbook !== undefined) return textbookServers(nodes, config)
   const { mode, idleMs, timeoutMs } = config
   const isShared = isLogShared(config)
   const layout = layoutOf(config)

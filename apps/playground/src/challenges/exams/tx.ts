@@ -51,9 +51,23 @@ function slowVote(): Trial {
   }
 }
 
+/** The lessons that introduce a mode run Seata's participants, which take no rules. This runs the library's. */
+function transferIn(mode: string, amount: number, faults: Scenario['faults'] = []): Trial {
+  const { scenario } = lesson('tx-two-phase-commit')
+  return {
+    scenario: {
+      ...scenario,
+      config: { ...scenario.config, mode },
+      work: { script: [[0, 0, { ...transfer, amount }]], timeoutMs: 800 },
+      faults,
+    },
+    cast: ['c1', 'n1', 'east', 'west'],
+    windowMs: [0, 410],
+  }
+}
+
 /** Every message arrives twice. */
-function doubled(id: string): Trial {
-  const trial = lesson(id)
+function doubled(trial: Trial): Trial {
   return { ...trial, scenario: { ...trial.scenario, net: { ...trial.scenario.net, duplicate: 1 } } }
 }
 
@@ -99,7 +113,10 @@ export const txChallenges: readonly Challenge[] = [
       const spare = names.find((name) => (stateOf(name) ?? 'not-started') === 'not-started') ?? ''
       return whySaga(spare.slice(0, 80), stateOf(spare))
     },
-    trials: [lesson('tx-saga-lost-answer'), lesson('tx-saga-backward')],
+    trials: [
+      lesson('tx-saga-lost-answer'),
+      transferIn('saga', 500, [{ do: 'crash', node: 'n1', at: 95, effects: 1, for: 150 }]),
+    ],
     ...stormy('saga'),
   }),
   ruleChallenge<readonly [state: FenceState], Handling>(txTcc, {
@@ -117,7 +134,11 @@ export const txChallenges: readonly Challenge[] = [
     inputs: combinations(['none', 'tried', 'confirmed', 'cancelled']),
     missed: ([state], handling) => missedByTry[state][handling],
     why: ([state], handling) => whyTry[missedByTry[state][handling] ?? 'commits'],
-    trials: [lessonTrial(txLab, 'tx-tcc', commits), lesson('tx-late-try'), doubled('tx-tcc')],
+    trials: [
+      { ...transferIn('tcc', 10), demands: [commits] },
+      lesson('tx-late-try'),
+      doubled(transferIn('tcc', 10)),
+    ],
     ...stormy('tcc'),
   }),
   ruleChallenge<RecoveryArgs, boolean>(txRecovery, {

@@ -1,4 +1,5 @@
 import { messageOf } from '@lockstep/process/async'
+import { turnedLike } from '../guide/outcomes.ts'
 import { decodeLink, type OwnGuide, type Scenario } from '@lockstep/sim'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { say, texts } from '../texts.ts'

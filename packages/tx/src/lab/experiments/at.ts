@@ -1,6 +1,7 @@
 import { evenly, type Scenario, type ScriptedOperation } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
+import { automatic, globalLock } from './seata.ts'
 import {
   ruleSwitch,
   staged,
@@ -24,36 +25,6 @@ const disturbed: Scenario<TxLabConfig, TxOp> = {
   ...noting,
   work: { script: [transfer(0, 0, 'n1'), deposit], timeoutMs: 800 },
   faults: [{ do: 'crash', node: 'n1', at: 130, for: 220 }],
-}
-
-const automatic: TxExperiment = {
-  ...staged,
-  id: 'tx-at',
-  chapter: 'at',
-  code: 'packages/tx/src/lab/at-bank.ts##commit',
-  windowMs: [0, 265],
-  minutes: 3,
-  after: ['tx-two-phase-commit'],
-  steps: [
-    start,
-    { id: 'work', when: { kind: 'deliver', name: 'Change', node: 'west' }, look: ['east', 'west'] },
-    {
-      id: 'local',
-      when: { mark: 'committed for now', node: 'west' },
-      look: ['east', 'west'],
-      ask: { choices: ['old', 'new'], right: 'new' },
-    },
-    {
-      id: 'decision',
-      when: { mark: 'decided' },
-      look: ['n1'],
-      code: 'packages/tx/src/core/coordinator.ts##commit',
-    },
-    { id: 'clean', when: { mark: 'committed', node: 'west' }, look: ['east', 'west'] },
-  ],
-  scenario: { ...noting, work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 }, faults: [] },
-  expect: { is: 'holds' },
-  marks: ['committed for now', 'committed'],
 }
 
 const dirtyWrite: TxExperiment = {
@@ -145,39 +116,6 @@ const destroyed: TxExperiment = {
   ],
   scenario: { ...disturbed, flaws: ['dirty-write-destroyed'] },
   expect: { is: 'violated', by: 'money' },
-}
-
-const globalLock: TxExperiment = {
-  ...staged,
-  id: 'tx-global-lock',
-  chapter: 'at',
-  code: 'packages/tx/src/at/lock-wait.ts#whenUnlocked',
-  cast: ['n1', 'east', 'n2'],
-  windowMs: [0, 480],
-  minutes: 3,
-  after: ['tx-at'],
-  steps: [
-    start,
-    { id: 'noted', when: { mark: 'committed for now', node: 'east' }, look: ['east', 'logs'] },
-    { id: 'second', when: { kind: 'deliver', name: 'Refused', node: 'n2' }, look: ['n2', 'east'] },
-    {
-      id: 'decision',
-      when: { mark: 'decided', node: 'n1' },
-      look: ['n1', 'n1>east'],
-      ask: { choices: ['now', 'after'], right: 'after' },
-    },
-    { id: 'free', when: { mark: 'committed', node: 'east' }, look: ['east', 'logs'] },
-    { id: 'next', when: { mark: 'committed for now', node: 'east' }, look: ['n2', 'east'] },
-  ],
-  scenario: {
-    ...noting,
-    nodes: 2,
-    work: { script: [transfer(0, 0, 'n1'), transfer(1, 90, 'n2')], timeoutMs: 800 },
-    // The decision needs some time to the east.
-    faults: [{ do: 'slow', from: 'n1', to: 'east', by: 100, at: 120, for: 100 }],
-  },
-  expect: { is: 'holds' },
-  marks: ['committed for now', 'committed'],
 }
 
 /** AT: banks commit locally at once, and keep an undo log. */

@@ -1,4 +1,4 @@
-import { nodeIds } from '@lockstep/sim'
+import { fourModes } from './seata.ts'
 import { staged, start, steady, transfer, type TxExperiment } from './steady.ts'
 
 /** From the transfer until the standby has taken over. */
@@ -51,39 +51,6 @@ const failover: TxExperiment = {
   },
   expect: { is: 'holds' },
   marks: ['took the lease', 'committed a part after a failure'],
-}
-
-const fourModes: TxExperiment = {
-  ...staged,
-  id: 'tx-four-modes',
-  chapter: 'beyond',
-  code: 'packages/tx/src/core/coordinator.ts##commit',
-  cast: ['east'],
-  windowMs: [0, 410],
-  minutes: 4,
-  after: ['tx-at', 'tx-tcc', 'tx-saga'],
-  steps: [
-    start,
-    { id: 'first', when: { mark: 'moved', node: 'east' }, look: ['east', 'logs'] },
-    {
-      id: 'waiting',
-      when: { mark: 'committed for now', node: 'east' },
-      look: ['east', 'logs'],
-      ask: { choices: ['all', 'three', 'two'], right: 'two' },
-    },
-    { id: 'times', when: { kind: 'ok', node: 'c3' }, look: ['logs'] },
-    { id: 'price', look: ['east'] },
-  ],
-  scenario: {
-    ...steady,
-    nodes: 4,
-    config: { ...steady.config, mode: 'all' },
-    work: { script: nodeIds(4).map((node, client) => transfer(client, 0, node)), timeoutMs: 800 },
-    faults: nodeIds(4).map((node) => ({ do: 'pause', node, at: 105, for: 150 })),
-    healMs: 600,
-  },
-  expect: { is: 'holds' },
-  marks: ['promised', 'committed for now', 'confirmed', 'moved'],
 }
 
 /** Several coordinators: one in the place of another, and four side by side. */

@@ -1,6 +1,7 @@
 import type { Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
+import { backward, outbox, steps } from './textbook-sagas.ts'
 import {
   ruleSwitch,
   staged,
@@ -12,30 +13,6 @@ import {
 } from './steady.ts'
 
 const bySaga: typeof steady = { ...steady, config: { ...steady.config, mode: 'saga' } }
-
-const steps: TxExperiment = {
-  ...staged,
-  id: 'tx-saga',
-  chapter: 'saga',
-  code: 'packages/tx/src/lab/saga-node.ts#transferBy',
-  windowMs: [0, 140],
-  minutes: 3,
-  after: ['tx-two-phase-commit'],
-  steps: [
-    start,
-    { id: 'begun', when: { kind: 'send', name: 'Move', node: 'n1' }, look: ['n1'] },
-    {
-      id: 'moved',
-      when: { mark: 'moved', node: 'west' },
-      look: ['east', 'west'],
-      ask: { choices: ['commit', 'nothing'], right: 'nothing' },
-    },
-    { id: 'done', when: { kind: 'ok', node: 'c1' }, look: ['c1'] },
-  ],
-  scenario: { ...bySaga, work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 }, faults: [] },
-  expect: { is: 'holds' },
-  marks: ['moved'],
-}
 
 /** The program crashes when both banks have moved the money, and their answers are on the way. */
 const forward: TxExperiment = {
@@ -71,46 +48,6 @@ const forward: TxExperiment = {
   },
   expect: { is: 'holds' },
   marks: ['done after a crash'],
-}
-
-/** The east has too little money. The program crashes once its log holds the decision to undo. */
-const backward: TxExperiment = {
-  ...staged,
-  id: 'tx-saga-backward',
-  chapter: 'saga',
-  code: 'packages/tx/src/saga/saga-run.ts#backward',
-  cast: ['n1', 'east', 'west'],
-  windowMs: [0, 410],
-  minutes: 3,
-  after: ['tx-saga-forward'],
-  compare: ['tx-saga-lost-answer'],
-  steps: [
-    start,
-    { id: 'half', when: { mark: 'moved', node: 'west' }, look: ['west', 'logs'] },
-    { id: 'refused', when: { kind: 'deliver', name: 'Refused', node: 'n1' }, look: ['n1', 'east'] },
-    { id: 'decision', when: { mark: 'decided to undo' }, look: ['n1'] },
-    { id: 'crash', when: { kind: 'crash', node: 'n1' }, look: ['n1', 'west'] },
-    {
-      id: 'back',
-      when: { kind: 'start', node: 'n1' },
-      look: ['n1'],
-      ask: { choices: ['again', 'undo'], right: 'undo' },
-    },
-    { id: 'undone', when: { mark: 'moved back', node: 'west' }, look: ['west', 'logs'] },
-    { id: 'ended', when: { mark: 'undone after a crash' }, look: ['n1', 'verdict'] },
-  ],
-  scenario: {
-    ...bySaga,
-    work: {
-      script: [
-        [0, 0, { type: 'transfer', amount: 500, account: 1, from: 'east', to: 'west', node: 'n1' }],
-      ],
-      timeoutMs: 800,
-    },
-    faults: [{ do: 'crash', node: 'n1', at: 95, effects: 1, for: 150 }],
-  },
-  expect: { is: 'holds' },
-  marks: ['decided to undo', 'undone after a crash'],
 }
 
 /** The west has moved the money, and its answer is lost. */
@@ -151,4 +88,10 @@ const lostAnswer: TxExperiment = {
 }
 
 /** Programs that move money at once, and move it back if something fails. */
-export const sagaExperiments: readonly TxExperiment[] = [steps, forward, backward, lostAnswer]
+export const sagaExperiments: readonly TxExperiment[] = [
+  steps,
+  forward,
+  backward,
+  lostAnswer,
+  outbox,
+]

@@ -1,6 +1,7 @@
 import { evenly, type Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
+import { tryConfirm } from './seata.ts'
 import {
   ruleSwitch,
   staged,
@@ -19,31 +20,6 @@ const overtaken: Scenario<TxLabConfig, TxOp> = {
   net: { ...steady.net, fifo: false },
   work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 },
   faults: [{ do: 'slow', from: 'n1', to: 'east', by: 360, at: 0, for: 100 }],
-}
-
-const tryConfirm: TxExperiment = {
-  ...staged,
-  id: 'tx-tcc',
-  chapter: 'tcc',
-  code: 'packages/tx/src/lab/fenced-ledger.ts#move',
-  windowMs: [0, 220],
-  minutes: 3,
-  after: ['tx-two-phase-commit'],
-  steps: [
-    start,
-    {
-      id: 'try',
-      when: { mark: 'tried', node: 'east' },
-      look: ['east'],
-      ask: { choices: ['nothing', 'rest', 'all'], right: 'rest' },
-    },
-    { id: 'decision', when: { mark: 'decided' }, look: ['n1'] },
-    { id: 'confirm', when: { mark: 'confirmed', node: 'west' }, look: ['east', 'west'] },
-    { id: 'done', when: { kind: 'ok', node: 'c1' }, look: ['c1'] },
-  ],
-  scenario: { ...reserving, work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 }, faults: [] },
-  expect: { is: 'holds' },
-  marks: ['tried', 'confirmed'],
 }
 
 const lateTry: TxExperiment = {

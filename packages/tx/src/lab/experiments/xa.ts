@@ -1,6 +1,7 @@
 import { evenly, type Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
+import { seataXa } from './seata.ts'
 import {
   ruleSwitch,
   staged,
@@ -281,4 +282,5 @@ export const xaExperiments: readonly TxExperiment[] = [
   doubt,
   lostAnswer,
   reader,
+  seataXa,
 ]

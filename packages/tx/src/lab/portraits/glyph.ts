@@ -2,6 +2,7 @@ import type { Message } from '@lockstep/process'
 import type { Glyph, GlyphShape, Label } from '@lockstep/sim'
 import type { BranchEnd } from '../../core/resource.ts'
 import type { LabMessage, ServiceMessage } from '../messages.ts'
+import { textbookGlyph } from '../seata/views.ts'
 import { signed } from '../transaction-text.ts'
 import { colours } from '../views.ts'
 
@@ -24,7 +25,7 @@ export function glyph(any: Message): Glyph {
   const { type } = message
   const isOfService =
     type === 'Call' || type === 'Answered' || type === 'Order' || type === 'Obeyed'
-  return isOfService ? serviceGlyph(message) : bankGlyph(message)
+  return isOfService ? serviceGlyph(message) : (textbookGlyph(any) ?? bankGlyph(message))
 }
 
 function serviceGlyph(message: ServiceMessage): Glyph {

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import type { Label, Legend, ResolvedScenario, Summary } from '@lockstep/sim'
 import { modeOf, type TxLabConfig } from '../config.ts'
+import { textbookName, textbookSummary } from '../seata/views.ts'
 import { bankOf } from '../services.ts'
 import { logNodes } from '../shared-log.ts'
 import { banks } from '../work.ts'
@@ -28,6 +29,8 @@ export const legend: Legend = {
 
 /** The telling name of a server. Coordinators have numbers only if there are several. */
 export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label | undefined {
+  const textbook = textbookName(id, nodes, config as TxLabConfig)
+  if (textbook !== undefined) return textbook
   if (banks.some((bank) => bank === id)) return { say: `bank-${id}` }
   if (bankOf.has(id)) return { say: `service-${bankOf.get(id)}` }
   const number = Number(id.slice(1))
@@ -41,7 +44,12 @@ export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label |
 
 /** What the ring shows of a participant. It has the colour of its oldest transaction's phase. */
 export function summary(view: unknown): Summary {
-  return { ...standingOf(view as View), epoch: portrait(view).spans?.[0]?.colour ?? 0 }
+  return (
+    textbookSummary(view) ?? {
+      ...standingOf(view as View),
+      epoch: portrait(view).spans?.[0]?.colour ?? 0,
+    }
+  )
 }
 
 function standingOf(view: View): Omit<Summary, 'epoch'> {

@@ -4,36 +4,44 @@ import type { AreaWords } from '@lockstep/sim'
 export const lessons: AreaWords['experiments'] = {
   'tx-at': {
     title: 'AT mode: commit locally, and keep an undo log',
-    summary: 'Each bank commits in phase one. Phase two only cleans up.',
+    summary: 'Each branch takes the global lock at the TC, and commits at once.',
     steps: {
       start: {
-        text: '{c1} transfers 10 again, this time in **AT mode** (automatic transaction). The application writes the same SQL as for XA.',
+        text: "Seata has three roles. The **TM** is the method with `@GlobalTransactional`. It begins a global transaction at the **TC**, Seata's server, and gets an XID. Each database has an **RM**.",
       },
       work: {
-        text: 'Each bank runs its `UPDATE` under a [row lock], and records the row before and after the change.',
+        text: 'The XID travels with the call. {east} runs its `UPDATE` under a [row lock]. Before it commits, it registers its branch at {tc}, which grants the [global lock].',
       },
       local: {
-        text: '**Phase one.** Here PREPARE makes each bank commit locally, together with an [undo log] record. The row lock is released, and only a [global lock] remains.',
+        text: '**Phase one.** {east} commits at once, together with its [undo log]: before 100, after 90. Its row lock is gone. There is no PREPARE.',
         ask: 'Which balance does a plain `SELECT` see at {east} now?',
         answer:
           'The local transaction has committed. Globally this is read uncommitted, because a rollback could still follow.',
         choices: { old: 'The old one', 'new': 'The new one' },
       },
+      second: {
+        text: '{west} does the same, and has 110. Only the global locks at {tc} are still held.',
+      },
       decision: {
-        text: 'The coordinator logs COMMIT. The data is already in place, so it answers {c1} without waiting for phase two.',
+        text: 'The method has returned, so {n1} asks for the commit. {tc} releases the global locks, and responds without waiting for the branches.',
       },
       clean: {
-        text: '**Phase two** deletes the undo log and releases the global lock. A rollback would have restored the before images instead.',
+        text: '**Phase two** only deletes the undo logs, asynchronously. Close the account at {west} to see a rollback.',
       },
+    },
+    knobs: { closed: { label: 'The account at {west}', choices: ['is open', 'is closed'] } },
+    outcomes: {
+      rollback:
+        '{west} fails, so {n1} asks for a rollback. {east} restores 100 from its [undo log]. The [global lock] is held until then.',
     },
     remember: [
       'Phase one commits the data and the undo log in one local transaction.',
       'A commit cleans up asynchronously. A rollback restores the before image.',
       'Others can read changes that may still be rolled back.',
     ],
-    elsewhere: [
-      'Seata: `@GlobalTransactional`, `DataSourceProxy` and the table `undo_log`. Its RM commits each branch right away, without a PREPARE message.',
-    ],
+    differs:
+      'It has no TC server: each database keeps its own global locks, and commits locally when the coordinator sends PREPARE.',
+    elsewhere: ['Seata: `@GlobalTransactional`, `DataSourceProxy` and the table `undo_log`'],
     topics: [
       {
         name: 'AT',
@@ -51,22 +59,18 @@ export const lessons: AreaWords['experiments'] = {
         text: '{n1} begins a transfer in AT mode. Soon {n2} will want the same account at {east}.',
       },
       noted: {
-        text: '{east} has committed 90 locally. Its [undo log] says that the balance was 100.',
+        text: '{east} has committed 90 locally, and released its [row lock]. The [global lock] at {tc} remains.',
       },
       second: {
-        text: '{n2} runs into the [global lock]. If it changed the row now, a rollback of the first transaction would overwrite its change.',
+        text: 'The second transaction has updated the row, but {tc} refuses the global lock. So it must not commit, and retries with its row lock held.',
+        ask: 'When can it commit locally?',
+        answer:
+          'Otherwise a rollback of the first transaction would overwrite its change. If it waits for too long, it rolls back.',
+        choices: { now: 'Now', after: 'Once the first one has ended' },
       },
-      decision: {
-        text: '{n1} logs COMMIT, but its message to {east} is delayed.',
-        ask: 'When can {n2} change the account?',
-        answer: '{east} keeps the global lock until it learns the outcome, so {n2} keeps retrying.',
-        choices: { now: 'Now', after: 'Once COMMIT has arrived' },
-      },
-      free: {
-        text: 'COMMIT arrives. {east} deletes the undo log record and releases the global lock.',
-      },
+      free: { text: '{n1} commits, and {tc} releases the global lock.' },
       next: {
-        text: 'The retry of {n2} has succeeded. Its own undo log record goes from 90 to 80.',
+        text: 'The retry has got the global lock, and commits. Its [undo log] goes from 90 to 80.',
       },
     },
     remember: [
@@ -74,9 +78,8 @@ export const lessons: AreaWords['experiments'] = {
       'The global lock keeps the before image valid.',
       'Transactions on a hot row still run one at a time.',
     ],
-    elsewhere: [
-      'Seata keeps global locks in the TC, in `lock_table`. Here each bank keeps its own.',
-    ],
+    differs: 'Each database keeps its own global locks.',
+    elsewhere: ["Seata: the TC's `lock_table`, and `client.rm.lock.retryTimes`"],
     topics: [{ name: 'global lock', also: ['write isolation'], step: 'second' }],
   },
   'tx-dirty-write': {
@@ -119,6 +122,8 @@ export const lessons: AreaWords['experiments'] = {
       'A rollback first compares the row with the after image.',
       'After a dirty write, an operator must decide.',
     ],
+    differs:
+      'This run is the library’s AT, which has a PREPARE and no TC. Seata compares the after image in the same way.',
     elsewhere: ['Seata: `@GlobalLock` makes a local transaction check the global lock.'],
     topics: [{ name: 'dirty write', also: ['@GlobalLock'], step: 'deposit' }],
   },
@@ -155,6 +160,8 @@ export const lessons: AreaWords['experiments'] = {
       'Restoring it blindly loses the other update.',
       'The danger lasts from the local commit to phase two.',
     ],
+    differs:
+      'This run is the library’s AT, which has a PREPARE and no TC. Seata compares the after image in the same way.',
     elsewhere: ['Seata: `client.undo.dataValidation` is this check, and is on by default.'],
     topics: [{ name: 'lost update', also: ['data validation'], step: 'undone' }],
   },

@@ -7,23 +7,23 @@ export const lessons: AreaWords['experiments'] = {
     summary: 'The same transfer runs in all four of Seata’s modes.',
     steps: {
       start: {
-        text: 'Four coordinators start the same transfer, one in each mode. The picture shows {east}, where each mode has an account of its own.',
+        text: 'Four TMs start the same transfer, one in each mode. The picture shows {tc} and {east}, where each mode has an account of its own.',
       },
       first: {
-        text: 'XA and AT take a [row lock]. TCC makes a [reservation]. The saga has committed its debit, and holds nothing.',
+        text: 'Phase one is over at {east}. XA keeps its [row lock]. AT has committed, and has an [undo log]. TCC has a [reservation]. The saga committed long ago, and holds nothing.',
       },
       waiting: {
-        text: 'All coordinators are paused for a while. XA keeps its row lock. AT has committed locally, and keeps only a [global lock].',
+        text: 'The TMs now call the other bank. Meanwhile XA keeps its row lock, and AT its [global lock] at {tc}.',
         ask: 'In which modes could a second global transaction debit the account now?',
         answer:
           'TCC holds only the reserved amount, and a saga holds nothing. Both kinds of lock block other global transactions.',
         choices: { all: 'In all four', three: 'AT, TCC and Saga', two: 'TCC and Saga' },
       },
       times: {
-        text: 'XA locked the row for 245 ms. AT locked it for 80 ms, and kept the global lock for another 165 ms. The TCC reservation lasted 245 ms.',
+        text: "Compare the row locks. XA's lasts until phase two. AT's lasts for one round trip to {tc} and a commit. Those of TCC and Saga last only for a commit.",
       },
       price: {
-        text: 'All four end at 90. Shorter locks have a price: AT and Saga expose changes that may be rolled back, and TCC and Saga need extra business code.',
+        text: 'Shorter locks have a price: AT and Saga expose changes that may be rolled back, and TCC and Saga need extra business code.',
       },
     },
     remember: [

@@ -7,26 +7,31 @@ export const lessons: AreaWords['experiments'] = {
     summary: 'Every step commits at once. There are no locks and no second phase.',
     steps: {
       start: {
-        text: '{c1} transfers 10 as a [saga] of two steps: a debit and a credit. Each step has a [compensation] in case the saga fails.',
+        text: 'The transfer is a [saga] of three steps: T1 debits {east}, T2 pays a fee to {north}, and T3 credits {west}. Each step has a [compensation]: C1, C2 and C3.',
       },
       begun: {
-        text: 'The orchestrator first records the saga in its log. These two steps do not depend on each other, so it starts both.',
+        text: 'T1 is a local transaction, and commits at once. Everybody sees 90, although the saga has not ended.',
       },
       moved: {
-        text: 'Each step is a local transaction, and commits at once. Everybody sees 90 and 110, although the saga has not ended.',
+        text: 'T2 and T3 follow, one after the other, and each commits at once.',
         ask: 'What must the orchestrator still send to the banks?',
         answer: 'A saga has no second phase. Only a failure causes more messages.',
         choices: { commit: 'COMMIT', nothing: 'Nothing' },
       },
       done: {
-        text: 'Both steps succeeded, and the saga ends. It took one round trip to each bank, and nothing was locked or reserved.',
+        text: 'All steps succeeded, and the saga ends. Nothing was locked or reserved between them.',
       },
+    },
+    knobs: { closed: { label: 'The account at {west}', choices: ['is open', 'is closed'] } },
+    outcomes: {
+      compensated: 'T3 fails, so the orchestrator runs C2 and then C1. All balances are 100 again.',
     },
     remember: [
       'A saga is a series of local transactions, each with a compensation.',
       'It holds no locks, so it suits long transactions.',
       'It has no isolation: others see every intermediate state.',
     ],
+    differs: 'It runs steps in parallel unless they depend on each other.',
     elsewhere: ['Seata: Saga mode, a `StateMachineEngine` whose states name a `CompensateState`'],
     topics: [
       {
@@ -59,6 +64,7 @@ export const lessons: AreaWords['experiments'] = {
       'A step may run again, so it must be idempotent.',
       'The saga log says where to continue.',
     ],
+    differs: 'This run is the library’s saga, which starts independent steps in parallel.',
     elsewhere: ['Seata: `RecoverStrategy` set to `Forward`, and `StateMachineEngine.forward`'],
     topics: [
       { name: 'forward recovery', also: ['retry', 'saga retry'], step: 'back' },
@@ -67,33 +73,36 @@ export const lessons: AreaWords['experiments'] = {
   },
   'tx-saga-backward': {
     title: 'Backward recovery: a saga compensates its steps',
-    summary: 'One step fails after the other has committed.',
+    summary: 'T1 and T2 commit, T3 fails, and C2 and C1 undo them.',
     steps: {
-      start: { text: 'The orchestrator begins a transfer of more money than {east} has.' },
-      half: { text: '{west} commits its credit of 500, and has 600.' },
-      refused: { text: '{east} has only 100, and refuses the debit. The [saga] cannot succeed.' },
-      decision: {
-        text: 'The orchestrator logs that it will compensate. Only then may it start the first [compensation].',
+      start: {
+        text: 'The transfer is a [saga] of three steps: T1 debits {east}, T2 pays a fee to {north}, and T3 credits {west}. Each step has a [compensation]: C1, C2 and C3.',
       },
-      crash: {
-        text: 'The orchestrator crashes. {west} still shows 600, and anybody could spend that money.',
+      half: {
+        text: 'T1 and T2 have committed: {east} has 90, and {north} has 101. No rollback can undo them now.',
       },
       back: {
-        text: 'The orchestrator restarts and reads its log.',
-        ask: 'What will it do?',
-        answer: 'The log says to compensate. That is [backward recovery].',
-        choices: { again: 'Retry the steps', undo: 'Compensate' },
+        text: 'T3 fails, because the account at {west} is closed. A retry would not help.',
+        ask: 'What does the orchestrator run now?',
+        answer:
+          'That is [backward recovery]. T3 has rolled back by itself. After a timeout it would need C3 too.',
+        choices: { reverse: 'C2, C1', same: 'C1, C2', all: 'T1, T2, T3 again' },
       },
-      undone: { text: '{west} compensates with a new local transaction, and has 100 again.' },
+      undone: {
+        text: 'C2 pays the fee back. A [compensation] is a new local transaction, and is retried until it succeeds.',
+      },
       ended: {
-        text: 'The saga has rolled back. Unlike a database rollback, it could not hide the wrong balance in between.',
+        text: 'C1 restores 100. The saga ran T1, T2, T3, C2, C1. Unlike a rollback, it could not hide the balances in between.',
       },
     },
+    knobs: { closed: { label: 'The account at {west}', choices: ['is open', 'is closed'] } },
+    outcomes: { complete: 'T3 succeeds too, so the saga is complete, and no compensation runs.' },
     remember: [
       'Backward recovery compensates every step that may have run.',
       'Steps that depend on each other are compensated in reverse order.',
       'A compensation is a new transaction, and is retried until it succeeds.',
     ],
+    differs: 'It runs steps in parallel unless they depend on each other.',
     elsewhere: ['Seata: `CompensationTrigger`, and `StateMachineEngine.compensate`'],
     topics: [
       { name: 'backward recovery', also: ['rollback', 'saga rollback'], step: 'back' },
@@ -128,5 +137,57 @@ export const lessons: AreaWords['experiments'] = {
     ],
     elsewhere: ['Seata: such a state has the status `UN`, for unknown.'],
     topics: [{ name: 'unknown outcome', also: ['missed compensation'], step: 'decision' }],
+  },
+  'tx-outbox': {
+    title: 'Outbox: commit the message with the data',
+    summary:
+      'One local transaction, retries, and an idempotent consumer give eventual consistency.',
+    steps: {
+      start: {
+        text: '{east} must debit an account, and tell {west} through {mq} to credit another. No transaction spans a database and a broker.',
+      },
+      local: {
+        text: 'So {east} inserts the message into a table of its own database, the **outbox**. The debit and the message commit together, or not at all.',
+      },
+      crash: {
+        text: '{east} crashes before it has sent the message.',
+        ask: 'What becomes of the credit?',
+        answer: 'The row is on disk. A background job sends every row that is not confirmed.',
+        choices: { lost: 'It is lost', sent: 'It is sent after the restart' },
+      },
+      consumed: {
+        text: 'The message arrives, and {west} has 110. But its acknowledgement is lost.',
+      },
+      duplicate: {
+        text: '{east} sends the message again. {west} has stored its ID with the credit, so it only acknowledges: it is [idempotent|idempotence].',
+      },
+      done: {
+        text: 'The confirmation arrives, and {east} deletes the row. The banks disagreed for a while, and are now consistent.',
+      },
+    },
+    knobs: {
+      table: {
+        label: 'The message is',
+        choices: ['sent after the commit', 'written to the outbox'],
+      },
+    },
+    outcomes: {
+      lost: '{east} committed its debit, and crashed before it sent the message. It restarts with 90, and nothing reminds it of the credit.',
+    },
+    remember: [
+      'The message and the data commit in one local transaction.',
+      'Delivery is at least once, so the consumer must be idempotent.',
+      'There is no rollback: the consumer must succeed in the end.',
+    ],
+    differs:
+      'Its outbox drops a row once the broker has accepted it, and relies on the broker from there.',
+    elsewhere: ['RocketMQ: transactional messages. Debezium: the outbox event router.'],
+    topics: [
+      {
+        name: 'outbox',
+        also: ['transactional outbox', 'local message table', 'eventual consistency', 'dual write'],
+        step: 'local',
+      },
+    ],
   },
 }

@@ -7,29 +7,36 @@ export const lessons: AreaWords['experiments'] = {
     summary: 'The application reserves money instead of locking a row.',
     steps: {
       start: {
-        text: '{c1} transfers 10 by **TCC**. Each bank offers three operations, written by the application: Try, Confirm and Cancel.',
+        text: '{n1} begins a global transaction at {tc}. In **TCC** each bank offers three operations, written by the application: Try, Confirm and Cancel.',
       },
       try: {
-        text: '**Try** checks the balance and makes a [reservation] of 10. It commits locally, so no row stays locked.',
+        text: '{east} has registered its branch. **Try** checks the balance and freezes 10: a [reservation]. It commits locally, so no row stays locked.',
         ask: 'How much could another transaction take from this account now?',
         answer: 'Only the reserved amount is set aside. Other transactions need not wait.',
         choices: { nothing: 'Nothing', rest: 'All but the reservation', all: 'Everything' },
       },
       decision: {
-        text: 'Both Try calls succeeded, so the coordinator logs COMMIT. If one had failed, it would send Cancel to release the reservations.',
+        text: 'Both Try calls succeeded, so {n1} asks for the commit. The TM calls Try, but {tc} calls Confirm or Cancel.',
       },
       confirm: {
         text: '**Confirm** uses what Try reserved, and checks nothing again. The balances are now 90 and 110.',
       },
       done: {
-        text: 'The transfer has committed. Each bank has recorded the state of its branch in a [fence] table, which the next lessons need.',
+        text: 'The transfer has committed. Each bank has recorded its branch in a [fence] table, which the next lessons need. Close the account at {west} to see Cancel.',
       },
+    },
+    knobs: { closed: { label: 'The account at {west}', choices: ['is open', 'is closed'] } },
+    outcomes: {
+      rollback:
+        'The Try of {west} fails, so {tc} calls **Cancel** on both branches. {east} releases its [reservation], and still has 100.',
     },
     remember: [
       'Try reserves, Confirm uses the reservation, and Cancel releases it.',
       'No database lock is held between the phases.',
       'The price is three operations for every business action.',
     ],
+    differs:
+      'It has no TC server: the coordinator in the application calls Try, Confirm and Cancel. The next lessons run it.',
     elsewhere: [
       'Seata: `@LocalTCC`, and `@TwoPhaseBusinessAction` with `commitMethod` and `rollbackMethod`',
     ],

@@ -279,4 +279,44 @@ export const lessons: AreaWords['experiments'] = {
     elsewhere: ['SQL: `SELECT … FOR UPDATE` would wait for the prepared branch.'],
     topics: [{ name: 'read skew', also: ['fractured read', 'global snapshot'], step: 'missing' }],
   },
+  'tx-seata-xa': {
+    title: 'Seata XA mode: the database holds the lock until phase two',
+    summary: "The same three roles as in AT, with the database's own two-phase commit.",
+    steps: {
+      start: {
+        text: "The **TM** begins a global transaction at the **TC**, Seata's server, and gets an XID. It passes the XID to each **RM** that it calls.",
+      },
+      prepared: {
+        text: '**Phase one.** {east} has registered its branch, and run `XA START`, its `UPDATE`, `XA END` and `XA PREPARE`. It keeps its [row lock].',
+        ask: 'Which balance does a plain `SELECT` see at {east} now?',
+        answer:
+          'A prepared branch has not committed. In AT the new balance would be visible already.',
+        choices: { old: 'The old one', 'new': 'The new one' },
+      },
+      decision: {
+        text: 'Both branches are prepared, and {n1} asks for the commit. The row at {east} has been locked all this time.',
+      },
+      done: {
+        text: '**Phase two.** `XA COMMIT` makes 90 and 110 visible, and releases the row locks.',
+      },
+    },
+    knobs: { closed: { label: 'The account at {west}', choices: ['is open', 'is closed'] } },
+    outcomes: {
+      rollback:
+        '{west} fails, so {n1} asks for a rollback. `XA ROLLBACK` releases the row at {east}. Nobody has seen anything but 100.',
+    },
+    remember: [
+      'The TM begins and ends, the TC decides, and each RM runs a branch.',
+      'XA needs no undo log and no global lock: the database does both.',
+      'Row locks last until phase two, which limits throughput.',
+    ],
+    differs: 'Its coordinator runs in the application, and sends PREPARE only after all the work.',
+    elsewhere: ['Seata: `DataSourceProxyXA`, or `data-source-proxy-mode: XA`'],
+    topics: [
+      {
+        name: 'TM, TC and RM',
+        also: ['transaction manager', 'transaction coordinator', 'resource manager', 'XID'],
+      },
+    ],
+  },
 }

@@ -4,31 +4,40 @@ import type { AreaWords } from '@lockstep/sim'
 export const lessons: AreaWords['experiments'] = {
   'tx-at': {
     title: 'AT 模式：先本地提交，留下 undo log',
-    summary: '各银行在一阶段就提交，二阶段只做清理。',
+    summary: '每个分支先向 TC 申请全局锁，然后立即提交。',
     steps: {
       start: {
-        text: '{c1} 再次转账 10，这次使用 **AT 模式**（自动事务）。业务代码写的 SQL 和 XA 模式完全一样。',
+        text: 'Seata 有三个角色。**TM** 是标注了 `@GlobalTransactional` 的方法，它向 **TC**（Seata 服务端）开启全局事务，得到 XID。每个数据库对应一个 **RM**。',
       },
-      work: { text: '每家银行在[行锁|row lock]下执行 `UPDATE`，并记下这一行修改前后的镜像。' },
+      work: {
+        text: 'XID 随调用传递。{east} 在[行锁|row lock]下执行 `UPDATE`。提交之前，它向 {tc} 注册分支，并获得[全局锁|global lock]。',
+      },
       local: {
-        text: '**一阶段。**在这里，PREPARE 让每家银行把业务数据和 [undo log] 一起在本地提交。行锁随即释放，只留下[全局锁|global lock]。',
+        text: '**一阶段。**{east} 立即提交本地事务，同时写入 [undo log]：前镜像 100，后镜像 90。行锁随即释放，没有 PREPARE。',
         ask: '此时在 {east} 执行普通的 `SELECT`，会读到哪个余额？',
         answer: '本地事务已经提交。从全局看这是读未提交，因为之后仍可能回滚。',
         choices: { old: '旧余额', 'new': '新余额' },
       },
+      second: { text: '{west} 做同样的事，余额变为 110。此时只剩下 {tc} 上的全局锁。' },
       decision: {
-        text: '协调者把 COMMIT 写入日志。数据已经就位，所以它不等二阶段结束就答复 {c1}。',
+        text: '方法正常返回，{n1} 发起全局提交。{tc} 释放全局锁，不等各个分支就返回结果。',
       },
-      clean: { text: '**二阶段**删除 undo log，释放全局锁。如果是回滚，则用前镜像恢复数据。' },
+      clean: {
+        text: '**二阶段**只是异步删除 undo log。把 {west} 的账户改为已销户，可以看到回滚。',
+      },
+    },
+    knobs: { closed: { label: '{west} 的账户', choices: ['正常', '已销户'] } },
+    outcomes: {
+      rollback:
+        '{west} 失败，{n1} 发起全局回滚。{east} 根据 [undo log] 把余额恢复为 100，[全局锁|global lock]一直保持到这时。',
     },
     remember: [
       '一阶段在同一个本地事务中提交业务数据和 undo log。',
       '提交时异步清理，回滚时恢复前镜像。',
       '其他人可能读到之后会被回滚的数据。',
     ],
-    elsewhere: [
-      'Seata：`@GlobalTransactional`、`DataSourceProxy` 和 `undo_log` 表。它的 RM 执行完分支就直接提交，没有 PREPARE 消息。',
-    ],
+    differs: '它没有 TC 服务端：全局锁保存在各个数据库里，协调者发出 PREPARE 时才提交本地事务。',
+    elsewhere: ['Seata：`@GlobalTransactional`、`DataSourceProxy` 和 `undo_log` 表'],
     topics: [
       {
         name: 'AT',
@@ -42,26 +51,26 @@ export const lessons: AreaWords['experiments'] = {
     title: '全局锁：AT 模式的写隔离',
     summary: '这一行已经提交并解锁，第二个事务却仍要等待。',
     steps: {
-      start: { text: '{n1} 以 AT 模式开始一笔转账。稍后 {n2} 也要修改 {east} 的同一个账户。' },
-      noted: { text: '{east} 已在本地提交 90。[undo log] 记着原来的余额是 100。' },
+      start: { text: '{n1} 以 AT 模式开始一笔转账。很快 {n2} 也要修改 {east} 的同一个账户。' },
+      noted: {
+        text: '{east} 已在本地提交，余额为 90，[行锁|row lock]已经释放。{tc} 上的[全局锁|global lock]还在。',
+      },
       second: {
-        text: '{n2} 遇到了[全局锁|global lock]。如果它现在修改这一行，第一个事务回滚时就会覆盖它的修改。',
+        text: '第二个事务已经更新了这一行，但 {tc} 拒绝授予全局锁。它不能提交，只能持有行锁不断重试。',
+        ask: '它什么时候才能提交本地事务？',
+        answer: '否则第一个事务一旦回滚，就会覆盖它的修改。如果等得太久，它会自行回滚。',
+        choices: { now: '现在', after: '第一个事务结束之后' },
       },
-      decision: {
-        text: '{n1} 把 COMMIT 写入日志，但发往 {east} 的消息被延迟了。',
-        ask: '{n2} 什么时候才能修改这个账户？',
-        answer: '{east} 得知结果之前会一直保留全局锁，所以 {n2} 不断重试。',
-        choices: { now: '现在', after: 'COMMIT 到达之后' },
-      },
-      free: { text: 'COMMIT 到达。{east} 删除 undo log 记录，释放全局锁。' },
-      next: { text: '{n2} 重试成功。它自己的 undo log 记录是从 90 到 80。' },
+      free: { text: '{n1} 发起全局提交，{tc} 释放全局锁。' },
+      next: { text: '重试拿到了全局锁，本地事务提交。它的 [undo log] 记录的是从 90 到 80。' },
     },
     remember: [
       '行锁到一阶段结束，全局锁到二阶段结束。',
       '全局锁保证前镜像始终有效。',
       '热点行上的全局事务仍然只能串行执行。',
     ],
-    elsewhere: ['Seata 的全局锁由 TC 保存在 `lock_table` 中；这里由各银行自己保存。'],
+    differs: '全局锁由各个数据库自己保存。',
+    elsewhere: ['Seata：TC 的 `lock_table`，以及 `client.rm.lock.retryTimes`'],
     topics: [{ name: '全局锁', also: ['写隔离'], step: 'second' }],
   },
   'tx-dirty-write': {
@@ -92,6 +101,7 @@ export const lessons: AreaWords['experiments'] = {
       '回滚之前，先用后镜像校验当前数据。',
       '发生脏写之后，只能人工处理。',
     ],
+    differs: '这次运行用的是本库的 AT，它有 PREPARE 而没有 TC。Seata 比较后镜像的方式与此相同。',
     elsewhere: ['Seata：`@GlobalLock` 让本地事务也检查全局锁。'],
     topics: [{ name: '脏写', also: ['@GlobalLock'], step: 'deposit' }],
   },
@@ -119,6 +129,7 @@ export const lessons: AreaWords['experiments'] = {
       '盲目恢复会丢失别人的更新。',
       '危险期从本地提交持续到二阶段。',
     ],
+    differs: '这次运行用的是本库的 AT，它有 PREPARE 而没有 TC。Seata 比较后镜像的方式与此相同。',
     elsewhere: ['Seata：`client.undo.dataValidation` 就是这项校验，默认开启。'],
     topics: [{ name: '丢失更新', also: ['回滚覆盖', '镜像校验'], step: 'undone' }],
   },

@@ -7,22 +7,22 @@ export const lessons: AreaWords['experiments'] = {
     summary: '同一笔转账，用 Seata 的四种模式各执行一次。',
     steps: {
       start: {
-        text: '四个协调者各用一种模式发起同一笔转账。图中是 {east}，每种模式在这里都有自己的账户。',
+        text: '四个 TM 同时发起同样的转账，各用一种模式。图中是 {tc} 和 {east}，每种模式各用一个账户。',
       },
       first: {
-        text: 'XA 和 AT 加了[行锁|row lock]，TCC [冻结|reservation]了金额。Saga 已经提交扣款，什么也不占用。',
+        text: '{east} 的一阶段结束了。XA 仍持有[行锁|row lock]；AT 已经提交，留下 [undo log]；TCC [冻结|reservation]了金额；Saga 早已提交，什么也不占用。',
       },
       waiting: {
-        text: '所有协调者都停顿了一段时间。XA 继续持有行锁；AT 已在本地提交，只保留[全局锁|global lock]。',
+        text: '各个 TM 接着调用另一家银行。在此期间，XA 一直持有行锁，AT 一直持有 {tc} 上的[全局锁|global lock]。',
         ask: '此时在哪些模式下，另一个全局事务可以从这个账户扣款？',
-        answer: 'TCC 只占用冻结的金额，Saga 什么也不占用。而两种锁都会挡住其他全局事务。',
+        answer: 'TCC 只占用冻结的金额，Saga 什么也不占用。行锁和全局锁都会挡住其他全局事务。',
         choices: { all: '四种都可以', three: 'AT、TCC 和 Saga', two: 'TCC 和 Saga' },
       },
       times: {
-        text: 'XA 锁住这一行 245 毫秒。AT 只锁了 80 毫秒，之后又持有全局锁 165 毫秒。TCC 的冻结持续了 245 毫秒。',
+        text: '比较一下行锁的长度：XA 一直持有到二阶段；AT 只持有一次与 {tc} 的往返加一次提交；TCC 和 Saga 只持有一次提交的时间。',
       },
       price: {
-        text: '四种模式的余额最终都是 90。缩短锁的时间是有代价的：AT 和 Saga 会暴露可能被回滚的修改，TCC 和 Saga 需要额外的业务代码。',
+        text: '锁的时间短是有代价的：AT 和 Saga 会暴露可能被回滚的修改，TCC 和 Saga 需要额外的业务代码。',
       },
     },
     remember: [

@@ -7,22 +7,25 @@ export const lessons: AreaWords['experiments'] = {
     summary: '每个步骤都立即提交，没有锁，也没有第二阶段。',
     steps: {
       start: {
-        text: '{c1} 用 [Saga|saga] 转账 10，它有扣款和入账两个步骤。每个步骤都配有一个[补偿|compensation]操作，供失败时使用。',
+        text: '这笔转账是一个三步的 [Saga|saga]：T1 从 {east} 扣款，T2 向 {north} 支付手续费，T3 给 {west} 入账。每一步都有对应的[补偿|compensation]：C1、C2、C3。',
       },
-      begun: { text: '编排器先把这个 Saga 记入日志。这两个步骤互不依赖，所以它同时发起。' },
+      begun: { text: 'T1 是一个本地事务，立即提交。Saga 还没结束，所有人就已经能看到 90。' },
       moved: {
-        text: '每个步骤都是一个本地事务，立即提交。Saga 还没结束，所有人就已经能看到 90 和 110。',
+        text: 'T2 和 T3 依次执行，每一步都立即提交。',
         ask: '编排器还需要向银行发送什么？',
         answer: 'Saga 没有第二阶段，只有失败才会带来更多消息。',
         choices: { commit: 'COMMIT', nothing: '什么也不用发' },
       },
-      done: { text: '两个步骤都成功，Saga 结束。每家银行只需一次往返，没有任何锁定或冻结。' },
+      done: { text: '所有步骤都成功，Saga 结束。步骤之间没有任何锁定或冻结。' },
     },
+    knobs: { closed: { label: '{west} 的账户', choices: ['正常', '已销户'] } },
+    outcomes: { compensated: 'T3 失败，编排器先执行 C2，再执行 C1。所有余额都回到 100。' },
     remember: [
       'Saga 是一串本地事务，每个都有对应的补偿。',
       '它不持有锁，适合长事务。',
       '它没有隔离性，中间状态对外可见。',
     ],
+    differs: '互不依赖的步骤会并行执行。',
     elsewhere: [
       'Seata：Saga 模式，由 `StateMachineEngine` 驱动，状态用 `CompensateState` 指定补偿',
     ],
@@ -51,6 +54,7 @@ export const lessons: AreaWords['experiments'] = {
       '步骤可能被重复执行，所以必须幂等。',
       '从哪里继续，由 Saga 日志决定。',
     ],
+    differs: '这次运行用的是本库的 Saga，互不依赖的步骤会并行执行。',
     elsewhere: ['Seata：`RecoverStrategy` 设为 `Forward`，以及 `StateMachineEngine.forward`'],
     topics: [
       { name: '向前恢复', also: ['正向恢复', '前向恢复', '重试'], step: 'back' },
@@ -59,27 +63,34 @@ export const lessons: AreaWords['experiments'] = {
   },
   'tx-saga-backward': {
     title: '向后恢复：Saga 补偿已完成的步骤',
-    summary: '一个步骤失败时，另一个已经提交。',
+    summary: 'T1 和 T2 已经提交，T3 失败，于是执行 C2 和 C1。',
     steps: {
-      start: { text: '编排器开始一笔转账，金额超过了 {east} 的余额。' },
-      half: { text: '{west} 提交了 500 的入账，余额变为 600。' },
-      refused: { text: '{east} 只有 100，拒绝扣款。这个 [Saga|saga] 不可能成功了。' },
-      decision: { text: '编排器先在日志里记下要补偿，之后才能发起第一个[补偿|compensation]。' },
-      crash: { text: '编排器崩溃了。{west} 的余额仍是 600，任何人都可以花掉这笔钱。' },
-      back: {
-        text: '编排器重启，读取日志。',
-        ask: '它会怎么做？',
-        answer: '日志要求补偿。这就是[向后恢复|backward recovery]。',
-        choices: { again: '重试步骤', undo: '执行补偿' },
+      start: {
+        text: '这笔转账是一个三步的 [Saga|saga]：T1 从 {east} 扣款，T2 向 {north} 支付手续费，T3 给 {west} 入账。每一步都有对应的[补偿|compensation]：C1、C2、C3。',
       },
-      undone: { text: '{west} 用一个新的本地事务完成补偿，余额回到 100。' },
-      ended: { text: 'Saga 已回滚。和数据库的回滚不同，它无法隐藏中间那个错误的余额。' },
+      half: {
+        text: 'T1 和 T2 已经提交：{east} 的余额是 90，{north} 是 101。数据库回滚已经无法撤销它们。',
+      },
+      back: {
+        text: 'T3 失败了，因为 {west} 的账户已销户。重试也无济于事。',
+        ask: '编排器接下来执行什么？',
+        answer:
+          '这就是[向后恢复|backward recovery]。T3 已经自行回滚；如果是超时，则还需要执行 C3。',
+        choices: { reverse: 'C2、C1', same: 'C1、C2', all: '重新执行 T1、T2、T3' },
+      },
+      undone: { text: 'C2 退还手续费。[补偿|compensation]是一个新的本地事务，要重试到成功为止。' },
+      ended: {
+        text: 'C1 把余额恢复为 100。整个过程是 T1、T2、T3、C2、C1。与回滚不同，它无法隐藏中间的余额。',
+      },
     },
+    knobs: { closed: { label: '{west} 的账户', choices: ['正常', '已销户'] } },
+    outcomes: { complete: 'T3 也成功了，Saga 完成，不需要任何补偿。' },
     remember: [
       '向后恢复要补偿每一个可能执行过的步骤。',
       '有先后依赖的步骤按相反的顺序补偿。',
       '补偿是一个新事务，要重试到成功为止。',
     ],
+    differs: '互不依赖的步骤会并行执行。',
     elsewhere: ['Seata：`CompensationTrigger`，以及 `StateMachineEngine.compensate`'],
     topics: [
       { name: '向后恢复', also: ['反向恢复', '后向恢复', '回滚'], step: 'back' },
@@ -107,5 +118,46 @@ export const lessons: AreaWords['experiments'] = {
     ],
     elsewhere: ['Seata：这样的状态记为 `UN`，即结果未知。'],
     topics: [{ name: '结果未知', also: ['漏补偿'], step: 'decision' }],
+  },
+  'tx-outbox': {
+    title: '本地消息表：消息和业务数据一起提交',
+    summary: '一个本地事务，加上重试和幂等消费，就能实现最终一致性。',
+    steps: {
+      start: {
+        text: '{east} 要扣款，还要通过 {mq} 通知 {west} 入账。数据库和消息队列无法放进同一个事务。',
+      },
+      local: {
+        text: '于是 {east} 把消息插入自己数据库里的**本地消息表**。扣款和消息要么一起提交，要么都不提交。',
+      },
+      crash: {
+        text: '消息还没发出，{east} 就崩溃了。',
+        ask: '这笔入账会怎样？',
+        answer: '消息已经落盘。后台任务会发送所有尚未确认的消息。',
+        choices: { lost: '丢失', sent: '重启后继续发送' },
+      },
+      consumed: { text: '消息送达，{west} 的余额变为 110。但它的确认丢失了。' },
+      duplicate: {
+        text: '{east} 重发消息。{west} 入账时记下了消息 ID，所以只回复确认：消费是[幂等|idempotence]的。',
+      },
+      done: { text: '确认到达，{east} 删除这条消息。两家银行曾短暂不一致，最终达到了一致。' },
+    },
+    knobs: { table: { label: '消息', choices: ['提交之后再发送', '写入本地消息表'] } },
+    outcomes: {
+      lost: '{east} 提交了扣款，还没发出消息就崩溃了。重启后余额是 90，却没有任何记录提醒它还有一笔入账。',
+    },
+    remember: [
+      '消息和业务数据在同一个本地事务中提交。',
+      '消息至少投递一次，所以消费方必须幂等。',
+      '没有回滚：消费方最终必须成功。',
+    ],
+    differs: '它的消息表在消息队列接收之后就不再重发，之后的投递由消息队列负责。',
+    elsewhere: ['RocketMQ：事务消息。Debezium：outbox event router。'],
+    topics: [
+      {
+        name: '本地消息表',
+        also: ['可靠消息', '最终一致性', '事务消息', 'outbox', '双写'],
+        step: 'local',
+      },
+    ],
   },
 }

@@ -7,27 +7,34 @@ export const lessons: AreaWords['experiments'] = {
     summary: '由业务代码冻结金额，而不是锁住整行。',
     steps: {
       start: {
-        text: '{c1} 用 **TCC** 转账 10。每家银行提供三个由业务代码实现的操作：Try、Confirm 和 Cancel。',
+        text: '{n1} 向 {tc} 开启全局事务。在 **TCC** 模式下，每家银行提供三个由业务代码实现的操作：Try、Confirm 和 Cancel。',
       },
       try: {
-        text: '**Try** 检查余额，并[冻结|reservation] 10。它在本地直接提交，所以不会一直持有行锁。',
-        ask: '此时另一个事务能从这个账户转走多少？',
-        answer: '只有冻结的金额被预留，其他事务不必等待。',
-        choices: { nothing: '一分也不能', rest: '冻结金额以外的部分', all: '全部' },
+        text: '{east} 注册分支后执行 **Try**：检查余额并[冻结|reservation] 10。Try 在本地提交，不会一直锁着这一行。',
+        ask: '此时另一个事务最多能从这个账户取走多少？',
+        answer: '只有冻结的那部分不能动，其他事务不必等待。',
+        choices: { nothing: '一分也不行', rest: '冻结金额以外的部分', all: '全部' },
       },
       decision: {
-        text: '两个 Try 都成功了，协调者把 COMMIT 写入日志。如果有一个失败，它就发送 Cancel 来解冻。',
+        text: '两个 Try 都成功，{n1} 发起全局提交。Try 由 TM 调用，Confirm 和 Cancel 则由 {tc} 调用。',
       },
-      confirm: { text: '**Confirm** 只使用 Try 预留的资源，不再做业务检查。余额变为 90 和 110。' },
+      confirm: { text: '**Confirm** 直接使用 Try 预留的资源，不再做检查。余额变为 90 和 110。' },
       done: {
-        text: '转账已提交。每家银行都在[事务控制表|fence]里记下了分支的状态，后面几课会用到它。',
+        text: '转账已提交。每家银行都把分支状态记在[防悬挂表|fence]里，后面几课会用到它。把 {west} 的账户改为已销户，可以看到 Cancel。',
       },
+    },
+    knobs: { closed: { label: '{west} 的账户', choices: ['正常', '已销户'] } },
+    outcomes: {
+      rollback:
+        '{west} 的 Try 失败，{tc} 对两个分支都调用 **Cancel**。{east} 释放[冻结|reservation]的金额，余额仍是 100。',
     },
     remember: [
       'Try 预留资源，Confirm 使用资源，Cancel 释放资源。',
       '两个阶段之间不持有数据库锁。',
       '代价是每个业务动作都要实现三个操作。',
     ],
+    differs:
+      '它没有 TC 服务端：Try、Confirm 和 Cancel 都由应用内的协调者调用。后面几课运行的就是它。',
     elsewhere: [
       'Seata：`@LocalTCC`，以及 `@TwoPhaseBusinessAction` 的 `commitMethod` 和 `rollbackMethod`',
     ],

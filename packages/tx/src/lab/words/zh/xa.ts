@@ -220,4 +220,36 @@ export const lessons: AreaWords['experiments'] = {
     elsewhere: ['SQL：`SELECT … FOR UPDATE` 会等待已准备的分支结束。'],
     topics: [{ name: '读偏斜', also: ['全局一致性读', '全局快照'], step: 'missing' }],
   },
+  'tx-seata-xa': {
+    title: 'Seata XA 模式：数据库的锁一直保持到二阶段',
+    summary: '角色与 AT 模式相同，用的是数据库自己的两阶段提交。',
+    steps: {
+      start: {
+        text: '**TM** 向 **TC**（Seata 服务端）开启全局事务，得到 XID，并把它传给所调用的每个 **RM**。',
+      },
+      prepared: {
+        text: '**一阶段。**{east} 注册分支后，依次执行 `XA START`、`UPDATE`、`XA END` 和 `XA PREPARE`。它继续持有[行锁|row lock]。',
+        ask: '此时在 {east} 执行普通的 `SELECT`，会读到哪个余额？',
+        answer: '处于 prepare 状态的分支还没有提交。换成 AT 模式，此时已经能读到新余额。',
+        choices: { old: '旧余额', 'new': '新余额' },
+      },
+      decision: {
+        text: '两个分支都已 prepare，{n1} 发起全局提交。这段时间里，{east} 的那一行一直被锁着。',
+      },
+      done: { text: '**二阶段。**`XA COMMIT` 让 90 和 110 对外可见，并释放行锁。' },
+    },
+    knobs: { closed: { label: '{west} 的账户', choices: ['正常', '已销户'] } },
+    outcomes: {
+      rollback:
+        '{west} 失败，{n1} 发起全局回滚。`XA ROLLBACK` 释放了 {east} 的行锁，其他人读到的始终是 100。',
+    },
+    remember: [
+      'TM 开启和结束全局事务，TC 做出决议，RM 执行分支事务。',
+      'XA 不需要 undo log 和全局锁，这两件事都由数据库完成。',
+      '行锁一直保持到二阶段，因此吞吐量较低。',
+    ],
+    differs: '它的协调者运行在应用内部，所有业务操作完成后才发送 PREPARE。',
+    elsewhere: ['Seata：`DataSourceProxyXA`，或 `data-source-proxy-mode: XA`'],
+    topics: [{ name: 'TM、TC 与 RM', also: ['事务管理器', '事务协调器', '资源管理器', 'XID'] }],
+  },
 }

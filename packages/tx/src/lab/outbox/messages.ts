@@ -1,0 +1,19 @@
+import type { NodeId } from '@lockstep/process'
+import type { Branch } from '../seata/messages.ts'
+
+/** The message broker. */
+export const brokerId: NodeId = 'mq'
+
+/** A credit on its way from the producer to the broker, or from the broker to the consumer. */
+export interface Credit {
+  readonly type: 'Publish' | 'Deliver'
+  readonly credit: Branch
+}
+
+/** The consumer has the credit. The broker passes this on to the producer. */
+export interface Consumed {
+  readonly type: 'Consumed'
+}
+
+/** How long a confirmation is awaited before a message is sent again. */
+export const confirmMs = 120

@@ -1,0 +1,68 @@
+import type { Message } from '@lockstep/process'
+import { accounts, openingBalance } from '../bank.ts'
+import type { LabMode } from '../config.ts'
+import type { Counted, Read, Statement } from '../messages.ts'
+import { type Branch, keyOf } from './messages.ts'
+
+/** The table of a bank, and the branches whose changes it has, in their order. */
+export interface Accounts {
+  readonly balances: readonly number[]
+  readonly booked: readonly Branch[]
+}
+
+/** A bank before its first transfer. */
+export const opening: Accounts = {
+  balances: Array.from({ length: accounts }, () => openingBalance),
+  booked: [],
+}
+
+export function balanceOf({ balances }: Accounts, account: number): number {
+  return balances[account - 1] ?? 0
+}
+
+/** The accounts with the change of a branch. */
+export function booking(table: Accounts, branch: Branch): Accounts {
+  const balance = balanceOf(table, branch.account) + branch.amount
+  return {
+    balances: table.balances.with(branch.account - 1, balance),
+    booked: [...table.booked, branch],
+  }
+}
+
+/** The accounts after a branch was undone, which leaves its account at `balance`. */
+export function undoing(table: Accounts, branch: Branch, balance: number): Accounts {
+  return {
+    balances: table.balances.with(branch.account - 1, balance),
+    booked: table.booked.filter((one) => keyOf(one) !== keyOf(branch)),
+  }
+}
+
+/** Answers the lab's readers and auditors as the library's banks do, so that the same judges apply. */
+export function inspected(
+  request: Message,
+  table: Accounts,
+  mode: LabMode,
+  open: Pick<Counted, 'prepared' | 'reserved'>,
+): Message | undefined {
+  if (request.type === 'Count') {
+    const money = table.balances.reduce((sum, one) => sum + one, 0)
+    const bookings = table.booked.map(({ xid, amount }) => ({ transaction: xid, amount }))
+    const counted: Omit<Counted, 're'> = { type: 'Counted', money, bookings, ...open }
+    return counted
+  }
+  if (request.type === 'Read') {
+    const { account } = request as Read
+    const transactions = [
+      ...new Set(table.booked.flatMap((one) => (one.account === account ? [one.xid] : []))),
+    ]
+    const statement: Omit<Statement, 're'> = {
+      type: 'Statement',
+      mode,
+      balance: balanceOf(table, account),
+      transactions,
+    }
+    return statement
+  }
+  const refusal = { type: 'Refused', text: 'this bank takes no deposits' }
+  return request.type === 'Deposit' ? refusal : undefined
+}

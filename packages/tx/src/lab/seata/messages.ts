@@ -1,0 +1,40 @@
+import type { Message, NodeId, Reply } from '@lockstep/process'
+import type { LabMode } from '../config.ts'
+
+/** Seata's server, the transaction coordinator. */
+export const tcId: NodeId = 'tc'
+
+/** One change of one account, as a part of a global transaction. */
+export interface Branch {
+  readonly xid: string
+  /** Counts the branches of a transaction from 1: T1, T2 and so on in a saga. */
+  readonly step: number
+  readonly mode: LabMode
+  readonly bank: NodeId
+  readonly account: number
+  readonly amount: number
+}
+
+/** The requests between TM, TC and RM. Except for the business call, they have Seata's names. */
+export type SeataRequest =
+  | { readonly type: 'GlobalBegin' }
+  | { readonly type: 'GlobalCommit' | 'GlobalRollback'; readonly xid: string }
+  | {
+      readonly type: 'BusinessCall' | 'BranchRegister' | 'BranchCommit' | 'BranchRollback'
+      readonly branch: Branch
+    }
+
+/** The response to any of them. */
+export interface Result extends Reply {
+  readonly type: 'Result'
+  readonly is: 'begun' | 'ok' | 'failed' | 'lock-conflict' | 'committed' | 'rolled-back'
+  readonly xid: string
+}
+
+/** A request with the number that its sender's port gave it. */
+export type Numbered<Request> = Request & Message & { readonly id: number }
+
+/** Names a branch among those of all transactions. */
+export function keyOf({ xid, step }: Branch): string {
+  return `${xid}/${step}`
+}

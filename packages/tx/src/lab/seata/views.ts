@@ -1,0 +1,180 @@
+/** How the textbook protocols are drawn. Each function returns `undefined` for what is the library's. */
+import type { Fact, Message, NodeId, TraceEvent } from '@lockstep/process'
+import type { Glyph, Label, Portrait, Span, Summary } from '@lockstep/sim'
+import { modeOf, type TxLabConfig } from '../config.ts'
+import { brokerId, type Consumed, type Credit } from '../outbox/messages.ts'
+import type { OutboxBankView } from '../outbox/outbox-bank.ts'
+import { modeNames } from '../portraits/four-modes.ts'
+import { signed } from '../transaction-text.ts'
+import { colours } from '../views.ts'
+import { type Accounts, balanceOf } from './accounts.ts'
+import { type Branch, keyOf, type Result, type SeataRequest, tcId } from './messages.ts'
+import type { BranchRecord, RmView } from './rm.ts'
+import type { SagaEngineView } from './saga-engine.ts'
+import type { TcView } from './tc.ts'
+
+type TextbookView =
+  | RmView
+  | TcView
+  | SagaEngineView
+  | OutboxBankView
+  | { readonly is: 'tm' | 'broker' | 'gateway' }
+
+const { work, first, second } = colours
+
+const phaseTwo = {
+  BranchCommit: { at: { say: 'branch-commit' }, xa: 'XA COMMIT', tcc: 'Confirm' },
+  BranchRollback: { at: { say: 'branch-rollback' }, xa: 'XA ROLLBACK', tcc: 'Cancel' },
+} as const
+
+export function textbookGlyph(any: Message): Glyph | undefined {
+  const message = any as SeataRequest | Result | Credit | Consumed
+  switch (message.type) {
+    case 'GlobalBegin':
+      return { shape: 'square', label: { say: 'global-begin' }, epoch: work }
+    case 'BusinessCall': {
+      const { mode, step, amount } = message.branch
+      const label = { say: `call-${mode === 'xa' ? 'at' : mode}`, step, amount: signed(amount) }
+      return { shape: 'square', label, epoch: first }
+    }
+    case 'BranchRegister':
+      return { shape: 'triangle', label: { say: 'register' }, epoch: first }
+    case 'GlobalCommit':
+    case 'GlobalRollback':
+      return {
+        shape: 'diamond',
+        label: { say: message.type === 'GlobalCommit' ? 'global-commit' : 'global-rollback' },
+        epoch: second,
+      }
+    case 'BranchCommit':
+    case 'BranchRollback': {
+      const { mode, step } = message.branch
+      return {
+        shape: 'diamond',
+        label: mode === 'saga' ? { say: 'call-compensation', step } : phaseTwo[message.type][mode],
+        epoch: second,
+      }
+    }
+    case 'Result':
+      return { shape: 'dot', label: { say: `result-${message.is}`, xid: message.xid }, epoch: work }
+    case 'Publish':
+    case 'Deliver':
+      return {
+        shape: 'square',
+        label: { say: 'credit', amount: signed(message.credit.amount) },
+        epoch: first,
+      }
+    case 'Consumed':
+      return { shape: 'diamond', label: 'ACK', epoch: second }
+    default:
+      return undefined
+  }
+}
+
+export function textbookPortrait(any: unknown): Portrait | undefined {
+  const view = any as TextbookView
+  if (view.is === 'rm') {
+    const locks = view.locking.map((one) => span(`row-lock-${one.mode}`, one, first))
+    const open = view.records.flatMap((one) =>
+      one.status === 'open' && one.mode !== 'xa' ? [recordSpan(one)] : [],
+    )
+    return bankPortrait(view, view.records, [...locks, ...open])
+  }
+  if (view.is === 'outbox bank')
+    return bankPortrait(
+      view,
+      view.booked,
+      view.outbox.map((one) => span('outbox-row', one, first)),
+    )
+  if (view.is === 'tc')
+    return { spans: view.locks.map((one) => span('global-lock-of', one, first)) }
+  return standings.has(view.is) ? {} : undefined
+}
+
+function span(say: string, branch: Branch, colour: number, fields: object = {}): Span {
+  const { bank, xid, amount } = branch
+  const label = { say, bank: { say: `bank-${bank}` }, xid, amount: signed(amount), ...fields }
+  return { key: `${say} ${keyOf(branch)}`, label, colour }
+}
+
+function recordSpan(record: BranchRecord): Span {
+  const { mode, before, amount } = record
+  if (mode === 'at') return span('undo-row', record, second, { before, after: before + amount })
+  return span(amount < 0 ? 'frozen' : 'incoming', record, second, { amount: Math.abs(amount) })
+}
+
+/** The lane has the balance that a plain read returns, while only one account is in use. */
+function bankPortrait(table: Accounts, used: readonly Branch[], spans: readonly Span[]): Portrait {
+  const accounts = [...new Set(used.map(({ account }) => account))]
+  const rows = (accounts.length === 0 ? [1] : accounts).map((account) => ({
+    name: { say: 'account-number', account },
+    value: String(balanceOf(table, account)),
+  }))
+  const balances =
+    rows.length > 1
+      ? []
+      : rows.map(({ value }) => ({ key: value, label: { say: 'balance-is', balance: value } }))
+  const held = spans.map(({ label, colour = 0 }) => ({ name: label, colour }))
+  return {
+    spans: [...balances, ...spans],
+    boxes: [{ title: { say: 'balances' }, rows: [...rows, ...held], isDurable: true }],
+  }
+}
+
+const standings = new Map<string, Pick<Summary, 'shape' | 'role'>>([
+  ['tm', { shape: 'circle', role: 'application' }],
+  ['tc', { shape: 'circle', role: 'coordinator' }],
+  ['rm', { shape: 'drum', role: 'participant' }],
+  ['saga engine', { shape: 'circle', role: 'orchestrator' }],
+  ['outbox bank', { shape: 'drum', role: 'service' }],
+  ['broker', { shape: 'square', role: 'message broker' }],
+  ['gateway', { shape: 'square', role: 'service' }],
+])
+
+export function textbookSummary(view: unknown): Summary | undefined {
+  const standing = standings.get((view as TextbookView).is)
+  return standing && { ...standing, epoch: 0, note: '' }
+}
+
+export function textbookName(
+  id: NodeId,
+  nodes: number,
+  { textbook, mode }: TxLabConfig,
+): Label | undefined {
+  if (textbook === undefined) return undefined
+  if (id === tcId || id === brokerId) return id.toUpperCase()
+  const isNode = /^n\d+$/.test(id)
+  if (textbook !== 'seata') return isNode ? { say: 'gateway' } : undefined
+  if (mode === 'saga') return undefined
+  if (!isNode)
+    return ['east', 'west', 'north'].includes(id)
+      ? { say: 'rm', bank: { say: `bank-${id}` } }
+      : undefined
+  if (mode === 'all') return modeNames[modeOf(id, mode)]
+  return nodes === 1 ? 'TM' : `TM ${id.slice(1)}`
+}
+
+/** Each mark has a sentence whose code is the mark with hyphens. */
+export const textbookMarks: readonly string[] = [
+  ...['at', 'xa', 'tcc', 'saga'].flatMap((mode) => [`ran ${mode}`, `undid ${mode}`]),
+  ...['at', 'xa', 'tcc'].map((mode) => `committed ${mode}`),
+  'failed a branch',
+  'registered a branch',
+  'granted a global lock',
+  'refused a global lock',
+  'committed globally',
+  'rolled back globally',
+  'committed with a message',
+  'committed without a message',
+  'sent a message again',
+  'completed a message',
+  'consumed a message',
+  'ignored a duplicate',
+]
+
+export function textbookReport({ name, node = '', data }: TraceEvent): Fact | undefined {
+  const { xid = '', step = 0, bank = '' } = (data ?? {}) as Partial<Branch>
+  return textbookMarks.includes(name)
+    ? { say: name.replaceAll(' ', '-'), node, xid, step, bank }
+    : undefined
+}
