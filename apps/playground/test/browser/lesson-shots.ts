@@ -5,13 +5,14 @@ import { showStep } from './show-step.ts'
 
 /**
  * Takes pictures of steps of lessons: `npm run screenshots:lessons -- FOLDER lock-pause:3,6 raft-election:2`.
- * `--lang`, `--width`, `--theme` and `--view` choose the look.
+ * `--lang`, `--width`, `--height`, `--theme` and `--view` choose the look.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     lang: { type: 'string', default: 'en' },
     width: { type: 'string', default: '1440' },
+    height: { type: 'string', default: '900' },
     theme: { type: 'string', default: 'light' },
     view: { type: 'string', default: 'lesson' },
   },
@@ -19,11 +20,12 @@ const { values, positionals } = parseArgs({
 const [folder, ...lessons] = positionals
 if (folder === undefined || lessons.length === 0)
   throw new Error('Give a folder, and then LESSON:STEP.')
-const { lang, width, theme, view } = values
+const { lang, width, height, theme, view } = values
 
 const playground = await Playground.start()
 try {
   const { page, errors } = await playground.open('', Number(width))
+  await page.setViewportSize({ width: Number(width), height: Number(height) })
   await page.emulateMedia({
     colorScheme: theme === 'dark' ? 'dark' : 'light',
     reducedMotion: 'reduce',

@@ -131,7 +131,7 @@ export class BoxOffice implements Process {
     const watched = (path: string): void => {
       this.#watched = path
     }
-    return new QueueLockStore(treeSessions(this.#port, ttlMs, watching, { watched, woken }))
+    return new QueueLockStore(treeSessions(this.#port, this.#config, watching, { watched, woken }))
   }
 
   async #answer(from: NodeId, { id: re, show }: Book): Promise<void> {
@@ -156,7 +156,9 @@ export class BoxOffice implements Process {
     const lock = await this.#locks
       .acquire(show, { ttlMs, waitMs })
       .catch(refusalOf)
-      .finally(() => this.#waiting--)
+      .finally(() => {
+        if (--this.#waiting === 0) this.#watched = undefined
+      })
     if (typeof lock === 'string') return { is: 'refused', why: lock }
     try {
       return await this.#sell(show, lock)

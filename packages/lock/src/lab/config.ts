@@ -21,6 +21,13 @@ export interface LockLabConfig {
   readonly waitsForReplica: boolean
   /** Whether all box offices give their locks one name. Otherwise each has its own, also after a restart. */
   readonly sharesName: boolean
+  /** Whether all box offices connect to ZooKeeper's first server, so that one lane shows all their requests. */
+  readonly sharesServer?: boolean
+  /**
+   * Runs the textbook's `SET NX PX` in place of the library, and says how it unlocks. With a replica it has
+   * Sentinel. It has none of the lab's flaws.
+   */
+  readonly textbook?: 'del' | 'compare-and-delete'
 }
 
 /** Times that one can watch. */

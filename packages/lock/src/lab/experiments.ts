@@ -2,12 +2,14 @@ import { failoverExperiments } from './experiments/failover.ts'
 import { fenceExperiments } from './experiments/fences.ts'
 import { sessionExperiments } from './experiments/sessions.ts'
 import { kindExperiments } from './experiments/kinds.ts'
+import { plainExperiments } from './experiments/plain.ts'
 import { queueExperiments } from './experiments/queues.ts'
 import { redlockExperiments } from './experiments/redlock.ts'
 import type { LockExperiment } from './experiments/steady.ts'
 
 /** Runs that are worth watching, in the order in which one learns from them. */
 export const experiments: readonly LockExperiment[] = [
+  ...plainExperiments,
   ...queueExperiments,
   ...fenceExperiments,
   ...failoverExperiments,

@@ -3,6 +3,7 @@ import type { Invariants, InvariantViolation } from '@lockstep/sim'
 import { BoxOffice } from './box-office.ts'
 import type { LockLabConfig } from './config.ts'
 import { english } from './reports.ts'
+import { PlainOffice } from './textbook/plain-office.ts'
 import type { Attempt } from './witness.ts'
 
 /**
@@ -12,6 +13,7 @@ import type { Attempt } from './witness.ts'
 export class LockInvariants implements Invariants {
   readonly #isFair: boolean
   readonly #offices = new Map<NodeId, BoxOffice>()
+  readonly #holders = new Map<NodeId, BoxOffice | PlainOffice>()
   /** The waiters that stood in the queue when an attempt began. */
   readonly #ahead = new WeakMap<Attempt, readonly Attempt[]>()
   /** The waiters that the end of each entry has woken. */
@@ -23,16 +25,18 @@ export class LockInvariants implements Invariants {
   }
 
   stepped(process: Process, id: NodeId): InvariantViolation | undefined {
+    if (process instanceof PlainOffice) return this.#oneHolder(process, id)
     if (!(process instanceof BoxOffice)) return undefined
     this.#offices.set(id, process)
     return this.#oneHolder(process, id) ?? this.#fairness(process, id) ?? this.#noHerd(process, id)
   }
 
   /** At every moment at most one program believes that it has a lock. */
-  #oneHolder(office: BoxOffice, id: NodeId): InvariantViolation | undefined {
+  #oneHolder(office: BoxOffice | PlainOffice, id: NodeId): InvariantViolation | undefined {
+    this.#holders.set(id, office)
     for (const lock of office.locks) {
       if (!lock.isHeld()) continue
-      for (const [other, { locks }] of this.#offices) {
+      for (const [other, { locks }] of this.#holders) {
         for (const one of locks) {
           if (one === lock || one.resource !== lock.resource || !one.isHeld()) continue
           const fact = { say: 'two-holders', nodes: [other, id], show: lock.resource }

@@ -1,7 +1,7 @@
 /** The judges of what the lab's clients got: no seat twice, and tokens that rise. */
 import type { History, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
-import { type Show, shows } from './messages.ts'
+import { noToken, type Show, shows } from './messages.ts'
 import { english } from './reports.ts'
 import type { LockOp, LockValue } from './work.ts'
 
@@ -54,7 +54,7 @@ function judgeExclusion(history: History<LockOp, LockValue>): Verdict | undefine
 
 /** If a sale began after another one of its show had ended, its token must be higher. */
 function judgeTokens(history: History<LockOp, LockValue>): Verdict | undefined {
-  const bookings = bookingsOf(history)
+  const bookings = bookingsOf(history).filter(({ token }) => token !== noToken)
   for (const show of shows) {
     const own = bookings.filter((one) => one.show === show)
     const byStart = own.toSorted((a, b) => a.began - b.began)

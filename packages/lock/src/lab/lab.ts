@@ -25,6 +25,8 @@ import { RedisServer } from './redis/redis-server.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { SeatDatabase, type SeatRow } from './seat-database.ts'
 import { settings } from './settings.ts'
+import { textbookServers } from './textbook/servers.ts'
+import { textbookCodes } from './textbook/views.ts'
 import { legend, summary } from './views.ts'
 import { words } from './words.ts'
 import {
@@ -70,6 +72,7 @@ function servers(
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
   const { nodes, config, flaws } = scenario
+  if (config.textbook !== undefined) return textbookServers(nodes, config)
   const rules = rulesWith(flaws, replaced)
   const database: Build<never, SeatRow, readonly SeatRow[]> = (context) =>
     new SeatDatabase(context, rules.seats)
@@ -124,6 +127,7 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
     'extended the lock',
     'lost the lock',
     'refused an old token',
+    ...textbookCodes.keys(),
   ],
   messagesPerOperationMax: 20,
   settings,

@@ -4,6 +4,7 @@ import { wordsOf } from '../redis/scripts.ts'
 import { ensembleGlyph } from './ensemble/labels.ts'
 import type { Eval, Evaled, LabMessage } from './messages.ts'
 import { tokenNumber } from './short-token.ts'
+import { textbookGlyph } from './textbook/views.ts'
 
 type Glyphs = {
   readonly [Type in LabMessage['type']]: (m: Extract<LabMessage, { type: Type }>) => Glyph
@@ -46,7 +47,7 @@ const glyphs: Glyphs = {
 export function glyph(message: Message): Glyph {
   // The function stands under the type of this message.
   const own = glyphs[message.type as LabMessage['type']] as ((m: Message) => Glyph) | undefined
-  return own?.(message) ?? ensembleGlyph(message)
+  return own?.(message) ?? textbookGlyph(message) ?? ensembleGlyph(message)
 }
 
 function scriptGlyph({ script, values: [, ttl = ''] }: Eval): Glyph {

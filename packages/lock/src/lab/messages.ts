@@ -65,6 +65,9 @@ export type Written = Answer<'Written'>
 /** The database has seen a higher token. */
 export type TokenRefused = Answer<'TokenRefused', { highest: number }>
 
+/** Stands in a sale for the fencing token that the textbook's lock does not have. */
+export const noToken = -1
+
 export type Booked = Answer<'Booked', { seat: number; token: number }>
 export type NotBooked = Answer<'NotBooked', { why: Refusal }>
 /** The database has not answered the write, so the seat may be sold or not. */

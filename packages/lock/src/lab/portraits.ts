@@ -8,6 +8,8 @@ import type { RedisView } from './redis/redis-server.ts'
 import type { ShownLock } from './redis/shown-locks.ts'
 import type { SeatView } from './seat-database.ts'
 import { tokenNumber } from './short-token.ts'
+import { sentinelId } from './textbook/commands.ts'
+import { textbookPortrait } from './textbook/views.ts'
 import type { View } from './views.ts'
 
 /** Who believes to hold a lock, what the store says of it, and what the database has. */
@@ -15,7 +17,8 @@ export function portrait(view: unknown): Portrait {
   const one = view as View
   if (one.is === 'office') return ofOffice(one)
   if (one.is === 'database') return ofDatabase(one)
-  return one.is === 'redis' ? ofRedis(one) : ofMember(one)
+  if (one.is === 'redis') return ofRedis(one)
+  return one.is === 'member' ? ofMember(one) : textbookPortrait(one)
 }
 
 const prefixes: Readonly<Record<string, string>> = { r: 'Redis', z: 'ZooKeeper', s: 'Raft' }
@@ -23,6 +26,7 @@ const prefixes: Readonly<Record<string, string>> = { r: 'Redis', z: 'ZooKeeper',
 /** What people call a participant. */
 export function name(id: NodeId, { config }: ResolvedScenario): Label | undefined {
   if (id === databaseId) return { say: 'database' }
+  if (id === sentinelId) return { say: 'sentinel' }
   if (id === replicaId) return { say: 'replica' }
   if (id === 'redis') return (config as LockLabConfig).hasReplica ? { say: 'master' } : 'Redis'
   const [, letter = '', number = ''] = /^([nrzs])(\d+)$/.exec(id) ?? []
@@ -41,12 +45,11 @@ function ofOffice({ id, locks, waiting, watched, sold }: BoxOfficeView): Portrai
       exclusive: resource,
     }
   })
-  const waits: readonly Span[] = waiting === 0 ? [] : [{ key: 'waits', label: { say: 'waits' } }]
+  const wait =
+    watched === undefined ? { say: 'waits' } : { say: 'watching', znode: entryName(watched) }
+  const waits: readonly Span[] = waiting === 0 ? [] : [{ key: `waits ${watched}`, label: wait }]
   const rows: readonly BoxRow[] = [
-    ...[...held, ...waits].map(({ label, colour = 0 }) => ({ name: label, colour })),
-    ...(waiting === 0 || watched === undefined
-      ? []
-      : [{ name: { say: 'watches' }, value: entryName(watched) }]),
+    ...[...held, ...waits].map((one) => ({ name: one.label, colour: one.colour ?? 0 })),
     ...sold.map(({ show, seat }) => ({
       name: show,
       value: { say: 'seat', seat },
@@ -60,7 +63,7 @@ function ofDatabase({ rows, lastSales, checksTokens }: SeatView): Portrait {
   const sales = lastSales.map(({ show, seat, token, node, isRepeated }): Span => {
     const label = { say: isRepeated ? 'sold-again' : 'sold', seat }
     return {
-      key: `${show} ${seat} ${token}`,
+      key: `${show} ${seat} ${token} ${node}`,
       label,
       colour: colourOf(node),
       isWrong: isRepeated,

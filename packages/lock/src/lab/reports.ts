@@ -1,6 +1,7 @@
 import type { Fact, TraceEvent } from '@lockstep/process'
 import { commonReport, Speaker } from '@lockstep/sim'
 import { tokenNumber } from './short-token.ts'
+import { textbookCodes } from './textbook/views.ts'
 import { sentences } from './words/en/sentences.ts'
 
 /** Gives verdicts and violations their English. */
@@ -15,6 +16,7 @@ const codes: ReadonlyMap<string, string> = new Map([
   ['lost the lock', 'lock-lost'],
   ['refused an old token', 'fenced'],
   ['became leader', 'elected'],
+  ...textbookCodes,
 ])
 
 /** What happened; `undefined` for what is not worth a sentence. */
@@ -24,14 +26,16 @@ export function report(event: TraceEvent): Fact | undefined {
   const say = codes.get(name)
   const {
     show = '',
+    holder = '',
     token = 0,
     highest = 0,
   } = (data ?? {}) as {
+    readonly holder?: string
     readonly show?: string
     readonly token?: number
     readonly highest?: number
   }
   return say === undefined
     ? undefined
-    : { say, node, show, token: tokenNumber(token), highest: tokenNumber(highest) }
+    : { say, node, show, holder, token: tokenNumber(token), highest: tokenNumber(highest) }
 }

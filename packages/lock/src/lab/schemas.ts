@@ -16,6 +16,8 @@ export const configSchema: v.GenericSchema = v.partial(
     hasReplica: v.boolean(),
     waitsForReplica: v.boolean(),
     sharesName: v.boolean(),
+    sharesServer: v.boolean(),
+    textbook: v.picklist(['del', 'compare-and-delete']),
   } satisfies Readonly<Record<keyof LockLabConfig, unknown>>),
 )
 

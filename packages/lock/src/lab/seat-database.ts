@@ -74,7 +74,8 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
       return { type: 'Sold', re, sold }
     }
     // A duplicate of a message is no second sale.
-    const isRepeated = request.sold <= sold && this.#lastSales.get(show)?.token !== token
+    const last = this.#lastSales.get(show)
+    const isRepeated = request.sold <= sold && (last?.token !== token || last.node !== node)
     this.#lastSales.set(show, { show, seat: request.sold, token, node, isRepeated })
     this.#keep({ show, sold: request.sold, highest: Math.max(highest, token) })
     return { type: 'Written', re }

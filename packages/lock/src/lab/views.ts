@@ -5,9 +5,10 @@ import { colourOf } from './participants.ts'
 import type { RedisView } from './redis/redis-server.ts'
 import type { SeatView } from './seat-database.ts'
 import { tokenNumber } from './short-token.ts'
+import { textbookSummary, type TextbookView } from './textbook/views.ts'
 
 /** What the processes of this lab tell people of themselves. */
-export type View = BoxOfficeView | RedisView | MemberView | SeatView
+export type View = BoxOfficeView | RedisView | MemberView | SeatView | TextbookView
 
 /** What the pictures of this lab mean. */
 export const legend: Legend = {
@@ -49,6 +50,10 @@ export function summary(view: unknown): Summary {
       const sold = one.rows.reduce((sum, row) => sum + row.sold, 0)
       return { shape: 'drum', role: 'database', epoch: 0, note: `${sold} sold` }
     }
+    case 'plain office':
+    case 'plain redis':
+    case 'sentinel':
+      return textbookSummary(one)
     default:
       return { shape: 'small-circle', role: '', epoch: 0 }
   }

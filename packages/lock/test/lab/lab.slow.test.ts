@@ -2,6 +2,7 @@ import { swarm } from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
 import { casesOf } from '../../../../test/flaws/cases.ts'
 import { lockLab } from '../../src/lab/lab.ts'
+import { textbookCodes } from '../../src/lab/textbook/views.ts'
 
 const long = process.env['LOCKSTEP_LONG'] === '1'
 
@@ -10,7 +11,7 @@ describe('the lab of the locks', () => {
   const cases = casesOf(lockLab, {
     runs: 15,
     flawRuns: 40,
-    rareMarks: ['was woken', 'refused an old token'],
+    rareMarks: ['was woken', 'refused an old token', ...textbookCodes.keys()],
     survives: ['crash', 'pause', 'partition', 'lose-disk'],
   })
   test.each(cases)('$name', ({ run }) => run(), 600_000)

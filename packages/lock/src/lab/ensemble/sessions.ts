@@ -7,6 +7,7 @@ import { raftKeys } from '../../raft/raft-locks.ts'
 import { zabSession } from '../../zab/zab-session.ts'
 import type { TreeSession } from '../../zookeeper/tree-session.ts'
 import { queueBelow, treeQueues } from '../../zookeeper/tree-queues.ts'
+import type { LockLabConfig } from '../config.ts'
 import { memberIds } from '../participants.ts'
 import { queuesPath } from './members.ts'
 
@@ -35,13 +36,13 @@ export const watchHolder: Watching = async (tree, path, changed, signal) => {
 /** The sessions of a box office with our ZooKeeper. `watched` hears each entry that it watches, and `woken` the one that ends a wait. */
 export function treeSessions(
   port: Port,
-  sessionTimeoutMs: Milliseconds,
+  { ttlMs: sessionTimeoutMs, sharesServer }: LockLabConfig,
   watching: Watching,
   { watched, woken }: Readonly<Record<'watched' | 'woken', (path: string) => void>>,
 ): OpenQueueSession {
   const all = memberIds('zookeeper')
   // n1 begins with z1, n2 with z2.
-  const first = (Number(port.id.slice(1)) - 1) % all.length
+  const first = sharesServer === true ? 0 : (Number(port.id.slice(1)) - 1) % all.length
   const nodes = [...all.slice(first), ...all.slice(0, first)]
   const open = (): TreeSession => {
     const tree = zabSession(new TreeClient(port, { nodes, sessionTimeoutMs, ...patience }))

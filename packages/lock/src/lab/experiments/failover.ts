@@ -1,68 +1,99 @@
-import { evenly } from '@lockstep/sim'
 import { booking, type LockExperiment, type LockScenario, readable, source } from './steady.ts'
 
-/** Redis is slow to reach its replica, and crashes. A server with the data of the replica takes over. */
+/** The master's copy is lost on its way, and the master crashes. */
 const failover: LockScenario = {
   ...readable,
-  config: { workMs: 250, ttlMs: 800, hasReplica: true, waitsForReplica: false },
-  work: { script: [booking(0, 300, 'n1'), booking(1, 500, 'n2')], timeoutMs: 3_000 },
+  config: {
+    textbook: 'compare-and-delete',
+    workMs: 550,
+    ttlMs: 900,
+    waitMs: 3_000,
+    hasReplica: true,
+    waitsForReplica: false,
+  },
+  work: { script: [booking(0, 300, 'n1'), booking(1, 680, 'n2')], timeoutMs: 5_000 },
   faults: [
-    { at: 200, do: 'slow', from: 'redis', to: 'replica', by: 100, for: 1_000 },
-    { at: 380, do: 'swap-disk', node: 'redis', from: 'replica', for: 40 },
+    { at: 300, do: 'cut', from: 'redis', to: 'replica', for: 180 },
+    { at: 470, do: 'crash', node: 'redis', for: 630 },
   ],
+  healMs: 3_000,
 }
 
-const knobs = [
-  { id: 'crash', path: 'faults.1.at', values: evenly(260, 500, 20) },
-  { id: 'wait', path: 'config.waitsForReplica', values: [false, true] },
-]
-
-const lost: LockExperiment = {
-  id: 'lock-failover',
+const staged = {
   chapter: 'failover',
   pictures: ['lanes'],
-  cast: ['n1', 'redis', 'replica', 'n2'],
-  code: source('redis/redis-lock-store.ts##replicated'),
-  knobs,
+  cast: ['n1', 'redis', 'replica', 'sentinel', 'n2'],
+  knobs: [{ id: 'wait', path: 'config.waitsForReplica', values: [false, true] }],
+  windowMs: [300, 1_000],
+} as const
+
+const lost: LockExperiment = {
+  ...staged,
+  id: 'lock-failover',
+  code: source('lab/textbook/sentinel.ts##monitor'),
   minutes: 3,
-  after: ['lock-redis-forgets'],
+  after: ['lock-set-nx-px'],
   compare: ['lock-failover-waits'],
   steps: [
     { id: 'start', look: ['redis', 'replica'] },
-    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1', 'redis>replica'] },
+    { id: 'lock', when: { mark: 'set the key', node: 'n1' }, look: ['n1', 'redis>replica'] },
     { id: 'crash', when: { kind: 'crash', node: 'redis' }, look: ['redis', 'replica'] },
     {
       id: 'over',
-      when: { kind: 'start', node: 'redis' },
-      look: ['redis'],
+      when: { mark: 'was promoted' },
+      look: ['sentinel', 'replica'],
       ask: { choices: ['n1', 'nobody'], right: 'nobody' },
     },
-    { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
-    { id: 'verdict', when: { kind: 'send', node: 'n2', name: 'Write' }, look: ['verdict'] },
+    { id: 'second', when: { mark: 'set the key', node: 'n2' }, look: ['n1', 'n2'] },
+    { id: 'verdict', when: { kind: 'send', node: 'n1', name: 'Write' }, look: ['verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'waited',
+      knobs: { wait: 1 },
+      keeps: ['start'],
+      when: { mark: 'found no replica', node: 'n1' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: failover,
   expect: { is: 'violated', by: 'one holder' },
 }
 
 const waits: LockExperiment = {
+  ...staged,
   id: 'lock-failover-waits',
-  chapter: 'failover',
-  pictures: ['lanes'],
-  cast: ['n1', 'redis', 'replica', 'n2'],
-  code: source('redis/redis-lock-store.ts##replicated'),
-  knobs,
+  code: source('lab/textbook/plain-office.ts##tryLock'),
   minutes: 2,
   after: ['lock-failover'],
   compare: ['lock-failover'],
   steps: [
-    { id: 'wait', when: { kind: 'send', node: 'n1', name: 'Wait' }, look: ['n1', 'redis'] },
-    { id: 'crash', when: { kind: 'crash', node: 'redis' }, look: ['redis', 'n1'] },
-    { id: 'second', when: { mark: 'has the lock', node: 'n2' }, look: ['n2'] },
-    { id: 'end', when: { kind: 'ok', node: 'c2' }, look: ['verdict'] },
+    {
+      id: 'wait',
+      when: { kind: 'send', node: 'n1', name: 'WaitForReplica' },
+      look: ['n1', 'redis'],
+    },
+    { id: 'crash', when: { mark: 'found no replica', node: 'n1' }, look: ['redis', 'n1'] },
+    { id: 'second', when: { mark: 'was promoted' }, look: ['replica'] },
+    {
+      id: 'end',
+      when: { mark: 'set the key', as: 'holder' },
+      windowMs: [1_050, 1_600],
+      look: ['verdict'],
+    },
+  ],
+  outcomes: [
+    {
+      id: 'unconfirmed',
+      knobs: { wait: 0 },
+      keeps: [],
+      when: { mark: 'set the key', node: 'n2' },
+      expect: { is: 'violated', by: 'one holder' },
+    },
   ],
   scenario: { ...failover, config: { ...failover.config, waitsForReplica: true } },
   expect: { is: 'holds' },
 }
 
-/** A replica takes over from its Redis. */
+/** Sentinel promotes a replica. */
 export const failoverExperiments: readonly LockExperiment[] = [lost, waits]

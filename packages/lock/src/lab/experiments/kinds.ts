@@ -1,7 +1,7 @@
 import type { TimedFault } from '@lockstep/process'
 import type { LockLabConfig } from '../config.ts'
 import { memberIds, redisIds, replicaId } from '../participants.ts'
-import { evenly, type Knob } from '@lockstep/sim'
+import { sentinelId } from '../textbook/commands.ts'
 import { booking, type LockExperiment, source, steady } from './steady.ts'
 
 interface Kind {
@@ -9,7 +9,9 @@ interface Kind {
   /** The servers of the lock. */
   readonly servers: readonly string[]
   readonly code: string
-  readonly knobs?: readonly Knob[]
+  readonly turns?: Pick<LockExperiment, 'knobs' | 'outcomes'>
+  /** The mark of a holder, if it is not the library's. */
+  readonly mark?: string
   readonly config: Partial<LockLabConfig>
   /** The most important server crashes while n1 has the lock. */
   readonly faults: readonly TimedFault[]
@@ -47,34 +49,43 @@ const kinds: readonly Kind[] = [
   },
   {
     id: 'lock-kinds-replica',
-    servers: ['redis', replicaId],
-    code: 'redis/redis-lock-store.ts##replicated',
-    knobs: [{ id: 'lag', path: 'faults.0.by', values: evenly(50, 600, 50) }],
-    config: { hasReplica: true },
-    faults: [
-      { at: 500, do: 'slow', from: 'redis', to: 'replica', by: 500, for: 1_000 },
-      { at, do: 'swap-disk', node: 'redis', from: 'replica', for: 40 },
-    ],
+    servers: ['redis', replicaId, sentinelId],
+    code: 'lab/textbook/sentinel.ts##monitor',
+    mark: 'set the key',
+    turns: {
+      knobs: [{ id: 'lost', path: 'faults.0.for', values: [500, 50] }],
+      outcomes: [
+        {
+          id: 'replicated',
+          knobs: { lost: 1 },
+          keeps: [],
+          when: { mark: 'found the key taken', node: 'n2' },
+          expect: holds,
+        },
+      ],
+    },
+    config: { textbook: 'compare-and-delete', hasReplica: true },
+    faults: [{ at: 500, do: 'cut', from: 'redis', to: 'replica', for: 500 }, ...crashOf('redis')],
     expect: { is: 'violated', by: 'one holder' },
   },
 ]
 
 /** The same sales and the same crash for each kind of lock that should survive the loss of a server. */
 export const kindExperiments: readonly LockExperiment[] = kinds.map(
-  ({ id, servers, code, knobs = [], config, faults, expect }) => ({
+  ({ id, servers, code, turns, mark = 'has the lock', config, faults, expect }) => ({
     id,
     chapter: 'compared',
     pictures: ['lanes'],
     cast: ['n1', ...servers, 'n2'],
     code: source(code),
-    knobs,
+    ...turns,
     minutes: 2,
     after: ['lock-failover', 'lock-redlock', 'lock-zookeeper'],
     compare: kinds.map((other) => other.id).filter((other) => other !== id),
     steps: [
-      { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
+      { id: 'lock', when: { mark, node: 'n1' }, look: ['n1'] },
       { id: 'crash', when: { kind: 'crash', as: 'server' }, look: ['server'] },
-      { id: 'next', when: { mark: 'has the lock', node: 'n2' }, look: ['n1', 'n2'] },
+      { id: 'next', when: { mark, node: 'n2' }, look: ['n1', 'n2'] },
       { id: 'verdict', look: ['verdict'] },
     ],
     scenario: {

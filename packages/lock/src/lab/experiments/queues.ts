@@ -1,40 +1,6 @@
 import { evenly } from '@lockstep/sim'
 import { booking, type LockExperiment, readable, ruleKnob, source } from './steady.ts'
 
-const alone: LockExperiment = {
-  id: 'lock-set-nx-px',
-  chapter: 'redis',
-  pictures: ['lanes'],
-  cast: ['n1', 'redis', 'n2', 'db'],
-  code: source('redis/scripts.ts#askAlone'),
-  minutes: 3,
-  steps: [
-    { id: 'start', look: ['db'] },
-    { id: 'ask', when: { kind: 'deliver', node: 'redis', peer: 'n1' }, look: ['redis'] },
-    { id: 'lock', when: { mark: 'has the lock', node: 'n1' }, look: ['n1'] },
-    {
-      id: 'second',
-      when: { kind: 'send', node: 'n2', peer: 'redis' },
-      look: ['n2'],
-      ask: { choices: ['ok', 'taken'], right: 'taken' },
-    },
-    {
-      id: 'release',
-      when: { kind: 'send', node: 'redis', name: 'Published' },
-      look: ['redis'],
-      code: source('redis/scripts.ts#leaveAlone'),
-    },
-    { id: 'end', when: { kind: 'ok', node: 'c2' }, look: ['verdict'] },
-  ],
-  scenario: {
-    ...readable,
-    config: { workMs: 50, ttlMs: 500 },
-    work: { script: [booking(0, 300, 'n1'), booking(1, 380, 'n2')], timeoutMs: 2_000 },
-    faults: [],
-  },
-  expect: { is: 'holds' },
-}
-
 const turns: LockExperiment = {
   id: 'lock-turns',
   chapter: 'redis',
@@ -166,4 +132,4 @@ const watchdog: LockExperiment = {
 }
 
 /** How a lock goes from one program to the next. */
-export const queueExperiments: readonly LockExperiment[] = [alone, turns, unfair, crash, watchdog]
+export const queueExperiments: readonly LockExperiment[] = [turns, unfair, crash, watchdog]

@@ -12,7 +12,7 @@ import {
 const queue: LockScenario = {
   ...steady,
   nodes: 3,
-  config: { store: 'zookeeper', ttlMs: 1_500, workMs: 500 },
+  config: { store: 'zookeeper', ttlMs: 1_500, workMs: 350, sharesServer: true },
   work: {
     script: [booking(0, 300, 'n1'), booking(1, 450, 'n2'), booking(2, 550, 'n3')],
     timeoutMs: 5_000,
@@ -24,8 +24,9 @@ const queue: LockScenario = {
 const predecessors: LockExperiment = {
   id: 'lock-zookeeper',
   chapter: 'zookeeper',
-  pictures: ['boxes', 'lanes'],
-  cast: ['n1', 'n2', 'n3', 'z1'],
+  pictures: ['lanes', 'boxes'],
+  cast: ['n1', 'z1', 'n2', 'n3'],
+  windowMs: [385, 1_080],
   code: source('zookeeper/tree-queues.ts#enter'),
   minutes: 3,
   after: ['lock-turns'],
@@ -51,8 +52,9 @@ const predecessors: LockExperiment = {
 const herd: LockExperiment = {
   id: 'lock-herd',
   chapter: 'zookeeper',
-  pictures: ['boxes', 'lanes'],
-  cast: ['n1', 'n2', 'n3', 'z1'],
+  pictures: ['lanes', 'boxes'],
+  cast: ['n1', 'z1', 'n2', 'n3'],
+  windowMs: [385, 1_080],
   code: source('lab/ensemble/sessions.ts#watchHolder'),
   knobs: [ruleKnob('herd')],
   minutes: 2,

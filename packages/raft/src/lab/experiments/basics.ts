@@ -154,8 +154,8 @@ export const electionRestriction: RaftExperiment = {
       id: 'ignored',
       knobs: { rule: 0 },
       keeps: ['behind'],
-      when: { mark: 'truncated its log', node: 'n2' },
-      expect: { is: 'violated', by: 'linearizability' },
+      when: { mark: 'became leader', node: 'n3' },
+      expect: { is: 'violated', by: 'leader completeness' },
     },
   ],
   scenario: {

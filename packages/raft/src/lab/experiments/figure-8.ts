@@ -99,7 +99,7 @@ export const figure8Flawed: RaftExperiment = {
       id: 'own-term',
       knobs: { rule: 1 },
       keeps: ['write', 'rival'],
-      when: { mark: 'committed an older term through its own', node: 'n1' },
+      when: { mark: 'truncated its log', node: 'n4' },
       expect: { is: 'holds' },
     },
   ],

@@ -7,32 +7,38 @@ export const failover: AreaWords['experiments'] = {
     summary: 'The master crashes before the lock is replicated.',
     steps: {
       start: {
-        text: 'The master replicates asynchronously to a [replica], here over a slow link. If the master fails, [Sentinel] promotes the replica.',
+        text: 'The master replicates asynchronously to a [replica]. [Sentinel] pings both, and tells applications which one is the master. One lane stands for a group of Sentinels.',
       },
       lock: {
-        text: '{n1} holds the [lock]. The master has responded at once, and the copy is still in flight.',
+        text: '{n1} holds the [lock]. The master has responded without waiting for the replica, and the copy is lost on its way.',
       },
-      crash: { text: 'The master crashes before the copy has arrived.' },
+      crash: {
+        text: 'The master crashes before it can send the copy again. The replica has no key.',
+      },
       over: {
-        text: "The run does what Sentinel would: the master's address now serves the replica's data.",
+        text: 'The master stays silent, so Sentinel promotes the replica with `REPLICAOF NO ONE`.',
         ask: 'Who holds the lock, as the new master sees it?',
-        answer: "The replica's data is older than the lock.",
+        answer: 'The key never reached it.',
         choices: { nobody: 'Nobody' },
       },
-      second: { text: 'So {n2} gets the lock, while {n1} still holds it.' },
+      second: {
+        text: 'Sentinel sends {n2} to the new master, which grants the lock. {n1} still holds it too.',
+      },
       verdict: {
-        text: 'Only the [fencing token] protects the seats. Move the crash, or let the holder wait for the replica.',
+        text: 'Both will sell the same seat. A [fencing token] would protect the data. Or let the holder wait for the replica.',
       },
     },
-    knobs: {
-      crash: { label: 'Time of the crash', unit: 'ms' },
-      wait: { label: '`WAIT` for the replica', choices: ['Off', 'On'] },
+    knobs: { wait: { label: '`WAIT` for the replica', choices: ['Off', 'On'] } },
+    outcomes: {
+      waited:
+        '`WAIT` reports that no replica has the key. {n1} does not use the lock, so the failover cannot give it two holders.',
     },
     remember: [
       'Redis replicates asynchronously.',
       'A failover can lose a lock that was granted.',
       'Sentinel gives availability, not mutual exclusion.',
     ],
+    differs: 'Each of its locks has a fencing token, and `replicasMin` makes it wait for replicas.',
     elsewhere: ['Redis: Sentinel and Redis Cluster both fail over like this'],
     topics: [
       {
@@ -54,19 +60,22 @@ export const failover: AreaWords['experiments'] = {
     summary: 'A lock counts only if the replica has it too.',
     steps: {
       wait: {
-        text: 'The master has granted the [lock], but {n1} does not use it yet. `WAIT` returns once the [replica] has it.',
+        text: 'The master has granted the [lock], but {n1} does not use it yet. `WAIT` returns how many [replicas|replica] have it.',
       },
       crash: {
-        text: 'The master crashes first. {n1} gets no response, so it never holds the lock.',
+        text: 'The copy is lost, and no replica confirms it. So {n1} never holds the lock.',
       },
-      second: { text: 'The new master grants the lock to {n2}, and the replica confirms it.' },
+      second: {
+        text: 'The master has crashed, and [Sentinel] promotes the replica. No lock is lost. But the new master has no replica, so every `WAIT` fails.',
+      },
       end: {
-        text: '{n2} was the only holder. The price is a round trip to the replica for each lock.',
+        text: 'The old master is back as a replica, and {holder} is the only holder. The price was a round trip for each lock, and no locks without a replica.',
       },
     },
-    knobs: {
-      crash: { label: 'Time of the crash', unit: 'ms' },
-      wait: { label: '`WAIT` for the replica', choices: ['Off', 'On'] },
+    knobs: { wait: { label: '`WAIT` for the replica', choices: ['Off', 'On'] } },
+    outcomes: {
+      unconfirmed:
+        'Without `WAIT`, {n1} uses a lock that the replica never got. The promoted replica grants it to {n2} as well.',
     },
     remember: [
       '`WAIT` blocks until enough replicas have the write.',

@@ -76,15 +76,18 @@ export const kinds: AreaWords['experiments'] = {
     summary: 'The cheapest lock is granted twice.',
     steps: {
       lock: {
-        text: '{n1} holds the [lock] after one round trip. The copy for the [replica] is still in flight.',
+        text: '{n1} holds the [lock] after one round trip to the master. The copy for the [replica] is lost.',
       },
-      crash: { text: "The master crashes, and the replica's data takes its place." },
-      next: { text: '{n2} gets the lock at once, although {n1} still holds it.' },
+      crash: { text: 'The master crashes. [Sentinel] will promote the replica.' },
+      next: { text: 'The new master grants the lock to {n2}, although {n1} still holds it.' },
       verdict: {
         text: 'Press Compare to see the same work on the three other locks, with their messages and latencies.',
       },
     },
-    knobs: { lag: { label: 'Replication lag', unit: 'ms' } },
+    knobs: { lost: { label: 'The copy for the replica', choices: ['is lost', 'arrives'] } },
+    outcomes: {
+      replicated: 'The replica had the key before it was promoted. So {n2} has to wait.',
+    },
     remember: [
       'One Redis grants a lock in one round trip.',
       'A failover within the replication lag loses it.',

@@ -10,27 +10,29 @@ export const queues: AreaWords['experiments'] = {
         text: 'Two applications sell seats. A sale reads the number of sold seats and writes the next one. Two sales at once would sell the same seat, so they need a [lock].',
       },
       ask: {
-        text: '{n1} asks Redis to set the key only if it does not exist (`NX`), with a [TTL] of 500 ms (`PX`). That is `SET key value NX PX`. Lockstep does it in a Lua script, which also keeps a queue.',
+        text: '{n1} sends `SET key value NX PX 500`. Redis sets the key only if it does not exist (`NX`), and gives it a [TTL] of 500 ms (`PX`).',
       },
       lock: {
-        text: 'The key was free, so {n1} holds the lock. The value of the key names the holder. The dashed bar is the TTL that is left.',
+        text: 'The key was free, so {n1} holds the lock. Its value is unique, and names the holder. The dashed bar is the TTL that is left.',
       },
       second: {
-        text: '{n2} sends the same request.',
+        text: '{n2} sends the same command.',
         ask: 'What does Redis answer?',
-        answer: 'The key exists, so `NX` fails.',
-        choices: { ok: 'OK', taken: 'Taken' },
+        answer: 'The key exists, so `NX` fails. {n2} must wait a little, and try again.',
+        choices: { ok: 'OK', taken: 'nil' },
       },
       release: {
-        text: '{n1} has sold seat 1 and unlocks. The script checks the value first, so nobody can delete the lock of another holder.',
+        text: '{n1} has sold seat 1 and unlocks. A Lua script deletes the key only if it still has the value of {n1}.',
       },
-      end: { text: '{n2} got the lock next, and sold seat 2.' },
+      end: { text: 'A retry of {n2} has got the lock, and it has sold seat 2.' },
     },
     remember: [
       '`NX` gives mutual exclusion, and `PX` prevents a deadlock.',
       'Set both in one command, or a crash can leave a key without a TTL.',
       'Unlock by compare-and-delete, in one script.',
     ],
+    differs:
+      'Its script also queues the waiters and issues a fencing token, and a watchdog renews the TTL.',
     elsewhere: ['Redisson: `RLock`', 'Spring Data Redis: `setIfAbsent(key, value, timeout)`'],
     topics: [
       {
@@ -40,6 +42,41 @@ export const queues: AreaWords['experiments'] = {
         isOnMap: true,
       },
       { name: 'Distributed lock', also: ['mutual exclusion', 'mutex'] },
+    ],
+  },
+  'lock-wrong-release': {
+    title: "Unsafe unlock: DEL deletes another holder's lock",
+    summary: 'The lock has expired and changed hands before its first holder unlocks.',
+    steps: {
+      pause: { text: '{n1} has written its sale. Just before it unlocks, a GC pauses it.' },
+      second: {
+        text: 'The [TTL] has passed, and {n2} gets the [lock]. The key now has the value of {n2}.',
+      },
+      deleted: {
+        text: '{n1} resumes, and sends a plain `DEL`. That deletes the key of {n2}.',
+        ask: '{n3} sends `SET NX` next. What does Redis answer?',
+        answer: 'The key is gone, and {n2} does not know it.',
+        choices: { ok: 'OK', taken: 'nil' },
+      },
+      third: { text: '{n3} gets the lock, while {n2} is still in its sale.' },
+      verdict: { text: 'Each holder must delete only its own key. Switch to compare and delete.' },
+    },
+    knobs: { unlock: { label: 'Unlock by', choices: ['`DEL`', 'Compare and delete'] } },
+    outcomes: {
+      compared:
+        '{n1} resumes and unlocks. The script finds the value of {n2}, and deletes nothing. {n2} keeps its lock.',
+    },
+    remember: [
+      'Give each acquisition a unique value, such as a UUID.',
+      'Delete the key only if it still has that value.',
+      '`GET` and then `DEL` is not atomic, so use a Lua script.',
+    ],
+    differs: 'It always compares first.',
+    elsewhere: [
+      "Redisson: `unlock` throws `IllegalMonitorStateException` for another holder's lock",
+    ],
+    topics: [
+      { name: 'Compare and delete', also: ['safe unlock', 'Lua unlock script'], step: 'deleted' },
     ],
   },
   'lock-turns': {

@@ -7,7 +7,7 @@ export const sessions: AreaWords['experiments'] = {
     summary: 'Each waiter watches its predecessor, so a release wakes one.',
     steps: {
       start: {
-        text: 'Three ZooKeeper servers keep the [lock]; the picture shows one of them. Whoever wants the lock creates an ephemeral sequential znode.',
+        text: 'Three ZooKeeper servers keep the [lock], and all applications talk to the one in the picture. Whoever wants the lock creates an ephemeral sequential znode.',
       },
       first: { text: 'The znode of {n1} has the lowest number. So {n1} holds the lock.' },
       second: { text: '{n2} is second. It sets a [watch] on the znode before its own, and waits.' },
@@ -17,7 +17,9 @@ export const sessions: AreaWords['experiments'] = {
         ask: 'How many waiters does ZooKeeper notify?',
         answer: 'Only {n2} watches this znode.',
       },
-      next: { text: 'The znode of {n2} is now the lowest. {n3} was not disturbed.' },
+      next: {
+        text: 'ZooKeeper has notified {n2}, whose znode is now the lowest. {n3} was not disturbed.',
+      },
       end: { text: 'Each sold another seat, in the order of their znodes.' },
     },
     remember: [

@@ -7,30 +7,34 @@ export const failover: AreaWords['experiments'] = {
     summary: '锁还没有复制到从节点，主节点就崩溃了。',
     steps: {
       start: {
-        text: '主节点把数据异步复制给[从节点|replica]，这里的链路比较慢。主节点故障时，[哨兵|Sentinel]会提升从节点。',
+        text: '主节点把数据异步复制给[从节点|replica]。[哨兵|Sentinel]监控这两个节点，并告诉应用谁是主节点。图中用一条泳道代表整个哨兵集群。',
       },
-      lock: { text: '{n1} 获得[锁|lock]。主节点立即响应，复制的数据还在途中。' },
-      crash: { text: '数据还没到达从节点，主节点就崩溃了。' },
+      lock: {
+        text: '{n1} 获得[锁|lock]。主节点没有等从节点就返回了结果，而复制的数据在途中丢失。',
+      },
+      crash: { text: '主节点还来不及重发就崩溃了。从节点上没有这个 key。' },
       over: {
-        text: '这次运行模拟哨兵的切换：主节点的地址上，现在是从节点的数据。',
+        text: '主节点一直没有响应，哨兵用 `REPLICAOF NO ONE` 把从节点提升为主节点。',
         ask: '在新的主节点看来，谁持有锁？',
-        answer: '从节点的数据里还没有这把锁。',
+        answer: '这个 key 从未到达它那里。',
         choices: { nobody: '没有人' },
       },
-      second: { text: '于是 {n2} 获得了锁，而 {n1} 也仍然持有它。' },
+      second: { text: '哨兵让 {n2} 去找新的主节点，加锁成功。而 {n1} 也仍然持有这把锁。' },
       verdict: {
-        text: '保护座位的只剩下 [fencing token]。试着改变崩溃时刻，或者让持有者等待从节点。',
+        text: '两个应用会卖出同一个座位。[fencing token] 可以保护数据，也可以让持有者等待从节点确认。',
       },
     },
-    knobs: {
-      crash: { label: '崩溃时刻', unit: 'ms' },
-      wait: { label: '用 `WAIT` 等待从节点', choices: ['关', '开'] },
+    knobs: { wait: { label: '用 `WAIT` 等待从节点', choices: ['关', '开'] } },
+    outcomes: {
+      waited:
+        '`WAIT` 返回的结果是没有从节点收到这个 key。{n1} 不使用这把锁，主从切换也就不会造成两个持有者。',
     },
     remember: [
       'Redis 的主从复制是异步的。',
       '主从切换可能丢掉已经授予的锁。',
       '哨兵保证的是可用性，而不是互斥。',
     ],
+    differs: '它的每把锁都带有 fencing token，设置 `replicasMin` 后还会等待从节点确认。',
     elsewhere: ['Redis：哨兵和 Redis Cluster 都是这样切换的'],
     topics: [
       {
@@ -47,15 +51,20 @@ export const failover: AreaWords['experiments'] = {
     summary: '从节点也有了这把锁，加锁才算成功。',
     steps: {
       wait: {
-        text: '主节点已授予[锁|lock]，但 {n1} 暂不使用。`WAIT` 要等[从节点|replica]收到后才返回。',
+        text: '主节点已授予[锁|lock]，但 {n1} 暂不使用。`WAIT` 会返回有多少个[从节点|replica]已经收到。',
       },
-      crash: { text: '主节点先崩溃了。{n1} 收不到响应，也就不算持有锁。' },
-      second: { text: '新的主节点把锁授予 {n2}，从节点也已确认。' },
-      end: { text: '持有者只有 {n2}。代价是每次加锁都多一次到从节点的往返。' },
+      crash: { text: '复制的数据丢失了，没有从节点确认。所以 {n1} 不算持有锁。' },
+      second: {
+        text: '主节点崩溃，[哨兵|Sentinel]提升了从节点，没有锁因此丢失。但新的主节点没有从节点，所有 `WAIT` 都会失败。',
+      },
+      end: {
+        text: '旧的主节点恢复后成为从节点，{holder} 是唯一的持有者。代价是每次加锁多一次往返，而且没有从节点时无法加锁。',
+      },
     },
-    knobs: {
-      crash: { label: '崩溃时刻', unit: 'ms' },
-      wait: { label: '用 `WAIT` 等待从节点', choices: ['关', '开'] },
+    knobs: { wait: { label: '用 `WAIT` 等待从节点', choices: ['关', '开'] } },
+    outcomes: {
+      unconfirmed:
+        '不用 `WAIT` 时，{n1} 使用了一把从节点没有收到的锁。从节点被提升后，又把它授予了 {n2}。',
     },
     remember: [
       '`WAIT` 会阻塞到足够多的从节点收到写入。',

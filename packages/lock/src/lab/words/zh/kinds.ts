@@ -63,12 +63,13 @@ export const kinds: AreaWords['experiments'] = {
     title: 'Redis 主从：最快，但不保证互斥',
     summary: '开销最小的锁被授予了两次。',
     steps: {
-      lock: { text: '只用一次往返，{n1} 就获得了[锁|lock]。发给[从节点|replica]的数据还在途中。' },
-      crash: { text: '主节点崩溃，由从节点的数据接替。' },
-      next: { text: '{n2} 立即获得了锁，而 {n1} 仍然持有它。' },
-      verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
+      lock: { text: '{n1} 与主节点往返一次就获得了[锁|lock]。发往[从节点|replica]的数据丢失了。' },
+      crash: { text: '主节点崩溃，[哨兵|Sentinel]将提升从节点。' },
+      next: { text: '新的主节点把锁授予 {n2}，而 {n1} 仍然持有它。' },
+      verdict: { text: '点击“对比”，可以看到同样的工作在另外三种锁上的消息数和延迟。' },
     },
-    knobs: { lag: { label: '复制延迟', unit: 'ms' } },
+    knobs: { lost: { label: '发往从节点的数据', choices: ['丢失', '送达'] } },
+    outcomes: { replicated: '从节点在被提升之前已经收到了 key，所以 {n2} 只能等待。' },
     remember: [
       '单个 Redis 一次往返就能加锁。',
       '在复制延迟之内发生切换，锁就会丢失。',

@@ -7,26 +7,31 @@ export const queues: AreaWords['experiments'] = {
     summary: '一个只有一方能设置、并且会自动过期的键。',
     steps: {
       start: {
-        text: '两个应用同时售票。每次售票先读取已售数量，再加一写回。并发执行就会把同一个座位卖两次，所以需要[分布式锁|lock]。',
+        text: '两个应用都在售票。每次售票先读出已售的座位数，再写入下一个。两次售票同时进行，就会卖出同一个座位，所以需要一把[锁|lock]。',
       },
       ask: {
-        text: '{n1} 请求 Redis：键不存在才设置（`NX`），[过期时间|TTL]为 500 ms（`PX`）。这就是 `SET key value NX PX`。Lockstep 用 Lua 脚本完成这一步，顺便维护等待队列。',
+        text: '{n1} 发送 `SET key value NX PX 500`：只有 key 不存在时才设置（`NX`），并给它 500 ms 的 [TTL]（`PX`）。',
       },
-      lock: { text: '键原本不存在，{n1} 加锁成功。键的值标明持有者，虚线部分是剩余的过期时间。' },
+      lock: {
+        text: 'key 原本不存在，所以 {n1} 获得了锁。value 是唯一值，用来标识持有者。虚线部分是剩余的 TTL。',
+      },
       second: {
-        text: '{n2} 发出同样的请求。',
-        ask: 'Redis 会怎样回答？',
-        answer: '键已存在，`NX` 条件不成立。',
-        choices: { ok: 'OK', taken: '已被占用' },
+        text: '{n2} 发送同样的命令。',
+        ask: 'Redis 会返回什么？',
+        answer: 'key 已存在，`NX` 不成立。{n2} 只能稍等再试。',
+        choices: { ok: 'OK', taken: 'nil' },
       },
-      release: { text: '{n1} 售出 1 号座后解锁。脚本先比较键的值再删除，因此不会误删别人的锁。' },
-      end: { text: '{n2} 随后获得锁，售出 2 号座。' },
+      release: {
+        text: '{n1} 卖出 1 号座位后释放锁。Lua 脚本先确认 value 仍是 {n1} 的，再删除 key。',
+      },
+      end: { text: '{n2} 重试后获得了锁，卖出了 2 号座位。' },
     },
     remember: [
       '`NX` 保证互斥，`PX` 防止死锁。',
       '两者必须在同一条命令里设置，否则崩溃会留下永不过期的键。',
       '解锁要在一个脚本里完成“比较再删除”。',
     ],
+    differs: '它的脚本还会让等待者排队、发放 fencing token，并由看门狗为 TTL 续期。',
     elsewhere: ['Redisson：`RLock`', 'Spring Data Redis：`setIfAbsent(key, value, timeout)`'],
     topics: [
       {
@@ -37,6 +42,34 @@ export const queues: AreaWords['experiments'] = {
       },
       { name: '分布式锁', also: ['互斥', '互斥锁'] },
     ],
+  },
+  'lock-wrong-release': {
+    title: '误删锁：DEL 删掉了别人的锁',
+    summary: '锁已经过期并易主，原来的持有者才来释放。',
+    steps: {
+      pause: { text: '{n1} 已经写入了售票结果。就在释放锁之前，GC 让它停顿了。' },
+      second: { text: '[TTL] 到期，{n2} 获得了[锁|lock]。key 的 value 现在属于 {n2}。' },
+      deleted: {
+        text: '{n1} 恢复后直接发送 `DEL`，删掉的却是 {n2} 的 key。',
+        ask: '接着 {n3} 发送 `SET NX`。Redis 会返回什么？',
+        answer: 'key 已经不在了，而 {n2} 对此一无所知。',
+        choices: { ok: 'OK', taken: 'nil' },
+      },
+      third: { text: '{n2} 还在售票，{n3} 就获得了锁。' },
+      verdict: { text: '每个持有者只能删除自己的 key。请改为先比较再删除。' },
+    },
+    knobs: { unlock: { label: '释放锁的方式', choices: ['`DEL`', '先比较再删除'] } },
+    outcomes: {
+      compared: '{n1} 恢复后释放锁。脚本发现 value 属于 {n2}，于是什么也不删。{n2} 的锁还在。',
+    },
+    remember: [
+      '每次加锁都使用唯一的 value，例如 UUID。',
+      '只有 value 仍是自己的，才删除 key。',
+      '先 `GET` 再 `DEL` 不是原子操作，所以要用 Lua 脚本。',
+    ],
+    differs: '它总是先比较再删除。',
+    elsewhere: ['Redisson：对别人的锁调用 `unlock` 会抛出 `IllegalMonitorStateException`'],
+    topics: [{ name: '误删锁', also: ['释放别人的锁', 'Lua 脚本解锁', '锁误删'], step: 'deleted' }],
   },
   'lock-turns': {
     title: '公平锁：按先来后到排队',

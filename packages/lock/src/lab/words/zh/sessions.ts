@@ -7,7 +7,7 @@ export const sessions: AreaWords['experiments'] = {
     summary: '每个等待者只监听前一个节点，一次释放只唤醒一个。',
     steps: {
       start: {
-        text: '三台 ZooKeeper 服务器保存这把[锁|lock]，图中画出其中一台。想加锁的应用各自创建一个临时顺序节点。',
+        text: '[锁|lock]保存在三台 ZooKeeper 服务器上，所有应用都连接图中这一台。想要加锁，就创建一个临时顺序节点。',
       },
       first: { text: '{n1} 的 znode 序号最小，所以它持有锁。' },
       second: { text: '{n2} 排在第二。它[监听|watch]自己前面的 znode，然后等待。' },
@@ -17,7 +17,7 @@ export const sessions: AreaWords['experiments'] = {
         ask: 'ZooKeeper 会通知几个等待者？',
         answer: '只有 {n2} 监听着这个 znode。',
       },
-      next: { text: '现在 {n2} 的 znode 序号最小。{n3} 没有被打扰。' },
+      next: { text: 'ZooKeeper 通知了 {n2}，它的 znode 现在序号最小。{n3} 没有被打扰。' },
       end: { text: '三个应用按 znode 的顺序售出了不同的座位。' },
     },
     remember: [

@@ -123,7 +123,7 @@ export const replication: AreaWords['experiments'] = {
     knobs: { rule: { label: 'A voter', choices: ['ignores the logs', 'compares the logs'] } },
     outcomes: {
       ignored:
-        '{n2} ignores the logs and elects {n3}. It must then copy the log of {n3}, and deletes the committed write.',
+        '{n2} ignores the logs, and elects {n3}. The new leader lacks the committed write, and puts another entry in its place.',
     },
     remember: [
       'Compare the last terms first, and then the last indexes.',
@@ -263,7 +263,7 @@ export const replication: AreaWords['experiments'] = {
     },
     outcomes: {
       'own-term':
-        '{n1} does not count replicas of the old write. It commits the write only with an entry of its own term, and then {n5} can no longer win.',
+        '{n1} does not count replicas of the old write, so it never commits it. {n5} overwrites the write, but no client was told that it was safe.',
     },
     remember: [
       'An entry on a majority is not always safe.',

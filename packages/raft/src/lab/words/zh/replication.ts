@@ -114,7 +114,8 @@ export const replication: AreaWords['experiments'] = {
     },
     knobs: { rule: { label: '投票时', choices: ['不看日志', '比较日志'] } },
     outcomes: {
-      ignored: '{n2} 不比较日志就选出了 {n3}。随后它必须服从 {n3} 的日志，删掉了已提交的写入。',
+      ignored:
+        '{n2} 不比较日志就选出了 {n3}。新 Leader 缺少已提交的写入，还在那个位置写下了别的条目。',
     },
     remember: [
       '先比较最后的任期号，再比较最后的索引。',
@@ -237,7 +238,7 @@ export const replication: AreaWords['experiments'] = {
     knobs: { rule: { label: '领导者统计副本数来提交', choices: ['任何条目', '仅本任期的条目'] } },
     outcomes: {
       'own-term':
-        '{n1} 不按副本数提交旧任期的写入，而是随自己任期的条目一起提交。此后 {n5} 再也无法当选。',
+        '{n1} 不按副本数提交旧任期的写入，所以它一直没有提交。{n5} 覆盖了这条写入，但没有客户端得到过成功的答复。',
     },
     remember: [
       '条目存在于多数节点上，并不一定安全。',

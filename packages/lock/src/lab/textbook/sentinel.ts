@@ -1,0 +1,91 @@
+import {
+  type Context,
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Process,
+  ProcessPort,
+  type RecoveredState,
+} from '@lockstep/process'
+import { type Command, type CommandReply, replyTo } from './commands.ts'
+
+/** What Sentinel shows of itself. */
+export interface SentinelView {
+  readonly is: 'sentinel'
+  /** Whether the master has missed a `PING`. */
+  readonly suspects: boolean
+}
+
+const pingMs: Milliseconds = 40
+/** Sentinel's `down-after-milliseconds`. */
+const downAfterMs: Milliseconds = 120
+
+/** Watches a master, promotes its replica if it stays silent, and tells clients which one is the master. */
+export class Sentinel implements Process<Message, NodeId, never> {
+  readonly leavesPromises = true
+  readonly #context: Context<Message, NodeId, never>
+  readonly #port: ProcessPort
+  #master: NodeId
+  #replica: NodeId
+  #missed = 0
+
+  constructor(context: Context<Message, NodeId, never>, master: NodeId, replica: NodeId) {
+    this.#context = context
+    this.#port = new ProcessPort(context)
+    this.#master = master
+    this.#replica = replica
+  }
+
+  start({ entries }: RecoveredState<NodeId, never>): void {
+    if (entries.at(-1) === this.#replica) this.#swap()
+    void this.#monitor()
+  }
+
+  receive(from: NodeId, message: Message): void {
+    if (this.#port.received(from, message) || message.type !== 'GetMaster') return
+    this.#context.sendOnceSynced(from, replyTo(message as Command, this.#master))
+  }
+
+  timeout(timer: string): void {
+    this.#port.timedOut(timer)
+  }
+
+  view(): SentinelView {
+    return { is: 'sentinel', suspects: this.#missed > 0 }
+  }
+
+  async #monitor(): Promise<void> {
+    for (;;) {
+      const ping = (server: NodeId) => this.#ask(server, { type: 'Ping' })
+      const [master, replica] = await Promise.all([
+        ping(this.#master),
+        ping(this.#replica),
+        this.#port.sleep(pingMs),
+      ])
+      this.#missed = master === undefined ? this.#missed + 1 : 0
+      if (this.#missed * pingMs >= downAfterMs && replica !== undefined) await this.#failOver()
+      // A server that restarts has its first role again.
+      else if (master === 'replica') await this.#ask(this.#master, { type: 'ReplicaOf' })
+      else if (master === 'master' && replica === 'master')
+        await this.#ask(this.#replica, { type: 'ReplicaOf', master: this.#master })
+    }
+  }
+
+  async #failOver(): Promise<void> {
+    this.#context.mark('found the master down')
+    if ((await this.#ask(this.#replica, { type: 'ReplicaOf' })) === undefined) return
+    this.#swap()
+    this.#missed = 0
+    this.#context.append(this.#master)
+  }
+
+  #swap(): void {
+    const old = this.#master
+    this.#master = this.#replica
+    this.#replica = old
+  }
+
+  async #ask(server: NodeId, command: Command): Promise<string | undefined> {
+    return ((await this.#port.call(server, command, pingMs)) as CommandReply | undefined)?.text
+  }
+}

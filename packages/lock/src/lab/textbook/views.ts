@@ -1,0 +1,95 @@
+/** How the textbook's Redis lock is drawn. */
+import type { Message } from '@lockstep/process'
+import type { Glyph, Label, Portrait, Span, Summary } from '@lockstep/sim'
+import { colourOf } from '../participants.ts'
+import { type Command, type CommandReply, holderOf } from './commands.ts'
+import type { PlainOfficeView } from './plain-office.ts'
+import type { PlainRedisView } from './plain-redis.ts'
+import type { SentinelView } from './sentinel.ts'
+
+export type TextbookView = PlainOfficeView | PlainRedisView | SentinelView
+
+function drawn(label: Label, isQuiet = false, shape: Glyph['shape'] = 'triangle'): Glyph {
+  return { shape, label, epoch: undefined, isQuiet }
+}
+
+/** `undefined` for the messages of the library's locks. */
+export function textbookGlyph(any: Message): Glyph | undefined {
+  const message = any as Command | CommandReply
+  switch (message.type) {
+    case 'SetNxPx':
+      return drawn(`SET NX PX ${message.ttlMs}`)
+    case 'Del':
+      return drawn(message.value === undefined ? 'DEL' : { say: 'del-if-mine' })
+    case 'WaitForReplica':
+      return drawn('WAIT')
+    case 'Ping':
+      return drawn('PING', true)
+    case 'GetMaster':
+      return drawn({ say: 'get-master' })
+    case 'Replicate':
+      return drawn({ say: 'replicate' }, false, 'diamond')
+    case 'ReplicaOf':
+      return drawn(message.master === undefined ? 'REPLICAOF NO ONE' : 'REPLICAOF')
+    case 'CommandReply':
+      if (message.to === 'GetMaster') return drawn({ say: 'name', node: message.text })
+      return message.to === 'Ping'
+        ? drawn('PONG', true)
+        : drawn(message.text, message.to === 'Replicate' || message.to === 'ReplicaOf')
+    default:
+      return undefined
+  }
+}
+
+export function textbookPortrait(view: TextbookView): Portrait {
+  if (view.is === 'sentinel')
+    return { spans: view.suspects ? [{ key: 'silent', label: { say: 'no-pong' } }] : [] }
+  if (view.is === 'plain office') {
+    const colour = colourOf(view.id)
+    const held = view.locks.map(
+      ({ resource, leftMs }): Span => ({
+        key: resource,
+        label: { say: 'holds-plain' },
+        colour,
+        exclusive: resource,
+        forMs: leftMs,
+      }),
+    )
+    return { spans: held }
+  }
+  const keys = view.keys.map((one): Span => {
+    const node = holderOf(one)
+    return {
+      key: one.value,
+      label: { say: 'key-of', node },
+      colour: colourOf(node),
+      forMs: one.ttlMs,
+    }
+  })
+  const role =
+    view.newRole === undefined ? [] : [{ key: view.newRole, label: { say: `now-${view.newRole}` } }]
+  const rows = view.keys.map((one) => ({
+    name: `lock:${one.key}`,
+    value: { say: 'name', node: holderOf(one) },
+  }))
+  return { spans: [...role, ...keys], boxes: [{ title: { say: 'keys' }, rows }] }
+}
+
+export function textbookSummary(view: TextbookView): Summary {
+  if (view.is !== 'plain office') return { shape: 'drum', role: 'Redis', epoch: 0, note: '' }
+  const look = { epoch: 0, colour: colourOf(view.id), note: '' }
+  if (view.locks.length > 0) return { ...look, shape: 'circle', role: 'selling' }
+  return { ...look, shape: 'small-circle', role: view.waiting > 0 ? 'waiting' : 'idle' }
+}
+
+/** The sentence of each mark. */
+export const textbookCodes: ReadonlyMap<string, string> = new Map([
+  ['set the key', 'key-set'],
+  ['found the key taken', 'key-taken'],
+  ['found no replica', 'unconfirmed'],
+  ['deleted a key', 'key-deleted'],
+  ['kept a key', 'key-kept'],
+  ['found the master down', 'master-down'],
+  ['was promoted', 'promoted'],
+  ['became a replica', 'demoted'],
+])
