@@ -96,6 +96,7 @@ export {
   type Label,
   type PictureKind,
   pictureKinds,
+  type LogPointer,
   type Portrait,
   type Reading,
   type Span,

@@ -44,8 +44,9 @@ export const pictures = {
   index: 'index',
   machine: 'state machine',
   snapshot: (index: number) => `snapshot ≤ ${count.format(index)}`,
-  logsHint: (epoch: string) =>
-    `Each entry has its ${epoch} and its command. Filled entries are committed. Dashed ones may still be lost.`,
+  deleted: 'deleted',
+  logsHint: (epoch: string, hasHidden: boolean) =>
+    `Each entry has its ${epoch} and its command. Filled entries are committed. Dashed ones may still be lost.${hasHidden ? ' Configuration and session entries are hidden.' : ''}`,
   entry: (index: number, text: string, isCommitted: boolean) =>
     `Entry ${count.format(index)}: ${text}${isCommitted ? ', committed' : ', may still be lost'}`,
   match: 'matchIndex: the leader knows that the logs are equal up to here',

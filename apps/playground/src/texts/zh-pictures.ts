@@ -47,11 +47,13 @@ export const picturesZh: typeof pictures = {
   index: '索引',
   machine: '状态机',
   snapshot: (index) => `快照 ≤ ${count.format(index)}`,
-  logsHint: (epoch) => `每个条目标有${epoch}和命令。实心条目已提交，虚线条目还可能丢失。`,
+  deleted: '已删除',
+  logsHint: (epoch, hasHidden) =>
+    `每个条目标有${epoch === 'epoch' ? ' epoch ' : epoch}和命令。实心条目已提交，虚线条目还可能丢失。${hasHidden ? '配置和会话条目已隐藏。' : ''}`,
   entry: (index, text, isCommitted) =>
     `条目 ${count.format(index)}：${text}，${isCommitted ? '已提交' : '还可能丢失'}`,
-  match: 'matchIndex：领导者确认到这里为止日志一致',
-  next: 'nextIndex：领导者接下来发送这一条',
+  match: 'matchIndex：Leader 确认到这里为止日志一致',
+  next: 'nextIndex：Leader 接下来发送这一条',
   conflict: (index) => `索引 ${count.format(index)} 上提交了两个不同的条目。`,
 
   empty: '空',

@@ -32,7 +32,7 @@ export const readerZh: typeof reader = {
     search: '搜索知识点',
     searchHint: '搜索：2PC、zxid、雪花算法、循环依赖…',
     notFound: (query) => `没有课程提到“${query}”。请换一个更短的词，中英文均可。`,
-    see: { title: '观看一次选举', text: '五个节点选出一个领导者。' },
+    see: { title: '观看一次选举', text: '五个节点选出一个 Leader。' },
     break: { title: '破坏一条规则', text: '一次写入得到了确认，然后丢失了。' },
     live: { title: '运行真实集群', text: '启动进程，强制结束一个，继续写入。' },
     liveElsewhere:

@@ -13,10 +13,10 @@ describe('the texts of the page', () => {
   })
 
   test('contain what sessions and areas say, and leave the rest in English', async () => {
-    setPhrases([['{node} became leader', '{node} 成为领导者']])
+    setPhrases([['{node} became leader', '{node} 成为 Leader']])
     expect(say('n1 became leader')).toBe('n1 became leader')
     await speak('zh')
-    expect(say('n1 became leader')).toBe('n1 成为领导者')
+    expect(say('n1 became leader')).toBe('n1 成为 Leader')
     expect(say('n1 crashes')).toBe('n1 崩溃')
     expect(say('n1 dreams')).toBe('n1 dreams')
     setPhrases([])

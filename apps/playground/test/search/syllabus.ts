@@ -171,7 +171,8 @@ export const syllabus = [
 
   ['ids-snowflake', 'unique IDs', '全局唯一 ID', 'Snowflake', '雪花算法'],
   ['ids-random-keys-in-an-index', 'UUID'],
-  ['ids-leaf-segments', 'database sequence', '数据库序列', 'Leaf', '叶子算法', 'segment', '号段'],
+  ['ids-database-sequence', 'database sequence', '数据库序列'],
+  ['ids-leaf-segments', 'Leaf', '叶子算法', 'segment', '号段'],
   ['ids-leaf-segments ids-database-down', 'double buffer', '双 Buffer'],
   ['ids-redis-loses-increments', 'Redis INCR'],
   ['ids-clock-set-back', 'clock rollback', '时钟回拨', 'last timestamp'],

@@ -19,6 +19,8 @@ export interface IdLabConfig {
   readonly lentMarks: boolean
   /** How many ids the database gives at a time. */
   readonly step: number
+  /** Whether a node asks the database for every single id, as with a plain sequence. */
+  readonly takesEachId?: boolean
   /**
    * When the database flushes a commit. `asynchronous` is `synchronous_commit = off`, which a request can override.
    * `unflushed` is `innodb_flush_log_at_trx_commit = 0`, which none can.

@@ -48,6 +48,9 @@ interface Opened {
 const againMs: Milliseconds = 100
 /** So far ahead of a counter its floor is raised. */
 const counterAhead = 50
+/** A plain sequence: segments of one id, and none ahead. */
+const eachId = { loadsBelow: () => 0, nextStep: () => 1 }
+
 /** The number of segments, and of UUIDs of each version, that are shown. */
 const shownMax = 3
 /** A mark that is further ahead of the clock is not shown: it would flatten the chart. */
@@ -114,7 +117,8 @@ export class IdNode implements Process<Message, MarkEntry> {
       clock: this.#port,
       randomness,
       observer: { loaded: () => context.mark('loaded a segment') },
-      [replacedRules]: rules.segment,
+      [replacedRules]:
+        config.takesEachId === true ? { ...rules.segment, ...eachId } : rules.segment,
     })
     this.#v4 = new UuidV4({ randomness })
     this.#v7 = new UuidV7({ clock: port, randomness })

@@ -30,7 +30,7 @@ const glyphs: Glyphs = {
   Renew: ({ workerId }) => quiet({ say: 'renew' }, workerId),
   SaveMark: ({ workerId }) => quiet({ say: 'mark' }, workerId),
   Kept: ({ isOurs }) => quiet(isOurs ? 'OK' : { say: 'error' }),
-  TakeSegment: () => drawn('square', { say: 'segment-request' }),
+  TakeSegment: ({ size }) => drawn('square', size === 1 ? 'nextval' : { say: 'segment-request' }),
   SegmentTaken: ({ first, end }) => drawn('square', rangeText(first, end)),
   Eval: ({ script, values }) =>
     drawn('square', script === take ? `INCRBY ${values[1]}` : `SET ${values[2]}`),

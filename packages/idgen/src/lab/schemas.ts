@@ -28,6 +28,7 @@ export const configSchema: v.GenericSchema = v.pipe(
       leaseTtlMs: v.pipe(v.number(), v.finite(), v.minValue(3)),
       lentMarks: v.boolean(),
       step: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1_000_000)),
+      takesEachId: v.boolean(),
       commits: v.picklist(['synchronous', 'asynchronous', 'unflushed']),
       evictShare: v.pipe(v.number(), v.minValue(0), v.maxValue(0.5)),
       evictsLeases: v.boolean(),

@@ -1,9 +1,4 @@
-import {
-  commitAndApply,
-  copyOnWrite,
-  electionRestriction,
-  logReplication,
-} from './experiments/basics.ts'
+import { copyOnWrite, electionRestriction, logReplication } from './experiments/basics.ts'
 import { lostDisk, transfer, voteWithoutSync } from './experiments/disks.ts'
 import { election, leaderCrash, splitVote } from './experiments/elections.ts'
 import { figure7 } from './experiments/figure-7.ts'
@@ -20,9 +15,9 @@ import { readExperiments } from './experiments/reads.ts'
 import { fullWindow, partitionedLeader, slowFollower } from './experiments/replication.ts'
 import type { RaftExperiment } from './experiments/steady.ts'
 import { storeExperiments } from './experiments/store.ts'
+import { commitAndApply, logConflict } from './experiments/textbook.ts'
 
-/** The experiments as a course: each one needs only experiments above it. */
-export const experiments: readonly RaftExperiment[] = [
+const lessons: readonly RaftExperiment[] = [
   election,
   leaderCrash,
   splitVote,
@@ -32,6 +27,7 @@ export const experiments: readonly RaftExperiment[] = [
   electionRestriction,
   lostDisk,
   partitionedLeader,
+  logConflict,
   figure7,
   figure8Flawed,
   figure8Safe,
@@ -48,3 +44,17 @@ export const experiments: readonly RaftExperiment[] = [
   ...membershipExperiments,
   ...storeExperiments,
 ]
+
+/** Entries for the configuration and for sessions are the subject of these lessons, or among their conflicts. */
+function needsAllEntries({ id, chapter }: RaftExperiment): boolean {
+  return (
+    chapter === 'membership' ||
+    chapter === 'store' ||
+    [figure7.id, partitionedLeader.id, fullWindow.id].includes(id)
+  )
+}
+
+/** The experiments as a course: each one needs only experiments above it. */
+export const experiments: readonly RaftExperiment[] = lessons.map((lesson) =>
+  needsAllEntries(lesson) ? lesson : { ...lesson, hidesRoutine: true },
+)

@@ -63,12 +63,12 @@ export function glyph(message: Message): Glyph {
 }
 
 /** An append without entries is a heartbeat. */
-function appendGlyph({ term: epoch, entries, prevIndex }: AppendEntries): Glyph {
+function appendGlyph({ term: epoch, entries, prevIndex, prevTerm }: AppendEntries): Glyph {
   if (entries.length === 0)
     return { shape: 'dot', epoch, label: { say: 'heartbeat' }, isQuiet: true }
   const last = prevIndex + entries.length
   const indexes = entries.length === 1 ? last : `${prevIndex + 1}–${last}`
-  return { shape: 'square', epoch, label: `AppendEntries ${indexes}` }
+  return { shape: 'square', epoch, label: { say: 'append-after', indexes, prevIndex, prevTerm } }
 }
 
 function replyLabel(result: ClientResult): Label {

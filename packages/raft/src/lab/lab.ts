@@ -30,6 +30,7 @@ import { settings } from './settings.ts'
 import { followerLogs, legend, logRows, summary } from './views.ts'
 import { strangers } from './strangers.ts'
 import { reportStep } from './step-reports.ts'
+import { textbookMarks } from './textbook/settings.ts'
 import { words } from './words.ts'
 import {
   finalReads,
@@ -117,7 +118,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     const where = places[name]
     return where === undefined ? { name, text: said } : { name, text: said, where }
   }),
-  marks: [...marks, ...storeMarks],
+  marks: [...marks, ...storeMarks, ...textbookMarks],
   shapes: storeShapes,
   messagesPerOperationMax: 15,
   settings,

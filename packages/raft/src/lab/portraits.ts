@@ -1,5 +1,6 @@
-import type { Box, BoxRow, Label, Portrait, Span } from '@lockstep/sim'
+import type { Box, BoxRow, Label, LogPointer, Portrait, Span } from '@lockstep/sim'
 import type { StoreView } from '../store/view.ts'
+import type { TextbookView } from './textbook/view.ts'
 
 /** How many keys stand beside the log, and in the box of the state machine. */
 const keysShown = { beside: 3, inBox: 8 } as const
@@ -9,8 +10,19 @@ const textMax = 16
 export function portrait(any: unknown): Portrait {
   const view = any as StoreView
   const { base, snapshot } = view
+  if ('textbook' in view) {
+    const { spans = [], boxes = [], pointers = [] } = (view as TextbookView).textbook
+    return {
+      spans: spans.length > 0 ? spans : roleSpans(view),
+      pointers,
+      machine: machineLabel(view),
+      boxes: boxes.length > 0 ? boxes : [machineBox(view), indexBox(view)],
+    }
+  }
+  const pointers = [...nextPointers(view), ...jointPointers(view)]
   return {
     spans: roleSpans(view),
+    ...(pointers.length > 0 && { pointers }),
     machine: machineLabel(view),
     boxes: [machineBox(view), ...snapshotBoxes(view), indexBox(view), configurationBox(view)],
     ...(snapshot > base && {
@@ -25,6 +37,26 @@ function roleSpans({ role, membership, term }: StoreView): readonly Span[] {
   const span = { key: `${shown} ${term}`, label: { say: `as-${shown}`, term } }
   if (role === 'leader') return [{ ...span, colour: term, exclusive: `term ${term}` }]
   return [role === 'candidate' ? { ...span, colour: term } : span]
+}
+
+/** Where a leader looks for the end of what it has in common with a follower. */
+function nextPointers({ role, followers }: StoreView): readonly LogPointer[] {
+  const probed = role === 'leader' ? followers.filter(({ state }) => state === 'probe') : []
+  return probed.map(({ id, next }) => ({ node: id, index: next, label: 'nextIndex' }))
+}
+
+/** To which of the two configurations each voter belongs, at the entry that joins them. */
+function jointPointers({ voters, outgoing, log }: StoreView): readonly LogPointer[] {
+  const index = log.findLast(({ command }) => command.type === 'configure')?.index
+  if (outgoing.length === 0 || index === undefined) return []
+  return [...new Set([...outgoing, ...voters])].map((node) => {
+    const side = outgoing.includes(node) ? 'old' : 'new'
+    return {
+      node,
+      index,
+      label: { say: `in-${side === 'old' && voters.includes(node) ? 'both' : side}` },
+    }
+  })
 }
 
 /** Keys and values can be long, and a portrait must stay small. */

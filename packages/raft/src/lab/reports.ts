@@ -2,10 +2,11 @@ import type { Fact, FactValue, TraceEvent } from '@lockstep/process'
 import { commonReport } from '@lockstep/sim'
 import { marks } from '../core/marks.ts'
 import { storeMarks } from '../store/marks.ts'
+import { textbookMarks } from './textbook/settings.ts'
 
 /** A leader repeats an append at every heartbeat while a node is down. That would hide all other events. */
 const reported: ReadonlySet<string> = new Set(
-  [...marks, ...storeMarks].filter((mark) => mark !== 'sent an append again'),
+  [...marks, ...storeMarks, ...textbookMarks].filter((mark) => mark !== 'sent an append again'),
 )
 
 /** What an event means; `undefined` if it is not worth a sentence. The code of a mark is its name. */

@@ -28,6 +28,18 @@ const leasedPut = v.strictObject({
   lease: limit,
 })
 
+const delay = v.pipe(v.number(), v.minValue(0), v.maxValue(10_000))
+const terms = v.pipe(v.array(v.pipe(limit, v.maxValue(9))), v.maxLength(20))
+const textbook = v.partial(
+  v.strictObject({
+    applyMs: delay,
+    flushMs: delay,
+    etcd: v.picklist(['3.0', '3.1', '3.2']),
+    stepsBack: v.picklist(['entry', 'term']),
+    logs: v.pipe(v.array(terms), v.maxLength(9)),
+  }),
+)
+
 /** Reads the lab's settings from data of unknown origin. */
 export const configSchema: v.GenericSchema = v.pipe(
   v.partial(
@@ -39,6 +51,7 @@ export const configSchema: v.GenericSchema = v.pipe(
       spares: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8)),
       losesQuorum: v.boolean(),
       limitsChange: v.boolean(),
+      textbook,
       preVote: v.boolean(),
       checkQuorum: v.boolean(),
       handOverOnStall: v.boolean(),

@@ -8,6 +8,7 @@ import { withChangedLimits } from './changing-limits.ts'
 import { storeWith } from './flaws.ts'
 import { foundedByMajority } from './founding.ts'
 import type { LabOp } from './judges.ts'
+import { TextbookNode } from './textbook/node.ts'
 import type { RaftLabConfig } from './work.ts'
 
 type Scenario = ResolvedScenario<RaftLabConfig, LabOp>
@@ -25,6 +26,7 @@ function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
     bootstrapMode: _b,
     foundedBy: _f,
     limitsChange: _l,
+    textbook: _t,
     ...rest
   } = config
   return rest
@@ -41,6 +43,7 @@ const bootstrapDelayMs = 500
 /** Builds the nodes and the spare ones, each for its first disk and for a later one. */
 export function servers(scenario: Scenario, own: Partial<Rules> = {}): ServerDefinition[] {
   const { nodes, config, flaws: broken } = scenario
+  if (config.textbook !== undefined) return textbookServers(nodeIds(nodes), config)
   const founders = foundersOf(scenario)
   const store = storeWith(broken)
   const rules = { ...(config.foundedBy === 'majority' ? foundedByMajority : paper), ...own }
@@ -53,6 +56,12 @@ export function servers(scenario: Scenario, own: Partial<Rules> = {}): ServerDef
     const options = { ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }
     return { id, build: buildOf(options), replacement: buildOf({ ...options, ...later }) }
   })
+}
+
+function textbookServers(nodes: readonly NodeId[], config: RaftLabConfig): ServerDefinition[] {
+  const build: ServerDefinition['build'] = (context) =>
+    new TextbookNode(context, nodes, { ...config, ...config.textbook })
+  return nodes.map((id) => ({ id, build }))
 }
 
 /** Builds a node that is none of the founders, and waits until the cluster adds it. */

@@ -55,6 +55,7 @@ export function logRows(view: unknown): readonly LogRow[] {
     epoch: term,
     text: commandText(command),
     short: commandLabel(command),
+    ...(command.type !== 'operate' && command.type !== 'noop' && { isRoutine: true }),
   }))
 }
 

@@ -17,6 +17,7 @@ import { everyKey } from '../store/range.ts'
 import { type ChangeOp, changeText, drawChanges } from './changes.ts'
 import { knobs } from './knobs.ts'
 import { type LabOp, type LabValue, leasedPrefix } from './judges.ts'
+import type { TextbookSettings } from './textbook/settings.ts'
 import { operationText } from './views.ts'
 
 /** The settings of the nodes and of the clients. */
@@ -46,6 +47,8 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
   readonly foundedBy: 'all' | 'majority'
   /** Whether each node draws its own limits whenever it starts. */
   readonly limitsChange: boolean
+  /** Runs the textbook's Raft in place of the library's. It has none of the lab's flaws. */
+  readonly textbook?: TextbookSettings
 }
 
 /**

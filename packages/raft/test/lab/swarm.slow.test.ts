@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { casesOf } from '../../../../test/flaws/cases.ts'
 import type { Mark } from '../../src/index.ts'
 import { raftLab } from '../../src/lab/lab.ts'
+import { textbookMarks } from '../../src/lab/textbook/settings.ts'
 import { isLong } from '../depth.ts'
 
 /**
@@ -25,7 +26,7 @@ const rareMarks: readonly Mark[] = [
 ]
 
 describe('the lab of Raft', () => {
-  it.each(casesOf(raftLab, { runs: 120, rareMarks }))('$name', (one) => one.run(), 600_000)
+  it.each(casesOf(raftLab, { runs: 120, rareMarks: [...rareMarks, ...textbookMarks] }))('$name', (one) => one.run(), 600_000)
 
   it('holds when a read index for a lost disk reaches the new one', async () => {
     const text = readFileSync(new URL('late-read-index.json', import.meta.url), 'utf8')

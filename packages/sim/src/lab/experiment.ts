@@ -15,6 +15,8 @@ export interface Staging {
   readonly cast?: readonly NodeId[]
   /** The time that lanes and charts show. By default, from the first message to the last step. */
   readonly windowMs?: readonly [from: Milliseconds, to: Milliseconds]
+  /** Whether the lesson's logs leave out the indexes at which every entry `isRoutine`. */
+  readonly hidesRoutine?: boolean
   readonly knobs?: readonly Knob[]
   /** What the guide says instead, for the settings of the knobs that make it false. */
   readonly outcomes?: readonly Outcome[]

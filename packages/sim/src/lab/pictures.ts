@@ -1,5 +1,5 @@
 /** The plain data of which the page draws its pictures. The page knows no area. */
-import type { Fact, Milliseconds } from '@lockstep/process'
+import type { Fact, Milliseconds, NodeId } from '@lockstep/process'
 
 /**
  * The pictures of a run.
@@ -32,6 +32,15 @@ export interface Portrait {
   readonly machine?: Label
   /** Indexes of the log that belong together, both included. */
   readonly window?: { readonly from: number; readonly to: number; readonly label: Label }
+  /** Indexes that are marked below a log, where the logs are the main picture. */
+  readonly pointers?: readonly LogPointer[]
+}
+
+/** An index in the log of a node, such as the `nextIndex` that its leader has for it. */
+export interface LogPointer {
+  readonly node: NodeId
+  readonly index: number
+  readonly label: Label
 }
 
 /** What all parts of a picture can have. */

@@ -66,6 +66,8 @@ export interface LogRow {
   readonly text: string
   /** What the entry's cell shows, in about eight characters: `x=2`. The text by default. */
   readonly short?: Label
+  /** Whether the entry is bookkeeping, such as a session, which a lesson can hide. */
+  readonly isRoutine?: boolean
 }
 
 /** How far a follower's log is, as its leader sees it. `0 <= match < next`. */

@@ -41,14 +41,14 @@ export function mayVoteFor(candidate: string, votedFor: string | undefined): boo
     },
     zh: {
       title: 'Raft：把票投给谁？',
-      summary: '保证一个任期最多只有一个领导者。',
+      summary: '保证一个任期最多只有一个 Leader。',
       task: [
-        '候选者得到多数票就成为领导者。Raft 的其余部分已经写好，候选者的任期和日志也已检查过。',
+        '候选者得到多数票就成为 Leader。Raft 的其余部分已经写好，候选者的任期和日志也已检查过。',
         '请写出决定本节点是否投票的规则。',
       ],
       goals: {
-        'one-leader': '一个任期最多有一个领导者',
-        elects: '能选出领导者',
+        'one-leader': '一个任期最多有一个 Leader',
+        elects: '能选出 Leader',
         repeats: '重复的请求得到同样的回答',
       },
       comment: [
@@ -106,22 +106,22 @@ export function isUpToDate(candidate: Log, own: Log): boolean {
     },
     zh: {
       title: 'Raft：谁的日志足够新？',
-      summary: '只选出拥有全部已提交条目的领导者。',
+      summary: '只选出拥有全部已提交条目的 Leader。',
       task: [
-        '领导者会覆盖与自己日志不同的一切。所以节点不能投票给可能缺少已提交条目的候选者。',
+        'Leader 会覆盖与自己日志不同的一切。所以节点不能投票给可能缺少已提交条目的候选者。',
         '投票者只能看到候选者最后一个条目的任期和索引。请写出比较规则。',
       ],
       goals: {
-        complete: '每个领导者都拥有全部已提交的条目',
-        elects: '任何多数派都能从自己当中选出领导者',
+        complete: '每个 Leader 都拥有全部已提交的条目',
+        elects: '任何多数派都能从自己当中选出 Leader',
       },
       comment: ['候选者的日志至少和本节点的一样新吗？'],
       hints: [
-        '被隔离的领导者会不断追加别人收不到的条目。',
+        '被隔离的 Leader 会不断追加别人收不到的条目。',
         '平静一段时间之后所有日志都相同，这时仍然必须有人获胜。',
       ],
       explanation:
-        '最后条目的任期更大者更新，任期相同时才比较长度。长的日志可能全是被废黜的领导者从未提交的条目，而较短的日志却含有更晚任期里已提交的条目。',
+        '最后条目的任期更大者更新，任期相同时才比较长度。长的日志可能全是被废黜的 Leader 从未提交的条目，而较短的日志却含有更晚任期里已提交的条目。',
     },
   },
 }
@@ -164,20 +164,20 @@ export function lastKept(agreed: number, conflict: number | undefined, last: num
         'A follower truncates only at a conflict. Without one, the request may be a delayed copy, and the entries after it are the leader’s own. The follower may have acknowledged them, and the leader may have committed them.',
     },
     zh: {
-      title: 'Raft：跟随者在哪里截断日志？',
-      summary: '修复跟随者的日志，同时不丢失已确认的条目。',
+      title: 'Raft：Follower 在哪里截断日志？',
+      summary: '修复 Follower 的日志，同时不丢失已确认的条目。',
       task: [
-        '跟随者把一个 AppendEntries 与自己的日志作了比较。两者直到索引 `agreed` 都一致；再往后，要么条目不同，要么其中一方到此为止。',
-        '请返回跟随者保留的最后一个索引。它会删除其后的内容，再追加新条目。',
+        'Follower 把一个 AppendEntries 与自己的日志作了比较。两者直到索引 `agreed` 都一致；再往后，要么条目不同，要么其中一方到此为止。',
+        '请返回 Follower 保留的最后一个索引。它会删除其后的内容，再追加新条目。',
       ],
-      goals: { keeps: '不删除已确认的条目', matches: '跟随者的日志最终与领导者的一致' },
+      goals: { keeps: '不删除已确认的条目', matches: 'Follower 的日志最终与 Leader 的一致' },
       comment: [
         '自己的日志保留到哪一个条目？',
         '`conflict` 是第一个任期不同的索引，`last` 是自己日志的末尾。',
       ],
       hints: ['一个较旧、较短的 AppendEntries 可能比较新的晚到。'],
       explanation:
-        '跟随者只在有冲突时截断。没有冲突时，这个请求可能只是迟到的副本，其后的条目同样来自领导者。跟随者可能已经确认了它们，领导者也可能已经提交了它们。',
+        'Follower 只在有冲突时截断。没有冲突时，这个请求可能只是迟到的副本，其后的条目同样来自 Leader。Follower 可能已经确认了它们，Leader 也可能已经提交了它们。',
     },
   },
 }
@@ -228,20 +228,23 @@ export function mayCommit(entry: Entry, leader: Leader, copies: number): boolean
         'A majority is enough only for an entry of the leader’s own term. An older entry can still be overwritten by a node whose last entry has a later term (figure 8 of the paper). It becomes committed together with the first entry of the current term.',
     },
     zh: {
-      title: 'Raft：领导者何时可以提交？',
+      title: 'Raft：Leader 何时可以提交？',
       summary: '写出每一次已确认的写入所依赖的规则。',
       task: [
         'Raft 的其余部分已经写好。请写出决定条目何时提交的那一条规则。',
-        '提交之后，领导者会应用这个条目及其之前的所有条目，并响应客户端。新的领导者在任期开始时会先追加一个空条目。',
+        '提交之后，Leader 会应用这个条目及其之前的所有条目，并响应客户端。新的 Leader 在任期开始时会先追加一个空条目。',
       ],
       goals: { durable: '已确认的写入不会丢失', minority: '少数节点宕机时写入仍能成功' },
-      comment: ['领导者可以提交这个条目吗？', '有 `copies` 个投票成员（含领导者）已把它写入磁盘。'],
+      comment: [
+        'Leader 可以提交这个条目吗？',
+        '有 `copies` 个投票成员（含 Leader）已把它写入磁盘。',
+      ],
       hints: [
-        '以后的每个领导者都需要多数票。',
+        '以后的每个 Leader 都需要多数票。',
         '投票者比较的是最后条目的任期。一个节点缺少多数派都有的旧条目，它还能当选吗？',
       ],
       explanation:
-        '只有对领导者本任期的条目，多数派才足够。旧任期的条目仍可能被最后条目任期更大的节点覆盖（论文图 8）。它要随本任期的第一个条目一起提交。',
+        '只有对 Leader 本任期的条目，多数派才足够。旧任期的条目仍可能被最后条目任期更大的节点覆盖（论文图 8）。它要随本任期的第一个条目一起提交。',
     },
   },
 }

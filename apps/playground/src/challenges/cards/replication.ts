@@ -165,11 +165,11 @@ export const abd: ChallengeCard = {
         'Both operations have two phases: learn the newest copy from a majority, then store a copy on a majority. A read writes back what it returns, so no later read can see anything older. Equal timestamps are ordered by their values here; the paper’s variant for many writers uses the writer’s id.',
     },
     zh: {
-      title: 'ABD：没有领导者的寄存器',
+      title: 'ABD：没有 Leader 的寄存器',
       summary: '用法定人数（quorum）实现线性一致的读写。',
       task: [
         '三到五个节点维护一个初值为 0 的寄存器。客户端把 `Write` 和 `Read` 发给任意节点，请求最多到达一次。',
-        '这里没有领导者。节点会崩溃，消息会丢失、重复和乱序。该算法以 Attiya、Bar-Noy 和 Dolev 三人命名。',
+        '这里没有 Leader。节点会崩溃，消息会丢失、重复和乱序。该算法以 Attiya、Bar-Noy 和 Dolev 三人命名。',
       ],
       goals: { linearizable: '读写满足线性一致性', available: '少数节点宕机时操作仍能成功' },
       comment: ['每个节点每次启动都会执行这个函数。'],

@@ -22,7 +22,7 @@ export function whyVote([candidate, votedFor]: readonly [string, string | undefi
 export const whyUpToDate = {
   earlierTerm: {
     en: 'The candidate’s last entry has an earlier term, so however long its log is, it may lack an entry that a later leader committed',
-    zh: '候选者最后一个条目的任期更小，所以无论它的日志多长，都可能缺少后来的领导者已提交的条目',
+    zh: '候选者最后一个条目的任期更小，所以无论它的日志多长，都可能缺少后来的 Leader 已提交的条目',
   },
   shorter: {
     en: 'The last terms are equal and the candidate’s log is shorter, so it may lack a committed entry',
@@ -34,7 +34,7 @@ export const whyUpToDate = {
   },
   atLeastAsLong: {
     en: 'The candidate has every entry of this node; if that is not enough, nodes with equal logs can elect nobody',
-    zh: '候选者拥有本节点的全部条目；如果这样还不够，日志相同的节点就选不出领导者',
+    zh: '候选者拥有本节点的全部条目；如果这样还不够，日志相同的节点就选不出 Leader',
   },
 } as const satisfies Record<string, Bilingual>
 
@@ -51,11 +51,11 @@ export function whyTruncate(
   return kept < agreed
     ? {
         en: `The entries up to ${agreed} equal the leader’s and may be committed, so they must stay`,
-        zh: `直到 ${agreed} 的条目都与领导者的相同，而且可能已经提交，必须保留`,
+        zh: `直到 ${agreed} 的条目都与 Leader 的相同，而且可能已经提交，必须保留`,
       }
     : {
         en: `Entry ${conflict} is itself the first one that differs from the leader’s, so the last one to keep is ${conflict - 1}`,
-        zh: `条目 ${conflict} 本身就是第一个与领导者不同的条目，所以只能保留到 ${conflict - 1}`,
+        zh: `条目 ${conflict} 本身就是第一个与 Leader 不同的条目，所以只能保留到 ${conflict - 1}`,
       }
 }
 
@@ -63,12 +63,12 @@ export function whyNoMajority(copies: number, voters: number): Bilingual {
   if (2 * copies === voters) {
     return {
       en: `${copies} of ${voters} voters are only half, and while a voter joins or leaves, the other half can elect a leader without this entry`,
-      zh: `${voters} 个投票成员中的 ${copies} 个只是半数；在增减成员期间，另一半可以选出一个没有这个条目的领导者`,
+      zh: `${voters} 个投票成员中的 ${copies} 个只是半数；在增减成员期间，另一半可以选出一个没有这个条目的 Leader`,
     }
   }
   return {
     en: `${copies} of ${voters} voters are not more than half, so a later leader may be elected without this entry`,
-    zh: `${voters} 个投票成员中的 ${copies} 个没有超过半数，以后的领导者可能没有这个条目`,
+    zh: `${voters} 个投票成员中的 ${copies} 个没有超过半数，以后的 Leader 可能没有这个条目`,
   }
 }
 
@@ -82,7 +82,7 @@ export function whyOlderTerm(term: number): Bilingual {
 export function whyMajority(copies: number, voters: number): Bilingual {
   return {
     en: `${copies} of ${voters} voters are a majority and the entry is from the leader’s term, so every later leader has it`,
-    zh: `${voters} 个投票成员中的 ${copies} 个已是多数，条目又属于领导者的当前任期，所以以后的每个领导者都会有它`,
+    zh: `${voters} 个投票成员中的 ${copies} 个已是多数，条目又属于 Leader 的当前任期，所以以后的每个 Leader 都会有它`,
   }
 }
 

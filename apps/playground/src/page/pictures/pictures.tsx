@@ -19,7 +19,9 @@ export function Pictures(props: { run: Run }): JSX.Element {
   const staging = createMemo((): Staging => {
     const card = model.experiment()
     const own = card?.kind === 'simulated' ? card.staging : {}
-    return view.face() === 'lesson' ? { ...own, ...guide.steps()[guide.index()] } : own
+    return view.face() === 'lesson'
+      ? { ...own, ...guide.steps()[guide.index()] }
+      : { ...own, hidesRoutine: false }
   })
   // `model.run` tells of new rows, although the run stays the same object.
   const run = (): Run => model.run() ?? props.run
@@ -121,7 +123,7 @@ function Picture(props: { kind: PictureKind; setting: Setting; isMain: boolean }
           <Chart shot={moving()} />
         </Match>
         <Match when={props.kind === 'logs'}>
-          <Logs shot={resting()} />
+          <Logs shot={resting()} isMain={props.isMain} />
         </Match>
         <Match when={props.kind === 'boxes'}>
           <Boxes shot={resting()} isBrief={!props.isMain} />

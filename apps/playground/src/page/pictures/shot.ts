@@ -15,6 +15,7 @@ export interface Setting {
   readonly cast: readonly NodeId[]
   /** The time that lanes and charts show, while the moment is within it. */
   readonly window: TimeWindow
+  readonly hidesRoutine?: boolean
   /** The violations of the run, in order. */
   readonly findings: readonly Finding[]
 }
@@ -40,7 +41,13 @@ export function settingOf(
   const [fromMs, toMs] = staging.windowMs ?? [0, 0]
   const window: TimeWindow =
     toMs > fromMs ? [fromMs * 1000, toMs * 1000] : guidedWindow(run, cast, lastAt)
-  return { run, cast, window, findings: findingsOf(run, verdicts) }
+  return {
+    run,
+    cast,
+    window,
+    hidesRoutine: staging.hidesRoutine === true,
+    findings: findingsOf(run, verdicts),
+  }
 }
 
 /** The window, or a share of it on a narrow screen. It moves on so that the moment stays in sight. */

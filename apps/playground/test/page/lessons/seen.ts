@@ -32,13 +32,14 @@ export function seenIn(shot: Shot, kinds: readonly PictureKind[]): readonly stri
       )
       return [...frame.lanes.flatMap(named), ...captions.map(({ text }) => text)]
     },
-    logs: () =>
-      logTable(shot, width).lines.flatMap((line) => [
+    logs: (isMain) =>
+      logTable(shot, width, isMain).lines.flatMap((line) => [
         ...named(line),
         line.snapshot?.text,
         line.machine,
         line.window,
-        ...line.cells.flatMap(({ is, column, stamp, value }) =>
+        ...line.pointers.map(({ text }) => text),
+        ...[...line.cells, ...line.deleted].flatMap(({ is, column, stamp, value }) =>
           is === 'none' ? [] : [String(column), stamp, value],
         ),
       ]),

@@ -143,7 +143,8 @@ const clockFollowedBack: IdExperiment = {
   cast: ['c1', 'n1'],
   windowMs: [480, 740],
   code: source('snowflake/rules.ts#sound'),
-  knobs: [jump, ruleKnob('rollback-ignored')],
+  // Requests come every 20 ms, so these steps hit milliseconds that are used.
+  knobs: [{ ...jump, values: evenly(-160, 0, 20) }, ruleKnob('rollback-ignored')],
   minutes: 3,
   after: ['ids-clock-set-back'],
   compare: ['ids-clock-set-back'],

@@ -22,6 +22,38 @@ const database: IdScenario = {
   healMs: 2500,
 }
 
+const sequence: IdExperiment = {
+  id: 'ids-database-sequence',
+  chapter: 'counters',
+  pictures: ['lanes'],
+  cast: ['c1', 'n1', 'db', 'n2', 'c2'],
+  code: source('lab/remote-stores.ts#load'),
+  windowMs: [290, 620],
+  minutes: 2,
+  steps: [
+    { id: 'first', when: { kind: 'ok', node: 'c1' }, look: ['n1', 'db'] },
+    { id: 'second', when: { kind: 'ok', node: 'c2' }, look: ['n2', 'db'] },
+    {
+      id: 'crash',
+      when: { kind: 'crash', node: 'db' },
+      look: ['db'],
+      ask: { choices: ['yes', 'no'], right: 'no' },
+    },
+    { id: 'down', when: { kind: 'drop', node: 'db' }, look: ['n1', 'db'] },
+  ],
+  scenario: {
+    ...database,
+    net: { ...steady.net, delayMinMs: 15 },
+    config: { ...own, step: 1, takesEachId: true },
+    work: work(
+      caller(0, 'n1', { kind: 'segment', fromMs: 300, everyMs: 200, times: 2 }),
+      caller(1, 'n2', { kind: 'segment', fromMs: 390, times: 1 }),
+    ),
+    faults: [{ at: 480, do: 'crash', node: 'db', for: 300 }],
+  },
+  expect: { is: 'holds' },
+}
+
 const segments: IdExperiment = {
   id: 'ids-leaf-segments',
   chapter: 'counters',
@@ -29,6 +61,7 @@ const segments: IdExperiment = {
   cast: ['n1', 'db', 'n2'],
   code: source('segment/rules.ts#leaf'),
   minutes: 3,
+  after: ['ids-database-sequence'],
   steps: [
     { id: 'start', look: ['db'] },
     { id: 'segment', when: { mark: 'loaded a segment', node: 'n1' }, look: ['n1'] },
@@ -201,6 +234,7 @@ const redisFloorUnchecked: IdExperiment = {
 
 /** Ids that a database or Redis counts. */
 export const counterExperiments: readonly IdExperiment[] = [
+  sequence,
   segments,
   databaseDown,
   segmentBeforeSync,

@@ -75,7 +75,9 @@ export function uuidRows(uuids: Readonly<Record<string, readonly string[]>>): re
       fields: fieldsOf(BigInt(`0x${uuid.replaceAll('-', '')}`), [
         version === '7' ? ['timestamp', 48, '', colours.time] : ['random', 48, '', 0],
         ['version', 4, version, colours.worker],
-        [version === '7' ? 'counter-and-random' : 'random', 76, '', 0],
+        [version === '7' ? 'counter-and-random' : 'random', 12, '', 0],
+        ['variant', 2, '', colours.worker],
+        [version === '7' ? 'counter-and-random' : 'random', 62, '', 0],
       ]),
     })),
   )

@@ -10,7 +10,7 @@ import {
 } from './steady.ts'
 
 /** Three nodes without a fault. n1 leads first, and the client knows that. */
-const calm: Omit<RaftScenario, 'work'> = {
+export const calm: Omit<RaftScenario, 'work'> = {
   ...steady,
   nodes: 3,
   faults: [],
@@ -42,7 +42,7 @@ export const logReplication: RaftExperiment = {
   code: 'packages/raft/src/core/following.ts##onAppendEntries',
   minutes: 5,
   after: ['raft-election'],
-  windowMs: [215, 265],
+  windowMs: [220, 256],
   steps: [
     {
       id: 'vote',
@@ -91,39 +91,6 @@ export const logReplication: RaftExperiment = {
   },
   expect: { is: 'holds' },
   marks: ['became leader', 'sent an append again', 'installed a snapshot'],
-}
-
-/** An entry is appended, committed and applied, and each node does so at its own time. */
-export const commitAndApply: RaftExperiment = {
-  id: 'raft-commit-apply',
-  chapter: 'replication',
-  pictures: ['logs', 'boxes'],
-  code: 'packages/raft/src/core/commitment.ts#commitUpTo',
-  minutes: 4,
-  after: ['raft-log-replication'],
-  steps: [
-    {
-      id: 'appended',
-      when: 'nodes.n3.log.synced > 3',
-      ask: { choices: ['old', 'new'], right: 'old' },
-    },
-    {
-      id: 'committed',
-      when: 'nodes.n1.log.commit > 3',
-      look: ['n1'],
-      code: 'packages/raft/src/core/raft.ts##advanceCommit',
-    },
-    { id: 'answered', when: { kind: 'ok', node: 'c1' }, look: ['n2', 'n3'] },
-    { id: 'applied', when: 'nodes.n3.log.commit > 3', look: ['n2', 'n3'] },
-    { id: 'restart', when: { kind: 'start', node: 'n3' }, look: ['n3'] },
-    { id: 'replayed', when: 'nodes.n3.log.commit > 3', look: ['n3'] },
-  ],
-  scenario: {
-    ...calm,
-    work: writes([200, 'x', 1], [280, 'x', 2]),
-    faults: [{ do: 'crash', node: 'n3', at: 380, for: 20 }],
-  },
-  expect: { is: 'holds' },
 }
 
 /** A node that has missed a committed entry cannot be elected (§5.4.1). */

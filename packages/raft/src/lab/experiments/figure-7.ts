@@ -47,7 +47,7 @@ export const figure7: RaftExperiment = {
   pictures: ['logs'],
   code: 'packages/raft/src/core/following.ts##onAppendEntries',
   minutes: 5,
-  after: ['raft-partitioned-leader'],
+  after: ['raft-log-conflict'],
   steps: [
     { id: 'alone', when: 'nodes.n7.log.end > 5', look: ['n7', 'logs'] },
     {

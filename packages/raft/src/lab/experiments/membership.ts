@@ -171,7 +171,7 @@ const joint: RaftExperiment = {
       ask: { choices: ['new', 'both'], right: 'both' },
     },
     { id: 'cut', when: { kind: 'cut' }, look: ['n2', 'n3'] },
-    { id: 'waits', when: { mark: 'heard no majority' }, look: ['leader'] },
+    { id: 'waits', when: { mark: 'heard no majority' }, look: ['leader'], pictures: ['logs'] },
     { id: 'next', when: { mark: 'became leader', as: 'next' }, look: ['next'] },
     { id: 'left', when: { mark: 'left a joint configuration' }, look: ['next', 'logs'] },
   ],

@@ -9,6 +9,7 @@ import {
   ruleSwitch,
   steady,
 } from './steady.ts'
+import { readByIndex } from './textbook.ts'
 
 const staleRead: RaftExperiment = {
   id: 'raft-stale-read',
@@ -254,23 +255,8 @@ const readByLog: RaftExperiment = {
   minutes: 4,
   after: ['raft-stale-read'],
   steps: readSteps('4', 'nothing'),
-  compare: ['raft-read-index', 'raft-read-lease'],
+  compare: ['raft-read-lease'],
   scenario: threeReads,
-  expect: { is: 'holds' },
-}
-
-const readByIndex: RaftExperiment = {
-  id: 'raft-read-index',
-  chapter: 'reads',
-  pictures: ['lanes', 'logs'],
-  code: 'packages/raft/src/core/reads.ts#ask',
-  cast: ['c2', 'n1', 'n2', 'n3'],
-  windowMs: [430, 980],
-  minutes: 4,
-  after: ['raft-read-log'],
-  steps: [...readSteps('2', 'nothing'), { id: 'etcd' }],
-  compare: ['raft-read-log', 'raft-read-lease'],
-  scenario: { ...threeReads, config: { ...threeReads.config, reads: 'index' } },
   expect: { is: 'holds' },
 }
 
@@ -294,7 +280,7 @@ const readByLease: RaftExperiment = {
       expect: { is: 'holds' },
     },
   ],
-  compare: ['raft-read-log', 'raft-read-index'],
+  compare: ['raft-read-log'],
   scenario: { ...threeReads, config: { ...threeReads.config, reads: 'lease' } },
   expect: { is: 'violated', by: 'linearizability' },
 }

@@ -84,15 +84,10 @@ function appendFacts(step: Step, m: AppendEntries, peer: NodeId): Said {
   if (rejected !== undefined) return [rejected]
   const news = step.lastMark ?? (step.sent('ClientReply') && sentFact(step))
   if (m.entries.length === 0) return [{ say: 'gets-heartbeat', node, peer }, news]
-  return [
-    {
-      say: hasWritten(step) ? 'appends-entries' : 'gets-entries',
-      node,
-      peer,
-      entries: entriesFact(m),
-    },
-    news,
-  ]
+  const say = hasWritten(step) ? 'appends-entries' : 'gets-entries'
+  const appended = { say, node, peer, entries: entriesFact(m) }
+  const truncated = step.marked('truncated its log')
+  return truncated === undefined ? [appended, news] : [truncated, appended]
 }
 
 function resultFacts(step: Step, m: AppendResult, peer: NodeId): Said {

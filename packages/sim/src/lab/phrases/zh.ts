@@ -174,7 +174,7 @@ const pictures: Phrases = [
   ['node', '节点'],
   ['a node', '节点'],
   ['a message', '消息'],
-  ['epoch {#n}', '纪元 {n}'],
+  ['epoch {#n}', 'epoch {n}'],
   [
     'Clients work while nodes crash, links fail and clocks go wrong.',
     '节点崩溃、链路故障、时钟出错时，客户端仍在工作。',

@@ -30,3 +30,19 @@ function withGaps(indexes: readonly number[]): readonly Column[] {
     return [skipped === 1 ? index - 1 : 'gap', index]
   })
 }
+
+/** As `columnsOf`, as if the `hidden` indexes did not exist. */
+export function columnsWithout(
+  hidden: readonly number[],
+  last: number,
+  landmarks: readonly number[],
+  count: number,
+): readonly Column[] {
+  const sorted = hidden.toSorted((a, b) => a - b)
+  const placeOf = (index: number): number => index - sorted.filter((one) => one <= index).length
+  const indexAt = (place: number): number =>
+    sorted.reduce((index, one) => (one <= index ? index + 1 : index), place)
+  return columnsOf(placeOf(last), landmarks.map(placeOf), count).map((column) =>
+    column === 'gap' ? column : indexAt(column),
+  )
+}

@@ -11,10 +11,10 @@ import { createSize } from '../size.ts'
 import { type LogCell, type LogLine, logTable } from './table.ts'
 
 /** The logs of all nodes below each other, with the index, epoch and value of each entry. */
-export function Logs(props: { shot: Shot }): JSX.Element {
+export function Logs(props: { shot: Shot; isMain: boolean }): JSX.Element {
   const { model } = useApp()
   const [size, watch] = createSize()
-  const table = createMemo(() => logTable(props.shot, size().width))
+  const table = createMemo(() => logTable(props.shot, size().width, props.isMain))
   const selected = (): NodeId | undefined => {
     const selection = model.selection()
     return selection?.kind === 'node' ? selection.id : undefined
@@ -46,12 +46,21 @@ export function Logs(props: { shot: Shot }): JSX.Element {
           </Show>
         </div>
         <Index each={table().lines}>
-          {(line) => <Line line={line()} known={knownOf(line().id)} />}
+          {(line) => (
+            <>
+              <Line line={line()} known={knownOf(line().id)} />
+              <Below line={line()} columns={table().columns.length} />
+            </>
+          )}
         </Index>
       </div>
       <Show
         when={table().conflicts[0]}
-        fallback={<p class="meta">{texts.pictures.logsHint(say(props.shot.run.opening.epoch))}</p>}
+        fallback={
+          <p class="meta">
+            {texts.pictures.logsHint(say(props.shot.run.opening.epoch), table().hasHidden)}
+          </p>
+        }
       >
         {(index) => <p class="conflict">{texts.pictures.conflict(index())}</p>}
       </Show>
@@ -94,6 +103,35 @@ function Line(props: { line: LogLine; known: FollowerLog | undefined }): JSX.Ele
         </span>
       </Show>
     </div>
+  )
+}
+
+/** The rows below a log: its pointers, and what it has deleted. */
+function Below(props: { line: LogLine; columns: number }): JSX.Element {
+  return (
+    <>
+      <Index each={props.line.pointers}>
+        {(pointer) => (
+          <div class="log pointers" role="row">
+            <span
+              role="cell"
+              classList={{ leftward: pointer().place >= props.columns / 2 }}
+              style={{ 'grid-column': pointer().place + 2 }}
+            >
+              <span>{pointer().text}</span>
+            </span>
+          </div>
+        )}
+      </Index>
+      <Show when={props.line.deleted.length > 0}>
+        <div class="log deleted" role="row">
+          <span role="rowheader">{texts.pictures.deleted}</span>
+          <Index each={props.line.deleted}>
+            {(cell) => <Cell cell={cell()} mark={undefined} />}
+          </Index>
+        </div>
+      </Show>
+    </>
   )
 }
 

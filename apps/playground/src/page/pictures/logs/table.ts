@@ -1,15 +1,16 @@
 import type { NodeId } from '@lockstep/process'
-import type { LogRow } from '@lockstep/sim'
+import type { LogPointer, LogRow } from '@lockstep/sim'
 import { speakerOf } from '../../speech.ts'
 import { say, texts } from '../../texts.ts'
 import type { Shot } from '../shot.ts'
 import { type Standing, standingOf } from '../standing.ts'
-import { type Column, columnsOf } from './columns.ts'
+import { type Column, columnsWithout } from './columns.ts'
+import { deletedOf } from './deleted.ts'
 
 /** What a log has in one column. `older` is an entry or a gap whose contents the page does not hold. */
 export interface LogCell {
   readonly column: Column
-  readonly is: 'none' | 'older' | 'committed' | 'uncommitted'
+  readonly is: 'none' | 'older' | 'committed' | 'uncommitted' | 'deleted'
   readonly epoch?: number
   /** The epoch as people write it: `t2`, or `1:5` for a zxid. */
   readonly stamp?: string
@@ -25,6 +26,10 @@ export interface LogLine extends Standing {
   /** The block that stands for the first columns. */
   readonly snapshot: { readonly columns: number; readonly text: string } | undefined
   readonly cells: readonly LogCell[]
+  /** What the node has deleted lately, with a cell for every column; empty if none of it is in view. */
+  readonly deleted: readonly LogCell[]
+  /** The marked indexes, each with the place of its column from 0. */
+  readonly pointers: readonly { readonly place: number; readonly text: string }[]
   readonly machine: string | undefined
   readonly window: string | undefined
 }
@@ -34,21 +39,27 @@ export interface LogTable {
   readonly columns: readonly Column[]
   readonly lines: readonly LogLine[]
   readonly hasMachines: boolean
+  readonly hasHidden: boolean
   /** The indexes at which two different entries are committed. */
   readonly conflicts: readonly number[]
 }
 
 /** The widths that the style sheet gives the names, the state machines and at least each cell. */
-const widthsPx = { name: 120, narrowName: 64, machine: 130, cell: 74 } as const
+const widthsPx = { name: 120, narrowName: 64, machine: 130, cell: 74, tallCell: 42 } as const
 const narrowPx = 560
 /** Short logs get no more columns than these, so that their cells have room for values. */
 const shortLogColumns = 6
 
-export function logTable(shot: Shot, width: number): LogTable {
+/** As the main picture, the logs have cells of two lines, and pointers. */
+export function logTable(shot: Shot, width: number, isMain = false): LogTable {
   const { run, moment } = shot
-  const logs = run.nodesAt(moment.row).flatMap((id) => {
+  const pointers = isMain ? pointersOf(shot) : []
+  const logs = run.nodesAt(moment.row).flatMap((id): Log[] => {
     const log = run.summaries.after(id, moment.row)?.log
-    return log === undefined ? [] : [{ id, compacted: 0, ...log }]
+    const own = pointers.filter(({ node }) => node === id)
+    return log === undefined
+      ? []
+      : [{ id, compacted: 0, ...log, deleted: deletedOf(shot, id), pointers: own }]
   })
   const hasMachines = logs.some(
     ({ id }) => run.portraits.after(id, moment.row)?.machine !== undefined,
@@ -61,15 +72,69 @@ export function logTable(shot: Shot, width: number): LogTable {
   const conflicts = [...new Set(wrong.map(({ index }) => index))]
   const beside =
     width < narrowPx ? widthsPx.narrowName : widthsPx.name + (hasMachines ? widthsPx.machine : 0)
-  const last = Math.max(0, ...logs.map(({ end }) => end))
-  const fitting = Math.max(3, Math.floor((width - beside) / widthsPx.cell))
-  const columns = columnsOf(
+  const entries = logs.flatMap(({ id, deleted }) => [...entriesOf(shot, id), ...deleted])
+  const last = Math.max(
+    0,
+    ...logs.map(({ end }) => end),
+    ...[...entries, ...pointers].map(({ index }) => index),
+  )
+  const cellPx = isMain && width < narrowPx ? widthsPx.tallCell : widthsPx.cell
+  const fitting = Math.max(3, Math.floor((width - beside) / cellPx))
+  const telling = [
+    ...conflicts,
+    ...logs.flatMap(({ deleted }) => deleted[0]?.index ?? []),
+    ...pointers.map(({ index }) => index),
+    ...firstDifference(entries),
+  ]
+  const hidden =
+    shot.hidesRoutine === true
+      ? routineOf(entries, [...telling, ...logs.map((log) => log.compacted)])
+      : []
+  const columns = columnsWithout(
+    hidden,
     last,
-    [...conflicts, ...logs.flatMap(({ end, compacted, commit }) => [end, compacted, commit])],
-    Math.min(fitting, Math.max(shortLogColumns, last)),
+    [...telling, ...logs.flatMap(({ end, compacted, commit }) => [end, compacted, commit])],
+    Math.min(fitting, Math.max(shortLogColumns, last - hidden.length)),
   )
   const lines = logs.map((log) => lineOf(shot, log, columns, conflicts))
-  return { columns, lines, hasMachines, conflicts }
+  return { columns, lines, hasMachines, hasHidden: hidden.length > 0, conflicts }
+}
+
+/** The pointers of all nodes that are up. Several nodes may set the same one. */
+function pointersOf({ run, moment: { row } }: Shot): readonly LogPointer[] {
+  const all = run
+    .nodesAt(row)
+    .flatMap((id) =>
+      run.lifeAt(id, row) === 'down' ? [] : (run.portraits.after(id, row)?.pointers ?? []),
+    )
+  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()]
+}
+
+/** The lowest index at which two logs have different entries, if there is one. */
+function firstDifference(entries: readonly LogRow[]): readonly number[] {
+  const epochs = new Map(entries.map(({ index, epoch }) => [index, epoch]))
+  const differing = entries.filter(({ index, epoch }) => epochs.get(index) !== epoch)
+  return differing.length === 0 ? [] : [Math.min(...differing.map(({ index }) => index))]
+}
+
+/** The indexes at which every entry is routine, but for those that must stay. */
+function routineOf(entries: readonly LogRow[], staying: readonly number[]): readonly number[] {
+  const kept = new Set([
+    ...staying,
+    ...entries.flatMap((one) => (one.isRoutine === true ? [] : [one.index])),
+  ])
+  return [...new Set(entries.map(({ index }) => index))].filter((index) => !kept.has(index))
+}
+
+function contentOf(
+  { run }: Shot,
+  { epoch, label, short, text }: LogRow,
+): Pick<LogCell, 'epoch' | 'stamp' | 'value'> {
+  return {
+    epoch,
+    stamp: label ?? `${run.opening.epoch.charAt(0)}${epoch}`,
+    value: speakerOf(run).say(short ?? text),
+  }
 }
 
 interface Log {
@@ -77,6 +142,8 @@ interface Log {
   readonly end: number
   readonly commit: number
   readonly compacted: number
+  readonly deleted: readonly LogRow[]
+  readonly pointers: readonly LogPointer[]
 }
 
 function lineOf(
@@ -106,15 +173,23 @@ function lineOf(
     const cell: LogCell = {
       column,
       is: isCommitted ? 'committed' : 'uncommitted',
-      epoch: entry.epoch,
-      stamp: entry.label ?? `${run.opening.epoch.charAt(0)}${entry.epoch}`,
-      value: speaker.say(entry.short ?? entry.text),
+      ...contentOf(shot, entry),
       title: texts.pictures.entry(index, say(entry.text), isCommitted),
       isWrong: isCommitted && conflicts.includes(index),
       isInWindow: window !== undefined && window.from <= index && index <= window.to,
     }
     return [cell]
   })
+  const deleted = columns.map((column): LogCell => {
+    const entry = log.deleted.find(({ index }) => index === column)
+    return entry === undefined
+      ? { column, is: 'none' }
+      : { column, is: 'deleted', ...contentOf(shot, entry) }
+  })
+  const pointers = log.pointers.map(({ index, label }) => ({
+    place: columns.indexOf(index),
+    text: speaker.say(label),
+  }))
   const covered = columns.length - cells.length
   return {
     ...standing,
@@ -123,6 +198,8 @@ function lineOf(
         ? undefined
         : { columns: covered, text: texts.pictures.snapshot(log.compacted) },
     cells,
+    deleted: deleted.some(({ is }) => is === 'deleted') ? deleted : [],
+    pointers: pointers.filter(({ place }) => place >= 0),
     machine: machine === undefined ? undefined : speaker.say(machine),
     window: window && speaker.say(window.label),
   }

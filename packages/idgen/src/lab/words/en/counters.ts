@@ -35,7 +35,6 @@ export const counters: AreaWords['experiments'] = {
       'Hibernate: the pooled optimizer',
     ],
     topics: [
-      { name: 'Database sequence', also: ['auto increment'], isOnMap: true },
       {
         name: 'Leaf segment',
         also: ['Leaf', 'segment', 'Meituan'],
@@ -44,6 +43,37 @@ export const counters: AreaWords['experiments'] = {
       },
       { name: 'Double buffer', also: ['double buffering'], step: 'buffer', isOnMap: true },
     ],
+  },
+  'ids-database-sequence': {
+    title: 'Database sequence: one write for each ID',
+    summary: 'The simplest unique ID makes the database a bottleneck.',
+    steps: {
+      first: {
+        text: '{n1} asks the database for the next value of a sequence. The database counts, commits, and returns 1.',
+      },
+      second: {
+        text: '{n2} asks the same sequence, and gets 2. The IDs are unique and rise, but each costs a round trip and a write.',
+      },
+      crash: {
+        text: 'The database crashes.',
+        ask: 'Can {n1} still issue an ID?',
+        answer: 'It has none in memory.',
+        choices: { yes: 'Yes', no: 'No' },
+      },
+      down: {
+        text: 'Its request gets no response. The database is a single point of failure, and [Leaf] is the remedy.',
+      },
+    },
+    remember: [
+      'A sequence gives short IDs that rise.',
+      'Every ID costs a request to one database.',
+      'Several databases can share the work, with one step and different offsets.',
+    ],
+    differs: 'It takes whole segments, as the next lesson shows.',
+    elsewhere: [
+      'PostgreSQL: `nextval`. MySQL: `AUTO_INCREMENT`, with `auto_increment_increment` and `auto_increment_offset`',
+    ],
+    topics: [{ name: 'Database sequence', also: ['auto increment'], isOnMap: true }],
   },
   'ids-database-down': {
     title: 'Leaf: IDs while the database is down',

@@ -33,7 +33,6 @@ export const counters: AreaWords['experiments'] = {
       'Hibernate：pooled 优化器',
     ],
     topics: [
-      { name: '数据库序列', also: ['数据库自增', '自增 ID', '自增主键'], isOnMap: true },
       {
         name: 'Leaf 号段',
         also: ['叶子算法', '号段', '号段模式', '美团 Leaf'],
@@ -42,6 +41,33 @@ export const counters: AreaWords['experiments'] = {
       },
       { name: '双 Buffer', also: ['双缓冲', '双buffer'], step: 'buffer', isOnMap: true },
     ],
+  },
+  'ids-database-sequence': {
+    title: '数据库序列：每个 ID 一次写入',
+    summary: '最简单的唯一 ID，代价是数据库成为瓶颈。',
+    steps: {
+      first: { text: '{n1} 向数据库要序列的下一个值。数据库把计数加一并提交，返回 1。' },
+      second: {
+        text: '{n2} 使用同一个序列，得到 2。ID 唯一而且递增，但每个 ID 都要一次往返和一次写入。',
+      },
+      crash: {
+        text: '数据库崩溃了。',
+        ask: '{n1} 还能发号吗？',
+        answer: '它的内存里没有任何备用的 ID。',
+        choices: { yes: '能', no: '不能' },
+      },
+      down: { text: '它的请求得不到响应。数据库是单点故障，[Leaf] 就是为此而生的。' },
+    },
+    remember: [
+      '序列生成的 ID 很短，而且递增。',
+      '每个 ID 都要访问同一个数据库。',
+      '多个数据库可以用相同的步长、不同的起始值来分担。',
+    ],
+    differs: '它一次取一整个号段，见下一课。',
+    elsewhere: [
+      'PostgreSQL：`nextval`。MySQL：`AUTO_INCREMENT`，配合 `auto_increment_increment` 和 `auto_increment_offset`',
+    ],
+    topics: [{ name: '数据库序列', also: ['数据库自增', '自增 ID', '自增主键'], isOnMap: true }],
   },
   'ids-database-down': {
     title: 'Leaf：数据库宕机时继续发号',

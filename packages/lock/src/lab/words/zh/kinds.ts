@@ -3,13 +3,13 @@ import type { AreaWords } from '@lockstep/sim'
 /** The same sales and the same crash for each kind of lock. */
 export const kinds: AreaWords['experiments'] = {
   'lock-kinds-zookeeper': {
-    title: 'ZooKeeper 锁：领导者崩溃',
+    title: 'ZooKeeper 锁：Leader 崩溃',
     summary: '重新选举之后，锁依然有效。',
     steps: {
       lock: { text: '{n1} 持有[锁|lock]，它的 znode 已在过半服务器上落盘。' },
-      crash: { text: '领导者 {server} 崩溃。选出新的领导者之前，谁也无法加锁。' },
+      crash: { text: 'Leader {server} 崩溃。选出新的 Leader 之前，谁也无法加锁。' },
       next: {
-        text: '新的领导者有 {n1} 的 znode，所以 {n2} 排在它之后。它的 [fencing token] 来自更新的纪元。',
+        text: '新的 Leader 有 {n1} 的 znode，所以 {n2} 排在它之后。它的 [fencing token] 来自更新的 epoch。',
       },
       verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
     },
@@ -29,10 +29,10 @@ export const kinds: AreaWords['experiments'] = {
   },
   'lock-kinds-raft': {
     title: 'etcd 锁：带租约的键',
-    summary: 'Raft 领导者崩溃之后，锁依然有效。',
+    summary: 'Raft Leader 崩溃之后，锁依然有效。',
     steps: {
       lock: { text: '{n1} 的键最早创建，所以它持有[锁|lock]。和 etcd 一样，这个键随租约结束。' },
-      crash: { text: '领导者 {server} 崩溃。其他节点的日志里有这个键和它的租约。' },
+      crash: { text: 'Leader {server} 崩溃。其他节点的日志里有这个键和它的租约。' },
       next: {
         text: '{n1} 删除了自己的键，{n2} 获得锁。创建这个键时的 revision 就是它的 [fencing token]。',
       },
@@ -55,7 +55,7 @@ export const kinds: AreaWords['experiments'] = {
       next: { text: '{n2} 等到 {n1} 解锁后才获得锁。节点之间从不通信，安全性依赖各自的时钟。' },
       verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
     },
-    remember: ['RedLock 没有领导者，不需要选举。', '允许少数节点故障。', '它的安全性依赖时钟。'],
+    remember: ['RedLock 没有 Leader，不需要选举。', '允许少数节点故障。', '它的安全性依赖时钟。'],
     elsewhere: ['Redisson：`RedissonRedLock`（已弃用）'],
     topics: [{ name: 'RedLock 的可用性' }],
   },

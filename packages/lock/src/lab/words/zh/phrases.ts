@@ -14,7 +14,7 @@ const pictures: Phrases = [
   ['notification of the next waiter', '对下一个等待者的通知'],
   ['replication or its acknowledgement', '主从复制或确认'],
   ['database request or its response', '数据库请求或响应'],
-  ['leader', '领导者'],
+  ['leader', 'Leader'],
   ['selling', '售票中'],
   ['waiting', '等待中'],
   ['idle', '空闲'],

@@ -61,7 +61,7 @@ export const sentences: Sentences = {
   renewed: '{@node} 的看门狗为锁 {show} 续期成功',
   'lock-lost': '{@node} 发现锁 {show} 已经丢失',
   fenced: '{@node} 已见过令牌 {highest}，因此拒绝令牌 {token}',
-  elected: '{@node} 当选为领导者',
+  elected: '{@node} 当选为 Leader',
 
   // Verdicts.
   'sold-twice': '{show} 的 {seat} 号座被售出了两次',

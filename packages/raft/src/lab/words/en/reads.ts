@@ -1,6 +1,6 @@
 import type { AreaWords } from '@lockstep/sim'
 
-/** What the three ways to read have in common. */
+/** What the ways to read have in common. */
 const clock = {
   text: '{leader} leads, and x is 1. From now on its clock runs at half the speed, and nobody notices.',
 }
@@ -104,28 +104,42 @@ export const reads: AreaWords['experiments'] = {
     title: 'ReadIndex: linearizable reads without the log (etcd 3.1)',
     summary: 'The leader asks “Do I still lead?”, and writes nothing.',
     steps: {
-      clock,
-      next,
-      asks: { ...asks, answer: 'Nothing: nobody confirms that it still leads.' },
-      again: { ...again, answer: 'Two: one question to a follower, and its answer.' },
+      behind: {
+        text: '{n1} leads, and has just [committed|commit] a write as entry 3. Its [state machine] has applied only entry 2.',
+      },
+      asks: {
+        text: '{c2} reads x. With [ReadIndex], {n1} writes nothing to its log. It notes its commit index, 3, as the read index, and asks its followers whether it still leads.',
+      },
       cost: {
-        text: 'This is [ReadIndex]. {leader} notes its commit index, has one follower confirm that it still leads, and answers once it has applied that index. The logs have not grown.',
+        text: 'A [majority] has confirmed it, so no newer leader can have committed anything. A deposed leader would wait here in vain.',
+        ask: 'May {n1} answer now?',
+        answer:
+          '`lastApplied` is below the read index, so the state machine lacks a committed write.',
+        choices: { now: 'Yes', later: 'Not yet' },
+      },
+      wait: {
+        text: '`lastApplied` has reached the read index. But in etcd 3.1 reads and writes share one lock in the storage, and a flush holds it.',
       },
       answer: {
-        text: '{c2} got no answer from {leader}, so it asked the next node. There it reads x = 2, which is right.',
-      },
-      trust: {
-        text: 'ReadIndex trusts a majority and no clock, and it spares the disks. But each read still waits for another node, even when nothing is wrong.',
+        text: 'The flush has ended, and {c2} reads 2. The read is [linearizable], and needed no entry and no clock.',
       },
       etcd: {
-        text: 'etcd 3.1 introduced ReadIndex, but reads and writes still shared one lock in its storage. etcd 3.2 made that a finer read–write lock, and added a buffer from which reads see writes that are not yet flushed.',
+        text: 'Switch the version, and watch how long the read takes. etcd 3.0 sends it through the log. etcd 3.2 has a finer lock and a buffer.',
       },
+    },
+    knobs: { etcd: { label: 'etcd', choices: ['3.0', '3.1', '3.2'] } },
+    outcomes: {
+      logged:
+        'etcd 3.0 appends the read as entry 4. It is replicated and committed like a write, and then waits for its turn to be applied.',
+      buffered:
+        'In etcd 3.2 a read takes only a read lock, and finds unflushed writes in a buffer. {c2} gets 2 as soon as entry 3 is applied, during the flush.',
     },
     remember: [
       'Note the commit index, and confirm the leadership with a majority.',
       'Answer once the applied index has reached it.',
       'It costs one round trip, and no disk write.',
     ],
+    differs: 'A leader applies at once, so its reads wait only for the confirmation.',
     elsewhere: [
       'etcd: `MsgReadIndex` and `ReadOnlySafe`, the default since 3.1',
       'SOFAJRaft: `Node.readIndex`',

@@ -10,7 +10,7 @@ export const replication: AreaWords['experiments'] = {
         text: 'Raft needs three RPCs. The first is **RequestVote**: with it, {n1} has become the [leader] of [term] 1.',
       },
       entry: {
-        text: '{c1} writes x = 1. The leader appends an [entry] with three parts: index 3, term 1 and the command. The earlier entries hold the configuration and the client’s [session].',
+        text: '{c1} writes x = 1. The leader appends an [entry] with three parts: index 3, term 1 and the command.',
       },
       append: {
         text: 'The second RPC, **AppendEntries**, carries the entry to all followers in parallel. It also names the index and term of the entry before, and a follower accepts it only if those match.',
@@ -52,26 +52,26 @@ export const replication: AreaWords['experiments'] = {
     summary: 'An entry is appended, committed and applied, and these are three different events.',
     steps: {
       appended: {
-        text: 'All three logs have entry 4, x = 2, but the leader has no acknowledgement yet. Every [state machine] still has x = 1.',
+        text: 'All three logs have entry 3, x = 2, but the leader has no acknowledgement yet. Every [state machine] still has x = 1.',
         ask: 'Which value may a read return now?',
         answer:
           'An entry that is not known to be committed must not be applied, because a new leader could replace it.',
         choices: { old: 'x = 1', 'new': 'x = 2' },
       },
       committed: {
-        text: 'An acknowledgement arrives. The leader [commits|commit] the entry: `commitIndex` becomes 4. Then it [applies|apply] the entry: `lastApplied` becomes 4, and x becomes 2.',
+        text: 'An acknowledgement arrives, and the leader [commits|commit] the entry: `commitIndex` is 3. But `lastApplied` is still 2, and x is still 1.',
       },
       answered: {
-        text: 'The client has its answer. The followers hold the entry, but do not know yet that it is committed. A local read there would return the stale x = 1.',
+        text: "The leader's state machine has [applied|apply] the entry, and only now does the client get its answer. The followers do not even know that it is committed.",
       },
       applied: {
-        text: 'The next AppendEntries carries the leader’s `commitIndex`. Now the followers apply entry 4 too.',
+        text: "The next AppendEntries carries the leader's `commitIndex`. The followers commit entry 3 too, but a local read there would still return x = 1.",
       },
       restart: {
-        text: '{n3} has crashed and restarted. Its log is still on disk, but `commitIndex` and `lastApplied` are 0, and its state machine is empty.',
+        text: '{n3} has crashed and restarted. Its log is still on disk, but it has forgotten `commitIndex` and `lastApplied`, and its state machine is empty.',
       },
       replayed: {
-        text: '{n3} learns the commit index again and replays its log. The same commands in the same order give the same state: x = 2.',
+        text: '{n3} has learned the commit index again, and replayed its log. The same commands in the same order give the same state: x = 2.',
       },
     },
     remember: [
@@ -79,8 +79,9 @@ export const replication: AreaWords['experiments'] = {
       'Applied means that one node’s state machine has executed it.',
       'Always `lastApplied` ≤ `commitIndex`, and followers lag behind the leader.',
     ],
+    differs: 'A node applies an entry as soon as it learns of its commit.',
     elsewhere: [
-      'etcd applies asynchronously, so its applied index can lag behind its commit index. Here a node applies as soon as it learns of a commit.',
+      'etcd applies asynchronously, as this run does.',
       'SOFAJRaft: `StateMachine.onApply`',
     ],
     topics: [
@@ -183,6 +184,44 @@ export const replication: AreaWords['experiments'] = {
       'etcd: writes on the minority side time out, or fail with `etcdserver: no leader`.',
     ],
     topics: [{ name: 'network partition', also: ['split brain', 'minority'], step: 'second' }],
+  },
+  'raft-log-conflict': {
+    title: 'nextIndex: the leader steps back until the logs agree',
+    summary: 'A follower has entries of deposed leaders, and must delete them.',
+    steps: {
+      leads: {
+        text: '{n1} leads [term] 5. From index 4 on, {n2} has entries of earlier leaders that never committed them. {n1} does not know that yet.',
+      },
+      refuses: {
+        text: '{n1} guessed that {n2} has its whole log, and named the previous [entry]: index 6 of term 4. {n2} has term 3 there, and rejected it. So {n1} lowers `nextIndex`.',
+        ask: 'At which previous index will the check succeed?',
+        answer: 'It is the last index at which both logs have the same term.',
+      },
+      again: {
+        text: 'Index 5 does not match either. Each rejection costs a round trip, and moves `nextIndex` back by one.',
+      },
+      cuts: {
+        text: "Both logs agree at index 3. {n2} deletes everything after it, and takes the leader's entries.",
+      },
+      equal: {
+        text: 'The logs are equal. None of the deleted entries was [committed|commit], so no client loses an acknowledged write.',
+      },
+    },
+    knobs: { back: { label: 'Step back by', choices: ['one entry', 'a whole term'] } },
+    outcomes: {
+      skips:
+        'Each rejection tells where the conflicting term begins, and {n1} skips that whole term. It finds index 3 with one rejection less.',
+    },
+    remember: [
+      'Each AppendEntries names the index and term of the previous entry.',
+      'After a rejection, the leader lowers `nextIndex` and retries.',
+      'The follower deletes what conflicts. The leader never deletes.',
+    ],
+    differs: 'A rejection carries a hint with which the leader skips whole terms, as in etcd.',
+    elsewhere: ['etcd: `Progress.Next` and `MaybeDecrTo`'],
+    topics: [
+      { name: 'nextIndex', also: ['matchIndex', 'prevLogIndex', 'prevLogTerm'], step: 'refuses' },
+    ],
   },
   'raft-figure-7': {
     title: 'Log conflicts: seven logs become one (Figure 7)',

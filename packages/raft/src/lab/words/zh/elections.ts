@@ -4,10 +4,10 @@ import type { AreaWords } from '@lockstep/sim'
 export const elections: AreaWords['experiments'] = {
   'raft-election': {
     title: 'Leader 选举：第一个任期',
-    summary: '还没有领导者。一个节点先请求投票，多数节点同意。',
+    summary: '还没有 Leader。一个节点先请求投票，多数节点同意。',
     steps: {
       start: {
-        text: '五个节点保存同一份数据的副本，但还没有领导者。每个节点都在等待一个随机的[选举超时|election timeout]（election timeout），深色圆弧表示还剩多少时间。',
+        text: '五个节点保存同一份数据的副本，但还没有 Leader。每个节点都在等待一个随机的[选举超时|election timeout]（election timeout），深色圆弧表示还剩多少时间。',
         ask: '哪个节点会最先请求投票？',
         answer: '{candidate} 的圆弧最短。',
       },
@@ -17,10 +17,10 @@ export const elections: AreaWords['experiments'] = {
         answer: '三票超过了五个节点的一半。这就是[多数|majority]（majority）。',
       },
       leads: {
-        text: '每个节点在一个任期内只有一票。五个节点中有三个投给了 {leader}，所以它是任期 {leader.term} 的[领导者|leader]（leader）。',
+        text: '每个节点在一个任期内只有一票。五个节点中有三个投给了 {leader}，所以它是任期 {leader.term} 的 [Leader|leader]。',
         ask: '另一个节点还能在同一个任期内当选吗？',
         choices: { yes: '能', no: '不能' },
-        answer: '五票已经用掉三票，其他节点不可能再得到三票。所以一个任期不会有两个领导者。',
+        answer: '五票已经用掉三票，其他节点不可能再得到三票。所以一个任期不会有两个 Leader。',
       },
       writes: {
         text: '客户端写入 x = 1。{leader} 把这次写入追加到自己的[日志|log]（log）末尾，并发给其他节点。',
@@ -30,14 +30,14 @@ export const elections: AreaWords['experiments'] = {
       },
       crash: {
         text: '{leader} 不断发送一种很短的消息，叫作[心跳|heartbeat]（heartbeat）。只要心跳还在，其他节点就不会发起选举。',
-        ask: '让 {leader} 崩溃，看看谁会成为下一个领导者。',
-        answer: '心跳停了，所以另一个节点选举超时，多数节点选出了新的领导者。',
+        ask: '让 {leader} 崩溃，看看谁会成为下一个 Leader。',
+        answer: '心跳停了，所以另一个节点选举超时，多数节点选出了新的 Leader。',
       },
     },
     remember: [
-      '跟随者收不到领导者的消息，就在新任期成为候选者。',
+      'Follower 收不到 Leader 的消息，就在新任期成为候选者。',
       '每个节点在一个任期只有一票，得票过半者当选。',
-      '领导者用心跳阻止新的选举。',
+      'Leader 用心跳阻止新的选举。',
     ],
     elsewhere: [
       'etcd：`--election-timeout` 和 `--heartbeat-interval`',
@@ -54,17 +54,17 @@ export const elections: AreaWords['experiments'] = {
     ],
   },
   'raft-leader-crash': {
-    title: '故障转移：领导者崩溃',
-    summary: '其他节点发现后选出新的领导者，写入一个也没有丢。',
+    title: '故障转移：Leader 崩溃',
+    summary: '其他节点发现后选出新的 Leader，写入一个也没有丢。',
     steps: {
       crash: {
-        text: '两个客户端正在读写，领导者（leader）是 {old}。现在 {old} 崩溃了。',
+        text: '两个客户端正在读写，Leader 是 {old}。现在 {old} 崩溃了。',
         ask: '{c1} 这时发出下一次写入，结果会怎样？',
-        choices: { lost: '写入会丢失', waits: '等待新的领导者' },
-        answer: '{c1} 会逐个询问节点，直到有领导者应答。',
+        choices: { lost: '写入会丢失', waits: '等待新的 Leader' },
+        answer: '{c1} 会逐个询问节点，直到有 Leader 应答。',
       },
       asks: {
-        text: '{candidate} 一直没有收到[心跳|heartbeat]（heartbeat），选举超时了。它开始[任期|term]（term）{candidate.term}，并请求投票。',
+        text: '{candidate} 一直没有收到[心跳|heartbeat]（heartbeat），选举超时了。它开始[任期|term] {candidate.term}，并请求投票。',
         ask: '还剩四个节点。{candidate} 需要几票？',
         answer: '[多数|majority]（majority）是指超过全部五个节点的一半，崩溃的节点也要算在内。',
       },
@@ -76,17 +76,17 @@ export const elections: AreaWords['experiments'] = {
       },
       returns: { text: '{old} 恢复了，它的日志还在磁盘上。但是崩溃之后的写入，它都没有。' },
       equal: {
-        text: '{leader} 补发了缺少的写入，{old} 现在是跟随者（follower）。客户端只是停顿了一会儿，什么也没有丢。',
+        text: '{leader} 补发了缺少的写入，{old} 现在是 Follower。客户端只是停顿了一会儿，什么也没有丢。',
         ask: '让三个节点崩溃，看看客户端还能不能写入。',
         answer: '五个节点中的两个不是多数，所以客户端必须等第三个节点恢复。',
       },
     },
     remember: [
       '心跳消失会触发新的选举。',
-      '新领导者拥有全部已提交的条目。',
+      '新 Leader 拥有全部已提交的条目。',
       '五个节点可以容忍两个故障。',
     ],
-    elsewhere: ['etcd：指标 `etcd_server_leader_changes_seen_total` 记录领导者变更的次数。'],
+    elsewhere: ['etcd：指标 `etcd_server_leader_changes_seen_total` 记录 Leader 变更的次数。'],
     topics: [{ name: 'Leader 宕机', also: ['领导者崩溃', '重新选举'] }],
   },
   'raft-split-vote': {
@@ -94,31 +94,31 @@ export const elections: AreaWords['experiments'] = {
     summary: '两个节点同时请求投票，谁也没有当选。接下来怎么办？',
     steps: {
       start: {
-        text: '这次有四个节点，还没有领导者（leader）。',
-        ask: '要成为领导者，需要几票？',
+        text: '这次有四个节点，还没有 Leader。',
+        ask: '要成为 Leader，需要几票？',
         answer: '两票只是一半，那样可能有两个节点同时当选。',
       },
       both: {
-        text: '{n1} 和 {n4} 在同一时刻选举超时。它们都开始[任期|term]（term）{n4.term}，先投自己一票，再请求投票。',
+        text: '{n1} 和 {n4} 在同一时刻选举超时。它们都开始[任期|term] {n4.term}，先投自己一票，再请求投票。',
         ask: '另外两个节点中，它们各自先联系到一个。谁会当选？',
         choices: { nobody: '都不会' },
         answer: '它们各有两票：自己的一票和另一个节点的一票，而当选需要三票。',
       },
       lost: {
-        text: '四张选票都用完了，谁也没有得到[多数|majority]（majority）。这个任期没有[领导者|leader]。',
+        text: '四张选票都用完了，谁也没有得到[多数|majority]（majority）。这个任期没有 [Leader|leader]。',
       },
       again: {
         text: '两个节点重新随机等待一段时间。{next} 等的时间较短，所以这次只有它请求投票。',
       },
       leads: {
-        text: '到了新的任期，每个节点又有一票。{leader} 得到多数选票，成为任期 {leader.term} 的领导者。',
+        text: '到了新的任期，每个节点又有一票。{leader} 得到多数选票，成为任期 {leader.term} 的 Leader。',
         ask: '如果所有节点每次等待的时间都一样，会怎样？',
-        choices: { sooner: '更快选出领导者', never: '可能一直选不出领导者' },
+        choices: { sooner: '更快选出 Leader', never: '可能一直选不出 Leader' },
         answer: '它们会一次又一次地同时请求投票，客户端只能一直等下去。',
       },
     },
     remember: [
-      '一个任期可能选不出领导者。',
+      '一个任期可能选不出 Leader。',
       '随机超时让选票再次被瓜分的概率很低。',
       '四个节点需要三票，容错能力并不比三个节点强。',
     ],
@@ -130,11 +130,11 @@ export const elections: AreaWords['experiments'] = {
   },
   'raft-vote-without-sync': {
     title: '持久化状态：没有落盘的一票',
-    summary: '一个节点投了两次票，一个任期就有了两个领导者。',
+    summary: '一个节点投了两次票，一个任期就有了两个 Leader。',
     steps: {
       founded: { text: '三个节点一致选出 {founder}。它很快会崩溃，然后马上恢复。' },
       leads: {
-        text: '{first} 领导[任期|term]（term）{first.term}。这次运行故意破坏了一条规则：节点不等自己的投票写到磁盘。',
+        text: '{first} 领导[任期|term] {first.term}。这次运行故意破坏了一条规则：节点不等自己的投票写到磁盘。',
       },
       crash: { text: '{first} 投了自己一票，但这一票还没写到磁盘，它就崩溃了。这一票丢失了。' },
       asks: {
@@ -144,7 +144,7 @@ export const elections: AreaWords['experiments'] = {
         answer: '{first} 不知道自己已经投过票。',
       },
       two: {
-        text: '任期 {second.term} 有过两个领导者：{first} 和 {second}，它们可能告诉客户端不同的结果。按照规则，投票要先写到磁盘，再告诉别的节点。',
+        text: '任期 {second.term} 有过两个 Leader：{first} 和 {second}，它们可能告诉客户端不同的结果。按照规则，投票要先写到磁盘，再告诉别的节点。',
       },
     },
     knobs: { rule: { label: '发出投票的时机', choices: ['立即', '落盘之后'] } },
@@ -155,14 +155,14 @@ export const elections: AreaWords['experiments'] = {
     remember: [
       '任期、投票和日志必须持久化。',
       '节点先落盘，再应答。',
-      '忘记投过的票，一个任期就可能有两个领导者。',
+      '忘记投过的票，一个任期就可能有两个 Leader。',
     ],
     elsewhere: ['etcd：预写日志（WAL）中的 `HardState`'],
     topics: [{ name: '持久化状态', also: ['votedFor', '落盘', '选举安全性'] }],
   },
   'raft-lost-disk': {
     title: '磁盘丢失：空节点为什么不能投票',
-    summary: '一个节点忘了已提交的写入，于是帮着选出了缺少它的领导者。',
+    summary: '一个节点忘了已提交的写入，于是帮着选出了缺少它的 Leader。',
     steps: {
       committed: {
         text: 'n1 和 n2 都把 x = 2 写入了磁盘。三个节点中的两个构成[多数派|majority]（majority），所以这次写入已经[提交|commit]（commit）。n3 没有收到它。',
@@ -177,7 +177,7 @@ export const elections: AreaWords['experiments'] = {
         answer: '任意两个多数派都有公共节点，但前提是这个节点还记得。所以空磁盘的票不能算数。',
       },
       leads: {
-        text: '这里故意破坏了一条规则：这一票算数，缺少 x = 2 的 n3 成了领导者。按照规则，n3 要等 n1 回来，而 n2 要追上日志之后才能再投票。',
+        text: '这里故意破坏了一条规则：这一票算数，缺少 x = 2 的 n3 成了 Leader。按照规则，n3 要等 n1 回来，而 n2 要追上日志之后才能再投票。',
       },
     },
     knobs: { rule: { label: '空磁盘的票', choices: ['算数', '不算数'] } },

@@ -2,12 +2,15 @@ import type { glossary as english } from '../en/glossary.ts'
 
 /** The words of Raft, each in one or two sentences. */
 export const glossary: typeof english = {
-  leader: { word: '领导者', text: '接收客户端写入，并把写入复制给其他所有节点的节点。' },
-  follower: { word: '跟随者', text: '不是领导者的节点。它保存领导者发来的内容，并参加投票。' },
-  candidate: { word: '候选者', text: '想成为领导者，正在请其他节点投票的节点。' },
+  leader: { word: 'Leader', text: '接收客户端写入，并把写入复制给其他所有节点的节点。' },
+  follower: {
+    word: 'Follower',
+    text: '不是 Leader 的节点。它保存 Leader 发来的内容，并参加投票。',
+  },
+  candidate: { word: '候选者', text: '想成为 Leader，正在请其他节点投票的节点。' },
   term: {
     word: '任期',
-    text: '最多只有一个领导者的一段时期。任期有编号，每次选举开始一个新的任期。',
+    text: '最多只有一个 Leader 的一段时期。任期有编号，每次选举开始一个新的任期。',
   },
   vote: {
     word: '投票',
@@ -17,15 +20,15 @@ export const glossary: typeof english = {
   quorum: { word: '法定人数', text: '足以做出决定的节点数。在 Raft 中就是多数。' },
   'election timeout': {
     word: '选举超时',
-    text: '节点在发起选举之前等待领导者的时间。每个节点随机选取这段时间。',
+    text: '节点在发起选举之前等待 Leader 的时间。每个节点随机选取这段时间。',
   },
-  heartbeat: { word: '心跳', text: '领导者发出的短消息。节点每收到一次，就重新开始选举计时。' },
+  heartbeat: { word: '心跳', text: 'Leader 发出的短消息。节点每收到一次，就重新开始选举计时。' },
   'pre-vote': {
     word: '预投票',
-    text: '选举之前先问一句：“你会投票给我吗？”它不改变任期，所以不会干扰领导者。',
+    text: '选举之前先问一句：“你会投票给我吗？”它不改变任期，所以不会干扰 Leader。',
   },
   log: { word: '日志', text: '所有写入按同一顺序排成的列表。每个节点的磁盘上都有一份。' },
-  entry: { word: '日志条目', text: '日志中的一项：索引、写下它的领导者的任期号，以及一条命令。' },
+  entry: { word: '日志条目', text: '日志中的一项：索引、写下它的 Leader 的任期号，以及一条命令。' },
   commit: {
     word: '已提交',
     text: '多数节点的磁盘上已有这个条目。它不会再丢失，所以可以回答客户端。',
@@ -47,7 +50,7 @@ export const glossary: typeof english = {
   'stale read': { word: '过期读', text: '更新的写入已经完成，读取却返回旧值。' },
   ReadIndex: {
     word: 'ReadIndex',
-    text: '不写日志的读取方式：领导者记下提交索引，向多数节点确认自己的身份，应用到该索引后再应答。',
+    text: '不写日志的读取方式：Leader 记下提交索引，向多数节点确认自己的身份，应用到该索引后再应答。',
   },
   lease: { word: '租约', text: '一段时间后自动失效的权利，除非续约。它的可靠程度取决于时钟。' },
   'clock drift': { word: '时钟漂移', text: '时钟走得稍快或稍慢，于是两个时钟越差越远。' },

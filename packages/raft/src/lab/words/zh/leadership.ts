@@ -3,11 +3,11 @@ import type { AreaWords } from '@lockstep/sim'
 /** The lessons about stable leadership, in Chinese. */
 export const leadership: AreaWords['experiments'] = {
   'raft-disruptive-returner': {
-    title: '干扰节点：归来的节点迫使领导者退位',
-    summary: '一个节点离开了一秒。它一回来，领导者就没有了。',
+    title: '干扰节点：归来的节点迫使 Leader 退位',
+    summary: '一个节点离开了一秒。它一回来，Leader 就没有了。',
     steps: {
       leads: {
-        text: '{leader} 是[任期|term]（term）{leader.term} 的[领导者|leader]（leader），一切正常。过一会儿，{n3} 会断网一秒。',
+        text: '{leader} 是[任期|term] {leader.term} 的 [Leader|leader]，一切正常。过一会儿，{n3} 会断网一秒。',
       },
       alone: {
         text: '{n3} 断网了，收不到[心跳|heartbeat]（heartbeat）。它开始任期 {n3.term} 并请求投票，但消息谁也收不到。',
@@ -19,7 +19,7 @@ export const leadership: AreaWords['experiments'] = {
         text: '网络恢复了。{n3} 现在处于任期 {n3.term}，而 {leader} 仍然领导任期 {leader.term}。',
       },
       down: {
-        text: '{leader} 得知有更大的任期，就退位。规则就是这样：更大的任期可能已经有了另一个领导者。',
+        text: '{leader} 得知有更大的任期，就退位。规则就是这样：更大的任期可能已经有了另一个 Leader。',
       },
       next: {
         text: '又经过一次选举，现在由 {next} 领导。在这之前客户端都不能写入，只因为一个节点曾经离开。',
@@ -27,7 +27,7 @@ export const leadership: AreaWords['experiments'] = {
     },
     remember: [
       '被隔离的节点每次超时都会增加任期。',
-      '更大的任期会让任何领导者退位。',
+      '更大的任期会让任何 Leader 退位。',
       '这不影响安全性，但损害可用性。',
     ],
     elsewhere: ['etcd：设置 `--pre-vote=false` 时可能出现这种情况。'],
@@ -35,10 +35,10 @@ export const leadership: AreaWords['experiments'] = {
   },
   'raft-pre-vote': {
     title: '预投票（PreVote）：选举之前先询问',
-    summary: '同一个节点又离开一秒，这次领导者没有受影响。',
+    summary: '同一个节点又离开一秒，这次 Leader 没有受影响。',
     steps: {
       leads: {
-        text: '{leader} 是[任期|term]（term）{leader.term} 的领导者（leader）。{n3} 会断网一秒，收不到[心跳|heartbeat]（heartbeat）。',
+        text: '{leader} 是[任期|term] {leader.term} 的 Leader。{n3} 会断网一秒，收不到[心跳|heartbeat]（heartbeat）。',
       },
       alone: {
         text: '{n3} 不马上发起选举，而是先问其他节点会不会投票给它。这叫[预投票|pre-vote]（pre-vote）。',
@@ -47,20 +47,20 @@ export const leadership: AreaWords['experiments'] = {
       },
       returns: { text: '网络恢复了，{n3} 仍然处于任期 {n3.term}。所以 {leader} 没有理由退位。' },
       follows: {
-        text: '{leader} 的心跳到达，{n3} 又成为跟随者（follower）。没有发生选举，客户端也就不用等待。',
+        text: '{leader} 的心跳到达，{n3} 又成为 Follower。没有发生选举，客户端也就不用等待。',
       },
     },
     remember: [
       '预投票不改变任期。',
-      '仍能收到领导者消息的节点会拒绝它。',
-      '所以归来的节点赶不走正常的领导者。',
+      '仍能收到 Leader 消息的节点会拒绝它。',
+      '所以归来的节点赶不走正常的 Leader。',
     ],
     elsewhere: ['etcd：`--pre-vote`，自 3.5 起默认开启'],
     topics: [{ name: '预投票', also: ['PreVote', '预选举'], step: 'alone' }],
   },
   'raft-check-quorum': {
-    title: 'CheckQuorum：收不到应答的领导者主动退位',
-    summary: '领导者还在发消息，却收不到任何应答。它应该继续领导吗？',
+    title: 'CheckQuorum：收不到应答的 Leader 主动退位',
+    summary: 'Leader 还在发消息，却收不到任何应答。它应该继续领导吗？',
     steps: {
       leads: { text: '三个节点由 {old} 领导，两个客户端正在读写。' },
       cut: {
@@ -76,7 +76,7 @@ export const leadership: AreaWords['experiments'] = {
         text: '{old} 会统计有谁应答。它有一段时间没有收到[多数|majority]（majority）节点的应答，于是退位，也不再发心跳。',
       },
       next: {
-        text: '现在其他节点终于会选举超时。{leader} 成为[任期|term]（term）{leader.term} 的领导者（leader），并且能收到跟随者的应答。',
+        text: '现在其他节点终于会选举超时。{leader} 成为[任期|term] {leader.term} 的 Leader，并且能收到 Follower 的应答。',
       },
       answers: {
         text: '{leader} 提交了这次写入，{c1} 得到了应答。如果没有这项检查，客户端要一直等到有人修好网络。',
@@ -84,30 +84,30 @@ export const leadership: AreaWords['experiments'] = {
     },
     remember: [
       '链路可能只在一个方向上中断。',
-      '这样的领导者既阻止选举，又无法提交。',
+      '这样的 Leader 既阻止选举，又无法提交。',
       '所以一个选举超时内联系不上多数节点，它就退位。',
     ],
     elsewhere: ['etcd：`CheckQuorum`'],
     topics: [{ name: 'CheckQuorum', also: ['非对称分区', '单向网络故障'], step: 'down' }],
   },
   'raft-hang-up': {
-    title: '故障检测：领导者进程被杀，连接随即断开',
+    title: '故障检测：Leader 进程被杀，连接随即断开',
     summary: '其他节点不必等选举超时。它们是怎么知道的？',
     steps: {
       killed: {
-        text: '[领导者|leader]（leader）{old} 的进程被杀死了。它的机器还在运行，并关闭了这个进程的所有连接。',
+        text: '[Leader|leader] {old} 的进程被杀死了。它的机器还在运行，并关闭了这个进程的所有连接。',
       },
       noticed: {
         text: '其他节点立刻发现，自己与 {old} 的连接断开了。',
         ask: '它们能确定 {old} 已经死了吗？',
         choices: { yes: '能', no: '不能' },
-        answer: '领导者正常时，连接也可能断开。',
+        answer: 'Leader 正常时，连接也可能断开。',
       },
       asks: {
-        text: '所以 {candidate} 先问其他节点是不是也失去了领导者。这叫[预投票|pre-vote]（pre-vote）。',
+        text: '所以 {candidate} 先问其他节点是不是也失去了 Leader。这叫[预投票|pre-vote]（pre-vote）。',
       },
       leads: {
-        text: '其他节点也失去了领导者，所以投票给 {leader}。整个过程只用了几条消息。',
+        text: '其他节点也失去了 Leader，所以投票给 {leader}。整个过程只用了几条消息。',
         ask: '如果整台机器断电，其他节点怎样才能发现？',
         choices: { connection: '连接断开', timer: '选举超时' },
         answer: '没有谁来关闭连接，其他节点只能等待不会再来的[心跳|heartbeat]（heartbeat）。',
@@ -118,7 +118,7 @@ export const leadership: AreaWords['experiments'] = {
       '用预投票来验证这个信号，不会造成干扰。',
       '整台机器宕机，只能靠超时发现。',
     ],
-    elsewhere: ['ZooKeeper：跟随者与领导者的连接断开时，同样会发起选举。'],
+    elsewhere: ['ZooKeeper：Follower 与 Leader 的连接断开时，同样会发起选举。'],
     topics: [{ name: '故障检测', also: ['快速故障转移'] }],
   },
   'raft-rolling-restart': {
@@ -126,25 +126,25 @@ export const leadership: AreaWords['experiments'] = {
     summary: '每个节点都换上新版本，客户端几乎察觉不到。',
     steps: {
       follower: {
-        text: '五个节点都要换新版本，所以逐个重启。{first} 是跟随者（follower），客户端不用等待。',
+        text: '五个节点都要换新版本，所以逐个重启。{first} 是 Follower，客户端不用等待。',
       },
       leader: {
-        text: '{old} 是[领导者|leader]（leader），不能马上停止。{next} 有完整的[日志|log]（log），所以 {old} 先请它发起选举。',
+        text: '{old} 是 [Leader|leader]，不能马上停止。{next} 有完整的[日志|log]（log），所以 {old} 先请它发起选举。',
       },
       leads: {
-        text: '{next} 成为[任期|term]（term）{next.term} 的领导者，{old} 成为跟随者。',
+        text: '{next} 成为[任期|term] {next.term} 的 Leader，{old} 成为 Follower。',
         ask: '有节点一直等到选举超时吗？',
         choices: { yes: '有', no: '没有' },
-        answer: '领导者崩溃后，其他节点必须等选举超时。而这里只用了几条消息。',
+        answer: 'Leader 崩溃后，其他节点必须等选举超时。而这里只用了几条消息。',
       },
-      ends: { text: '现在 {old} 可以停止了，集群已经有了新的领导者。' },
+      ends: { text: '现在 {old} 可以停止了，集群已经有了新的 Leader。' },
       done: {
         text: '五个节点都换上了新版本，客户端没有遇到任何错误。如果不转移领导权，每次更新都可能让所有客户端停顿一会儿。',
       },
     },
     remember: [
       '一次只重启一个节点，保证多数节点在线。',
-      '领导者先让继任者的日志追平。',
+      'Leader 先让继任者的日志追平。',
       '然后用 TimeoutNow 让它立即发起选举。',
     ],
     elsewhere: ['etcd：`etcdctl move-leader`'],
@@ -154,11 +154,11 @@ export const leadership: AreaWords['experiments'] = {
     ],
   },
   'raft-transfer': {
-    title: '磁盘卡顿：领导者转移领导权',
-    summary: '领导者还在发消息，但它的磁盘什么也写不进去。',
+    title: '磁盘卡顿：Leader 转移领导权',
+    summary: 'Leader 还在发消息，但它的磁盘什么也写不进去。',
     steps: {
       hangs: {
-        text: '[领导者|leader]（leader）{old} 的磁盘卡住了。[心跳|heartbeat]（heartbeat）不需要磁盘，所以其他节点什么也没有发现。',
+        text: '[Leader|leader] {old} 的磁盘卡住了。[心跳|heartbeat]（heartbeat）不需要磁盘，所以其他节点什么也没有发现。',
         ask: '客户端还能写入吗？',
         choices: { yes: '能', no: '不能' },
         answer: '另外两个节点的磁盘正常，而三个节点中的两个就是[多数|majority]（majority）。',
@@ -174,9 +174,9 @@ export const leadership: AreaWords['experiments'] = {
       },
     },
     remember: [
-      '心跳反映不了领导者磁盘的状况。',
-      '多数派不一定包含领导者。',
-      '磁盘卡住的领导者应当转移领导权。',
+      '心跳反映不了 Leader 磁盘的状况。',
+      '多数派不一定包含 Leader。',
+      '磁盘卡住的 Leader 应当转移领导权。',
     ],
     elsewhere: ['etcd：关注指标 `etcd_disk_wal_fsync_duration_seconds`。'],
     topics: [{ name: '磁盘卡顿', also: ['灰色故障'] }],

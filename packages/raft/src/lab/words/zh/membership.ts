@@ -22,8 +22,8 @@ export const membership: AreaWords['experiments'] = {
       },
       crash: {
         text: '现在 n4 有了全部条目，集群经得起一次崩溃。',
-        ask: '让 {leader} 崩溃，看看谁会成为下一个领导者。',
-        answer: '新的领导者需要三票，而剩下的三个节点都能投票。',
+        ask: '让 {leader} 崩溃，看看谁会成为下一个 Leader。',
+        answer: '新的 Leader 需要三票，而剩下的三个节点都能投票。',
       },
     },
     remember: [
@@ -38,11 +38,11 @@ export const membership: AreaWords['experiments'] = {
     ],
   },
   'raft-removed-leader': {
-    title: '成员变更：领导者移除自己',
-    summary: '领导者离开自己领导的集群。',
+    title: '成员变更：Leader 移除自己',
+    summary: 'Leader 离开自己领导的集群。',
     steps: {
       leads: {
-        text: '{leader} 是三个节点的[领导者|leader]（leader）。它的机器旧了，管理员要把它移出集群。',
+        text: '{leader} 是三个节点的 [Leader|leader]。它的机器旧了，管理员要把它移出集群。',
       },
       removes: {
         text: '{leader} 收到移除自己的命令。它把新的配置写进[日志|log]（log）：只有另外两个节点。',
@@ -53,12 +53,12 @@ export const membership: AreaWords['experiments'] = {
         text: '两个成员都有了这个条目，于是 {leader} 退位。在此之前，它让 {next} 立刻发起选举。',
       },
       next: {
-        text: '几条消息之后，{next} 就成了领导者。没有这个提示，所有客户端都要等到[选举超时|election timeout]（election timeout）。',
+        text: '几条消息之后，{next} 就成了 Leader。没有这个提示，所有客户端都要等到[选举超时|election timeout]（election timeout）。',
       },
     },
     remember: [
       '配置本身就是一个日志条目。',
-      '被移除的领导者继续复制这个条目，但不把自己计入多数。',
+      '被移除的 Leader 继续复制这个条目，但不把自己计入多数。',
       '条目提交之后它才退位。',
     ],
     elsewhere: ['etcd：`etcdctl member remove`'],
@@ -81,9 +81,9 @@ export const membership: AreaWords['experiments'] = {
       waits: {
         text: '{leader} 能连到整个新配置，但旧配置中只有它自己。它什么都无法提交，于是退位。',
       },
-      next: { text: '网络恢复了。{next} 得到两个配置各自的多数票，成为领导者。' },
+      next: { text: '网络恢复了。{next} 得到两个配置各自的多数票，成为 Leader。' },
       left: {
-        text: '新旧两个配置都有了这次变更，从现在起由新配置单独决定。客户端等了一会儿，但从来没有两个领导者做出不同的决定。',
+        text: '新旧两个配置都有了这次变更，从现在起由新配置单独决定。客户端等了一会儿，但从来没有两个 Leader 做出不同的决定。',
       },
     },
     remember: [
@@ -126,7 +126,7 @@ export const membership: AreaWords['experiments'] = {
     },
     remember: [
       '新旧配置的多数派可能没有交集。',
-      '于是它们可以各自选出领导者、各自提交。',
+      '于是它们可以各自选出 Leader、各自提交。',
       '联合共识强制它们相交。',
     ],
     elsewhere: ['etcd 服务端一次只变更一个成员，所以多数派总是相交。'],
@@ -143,21 +143,21 @@ export const membership: AreaWords['experiments'] = {
         text: 'n2、n3 和 n4 收不到 {first} 的消息，于是选出了 {second}。它们不知道 n5 有投票权。',
       },
       removes: {
-        text: '{second} 立刻把 {first} 从成员中移除。这里故意破坏了一条规则：新的领导者必须先[提交|commit]（commit）一个自己的条目。',
+        text: '{second} 立刻把 {first} 从成员中移除。这里故意破坏了一条规则：新的 Leader 必须先[提交|commit]（commit）一个自己的条目。',
       },
       wrote: {
         text: '{second} 现在认为有三个投票成员，所以两份副本就够了。它把 x = 2 保存到 n2 和 n3，客户端得知写入已经提交。',
-        ask: '{first} 认为有五个投票成员。它需要几票才能再次成为领导者？',
+        ask: '{first} 认为有五个投票成员。它需要几票才能再次成为 Leader？',
         answer: '五票中的三票。{first}、n4 和 n5 就够了，而它们都没有 x = 2。',
       },
       back: {
-        text: '网络变了：{first} 能连到 n4 和 n5，它们投票给它。它成为领导者，却没有 x = 2。',
+        text: '网络变了：{first} 能连到 n4 和 n5，它们投票给它。它成为 Leader，却没有 x = 2。',
       },
       lost: {
         text: '客户端已得知 x = 2 提交成功，它却丢失了。Raft 的作者在这个方法发表一年之后公布了这个缺陷。',
       },
     },
-    knobs: { rule: { label: '新领导者变更成员', choices: ['立即进行', '在首次提交之后'] } },
+    knobs: { rule: { label: '新 Leader 变更成员', choices: ['立即进行', '在首次提交之后'] } },
     outcomes: {
       refused:
         '{second} 在自己的任期里还没有提交过条目，所以拒绝移除 {first}。不会出现互不相交的多数派，写入也不会丢失。',
@@ -181,27 +181,29 @@ export const membership: AreaWords['experiments'] = {
         text: 'n2、n3 和 n4 收不到 {first} 的消息，于是选出了 {second}。它们不知道 n5 有投票权。',
       },
       refuses: {
-        text: '{second} 收到移除 {first} 的命令，但拒绝了。新的领导者必须先[提交|commit]（commit）一个自己的条目。',
+        text: '{second} 收到移除 {first} 的命令，但拒绝了。新的 Leader 必须先[提交|commit]（commit）一个自己的条目。',
         ask: '这个条目需要几份副本？',
         answer: '{second} 所知的四个投票成员中的三个。但它只能连到 n3。',
       },
       waits: { text: '{second} 什么都无法提交，所以不向任何客户端承诺什么。过了一会儿，它退位。' },
-      back: { text: '{first} 现在能连到 n4 和 n5，再次成为领导者。向客户端承诺过的写入全都还在。' },
+      back: {
+        text: '{first} 现在能连到 n4 和 n5，再次成为 Leader。向客户端承诺过的写入全都还在。',
+      },
       wrote: {
         text: '写入 x = 2 的客户端又问了一次，{first} 保存了它的写入。客户端等了一会儿，但什么都没有丢。',
       },
     },
-    knobs: { rule: { label: '新领导者变更成员', choices: ['立即进行', '在首次提交之后'] } },
+    knobs: { rule: { label: '新 Leader 变更成员', choices: ['立即进行', '在首次提交之后'] } },
     outcomes: {
       'at-once':
         '{second} 立即移除了 {first}，并靠更小的多数派提交了一次写入。现在 {first} 再次当选，却没有这条写入。',
     },
     remember: [
-      '新领导者先提交一个本任期的条目。',
+      '新 Leader 先提交一个本任期的条目。',
       '这样，它没见过的未提交变更就不可能再生效。',
       '之后它才能变更成员。',
     ],
-    elsewhere: ['etcd：新领导者应用完已有的日志之前，不接受配置变更。'],
+    elsewhere: ['etcd：新 Leader 应用完已有的日志之前，不接受配置变更。'],
     topics: [{ name: '安全的成员变更', step: 'refuses' }],
   },
 }

@@ -1,8 +1,8 @@
 import type { AreaWords } from '@lockstep/sim'
 
-/** What the three ways to read have in common. */
+/** What the ways to read have in common. */
 const clock = {
-  text: '{leader} 是领导者，x 的值是 1。从现在起它的时钟只走一半的速度，而谁也没有发现。',
+  text: '{leader} 是 Leader，x 的值是 1。从现在起它的时钟只走一半的速度，而谁也没有发现。',
 }
 const next = {
   text: '网络把 {leader} 隔开了，另外两个节点选出了 {next}。很快，另一个客户端会在那里写入 x = 2。',
@@ -12,7 +12,7 @@ const again = {
   ask: '为了这次读取，节点之间要发几条消息？',
 }
 const asks = {
-  text: '现在 x 是 2。但 {c2} 不知道有 {next}，仍然去问旧的领导者 {leader}。',
+  text: '现在 x 是 2。但 {c2} 不知道有 {next}，仍然去问旧的 Leader {leader}。',
   ask: '{leader} 会应答什么？',
   choices: { old: 'x = 1', 'new': 'x = 2', nothing: '不应答' },
 }
@@ -20,36 +20,38 @@ const asks = {
 /** The lessons about reads, in Chinese. */
 export const reads: AreaWords['experiments'] = {
   'raft-stale-read': {
-    title: '过期读：已被取代的领导者仍在应答',
-    summary: '客户端问错了领导者，得到了过时的答案。',
+    title: '过期读：已被取代的 Leader 仍在应答',
+    summary: '客户端问错了 Leader，得到了过时的答案。',
     steps: {
       leads: {
-        text: '{leader} 是三个节点的[领导者|leader]（leader）。客户端在它那里写入和读取 x。',
+        text: '{leader} 是三个节点的 [Leader|leader]。客户端在它那里写入和读取 x。',
       },
-      cut: { text: '{leader} 与另外两个节点之间的网络断了。{leader} 仍然以为自己是领导者。' },
+      cut: { text: '{leader} 与另外两个节点之间的网络断了。{leader} 仍然以为自己是 Leader。' },
       next: {
-        text: '另外两个节点收不到 {leader} 的消息，于是选出了 {next}。现在有两个节点都以为自己是领导者。',
+        text: '另外两个节点收不到 {leader} 的消息，于是选出了 {next}。现在有两个节点都以为自己是 Leader。',
         ask: '这两个节点中，哪一个还能提交写入？',
         answer: '{next}：它有[多数|majority]（majority），即三个节点中的两个。{leader} 只有自己。',
       },
       wrote: {
-        text: '一个客户端写入 x = 2。{next} 和它的[跟随者|follower]（follower）都保存了，于是客户端得知写入完成。',
+        text: '一个客户端写入 x = 2。{next} 和它的 [Follower|follower] 都保存了，于是客户端得知写入完成。',
       },
       stale: {
         text: '另一个客户端向 {leader} 读取 x，得到 1。正确答案是 2：这就是[过期读|stale read]（stale read）。',
       },
       rule: {
-        text: '这里故意破坏了 Raft 的一条规则：领导者应答读取之前，必须先向多数节点确认自己仍是领导者。没有这条规则，售票网站就会把已经卖掉的座位再卖一次。',
+        text: '这里故意破坏了 Raft 的一条规则：Leader 应答读取之前，必须先向多数节点确认自己仍是 Leader。没有这条规则，售票网站就会把已经卖掉的座位再卖一次。',
       },
     },
-    knobs: { rule: { label: '领导者应答读请求', choices: ['直接读本地状态', '先经多数节点确认'] } },
+    knobs: {
+      rule: { label: 'Leader 应答读请求', choices: ['直接读本地状态', '先经多数节点确认'] },
+    },
     outcomes: {
       confirmed:
         '{leader} 答复之前必须询问[多数派|majority]，却联系不上。客户端转向 {next}，读到了新值。',
     },
     remember: [
-      '领导者自己无法知道是否已被取代。',
-      '所以即使在领导者上直接读，也可能读到过期数据。',
+      'Leader 自己无法知道是否已被取代。',
+      '所以即使在 Leader 上直接读，也可能读到过期数据。',
       '线性一致性读需要多数节点确认，或者依靠租约。',
     ],
     elsewhere: ['etcd：串行读（`--consistency=s`）接受这种风险。'],
@@ -62,7 +64,7 @@ export const reads: AreaWords['experiments'] = {
       clock,
       next,
       asks: { ...asks, answer: '不应答：它的条目需要第二份副本，但其他节点都收不到。' },
-      again: { ...again, answer: '四条：{leader} 把读取请求发给两个跟随者，两者各回复一条。' },
+      again: { ...again, answer: '四条：{leader} 把读取请求发给两个 Follower，两者各回复一条。' },
       cost: {
         text: '{leader} 把这次读取像写入一样放进[日志|log]（log）。这用了四条消息，三块磁盘还要保存一个什么都不改变的[日志条目|entry]（entry）。',
       },
@@ -75,7 +77,7 @@ export const reads: AreaWords['experiments'] = {
     },
     remember: [
       '读请求进入日志，就和所有写入排好了顺序。',
-      '已被取代的领导者无法提交它，也就无法应答。',
+      '已被取代的 Leader 无法提交它，也就无法应答。',
       '每次读都要付出一轮复制和磁盘写入。',
     ],
     elsewhere: ['etcd 3.0：每次线性一致性读都是一个 Raft 提案。'],
@@ -89,30 +91,42 @@ export const reads: AreaWords['experiments'] = {
   },
   'raft-read-index': {
     title: 'ReadIndex：不写日志的线性一致性读（etcd 3.1）',
-    summary: '领导者只问一句“我还是领导者吗？”，什么都不用写。',
+    summary: 'Leader 只问一句“我还是 Leader 吗？”，什么都不用写。',
     steps: {
-      clock,
-      next,
-      asks: { ...asks, answer: '不应答：没有节点确认它仍是领导者。' },
-      again: { ...again, answer: '两条：向一个跟随者提问，再收到它的应答。' },
+      behind: {
+        text: 'Leader {n1} 刚把一次写入作为条目 3 [提交|commit]，而它的[状态机|state machine]只应用到条目 2。',
+      },
+      asks: {
+        text: '{c2} 读取 x。使用 [ReadIndex] 时，{n1} 不写日志，而是把当前的 commitIndex（3）记为 readIndex，再向 Follower 确认自己仍是 Leader。',
+      },
       cost: {
-        text: '这就是 [ReadIndex]：{leader} 记下当前的提交索引，请一个跟随者确认自己仍是领导者，等状态机应用到该索引后再应答。日志没有增长。',
+        text: '[多数派|majority]已经确认，说明不存在提交过写入的新 Leader。如果它已被取代，就会一直等在这一步。',
+        ask: '{n1} 现在可以答复了吗？',
+        answer: '`lastApplied` 还小于 readIndex，状态机里缺少一次已提交的写入。',
+        choices: { now: '可以', later: '还不行' },
+      },
+      wait: {
+        text: '`lastApplied` 追上了 readIndex。但在 etcd 3.1 中，读写共用存储层的一把锁，而刷盘正持有这把锁。',
       },
       answer: {
-        text: '{c2} 没有等到 {leader} 的应答，就去问下一个节点，在那里读到了正确的 x = 2。',
-      },
-      trust: {
-        text: 'ReadIndex 依赖多数节点，不依赖时钟，也不用写磁盘。但即使一切正常，每次读取也要等另一个节点。',
+        text: '刷盘结束，{c2} 读到 2。这次读是[线性一致|linearizable]的，既没有写日志，也不依赖时钟。',
       },
       etcd: {
-        text: 'etcd 3.1 引入了 ReadIndex，但存储层的读写仍共用一把锁。etcd 3.2 把它细化为读写锁，并增加了 buffer，让读请求能看到尚未刷盘的写入。',
+        text: '切换版本，看看这次读要花多久。etcd 3.0 让读请求走一遍日志；etcd 3.2 细化了锁，并增加了缓冲区。',
       },
     },
+    knobs: { etcd: { label: 'etcd', choices: ['3.0', '3.1', '3.2'] } },
+    outcomes: {
+      logged: 'etcd 3.0 把读请求追加为条目 4。它像写入一样被复制、提交，然后排队等待应用。',
+      buffered:
+        '在 etcd 3.2 中，读请求只加读锁，尚未刷盘的写入可以从缓冲区读到。条目 3 一应用完，{c2} 就读到了 2，此时刷盘还没有结束。',
+    },
     remember: [
-      '记下提交索引，并向多数节点确认领导者身份。',
+      '记下提交索引，并向多数节点确认 Leader 身份。',
       '等应用索引追上它之后再应答。',
       '代价是一次网络往返，不写磁盘。',
     ],
+    differs: 'Leader 提交后立即应用，所以读请求只需等待多数派确认。',
     elsewhere: [
       'etcd：`MsgReadIndex` 和 `ReadOnlySafe`，自 3.1 起是默认方式',
       'SOFAJRaft：`Node.readIndex`',
@@ -133,20 +147,20 @@ export const reads: AreaWords['experiments'] = {
       asks: { ...asks, answer: 'x = 1，这是旧值：{leader} 以为自己的租约还没有到期。' },
       again: { ...again, answer: '零条：{leader} 立刻应答。' },
       cost: {
-        text: '确认第一次读取时，跟随者承诺在一个[选举超时|election timeout]（election timeout）内不投票给别人。这段时间里 {leader} 持有[租约|lease]（lease），不必询问就能应答。',
+        text: '确认第一次读取时，Follower 承诺在一个[选举超时|election timeout]（election timeout）内不投票给别人。这段时间里 {leader} 持有[租约|lease]（lease），不必询问就能应答。',
       },
       answer: { text: 'x 已经是 2，{c2} 读到的却是 x = 1。按 {leader} 的慢时钟，租约还没有过期。' },
       trust: {
         text: '租约不花一条消息，但它相信时钟。如果时钟的误差超出设置允许的范围，客户端就会读到旧值，而没有节点能发现。',
       },
     },
-    knobs: { rate: { label: '领导者时钟的速度', unit: '倍' } },
+    knobs: { rate: { label: 'Leader 时钟的速度', unit: '倍' } },
     outcomes: {
       expired:
         '这个时钟足够准：{c2} 再次读取之前，{leader} 的[租约|lease]已经到期。{c2} 等了一会儿，读到的是新值。',
     },
     remember: [
-      '租约期内，领导者独自应答读请求。',
+      '租约期内，Leader 独自应答读请求。',
       '租约必须在别人可能当选之前过期。',
       '这只在时钟漂移有界时才成立。',
     ],
@@ -155,23 +169,23 @@ export const reads: AreaWords['experiments'] = {
   },
   'raft-lost-lease': {
     title: 'Leader 租约：时钟漂移让它持续过久',
-    summary: '时钟不准，而领导者把误差算反了方向。',
+    summary: '时钟不准，而 Leader 把误差算反了方向。',
     steps: {
       clocks: {
         text: '从现在起，{leader} 的时钟只走一半的速度，另外两个时钟则走得太快。这个集群的设置允许这样的误差。',
       },
       lease: {
-        text: '{leader} 凭[租约|lease]（lease）应答读取：在一段时间内，其他节点不会成为领导者。每个节点都用自己的时钟计量这段时间。',
+        text: '{leader} 凭[租约|lease]（lease）应答读取：在一段时间内，其他节点不会成为 Leader。每个节点都用自己的时钟计量这段时间。',
         ask: '时钟不准时，{leader} 怎样才能保证安全？',
         answer: '提早：其他节点可能早就认为时间到了，而 {leader} 还不这么认为。',
         choices: { early: '提早结束租约', late: '推迟结束租约' },
       },
       cut: { text: '网络把 {leader} 与其他节点隔开。客户端仍然能连到它。' },
       next: { text: '其他节点的时钟走得快，等待时间先结束，于是它们选出了 {next}。' },
-      wrote: { text: '一个客户端写入 x = 2，{next} 和它的跟随者都保存了。' },
+      wrote: { text: '一个客户端写入 x = 2，{next} 和它的 Follower 都保存了。' },
       stale: { text: '{leader} 仍然相信自己的租约。它用旧值 x = 1 应答了 {c2} 的读取。' },
       rule: {
-        text: '被破坏的规则：租约必须在可能出现新的领导者之前结束。这里时钟误差让租约变长而不是变短，于是 {c2} 依据了一个已经不存在的值。',
+        text: '被破坏的规则：租约必须在可能出现新的 Leader 之前结束。这里时钟误差让租约变长而不是变短，于是 {c2} 依据了一个已经不存在的值。',
       },
     },
     knobs: {
@@ -183,7 +197,7 @@ export const reads: AreaWords['experiments'] = {
     },
     remember: [
       '每个节点都用自己的时钟计量租约。',
-      '最坏的情况是领导者的时钟慢、跟随者的时钟快。',
+      '最坏的情况是 Leader 的时钟慢、Follower 的时钟快。',
       '租约拖到选举之后，就会出现过期读。',
     ],
     elsewhere: ['etcd 使用 ReadIndex，所以不依赖这个误差上界。'],
@@ -197,7 +211,7 @@ export const reads: AreaWords['experiments'] = {
         text: '{leader} 的时钟慢，另外两个节点的时钟快。{leader} 知道时钟可能差多少，所以把[租约|lease]（lease）缩短。',
       },
       cut: {
-        text: '网络把 {leader} 与其他节点隔开。{leader} 还会应答一小段时间的读取，而这时还没有别的领导者。',
+        text: '网络把 {leader} 与其他节点隔开。{leader} 还会应答一小段时间的读取，而这时还没有别的 Leader。',
       },
       next: { text: '其他节点选出了 {next}。在这之前，{leader} 的租约已经结束。' },
       wrote: {
@@ -215,7 +229,7 @@ export const reads: AreaWords['experiments'] = {
     },
     remember: [
       '按双方时钟的最大漂移缩短租约。',
-      '租约过期后，领导者退回到 ReadIndex。',
+      '租约过期后，Leader 退回到 ReadIndex。',
       '读请求可能要等待，但不会读到过期数据。',
     ],
     elsewhere: ['TiKV：`raft-store-max-leader-lease` 比选举超时短。'],

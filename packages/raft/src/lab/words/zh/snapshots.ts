@@ -46,7 +46,7 @@ export const snapshots: AreaWords['experiments'] = {
     ],
   },
   'raft-slow-follower': {
-    title: 'InstallSnapshot：落后太多的跟随者',
+    title: 'InstallSnapshot：落后太多的 Follower',
     summary: '它需要的条目在所有日志里都已被压缩。',
     steps: {
       saves: {
@@ -69,7 +69,7 @@ export const snapshots: AreaWords['experiments'] = {
     },
     remember: [
       '已被压缩的条目无法再发送。',
-      '领导者改为分块发送快照。',
+      'Leader 改为分块发送快照。',
       '之后 AppendEntries 从快照的最后索引继续。',
     ],
     elsewhere: ['etcd：`MsgSnap`；ZooKeeper：SNAP'],

@@ -4,7 +4,7 @@ import type { AreaWords } from '@lockstep/sim'
 export const store: AreaWords['experiments'] = {
   'raft-lease-outlives-leader': {
     title: '键的租约：跨越故障转移的 TTL',
-    summary: '即使领导者崩溃，锁也必须能自己结束。',
+    summary: '即使 Leader 崩溃，锁也必须能自己结束。',
     steps: {
       granted: {
         text: '{c1} 得到一个 TTL 为 1500 毫秒的[租约|lease]（lease）。如果不续约，租约会自动过期。',
@@ -13,13 +13,13 @@ export const store: AreaWords['experiments'] = {
         text: '{c1} 在这个租约下写入键“lock”。租约过期时存储会删除这个键，所以崩溃的客户端不会永远占着锁。',
       },
       crash: {
-        text: '领导者 {leader} 崩溃了。租约已经用掉半秒。',
+        text: 'Leader {leader} 崩溃了。租约已经用掉半秒。',
         ask: '租约会怎样？',
-        answer: '重新计时：没有领导者时 {c1} 无法续约，不能因此让 {c1} 失去锁。',
+        answer: '重新计时：没有 Leader 时 {c1} 无法续约，不能因此让 {c1} 失去锁。',
         choices: { ends: '立刻结束', continues: '还剩一秒', again: '重新得到全部时间' },
       },
       next: {
-        text: '现在 {next} 是领导者。它在自己的[日志|log]（log）中找到这个租约，从此刻起重新计算完整的 TTL。',
+        text: '现在 {next} 是 Leader。它在自己的[日志|log]（log）中找到这个租约，从此刻起重新计算完整的 TTL。',
       },
       time: {
         text: '时间到了。{next} 把当前时间写进日志，每个节点读到这个[条目|entry]（entry）时就结束租约。',
@@ -43,7 +43,7 @@ export const store: AreaWords['experiments'] = {
       watch: {
         text: '{c1} 不断写入 x，{c3} 想知道每一次变化。这就是[监听|watch]（watch）：{c3} 向一个节点询问自己上次看到的[版本号|revision]（revision）之后的所有变化。',
       },
-      crash: { text: '领导者 {leader} 崩溃了。' },
+      crash: { text: 'Leader {leader} 崩溃了。' },
       silence: {
         text: '{c3} 向崩溃的节点询问新变化，没有得到应答。与此同时 {c1} 还在继续写入。',
         ask: '{c3} 会漏掉变化吗？',

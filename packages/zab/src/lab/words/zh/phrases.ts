@@ -2,7 +2,7 @@ import type { Phrases } from '@lockstep/sim'
 
 const stage: Phrases = [
   ['ZAB: atomic broadcast', 'ZAB：原子广播'],
-  ['epoch', '纪元'],
+  ['epoch', 'epoch'],
   ['follower', 'Follower'],
   ['leader', 'Leader'],
   ['observer', 'Observer'],

@@ -18,10 +18,10 @@ export const members: Phrases = [
   ['There is no node {node}.', '没有节点 {node}。'],
   ['{node} is still a member.', '{node} 仍是成员。'],
   ['Nothing was changed.', '什么都没有改变。'],
-  ['The leader transfers leadership to {node}.', '领导者把领导权转交给 {node}。'],
+  ['The leader transfers leadership to {node}.', 'Leader 把领导权转交给 {node}。'],
   [
     'Leadership was not transferred: no leader answered in time, {node} is not a voter, or {node} leads already.',
-    '领导权没有转交：没有领导者及时回答，或 {node} 没有投票权，或 {node} 已是领导者。',
+    '领导权没有转交：没有 Leader 及时回答，或 {node} 没有投票权，或 {node} 已是 Leader。',
   ],
   [
     'Without {node} too few voters run to commit anything: {nodes} would be missing.',
@@ -31,7 +31,7 @@ export const members: Phrases = [
   ['Start them first, or add a node.', '请先启动它们，或加入一个节点。'],
   [
     'There is no leader now, and only a leader can list or change the members.',
-    '现在没有领导者，而只有领导者能列出或变更成员。',
+    '现在没有 Leader，而只有 Leader 能列出或变更成员。',
   ],
   ['Start nodes until a majority of the voters runs.', '请启动节点，直到多数投票节点在运行。'],
 ]

@@ -1,6 +1,7 @@
 import type { Phrases } from '@lockstep/sim'
 
 const members: Phrases = [
+  ['this Raft knows only get and put', '这个 Raft 只支持 get 和 put'],
   ['another change is not done yet; ask again once it is', '另一次变更尚未完成，请稍后再试'],
   [
     'another change came while this one waited for its voters to catch up; ask again once that is done',
@@ -13,7 +14,7 @@ const members: Phrases = [
   ['a change of the members needs preVote and checkQuorum', '成员变更需要开启预投票和多数派检查'],
   [
     'the leader is new and has committed nothing yet; ask again soon',
-    '新的领导者还没有提交任何条目，请稍后再试',
+    '新的 Leader 还没有提交任何条目，请稍后再试',
   ],
   ['the change has no steps; name at least one', '变更没有内容，请至少给出一步'],
   ['{node} stands in two steps; one is enough', '{node} 出现在两步中，一步就够了'],
@@ -63,7 +64,7 @@ const requests: Phrases = [
   ],
   [
     'the leader has too many open requests: retry later, or keep fewer commands in flight',
-    '领导者有太多未完成的请求：请稍后再试，或减少同时进行的命令',
+    'Leader 有太多未完成的请求：请稍后再试，或减少同时进行的命令',
   ],
   [
     'the command has {#n} bytes and the log takes at most {#most}: split it, or raise entryBytesMax on all nodes and clients',
@@ -75,7 +76,7 @@ const requests: Phrases = [
   ],
   [
     'the leader was transferring leadership to {node}: ask again',
-    '领导者正在把领导权转交给 {node}：请再试一次',
+    'Leader 正在把领导权转交给 {node}：请再试一次',
   ],
   [
     'the client has the answer to this command already: ask again as a new command',
@@ -88,11 +89,11 @@ const requests: Phrases = [
   ['there was no time to ask a node: give it more time', '来不及询问任何节点：请多给一些时间'],
   [
     'no leader answered in time, and the last node that was asked knew no leader: see that a majority of the nodes is up and reachable, and ask again',
-    '没有领导者及时回答，最后询问的节点也不知道领导者：请确认多数节点正在运行并且可以连接，然后再试',
+    '没有 Leader 及时回答，最后询问的节点也不知道 Leader：请确认多数节点正在运行并且可以连接，然后再试',
   ],
   [
     'no leader answered in time, and the last node that was asked knew {node}: see that a majority of the nodes is up and reachable, and ask again',
-    '没有领导者及时回答，最后询问的节点说是 {node}：请确认多数节点正在运行并且可以连接，然后再试',
+    '没有 Leader 及时回答，最后询问的节点说是 {node}：请确认多数节点正在运行并且可以连接，然后再试',
   ],
 ]
 

@@ -12,7 +12,7 @@ export const rules: Phrases = [
   ],
   [
     'A leader sends the log to a node that lost its disk as if that node had always been behind (§5.4.1, which assumes that no disk is lost).',
-    '领导者把日志发给丢失了磁盘的节点，好像它只是一直落后（§5.4.1，论文假设磁盘不会丢失）。',
+    'Leader 把日志发给丢失了磁盘的节点，好像它只是一直落后（§5.4.1，论文假设磁盘不会丢失）。',
   ],
   [
     'A node follows and elects nodes whose disks come from another cluster (§5.3, which assumes that only one cluster exists).',
@@ -20,11 +20,11 @@ export const rules: Phrases = [
   ],
   [
     'A leader sends the log to a node that lost its disk, and does not first check that it still leads (§5.2, which assumes that no vote is forgotten).',
-    '领导者不先确认自己仍是领导者，就把日志发给丢失磁盘的节点（§5.2 假设投票不会被遗忘）。',
+    'Leader 不先确认自己仍是 Leader，就把日志发给丢失磁盘的节点（§5.2 假设投票不会被遗忘）。',
   ],
   [
     'A node that lost its disk confirms a leader, although it may have voted for a later one (thesis §6.4).',
-    '丢失磁盘的节点仍然确认领导者，尽管它可能已经投票给更新的领导者（博士论文 §6.4）。',
+    '丢失磁盘的节点仍然确认 Leader，尽管它可能已经投票给更新的 Leader（博士论文 §6.4）。',
   ],
   [
     'One of two voters leads with the vote of a blank disk, although it may have missed that a third voter was added (§5.2, thesis §4.1).',
@@ -40,15 +40,15 @@ export const rules: Phrases = [
   ],
   [
     'A leader admits a blank disk at once if every quorum needs the leader, and judges that by a configuration that is not committed (thesis §4.1).',
-    '领导者根据尚未提交的配置，认定每个多数派都少不了自己，于是立即接纳空磁盘（博士论文 §4.1）。',
+    'Leader 根据尚未提交的配置，认定每个多数派都少不了自己，于是立即接纳空磁盘（博士论文 §4.1）。',
   ],
   [
     'A follower heals the other one of two voters, although that leader may have removed it (thesis §4.1).',
-    '只有两个投票成员时，跟随者去修复丢失磁盘的领导者，尽管自己可能已被对方移除（博士论文 §4.1）。',
+    '只有两个投票成员时，Follower 去修复丢失磁盘的 Leader，尽管自己可能已被对方移除（博士论文 §4.1）。',
   ],
   [
     'A blank disk takes the admission that a leader gave to an earlier disk of the node (§5.2, which assumes that no vote is forgotten).',
-    '空磁盘沿用领导者发给本节点上一块磁盘的接纳许可（§5.2 假设投票不会被遗忘）。',
+    '空磁盘沿用 Leader 发给本节点上一块磁盘的接纳许可（§5.2 假设投票不会被遗忘）。',
   ],
   [
     'A founder that lost its disk bootstraps at once, and creates a second cluster (thesis §4.4).',
@@ -56,7 +56,7 @@ export const rules: Phrases = [
   ],
   [
     'A follower votes right after a restart, although it confirmed a lease just before it (thesis §6.4.1).',
-    '跟随者重启后立即投票，尽管它在重启前刚确认过租约（博士论文 §6.4.1）。',
+    'Follower 重启后立即投票，尽管它在重启前刚确认过租约（博士论文 §6.4.1）。',
   ],
   [
     'A node believes every term that a message names, also the last one that exists (§5.1, where nobody lies).',
@@ -72,23 +72,23 @@ export const rules: Phrases = [
   ],
   [
     'A follower acknowledges entries before they are on disk (figure 2, persistent state).',
-    '跟随者在条目写入磁盘之前就确认（图 2，持久状态）。',
+    'Follower 在条目写入磁盘之前就确认（图 2，持久状态）。',
   ],
   [
     'A leader counts itself for entries that are not on its own disk yet (thesis §10.2.1).',
-    '条目还没有写入领导者自己的磁盘，领导者就把自己算作一份副本（博士论文 §10.2.1）。',
+    '条目还没有写入 Leader 自己的磁盘，Leader 就把自己算作一份副本（博士论文 §10.2.1）。',
   ],
   [
     'A follower accepts entries after any entry, whatever the term of that entry (§5.3, log matching).',
-    '跟随者不检查前一个条目的任期就接受新条目（§5.3，日志匹配）。',
+    'Follower 不检查前一个条目的任期就接受新条目（§5.3，日志匹配）。',
   ],
   [
     'A follower cuts its log after every append, even without a conflict (§5.3).',
-    '跟随者每次追加后都删除后面的日志，即使没有冲突（§5.3）。',
+    'Follower 每次追加后都删除后面的日志，即使没有冲突（§5.3）。',
   ],
   [
     'A leader commits an entry of an older term by counting its copies (§5.4.2, figure 8).',
-    '领导者通过统计副本数来提交旧任期的条目（§5.4.2，图 8）。',
+    'Leader 通过统计副本数来提交旧任期的条目（§5.4.2，图 8）。',
   ],
   [
     'A node applies a repeated operation again, although the session of the client has its answer (thesis §6.3).',
@@ -96,35 +96,35 @@ export const rules: Phrases = [
   ],
   [
     'A node that believes that it leads answers reads from its own state (§8).',
-    '自认为是领导者的节点直接用自己的状态回答读取（§8）。',
+    '自认为是 Leader 的节点直接用自己的状态回答读取（§8）。',
   ],
   [
     'A leader answers reads by its commit index, and does not ask a majority whether it still leads (thesis §6.4).',
-    '领导者按自己的提交位置回答读取，不向多数节点确认自己仍是领导者（博士论文 §6.4）。',
+    'Leader 按自己的提交位置回答读取，不向多数节点确认自己仍是 Leader（博士论文 §6.4）。',
   ],
   [
     'A new leader answers reads before it knows which entries earlier terms committed (thesis §6.4).',
-    '新的领导者还不知道以前任期提交了哪些条目，就回答读取（博士论文 §6.4）。',
+    '新的 Leader 还不知道以前任期提交了哪些条目，就回答读取（博士论文 §6.4）。',
   ],
   [
     'A leader corrects for the drift of clocks in the wrong direction, and trusts its lease for too long (thesis §6.4.1).',
-    '领导者把时钟漂移算反了方向，相信租约的时间过长（博士论文 §6.4.1）。',
+    'Leader 把时钟漂移算反了方向，相信租约的时间过长（博士论文 §6.4.1）。',
   ],
   [
     'A follower votes for another leader as soon as the connection to its leader closes, although it promised that leader a lease (thesis §6.4.1).',
-    '跟随者已向领导者承诺租约，却在连接一断开时就投票给别的节点（博士论文 §6.4.1）。',
+    'Follower 已向 Leader 承诺租约，却在连接一断开时就投票给别的节点（博士论文 §6.4.1）。',
   ],
   [
     'A follower answers a read before it has applied the entries that the leader named for this read (thesis §6.4).',
-    '跟随者还没有应用领导者为这次读取指明的条目，就回答读取（博士论文 §6.4）。',
+    'Follower 还没有应用 Leader 为这次读取指明的条目，就回答读取（博士论文 §6.4）。',
   ],
   [
     'A leader begins a change of the members before the previous change is committed (thesis §4.1).',
-    '前一次成员变更还没有提交，领导者就开始新的变更（博士论文 §4.1）。',
+    '前一次成员变更还没有提交，Leader 就开始新的变更（博士论文 §4.1）。',
   ],
   [
     'A new leader begins a change of the members before an entry of its own term is committed (Ongaro’s correction of thesis §4.1, 2015).',
-    '新的领导者还没有提交自己任期的条目，就开始成员变更（Ongaro 2015 年对博士论文 §4.1 的更正）。',
+    '新的 Leader 还没有提交自己任期的条目，就开始成员变更（Ongaro 2015 年对博士论文 §4.1 的更正）。',
   ],
   [
     'In a joint configuration the new majority alone elects and commits (§6).',
@@ -136,11 +136,11 @@ export const rules: Phrases = [
   ],
   [
     'A follower installs every snapshot, even one that is older than its own commit index (§7, figure 13).',
-    '跟随者安装每个快照，即使它比自己的提交位置更旧（§7，图 13）。',
+    'Follower 安装每个快照，即使它比自己的提交位置更旧（§7，图 13）。',
   ],
   [
     'A follower acknowledges a snapshot, and the entries after it, before the snapshot is on disk (§7, figure 13).',
-    '快照还没有写入磁盘，跟随者就确认快照和其后的条目（§7，图 13）。',
+    '快照还没有写入磁盘，Follower 就确认快照和其后的条目（§7，图 13）。',
   ],
   [
     'A node that removes old entries from its disk removes its term and its vote too (figure 2, persistent state).',
@@ -172,7 +172,7 @@ export const rules: Phrases = [
   ],
   [
     'A leader compares when it receives a transaction and writes when the transaction is committed, so other writes can come between (etcd, transactions; §8).',
-    '领导者在收到事务时比较，在事务提交时写入，因此其他写入可能插在中间（etcd 事务；§8）。',
+    'Leader 在收到事务时比较，在事务提交时写入，因此其他写入可能插在中间（etcd 事务；§8）。',
   ],
   [
     'A snapshot holds the keys but not the sessions, so a node that starts from it refuses operations that the others apply (thesis §6.3).',

@@ -4,9 +4,9 @@ import type { Phrases } from '@lockstep/sim'
 export const verdicts: Phrases = [
   ['watches', '监听'],
   ['election safety', '选举安全性'],
-  ['leader append-only', '领导者只追加'],
+  ['leader append-only', 'Leader 只追加'],
   ['log matching', '日志匹配'],
-  ['leader completeness', '领导者完整性'],
+  ['leader completeness', 'Leader 完整性'],
   ['state-machine safety', '状态机安全性'],
   ['equal states', '状态相同'],
   ['cut at a conflict', '只在冲突处删除'],
