@@ -28,6 +28,7 @@ export const pictures = {
     down: (us: number) => `down for ${lasting(us)}`,
   },
   cutOff: 'cut off',
+  partition: 'network partition',
   expired: 'expired',
   overlap: 'both at once',
   overlapped: (us: number) => `both at once for ${lasting(us)}`,

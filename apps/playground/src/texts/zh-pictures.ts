@@ -31,6 +31,7 @@ export const picturesZh: typeof pictures = {
     down: (us) => `宕机 ${lasting(us)}`,
   },
   cutOff: '被隔离',
+  partition: '网络分区',
   expired: '过期',
   overlap: '同时持有',
   overlapped: (us) => `同时持有 ${lasting(us)}`,

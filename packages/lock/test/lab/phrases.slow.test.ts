@@ -7,7 +7,7 @@ const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])
 
 /** Names, and what people type in every language. */
 const kept =
-  /\b(?:Redis|Redlock|ZooKeeper|Raft|Leader|SET NX PX|SET|DEL|nil|ERR|PING|PONG|REPLICAOF NO ONE|REPLICAOF|book|opera\|ballet|opera n1|NODE|[a-z]\d+)\b/g
+  /\b(?:Redis|Redlock|ZooKeeper|Raft|Leader|SET NX PX|SET|DEL|nil|ERR|PING|PONG|PSYNC|REPLICAOF NO ONE|REPLICAOF|book|opera\|ballet|opera n1|NODE|[a-z]\d+)\b/g
 
 /** The texts in which English is left after the translation. */
 function english(texts: Iterable<string>): readonly string[] {

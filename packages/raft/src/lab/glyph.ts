@@ -68,7 +68,14 @@ function appendGlyph({ term: epoch, entries, prevIndex, prevTerm }: AppendEntrie
     return { shape: 'dot', epoch, label: { say: 'heartbeat' }, isQuiet: true }
   const last = prevIndex + entries.length
   const indexes = entries.length === 1 ? last : `${prevIndex + 1}–${last}`
-  return { shape: 'square', epoch, label: { say: 'append-after', indexes, prevIndex, prevTerm } }
+  return {
+    shape: 'square',
+    epoch,
+    label:
+      prevIndex === 0
+        ? `AppendEntries ${indexes}`
+        : { say: 'append-after', indexes, prevIndex, prevTerm },
+  }
 }
 
 function replyLabel(result: ClientResult): Label {

@@ -40,9 +40,12 @@ function roleSpans({ role, membership, term }: StoreView): readonly Span[] {
 }
 
 /** Where a leader looks for the end of what it has in common with a follower. */
-function nextPointers({ role, followers }: StoreView): readonly LogPointer[] {
+function nextPointers({ role, followers, log, term }: StoreView): readonly LogPointer[] {
   const probed = role === 'leader' ? followers.filter(({ state }) => state === 'probe') : []
-  return probed.map(({ id, next }) => ({ node: id, index: next, label: 'nextIndex' }))
+  const steppedBack = probed.filter(({ next }) =>
+    log.some((entry) => entry.index === next && entry.term < term),
+  )
+  return steppedBack.map(({ id, next }) => ({ node: id, index: next, label: 'nextIndex' }))
 }
 
 /** To which of the two configurations each voter belongs, at the entry that joins them. */

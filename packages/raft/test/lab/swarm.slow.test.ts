@@ -26,7 +26,11 @@ const rareMarks: readonly Mark[] = [
 ]
 
 describe('the lab of Raft', () => {
-  it.each(casesOf(raftLab, { runs: 120, rareMarks: [...rareMarks, ...textbookMarks] }))('$name', (one) => one.run(), 600_000)
+  it.each(casesOf(raftLab, { runs: 120, rareMarks: [...rareMarks, ...textbookMarks] }))(
+    '$name',
+    (one) => one.run(),
+    600_000,
+  )
 
   it('holds when a read index for a lost disk reaches the new one', async () => {
     const text = readFileSync(new URL('late-read-index.json', import.meta.url), 'utf8')

@@ -13,6 +13,8 @@ export interface Staging {
   readonly pictures?: readonly PictureKind[]
   /** Who gets a lane and a box, in this order. By default, whoever acts. */
   readonly cast?: readonly NodeId[]
+  /** Whose logs are shown. By default, those of all nodes. */
+  readonly logs?: readonly NodeId[]
   /** The time that lanes and charts show. By default, from the first message to the last step. */
   readonly windowMs?: readonly [from: Milliseconds, to: Milliseconds]
   /** Whether the lesson's logs leave out the indexes at which every entry `isRoutine`. */

@@ -28,6 +28,7 @@ export interface Step {
   readonly ask?: Question | Task
   /** These replace the experiment's own for this step. */
   readonly pictures?: readonly PictureKind[]
+  readonly logs?: readonly NodeId[]
   readonly windowMs?: readonly [from: Milliseconds, to: Milliseconds]
   readonly code?: string
 }

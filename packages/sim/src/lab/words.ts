@@ -74,7 +74,7 @@ export type Sentences = Readonly<Record<string, string>>
 export interface OwnGuide {
   readonly title: string
   readonly summary?: string
-  readonly steps: readonly (Omit<Step, 'id' | 'code'> & { readonly words: StepWords })[]
+  readonly steps: readonly (Omit<Step, 'id' | 'code' | 'logs'> & { readonly words: StepWords })[]
 }
 
 /** One word of the field and what it means, in a sentence. */

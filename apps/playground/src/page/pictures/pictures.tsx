@@ -21,7 +21,7 @@ export function Pictures(props: { run: Run }): JSX.Element {
     const own = card?.kind === 'simulated' ? card.staging : {}
     return view.face() === 'lesson'
       ? { ...own, ...guide.steps()[guide.index()] }
-      : { ...own, hidesRoutine: false }
+      : { ...own, hidesRoutine: false, logs: props.run.everyNode }
   })
   // `model.run` tells of new rows, although the run stays the same object.
   const run = (): Run => model.run() ?? props.run

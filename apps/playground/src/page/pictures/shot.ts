@@ -16,6 +16,8 @@ export interface Setting {
   /** The time that lanes and charts show, while the moment is within it. */
   readonly window: TimeWindow
   readonly hidesRoutine?: boolean
+  /** Whose logs are drawn, if not everybody's. */
+  readonly logs?: readonly NodeId[] | undefined
   /** The violations of the run, in order. */
   readonly findings: readonly Finding[]
 }
@@ -46,6 +48,7 @@ export function settingOf(
     cast,
     window,
     hidesRoutine: staging.hidesRoutine === true,
+    logs: staging.logs,
     findings: findingsOf(run, verdicts),
   }
 }

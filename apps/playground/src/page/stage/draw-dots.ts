@@ -1,5 +1,6 @@
 import type { Speaker } from '@lockstep/sim'
 import { Captions, widthOf } from '../parts/captions.ts'
+import type { Layout } from './geometry.ts'
 import { traceGlyph } from './glyphs.ts'
 import { epochColour, type Ink } from './ink.ts'
 import type { Dot } from './scene.ts'
@@ -53,17 +54,26 @@ export function drawDotLabels(
   dots: readonly Dot[],
   ink: Ink,
   speaker: Speaker,
+  layout: Layout,
 ): void {
   const labelled = dots.filter(({ flight: { glyph } }) => glyph?.isQuiet !== true)
   if (labelled.length > labelledMax) return
   const captions = new Captions(0, context.canvas.clientWidth)
+  const said = new Set<string>()
   for (const { x, y, flight } of labelled) {
     const text = speaker.say(flight.glyph?.label ?? flight.name)
-    const left = x - widthOf(text) / 2
-    captions.place({ text, look: 'message' }, [
-      [left, y - 16],
-      [left, y + 16],
-    ])
+    // The messages of a broadcast share one label.
+    const broadcast = `${flight.from} ${text}`
+    if (said.has(broadcast)) continue
+    const [width, placed] = [widthOf(text), captions.all.length]
+    const places = [-16, 16, -32, 32, 0, -48, 48].flatMap((down) =>
+      [x - width / 2, x + 12, x - width - 12].map((left) => [left, y + down] as const),
+    )
+    captions.place(
+      { text, look: 'message' },
+      places.filter(([left, middle]) => !coversNode(layout, left, middle, width)),
+    )
+    if (captions.all.length > placed) said.add(broadcast)
   }
   context.font = `11px ${ink.mono}`
   context.textAlign = 'center'
@@ -76,6 +86,18 @@ export function drawDotLabels(
     context.strokeText(text, x + widthOf(text) / 2, y)
     context.fillText(text, x + widthOf(text) / 2, y)
   }
+}
+
+function coversNode(
+  { nodes, nodeRadius }: Layout,
+  left: number,
+  middle: number,
+  width: number,
+): boolean {
+  return [...nodes.values()].some(({ x, y }) => {
+    const nearest = Math.max(left, Math.min(left + width, x))
+    return Math.hypot(nearest - x, y - middle) < nodeRadius + 6
+  })
 }
 
 function drawTrails(context: CanvasRenderingContext2D, dots: readonly Dot[], colour: string): void {

@@ -22,6 +22,7 @@ export interface Curve {
 }
 
 const ringMax = 9
+const narrowPx = 480
 const clientRadius = 14
 /** The room around a node for its timer, its log bar and the rim. */
 const nodeMargin = 40
@@ -44,12 +45,12 @@ export function layOut(
   const isRing = nodes.length <= ringMax
   const wanted = isRing ? Math.max(32, Math.min(50, height / 11, width / 12)) : 30
   const rimX = width / 2 - 52
+  // A narrow stage has no room beside the ring, so a few clients stand in its corners.
+  const isCornered = width < narrowPx && isRing && clients.length <= 4
+  const roomX = isCornered ? width / 2 - wanted - 28 : rimX - wanted - 56
   const radiusY = Math.max(wanted * 1.6, height / 2 - wanted - nodeMargin)
   const roomy = widthFor(nodes.length * (2 * wanted + gap), radiusY)
-  const radiusX = Math.max(
-    wanted * 1.6,
-    Math.min(Math.max(radiusY * stretch, roomy), rimX - wanted - 56),
-  )
+  const radiusX = Math.max(wanted * 1.6, Math.min(Math.max(radiusY * stretch, roomy), roomX))
   const apart = aroundEllipse(radiusX, radiusY) / Math.max(2, nodes.length)
   const nodeRadius = isRing ? Math.max(22, Math.min(wanted, apart / 2 - 24)) : wanted
   return {
@@ -57,7 +58,9 @@ export function layOut(
     height,
     nodeRadius,
     nodes: isRing ? ring(nodes, centre, radiusX, radiusY) : grid(nodes, centre, nodeRadius),
-    clients: rim(clients, centre, rimX, height / 2 - 40),
+    clients: isCornered
+      ? corners(clients, width, height)
+      : rim(clients, centre, rimX, height / 2 - 40),
   }
 }
 
@@ -116,6 +119,12 @@ function grid(ids: readonly NodeId[], centre: Point, radius: number): Map<NodeId
     })
   })
   return places
+}
+
+function corners(ids: readonly NodeId[], width: number, height: number): Map<NodeId, Point> {
+  return new Map(
+    ids.map((id, i) => [id, { x: i % 2 === 0 ? width - 44 : 44, y: i < 2 ? 16 : height - 16 }]),
+  )
 }
 
 /** Places clients in two arcs. The first half stands on the right. */

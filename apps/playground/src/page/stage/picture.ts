@@ -76,7 +76,7 @@ export class Picture {
       selection?.kind === 'message' ? selection.row : undefined,
       hovered.kind === 'message' ? hovered.dot.flight.row : undefined,
     )
-    drawDotLabels(context, this.#dots, ink, speakerOf(run))
+    drawDotLabels(context, this.#dots, ink, speakerOf(run), this.layout)
   }
 
   pick(point: Point): Target {

@@ -39,7 +39,7 @@ const sequence: IdExperiment = {
       look: ['db'],
       ask: { choices: ['yes', 'no'], right: 'no' },
     },
-    { id: 'down', when: { kind: 'drop', node: 'db' }, look: ['n1', 'db'] },
+    { id: 'down', when: { kind: 'fail', node: 'c1' }, windowMs: [460, 870], look: ['n1', 'db'] },
   ],
   scenario: {
     ...database,
@@ -49,7 +49,7 @@ const sequence: IdExperiment = {
       caller(0, 'n1', { kind: 'segment', fromMs: 300, everyMs: 200, times: 2 }),
       caller(1, 'n2', { kind: 'segment', fromMs: 390, times: 1 }),
     ),
-    faults: [{ at: 480, do: 'crash', node: 'db', for: 300 }],
+    faults: [{ at: 480, do: 'crash', node: 'db', for: 500 }],
   },
   expect: { is: 'holds' },
 }

@@ -24,7 +24,7 @@ const staged = {
   pictures: ['lanes'],
   cast: ['n1', 'redis', 'replica', 'sentinel', 'n2'],
   knobs: [{ id: 'wait', path: 'config.waitsForReplica', values: [false, true] }],
-  windowMs: [300, 1_000],
+  windowMs: [290, 990],
 } as const
 
 const lost: LockExperiment = {

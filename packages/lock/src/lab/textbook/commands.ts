@@ -16,7 +16,7 @@ export interface PlainKey {
 export type Command =
   | ({ readonly type: 'SetNxPx' } & PlainKey)
   | { readonly type: 'Del'; readonly key: string; readonly value?: string }
-  | { readonly type: 'WaitForReplica' | 'Ping' | 'GetMaster' }
+  | { readonly type: 'WaitForReplica' | 'Ping' | 'Psync' | 'GetMaster' }
   | { readonly type: 'Replicate'; readonly keys: readonly PlainKey[] }
   /** Without a master, this is `REPLICAOF NO ONE`. */
   | { readonly type: 'ReplicaOf'; readonly master?: NodeId }

@@ -24,6 +24,8 @@ export class PlainRedis implements Process {
   readonly #peer: NodeId | undefined
   readonly #beganAsMaster: boolean
   #isMaster: boolean
+  /** A promoted server has no replica until the other one connects to it. */
+  #hasReplica: boolean
   #keys = new Map<string, { readonly value: string; readonly untilMs: number }>()
 
   constructor(context: Context, isMaster: boolean, peer: NodeId | undefined) {
@@ -32,6 +34,7 @@ export class PlainRedis implements Process {
     this.#peer = peer
     this.#beganAsMaster = isMaster
     this.#isMaster = isMaster
+    this.#hasReplica = isMaster
   }
 
   start(): void {
@@ -64,7 +67,14 @@ export class PlainRedis implements Process {
     if (command.type === 'Ping') return this.#isMaster ? 'master' : 'replica'
     if (command.type === 'ReplicaOf') {
       this.#isMaster = command.master === undefined
+      this.#hasReplica = false
+      if (command.master !== undefined) void this.#connect(command.master)
       this.#context.mark(this.#isMaster ? 'was promoted' : 'became a replica')
+      return 'OK'
+    }
+    if (command.type === 'Psync') {
+      this.#hasReplica = true
+      void this.#replicate()
       return 'OK'
     }
     if (command.type === 'Replicate' && !this.#isMaster) {
@@ -74,6 +84,12 @@ export class PlainRedis implements Process {
     }
     if (command.type === 'SetNxPx' && this.#isMaster) return this.#setNxPx(command)
     return command.type === 'Del' && this.#isMaster ? this.#del(command.key, command.value) : 'ERR'
+  }
+
+  async #connect(master: NodeId): Promise<void> {
+    let reply: Message | undefined
+    while (reply === undefined && !this.#isMaster)
+      reply = await this.#port.call(master, { type: 'Psync' }, replyMs)
   }
 
   #setNxPx(wanted: PlainKey): string {
@@ -107,7 +123,7 @@ export class PlainRedis implements Process {
 
   /** Resolves to whether the replica has confirmed the keys as they are now. */
   async #replicate(): Promise<boolean> {
-    if (this.#peer === undefined) return false
+    if (this.#peer === undefined || !this.#hasReplica) return false
     const copy: Command = { type: 'Replicate', keys: this.#living() }
     const reply = await this.#port.call(this.#peer, copy, replyMs / 2)
     return reply !== undefined && 'text' in reply && reply.text === 'OK'

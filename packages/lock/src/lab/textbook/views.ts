@@ -25,6 +25,8 @@ export function textbookGlyph(any: Message): Glyph | undefined {
       return drawn('WAIT')
     case 'Ping':
       return drawn('PING', true)
+    case 'Psync':
+      return drawn('PSYNC', true)
     case 'GetMaster':
       return drawn({ say: 'get-master' })
     case 'Replicate':
@@ -35,7 +37,7 @@ export function textbookGlyph(any: Message): Glyph | undefined {
       if (message.to === 'GetMaster') return drawn({ say: 'name', node: message.text })
       return message.to === 'Ping'
         ? drawn('PONG', true)
-        : drawn(message.text, message.to === 'Replicate' || message.to === 'ReplicaOf')
+        : drawn(message.text, ['Replicate', 'ReplicaOf', 'Psync'].includes(message.to))
     default:
       return undefined
   }

@@ -42,7 +42,7 @@ export const logReplication: RaftExperiment = {
   code: 'packages/raft/src/core/following.ts##onAppendEntries',
   minutes: 5,
   after: ['raft-election'],
-  windowMs: [220, 256],
+  windowMs: [224.5, 252],
   steps: [
     {
       id: 'vote',
@@ -54,7 +54,7 @@ export const logReplication: RaftExperiment = {
     { id: 'entry', when: 'nodes.n1.log.end > 2', look: ['n1'] },
     {
       id: 'append',
-      when: 'nodes.n3.log.end > 2',
+      when: 'nodes.n3.log.synced > 2',
       look: ['n2', 'n3'],
       ask: { choices: ['one', 'both'], right: 'one' },
     },
@@ -82,7 +82,8 @@ export const logReplication: RaftExperiment = {
   ],
   scenario: {
     ...calm,
-    config: { ...figure2, snapshotEntries: 6, keepEntries: 0 },
+    // The next entry brings the commit index, so that each reply in the picture belongs to an entry.
+    config: { ...figure2, snapshotEntries: 6, keepEntries: 0, commitDelayMs: 100 },
     work: writes([200, 'x', 1], [280, 'x', 2], [400, 'x', 3], [430, 'x', 4]),
     faults: [
       { do: 'cut', from: 'n1', to: 'n3', at: 282, for: 20 },

@@ -4,7 +4,7 @@ import { type RaftExperiment, steady, writerAndReader } from './steady.ts'
 export const election: RaftExperiment = {
   id: 'raft-election',
   chapter: 'election',
-  pictures: ['ring', 'logs'],
+  pictures: ['ring'],
   code: 'packages/raft/src/core/raft.ts##onElectionTimeout',
   minutes: 4,
   steps: [

@@ -61,8 +61,18 @@ export const figure7: RaftExperiment = {
       when: { mark: 'rejected an append', as: 'follower' },
       look: ['n1', 'follower', 'logs'],
     },
-    { id: 'cuts', when: { mark: 'truncated its log', node: 'n7' }, look: ['n7', 'logs'] },
-    { id: 'equal', when: { mark: 'truncated its log', node: 'n5' }, look: ['logs'] },
+    {
+      id: 'cuts',
+      when: { mark: 'truncated its log', node: 'n7' },
+      look: ['n7', 'logs'],
+      logs: ['n1', 'n7'],
+    },
+    {
+      id: 'equal',
+      when: { mark: 'truncated its log', node: 'n5' },
+      look: ['logs'],
+      logs: ['n1', 'n5', 'n7'],
+    },
   ],
   scenario: {
     ...steady,

@@ -145,7 +145,7 @@ export const fourModes: TxExperiment = {
   chapter: 'beyond',
   code: phaseOne,
   cast: ['tc', 'east'],
-  windowMs: [30, 480],
+  windowMs: [30, 560],
   minutes: 4,
   after: ['tx-at', 'tx-tcc', 'tx-saga'],
   steps: [

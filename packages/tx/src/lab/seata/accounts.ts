@@ -53,7 +53,11 @@ export function inspected(
   if (request.type === 'Read') {
     const { account } = request as Read
     const transactions = [
-      ...new Set(table.booked.flatMap((one) => (one.account === account ? [one.xid] : []))),
+      ...new Set(
+        table.booked.flatMap((one) =>
+          one.account === account && one.isFee !== true ? [one.xid] : [],
+        ),
+      ),
     ]
     const statement: Omit<Statement, 're'> = {
       type: 'Statement',

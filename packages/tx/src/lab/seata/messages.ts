@@ -13,6 +13,8 @@ export interface Branch {
   readonly bank: NodeId
   readonly account: number
   readonly amount: number
+  /** A saga's fee is not among the two changes that the client has asked for. */
+  readonly isFee?: boolean
 }
 
 /** The requests between TM, TC and RM. Except for the business call, they have Seata's names. */

@@ -20,6 +20,7 @@ export interface RmView extends Database {
   readonly is: 'rm'
   /** The branches that hold a row lock. */
   readonly locking: readonly Branch[]
+  readonly hasAllModes: boolean
 }
 
 /** How often AT asks for a global lock before it rolls its local transaction back. */
@@ -38,7 +39,12 @@ export class ResourceManager extends StoredNode<Database> {
   }
 
   view(): RmView {
-    return { is: 'rm', ...this.state, locking: this.#locking() }
+    return {
+      is: 'rm',
+      ...this.state,
+      locking: this.#locking(),
+      hasAllModes: this.#config.mode === 'all',
+    }
   }
 
   protected resume(): void {

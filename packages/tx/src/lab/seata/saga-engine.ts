@@ -47,7 +47,15 @@ export class SagaEngine extends StoredNode<SagaLog> {
       [to, amount - fee],
     ] as const
     for (const [i, [bank, change]] of changes.entries()) {
-      const branch: Branch = { xid, step: i + 1, mode: 'saga', bank, account, amount: change }
+      const branch: Branch = {
+        xid,
+        step: i + 1,
+        mode: 'saga',
+        bank,
+        account,
+        amount: change,
+        isFee: i === 1,
+      }
       await this.save({ begun: [...this.state.begun, branch] })
       const is = (await this.ask(bank, { type: 'BusinessCall', branch }))?.is
       if (is === 'ok') continue

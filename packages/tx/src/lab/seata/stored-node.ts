@@ -9,8 +9,8 @@ import {
 } from '@lockstep/process'
 import type { Numbered, Result, SeataRequest } from './messages.ts'
 
-/** How long a response is awaited. A business call includes the RM's retries for the global lock. */
-const timeoutsMs = { usual: 150, business: 900 } as const
+/** How long a response is awaited. The TM's requests include retries for a global lock, or all of phase two. */
+const timeoutsMs = { usual: 150, long: 900 } as const
 /** The pause before a request is repeated. */
 export const retryMs: Milliseconds = 20
 
@@ -62,7 +62,8 @@ export abstract class StoredNode<State> implements Process<Message, State, State
 
   /** Resolves to `undefined` after a timeout. */
   protected ask(to: NodeId, request: SeataRequest): Promise<Result | undefined> {
-    const timeoutMs = request.type === 'BusinessCall' ? timeoutsMs.business : timeoutsMs.usual
+    const timeoutMs =
+      request.type === 'BusinessCall' || 'xid' in request ? timeoutsMs.long : timeoutsMs.usual
     return this.port.call(to, request, timeoutMs) as Promise<Result | undefined>
   }
 

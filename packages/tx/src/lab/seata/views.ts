@@ -75,10 +75,10 @@ export function textbookPortrait(any: unknown): Portrait | undefined {
   const view = any as TextbookView
   if (view.is === 'rm') {
     const locks = view.locking.map((one) => span(`row-lock-${one.mode}`, one, first))
-    const open = view.records.flatMap((one) =>
-      one.status === 'open' && one.mode !== 'xa' ? [recordSpan(one)] : [],
-    )
-    return bankPortrait(view, view.records, [...locks, ...open])
+    const locked = view.locking.map(keyOf)
+    const open = view.records.filter((one) => one.status === 'open' && !locked.includes(keyOf(one)))
+    const spans = [...locks, ...open.map(recordSpan)]
+    return { ...bankPortrait(view, view.records, spans), ...(view.hasAllModes && { spans }) }
   }
   if (view.is === 'outbox bank')
     return bankPortrait(

@@ -7,8 +7,9 @@ const peek = { type: 'peek', key: 'x' } as const
 const partition: ZabExperiment = {
   id: 'zab-cap',
   chapter: 'availability',
-  pictures: ['boxes'],
-  cast: ['c1', 'c2', 'n1', 'n2', 'n3'],
+  pictures: ['lanes', 'boxes'],
+  cast: ['c1', 'n1', 'n2', 'n3', 'c2'],
+  windowMs: [270, 1150],
   code: source('core/requests.ts#receive'),
   minutes: 3,
   after: ['zab-recovery'],

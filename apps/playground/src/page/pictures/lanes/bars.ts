@@ -11,7 +11,7 @@ export interface Bar {
   readonly y: number
   readonly width: number
   readonly height: number
-  readonly look: 'span' | 'ahead' | 'paused' | 'down' | 'overlap'
+  readonly look: 'span' | 'ahead' | 'paused' | 'down' | 'overlap' | 'partition'
   readonly colour?: number | undefined
   readonly isWrong?: boolean | undefined
   /** The whole text, for people who point at the bar. */
@@ -97,6 +97,40 @@ export function overlapBars(frame: Frame, captions: Captions): readonly Bar[] {
       [x + width - widthOf(text), y + 10],
     ])
     return { x, y, width, height: (lanes[lower]?.bottom ?? 0) + 6 - y, look: 'overlap', isWrong }
+  })
+}
+
+/** A line between two lanes, for as long as no server above it has a link to one below. */
+export function partitionBars(frame: Frame, captions: Captions): readonly Bar[] {
+  const { run, moment } = frame.shot
+  const { states } = run
+  return frame.lanes.slice(1).flatMap((lower, i) => {
+    const upper = frame.lanes[i] as Lane
+    const servers = (lanes: readonly Lane[]) =>
+      lanes.map(({ id }) => id).filter((id) => !run.isClient(id))
+    const [above, below] = [servers(frame.lanes.slice(0, i + 1)), servers(frame.lanes.slice(i + 1))]
+    const isSplit = (row: number): boolean =>
+      above.length > 0 &&
+      below.length > 0 &&
+      above.every((one) =>
+        below.every(
+          (other) => states.link(one, other, row).cut && states.link(other, one, row).cut,
+        ),
+      )
+    const changes = changesSince(
+      run,
+      states.links.all.get(`${upper.id}>${lower.id}`),
+      frame.window[0],
+      moment.row,
+    )
+    return changes.flatMap(({ at, row, value }, k): Bar[] => {
+      if (!value.cut || !isSplit(run.eventEnd(row))) return []
+      const [x, y] = [frame.x(at), upper.bottom + frame.gap / 2]
+      const width = Math.max(3, frame.x(changes[k + 1]?.at ?? moment.at) - x)
+      const text = texts.pictures.partition
+      captions.place({ text, look: 'span' }, [[x + Math.max(0, width - widthOf(text)) / 2, y]])
+      return [{ x, y: y - 8, width, height: 16, look: 'partition' }]
+    })
   })
 }
 

@@ -5,7 +5,7 @@ import { type Caption, Captions } from '../../parts/captions.ts'
 import { changesSince } from '../history.ts'
 import type { Shot } from '../shot.ts'
 import { type Arrow, arrowsOf } from './arrows.ts'
-import { around, type Bar, lifeBars, overlapBars, spanBars } from './bars.ts'
+import { around, type Bar, lifeBars, overlapBars, partitionBars, spanBars } from './bars.ts'
 import { type Frame, frameOf, type Lane } from './frame.ts'
 
 /** Lanes over time: what each participant held, and the messages between them. Nothing is after the moment. */
@@ -24,12 +24,13 @@ export function drawLanes(shot: Shot, width: number, height: number): LanesDrawi
   const { run, moment, findings } = shot
   if (frame.isNarrow) for (const { name, top } of frame.lanes) captions.reserve(name, 10, top - 10)
   const overlaps = overlapBars(frame, captions)
+  const partitions = partitionBars(frame, captions)
   const spans = frame.lanes.flatMap((lane) => spanBars(frame, lane, captions))
   const lives = frame.lanes.flatMap((lane) => lifeBars(frame, lane, captions))
   for (const lane of frame.lanes) noteFaults(frame, lane, captions)
   return {
     frame,
-    bars: [...overlaps, ...spans, ...lives],
+    bars: [...overlaps, ...partitions, ...spans, ...lives],
     arrows: arrowsOf(frame, captions),
     captions: captions.all,
     violations: findings

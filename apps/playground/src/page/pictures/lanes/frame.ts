@@ -33,8 +33,8 @@ export interface Frame {
 
 const namesPx = 132
 const rulerPx = 58
-const footPx = 36
-const gapPx = { least: 46, most: 120 } as const
+const footPx = 22
+const gapPx = { least: 34, most: 120 } as const
 const narrowPx = 560
 /** A narrower drawing shows only a part of the window, so that its labels still have room. */
 const wholePx = 520

@@ -58,7 +58,7 @@ export function Lanes(props: { shot: Shot }): JSX.Element {
 }
 
 function BarShape(props: { bar: Bar; hatch: string }): JSX.Element {
-  const isHatched = (): boolean => props.bar.look === 'paused' || props.bar.look === 'down'
+  const isHatched = (): boolean => ['paused', 'down', 'partition'].includes(props.bar.look)
   return (
     <rect
       class="bar"

@@ -53,8 +53,11 @@ const shortLogColumns = 6
 /** As the main picture, the logs have cells of two lines, and pointers. */
 export function logTable(shot: Shot, width: number, isMain = false): LogTable {
   const { run, moment } = shot
-  const pointers = isMain ? pointersOf(shot) : []
-  const logs = run.nodesAt(moment.row).flatMap((id): Log[] => {
+  const pointers = isMain
+    ? pointersOf(shot).filter(({ node }) => shot.logs?.includes(node) !== false)
+    : []
+  const shown = run.nodesAt(moment.row).filter((id) => shot.logs?.includes(id) !== false)
+  const logs = shown.flatMap((id): Log[] => {
     const log = run.summaries.after(id, moment.row)?.log
     const own = pointers.filter(({ node }) => node === id)
     return log === undefined
@@ -100,13 +103,17 @@ export function logTable(shot: Shot, width: number, isMain = false): LogTable {
   return { columns, lines, hasMachines, hasHidden: hidden.length > 0, conflicts }
 }
 
-/** The pointers of all nodes that are up. Several nodes may set the same one. */
+/** The pointers of the nodes that are up. Into other logs only the latest epoch points, and each pointer counts once. */
 function pointersOf({ run, moment: { row } }: Shot): readonly LogPointer[] {
-  const all = run
-    .nodesAt(row)
-    .flatMap((id) =>
-      run.lifeAt(id, row) === 'down' ? [] : (run.portraits.after(id, row)?.pointers ?? []),
-    )
+  const nodes = run.nodesAt(row).filter((id) => run.lifeAt(id, row) !== 'down')
+  const epochOf = (id: NodeId): number => run.summaries.after(id, row)?.epoch ?? 0
+  const given = nodes.flatMap((id) =>
+    (run.portraits.after(id, row)?.pointers ?? []).map((pointer) => ({ id, pointer })),
+  )
+  const isLatest = (id: NodeId): boolean => given.every((other) => epochOf(other.id) <= epochOf(id))
+  const all = given.flatMap(({ id, pointer }) =>
+    pointer.node === id || isLatest(id) ? [pointer] : [],
+  )
   return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()]
 }
 

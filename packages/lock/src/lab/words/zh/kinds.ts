@@ -66,7 +66,7 @@ export const kinds: AreaWords['experiments'] = {
       lock: { text: '{n1} 与主节点往返一次就获得了[锁|lock]。发往[从节点|replica]的数据丢失了。' },
       crash: { text: '主节点崩溃，[哨兵|Sentinel]将提升从节点。' },
       next: { text: '新的主节点把锁授予 {n2}，而 {n1} 仍然持有它。' },
-      verdict: { text: '点击“对比”，可以看到同样的工作在另外三种锁上的消息数和延迟。' },
+      verdict: { text: '点击“比较”，可以看到同样的工作在另外三种锁上的消息数和延迟。' },
     },
     knobs: { lost: { label: '发往从节点的数据', choices: ['丢失', '送达'] } },
     outcomes: { replicated: '从节点在被提升之前已经收到了 key，所以 {n2} 只能等待。' },
