@@ -68,6 +68,8 @@ describe.skipIf(!findChromium())('a reader with a question', () => {
     await verdict('violated')
     await page.getByTestId('knob-rule').getByRole('button', { name: 'On' }).click()
     await verdict('holds')
+    await page.getByTestId('step').getByText('rejects the write').waitFor()
+    expect(await page.locator('.story-missing').count()).toBe(0)
     await strip.locator('[data-verdict="violated"]').first().waitFor({ state: 'detached' })
     expect(errors).toEqual([])
     await page.close()

@@ -4,7 +4,7 @@ import { labs } from '../../src/areas.ts'
 import { widthOf } from '../../src/page/parts/captions.ts'
 import { cardsOf } from '../../src/page/pictures/boxes/cards.ts'
 import { drawLanes } from '../../src/page/pictures/lanes/drawing.ts'
-import { columnsOf } from '../../src/page/pictures/logs/columns.ts'
+import { columnsOf, columnsWithout } from '../../src/page/pictures/logs/columns.ts'
 import { logTable } from '../../src/page/pictures/logs/table.ts'
 import { settingOf, type Shot } from '../../src/page/pictures/shot.ts'
 import { played } from './played.ts'
@@ -112,3 +112,40 @@ property.prop([
     expect(columns).toEqual(expect.arrayContaining(wanted))
   },
 )
+
+property.prop([
+  fc.integer({ min: 1, max: 60 }),
+  fc.uniqueArray(fc.integer({ min: 1, max: 60 }), { maxLength: 20 }),
+])('with room for all, the columns are exactly the indexes that are not hidden', (last, hidden) => {
+  const wanted = Array.from({ length: last }, (_, i) => i + 1).filter(
+    (one) => !hidden.includes(one),
+  )
+  expect(columnsWithout(hidden, last, [], wanted.length)).toEqual(wanted)
+})
+
+test('deleted entries stay in view below nextIndex, also on a phone', async () => {
+  const conflict = await lesson('raft-log-conflict')
+  const followerAt = (atMs: number) => logTable(conflict(atMs), 370, true).lines[1]
+  expect(followerAt(195)?.deleted).toEqual([])
+  const { deleted = [], pointers = [] } = followerAt(200) ?? {}
+  const struck = deleted.flatMap(({ is, column, stamp }) =>
+    is === 'deleted' ? [`${column} ${stamp}`] : [],
+  )
+  expect(struck).toEqual(['4 t2', '5 t2', '6 t3', '7 t3'])
+  expect(pointers.map(({ place }) => deleted[place]?.column)).toEqual([4])
+})
+
+test('a snapshot deletes nothing, and beginners see no entries of the configuration or of sessions', async () => {
+  const snapshot = await lesson('raft-snapshot')
+  expect(logTable(snapshot(600), 1_000, true).lines.flatMap(({ deleted }) => deleted)).toEqual([])
+  expect(logTable(snapshot(300), 1_000).columns[0]).toBe(3)
+  expect(logTable({ ...snapshot(300), hidesRoutine: false }, 1_000).columns[0]).toBe(1)
+})
+
+test('a partition is drawn once, between its two sides', async () => {
+  const { bars, frame } = drawLanes((await lesson('zab-cap'))(900), 1_000, 600)
+  const below = bars.flatMap(({ look, y }) =>
+    look === 'partition' ? [frame.lanes.find(({ top }) => top > y)?.id] : [],
+  )
+  expect(below).toEqual(['n2'])
+})

@@ -5,6 +5,7 @@ import {
   type Lab,
   nodeIds,
   type ResolvedScenario,
+  ScenarioError,
   type ServerDefinition,
   withServers,
 } from '@lockstep/sim'
@@ -72,6 +73,9 @@ function servers(
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
   const { nodes, config, flaws } = scenario
+  if (config.textbook !== undefined && flaws.length > 0) {
+    throw new ScenarioError('flaws', 'no flaws in the protocol of a textbook', flaws)
+  }
   if (config.textbook !== undefined) return textbookServers(nodes, config)
   const rules = rulesWith(flaws, replaced)
   const database: Build<never, SeatRow, readonly SeatRow[]> = (context) =>

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/process'
-import { nodeIds, type ResolvedScenario, type ServerDefinition } from '@lockstep/sim'
+import { nodeIds, type ResolvedScenario, ScenarioError, type ServerDefinition } from '@lockstep/sim'
 import type { RaftConfig } from '../core/config.ts'
 import { paper, type Rules } from '../core/rules.ts'
 import type { StoreConfig, StoreOptions } from '../store/config.ts'
@@ -43,6 +43,9 @@ const bootstrapDelayMs = 500
 /** Builds the nodes and the spare ones, each for its first disk and for a later one. */
 export function servers(scenario: Scenario, own: Partial<Rules> = {}): ServerDefinition[] {
   const { nodes, config, flaws: broken } = scenario
+  if (config.textbook !== undefined && broken.length > 0) {
+    throw new ScenarioError('flaws', 'no flaws in the protocol of a textbook', broken)
+  }
   if (config.textbook !== undefined) return textbookServers(nodeIds(nodes), config)
   const founders = foundersOf(scenario)
   const store = storeWith(broken)

@@ -26,7 +26,7 @@ const inChinese = (fact: Fact | undefined): string => (fact === undefined ? '' :
 
 /** Ids, and what people type or read in the same way in every language. */
 const kept =
-  /\b(?:put|get|delete|cas|range|txn|if|write|with lease|add-learner|add-voter|promote|demote|remove|you|final|grant|compact|lockstep kv recover|entryBytesMax|KEY|VALUE|FROM|TO|END|LEASE|MS|REVISION|mine|lock|etcd|API|Leader|Follower|Ongaro|Raft|RequestVote|AppendEntries|InstallSnapshot|\d*[a-z]\d*)\b/g
+  /\b(?:put|get|delete|cas|range|txn|if|write|with lease|add-learner|add-voter|promote|demote|remove|you|final|grant|compact|lockstep kv recover|entryBytesMax|KEY|VALUE|FROM|TO|END|LEASE|MS|REVISION|mine|lock|etcd|API|commitIndex|nextIndex|readIndex|Leader|Follower|Ongaro|Raft|RequestVote|AppendEntries|InstallSnapshot|\d*[a-z]\d*)\b/g
 
 /** The texts in which English is left after the translation. */
 function english(texts: Iterable<string>): readonly string[] {

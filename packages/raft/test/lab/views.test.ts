@@ -46,6 +46,7 @@ describe('the stage', () => {
       {
         index: 1,
         epoch: 1,
+        isRoutine: true,
         text: 'members: n1, n2, n3',
         short: { say: 'entry-members' },
       },

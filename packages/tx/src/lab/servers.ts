@@ -1,6 +1,6 @@
 import type { Build, Message, NodeId, Port } from '@lockstep/process'
 import { replicatedStore } from '@lockstep/raft'
-import { nodeIds, type ResolvedScenario, type ServerDefinition } from '@lockstep/sim'
+import { nodeIds, type ResolvedScenario, ScenarioError, type ServerDefinition } from '@lockstep/sim'
 import type { LogRecord, LogSnapshot } from '../log/log-record.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
 import { BankServer } from './bank.ts'
@@ -35,6 +35,9 @@ export function servers(
   { nodes, config, flaws }: ResolvedScenario<TxLabConfig, TxOp>,
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
+  if (config.textbook !== undefined && flaws.length > 0) {
+    throw new ScenarioError('flaws', 'no flaws in the protocol of a textbook', flaws)
+  }
   if (config.textbook !== undefined) return textbookServers(nodes, config)
   const { mode, idleMs, timeoutMs } = config
   const isShared = isLogShared(config)

@@ -39,11 +39,7 @@ export function Story(): JSX.Element {
           <p class="story-text">
             <Said text={words()?.text ?? ''} />
           </p>
-          <Show when={guide.place()?.isFound === false || isOffGuide(model)}>
-            <p class="story-missing">
-              {guide.place()?.isFound === false ? texts.lesson.missing : texts.lesson.changed}
-            </p>
-          </Show>
+          <Caveat />
           <Ask />
           <Show when={guide.targets().includes('verdict')}>
             <Outcome />
@@ -84,6 +80,17 @@ export function Story(): JSX.Element {
       </Show>
       <Deeds />
     </aside>
+  )
+}
+
+/** Says so if the step does not describe the run as it is now. */
+function Caveat(): JSX.Element {
+  const { model, guide } = useApp()
+  const isMissing = (): boolean => guide.place()?.isFound === false
+  return (
+    <Show when={isMissing() || isOffGuide(model)}>
+      <p class="story-missing">{isMissing() ? texts.lesson.missing : texts.lesson.changed}</p>
+    </Show>
   )
 }
 

@@ -64,7 +64,7 @@ async function falseClaimsOf(
       ...(await readingProblemsOf(lab, { ...lesson, steps }, playing, language, exceptions, words)),
     )
   }
-  page.end()
+  await page.end()
   const values = (lesson.knobs ?? []).map((knob) => knob.values[knobPosition(scenario, knob)])
   return claims.map((claim) => `${JSON.stringify(values)} ${outcome?.id ?? ''}: ${claim}`)
 }

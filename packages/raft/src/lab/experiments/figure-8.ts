@@ -91,7 +91,12 @@ export const figure8Flawed: RaftExperiment = {
       when: { mark: 'became leader', node: 'n5' },
       look: ['n5', 'logs'],
     },
-    { id: 'lost', when: { mark: 'truncated its log', node: 'n4' }, look: ['logs'] },
+    {
+      id: 'lost',
+      logs: ['n1', 'n4', 'n5'],
+      when: { mark: 'truncated its log', node: 'n4' },
+      look: ['logs'],
+    },
     { id: 'reads', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'verdict'] },
   ],
   outcomes: [
@@ -125,7 +130,12 @@ export const figure8Safe: RaftExperiment = {
       look: ['n1', 'logs'],
       ask: { choices: ['never', 'together'], right: 'together' },
     },
-    { id: 'lost', when: { mark: 'truncated its log', node: 'n4' }, look: ['n5', 'logs'] },
+    {
+      id: 'lost',
+      logs: ['n1', 'n4', 'n5'],
+      when: { mark: 'truncated its log', node: 'n4' },
+      look: ['n5', 'logs'],
+    },
     { id: 'reads', when: { kind: 'ok', node: 'c2' }, look: ['c2'] },
     { id: 'repeats', when: { kind: 'ok', node: 'c1' }, look: ['c1', 'logs'] },
     {

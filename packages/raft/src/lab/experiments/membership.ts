@@ -209,7 +209,7 @@ const oneMajority: RaftExperiment = {
   ],
   outcomes: [
     {
-      id: 'both',
+      id: 'uncommitted',
       knobs: { rule: 1 },
       keeps: ['cut'],
       when: { mark: 'fell back to an earlier configuration' },

@@ -149,6 +149,10 @@ const ids: Phrases = [
 /** Why a scenario cannot run. */
 const scenarios: Phrases = [
   ['{path}: expected {expected}, found {found}', '{path}：应为 {expected}，实际为 {found}'],
+  [
+    '{path}: expected no flaws in the protocol of a textbook, found {found}',
+    '{path}：教科书版本的协议没有可以破坏的规则，实际为 {found}',
+  ],
   ['{path}: expected an object, found {found}', '{path}：应为对象，实际为 {found}'],
   ['{path}: expected a whole number, found {found}', '{path}：应为整数，实际为 {found}'],
   ['{path}: expected text, found {found}', '{path}：应为文本，实际为 {found}'],

@@ -145,7 +145,7 @@ export const fourModes: TxExperiment = {
   chapter: 'beyond',
   code: phaseOne,
   cast: ['tc', 'east'],
-  windowMs: [30, 560],
+  windowMs: [30, 480],
   minutes: 4,
   after: ['tx-at', 'tx-tcc', 'tx-saga'],
   steps: [
@@ -157,7 +157,7 @@ export const fourModes: TxExperiment = {
       look: ['tc', 'east'],
       ask: { choices: ['all', 'three', 'two'], right: 'two' },
     },
-    { id: 'times', when: { kind: 'ok', node: 'c3' }, look: ['east'] },
+    { id: 'times', when: { mark: 'committed tcc', node: 'east' }, look: ['east'] },
     { id: 'price', look: ['east'] },
   ],
   scenario: {

@@ -104,7 +104,7 @@ function xAt({ from, to }: Way, y: number): number {
 
 /** Places on both sides of a way, between the lanes that it crosses. Those that fewest other ways cross come first. */
 function placesAlong(
-  { lanes, gap }: Frame,
+  { lanes, gap, left, right }: Frame,
   way: Way,
   ways: readonly Way[],
   width: number,
@@ -123,5 +123,12 @@ function placesAlong(
       crossings: others.filter((other) => other > x - 3 && other < x + width + 3).length,
     }))
   })
-  return places.sort((a, b) => a.crossings - b.crossings).map(({ place }) => place)
+  // A long label on a narrow screen has room on neither side, and lies across its way.
+  const across = heights.map(
+    (y) => [Math.max(left, Math.min(right - width, xAt(way, y) - width / 2)), y] as const,
+  )
+  return [
+    ...places.sort((a, b) => a.crossings - b.crossings).map(({ place }) => place),
+    ...(width > (right - left) / 2 ? across : []),
+  ]
 }

@@ -130,7 +130,8 @@ export const membership: AreaWords['experiments'] = {
       },
     },
     outcomes: {
-      both: 'The change needs a majority of the old configuration too, and does not get one. It is never committed, and the next leader overwrites it.',
+      uncommitted:
+        'The change needs a majority of the old configuration too, and does not get one. It is never committed, and the next leader overwrites it.',
     },
     remember: [
       'Old and new majorities need not share a node.',

@@ -122,7 +122,8 @@ export const membership: AreaWords['experiments'] = {
     },
     knobs: { rule: { label: '变更期间的决定需要', choices: ['新配置过半', '新旧配置都过半'] } },
     outcomes: {
-      both: '变更还需要旧配置的多数派同意，但没有得到。它始终没有提交，随后被下一任 Leader 覆盖。',
+      uncommitted:
+        '变更还需要旧配置的多数派同意，但没有得到。它始终没有提交，随后被下一任 Leader 覆盖。',
     },
     remember: [
       '新旧配置的多数派可能没有交集。',
