@@ -1,6 +1,7 @@
 import { run, swarm } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { txLab } from '../../src/lab/lab.ts'
+import behindDirtyWrite from './confirm-behind-dirty-write.json' with { type: 'json' }
 
 test('four modes in the same banks survive every fault', async () => {
   const scenario = { ...txLab.scenario, nodes: 4, config: { mode: 'all' } } as const
@@ -33,3 +34,12 @@ test.each(['at+tcc', 'at+saga'] as const)(
     })
   },
 )
+
+test('a Confirm behind the global lock of a dirty write succeeds once that is resolved', async () => {
+  const { verdict, marks } = await run(txLab, behindDirtyWrite)
+  expect([verdict.is, marks.has('found a dirty write'), marks.get('confirmed')]).toEqual([
+    'holds',
+    true,
+    4,
+  ])
+})
