@@ -18,7 +18,7 @@ const book = new Phrasebook([...commonPhrasesZh, ...(words.zh?.phrases ?? [])])
 
 /** Names, and what people type in every language. */
 const kept =
-  /\b(?:lockstep\/[\w/]+|T[\d.]+|Try|Confirm|Cancel|COMMIT|PREPARED?|SQL|undo log|Leader|Saga|Raft|XA|AT|TCC|shop|east|west|north|transfer|deposit|read|audit|G0|G1a|G-single|G-nonadjacent|AMOUNT|ACCOUNT|FROM|TO|NODE|final|you|[cnrs]\d+)\b/g
+  /\b(?:lockstep\/[\w/]+|T[\d.]+|C\d|XID|ID|OK|tc|undo_log|Try|Confirm|Cancel|COMMIT|PREPARED?|SQL|undo log|Leader|Saga|Raft|XA|AT|TCC|shop|east|west|north|transfer|deposit|read|audit|G0|G1a|G-single|G-nonadjacent|AMOUNT|ACCOUNT|FROM|TO|NODE|final|you|[cnrs]\d+)\b/g
 
 /** The texts in which English is left after the translation. */
 function english(texts: readonly string[]): readonly string[] {
