@@ -7,7 +7,7 @@ import {
   servicePortrait,
 } from './portraits/coordinators.ts'
 import { fourModesPortrait } from './portraits/four-modes.ts'
-import { textbookPortrait } from './seata/views.ts'
+import { textbookPortrait } from './portraits/textbook.ts'
 import type { View } from './views.ts'
 
 /** The spans and the boxes of a participant. */

@@ -1,6 +1,6 @@
 import type { Fact, TraceEvent } from '@lockstep/process'
 import { commonReport } from '@lockstep/sim'
-import { textbookMarks, textbookReport } from './seata/views.ts'
+import { textbookMarks, textbookReport } from './portraits/textbook.ts'
 import { shortName } from './transaction-text.ts'
 
 /** The sentence of each mark. */

@@ -2,7 +2,7 @@ import type { Message } from '@lockstep/process'
 import type { Glyph, GlyphShape, Label } from '@lockstep/sim'
 import type { BranchEnd } from '../../core/resource.ts'
 import type { LabMessage, ServiceMessage } from '../messages.ts'
-import { textbookGlyph } from '../seata/views.ts'
+import { textbookGlyph } from './textbook.ts'
 import { signed } from '../transaction-text.ts'
 import { colours } from '../views.ts'
 

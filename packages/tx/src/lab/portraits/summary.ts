@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import type { Label, Legend, ResolvedScenario, Summary } from '@lockstep/sim'
 import { modeOf, modesIn, type TxLabConfig } from '../config.ts'
-import { textbookName, textbookSummary } from '../seata/views.ts'
+import { textbookName, textbookSummary } from './textbook.ts'
 import { bankOf } from '../services.ts'
 import { logNodes } from '../shared-log.ts'
 import { banks } from '../work.ts'

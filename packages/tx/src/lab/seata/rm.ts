@@ -1,8 +1,8 @@
-import type { Context, Message } from '@lockstep/process'
+import type { Message } from '@lockstep/process'
 import { modeOf, type TxLabConfig } from '../config.ts'
-import { type Accounts, balanceOf, booking, inspected, opening, undoing } from './accounts.ts'
+import { type Accounts, balanceOf, booking, inspected, undoing } from './accounts.ts'
 import { type Branch, keyOf, type Result, type SeataRequest, tcId } from './messages.ts'
-import { result, retryMs, StoredNode } from './stored-node.ts'
+import { result, retryMs, type Role, type StoredNode } from './stored-node.ts'
 
 /** An open record is AT's undo log, XA's prepared branch, or TCC's reservation. An ended one fences repeats. */
 export interface BranchRecord extends Branch {
@@ -11,7 +11,8 @@ export interface BranchRecord extends Branch {
   readonly before: number
 }
 
-interface Database extends Accounts {
+/** What is on its disk. */
+export interface Database extends Accounts {
   readonly records: readonly BranchRecord[]
 }
 
@@ -27,38 +28,35 @@ export interface RmView extends Database {
 const lockAttemptsMax = 8
 
 /** Seata's resource manager with its database: one bank. */
-export class ResourceManager extends StoredNode<Database> {
+export class ResourceManager implements Role {
+  readonly #node: StoredNode<Database>
   readonly #config: TxLabConfig
   readonly #running = new Set<string>()
   /** The local transactions that have changed their row and not ended. */
   readonly #updating = new Set<Branch>()
 
-  constructor(context: Context<Message, Database, Database>, config: TxLabConfig) {
-    super(context, { ...opening, records: [] })
+  constructor(node: StoredNode<Database>, config: TxLabConfig) {
+    this.#node = node
     this.#config = config
   }
 
   view(): RmView {
     return {
       is: 'rm',
-      ...this.state,
+      ...this.#node.state,
       locking: this.#locking(),
       hasAllModes: this.#config.mode === 'all',
     }
   }
 
-  protected resume(): void {
-    // The TC repeats phase two, and the database has rolled back all open local transactions.
-  }
-
-  protected async handle(message: Message): Promise<Message | undefined> {
+  async handle(message: Message): Promise<Message | undefined> {
     const request = message as SeataRequest
     if (request.type === 'BusinessCall') return this.#call(request.branch)
     if (request.type === 'BranchCommit') return this.#commit(request.branch)
     if (request.type === 'BranchRollback') return this.#rollBack(request.branch)
     const prepared = this.#open().map(keyOf)
     const open = { prepared, reserved: this.#reserved() }
-    return inspected(message, this.state, modeOf('n1', this.#config.mode), open)
+    return inspected(message, this.#node.state, modeOf('n1', this.#config.mode), open)
   }
 
   async #call(branch: Branch): Promise<Message | undefined> {
@@ -69,8 +67,8 @@ export class ResourceManager extends StoredNode<Database> {
       const hasSucceeded = await this.#phaseOne(branch)
       this.#updating.delete(branch)
       if (!hasSucceeded) {
-        this.context.mark('failed a branch', branch)
-        await this.#keep(branch, 'rolled-back', this.state)
+        this.#node.context.mark('failed a branch', branch)
+        await this.#keep(branch, 'rolled-back', this.#node.state)
       }
       this.#running.delete(key)
     }
@@ -81,8 +79,8 @@ export class ResourceManager extends StoredNode<Database> {
   async #phaseOne(branch: Branch): Promise<boolean> {
     const { mode, account, amount } = branch
     if ((mode === 'xa' || mode === 'tcc') && (await this.#register(branch)) !== 'ok') return false
-    const isCovered = balanceOf(this.state, account) - this.#reserved(account) + amount >= 0
-    if (this.#config.closed === this.context.id || this.#isLocked(account) || !isCovered)
+    const isCovered = balanceOf(this.#node.state, account) - this.#reserved(account) + amount >= 0
+    if (this.#config.closed === this.#node.context.id || this.#isLocked(account) || !isCovered)
       return false
     this.#updating.add(branch)
     if (mode === 'at' && (await this.#register(branch)) !== 'ok') return false
@@ -92,27 +90,27 @@ export class ResourceManager extends StoredNode<Database> {
     await this.#keep(
       branch,
       mode === 'saga' ? 'committed' : 'open',
-      isVisible ? booking(this.state, branch) : this.state,
+      isVisible ? booking(this.#node.state, branch) : this.#node.state,
     )
-    this.context.mark(`ran ${mode}`, branch)
+    this.#node.context.mark(`ran ${mode}`, branch)
     return true
   }
 
   async #register(branch: Branch): Promise<Result['is'] | undefined> {
     for (let attempt = 1; ; attempt++) {
-      const is = (await this.ask(tcId, { type: 'BranchRegister', branch }))?.is
+      const is = (await this.#node.ask(tcId, { type: 'BranchRegister', branch }))?.is
       if (is !== 'lock-conflict' || attempt === lockAttemptsMax) return is
-      await this.port.sleep(retryMs)
+      await this.#node.port.sleep(retryMs)
     }
   }
 
   async #commit(branch: Branch): Promise<Message> {
     if (this.#record(branch)?.status === 'open') {
-      this.context.mark(`committed ${branch.mode}`, branch)
+      this.#node.context.mark(`committed ${branch.mode}`, branch)
       await this.#keep(
         branch,
         'committed',
-        branch.mode === 'at' ? this.state : booking(this.state, branch),
+        branch.mode === 'at' ? this.#node.state : booking(this.#node.state, branch),
       )
     }
     return result('ok', branch.xid)
@@ -121,14 +119,14 @@ export class ResourceManager extends StoredNode<Database> {
   async #rollBack(branch: Branch): Promise<Message> {
     const { mode, account, amount, xid } = branch
     const record = this.#record(branch)
-    if (record === undefined) await this.#keep(branch, 'rolled-back', this.state)
+    if (record === undefined) await this.#keep(branch, 'rolled-back', this.#node.state)
     if (record === undefined || record.status === 'rolled-back') return result('ok', xid)
     // To restore the row, AT needs its lock. A waiter for the global lock may have it, and will give up.
     if (mode === 'at' && this.#isLocked(account)) return result('lock-conflict', xid)
-    const balance = balanceOf(this.state, account)
+    const balance = balanceOf(this.#node.state, account)
     const restored = { at: record.before, saga: balance - amount, xa: balance, tcc: balance }[mode]
-    this.context.mark(`undid ${mode}`, branch)
-    await this.#keep(branch, 'rolled-back', undoing(this.state, branch, restored))
+    this.#node.context.mark(`undid ${mode}`, branch)
+    await this.#keep(branch, 'rolled-back', undoing(this.#node.state, branch, restored))
     return result('ok', xid)
   }
 
@@ -138,17 +136,21 @@ export class ResourceManager extends StoredNode<Database> {
     status: BranchRecord['status'],
     { balances, booked }: Accounts,
   ): Promise<void> {
-    const before = this.#record(branch)?.before ?? balanceOf(this.state, branch.account)
-    const others = this.state.records.filter((one) => keyOf(one) !== keyOf(branch))
-    return this.save({ balances, booked, records: [...others, { ...branch, status, before }] })
+    const before = this.#record(branch)?.before ?? balanceOf(this.#node.state, branch.account)
+    const others = this.#node.state.records.filter((one) => keyOf(one) !== keyOf(branch))
+    return this.#node.save({
+      balances,
+      booked,
+      records: [...others, { ...branch, status, before }],
+    })
   }
 
   #record(branch: Branch): BranchRecord | undefined {
-    return this.state.records.find((one) => keyOf(one) === keyOf(branch))
+    return this.#node.state.records.find((one) => keyOf(one) === keyOf(branch))
   }
 
   #open(): readonly BranchRecord[] {
-    return this.state.records.filter(({ status }) => status === 'open')
+    return this.#node.state.records.filter(({ status }) => status === 'open')
   }
 
   #locking(): readonly Branch[] {

@@ -1,10 +1,11 @@
-import type { Context, Message } from '@lockstep/process'
+import type { Message } from '@lockstep/process'
 import type { Found, Transfer } from '../messages.ts'
 import type { Branch } from './messages.ts'
-import { StoredNode } from './stored-node.ts'
+import type { Role, StoredNode } from './stored-node.ts'
 import { ended, type Ending } from './tm.ts'
 
-interface SagaLog {
+/** What is on its disk. */
+export interface SagaLog {
   /** The steps of unfinished sagas that may have run. */
   readonly begun: readonly Branch[]
 }
@@ -18,29 +19,30 @@ export interface SagaEngineView extends SagaLog {
 const fee = 1
 
 /** The saga of the textbook: T1 to Tn one after the other, and after a failure the compensations in reverse. */
-export class SagaEngine extends StoredNode<SagaLog> {
+export class SagaEngine implements Role {
+  readonly #node: StoredNode<SagaLog>
   #count = 0
 
-  constructor(context: Context<Message, SagaLog, SagaLog>) {
-    super(context, { begun: [] })
+  constructor(node: StoredNode<SagaLog>) {
+    this.#node = node
   }
 
   view(): SagaEngineView {
-    return { is: 'saga engine', ...this.state }
+    return { is: 'saga engine', ...this.#node.state }
   }
 
-  protected resume(): void {
+  resume(): void {
     for (const xid of this.#unfinished()) void this.#compensate(xid)
   }
 
-  protected async handle(request: Message): Promise<Message | undefined> {
+  async handle(request: Message): Promise<Message | undefined> {
     if (request.type === 'Transfer') return this.#transfer(request as Transfer)
     const found: Omit<Found, 're'> = { type: 'Found', branches: this.#unfinished() }
     return request.type === 'FindPrepared' ? found : undefined
   }
 
   async #transfer({ from, to, account, amount }: Transfer): Promise<Ending> {
-    const xid = `${this.context.id}.${this.context.incarnation}.${++this.#count}`
+    const xid = `${this.#node.context.id}.${this.#node.context.incarnation}.${++this.#count}`
     const changes = [
       [from, -amount],
       ['north', fee],
@@ -56,8 +58,8 @@ export class SagaEngine extends StoredNode<SagaLog> {
         amount: change,
         isFee: i === 1,
       }
-      await this.save({ begun: [...this.state.begun, branch] })
-      const is = (await this.ask(bank, { type: 'BusinessCall', branch }))?.is
+      await this.#node.save({ begun: [...this.#node.state.begun, branch] })
+      const is = (await this.#node.ask(bank, { type: 'BusinessCall', branch }))?.is
       if (is === 'ok') continue
       // A step that failed has rolled back by itself. One that timed out may have run.
       if (is === 'failed') await this.#forget((one) => one === branch)
@@ -69,17 +71,17 @@ export class SagaEngine extends StoredNode<SagaLog> {
   }
 
   async #compensate(xid: string): Promise<void> {
-    for (const branch of this.state.begun.filter((one) => one.xid === xid).toReversed()) {
-      await this.insist(branch.bank, { type: 'BranchRollback', branch })
+    for (const branch of this.#node.state.begun.filter((one) => one.xid === xid).toReversed()) {
+      await this.#node.insist(branch.bank, { type: 'BranchRollback', branch })
       await this.#forget((one) => one === branch)
     }
   }
 
   #forget(isOver: (branch: Branch) => boolean): Promise<void> {
-    return this.save({ begun: this.state.begun.filter((one) => !isOver(one)) })
+    return this.#node.save({ begun: this.#node.state.begun.filter((one) => !isOver(one)) })
   }
 
   #unfinished(): readonly string[] {
-    return [...new Set(this.state.begun.map(({ xid }) => xid))]
+    return [...new Set(this.#node.state.begun.map(({ xid }) => xid))]
   }
 }

@@ -14,22 +14,37 @@ const timeoutsMs = { usual: 150, long: 900 } as const
 /** The pause before a request is repeated. */
 export const retryMs: Milliseconds = 20
 
-/** A participant of a textbook protocol. Its state is small, so each change writes all of it. */
-export abstract class StoredNode<State> implements Process<Message, State, State> {
-  readonly leavesPromises = true
-  protected readonly context: Context<Message, State, State>
-  protected readonly port: ProcessPort
-  protected state: State
+/** What a participant of a textbook protocol does. */
+export interface Role {
+  /** The response to a request, without its number; `undefined` if there is none. */
+  handle(request: Message): Promise<Message | undefined>
+  /** Takes up what was unfinished before a restart. */
+  resume?(): void
+  view(): unknown
+}
 
-  constructor(context: Context<Message, State, State>, empty: State) {
+/** The process that runs a role, with its disk and its calls. The state is small, so each change writes all of it. */
+export class StoredNode<State> implements Process<Message, State, State> {
+  readonly leavesPromises = true
+  readonly context: Context<Message, State, State>
+  readonly port: ProcessPort
+  state: State
+  readonly #role: Role
+
+  constructor(
+    context: Context<Message, State, State>,
+    empty: State,
+    roleOf: (node: StoredNode<State>) => Role,
+  ) {
     this.context = context
     this.port = new ProcessPort(context)
     this.state = empty
+    this.#role = roleOf(this)
   }
 
   start({ snapshot, entries }: RecoveredState<State, State>): void {
     this.state = entries.at(-1) ?? snapshot ?? this.state
-    this.resume()
+    this.#role.resume?.()
   }
 
   receive(from: NodeId, message: Message): void {
@@ -44,16 +59,12 @@ export abstract class StoredNode<State> implements Process<Message, State, State
     this.port.reached(position)
   }
 
-  abstract view(): unknown
-
-  /** Takes up what was unfinished before a restart. */
-  protected abstract resume(): void
-
-  /** The response to a request, without its number; `undefined` if there is none. */
-  protected abstract handle(request: Message): Promise<Message | undefined>
+  view(): unknown {
+    return this.#role.view()
+  }
 
   /** Changes the state at once, and resolves when the change is durable. */
-  protected async save(change: Partial<State>): Promise<void> {
+  async save(change: Partial<State>): Promise<void> {
     this.state = { ...this.state, ...change }
     const position = this.context.append(this.state)
     if (position % 64 === 0) this.context.compact(this.state, position + 1)
@@ -61,19 +72,19 @@ export abstract class StoredNode<State> implements Process<Message, State, State
   }
 
   /** Resolves to `undefined` after a timeout. */
-  protected ask(to: NodeId, request: SeataRequest): Promise<Result | undefined> {
+  ask(to: NodeId, request: SeataRequest): Promise<Result | undefined> {
     const timeoutMs =
       request.type === 'BusinessCall' || 'xid' in request ? timeoutsMs.long : timeoutsMs.usual
     return this.port.call(to, request, timeoutMs) as Promise<Result | undefined>
   }
 
   /** Repeats a request of phase two until it succeeds. */
-  protected async insist(to: NodeId, request: SeataRequest): Promise<void> {
+  async insist(to: NodeId, request: SeataRequest): Promise<void> {
     while ((await this.ask(to, request))?.is !== 'ok') await this.port.sleep(retryMs)
   }
 
   async #answer(from: NodeId, request: Numbered<Message>): Promise<void> {
-    const response = await this.handle(request)
+    const response = await this.#role.handle(request)
     if (response !== undefined)
       this.context.sendOnceSynced(from, { ...response, re: request.id } as Message)
   }

@@ -1,6 +1,6 @@
-import type { Context, Message, Milliseconds } from '@lockstep/process'
+import type { Message, Milliseconds } from '@lockstep/process'
 import { type Branch, keyOf, type SeataRequest } from './messages.ts'
-import { result, StoredNode } from './stored-node.ts'
+import { result, type Role, type StoredNode } from './stored-node.ts'
 
 /** A row of Seata's `global_table`, with the branches that phase two has not reached yet. */
 interface GlobalSession {
@@ -9,7 +9,8 @@ interface GlobalSession {
   readonly branches: readonly Branch[]
 }
 
-interface Sessions {
+/** What is on its disk. */
+export interface Sessions {
   readonly sessions: readonly GlobalSession[]
 }
 
@@ -24,23 +25,24 @@ export interface TcView {
 const globalTimeoutMs: Milliseconds = 1_000
 
 /** Seata's transaction coordinator: it keeps the sessions and AT's global locks, and drives phase two. */
-export class TransactionCoordinator extends StoredNode<Sessions> {
-  constructor(context: Context<Message, Sessions, Sessions>) {
-    super(context, { sessions: [] })
+export class TransactionCoordinator implements Role {
+  readonly #node: StoredNode<Sessions>
+  constructor(node: StoredNode<Sessions>) {
+    this.#node = node
   }
 
   view(): TcView {
     return { is: 'tc', locks: this.#locks() }
   }
 
-  protected resume(): void {
-    for (const { xid, status, branches } of this.state.sessions) {
+  resume(): void {
+    for (const { xid, status, branches } of this.#node.state.sessions) {
       if (status === 'begun') void this.#expire(xid)
       else if (branches.length > 0) void this.#phaseTwo(xid)
     }
   }
 
-  protected async handle(message: Message): Promise<Message | undefined> {
+  async handle(message: Message): Promise<Message | undefined> {
     const request = message as SeataRequest
     if (request.type === 'GlobalBegin') return this.#begin()
     if (request.type === 'BranchRegister') return this.#register(request.branch)
@@ -49,20 +51,22 @@ export class TransactionCoordinator extends StoredNode<Sessions> {
   }
 
   async #begin(): Promise<Message> {
-    const xid = String(this.state.sessions.length + 1)
+    const xid = String(this.#node.state.sessions.length + 1)
     void this.#expire(xid)
-    await this.save({ sessions: [...this.state.sessions, { xid, status: 'begun', branches: [] }] })
+    await this.#node.save({
+      sessions: [...this.#node.state.sessions, { xid, status: 'begun', branches: [] }],
+    })
     return result('begun', xid)
   }
 
   async #expire(xid: string): Promise<void> {
-    await this.port.sleep(globalTimeoutMs)
+    await this.#node.port.sleep(globalTimeoutMs)
     await this.#decide(xid, 'rolled-back')
   }
 
   /** A commit frees the global locks at once. A rollback needs each until its row is restored. */
   #locks(): readonly Branch[] {
-    return this.state.sessions.flatMap(({ status, branches }) =>
+    return this.#node.state.sessions.flatMap(({ status, branches }) =>
       status === 'committed' ? [] : branches.filter(({ mode }) => mode === 'at'),
     )
   }
@@ -75,10 +79,10 @@ export class TransactionCoordinator extends StoredNode<Sessions> {
       (lock) => lock.bank === bank && lock.account === account && lock.xid !== xid,
     )
     if (mode === 'at' && isTaken) {
-      this.context.mark('refused a global lock', branch)
+      this.#node.context.mark('refused a global lock', branch)
       return result('lock-conflict', xid)
     }
-    this.context.mark(mode === 'at' ? 'granted a global lock' : 'registered a branch', branch)
+    this.#node.context.mark(mode === 'at' ? 'granted a global lock' : 'registered a branch', branch)
     await this.#update(xid, { branches: [...without(session.branches, branch), branch] })
     return result('ok', xid)
   }
@@ -86,7 +90,9 @@ export class TransactionCoordinator extends StoredNode<Sessions> {
   async #decide(xid: string, wish: 'committed' | 'rolled-back'): Promise<Message> {
     const session = this.#session(xid)
     if (session?.status !== 'begun') return result(session?.status ?? 'rolled-back', xid)
-    this.context.mark(wish === 'committed' ? 'committed globally' : 'rolled back globally', { xid })
+    this.#node.context.mark(wish === 'committed' ? 'committed globally' : 'rolled back globally', {
+      xid,
+    })
     await this.#update(xid, { status: wish })
     const phaseTwo = this.#phaseTwo(xid)
     // AT's data is in place already, so nobody waits for its cleanup.
@@ -100,18 +106,20 @@ export class TransactionCoordinator extends StoredNode<Sessions> {
     const { status, branches = [] } = this.#session(xid) ?? {}
     const type = status === 'committed' ? 'BranchCommit' : 'BranchRollback'
     for (const branch of status === 'committed' ? branches : branches.toReversed()) {
-      await this.insist(branch.bank, { type, branch })
+      await this.#node.insist(branch.bank, { type, branch })
       void this.#update(xid, { branches: without(this.#session(xid)?.branches ?? [], branch) })
     }
   }
 
   #session(xid: string): GlobalSession | undefined {
-    return this.state.sessions.find((one) => one.xid === xid)
+    return this.#node.state.sessions.find((one) => one.xid === xid)
   }
 
   #update(xid: string, change: Partial<GlobalSession>): Promise<void> {
-    return this.save({
-      sessions: this.state.sessions.map((one) => (one.xid === xid ? { ...one, ...change } : one)),
+    return this.#node.save({
+      sessions: this.#node.state.sessions.map((one) =>
+        one.xid === xid ? { ...one, ...change } : one,
+      ),
     })
   }
 }

@@ -1,8 +1,8 @@
-import type { Context, Message } from '@lockstep/process'
+import type { Message } from '@lockstep/process'
 import type { LabMode } from '../config.ts'
 import type { Doubtful, Transfer, Transferred } from '../messages.ts'
 import { type Branch, tcId } from './messages.ts'
-import { StoredNode } from './stored-node.ts'
+import type { Role, StoredNode } from './stored-node.ts'
 
 /** What a client hears of its transfer. */
 export type Ending = Omit<Transferred, 're'> | Omit<Doubtful, 're'>
@@ -20,12 +20,13 @@ export function ended(transaction: string, isCommitted: boolean): Ending {
 /** A transfer whose outcome is not known. */
 export const doubtful: Ending = { type: 'Doubtful', why: 'no answer' }
 
-/** Seata's transaction manager: the method with `@GlobalTransactional`. It stores nothing. */
-export class TransactionManager extends StoredNode<object> {
+/** Seata's transaction manager: the method with `@GlobalTransactional`. It stores nothing: the TC rolls back what it leaves open. */
+export class TransactionManager implements Role {
+  readonly #node: StoredNode<object>
   readonly #mode: LabMode
 
-  constructor(context: Context<Message, object, object>, mode: LabMode) {
-    super(context, {})
+  constructor(node: StoredNode<object>, mode: LabMode) {
+    this.#node = node
     this.#mode = mode
   }
 
@@ -33,23 +34,19 @@ export class TransactionManager extends StoredNode<object> {
     return { is: 'tm' }
   }
 
-  protected resume(): void {
-    // The TC rolls back what a crashed TM leaves open.
-  }
-
-  protected async handle(request: Message): Promise<Message | undefined> {
+  async handle(request: Message): Promise<Message | undefined> {
     return request.type === 'Transfer' ? this.#transfer(request as Transfer) : undefined
   }
 
   async #transfer({ from, to, account, amount }: Transfer): Promise<Ending> {
-    const xid = (await this.ask(tcId, { type: 'GlobalBegin' }))?.xid
+    const xid = (await this.#node.ask(tcId, { type: 'GlobalBegin' }))?.xid
     if (xid === undefined) return doubtful
     const call = async (step: number, bank: string, change: number): Promise<boolean> => {
       const branch: Branch = { xid, step, mode: this.#mode, bank, account, amount: change }
-      return (await this.ask(bank, { type: 'BusinessCall', branch }))?.is === 'ok'
+      return (await this.#node.ask(bank, { type: 'BusinessCall', branch }))?.is === 'ok'
     }
     const hasSucceeded = (await call(1, from, -amount)) && (await call(2, to, amount))
-    const end = await this.ask(tcId, {
+    const end = await this.#node.ask(tcId, {
       type: hasSucceeded ? 'GlobalCommit' : 'GlobalRollback',
       xid,
     })
