@@ -66,6 +66,22 @@ function transferIn(mode: string, amount: number, faults: Scenario['faults'] = [
   }
 }
 
+/** A second transfer meets the global lock of the first, whose decision is delayed. */
+function twoWriters(): Trial {
+  const { scenario } = transferIn('at', 10, [
+    { do: 'slow', from: 'n1', to: 'east', by: 100, at: 120, for: 100 },
+  ])
+  const script = [
+    [0, 0, transfer],
+    [1, 90, { ...transfer, node: 'n2' }],
+  ] as const
+  return {
+    scenario: { ...scenario, nodes: 2, work: { script, timeoutMs: 800 } },
+    cast: ['n1', 'east', 'n2'],
+    windowMs: [0, 480],
+  }
+}
+
 /** Every message arrives twice. */
 function doubled(trial: Trial): Trial {
   return { ...trial, scenario: { ...trial.scenario, net: { ...trial.scenario.net, duplicate: 1 } } }
@@ -192,7 +208,7 @@ export const txChallenges: readonly Challenge[] = [
         return isForeign && !isUndone ? undefined : 'alone'
       },
       why: (_images, todo) => whyUndo[todo],
-      trials: [lesson('tx-dirty-write'), lesson('tx-global-lock')],
+      trials: [lesson('tx-dirty-write'), twoWriters()],
       ...stormy('at'),
     },
   ),
