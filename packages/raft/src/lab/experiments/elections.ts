@@ -25,8 +25,18 @@ export const election: RaftExperiment = {
       look: ['leader'],
       ask: { choices: ['yes', 'no'], right: 'no' },
     },
-    { id: 'writes', when: 'nodes[#leader].log.end > 2', look: ['leader', 'logs'] },
-    { id: 'commits', when: 'nodes[#leader].log.commit > 2', look: ['logs'] },
+    {
+      id: 'writes',
+      when: 'nodes[#leader].log.end > 2',
+      look: ['leader', 'logs'],
+      pictures: ['ring', 'logs'],
+    },
+    {
+      id: 'commits',
+      when: 'nodes[#leader].log.commit > 2',
+      look: ['logs'],
+      pictures: ['ring', 'logs'],
+    },
     {
       id: 'crash',
       when: { kind: 'ok', node: 'c2' },
