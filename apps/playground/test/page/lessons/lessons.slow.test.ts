@@ -27,15 +27,6 @@ describe.each(lessons)('$id', ({ lab, lesson }) => {
     expect(guideProblemsOf(lab, lesson, playing)).toEqual([])
   })
 
-  if ('textbook' in (lesson.scenario.config ?? {})) {
-    test("refuses the library's flaws, which would change nothing", async () => {
-      const flaws = lab.flaws.slice(0, 1).map(({ name }) => name)
-      await expect(async () => simulate(lab, { ...lesson.scenario, flaws })).rejects.toMatchObject({
-        path: 'flaws',
-      })
-    })
-  }
-
   const exceptions = illustrated[lab.name]
   if (exceptions === undefined) return
 
@@ -68,3 +59,13 @@ describe.each(lessons)('$id', ({ lab, lesson }) => {
     expect(holds).toBe(true)
   })
 })
+
+test.each(lessons.filter(({ lesson }) => 'textbook' in (lesson.scenario.config ?? {})))(
+  "$id refuses the library's flaws, which would change nothing",
+  async ({ lab, lesson }) => {
+    const flaws = lab.flaws.slice(0, 1).map(({ name }) => name)
+    await expect(async () => simulate(lab, { ...lesson.scenario, flaws })).rejects.toMatchObject({
+      path: 'flaws',
+    })
+  },
+)

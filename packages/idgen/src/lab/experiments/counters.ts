@@ -26,7 +26,7 @@ const sequence: IdExperiment = {
   id: 'ids-database-sequence',
   chapter: 'counters',
   pictures: ['lanes'],
-  cast: ['c1', 'n1', 'db', 'n2', 'c2'],
+  cast: ['n1', 'db', 'n2'],
   code: source('lab/remote-stores.ts#load'),
   windowMs: [290, 620],
   minutes: 2,

@@ -6,7 +6,7 @@ const alone: LockExperiment = {
   pictures: ['lanes'],
   cast: ['n1', 'redis', 'n2', 'db'],
   code: source('lab/textbook/plain-office.ts##tryLock'),
-  windowMs: [300, 860],
+  windowMs: [300, 790],
   minutes: 3,
   steps: [
     { id: 'start', look: ['db'] },

@@ -55,6 +55,7 @@ export const logReplication: RaftExperiment = {
     {
       id: 'append',
       when: 'nodes.n3.log.synced > 2',
+      pictures: ['lanes'],
       look: ['n2', 'n3'],
       ask: { choices: ['one', 'both'], right: 'one' },
     },

@@ -44,10 +44,21 @@ export const automatic: TxExperiment = {
   knobs: [closedKnob],
   after: ['tx-two-phase-commit'],
   steps: [
-    { id: 'start', when: { kind: 'deliver', node: 'n1', peer: 'tc' }, look: ['n1', 'tc'] },
-    { id: 'work', when: { mark: 'granted a global lock' }, look: ['east', 'tc'] },
+    {
+      id: 'start',
+      windowMs: [10, 290],
+      when: { kind: 'deliver', node: 'n1', peer: 'tc' },
+      look: ['n1', 'tc'],
+    },
+    {
+      id: 'work',
+      windowMs: [10, 290],
+      when: { mark: 'granted a global lock' },
+      look: ['east', 'tc'],
+    },
     {
       id: 'local',
+      windowMs: [10, 290],
       when: { mark: 'ran at', node: 'east' },
       look: ['east'],
       ask: { choices: ['old', 'new'], right: 'new' },
