@@ -2,6 +2,7 @@ import type { Milliseconds, NodeId, Verdict } from '@lockstep/process'
 import type { Scenario } from '../scenario.ts'
 import type { Step } from './guide.ts'
 import type { Knob } from './knob.ts'
+import type { Outcome } from './outcome.ts'
 import type { PictureKind } from './pictures.ts'
 
 /** How the page shows an experiment. */
@@ -12,9 +13,15 @@ export interface Staging {
   readonly pictures?: readonly PictureKind[]
   /** Who gets a lane and a box, in this order. By default, whoever acts. */
   readonly cast?: readonly NodeId[]
+  /** Whose logs are shown. By default, those of all nodes. */
+  readonly logs?: readonly NodeId[]
   /** The time that lanes and charts show. By default, from the first message to the last step. */
   readonly windowMs?: readonly [from: Milliseconds, to: Milliseconds]
+  /** Whether the lesson's logs leave out the indexes at which every entry `isRoutine`. */
+  readonly hidesRoutine?: boolean
   readonly knobs?: readonly Knob[]
+  /** What the guide says instead, for the settings of the knobs that make it false. */
+  readonly outcomes?: readonly Outcome[]
   /** The declaration that decides, for steps that name none: `packages/lock/src/rules.ts#mayPass`. */
   readonly code?: string
 }

@@ -28,8 +28,12 @@ export interface ExperimentWords {
   readonly remember?: readonly string[]
   /** What the subject is called in other systems, one line for each: 'Redisson: `RFencedLock`'. */
   readonly elsewhere?: readonly string[]
+  /** In a lesson on a textbook's protocol: how Lockstep's library differs, in one line. */
+  readonly differs?: string
   /** By the id of the knob. */
   readonly knobs?: Readonly<Record<string, KnobWords>>
+  /** By the id of the outcome: the text of the last step. */
+  readonly outcomes?: Readonly<Record<string, string>>
   /** The textbook terms that this lesson explains best. */
   readonly topics?: readonly Topic[]
 }
@@ -70,7 +74,7 @@ export type Sentences = Readonly<Record<string, string>>
 export interface OwnGuide {
   readonly title: string
   readonly summary?: string
-  readonly steps: readonly (Omit<Step, 'id' | 'code'> & { readonly words: StepWords })[]
+  readonly steps: readonly (Omit<Step, 'id' | 'code' | 'logs'> & { readonly words: StepWords })[]
 }
 
 /** One word of the field and what it means, in a sentence. */

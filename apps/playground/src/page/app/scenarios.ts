@@ -1,4 +1,5 @@
 import { messageOf } from '@lockstep/process/async'
+import { turnedLike } from '../guide/outcomes.ts'
 import { decodeLink, type OwnGuide, type Scenario } from '@lockstep/sim'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { say, texts } from '../texts.ts'
@@ -148,6 +149,14 @@ export function isEdited(model: Model): boolean {
     scenario !== undefined &&
     canonical(card.scenario) !== canonical(scenario)
   )
+}
+
+/** Whether the run differs from its experiment by more than its knobs, so that no words describe it. */
+export function isOffGuide(model: Model): boolean {
+  const card = model.experiment()
+  const scenario = model.run()?.opening.scenario
+  if (card?.kind !== 'simulated' || scenario === undefined || model.isSwitching()) return false
+  return canonical(turnedLike(card.scenario, scenario, card.staging)) !== canonical(scenario)
 }
 
 function cardOf(model: Model, scenario: Scenario): ExperimentCard | undefined {

@@ -2,7 +2,7 @@ import { For, type JSX, Show } from 'solid-js'
 import { homeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
 import type { Model } from '../app/model.ts'
-import { openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
+import { isOffGuide, openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
 import { following } from '../app/catalogue.ts'
 import { LessonChallenges } from '../home/challenge-links.tsx'
 import { ChapterEnd } from '../home/course.tsx'
@@ -41,9 +41,7 @@ export function Story(): JSX.Element {
           <p class="story-text">
             <Said text={words()?.text ?? ''} />
           </p>
-          <Show when={guide.place()?.isFound === false}>
-            <p class="story-missing">{texts.lesson.missing}</p>
-          </Show>
+          <Caveat />
           <Ask />
           <Show when={guide.targets().includes('verdict')}>
             <Outcome />
@@ -77,11 +75,25 @@ export function Story(): JSX.Element {
         <Knobs />
       </Show>
       <span class="spring" />
+      <Show when={guide.words()?.differs}>
+        {(line) => <Takeaways title={texts.lesson.differs} lines={[line()]} />}
+      </Show>
       <Show when={isLast()}>
         <Takeaways title={texts.lesson.elsewhere} lines={guide.words()?.elsewhere} />
       </Show>
       <Deeds />
     </aside>
+  )
+}
+
+/** Says so if the step does not describe the run as it is now. */
+function Caveat(): JSX.Element {
+  const { model, guide } = useApp()
+  const isMissing = (): boolean => guide.place()?.isFound === false
+  return (
+    <Show when={isMissing() || isOffGuide(model)}>
+      <p class="story-missing">{isMissing() ? texts.lesson.missing : texts.lesson.changed}</p>
+    </Show>
   )
 }
 

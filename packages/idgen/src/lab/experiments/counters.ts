@@ -22,6 +22,38 @@ const database: IdScenario = {
   healMs: 2500,
 }
 
+const sequence: IdExperiment = {
+  id: 'ids-database-sequence',
+  chapter: 'counters',
+  pictures: ['lanes'],
+  cast: ['n1', 'db', 'n2'],
+  code: source('lab/remote-stores.ts#load'),
+  windowMs: [290, 620],
+  minutes: 2,
+  steps: [
+    { id: 'first', when: { kind: 'ok', node: 'c1' }, look: ['n1', 'db'] },
+    { id: 'second', when: { kind: 'ok', node: 'c2' }, look: ['n2', 'db'] },
+    {
+      id: 'crash',
+      when: { kind: 'crash', node: 'db' },
+      look: ['db'],
+      ask: { choices: ['yes', 'no'], right: 'no' },
+    },
+    { id: 'down', when: { kind: 'fail', node: 'c1' }, windowMs: [460, 870], look: ['n1', 'db'] },
+  ],
+  scenario: {
+    ...database,
+    net: { ...steady.net, delayMinMs: 15 },
+    config: { ...own, step: 1, takesEachId: true },
+    work: work(
+      caller(0, 'n1', { kind: 'segment', fromMs: 300, everyMs: 200, times: 2 }),
+      caller(1, 'n2', { kind: 'segment', fromMs: 390, times: 1 }),
+    ),
+    faults: [{ at: 480, do: 'crash', node: 'db', for: 500 }],
+  },
+  expect: { is: 'holds' },
+}
+
 const segments: IdExperiment = {
   id: 'ids-leaf-segments',
   chapter: 'counters',
@@ -29,6 +61,7 @@ const segments: IdExperiment = {
   cast: ['n1', 'db', 'n2'],
   code: source('segment/rules.ts#leaf'),
   minutes: 3,
+  after: ['ids-database-sequence'],
   steps: [
     { id: 'start', look: ['db'] },
     { id: 'segment', when: { mark: 'loaded a segment', node: 'n1' }, look: ['n1'] },
@@ -98,6 +131,15 @@ const segmentBeforeSync: IdExperiment = {
     { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'verdict', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'synced',
+      knobs: { rule: 1 },
+      keeps: [],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: {
     ...database,
     disk: { syncMinMs: 60, syncSpreadMs: 0, loseAll: 1 },
@@ -148,6 +190,15 @@ const redisLosesIncrements: IdExperiment = {
     { id: 'jumps', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'break', look: ['verdict'], ask: { task: { violated: 'uniqueness' } } },
   ],
+  outcomes: [
+    {
+      id: 'ignored',
+      knobs: { rule: 0 },
+      keeps: ['start', 'crash'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'violated', by: 'uniqueness' },
+    },
+  ],
   scenario: redisFailOver,
   expect: { is: 'holds' },
 }
@@ -168,12 +219,22 @@ const redisFloorUnchecked: IdExperiment = {
     { id: 'twice', when: { kind: 'ok', node: 'c2' }, look: ['n1'] },
     { id: 'verdict', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'bounded',
+      knobs: { rule: 1 },
+      keeps: ['crash'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+  ],
   scenario: { ...redisFailOver, flaws: ['redis-floor-unchecked'] },
   expect: { is: 'violated', by: 'uniqueness' },
 }
 
 /** Ids that a database or Redis counts. */
 export const counterExperiments: readonly IdExperiment[] = [
+  sequence,
   segments,
   databaseDown,
   segmentBeforeSync,

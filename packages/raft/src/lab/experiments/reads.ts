@@ -9,6 +9,7 @@ import {
   ruleSwitch,
   steady,
 } from './steady.ts'
+import { readByIndex } from './textbook.ts'
 
 const staleRead: RaftExperiment = {
   id: 'raft-stale-read',
@@ -32,6 +33,15 @@ const staleRead: RaftExperiment = {
     { id: 'wrote', when: { kind: 'ok', node: 'c1' }, look: ['next', 'logs'] },
     { id: 'stale', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'leader'] },
     { id: 'rule', look: ['verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'confirmed',
+      knobs: { rule: 1 },
+      keeps: ['leads', 'cut', 'next', 'wrote'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: {
     ...steady,
@@ -118,6 +128,15 @@ const lostLease: RaftExperiment = {
     { id: 'stale', when: { mark: 'read under its lease', node: 'leader' }, look: ['leader', 'c2'] },
     { id: 'rule', look: ['verdict'] },
   ],
+  outcomes: [
+    {
+      id: 'shorter',
+      knobs: { rule: 1 },
+      keeps: ['clocks', 'lease', 'cut', 'next', 'wrote'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+  ],
   compare: ['raft-lost-lease-safe'],
   scenario: { ...slowLeader, flaws: ['lease-with-drift'] },
   expect: { is: 'violated', by: 'linearizability' },
@@ -145,6 +164,15 @@ const lostLeaseSafe: RaftExperiment = {
       ask: { choices: ['old', 'nothing'], right: 'nothing' },
     },
     { id: 'answer', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'next'] },
+  ],
+  outcomes: [
+    {
+      id: 'longer',
+      knobs: { rule: 0 },
+      keeps: [],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'violated', by: 'linearizability' },
+    },
   ],
   compare: ['raft-lost-lease'],
   scenario: slowLeader,
@@ -227,23 +255,8 @@ const readByLog: RaftExperiment = {
   minutes: 4,
   after: ['raft-stale-read'],
   steps: readSteps('4', 'nothing'),
-  compare: ['raft-read-index', 'raft-read-lease'],
+  compare: ['raft-read-lease'],
   scenario: threeReads,
-  expect: { is: 'holds' },
-}
-
-const readByIndex: RaftExperiment = {
-  id: 'raft-read-index',
-  chapter: 'reads',
-  pictures: ['lanes', 'logs'],
-  code: 'packages/raft/src/core/reads.ts#ask',
-  cast: ['c2', 'n1', 'n2', 'n3'],
-  windowMs: [430, 980],
-  minutes: 4,
-  after: ['raft-read-log'],
-  steps: [...readSteps('2', 'nothing'), { id: 'etcd' }],
-  compare: ['raft-read-log', 'raft-read-lease'],
-  scenario: { ...threeReads, config: { ...threeReads.config, reads: 'index' } },
   expect: { is: 'holds' },
 }
 
@@ -258,7 +271,16 @@ const readByLease: RaftExperiment = {
   minutes: 4,
   after: ['raft-read-index'],
   steps: readSteps('0', 'old'),
-  compare: ['raft-read-log', 'raft-read-index'],
+  outcomes: [
+    {
+      id: 'expired',
+      knobs: { rate: [0.6, 1] },
+      keeps: ['clock', 'again', 'cost', 'next'],
+      when: { kind: 'phase', name: 'heal' },
+      expect: { is: 'holds' },
+    },
+  ],
+  compare: ['raft-read-log'],
   scenario: { ...threeReads, config: { ...threeReads.config, reads: 'lease' } },
   expect: { is: 'violated', by: 'linearizability' },
 }

@@ -1,6 +1,7 @@
 import { evenly, type Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
+import { tryConfirm } from './seata.ts'
 import {
   ruleSwitch,
   staged,
@@ -19,31 +20,6 @@ const overtaken: Scenario<TxLabConfig, TxOp> = {
   net: { ...steady.net, fifo: false },
   work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 },
   faults: [{ do: 'slow', from: 'n1', to: 'east', by: 360, at: 0, for: 100 }],
-}
-
-const tryConfirm: TxExperiment = {
-  ...staged,
-  id: 'tx-tcc',
-  chapter: 'tcc',
-  code: 'packages/tx/src/lab/fenced-ledger.ts#move',
-  windowMs: [0, 220],
-  minutes: 3,
-  after: ['tx-two-phase-commit'],
-  steps: [
-    start,
-    {
-      id: 'try',
-      when: { mark: 'tried', node: 'east' },
-      look: ['east'],
-      ask: { choices: ['nothing', 'rest', 'all'], right: 'rest' },
-    },
-    { id: 'decision', when: { mark: 'decided' }, look: ['n1'] },
-    { id: 'confirm', when: { mark: 'confirmed', node: 'west' }, look: ['east', 'west'] },
-    { id: 'done', when: { kind: 'ok', node: 'c1' }, look: ['c1'] },
-  ],
-  scenario: { ...reserving, work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 }, faults: [] },
-  expect: { is: 'holds' },
-  marks: ['tried', 'confirmed'],
 }
 
 const lateTry: TxExperiment = {
@@ -73,6 +49,15 @@ const lateTry: TxExperiment = {
     { id: 'late', when: { mark: 'refused a late try', node: 'east' }, look: ['east', 'logs'] },
     verdict,
   ],
+  outcomes: [
+    {
+      id: 'accepted',
+      knobs: { rule: 0 },
+      keeps: ['start', 'try', 'cancel', 'told'],
+      when: { mark: 'tried', node: 'east' },
+      expect: { is: 'violated', by: 'reservations' },
+    },
+  ],
   scenario: overtaken,
   expect: { is: 'holds' },
   marks: ['cancelled nothing', 'refused a late try'],
@@ -96,6 +81,29 @@ const lateTryAccepted: TxExperiment = {
     { id: 'cancel', when: { mark: 'cancelled nothing', node: 'east' }, look: ['east'] },
     { id: 'late', when: { mark: 'tried', node: 'east' }, look: ['east', 'logs'] },
     verdict,
+  ],
+  outcomes: [
+    {
+      id: 'in-time',
+      knobs: { delay: [40, 120] },
+      keeps: [],
+      when: { mark: 'confirmed', node: 'east' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'before-cancel',
+      knobs: { delay: [160, 200] },
+      keeps: [],
+      when: { mark: 'cancelled', node: 'east' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'rejected',
+      knobs: { rule: 1 },
+      keeps: ['cancel'],
+      when: { mark: 'refused a late try', node: 'east' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: { ...overtaken, flaws: ['late-try-accepted'] },
   expect: { is: 'violated', by: 'reservations' },
@@ -130,6 +138,15 @@ const confirmTwice: TxExperiment = {
       when: { kind: 'phase', name: 'final' },
       look: ['verdict'],
       ask: { task: { violated: 'money' } },
+    },
+  ],
+  outcomes: [
+    {
+      id: 'again',
+      knobs: { rule: 0 },
+      keeps: ['start', 'tried', 'decision', 'first', 'lost'],
+      when: { kind: 'deliver', name: 'Confirm', node: 'east' },
+      expect: { is: 'violated', by: 'money' },
     },
   ],
   scenario: {

@@ -33,7 +33,6 @@ export const counters: AreaWords['experiments'] = {
       'Hibernate：pooled 优化器',
     ],
     topics: [
-      { name: '数据库序列', also: ['数据库自增', '自增 ID', '自增主键'], isOnMap: true },
       {
         name: 'Leaf 号段',
         also: ['叶子算法', '号段', '号段模式', '美团 Leaf'],
@@ -42,6 +41,33 @@ export const counters: AreaWords['experiments'] = {
       },
       { name: '双 Buffer', also: ['双缓冲', '双buffer'], step: 'buffer', isOnMap: true },
     ],
+  },
+  'ids-database-sequence': {
+    title: '数据库序列：每个 ID 一次写入',
+    summary: '最简单的唯一 ID，代价是数据库成为瓶颈。',
+    steps: {
+      first: { text: '{n1} 向数据库要序列的下一个值。数据库把计数加一并提交，返回 1。' },
+      second: {
+        text: '{n2} 使用同一个序列，得到 2。ID 唯一而且递增，但每个 ID 都要一次往返和一次写入。',
+      },
+      crash: {
+        text: '数据库崩溃了。',
+        ask: '{n1} 还能发号吗？',
+        answer: '它的内存里没有任何备用的 ID。',
+        choices: { yes: '能', no: '不能' },
+      },
+      down: { text: '它的请求得不到响应。数据库是单点故障，[Leaf] 就是为此而生的。' },
+    },
+    remember: [
+      '序列生成的 ID 很短，而且递增。',
+      '每个 ID 都要访问同一个数据库。',
+      '多个数据库可以用相同的步长、不同的起始值来分担。',
+    ],
+    differs: '它一次取一整个号段，见下一课。',
+    elsewhere: [
+      'PostgreSQL：`nextval`。MySQL：`AUTO_INCREMENT`，配合 `auto_increment_increment` 和 `auto_increment_offset`',
+    ],
+    topics: [{ name: '数据库序列', also: ['数据库自增', '自增 ID', '自增主键'], isOnMap: true }],
   },
   'ids-database-down': {
     title: 'Leaf：数据库宕机时继续发号',
@@ -82,6 +108,10 @@ export const counters: AreaWords['experiments'] = {
       verdict: { text: '切换到异步复制的从库也会有同样的后果。' },
     },
     knobs: { rule: { label: '先落盘再响应', choices: ['关', '开'] } },
+    outcomes: {
+      synced:
+        '数据库刷盘之后才响应。崩溃时丢失的[号段|segment]还没有发给任何人，所以 ID 不会重复。',
+    },
     remember: ['号段必须先持久化，再使用。', '放宽刷盘可能丢掉分配记录。', '异步复制也一样。'],
     elsewhere: ['MySQL：`innodb_flush_log_at_trx_commit=1`', 'PostgreSQL：`synchronous_commit`'],
     topics: [{ name: '号段重复' }],
@@ -112,6 +142,9 @@ export const counters: AreaWords['experiments'] = {
       },
     },
     knobs: { rule: { label: '从上界之后继续', choices: ['关', '开'] } },
+    outcomes: {
+      ignored: '{n2} 不理会[上界|upper bound]，从 Redis 记得的值继续计数，重复了 {n1} 发过的 ID。',
+    },
     remember: [
       '`INCR` 是原子的，但默认不保证持久。',
       '重启或主从切换都可能让它倒退。',
@@ -130,6 +163,10 @@ export const counters: AreaWords['experiments'] = {
       verdict: { text: '从节点还没收到最新的自增就接替主节点时，也会这样。' },
     },
     knobs: { rule: { label: '从上界之后继续', choices: ['关', '开'] } },
+    outcomes: {
+      bounded:
+        '{n2} 发现 Redis 重启过，把计数器移到[上界|upper bound]之上。ID 出现空洞，但没有重复。',
+    },
     remember: [
       '只靠 Redis 不能保证 ID 唯一。',
       '它忘掉的 ID 都会再发一次。',

@@ -3,13 +3,13 @@ import type { AreaWords } from '@lockstep/sim'
 /** The same sales and the same crash for each kind of lock. */
 export const kinds: AreaWords['experiments'] = {
   'lock-kinds-zookeeper': {
-    title: 'ZooKeeper 锁：领导者崩溃',
+    title: 'ZooKeeper 锁：Leader 崩溃',
     summary: '重新选举之后，锁依然有效。',
     steps: {
       lock: { text: '{n1} 持有[锁|lock]，它的 znode 已在过半服务器上落盘。' },
-      crash: { text: '领导者 {server} 崩溃。选出新的领导者之前，谁也无法加锁。' },
+      crash: { text: 'Leader {server} 崩溃。选出新的 Leader 之前，谁也无法加锁。' },
       next: {
-        text: '新的领导者有 {n1} 的 znode，所以 {n2} 排在它之后。它的 [fencing token] 来自更新的纪元。',
+        text: '新的 Leader 有 {n1} 的 znode，所以 {n2} 排在它之后。它的 [fencing token] 来自更新的 epoch。',
       },
       verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
     },
@@ -29,10 +29,10 @@ export const kinds: AreaWords['experiments'] = {
   },
   'lock-kinds-raft': {
     title: 'etcd 锁：带租约的键',
-    summary: 'Raft 领导者崩溃之后，锁依然有效。',
+    summary: 'Raft Leader 崩溃之后，锁依然有效。',
     steps: {
       lock: { text: '{n1} 的键最早创建，所以它持有[锁|lock]。和 etcd 一样，这个键随租约结束。' },
-      crash: { text: '领导者 {server} 崩溃。其他节点的日志里有这个键和它的租约。' },
+      crash: { text: 'Leader {server} 崩溃。其他节点的日志里有这个键和它的租约。' },
       next: {
         text: '{n1} 删除了自己的键，{n2} 获得锁。创建这个键时的 revision 就是它的 [fencing token]。',
       },
@@ -55,7 +55,7 @@ export const kinds: AreaWords['experiments'] = {
       next: { text: '{n2} 等到 {n1} 解锁后才获得锁。节点之间从不通信，安全性依赖各自的时钟。' },
       verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
     },
-    remember: ['RedLock 没有领导者，不需要选举。', '允许少数节点故障。', '它的安全性依赖时钟。'],
+    remember: ['RedLock 没有 Leader，不需要选举。', '允许少数节点故障。', '它的安全性依赖时钟。'],
     elsewhere: ['Redisson：`RedissonRedLock`（已弃用）'],
     topics: [{ name: 'RedLock 的可用性' }],
   },
@@ -63,12 +63,13 @@ export const kinds: AreaWords['experiments'] = {
     title: 'Redis 主从：最快，但不保证互斥',
     summary: '开销最小的锁被授予了两次。',
     steps: {
-      lock: { text: '只用一次往返，{n1} 就获得了[锁|lock]。发给[从节点|replica]的数据还在途中。' },
-      crash: { text: '主节点崩溃，由从节点的数据接替。' },
-      next: { text: '{n2} 立即获得了锁，而 {n1} 仍然持有它。' },
-      verdict: { text: '点击“比较”，查看同样的业务在另外三种锁上的表现，以及消息数和延迟。' },
+      lock: { text: '{n1} 与主节点往返一次就获得了[锁|lock]。发往[从节点|replica]的数据丢失了。' },
+      crash: { text: '主节点崩溃，[哨兵|Sentinel]将提升从节点。' },
+      next: { text: '新的主节点把锁授予 {n2}，而 {n1} 仍然持有它。' },
+      verdict: { text: '点击“比较”，可以看到同样的工作在另外三种锁上的消息数和延迟。' },
     },
-    knobs: { lag: { label: '复制延迟', unit: 'ms' } },
+    knobs: { lost: { label: '发往从节点的数据', choices: ['丢失', '送达'] } },
+    outcomes: { replicated: '从节点在被提升之前已经收到了 key，所以 {n2} 只能等待。' },
     remember: [
       '单个 Redis 一次往返就能加锁。',
       '在复制延迟之内发生切换，锁就会丢失。',
