@@ -97,6 +97,7 @@ export const chapters: readonly Chapter[] = [
     groups: ['idgen'],
     lessons: [
       'ids-random-keys-in-an-index',
+      'ids-database-sequence',
       'ids-redis-loses-increments',
       'ids-snowflake',
       'ids-clock-set-back',
@@ -109,10 +110,12 @@ export const chapters: readonly Chapter[] = [
     lessons: [
       'tx-two-phase-commit',
       'tx-blocked',
+      'tx-seata-xa',
       'tx-at',
       'tx-tcc',
       'tx-saga-forward',
       'tx-saga-backward',
+      'tx-outbox',
     ],
   },
   {
@@ -134,7 +137,7 @@ export const chapters: readonly Chapter[] = [
       'raft-election',
       'raft-log-replication',
       'raft-election-restriction',
-      'raft-figure-7',
+      'raft-log-conflict',
       'raft-snapshot',
       'raft-commit-apply',
       'raft-read-index',

@@ -26,8 +26,8 @@ export const ids: readonly ReviewQuestion[] = [
   },
   {
     id: 'sequence',
-    lesson: 'ids-leaf-segments',
-    step: 'start',
+    lesson: 'ids-database-sequence',
+    step: 'down',
     en: {
       ask: 'What is the price of a database sequence?',
       choices: [

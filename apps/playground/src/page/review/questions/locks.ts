@@ -26,8 +26,8 @@ export const locks: readonly ReviewQuestion[] = [
   },
   {
     id: 'release',
-    lesson: 'lock-set-nx-px',
-    step: 'release',
+    lesson: 'lock-wrong-release',
+    step: 'deleted',
     en: {
       ask: "Why does a release compare the key's value first?",
       choices: [

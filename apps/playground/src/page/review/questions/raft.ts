@@ -94,7 +94,7 @@ export const raft: readonly ReviewQuestion[] = [
   },
   {
     id: 'conflicts',
-    lesson: 'raft-figure-7',
+    lesson: 'raft-log-conflict',
     step: 'cuts',
     en: {
       ask: 'How is a log conflict resolved?',

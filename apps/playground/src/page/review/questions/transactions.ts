@@ -141,4 +141,23 @@ export const transactions: readonly ReviewQuestion[] = [
       why: '补偿是新的本地事务，所以中间状态对外可见。',
     },
   },
+  {
+    id: 'outbox',
+    lesson: 'tx-outbox',
+    step: 'local',
+    en: {
+      ask: 'How does an outbox keep a change and its message together?',
+      choices: [
+        'One local transaction writes both',
+        'The broker takes part in 2PC',
+        'The message is sent before the commit',
+      ],
+      why: 'The message is then sent until it is acknowledged, so its consumer must be idempotent.',
+    },
+    zh: {
+      ask: '本地消息表如何保证业务数据与消息一致？',
+      choices: ['在同一个本地事务中写入两者', '让消息队列参与两阶段提交', '先发送消息，再提交事务'],
+      why: '之后反复投递，直到收到确认，所以消费方必须幂等。',
+    },
+  },
 ]
