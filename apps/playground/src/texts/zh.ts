@@ -165,14 +165,18 @@ export const zh: Texts = {
 
   sequence: {
     participants: '参与者',
-    pattern: '模式',
+    pattern: '类图与说明',
     whenNot: '不适用的情况',
     inLockstep: '在 Lockstep 中',
     apiPage: '参考文档与示例',
     unexplained: '无法加载这个模式的说明和代码。',
     again: '重试',
-    code: '正在运行的代码',
-    codeHint: '已省略记录调用的代码。',
+    code: '代码与设计',
+    output: '输出',
+    noOutput: '还没有输出。',
+    copy: '复制',
+    copied: (file) => `已复制 ${file}，包含 import 语句。`,
+    copyFailed: '浏览器不允许复制，请手动选中代码。',
     chooseMove: '由你来调度，请选择下一步。',
     undoMove: '撤销一步',
     startOver: '重新开始',
@@ -465,7 +469,7 @@ export const zh: Texts = {
     links:
       '带短线的虚线表示链路已切断。如果短线带箭头，则只切断了这个方向。故障阶段结束后，所有链路都会恢复，所有节点都会重启，以检验集群能否恢复。',
     words:
-      '事件是运行中的一步。标记是重要的事件，例如选出新的领导者。停止点是你监视的条件：条件成立时，播放就会停止。',
+      '事件是运行中的一步。标记是重要的事件，例如选出新的 Leader。停止点是你监视的条件：条件成立时，播放就会停止。',
     api: '各个包的 API',
   },
 

@@ -12,6 +12,7 @@ describe.skipIf(!findChromium())('a reader with a question', () => {
 
   test('searches in another language, lands at the step, and finds the area again by Back', async () => {
     const { page, errors } = await playground.open('?session=worker')
+    await page.getByTestId('to-map').click()
     await page.locator('[data-area="lock"]').click()
     await page.waitForURL(/area=lock/)
     await page.keyboard.press('/')
@@ -39,7 +40,7 @@ describe.skipIf(!findChromium())('a reader with a question', () => {
   )
 
   test.for(['a search', 'a lesson'])('is told when %s cannot be downloaded', async (what) => {
-    const { page } = await playground.open('?session=worker')
+    const { page } = await playground.open('?session=worker&tab=map')
     const topic = page.locator('a[href*="lock-pause"]').first()
     await topic.waitFor()
     await page.context().route('**/assets/*.js', (route) => route.fulfill({ status: 404 }))
@@ -68,6 +69,8 @@ describe.skipIf(!findChromium())('a reader with a question', () => {
     await verdict('violated')
     await page.getByTestId('knob-rule').getByRole('button', { name: 'On' }).click()
     await verdict('holds')
+    await page.getByTestId('step').getByText('rejects the write').waitFor()
+    expect(await page.locator('.story-missing').count()).toBe(0)
     await strip.locator('[data-verdict="violated"]').first().waitFor({ state: 'detached' })
     expect(errors).toEqual([])
     await page.close()

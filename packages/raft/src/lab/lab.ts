@@ -30,6 +30,7 @@ import { settings } from './settings.ts'
 import { followerLogs, legend, logRows, summary } from './views.ts'
 import { strangers } from './strangers.ts'
 import { reportStep } from './step-reports.ts'
+import { textbookMarks } from './textbook/settings.ts'
 import { words } from './words.ts'
 import {
   finalReads,
@@ -57,7 +58,7 @@ function leaderOf(views: ReadonlyMap<NodeId, unknown>): NodeId | undefined {
 /** Raft and its store as a lab, which every world can run, break, judge and show. */
 export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   name: 'raft',
-  title: 'Raft: a replicated key-value store',
+  title: 'Raft: a replicated key-value store, like etcd',
   config: {
     ...raftDefaults,
     ...storeDefaults,
@@ -117,7 +118,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     const where = places[name]
     return where === undefined ? { name, text: said } : { name, text: said, where }
   }),
-  marks: [...marks, ...storeMarks],
+  marks: [...marks, ...storeMarks, ...textbookMarks],
   shapes: storeShapes,
   messagesPerOperationMax: 15,
   settings,

@@ -1,6 +1,6 @@
 import type { Build, Message, NodeId, Port } from '@lockstep/process'
 import { replicatedStore } from '@lockstep/raft'
-import { nodeIds, type ResolvedScenario, type ServerDefinition } from '@lockstep/sim'
+import { nodeIds, type ResolvedScenario, ScenarioError, type ServerDefinition } from '@lockstep/sim'
 import type { LogRecord, LogSnapshot } from '../log/log-record.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
 import { BankServer } from './bank.ts'
@@ -22,6 +22,7 @@ import { NotingBank } from './at-bank.ts'
 import { RemoteBank } from './remote-bank.ts'
 import { RemoteFencedBank } from './remote-fenced-bank.ts'
 import { SagaNode } from './saga-node.ts'
+import { textbookServers } from './textbook-servers.ts'
 import { ServiceNode, type ServiceNodeOptions } from './service-node.ts'
 import { bankOf, layoutOf } from './services.ts'
 import { noOtherModes } from './shared-accounts.ts'
@@ -34,6 +35,10 @@ export function servers(
   { nodes, config, flaws }: ResolvedScenario<TxLabConfig, TxOp>,
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
+  if (config.textbook !== undefined && flaws.length > 0) {
+    throw new ScenarioError('flaws', 'no flaws in the protocol of a textbook', flaws)
+  }
+  if (config.textbook !== undefined) return textbookServers(nodes, config)
   const { mode, idleMs, timeoutMs } = config
   const isShared = isLogShared(config)
   const layout = layoutOf(config)

@@ -4,7 +4,7 @@ import { type RaftExperiment, steady, writerAndReader } from './steady.ts'
 export const election: RaftExperiment = {
   id: 'raft-election',
   chapter: 'election',
-  pictures: ['ring', 'logs'],
+  pictures: ['ring'],
   code: 'packages/raft/src/core/raft.ts##onElectionTimeout',
   minutes: 4,
   steps: [
@@ -25,8 +25,18 @@ export const election: RaftExperiment = {
       look: ['leader'],
       ask: { choices: ['yes', 'no'], right: 'no' },
     },
-    { id: 'writes', when: 'nodes[#leader].log.end > 2', look: ['leader', 'logs'] },
-    { id: 'commits', when: 'nodes[#leader].log.commit > 2', look: ['logs'] },
+    {
+      id: 'writes',
+      when: 'nodes[#leader].log.end > 2',
+      look: ['leader', 'logs'],
+      pictures: ['ring', 'logs'],
+    },
+    {
+      id: 'commits',
+      when: 'nodes[#leader].log.commit > 2',
+      look: ['logs'],
+      pictures: ['ring', 'logs'],
+    },
     {
       id: 'crash',
       when: { kind: 'ok', node: 'c2' },

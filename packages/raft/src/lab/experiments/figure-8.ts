@@ -91,8 +91,22 @@ export const figure8Flawed: RaftExperiment = {
       when: { mark: 'became leader', node: 'n5' },
       look: ['n5', 'logs'],
     },
-    { id: 'lost', when: { mark: 'truncated its log', node: 'n4' }, look: ['logs'] },
+    {
+      id: 'lost',
+      logs: ['n1', 'n4', 'n5'],
+      when: { mark: 'truncated its log', node: 'n4' },
+      look: ['logs'],
+    },
     { id: 'reads', when: { kind: 'ok', node: 'c2' }, look: ['c2', 'verdict'] },
+  ],
+  outcomes: [
+    {
+      id: 'own-term',
+      knobs: { rule: 1 },
+      keeps: ['write', 'rival'],
+      when: { mark: 'truncated its log', node: 'n4' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: { ...figure8, flaws: ['commit-older-term'] },
   expect: { is: 'violated', by: 'leader completeness' },
@@ -116,7 +130,12 @@ export const figure8Safe: RaftExperiment = {
       look: ['n1', 'logs'],
       ask: { choices: ['never', 'together'], right: 'together' },
     },
-    { id: 'lost', when: { mark: 'truncated its log', node: 'n4' }, look: ['n5', 'logs'] },
+    {
+      id: 'lost',
+      logs: ['n1', 'n4', 'n5'],
+      when: { mark: 'truncated its log', node: 'n4' },
+      look: ['n5', 'logs'],
+    },
     { id: 'reads', when: { kind: 'ok', node: 'c2' }, look: ['c2'] },
     { id: 'repeats', when: { kind: 'ok', node: 'c1' }, look: ['c1', 'logs'] },
     {
@@ -124,6 +143,15 @@ export const figure8Safe: RaftExperiment = {
       when: { kind: 'phase', name: 'heal' },
       look: ['verdict'],
       ask: { task: { violated: 'linearizability' } },
+    },
+  ],
+  outcomes: [
+    {
+      id: 'counted',
+      knobs: { rule: 0 },
+      keeps: [],
+      when: { mark: 'truncated its log', node: 'n4' },
+      expect: { is: 'violated', by: 'linearizability' },
     },
   ],
   scenario: figure8,

@@ -1,6 +1,7 @@
 import { evenly, type Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
+import { seataXa } from './seata.ts'
 import {
   ruleSwitch,
   staged,
@@ -118,6 +119,15 @@ const completed: TxExperiment = {
       ask: { task: { violated: 'atomicity' } },
     },
   ],
+  outcomes: [
+    {
+      id: 'gave-up',
+      knobs: { rule: 0 },
+      keeps: ['start', 'decision', 'half'],
+      when: { mark: 'gave up', node: 'west' },
+      expect: { is: 'violated', by: 'atomicity' },
+    },
+  ],
   scenario: halfTold,
   expect: { is: 'holds' },
   marks: ['decided', 'committed a part after a failure'],
@@ -147,6 +157,22 @@ const givenUp: TxExperiment = {
     { id: 'gives-up', when: { mark: 'gave up', node: 'west' }, look: ['west', 'logs'] },
     { id: 'damage', when: { mark: 'found damage' }, look: ['n1', 'west'] },
     verdict,
+  ],
+  outcomes: [
+    {
+      id: 'waits',
+      knobs: { rule: 1 },
+      keeps: ['half'],
+      when: { mark: 'committed', node: 'west' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'in-time',
+      knobs: { downtime: [40, 80] },
+      keeps: ['start', 'half'],
+      when: { mark: 'committed', node: 'west' },
+      expect: { is: 'holds' },
+    },
   ],
   scenario: { ...halfTold, flaws: ['promise-given-up'] },
   expect: { is: 'violated', by: 'atomicity' },
@@ -256,4 +282,5 @@ export const xaExperiments: readonly TxExperiment[] = [
   doubt,
   lostAnswer,
   reader,
+  seataXa,
 ]

@@ -7,8 +7,9 @@ const peek = { type: 'peek', key: 'x' } as const
 const partition: ZabExperiment = {
   id: 'zab-cap',
   chapter: 'availability',
-  pictures: ['boxes'],
-  cast: ['c1', 'c2', 'n1', 'n2', 'n3'],
+  pictures: ['lanes', 'boxes'],
+  cast: ['c1', 'n1', 'n2', 'n3', 'c2'],
+  windowMs: [270, 1150],
   code: source('core/requests.ts#receive'),
   minutes: 3,
   after: ['zab-recovery'],
@@ -100,6 +101,22 @@ const pausedLeader: ZabExperiment = {
     },
     { id: 'stops', when: { mark: 'stopped leading', node: 'old' }, look: ['old'] },
     { id: 'follows', when: { mark: 'became up to date', node: 'old' }, look: ['old', 'logs'] },
+  ],
+  outcomes: [
+    {
+      id: 'short',
+      knobs: { pause: [100, 300] },
+      keeps: ['pause'],
+      when: { kind: 'ok', node: 'c2' },
+      expect: { is: 'holds' },
+    },
+    {
+      id: 'early',
+      knobs: { pause: [400, 500] },
+      keeps: ['pause'],
+      when: { mark: 'stopped leading', node: 'old' },
+      expect: { is: 'holds' },
+    },
   ],
 }
 

@@ -1,0 +1,22 @@
+import type { Message } from '@lockstep/process'
+import type { Role, StoredNode } from '../seata/stored-node.ts'
+import { confirmMs, type Consumed, type Credit } from './messages.ts'
+
+/** A message broker that stores nothing: whatever it loses, the producer's outbox sends again. */
+export class Broker implements Role {
+  readonly #node: StoredNode<object>
+  constructor(node: StoredNode<object>) {
+    this.#node = node
+  }
+
+  view(): { readonly is: 'broker' } {
+    return { is: 'broker' }
+  }
+
+  async handle(request: Message): Promise<Consumed | undefined> {
+    if (request.type !== 'Publish') return undefined
+    const delivery: Credit = { type: 'Deliver', credit: (request as Credit).credit }
+    const confirmation = await this.#node.port.call(delivery.credit.bank, delivery, confirmMs)
+    return confirmation && { type: 'Consumed' }
+  }
+}
