@@ -339,9 +339,11 @@ export class Coordinator<All extends Resources> {
       const isUndone = end === 'rolled-back'
       throw isUndone
         ? new TxError('rolled-back', `'${resource}' did not commit: ${messageOf(cause)}`, { cause })
-        : new TxError('outcome-unknown', `'${resource}' does not say whether ${id} committed`, {
-            cause,
-          })
+        : new TxError(
+            'outcome-unknown',
+            `'${resource}' does not say whether ${id} committed: ${messageOf(cause)}`,
+            { cause },
+          )
     }
   }
 

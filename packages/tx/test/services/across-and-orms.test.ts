@@ -3,7 +3,7 @@ import { sqlDriver } from '@lockstep/drivers'
 import { hasServer, usesMysql } from '@lockstep/servers'
 import type { Pool as MysqlPool } from 'mysql2/promise'
 import type { Pool } from 'pg'
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
 import {
   Barrier,
   mariadbAtResource,
@@ -118,6 +118,18 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
       expect((await pool.query('select sum(amount)::int from item')).rows).toEqual([{ sum: 30 }])
       await write(pool, 'update item set amount = amount + 1')
     })
+  })
+
+  test('AT warns once of a table on which the other modes would ignore its locks', async () => {
+    const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+    await new PostgresAtResource(pool).prepared('')
+    await pool.query('drop trigger lockstep_change_guard on item')
+    const at = new PostgresAtResource(pool)
+    for (let scans = 0; scans < 2; scans++) await at.prepared('')
+    const warnings = warned.mock.calls.map(([text]) => String(text))
+    warned.mockRestore()
+    await PostgresAtResource.enable(pool, ['item'])
+    expect(warnings).toEqual([expect.stringContaining('on item. Call enable() again')])
   })
 
   describe('on one small pool', () => {

@@ -2,6 +2,7 @@ import { type PostgresClient, postgresLiteral, type SqlDriver } from '@lockstep/
 import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { Semaphore } from '@lockstep/process/async'
+import { warn } from '@lockstep/process/internal'
 import { answered } from '../../sql/answered.ts'
 import { driverOf, within } from '../../sql/drivers.ts'
 import { endByEvidence, withEvidence } from '../../sql/postgres/evidence.ts'
@@ -20,7 +21,7 @@ import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { enableTables } from './enable.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
 import { PostgresUndo } from './postgres-undo.ts'
-import { imageSettings } from './schema.ts'
+import { imageSettings, triggerName } from './schema.ts'
 
 /** A rollback waits so long for the local transactions of others. Then recovery tries again. */
 const undoTimeoutMs: Milliseconds = 10_000
@@ -42,6 +43,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   readonly #lockWait: AtOptions
   readonly #cleanups = new Semaphore()
   readonly #forgetting: string[] = []
+  #hasCheckedGuards = false
   #nextCleanup: Promise<ReadonlySet<string>> | undefined
 
   constructor(database: PostgresSource<Connection>, options: AtOptions = {}) {
@@ -79,11 +81,24 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
+    if (!this.#hasCheckedGuards) await this.#warnIfUnguarded()
     const { rows } = await this.#query(
       'select distinct branch from lockstep.change where starts_with(branch, $1)',
       [prefix],
     )
     return rows.map(({ branch }) => String(branch))
+  }
+
+  /** An earlier release has enabled its tables without the trigger for the other modes. */
+  async #warnIfUnguarded(): Promise<void> {
+    const sql = `select tgrelid::regclass::text as name from pg_trigger own where tgname = $1
+      and not exists (select from pg_trigger where tgrelid = own.tgrelid and tgname = $2) limit 1`
+    const [table] = (await this.#query(sql, [triggerName, `${triggerName}_guard`])).rows
+    this.#hasCheckedGuards = true
+    if (table !== undefined)
+      warn(
+        `XA, TCC and sagas ignore the global locks of AT on ${table['name']}. Call enable() again`,
+      )
   }
 
   async finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {

@@ -141,8 +141,8 @@ const refusals: Phrases = [
   ['there is no node {node}', '没有节点 {node}'],
   ['there is no node {node}; ask one of: {nodes}', '没有节点 {node}；请选择：{nodes|、}'],
   [
-    "'{bank}' does not say whether {transaction} committed",
-    '“{bank}” 没有说明 {transaction} 是否已提交',
+    "'{bank}' does not say whether {transaction} committed: {why}",
+    '“{bank}” 没有说明 {transaction} 是否已提交：{why}',
   ],
   [
     'expected: transfer AMOUNT ACCOUNT FROM TO NODE, such as transfer 10 1 east west n1, deposit AMOUNT ACCOUNT TO, read ACCOUNT, or audit, with an account from 1 to {#n}',
