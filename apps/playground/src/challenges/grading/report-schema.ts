@@ -85,6 +85,7 @@ const portrait = v.object({
   dots: maybe(listOf(v.object({ key: text, value: number, ...coloured }), 200)),
   machine: maybe(label),
   window: maybe(v.object({ from: count, to: count, label })),
+  pointers: maybe(listOf(v.object({ node: name, index: count, label }), 200)),
 })
 
 const summary = v.object({
@@ -107,6 +108,7 @@ const logRow = v.object({
   label: maybe(text),
   text,
   short: maybe(label),
+  isRoutine: flag,
 })
 const change = v.object({
   row: index,
