@@ -34,7 +34,7 @@ export function liveScenario(lab: Lab, options: LiveOptions): ResolvedScenario {
   if (live === undefined) throw new OptionError('lab', `The lab '${lab.name}' does not run live.`)
   const flawNames = lab.flaws.map(({ name }) => name)
   checkNames(lab, 'flaw', flawNames, flaws)
-  checkNames(lab, 'setting', Object.keys(lab.config), Object.keys(settings))
+  checkNames(lab, 'setting', settingNamesOf(lab), Object.keys(settings))
   checkSettings(lab, settings)
   const scenario = writeOut(lab, {
     ...lab.scenario,
@@ -44,6 +44,8 @@ export function liveScenario(lab: Lab, options: LiveOptions): ResolvedScenario {
     work: { script: [], timeoutMs },
     faults: [],
   })
+  const refusal = live.refuses?.(scenario.config)
+  if (refusal !== undefined) throw new OptionError('settings', refusal)
   try {
     lab.processes(scenario)
     return scenario
@@ -57,6 +59,12 @@ export function liveScenario(lab: Lab, options: LiveOptions): ResolvedScenario {
 /** The participants that run as OS processes: nodes, and services beside them. */
 export function serversOf(lab: Lab, scenario: ResolvedScenario): readonly Server[] {
   return lab.processes(scenario).filter((one) => one.is !== 'client')
+}
+
+/** A setting without a default, such as a textbook's protocol, is known from the experiments that have it. */
+function settingNamesOf({ config, experiments }: Lab): readonly string[] {
+  const configs = [config, ...experiments.map(({ scenario }) => scenario.config ?? {})]
+  return [...new Set(configs.flatMap((one) => Object.keys(one)))]
 }
 
 /** Refuses names that the lab does not have. A misspelt flaw would break nothing, and nobody would notice. */

@@ -2,6 +2,7 @@ import { commonPhrasesZh, type Phrases } from '@lockstep/sim'
 
 /** Why a request was refused, or how it ended. */
 const answers: Phrases = [
+  ["The textbook's Raft runs only in the simulator.", '教科书版本的 Raft 只能在模拟器中运行。'],
   [
     'A part of this page could not be downloaded. Check your connection and reload the page.',
     '页面的部分内容下载失败，请检查网络后刷新页面。',

@@ -163,6 +163,9 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
       heartbeatMs: 100,
       attemptTimeoutMs: 1_000,
     },
+    // A live node has etcd's gateway and changes its members, for which it needs the library.
+    refuses: ({ textbook }) =>
+      textbook === undefined ? undefined : "The textbook's Raft runs only in the simulator.",
     bootstrapping: (config, options) => ({
       ...config,
       ...withElection(options, config.electionTimeoutMaxMs),

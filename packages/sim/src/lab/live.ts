@@ -40,6 +40,8 @@ export interface Administration {
 export interface LiveSupport<Config, Op> {
   /** Settings for real disks and networks, where they differ from the simulated ones. */
   readonly config: Partial<Config>
+  /** Why these settings cannot run live, if that is so. */
+  refuses?(config: Config): string | undefined
   /**
    * The settings of a node that may, or must not, `bootstrap` a cluster if its disk is empty. A cluster
    * that exists already would connect to the node within `bootstrapDelayMs`.
