@@ -16,7 +16,7 @@ const commitsImplicitly = [
 const endings: Readonly<Record<keyof typeof quotes, RegExp>> = {
   // MariaDB runs what a comment of the form `/*!` holds.
   mysql: new RegExp(String.raw`(?:^|;)\s*(?:/\*M?!\d*\s*)?(${ends}|${commitsImplicitly})\b`, 'i'),
-  // The client runs only the first statement of a text.
+  // The client runs only the first statement of a SQL string.
   sqlite: new RegExp(String.raw`^[\s;]*(${ends}|end)\b`, 'i'),
 }
 

@@ -385,7 +385,7 @@ describe('a service', () => {
       const order = { do: 'list', coordinator, after: '', via: [], ms: 60_000 }
       await expect(
         service.answer({ token: new Key('stock', short).sign('order', order) }),
-      ).resolves.toBeDefined()
+      ).resolves.toHaveProperty('token')
     }
   })
 

@@ -257,7 +257,7 @@ describe('an engine', () => {
     const { start, engine } = await opened([quick], { pollMs: 1e9, leaseMs: 86_400_000 })
     await start()
     await pass(7 * 86_400_000)
-    expect(await engine.status('1')).toBeDefined()
+    expect((await engine.status('1'))?.state).toBe('done')
     await pass(86_400_000)
     expect(await engine.status('1')).toBeUndefined()
   })

@@ -13,7 +13,7 @@ export function progressText(progress: SavedProgress): string {
   return `${JSON.stringify({ format, ...progress }, undefined, 2)}\n`
 }
 
-/** `undefined` for a text that `progressText` has not written. */
+/** `undefined` for a string that `progressText` has not written. */
 export function readProgress(text: string): SavedProgress | undefined {
   let parsed: unknown
   try {

@@ -4,7 +4,7 @@ import type { Doubtful, Transfer, Transferred } from '../messages.ts'
 import { type Branch, tcId } from './messages.ts'
 import type { Role, StoredNode } from './stored-node.ts'
 
-/** What a client hears of its transfer. */
+/** The response to a transfer. */
 export type Ending = Omit<Transferred, 're'> | Omit<Doubtful, 're'>
 
 /** A transfer whose outcome is known. */

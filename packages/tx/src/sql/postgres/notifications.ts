@@ -12,7 +12,7 @@ const notify: StatementKind = { word: /\bnotify\b/i, unless: never }
 const block: StatementKind = { word: /\bdo\b/i, unless: never }
 
 /**
- * Finds a notification in the body of a routine, also in a text that it executes, but not a column named `notify`.
+ * Finds a notification in the body of a routine, also in dynamic SQL, but not a column named `notify`.
  * JavaScript and PostgreSQL both read this pattern.
  */
 const inBody = String.raw`(^|\W)(pg_notify"?\s*\(|notify(\s+[^\s,;'"$]+|\s*"[^"]+")\s*([,;'$]|$))|'\s*notify\s+'`

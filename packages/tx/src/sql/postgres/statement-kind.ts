@@ -8,7 +8,7 @@ export interface StatementKind {
   readonly unless: RegExp
 }
 
-/** Reads a text as the server does. */
+/** Tokenizes SQL as the server does. */
 export interface FindStatement {
   /** Returns the first word of the first statement of this kind, if the text has one. */
   (sql: string, kind: StatementKind): string | undefined
