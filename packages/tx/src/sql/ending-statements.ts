@@ -27,22 +27,3 @@ export function refuseEnding(sql: string, dialect: keyof typeof quotes): void {
   const text = `${word.toUpperCase()} would end the local transaction of this session. Return to commit, or throw to roll back. Change the schema outside of it`
   throw new TxError('invalid-option', text)
 }
-
-/** The flag `SERVER_STATUS_IN_TRANS` of MySQL's protocol. */
-const inTransaction = 1
-
-/**
- * Looks at the result of a statement of `mysql2`, because a procedure can end the transaction too.
- *
- * @throws {TxError} `outcome-unknown`.
- */
-export function checkStillOpen(result: unknown): void {
-  const last: unknown = Array.isArray(result) ? result.at(-1) : result
-  const header = Object(last) as { readonly serverStatus?: number }
-  // A row could have a column of that name.
-  if (header.constructor?.name !== 'ResultSetHeader') return
-  if (((header.serverStatus ?? inTransaction) & inTransaction) !== 0) return
-  const text =
-    'a statement, such as the call of a procedure, has ended the local transaction of this session. Its changes so far may have committed'
-  throw new TxError('outcome-unknown', text)
-}

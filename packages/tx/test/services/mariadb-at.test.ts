@@ -138,6 +138,26 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
         expect(await rows('select amount from jar')).toEqual([{ amount: 0 }])
       })
 
+      test.each([
+        ['returns', 'call again()', 'update jar set amount = 9'],
+        ['fails', 'call again()', 'select * from missing'],
+        ['is a compound statement', 'if true then commit and chain; end if'],
+      ])('notices work that commits, begins again and %s', async (_, ...statements) => {
+        await rows('create or replace procedure again() begin commit; start transaction; end')
+        await expect(step(...statements)).rejects.toMatchObject({ code: 'outcome-unknown' })
+        await rows('drop procedure again')
+        expect(await rows('select amount from jar')).toEqual([{ amount: 0 }])
+      })
+
+      test("a procedure that ends nothing commits, also after a rollback to the work's savepoint", async () => {
+        await rows('create procedure mark(code int) insert into label values (code)')
+        await step('savepoint own', 'call mark(7)', 'rollback to own', 'call mark(8)')
+        await expect(step('call mark(8)')).rejects.toThrow(/^Duplicate entry/)
+        expect(await rows('select code from label where code > 1')).toEqual([{ code: 8 }])
+        await rows('delete from label where code > 1')
+        await rows('drop procedure mark')
+      })
+
       test.each(["sql_mode = 'EMPTY_STRING_IS_NULL'", 'sql_select_limit = 0'])(
         'a connection with %s sees the locks, and commits without them',
         async (setting) => {

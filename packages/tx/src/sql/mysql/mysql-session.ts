@@ -1,8 +1,8 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { checkStillOpen, refuseEnding } from '../ending-statements.ts'
 import { textIn, withForms } from '../query-forms.ts'
 import type { LocalUse } from '../sql-database.ts'
 import type { StatementGuard } from '../statement-guard.ts'
+import type { EndingCheck } from './ending-check.ts'
 import type { GlobalLockCheck } from './global-locks.ts'
 
 /** The functions of a connection of `mysql2/promise` that this package uses. */
@@ -36,20 +36,20 @@ export function mysqlSession<Connection extends MysqlConnection>(
   return { query: formsOf('query'), execute: formsOf('execute') } as MysqlSession<Connection>
 }
 
-/** The session of one transaction on a connection. `mayEnd` is set unless the server or AT refuses what would end it. */
+/** The session of one transaction on a connection. It has an `ending` check unless the server or AT refuses what would end it. */
 export function guardedSession<Connection extends MysqlConnection>(
   connection: Connection,
   guard: StatementGuard,
   locks: GlobalLockCheck | undefined,
-  { heard, mayEnd = false }: Pick<LocalUse, 'heard'> & { readonly mayEnd?: boolean } = {},
+  { heard, ending }: Pick<LocalUse, 'heard'> & { readonly ending?: EndingCheck | undefined } = {},
 ): MysqlSession<Connection> {
   return mysqlSession<Connection>((method, sql, values) => {
     heard?.(textIn([sql]))
     return guard.run(async () => {
-      if (mayEnd) refuseEnding(textIn([sql]), 'mysql')
+      await ending?.beforeStatement(textIn([sql]))
       await locks?.beforeStatement()
       const answer = await connection[method](sql, values)
-      if (mayEnd) checkStillOpen(answer[0])
+      ending?.afterStatement(answer[0])
       return answer
     })
   })

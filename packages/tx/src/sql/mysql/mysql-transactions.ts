@@ -5,6 +5,7 @@ import { checkMysqlServer, connectionTo, driverOf, within } from '../drivers.ts'
 import { interrupt } from '../interrupt.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../sql-database.ts'
 import { StatementGuard } from '../statement-guard.ts'
+import { EndingCheck } from './ending-check.ts'
 import { GlobalLockCheck } from './global-locks.ts'
 import {
   guardedSession,
@@ -59,30 +60,33 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
       const connection = await connectionTo(this.builtOn, deadline, branch)
       const guard = new StatementGuard()
       const locks = isAt ? undefined : new GlobalLockCheck(this.builtOn, connection, branch?.id)
+      const ending = isAt ? undefined : new EndingCheck(connection)
       const run: Statement = async (sql, values) =>
         (await guard.run(() => connection.query(sql, values?.map(String)))).rows
       const begunWork = async (): Promise<Value> => {
         if (this.options.isolation !== undefined)
           await run('set transaction isolation level read committed')
         await run('start transaction')
-        const use = { ...(heard && { heard }), mayEnd: !isAt }
+        const use = { ...(heard && { heard }), ending }
         return await work(guardedSession(connection.client, guard, locks, use), run)
       }
       try {
         const value = await orAborted(begunWork(), deadline)
         guard.closeForCommit()
+        await ending?.beforeCommit()
         await locks?.beforeCommit()
         await answered(connection.query(`commit${completion}`))
         connection.release()
         return value
       } catch (error) {
         guard.close()
+        const reported = guard.isBusy ? error : ((await ending?.explain(error)) ?? error)
         // The server rolls back what a closed connection left. After a failure or a timeout, the work could
         // not reset its variables.
         if (guard.isBusy) await interrupt(this.builtOn, connection)
         else if (guard.hasFailed || deadline.aborted) connection.release(true)
         else await rollBack(connection, completion)
-        throw error
+        throw reported
       }
     })
   }
