@@ -25,20 +25,6 @@ export function transactionText({ coordinator, life, number }: TransactionId): s
   return `${prefixOf(coordinator)}${life}/${number}`
 }
 
-/** Finds the name of a transaction of this coordinator in a key that has more before or behind it. */
-export function transactionIn(key: string, coordinator: string): string | undefined {
-  const [transaction, name] = /lockstep\/([\w.-]+)\/\w+\/\d+(?=\/)/.exec(key) ?? []
-  return name === coordinator ? transaction : undefined
-}
-
-/**
- * Whether `SqlSagas` has named a saga. It and `Sagas` may run under one name, and neither knows the other's open
- * sagas. Its incarnations have ten characters, and those of a saga directory twelve.
- */
-export function isOfSqlSagas(transaction: string): boolean {
-  return pattern.exec(transaction)?.[2]?.length === 10
-}
-
 /** The name of the part of a transaction in one resource. */
 export function branchText(transaction: string, resource: string): string {
   return `${transaction}/${resource}`

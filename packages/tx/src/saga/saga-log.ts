@@ -60,7 +60,13 @@ export type SagaRecord =
   | { readonly type: 'ended'; readonly id: string }
 
 /** A durable place for the records of sagas. */
-export type SagaStore = RecordStore<SagaRecord, readonly UnfinishedSaga[]>
+export interface SagaStore extends RecordStore<SagaRecord, readonly UnfinishedSaga[]> {
+  /**
+   * Six letters and digits that stay the same for this store. With it, `hasEnded` does not answer for the sagas
+   * of an engine that has the same name and another store.
+   */
+  readonly id?: string
+}
 
 const names = v.array(v.string())
 const record: v.GenericSchema<SagaRecord> = v.variant('type', [

@@ -20,15 +20,11 @@ import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/proces
 import { leavingTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { aClock, anyWait, atLeast, checkTxOptions } from '../core/options.ts'
+import { checkStoreId, ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
 import { asStored } from '../core/stored-value.ts'
 import { deadlineOf, mistakeIn } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
-import {
-  checkCoordinatorName,
-  isOfSqlSagas,
-  transactionIn,
-  transactionText,
-} from '../core/transaction-id.ts'
+import { checkCoordinatorName } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { Saga } from './definition.ts'
 import type { SagaObserver } from './observer.ts'
@@ -90,6 +86,7 @@ export class Sagas {
   readonly #options: SagasOptions
   readonly #clock: InterruptibleClock
   readonly #world: SagaWorld & { readonly log: SagaLog }
+  readonly #issuer: SagaIssuer
   readonly #life: string
   readonly #closing = new Cancellation()
   /** Everything that `close` waits for. */
@@ -115,6 +112,7 @@ export class Sagas {
       tracer: option.having('startActiveSpan'),
     })
     checkCoordinatorName(options.name)
+    checkStoreId(options.store.id)
     const waiting = options.sagas.find(({ steps }) => steps.some((step) => step.waitsFor))
     if (waiting !== undefined)
       throw new TxError('invalid-option', `'${waiting.name}' sleeps or waits, which needs SqlSagas`)
@@ -123,6 +121,7 @@ export class Sagas {
     const rules = options[labRules] ?? soundSagaRules
     this.#options = options
     this.#clock = clock
+    this.#issuer = { kind: 'log', name: options.name, store: store.id }
     this.#life = store.newLife()
     const log = new SagaLog(store)
     const closing = this.#closing
@@ -151,14 +150,9 @@ export class Sagas {
    * it can come any more. `SqlFences.removeOlderThan` asks this.
    */
   hasEnded(key: string): boolean {
-    const id = transactionIn(key, this.#options.name)
+    const id = ownSagaIn(key, this.#issuer)
     // After a close or a failure, this engine does not know what its successor has begun.
-    return (
-      this.#refusal === undefined &&
-      id !== undefined &&
-      !isOfSqlSagas(id) &&
-      !this.#world.log.has(id)
-    )
+    return this.#refusal === undefined && id !== undefined && !this.#world.log.has(id)
   }
 
   /**
@@ -181,13 +175,13 @@ export class Sagas {
     const { timeoutMs, signal } = options
     const mistake = mistakeIn(timeoutMs)
     if (mistake !== undefined) throw mistake
-    const { runningMax = 10_000, name: coordinator, sagas } = this.#options
+    const { runningMax = 10_000, sagas } = this.#options
     const { log, rules } = this.#world
     if (log.count >= runningMax)
       throw new TxError('overloaded', `${runningMax} sagas have not ended yet`)
     if (!sagas.some(({ steps }) => steps === saga.steps))
       throw new TxError('invalid-option', `'${saga.name}' is not among the sagas of this engine`)
-    const id = transactionText({ coordinator, life: this.#life, number: this.#next++ })
+    const id = sagaId(this.#issuer, this.#life, this.#next++)
     const begun = log.write({
       type: 'begun',
       id,

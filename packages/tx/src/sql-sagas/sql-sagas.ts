@@ -15,13 +15,9 @@ import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockst
 import { guardedObserver, messageOf, option } from '@lockstep/process/async'
 import { uniqueText } from '../core/jitter.ts'
 import { checkTxOptions } from '../core/options.ts'
+import { ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
 import { asStored } from '../core/stored-value.ts'
-import {
-  checkCoordinatorName,
-  isOfSqlSagas,
-  transactionIn,
-  transactionText,
-} from '../core/transaction-id.ts'
+import { checkCoordinatorName } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { Saga } from '../saga/definition.ts'
 import { soundSagaRules } from '../saga/rules.ts'
@@ -50,6 +46,7 @@ import { SagaTable } from './saga-table.ts'
 import { isSameJson } from './same-json.ts'
 import { Statements } from './statements.ts'
 import { type ListOptions, type SagaStatus, statusOf } from './status.ts'
+import { storeIdOf } from './store-id.ts'
 import { Worker } from './worker.ts'
 
 /** Those who wait for the end of one saga. */
@@ -66,7 +63,7 @@ const dayMs: Milliseconds = 86_400_000
 
 /** Runs sagas from a database that several processes share. It keeps the program running until `close`. */
 export class SqlSagas {
-  readonly #name: string
+  readonly #issuer: SagaIssuer
   readonly #life: string
   readonly #clock: InterruptibleClock
   readonly #pollMs: Milliseconds
@@ -93,7 +90,8 @@ export class SqlSagas {
     try {
       const sql = new Statements(database.driver, options.checksServer)
       await sql.create()
-      const sagas = new SqlSagas(options, plans, database, sql)
+      const store = await storeIdOf(sql, options.clock ?? systemClock)
+      const sagas = new SqlSagas(options, plans, database, sql, store)
       await sagas.#worker.start()
       return sagas
     } catch (error) {
@@ -107,6 +105,7 @@ export class SqlSagas {
     plans: ReadonlyMap<string, Plan>,
     database: Opened,
     sql: Statements,
+    store: string,
   ) {
     const { name, clock = systemClock, pollMs = 500, tracer } = options
     const { leaseMs = 10_000, keepMs = 7 * dayMs, runningMax = 1_000 } = options
@@ -118,7 +117,7 @@ export class SqlSagas {
       'stalled',
     ])
     const life = uniqueText(clock)
-    this.#name = name
+    this.#issuer = { kind: 'sql', name, store }
     this.#life = life
     this.#clock = clock
     this.#pollMs = pollMs
@@ -293,8 +292,8 @@ export class SqlSagas {
   /** Whether the key of a step belongs to a saga of this application that has ended. `SqlFences` asks this. */
   async hasEnded(key: string): Promise<boolean> {
     this.#throwIfClosed()
-    const run = transactionIn(key, this.#name)
-    return run !== undefined && isOfSqlSagas(run) && !(await this.#table.isOpen(run))
+    const run = ownSagaIn(key, this.#issuer)
+    return run !== undefined && !(await this.#table.isOpen(run))
   }
 
   /** Waits for the steps that are running. Other processes then take over at once. */
@@ -327,7 +326,7 @@ export class SqlSagas {
   }
 
   #unowned(id: string | undefined, plan: string, origin: Origin): SagaRow {
-    const run = transactionText({ coordinator: this.#name, life: this.#life, number: this.#next++ })
+    const run = sagaId(this.#issuer, this.#life, this.#next++)
     const startedAt = this.#clock.wall()
     const progress = { startedAt, results: {}, inFlight: [], wakes: [] }
     const standing = { state: 'waiting', due: dueAtOnce(startedAt), progress } as const

@@ -93,7 +93,11 @@ export function onePoolHolds(dialect: 'postgres' | 'mysql', stage: () => Stage):
     const taken = await takeAll()
     const latest = async () =>
       Number(
-        (await taken[0].query('select max(expires) as at from lockstep_saga_engine')).rows[0].at,
+        (
+          await taken[0].query(
+            "select max(expires) as at from lockstep_saga_engine where app <> '*'",
+          )
+        ).rows[0].at,
       )
     try {
       const before = await latest()
