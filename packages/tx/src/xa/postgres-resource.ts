@@ -4,7 +4,12 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { answered } from '../sql/answered.ts'
 import { driverOf, within } from '../sql/drivers.ts'
-import { endByEvidence, selectEvidence, withEvidence } from '../sql/postgres/evidence.ts'
+import {
+  endByEvidence,
+  selectEvidence,
+  selectWriterEvidence,
+  withEvidence,
+} from '../sql/postgres/evidence.ts'
 import { failedBefore, LocalTransaction } from '../sql/postgres/local-transaction.ts'
 import { hasPooler } from '../sql/postgres/pinned.ts'
 import type {
@@ -22,7 +27,7 @@ import { WriteWatch } from '../sql/postgres/write-watch.ts'
  */
 function restoreRole([shown]: readonly unknown[]): string {
   const { role = 'none' } = Object(shown) as { readonly role?: unknown }
-  return `set constraints all immediate; select set_config('role', ${postgresLiteral(String(role))}, false)`
+  return `set constraints all immediate; set role ${postgresLiteral(String(role))}`
 }
 
 /** A `select` would take the snapshot, after which the work could not choose its isolation level. */
@@ -165,7 +170,7 @@ class PostgresBranch<Connection extends PostgresConnection>
   /** The decision comes soon, and is quicker on the same connection. */
   async #prepareAndKeep(): Promise<string> {
     this.#local.close()
-    return await this.#prepareAfter(`${selectEvidence('pg_current_xact_id()')}; `, 'keep')
+    return await this.#prepareAfter(`${selectWriterEvidence('pg_current_xact_id()')}; `, 'keep')
   }
 
   async #prepareAfter(sql: string, wish: 'keep' | 'release'): Promise<string> {

@@ -121,14 +121,19 @@ function textOf(row: string, columns: readonly string[]): string {
  * anything. It runs as its owner, because their role may have no rights in our schema.
  */
 function guardText({ key, routine }: TableFacts): string {
+  const keyOf = (row: string, unless: string): string =>
+    `case when tg_op <> '${unless}' then ${textOf(row, key)} end`
   const body = `
+declare
+  old_key constant text := ${keyOf('old', 'INSERT')};
+  new_key constant text := ${keyOf('new', 'DELETE')};
 begin
-  if tg_op <> 'INSERT' then perform lockstep.await_row(tg_relid, ${textOf('old', key)}); end if;
-  if tg_op <> 'DELETE' then perform lockstep.await_row(tg_relid, ${textOf('new', key)}); end if;
+  perform lockstep.await_row(tg_relid, c.key) from lockstep.change c
+  where c.relation = tg_relid and c.key in (old_key, new_key);
   return null;
 end`
   return `create or replace function lockstep.guard_${routine}() returns trigger language plpgsql security definer
-    set search_path = pg_catalog, pg_temp ${withImageSettings} as ${postgresLiteral(body)};`
+    set search_path = pg_catalog, pg_temp set enable_seqscan = off ${withImageSettings} as ${postgresLiteral(body)};`
 }
 
 /** Notes the images of each changed row, and takes its global lock. */

@@ -1,6 +1,6 @@
 import { postgresLiteral } from '@lockstep/drivers'
 import { Semaphore } from '@lockstep/process/async'
-import { selectEvidence } from '../../sql/postgres/evidence.ts'
+import { selectEvidence, selectWriterEvidence } from '../../sql/postgres/evidence.ts'
 import type { LocalTransaction } from '../../sql/postgres/local-transaction.ts'
 import type { PostgresConnection, PostgresSession } from '../../sql/postgres/postgres-client.ts'
 import type { StatementKind } from '../../sql/postgres/statement-kind.ts'
@@ -79,7 +79,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       await this.#endWork()
       // The program may have gone back to a savepoint, and then the part has no undo record.
       const xid = `coalesce(${this.#promise}, pg_current_xact_id()::text)`
-      return await this.#commitAfter(`${selectEvidence(xid, isFlushed)}; `)
+      return await this.#commitAfter(`${selectWriterEvidence(xid, isFlushed)}; `)
     }
   }
 

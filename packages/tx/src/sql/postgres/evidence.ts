@@ -24,12 +24,19 @@ const incarnationSql = `extract(epoch from pg_postmaster_start_time())::text || 
     else (pg_control_checkpoint()).checkpoint_lsn::text end`
 
 /**
- * A query for the evidence, as the column `xid`. It has no row if the expression `xid` is null.
+ * A query for the evidence, as the column `xid`. The expression `xid` must not be null.
  *
  * `isFlushed` is the SQL condition under which preparing the branch waits for the disk.
  */
-export function selectEvidence(xid: string, isFlushed = 'true'): string {
-  return `select format('%s/%s/%s', own, case when ${isFlushed} then ${timelineSql} end, ${incarnationSql}) as xid
+export function selectWriterEvidence(xid: string, isFlushed?: string): string {
+  const timeline =
+    isFlushed === undefined ? timelineSql : `case when ${isFlushed} then ${timelineSql} end`
+  return `select format('%s/%s/%s', ${xid}, ${timeline}, ${incarnationSql}) as xid`
+}
+
+/** The same for a branch that may be read-only: there is no row if `xid` is null. The subquery costs planning time. */
+export function selectEvidence(xid: string, isFlushed?: string): string {
+  return `${selectWriterEvidence('own', isFlushed)}
     from (select ${xid} as own offset 0) assigned where own is not null`
 }
 
