@@ -60,10 +60,10 @@ export class EndingCheck {
   }
 
   /** The error to report for work that has failed. Call this before the rollback. */
-  async explain(error: unknown): Promise<unknown> {
+  async explain(failure: unknown): Promise<unknown> {
     // After a deadlock the server has rolled back by itself, and the caller may repeat the work.
-    if (sqlFailureOf(error) === 'conflict') return error
-    return (await this.#hasEnded().catch(() => false)) ? ended(error) : error
+    if (sqlFailureOf(failure) === 'conflict') return failure
+    return (await this.#hasEnded().catch(() => false)) ? ended(failure) : failure
   }
 
   async #hasEnded(): Promise<boolean> {
