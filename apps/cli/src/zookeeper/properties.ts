@@ -15,6 +15,15 @@ export function propertiesOf(text: string): Map<string, string> {
   return properties
 }
 
+/** ZooKeeper's system properties in the variables that `zkServer.sh` passes to Java. */
+export function systemPropertiesOf(
+  variables: Readonly<Record<string, string | undefined>>,
+): Map<string, string> {
+  const flags = `${variables['SERVER_JVMFLAGS'] ?? ''} ${variables['JVMFLAGS'] ?? ''}`
+  const found = flags.matchAll(/(?:^|\s)-D((?:zookeeper|jute|znode)\.[^\s=]+)=(\S*)/g)
+  return new Map(Array.from(found, ([, name = '', value = '']) => [name, value]))
+}
+
 function unescaped(text: string): string {
   return text.replaceAll(/\\(u[\da-fA-F]{4}|.)/g, (_, code: string) =>
     code.length > 1

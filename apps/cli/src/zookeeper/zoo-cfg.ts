@@ -1,9 +1,12 @@
 /** From the settings of `zoo.cfg` to the options of a server. */
 import type { EnsembleOptions, StartZooKeeperOptions } from '@lockstep/zab/zookeeper'
 import { UsageError } from '../terminal/usage.ts'
+import { refuseRestrictions } from './restrictions.ts'
 
 /** Settings, each of which is taken once. So those that are left had no effect. */
 export class Settings {
+  /** A sentence for each setting that holds with another value. */
+  readonly adjustments: string[] = []
   readonly #left: Map<string, string>
 
   constructor(properties: ReadonlyMap<string, string>) {
@@ -17,8 +20,13 @@ export class Settings {
     return [...this.#left.keys()]
   }
 
+  /** Reads a setting that stays without effect. */
+  peek(name: string): string | undefined {
+    return this.#left.get(name)
+  }
+
   text(name: string): string | undefined {
-    const value = this.#left.get(name)
+    const value = this.peek(name)
     this.#left.delete(name)
     return value
   }
@@ -32,6 +40,15 @@ export class Settings {
     throw new UsageError(
       `${name} must be a whole number from ${least} to ${most}, and is '${text}'.`,
     )
+  }
+
+  /** A number that ZooKeeper takes in a wider range. The nearest one that works here holds. */
+  nearest(name: string, least: number, most: number = 2 ** 31 - 1): number | undefined {
+    const asked = this.number(name, 0)
+    if (asked === undefined) return undefined
+    const value = Math.min(most, Math.max(least, asked))
+    if (value !== asked) this.adjustments.push(`The setting ${name}=${asked} holds as ${value}.`)
+    return value
   }
 
   flag(name: string, usual = false): boolean {
@@ -51,7 +68,7 @@ interface Member {
 
 const host = String.raw`\[[\da-fA-F:.]+\]|[\w.-]+`
 const memberLine = new RegExp(
-  String.raw`^((?:${host}):\d{1,5}):\d{1,5}(?::(participant|observer))?(?:;(?:(${host}):)?(\d{1,5}))?$`,
+  String.raw`^((?:${host}):\d{1,5}):\d{1,5}(?::(participant|observer))?(?:\s*;\s*(?:(?:(${host}):)?(\d{1,5}))?)?$`,
   'i',
 )
 
@@ -75,26 +92,18 @@ function membersOf(settings: Settings): readonly Member[] {
   })
 }
 
-/** To start without these would let in the clients that the operator wants to keep out. */
-const demands = ['sessionRequireClientSASLAuth', 'enforce.auth.enabled']
-
 /** The options of the server that the settings describe, without its directory. */
 export function optionsOf(settings: Settings, readMyId: () => string): StartZooKeeperOptions {
-  const demand = demands.find((name) => settings.flag(name))
-  if (demand !== undefined) {
-    throw new UsageError(
-      `This server cannot demand authentication. Remove ${demand} to run without.`,
-    )
-  }
+  refuseRestrictions((name) => settings.text(name))
   const members = membersOf(settings)
   // As in ZooKeeper, a single line makes no ensemble.
   const own = members.length > 1 ? memberOf(members, readMyId()) : members[0]
   const ensemble = own && members.length > 1 ? ensembleOf(members, own) : undefined
   const tickTime = settings.number('tickTime', 1, 1_000_000) ?? 3000
-  const syncLimit = ensemble && settings.number('syncLimit', 1, 1000)
+  const syncLimit = ensemble && settings.nearest('syncLimit', 1, 1000)
   const words = settings.text('4lw.commands.whitelist') ?? 'srvr'
   const config = {
-    sessionMinMs: settings.number('minSessionTimeout'),
+    sessionMinMs: settings.nearest('minSessionTimeout', 1),
     sessionMaxMs: settings.number('maxSessionTimeout'),
     reapEveryMs: settings.number('znode.container.checkIntervalMs'),
     // A server says every 100 ms that it is there, and two of these must fit.
@@ -108,7 +117,7 @@ export function optionsOf(settings: Settings, readMyId: () => string): StartZooK
     config: given(config),
     maxClientCnxns: settings.number('maxClientCnxns', 0),
     maxCnxns: settings.number('maxCnxns', 0) || undefined,
-    maxBuffer: settings.number('jute.maxbuffer', 1024, 0xf_ffff),
+    maxBuffer: settings.nearest('jute.maxbuffer', 1024, 0xf_ffff),
     fourLetterWords: words.split(',').map((word) => word.trim()),
     superDigest: settings.text('DigestAuthenticationProvider.superDigest'),
     enforceQuota: settings.flag('enforceQuota'),

@@ -9,7 +9,7 @@ import type { Command } from 'commander'
 import { port, repeated } from '../terminal/arguments.ts'
 import { note, say } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
-import { propertiesOf } from './properties.ts'
+import { propertiesOf, systemPropertiesOf } from './properties.ts'
 import { given, optionsOf, Settings } from './zoo-cfg.ts'
 
 interface ZooKeeperCommandOptions {
@@ -108,11 +108,13 @@ async function optionsFrom(
   const dataDir = flags.dir ?? named
   if (dataDir === undefined || dataDir === '') throw new UsageError(`Give dataDir, or --dir.`)
   refuseForeignData(dataDir)
+  refuseForeignData(settings.peek('dataLogDir') ?? dataDir)
   const read = optionsOf(settings, () => textOf(join(dataDir, 'myid')).trim())
   const initialize = join(dataDir, 'initialize')
   const bootstrap = settings.flag('db.autocreate', true) || existsSync(initialize)
   const options = { ...read, bootstrap, ...given({ port: flags.port, host: flags.host }) }
   if (options.port === undefined) throw new UsageError(`Give clientPort, or --port.`)
+  for (const sentence of settings.adjustments) note(sentence)
   for (const name of settings.left) note(`The setting ${name} is ignored.`)
   const { ensemble } = options
   const directory = resolve(dataDir, 'lockstep')
@@ -136,7 +138,9 @@ function settingsFrom(file: string | undefined, defined: readonly string[]): Set
     return [text.slice(0, cut), text.slice(cut + 1)]
   })
   const members = dynamic === undefined ? [] : propertiesOf(textOf(dynamic))
-  return new Settings(new Map([...properties, ...members, ...more]))
+  return new Settings(
+    new Map([...systemPropertiesOf(process.env), ...properties, ...members, ...more]),
+  )
 }
 
 /** An empty tree in the place of ZooKeeper's own would look like the loss of all data. */

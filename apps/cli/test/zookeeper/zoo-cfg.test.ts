@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { propertiesOf } from '../../src/zookeeper/properties.ts'
+import { propertiesOf, systemPropertiesOf } from '../../src/zookeeper/properties.ts'
 import { optionsOf, Settings } from '../../src/zookeeper/zoo-cfg.ts'
 
 function read(text: string, myId = '2') {
   const settings = new Settings(propertiesOf(text))
-  return { ...optionsOf(settings, () => myId), ignored: settings.left }
+  return { ...optionsOf(settings, () => myId), ignored: settings.left, said: settings.adjustments }
 }
 
 test("properties have Java's separators, comments, escapes and continued lines", () => {
@@ -43,14 +43,42 @@ test('an ensemble has its roles and addresses, and what has no effect is named',
   })
 })
 
+test('values that ZooKeeper takes start the server, which says what holds', () => {
+  const text = 'jute.maxbuffer=4194304\nminSessionTimeout=0\nserver.1=a:2888:3888;\nsslQuorum=false'
+  expect(read(text)).toMatchObject({
+    maxBuffer: 1_048_575,
+    config: { sessionMinMs: 1 },
+    ignored: [],
+    said: [
+      'The setting minSessionTimeout=0 holds as 1.',
+      'The setting jute.maxbuffer=4194304 holds as 1048575.',
+    ],
+  })
+})
+
+test("the variables of zkServer.sh give ZooKeeper's properties, and no others", () => {
+  const variables = {
+    SERVER_JVMFLAGS: '-Xmx1g -Dzookeeper.enforceQuota=true -Dfile.encoding=UTF-8',
+    JVMFLAGS: '-Djute.maxbuffer=2048',
+  }
+  expect([...systemPropertiesOf(variables)]).toEqual([
+    ['zookeeper.enforceQuota', 'true'],
+    ['jute.maxbuffer', '2048'],
+  ])
+})
+
 test.each([
   ['tickTime=2000 # ms', 'tickTime'],
   ['clientPort=70000', 'clientPort'],
-  ['jute.maxbuffer=4194304', 'jute.maxbuffer'],
   ['enforceQuota=yes', 'enforceQuota'],
   ['server.1=a:2888', 'server.1'],
   ['server.1=a:1:2\nserver.3=b:1:2', 'myid'],
   ['sessionRequireClientSASLAuth=true', 'sessionRequireClientSASLAuth'],
+  ['zookeeper.enforce.auth.enabled=yes', 'enforce.auth.enabled'],
+  ['requireClientAuthScheme=sasl', 'requireClientAuthScheme'],
+  ['sslQuorum=true', 'sslQuorum'],
+  ['quorum.auth.serverRequireSasl=true', 'serverRequireSasl'],
+  ['DigestAuthenticationProvider.enabled=false', 'DigestAuthenticationProvider.enabled'],
 ])('%j is refused by name', (text, name) => {
   expect(() => read(text)).toThrow(name)
 })

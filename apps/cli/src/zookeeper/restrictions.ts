@@ -1,0 +1,33 @@
+/** The settings of ZooKeeper that keep somebody out, and that this server lacks. It must not start without them. */
+import { UsageError } from '../terminal/usage.ts'
+
+interface Restriction {
+  /** The value under which the setting keeps nobody out, in lower case. */
+  readonly harmless: string
+  /** What this server cannot do. */
+  readonly lack: string
+}
+
+const ofClients = 'demand authentication'
+const ofServers = 'use SASL between servers, which prove themselves by --secret-file'
+
+const restrictions: Readonly<Record<string, Restriction>> = {
+  sessionRequireClientSASLAuth: { harmless: 'false', lack: ofClients },
+  'enforce.auth.enabled': { harmless: 'false', lack: ofClients },
+  // ZooKeeper has no such setting, but many guides say that it demands SASL.
+  requireClientAuthScheme: { harmless: '', lack: ofClients },
+  'quorum.auth.serverRequireSasl': { harmless: 'false', lack: ofServers },
+  'quorum.auth.learnerRequireSasl': { harmless: 'false', lack: ofServers },
+  sslQuorum: { harmless: 'false', lack: "use ZooKeeper's key stores between servers" },
+  'DigestAuthenticationProvider.enabled': { harmless: 'true', lack: 'turn the scheme digest off' },
+  'DigestAuthenticationProvider.digestAlg': { harmless: 'sha1', lack: 'use another digest' },
+}
+
+/** `take` gives the value of a setting, if it has one. */
+export function refuseRestrictions(take: (name: string) => string | undefined): void {
+  for (const [name, { harmless, lack }] of Object.entries(restrictions)) {
+    const value = take(name)?.toLowerCase() ?? harmless
+    if (value !== harmless && value !== '')
+      throw new UsageError(`This server cannot ${lack}. Remove ${name} to run without.`)
+  }
+}
