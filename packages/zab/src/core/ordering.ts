@@ -5,6 +5,7 @@ import type { NodeContext } from './node-context.ts'
 import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import type { Settlement } from './settled.ts'
+import { Stalls } from './stalls.ts'
 import type { Now, Primary } from './state-machine.ts'
 import type { Storage } from './storage.ts'
 import type { Origin } from './txn.ts'
@@ -29,6 +30,7 @@ export class Ordering {
   readonly #storage: Storage
   readonly #replica: Replica
   readonly #backlog: Backlog
+  readonly #stalls: Stalls
   #answers: Addressed[] = []
   /** The name of the next transaction; `undefined` while no epoch has a number for it. */
   #next: Zxid | undefined
@@ -50,6 +52,7 @@ export class Ordering {
     this.#storage = storage
     this.#replica = replica
     this.#backlog = new Backlog(config)
+    this.#stalls = new Stalls(config.tickMs)
   }
 
   /** Whether there is a name for another transaction. */
@@ -87,6 +90,7 @@ export class Ordering {
 
   /** Time has passed, so something may be due without a client. */
   tick(): void {
+    this.#stalls.tick(this.#context.elapsed())
     this.#isDue = true
     this.advance(this.#committed)
   }
@@ -166,6 +170,7 @@ export class Ordering {
   }
 
   get #now(): Now {
-    return { wall: this.#context.wall(), elapsed: this.#context.elapsed() }
+    const elapsed = this.#context.elapsed()
+    return { wall: this.#context.wall(), elapsed, stalledMs: this.#stalls.upTo(elapsed) }
   }
 }

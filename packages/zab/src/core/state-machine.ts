@@ -7,6 +7,8 @@ export interface Now {
   readonly wall: Milliseconds
   /** For durations. This clock never jumps, and each leader has a zero of its own. */
   readonly elapsed: Milliseconds
+  /** The part of `elapsed` in which this leader did not run, and so could not hear its clients. 0 if not given. */
+  readonly stalledMs?: Milliseconds
 }
 
 /**

@@ -96,8 +96,15 @@ function userOf(text: string): string {
 }
 
 function isValidEntry({ scheme, id }: AclEntry): boolean {
-  if (scheme === 'ip') return ipaddr.isValid(id) || ipaddr.isValidCIDR(id)
+  if (scheme === 'ip') return isNetwork(id)
   return scheme === 'world' ? id === 'anyone' : scheme === 'digest' && isDigest(id)
+}
+
+/** The parser also takes `127.1` and octal or hexadecimal numbers, with which a reader would see another address. */
+function isNetwork(id: string): boolean {
+  if (!ipaddr.isValid(id) && !ipaddr.isValidCIDR(id)) return false
+  const last = id.replace(/^.*:|\/\d+$/g, '')
+  return (id.includes(':') && !last.includes('.')) || ipaddr.IPv4.isValidFourPartDecimal(last)
 }
 
 function names({ scheme, id }: AclEntry, { digests, address }: Identity): boolean {

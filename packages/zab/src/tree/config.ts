@@ -12,7 +12,7 @@ export interface TreeConfig {
   readonly sessionsMax: number
   /**
    * The most ephemeral nodes of a session. One transaction deletes all of them, so a session never gets more
-   * than fit into one: about 24,000 with short paths, and 1,900 with the longest.
+   * than fit into one: about 24,000 with short paths, and 1,900 with paths of 1 KiB.
    */
   readonly ephemeralsMax: number
   /** How often the leader looks for containers and nodes with a time to live that nobody needs. */

@@ -1,8 +1,9 @@
 import { assert } from '@lockstep/process'
 import { changed, type NodeChange, type Stamp } from './change.ts'
+import { ownerOf, withEphemeral } from './ephemerals.ts'
 import { isWithin } from './path.ts'
 import type { TreeView } from './tree.ts'
-import type { SessionId, Znode } from './znode.ts'
+import type { SessionId, Usage, Znode } from './znode.ts'
 
 /** A tree with some changes that nobody else sees. It checks the writes of one operation one after the other. */
 export class Draft {
@@ -11,6 +12,7 @@ export class Draft {
   readonly changes: NodeChange[] = []
   readonly #below: TreeView
   readonly #nodes = new Map<string, Znode | undefined>()
+  #ephemeralUsages: Map<SessionId, Usage> | undefined
 
   constructor(below: TreeView, stamp: Stamp) {
     this.stamp = stamp
@@ -34,15 +36,13 @@ export class Draft {
     }
   }
 
-  /** The paths of the ephemeral nodes of a session. */
-  ephemeralsOf(session: SessionId): readonly string[] {
-    const isOwn = (node: Znode | undefined): boolean =>
-      node?.lifetime.type === 'ephemeral' && node.lifetime.session === session
-    const paths = [...this.#below.ephemeralsOf(session)].filter((path) => isOwn(this.node(path)))
-    for (const [path, node] of this.#nodes) {
-      if (isOwn(node) && !isOwn(this.#below.node(path))) paths.push(path)
-    }
-    return paths
+  /** The sessions whose ephemeral nodes were changed, with their usage now. */
+  get ephemeralUsages(): Iterable<readonly [SessionId, Usage]> {
+    return this.#ephemeralUsages ?? []
+  }
+
+  ephemeralUsageOf(session: SessionId): Usage {
+    return this.#ephemeralUsages?.get(session) ?? this.#below.ephemeralUsageOf(session)
   }
 
   change(change: NodeChange): void {
@@ -52,7 +52,13 @@ export class Draft {
       (before === undefined) === (change.type === 'create'),
       'a leader creates only missing znodes, and changes only existing ones',
     )
-    this.#nodes.set(path, changed(before, change, this.stamp))
+    const after = changed(before, change, this.stamp)
+    this.#nodes.set(path, after)
     this.changes.push(change)
+    const owner = ownerOf(before ?? after)
+    if (owner === undefined || (before !== undefined && after !== undefined)) return
+    const usage = withEphemeral(this.ephemeralUsageOf(owner), path, after === undefined ? -1 : 1)
+    this.#ephemeralUsages ??= new Map()
+    this.#ephemeralUsages.set(owner, usage)
   }
 }

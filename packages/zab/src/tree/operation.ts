@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import type { Zxid } from '../core/zxid.ts'
 import type { Acl, Identity } from './acl.ts'
 import type { Content, Encoding } from './data.ts'
 import type { Quota, QuotaLimits, SessionId, Stat } from './znode.ts'
@@ -117,6 +118,8 @@ export type TreeAnswer =
       readonly timeoutMs: Milliseconds
       /** Whether the server knows a `Page`. Those of earlier releases drop such a request. */
       readonly hasPages?: boolean
+      /** The transaction that brought the session here. Servers of earlier releases leave it out. */
+      readonly zxid?: Zxid
     }
   | { readonly type: 'closed' }
   /** Nothing happened. `write` is the place of the write that failed, from 0. */
@@ -173,3 +176,5 @@ export type DueOperation =
   | { readonly type: 'expire'; readonly session: SessionId }
   /** Deletes a container or a node with a time to live, if nobody needs it. */
   | { readonly type: 'reap'; readonly path: string }
+  /** Sets or removes a quota that a setting of the leader asks for. */
+  | { readonly type: 'limit'; readonly path: string; readonly limits: QuotaLimits | null }

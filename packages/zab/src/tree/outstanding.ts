@@ -1,15 +1,19 @@
 import { assert } from '@lockstep/process'
 import { compareZxids, noZxid, type Zxid } from '../core/zxid.ts'
 import type { Session } from './change.ts'
+import type { Draft } from './draft.ts'
+import { ownerOf } from './ephemerals.ts'
 import { isWithin } from './path.ts'
 import type { Tree, TreeView } from './tree.ts'
-import type { SessionId, Znode } from './znode.ts'
+import type { SessionId, Usage, Znode } from './znode.ts'
 
 /** What one outstanding change writes. */
 interface Written {
   readonly zxid: Zxid
   readonly nodes: readonly string[]
   readonly sessions: readonly SessionId[]
+  /** The sessions that gain or lose ephemeral nodes. */
+  readonly owners: readonly SessionId[]
 }
 
 /** A record that is not committed yet; `undefined` if it is deleted. */
@@ -30,6 +34,7 @@ export class Outstanding implements TreeView {
   readonly #changes = new Set<Written>()
   readonly #nodes = new Map<string, Pending<Znode>>()
   readonly #sessions = new Map<SessionId, Pending<Session>>()
+  readonly #ephemeralUsages = new Map<SessionId, Pending<Usage>>()
   #last: Zxid = noZxid
 
   constructor(tree: Tree) {
@@ -48,9 +53,11 @@ export class Outstanding implements TreeView {
 
   *ephemeralsOf(session: SessionId): Iterable<string> {
     for (const path of this.#tree.ephemeralsOf(session)) if (!this.#nodes.has(path)) yield path
-    for (const [path, { value }] of this.#nodes) {
-      if (value?.lifetime.type === 'ephemeral' && value.lifetime.session === session) yield path
-    }
+    for (const [path, { value }] of this.#nodes) if (ownerOf(value) === session) yield path
+  }
+
+  ephemeralUsageOf(session: SessionId): Usage {
+    return this.#ephemeralUsages.get(session)?.value ?? this.#tree.ephemeralUsageOf(session)
   }
 
   *subtree(top: string): Iterable<readonly [string, Znode]> {
@@ -68,26 +75,36 @@ export class Outstanding implements TreeView {
   /** Adds a change that was just proposed. */
   add(
     zxid: Zxid,
-    nodes: ReadonlyMap<string, Znode | undefined>,
+    { nodes, ephemeralUsages }: Draft,
     sessions: ReadonlyMap<SessionId, Session | undefined> = noSessions,
   ): void {
     assert(compareZxids(zxid, this.#last) > 0, 'changes are proposed in the order of their zxids')
     this.#last = zxid
     for (const [path, value] of nodes) this.#nodes.set(path, { zxid, value })
     for (const [id, value] of sessions) this.#sessions.set(id, { zxid, value })
-    this.#changes.add({ zxid, nodes: [...nodes.keys()], sessions: [...sessions.keys()] })
+    const owners: SessionId[] = []
+    for (const [id, value] of ephemeralUsages) {
+      this.#ephemeralUsages.set(id, { zxid, value })
+      owners.push(id)
+    }
+    this.#changes.add({ zxid, nodes: [...nodes.keys()], sessions: [...sessions.keys()], owners })
   }
 
   /** Forgets the changes up to `applied`, because the tree has them now. */
   settle(applied: Zxid): void {
     for (const change of this.#changes) {
-      const { zxid, nodes, sessions } = change
+      const { zxid, nodes, sessions, owners } = change
       if (compareZxids(zxid, applied) > 0) return
       this.#changes.delete(change)
-      for (const path of nodes) if (this.#nodes.get(path)?.zxid === zxid) this.#nodes.delete(path)
-      for (const id of sessions)
-        if (this.#sessions.get(id)?.zxid === zxid) this.#sessions.delete(id)
+      forget(this.#nodes, nodes, zxid)
+      forget(this.#sessions, sessions, zxid)
+      forget(this.#ephemeralUsages, owners, zxid)
     }
     assert(this.#nodes.size + this.#sessions.size === 0, 'every pending record has its change')
   }
+}
+
+/** Removes the records that no later change has replaced. */
+function forget(pending: Map<string, Pending<unknown>>, keys: readonly string[], zxid: Zxid): void {
+  for (const key of keys) if (pending.get(key)?.zxid === zxid) pending.delete(key)
 }

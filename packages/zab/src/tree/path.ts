@@ -1,7 +1,10 @@
 import { textBytes } from '@lockstep/process/validation'
 
-/** The most bytes of a path. */
-const pathMax = 1024
+/** The most bytes of a path. A service registry puts a whole URL into one name. */
+const pathMax = 16 * 1024
+
+/** The most names in a path. Each write looks at all ancestors of its node, for quotas and watches. */
+const depthMax = 512
 
 /**
  * Characters that no name has, as in ZooKeeper: control characters, private ones, and those above 16
@@ -19,6 +22,7 @@ export function problemOfPath(path: string): string | undefined {
   if (textBytes(path) > pathMax) return `a path has at most ${pathMax} bytes`
   if (forbidden.test(path)) return 'a path has no control characters, and no special ones'
   const names = path.slice(1).split('/')
+  if (names.length > depthMax) return `a path has at most ${depthMax} names`
   if (names.includes('')) return `a path has a name between two '/', and does not end with one`
   return names.some((name) => name === '.' || name === '..')
     ? `no name in a path is '.' or '..'`

@@ -5,7 +5,7 @@ import type { Identity } from './acl.ts'
 import { timeless, type Session, type TreeChange } from './change.ts'
 import type { TreeConfig } from './config.ts'
 import { Draft } from './draft.ts'
-import type { DueOperation, Reserved, TreeOperation, TreeRefusal } from './operation.ts'
+import type { DueOperation, Reserved, TreeOperation, TreeRefusal, Write } from './operation.ts'
 import { Outstanding } from './outstanding.ts'
 import { Reaper } from './reaper.ts'
 import { SessionClocks } from './session-clocks.ts'
@@ -17,6 +17,11 @@ type OfSession = Extract<TreeOperation, { readonly connection: string }>
 
 const refused = (code: TreeRefusal, write = 0): TreeChange => ({ type: 'refused', code, write })
 
+const leader: Identity = { digests: [], address: null, isSuper: true }
+
+/** The clock of the sessions. A stall of the leader is no silence of its clients. */
+const listened = ({ elapsed, stalledMs = 0 }: Now): Milliseconds => elapsed - stalledMs
+
 /** What the leader does for the tree: it checks the operations, and ends silent sessions. */
 export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeChange> {
   readonly #tree: Tree
@@ -27,20 +32,20 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   readonly #clocks: SessionClocks
   readonly #reaper: Reaper
 
-  constructor(tree: Tree, applied: () => Zxid, config: TreeConfig, { elapsed }: Now) {
+  constructor(tree: Tree, applied: () => Zxid, config: TreeConfig, now: Now) {
     this.#tree = tree
     this.#config = config
     this.#applied = applied
     this.#outstanding = new Outstanding(tree)
-    this.#clocks = new SessionClocks(tree.sessions.keys(), elapsed)
-    this.#reaper = new Reaper(config.reapEveryMs, elapsed)
+    this.#clocks = new SessionClocks(tree.sessions.keys(), listened(now))
+    this.#reaper = new Reaper(config.reapEveryMs, now.elapsed)
   }
 
   prepare(op: TreeOperation | DueOperation, zxid: Zxid, now: Now): TreeChange | undefined {
     this.#outstanding.settle(this.#applied())
     switch (op.type) {
       case 'touch':
-        for (const id of op.sessions) this.#clocks.touch(id, now.elapsed)
+        for (const id of op.sessions) this.#clocks.touch(id, listened(now))
         return undefined
       case 'sync':
         return undefined
@@ -52,6 +57,8 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
         return this.#outstanding.session(op.session) && this.#end(op.session, zxid)
       case 'reap':
         return this.#reap(op.path, zxid)
+      case 'limit':
+        return this.#limit(op, zxid, now)
       case 'close':
       case 'write':
       case 'read':
@@ -62,9 +69,12 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   }
 
   /** The sessions that were silent for too long, and the nodes that nobody needs. */
-  due({ elapsed }: Now): readonly DueOperation[] {
-    const silent = this.#clocks.silent(elapsed, (id) => this.#outstanding.session(id)?.timeoutMs)
-    const unused = this.#reaper.unused(this.#tree, elapsed)
+  due(now: Now): readonly DueOperation[] {
+    const silent = this.#clocks.silent(
+      listened(now),
+      (id) => this.#outstanding.session(id)?.timeoutMs,
+    )
+    const unused = this.#reaper.unused(this.#tree, now.elapsed)
     return [
       ...silent.map((session) => ({ type: 'expire', session }) as const),
       ...unused.map((path) => ({ type: 'reap', path }) as const),
@@ -78,7 +88,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     if (this.#outstanding.sessionsBound >= sessionsMax) return refused('too-many-sessions')
     const timeoutMs = this.#granted(op.timeoutMs)
     const id = zxidText(zxid)
-    this.#clocks.touch(id, now.elapsed)
+    this.#clocks.touch(id, listened(now))
     const session = { timeoutMs, secret: op.secret, connection: id, who: op.who }
     return this.#session(id, session, zxid, op.reserved)
   }
@@ -86,7 +96,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   #attach(op: Extract<TreeOperation, { type: 'attach' }>, zxid: Zxid, now: Now): TreeChange {
     const session = this.#outstanding.session(op.session)
     if (session === undefined || session.secret !== op.secret) return refused('session-expired')
-    this.#clocks.touch(op.session, now.elapsed)
+    this.#clocks.touch(op.session, listened(now))
     const timeoutMs = op.timeoutMs === undefined ? session.timeoutMs : this.#granted(op.timeoutMs)
     const moved = { ...session, timeoutMs, connection: zxidText(zxid), who: op.who }
     return this.#session(op.session, moved, zxid)
@@ -105,7 +115,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   ): TreeChange {
     const draft = new Draft(this.#outstanding, timeless(zxid))
     for (const one of reserved) reserve(draft, one)
-    this.#outstanding.add(zxid, draft.nodes, new Map([[id, session]]))
+    this.#outstanding.add(zxid, draft, new Map([[id, session]]))
     return { type: 'session', id, session, nodes: draft.changes }
   }
 
@@ -114,7 +124,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     const draft = new Draft(this.#outstanding, timeless(zxid))
     for (const path of this.#outstanding.ephemeralsOf(id)) removeFrom(draft, path)
     this.#clocks.forget(id)
-    this.#outstanding.add(zxid, draft.nodes, new Map([[id, undefined]]))
+    this.#outstanding.add(zxid, draft, new Map([[id, undefined]]))
     return { type: 'session', id, session: null, nodes: draft.changes }
   }
 
@@ -123,7 +133,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     if (session === undefined) return refused('session-expired')
     // A client that moved may have left requests on the way. They must not overtake its later ones.
     if (session.connection !== op.connection) return refused('session-moved')
-    this.#clocks.touch(op.session, now.elapsed)
+    this.#clocks.touch(op.session, listened(now))
     if (op.type === 'close') return this.#end(op.session, zxid)
     const { who } = session
     return op.type === 'read'
@@ -134,7 +144,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   // Nodes
 
   #write(
-    { writes, session }: Extract<TreeOperation, { type: 'write' }>,
+    { writes, session }: { readonly writes: readonly Write[]; readonly session: SessionId },
     who: Identity,
     zxid: Zxid,
     { wall }: Now,
@@ -145,8 +155,17 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
       const code = carryOut(draft, write, writer)
       if (code !== undefined) return refused(code, i)
     }
-    this.#outstanding.add(zxid, draft.nodes)
+    this.#outstanding.add(zxid, draft)
     return { type: 'write', wall, nodes: draft.changes }
+  }
+
+  #limit(
+    { path, limits }: Extract<DueOperation, { type: 'limit' }>,
+    zxid: Zxid,
+    now: Now,
+  ): TreeChange {
+    const writes = [{ type: 'set-quota', path, limits }] as const
+    return this.#write({ writes, session: '' }, leader, zxid, now)
   }
 
   /** Deletes a container or a node with a time to live, unless a change of it is outstanding. */
@@ -155,7 +174,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     if (node === undefined || node.children > 0 || node !== this.#tree.node(path)) return undefined
     const draft = new Draft(this.#outstanding, timeless(zxid))
     removeFrom(draft, path)
-    this.#outstanding.add(zxid, draft.nodes)
+    this.#outstanding.add(zxid, draft)
     return { type: 'reap', nodes: draft.changes }
   }
 }

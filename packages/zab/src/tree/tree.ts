@@ -1,16 +1,17 @@
 import { noZxid } from '../core/zxid.ts'
 import { changed, type NodeChange, type Session, type Stamp } from './change.ts'
+import { noEphemerals, withEphemeral } from './ephemerals.ts'
 import { changeOf, type GuardedEvent } from './event.ts'
 import { nameOf, parentOf, root } from './path.ts'
 import { SortedSet } from './sorted-set.ts'
-import { newNode, persistent, type SessionId, sizeOfNode, type Znode } from './znode.ts'
+import { newNode, persistent, type SessionId, sizeOfNode, type Usage, type Znode } from './znode.ts'
 
 /** What a leader must know of a tree to check operations. */
 export interface TreeView {
   node(path: string): Znode | undefined
   session(id: SessionId): Session | undefined
-  /** The paths of the ephemeral nodes of a session. */
-  ephemeralsOf(session: SessionId): Iterable<string>
+  /** What the ephemeral nodes of a session add to the transaction that ends it. */
+  ephemeralUsageOf(session: SessionId): Usage
   /** A node and all nodes below it, by path and in no order. */
   subtree(top: string): Iterable<readonly [string, Znode]>
 }
@@ -28,7 +29,7 @@ export class Tree implements TreeView {
   readonly #sessions = new Map<SessionId, Session>()
   /** The paths of the children, by the path of their parent. */
   readonly #children = new Map<string, SortedSet>()
-  readonly #ephemerals = new Map<SessionId, Set<string>>()
+  readonly #ephemerals = new Map<SessionId, { readonly paths: Set<string>; usage: Usage }>()
   /** The containers, and the nodes with a time to live. */
   readonly #mortal = new Set<string>()
   #bytes = 0
@@ -63,7 +64,11 @@ export class Tree implements TreeView {
   }
 
   ephemeralsOf(session: SessionId): ReadonlySet<string> {
-    return this.#ephemerals.get(session) ?? none
+    return this.#ephemerals.get(session)?.paths ?? none
+  }
+
+  ephemeralUsageOf(session: SessionId): Usage {
+    return this.#ephemerals.get(session)?.usage ?? noEphemerals
   }
 
   /** The names of the children of a node, in the order of the alphabet: all, or those after a name. */
@@ -103,7 +108,7 @@ export class Tree implements TreeView {
     if (before !== undefined) this.#unlist(path, before)
     if (path !== root) this.#adopt(path)
     const { lifetime } = node
-    if (lifetime.type === 'ephemeral') setIn(this.#ephemerals, lifetime.session).add(path)
+    if (lifetime.type === 'ephemeral') this.#own(lifetime.session, path, 1)
     else if (lifetime.type !== 'persistent') this.#mortal.add(path)
   }
 
@@ -133,22 +138,17 @@ export class Tree implements TreeView {
 
   /** Removes a node from the lists of its lifetime. */
   #unlist(path: string, { lifetime }: Znode): void {
-    if (lifetime.type === 'ephemeral') dropFrom(this.#ephemerals, lifetime.session, path)
+    if (lifetime.type === 'ephemeral') this.#own(lifetime.session, path, -1)
     else this.#mortal.delete(path)
   }
-}
 
-/** The set of a key, which a map gets if it has none. */
-function setIn(map: Map<string, Set<string>>, key: string): Set<string> {
-  const known = map.get(key)
-  if (known !== undefined) return known
-  const made = new Set<string>()
-  map.set(key, made)
-  return made
-}
-
-function dropFrom(map: Map<string, Set<string>>, key: string, value: string): void {
-  const set = map.get(key)
-  set?.delete(value)
-  if (set?.size === 0) map.delete(key)
+  /** A session gains or loses an ephemeral node. */
+  #own(session: SessionId, path: string, change: 1 | -1): void {
+    const owned = this.#ephemerals.get(session) ?? { paths: new Set(), usage: noEphemerals }
+    owned.usage = withEphemeral(owned.usage, path, change)
+    if (change === 1) owned.paths.add(path)
+    else owned.paths.delete(path)
+    if (owned.paths.size > 0) this.#ephemerals.set(session, owned)
+    else this.#ephemerals.delete(session)
+  }
 }

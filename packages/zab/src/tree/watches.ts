@@ -4,14 +4,21 @@ import type { Watch, WatchKind } from './messages.ts'
 import { parentOf, root } from './path.ts'
 import { concerns, isOneShot } from './watch.ts'
 
+/** How many watches a path counts as, so that a limit on their number also bounds their memory. */
+export function weightOf(path: string): number {
+  return Math.ceil(path.length / 1024)
+}
+
 /** Watches by their path. An `Owner` is a connection of a server, or a listener of a client. */
 export class Watches<Owner> {
   readonly #byPath = new Map<string, Map<Owner, Set<WatchKind>>>()
   readonly #byOwner = new Map<Owner, Set<string>>()
+  readonly #weights = new Map<Owner, number>()
 
   add(owner: Owner, { kind, path }: Watch): void {
     const owners = this.#byPath.get(path) ?? new Map<Owner, Set<WatchKind>>()
     this.#byPath.set(path, owners)
+    if (!owners.has(owner)) this.#weights.set(owner, this.count(owner) + weightOf(path))
     owners.set(owner, (owners.get(owner) ?? new Set()).add(kind))
     this.#byOwner.set(owner, (this.#byOwner.get(owner) ?? new Set()).add(path))
   }
@@ -44,9 +51,9 @@ export class Watches<Owner> {
     return this.#byOwner.get(owner) ?? []
   }
 
-  /** On how many nodes an owner has watches. */
+  /** On how many nodes an owner has watches. A long path counts as several. */
   count(owner: Owner): number {
-    return this.#byOwner.get(owner)?.size ?? 0
+    return this.#weights.get(owner) ?? 0
   }
 
   remove(owner: Owner, { kind, path }: Watch): void {
@@ -58,7 +65,11 @@ export class Watches<Owner> {
     owners.delete(owner)
     if (owners.size === 0) this.#byPath.delete(path)
     this.#byOwner.get(owner)?.delete(path)
-    if (this.count(owner) === 0) this.#byOwner.delete(owner)
+    this.#weights.set(owner, this.count(owner) - weightOf(path))
+    if (this.count(owner) === 0) {
+      this.#byOwner.delete(owner)
+      this.#weights.delete(owner)
+    }
     assert(this.owners > 0 || this.#byPath.size === 0, 'every watched path has an owner')
   }
 

@@ -3,10 +3,10 @@
  * ZooKeeper's `PrepRequestProcessor`.
  */
 import { unreachable } from '@lockstep/process'
-import { textBytes } from '@lockstep/process/validation'
 import { allows, type Identity, type Permission, resolveAcl } from './acl.ts'
 import { lengthOf, withEncoding } from './data.ts'
 import type { Draft } from './draft.ts'
+import { canEnd, withEphemeral } from './ephemerals.ts'
 import type { Mode, Reserved, TreeRefusal, Write } from './operation.ts'
 import { numbered, parentOf, problemOfPath, root } from './path.ts'
 import { charge, usageOf } from './quota.ts'
@@ -70,7 +70,10 @@ function create(
   const path = sequential ? numbered(asked, parent.created) : asked
   if (draft.node(path) !== undefined) return 'node-exists'
   if (parent.lifetime.type === 'ephemeral') return 'no-children-for-ephemerals'
-  if (mode === 'ephemeral' && !canEnd([...draft.ephemeralsOf(session), path], ephemeralsMax)) {
+  if (
+    mode === 'ephemeral' &&
+    !canEnd(withEphemeral(draft.ephemeralUsageOf(session), path, 1), ephemeralsMax)
+  ) {
     return 'too-many-ephemerals'
   }
   if (!charge(draft, parentPath, { nodes: 1, bytes: lengthOf(write) })) return 'quota-exceeded'
@@ -91,15 +94,6 @@ export function reserve(draft: Draft, { path, acl }: Reserved): void {
   draft.change({ type: 'create', path, data: '', ...(acl && { acl }) })
   const { created, children } = parent
   draft.change({ type: 'children', path: parentPath, created, children: children + 1 })
-}
-
-/** The most bytes of the transaction that ends a session. It must fit into a message, which has 8 MiB. */
-const endingBytesMax = 6 * 1024 * 1024
-
-/** Whether a session may have these ephemeral nodes. Each delete also names the parent, and maybe a quota. */
-function canEnd(paths: readonly string[], ephemeralsMax: number): boolean {
-  const bytes = paths.reduce((sum, path) => sum + 200 + 3 * textBytes(path), 0)
-  return paths.length <= ephemeralsMax && bytes <= endingBytesMax
 }
 
 function set(draft: Draft, write: Extract<Write, { type: 'set' }>, { who }: Writer): WriteRefusal {

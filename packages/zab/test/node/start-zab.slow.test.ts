@@ -1,3 +1,4 @@
+import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
 import { expect, onTestFinished, test } from 'vitest'
@@ -92,4 +93,23 @@ test('a voter that lost its disk does not bootstrap beside the history of its ob
 test('a server that must not bootstrap says why it is not ready', async () => {
   const node = await (await site(1))('n1', { bootstrap: false })
   await expect(node.ready({ timeoutMs: 200 })).rejects.toThrow('its disk is empty')
+})
+
+test('a session expires at a server whose disk was put back to before its writes', async () => {
+  const [start, directory] = [await site(1), await temporaryDirectory('lockstep-restored-')]
+  onTestFinished(() => directory.remove())
+  const [live, copy] = [join(directory.path, 'live'), join(directory.path, 'copy')]
+  const peers = { n1: `127.0.0.1:${(await freePorts(1))[0]}` }
+  const first = await start('n1', { peers, directory: live })
+  const holder = await connectTree({ ...client, cluster: 'zab', nodes: peers })
+  onTestFinished(() => holder.close())
+  orThrow(await holder.create('/a', ''))
+  await first.stop()
+  cpSync(live, copy, { recursive: true })
+  const second = await start('n1', { peers, directory: live })
+  orThrow(await holder.create('/lock', '', { mode: 'ephemeral' }))
+  for (let writes = 0; writes < 5; writes++) orThrow(await holder.set('/lock', 'mine'))
+  await second.stop()
+  await start('n1', { peers, directory: copy })
+  expect(await holder.exists('/lock')).toMatchObject({ code: 'session-expired' })
 })

@@ -45,7 +45,14 @@ test('an ACL that names nobody is not valid', () => {
     [...mine, ...openAcl],
     only('world', 'me'),
     only('digest', 'ann:password'),
-    only('ip', '10.0.0.0/33'),
+    ...[
+      '10.0.0.0/33',
+      '0177.0.0.1',
+      '127.1',
+      '2130706433',
+      '0x7f.0.0.1/8',
+      '::ffff:0177.0.0.1',
+    ].map((id) => only('ip', id)),
   ]
   expect(wrong.filter((acl) => resolveAcl(acl, who) !== undefined)).toEqual([])
 })

@@ -194,7 +194,7 @@ test('a wrong call does nothing, and its outcome names the remedy', () =>
         [/did you mean sequential/, 'create', '/a', '', { sequental: true }],
         [/must be an object/, 'create', '/a', '', 'ephemeral'],
         [/parent \/a does not exist/, 'create', '/a/b'],
-        [/at most 1024 bytes/, 'create', `/${'x'.repeat(1024)}`],
+        [/at most 16384 bytes/, 'create', `/${'x'.repeat(16_384)}`],
         [/null for any version/, 'set', '/', '', -1],
         [/no such znode: \/a$/, 'get', '/a'],
         [/options come after it/, 'get', '/', { signal: undefined }],

@@ -87,6 +87,30 @@ test('slow reads leave time for the rest of the server', () => {
   expect(client.replies()).toBe(200)
 })
 
+test('a turn is shared: many readers get their time in turn, and a ping needs none', () => {
+  const { world, pass, connect } = server()
+  const [idle, ...readers] = Array.from({ length: 11 }, connect)
+  world.msPerLook = 4
+  for (const { send } of readers) send(...many(100, [104, '/']))
+  idle!.send(op.ping())
+  expect(idle!.replies()).toBe(1)
+  expect(readers.reduce((sum, { replies }) => sum + replies(), 0)).toBeLessThan(10)
+  pass(2000)
+  const counts = readers.map(({ replies }) => replies())
+  expect([Math.min(...counts) > 0, Math.max(...counts) < 100]).toEqual([true, true])
+})
+
+test("a stall of the server is not a client's silence", () => {
+  const { world, pass, connect } = server()
+  const { socket } = connect()
+  pass(1000)
+  world.now += 60_000
+  pass(2000)
+  expect(socket.isClosed).toBe(false)
+  pass(2000)
+  expect(socket.isClosed).toBe(true)
+})
+
 test('a client that leaves too much unread loses its connection at the next event', () => {
   const { pass, connect } = server()
   const [deaf, writer] = [connect(), connect()]

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { cpSync, existsSync } from 'node:fs'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
 import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
@@ -171,7 +171,7 @@ test('each limit of the tree gives an error and a warning, and keeps the connect
   const { client, warnings } = await start({ watchesMax: 1, config: { ephemeralsMax: 1 } })
   await errorsOf(client, op.create('/a', Buffer.alloc(1e6), 1), op.exists('/w', true))
   const beyond = [
-    op.create(`/${'x'.repeat(1024)}`),
+    op.create(`/${'x'.repeat(16_384)}`),
     op.create('/b', '', 1),
     op.exists('/v', true),
     op.multi(
@@ -206,6 +206,50 @@ test('the reserved znodes stay, and a hard quota rejects writes until it is dele
   expect(await errorsOf(client, bytes(2), bytes(3), op.delete(limits), bytes(3))).toEqual([
     0, -125, 0, 0,
   ])
+})
+
+test('enforceQuota decides for the quotas that exist, and one that cannot hold is named', async () => {
+  const directory = await directoryOfTest()
+  const first = await start({ directory })
+  for (const path of ['/a', '/a/b']) {
+    const limits = op.create(`/zookeeper/quota${path}/zookeeper_limits`, 'countHardLimit=2')
+    await errorsOf(first.client, op.create(path), op.create(`/zookeeper/quota${path}`), limits)
+  }
+  await first.server.stop()
+  const enforcing = await start({ directory, enforceQuota: true })
+  expect(await errorsOf(enforcing.client, op.create('/a/c'))).toEqual([-125])
+  expect(enforcing.warnings).toEqual([expect.stringMatching(/hard quota.*a\/b.*nested/)])
+  await enforcing.server.stop()
+  expect(await errorsOf((await start({ directory })).client, op.create('/a/c'))).toEqual([0])
+})
+
+test.each([0, 2])(
+  'a session that has seen writes which a restored disk lacks has expired, after %i more starts',
+  async (starts) => {
+    const [directory, copy] = [await directoryOfTest(), await directoryOfTest()]
+    const first = await start({ directory })
+    const { session } = first.client
+    await first.server.stop()
+    cpSync(directory, copy, { recursive: true })
+    const second = await start({ directory })
+    const holder = await second.open({ ...session, zxid: first.client.zxid })
+    await errorsOf(holder, op.create('/lock', '', 1), op.set('/lock', 'a'), op.set('/lock', 'b'))
+    await second.server.stop()
+    for (let left = starts; left > 0; left--) await (await start({ directory: copy })).server.stop()
+    const { open, warnings } = await start({ directory: copy })
+    expect((await open({ ...session, zxid: holder.zxid })).session?.timeoutMs).toBe(0)
+    expect(warnings).toEqual([expect.stringContaining('which the ensemble has lost')])
+    // The session is over also for a client that has missed this answer, and asks again when the zxids have caught up.
+    expect((await open(session)).session?.timeoutMs).toBe(0)
+  },
+)
+
+test('a path of 16 KiB is created and watched, and counts as 16 watches', async () => {
+  const { client } = await start({ watchesMax: 16 })
+  const path = `/${'x'.repeat(16_383)}`
+  const ops = [op.exists(path, true), op.exists('/', true), op.create(path), op.exists('/', true)]
+  expect(await errorsOf(client, ...ops)).toEqual([-101, -8, 0, 0])
+  expect(client.events).toEqual([`created ${path}`])
 })
 
 test('only the words of the whitelist are answered, and ruok also without a leader', async () => {

@@ -1,8 +1,9 @@
+import { countWithin } from '../../core/size.ts'
 import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
 import type { TreeEvent } from '../event.ts'
 import { watchesInMessage } from '../format.ts'
 import type { Ask, Watch } from '../messages.ts'
-import { Watches } from '../watches.ts'
+import { Watches, weightOf } from '../watches.ts'
 
 /** Hears of an event. */
 export type Listener = (event: TreeEvent) => void
@@ -25,13 +26,17 @@ export class Listeners {
   readonly #onError: (error: unknown) => void
   readonly #watches = new Watches<Listener>()
   readonly #wishes = new Set<Wish>()
-  /** The client has every event up to this transaction. */
   #seen: Zxid = noZxid
   /** The events after that one that the client has too. */
   readonly #heard = new Map<string, Heard>()
 
   constructor(onError: (error: unknown) => void) {
     this.#onError = onError
+  }
+
+  /** The client has every event up to this transaction. */
+  get seen(): Zxid {
+    return this.#seen
   }
 
   /** A request for a watch is under way. */
@@ -61,13 +66,14 @@ export class Listeners {
   /** The session has a new connection. Returns the requests that bring the watches there. */
   move(): readonly Ask[] {
     for (const heard of this.#heard.values()) heard.fromThisServer = 0
-    const { all } = this.#watches
-    const length = Math.ceil(all.length / watchesInMessage)
-    return Array.from({ length }, (_, i) => ({
-      type: 'rewatch',
-      watches: all.slice(i * watchesInMessage, (i + 1) * watchesInMessage),
-      since: i === length - 1 ? this.#seen : null,
-    }))
+    const asks: Ask[] = []
+    for (let left = this.#watches.all; left.length > 0; ) {
+      const count = countWithin(left, watchesInMessage, ({ path }) => weightOf(path))
+      const since = count === left.length ? this.#seen : null
+      asks.push({ type: 'rewatch', watches: left.slice(0, count), since })
+      left = left.slice(count)
+    }
+    return asks
   }
 
   /** Tells all whose watch gets the event, unless an earlier server has sent the event. */

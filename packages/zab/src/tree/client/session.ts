@@ -8,6 +8,7 @@ import {
 import { Backoff, inTurn } from '@lockstep/process/replication'
 import { operationBytesMax } from '../../core/config.ts'
 import { countWithin, sizeOf } from '../../core/size.ts'
+import { compareZxids } from '../../core/zxid.ts'
 import { asksInMessage } from '../format.ts'
 import type { Ask, TurnAnswer } from '../messages.ts'
 import type { TreeAnswer } from '../operation.ts'
@@ -209,6 +210,14 @@ export class ClientSession {
     if (outcome.type !== 'ok') return outcome
     if (outcome.value.type !== 'session' || this.ended.aborted) return unknown
     const { session, connection, timeoutMs: sessionTimeoutMs, hasPages = false } = outcome.value
+    // The ensemble was restored from a copy of its disks, and lacks what this session has seen.
+    const { zxid } = outcome.value
+    if (
+      this.#id !== undefined &&
+      zxid !== undefined &&
+      compareZxids(zxid, this.#listeners.seen) <= 0
+    )
+      return failed('session-expired')
     const options = {
       node,
       connection,

@@ -28,14 +28,12 @@ import { watchOf } from '../watch.ts'
 import type { SessionId } from '../znode.ts'
 import type { Connection } from './connection.ts'
 import { Outbox } from './outbox.ts'
+import { Scheduler } from './scheduler.ts'
 import { Turns } from './turns.ts'
 import { Watchers } from './watchers.ts'
 
 /** The timer that ends the waiting of clients, and tells the leader which sessions are alive. */
 const clientsTimer = 'clients'
-
-/** The timer of one more turn, which sends the writes that began while a turn ended. */
-const forwardTimer = 'forward'
 
 /** A request that waits for the leader. */
 type Waiting =
@@ -64,8 +62,7 @@ export class TreeFront implements Front {
   #seen: number
   /** The last transaction whose events the clients have. */
   #zxid: Zxid
-  /** The connections whose writes are done. */
-  readonly #resumed = new Set<Connection>()
+  readonly #scheduler: Scheduler<Connection>
   #isTicking = false
   #wasServing = false
 
@@ -77,6 +74,7 @@ export class TreeFront implements Front {
     this.#zxid = zxid
     this.#watchers = new Watchers(config, zxid)
     this.#waiting = new OpenRequests(stage)
+    this.#scheduler = new Scheduler(stage.context)
   }
 
   get open(): number {
@@ -127,10 +125,11 @@ export class TreeFront implements Front {
 
   flush(): void {
     // Nobody may read before the events of all applied transactions are there, so reads go on only now.
-    const { last } = this.#waiting
-    for (const connection of this.#resumed) this.#work(connection)
-    if (this.#waiting.last > last) this.#stage.context.setTimer(forwardTimer, 0)
-    if (this.#resumed.size > 0) this.#resumed.clear()
+    this.#scheduler.flush((connection) => {
+      const { last } = this.#waiting
+      this.#work(connection)
+      return this.#waiting.last > last
+    })
     for (const connection of this.#told)
       if (connection.outbox.isWaiting) this.#endListening(connection)
     if (this.#told.size > 0) this.#told.clear()
@@ -210,7 +209,7 @@ export class TreeFront implements Front {
     this.#connections.delete(name)
     if (this.#bySession.get(session) === connection) this.#bySession.delete(session)
     this.#watchers.forget(connection)
-    this.#resumed.delete(connection)
+    this.#scheduler.delete(connection)
     connection.listening = undefined
     // No answer follows, because the events in front of it would be missing.
     const ids = [...turns.takeIds(0), ...(listening === undefined ? [] : [listening.id])]
@@ -242,6 +241,7 @@ export class TreeFront implements Front {
   #work(connection: Connection): void {
     const { turns } = connection
     for (let { next } = turns; next !== undefined; next = turns.next) {
+      if (!this.#scheduler.admits(connection, this.#stage.context.elapsed())) return
       const { ask, turn } = next
       const op = operationOf(ask, connection)
       // A client reads its own writes.
@@ -305,7 +305,7 @@ export class TreeFront implements Front {
     if (waiting === undefined) return
     if (waiting.type === 'ask') {
       if (!this.#connections.has(waiting.connection.name)) return
-      this.#resumed.add(waiting.connection)
+      this.#scheduler.add(waiting.connection)
       return this.#finish(waiting.connection, waiting.turn, result)
     }
     const { client, who } = waiting
@@ -328,7 +328,7 @@ export class TreeFront implements Front {
     this.#connections.set(name, connection)
     this.#bySession.set(session, connection)
     this.#tick()
-    const answer = { ...result.answer, connection: name, hasPages: true }
+    const answer = { ...result.answer, connection: name, hasPages: true, zxid: this.#zxid }
     this.#reply(client, waiting.id, { type: 'ok', answer })
   }
 

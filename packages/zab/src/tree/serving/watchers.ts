@@ -4,7 +4,7 @@ import type { TreeConfig } from '../config.ts'
 import type { GuardedEvent, TreeEvent } from '../event.ts'
 import type { Watch } from '../messages.ts'
 import { isOneShot } from '../watch.ts'
-import { Watches } from '../watches.ts'
+import { Watches, weightOf } from '../watches.ts'
 import type { Connection } from './connection.ts'
 import { RecentEvents } from './recent-events.ts'
 
@@ -61,7 +61,8 @@ export class Watchers {
   /** Keeps watches until `resume`. Returns false if no connection can have had so many. */
   bring(connection: Connection, watches: readonly Watch[]): boolean {
     const all = [...(this.#brought.get(connection) ?? []), ...watches]
-    if (all.length + this.#watches.count(connection) > kinds * this.#config.watchesMax) return false
+    const weight = all.reduce((sum, { path }) => sum + weightOf(path), 0)
+    if (weight + this.#watches.count(connection) > kinds * this.#config.watchesMax) return false
     this.#brought.set(connection, all)
     return true
   }

@@ -27,19 +27,25 @@ test.each(['', ...flaws.map(({ name }) => name)])(
   },
 )
 
-test.each(['p9 x', 'get', 'alive /a', 'get a', 'get /a/', 'get /.', `get /${'a'.repeat(2000)}`])(
-  'the refusal of "%s" is Chinese',
-  (line) => {
-    let refusal = ''
-    try {
-      parseOperation(line)
-    } catch (error) {
-      refusal = error instanceof Error ? error.message : ''
-    }
-    expect(refusal).not.toBe('')
-    expect(chinese.missing([refusal])).toEqual([])
-  },
-)
+test.each([
+  'p9 x',
+  'get',
+  'alive /a',
+  'get a',
+  'get /a/',
+  'get /.',
+  `get /${'a'.repeat(20_000)}`,
+  `get ${'/a'.repeat(600)}`,
+])('refusal %# of a typed operation is Chinese', (line) => {
+  let refusal = ''
+  try {
+    parseOperation(line)
+  } catch (error) {
+    refusal = error instanceof Error ? error.message : ''
+  }
+  expect(refusal).not.toBe('')
+  expect(chinese.missing([refusal])).toEqual([])
+})
 
 test('what stands in the history of a server is Chinese', async () => {
   const texts: string[] = []

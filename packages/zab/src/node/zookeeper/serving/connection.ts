@@ -96,6 +96,11 @@ export class Connection {
     return `${this.socket.address}:${this.socket.port}`
   }
 
+  /** Whether the next request is a ping, or the first of the connection. These never wait for their share of time. */
+  get expectsHeartbeat(): boolean {
+    return this.attached === undefined || (this.next === undefined && this.frames.hasPing)
+  }
+
   /** How many bytes wait for the client to read. */
   get unsentBytes(): number {
     return this.#out.length + this.#writingBytes

@@ -175,7 +175,7 @@ function monitor(server: Server): string {
       quorum_size: zab.election.voters.length,
     }),
     ...(modeOf(server) === 'leader' && {
-      learners: followers.length,
+      learners: followers.filter(({ id }) => zab.leading?.channelTo(id) !== undefined).length,
       synced_followers: voting.length,
       synced_observers: synced.length - voting.length,
     }),

@@ -31,14 +31,17 @@ import {
 } from '../../../core/zxid.ts'
 import type { TreeChange } from '../../../tree/change.ts'
 import { type Applied, TreeMachine } from '../../../tree/machine.ts'
-import type { TreeAnswer, TreeOperation } from '../../../tree/operation.ts'
+import type { DueOperation, TreeAnswer, TreeOperation } from '../../../tree/operation.ts'
+import { Scheduler } from '../../../tree/serving/scheduler.ts'
 import type { SessionId } from '../../../tree/znode.ts'
 import type { ClientPortSettings } from '../settings.ts'
 import { MalformedError } from '../wire/jute.ts'
-import { expired, passwordBytes } from '../wire/replies.ts'
+import { bitsOf, expired, passwordBytes } from '../wire/replies.ts'
 import type { Connect } from '../wire/requests.ts'
 import { type Asked, type Attached, Connection, type Shared, type Socket } from './connection.ts'
 import { answerWord, type ServerFacts } from './four-letter-words.ts'
+import { HardQuotas } from './hard-quotas.ts'
+import { isLost } from './lost-zxid.ts'
 import { type Forwarded, isForwarded, serve, type Sources } from './local.ts'
 import { reserved } from './reserved.ts'
 import { sessionHex } from './shown.ts'
@@ -49,13 +52,7 @@ import { beyondLimit, type Plan, planOf, replyOf, type WriteRequest } from './wr
 /** The timer that tells the leader which sessions are alive. */
 const clientsTimer = 'zookeeper clients'
 
-/** The timer of one more turn, for writes that began while a turn ended, and for requests that got no time. */
-const forwardTimer = 'forward'
-
 const handshakeMs: Milliseconds = 10_000
-
-/** After this time a connection waits for the next turn, so that costly reads cannot cause an election. */
-const sliceMs: Milliseconds = 20
 
 /** The most writes of one connection that wait for the leader. */
 const inFlightMax = 1000
@@ -95,8 +92,8 @@ export class ZooKeeperFront implements Front {
   readonly #connections = new Set<Connection>()
   readonly #bySession = new Map<SessionId, Connection>()
   readonly #countByAddress = new Map<string, number>()
-  /** The connections that may be able to go on at the end of this turn. */
-  #resumed = new Set<Connection>()
+  readonly #scheduler: Scheduler<Connection>
+  readonly #quotas: HardQuotas
   /** The index up to which clients have the events. */
   #seen: number
   #isTicking = false
@@ -109,6 +106,8 @@ export class ZooKeeperFront implements Front {
     this.#around = around
     this.#sources = { machine, settings, watching: new Watching(settings.watchesMax) }
     this.#waiting = new OpenRequests(stage)
+    this.#scheduler = new Scheduler(stage.context)
+    this.#quotas = new HardQuotas(stage, around, (op) => this.#order(op))
     this.#seen = applied.index
   }
 
@@ -173,6 +172,7 @@ export class ZooKeeperFront implements Front {
       this.#bySession.delete(attached.session)
     }
     this.#sources.watching.forget(connection)
+    this.#scheduler.delete(connection)
     connection.next?.show?.('ConnectionLoss')
     connection.shown?.left()
     connection.flush()
@@ -186,6 +186,7 @@ export class ZooKeeperFront implements Front {
     // A snapshot took the place of some changes, and nobody knows their events.
     if (index !== this.#seen + delivered.length) this.#closeSessions()
     this.#seen = index
+    this.#quotas.applied(delivered)
     if (this.#connections.size + this.open === 0) return
     const now = this.#stage.context.elapsed()
     for (const one of delivered) this.#show(one, now)
@@ -214,14 +215,13 @@ export class ZooKeeperFront implements Front {
   }
 
   flush(): void {
+    this.#quotas.align(this.#sources.machine.tree)
     // Nobody may read before the events of all applied transactions are there, so reads go on only now.
-    if (this.#resumed.size > 0) {
+    this.#scheduler.flush((connection) => {
       const { last } = this.#waiting
-      const resumed = this.#resumed
-      this.#resumed = new Set()
-      for (const connection of resumed) this.#work(connection)
-      if (this.#waiting.last > last) this.#stage.context.setTimer(forwardTimer, 0)
-    }
+      this.#work(connection)
+      return this.#waiting.last > last
+    })
     const { writing } = this.#shared
     for (const connection of writing) connection.flush()
     if (writing.size > 0) writing.clear()
@@ -237,7 +237,7 @@ export class ZooKeeperFront implements Front {
     for (const connection of this.#connections) {
       const { attached, load, openedAt } = connection
       // A client that waits for this server cannot be blamed for its silence.
-      const isWaiting = load.count > 0 || this.#resumed.has(connection)
+      const isWaiting = load.count > 0 || this.#scheduler.has(connection)
       if (attached === undefined) {
         if (!isWaiting && now - openedAt > handshakeMs) this.close(connection)
       } else if (unheardMs > attached.timeoutMs / 3) {
@@ -246,9 +246,7 @@ export class ZooKeeperFront implements Front {
       } else if (connection.isHeard || isWaiting) sessions.push(attached.session)
       connection.isHeard = false
     }
-    const touch: TreeOperation = { type: 'touch', sessions }
-    // A heartbeat passes no admission, because it becomes no transaction.
-    if (sessions.length > 0) zab.submit(touch, this.#waiting.nextNumber())
+    if (sessions.length > 0) this.#order({ type: 'touch', sessions })
     if (this.#connections.size > 0) this.#tick()
   }
 
@@ -257,14 +255,11 @@ export class ZooKeeperFront implements Front {
   /** Begins the requests of a connection in their order, as far as that is possible now. */
   #work(connection: Connection): void {
     const { context } = this.#stage
-    const began = context.elapsed()
-    for (let now = began; this.#connections.has(connection); now = context.elapsed()) {
-      const hasTime = now - began < sliceMs
-      if (!hasTime) {
-        this.#resumed.add(connection)
-        context.setTimer(forwardTimer, 0)
-      }
-      const mayGoOn = hasTime && !connection.isBarred && connection.unsentBytes <= stalledBytes
+    for (let isFirst = true; this.#connections.has(connection); isFirst = false) {
+      const now = context.elapsed()
+      const isFree = !connection.isBarred && connection.unsentBytes <= stalledBytes
+      const isUrgent = isFirst && connection.expectsHeartbeat
+      const mayGoOn = isFree && (isUrgent || this.#scheduler.admits(connection, now))
       const asked = mayGoOn ? (connection.next ?? this.#next(connection, now)) : undefined
       if (mayGoOn && asked === undefined) {
         if (connection.hasEnded && connection.load.count === 0) this.close(connection)
@@ -342,7 +337,7 @@ export class ZooKeeperFront implements Front {
   #connect(connection: Connection, asked: Asked, connect: Connect): boolean {
     const { zab, replica } = this.#stage
     const isNew = isSameZxid(connect.session, noZxid)
-    // A session that goes on needs no such check: this server applies its move after all that it has seen.
+    // A session that goes on is checked once its move is applied, because this server may lag.
     if (isNew && zab.isServing && compareZxids(connect.lastZxidSeen, replica.applied.zxid) > 0) {
       this.#warn(
         connection,
@@ -373,10 +368,17 @@ export class ZooKeeperFront implements Front {
       return this.#write(connection, asked, beyondLimit('the request is too large for the log'))
     } else if (connection.load.count > 0) return false
     else if (code === 'overloaded') {
-      this.#resumed.add(connection)
+      this.#scheduler.add(connection)
       return false
     } else this.#lose(waiting)
     return true
+  }
+
+  /** Submits an operation of the server itself, which passes no admission. Returns the number of the request. */
+  #order(op: TreeOperation | DueOperation): number {
+    const request = this.#waiting.nextNumber()
+    this.#stage.zab.submit(op, request)
+    return request
   }
 
   // Answers
@@ -410,7 +412,7 @@ export class ZooKeeperFront implements Front {
       return undefined
     }
     if (plan === undefined) connection.isBarred = false
-    this.#resumed.add(connection)
+    this.#scheduler.add(connection)
     return waiting
   }
 
@@ -432,6 +434,16 @@ export class ZooKeeperFront implements Front {
       return this.close(connection)
     }
     const { session, timeoutMs } = answer
+    if (
+      !isSameZxid(connect.session, noZxid) &&
+      isLost(connect.lastZxidSeen, bitsOf(answer.connection), this.#stage.zab.storage.history)
+    ) {
+      const seen = zxidHex(connect.lastZxidSeen)
+      this.#warn(connection, `its session has seen the zxid ${seen}, which the ensemble has lost`)
+      this.#order({ type: 'close', session, connection: answer.connection })
+      connection.grant(expired, connect)
+      return this.close(connection)
+    }
     connection.attached = answer
     connection.grant({ session, timeoutMs, password }, connect)
     this.#bySession.set(session, connection)

@@ -1,3 +1,4 @@
+import { opCodes } from './codes.ts'
 import { MalformedError } from './jute.ts'
 
 const nothing = Buffer.alloc(0)
@@ -20,6 +21,11 @@ export class Frames {
   get word(): string | undefined {
     if (this.buffered < 4) return undefined
     return this.#bytes.toString('latin1', this.#start, this.#start + 4)
+  }
+
+  /** Whether the next frame is a ping, which has only an xid and its code. */
+  get hasPing(): boolean {
+    return this.buffered >= 12 && this.#bytes.readInt32BE(this.#start + 8) === opCodes.ping
   }
 
   push(chunk: Buffer): void {

@@ -113,15 +113,20 @@ export class JuteWriter {
 
   /** A text, or the buffer that it encodes. */
   text(value: string, encoding: 'utf8' | 'base64' | 'hex' = 'utf8'): this {
-    return this.int(Buffer.byteLength(value, encoding)).raw(value, encoding)
+    const length = Buffer.byteLength(value, encoding)
+    return this.int(length).raw(value, encoding, length)
   }
 
   /** The same without a length. */
-  raw(value: string, encoding: 'utf8' | 'base64' | 'hex' = 'utf8'): this {
-    const length = Buffer.byteLength(value, encoding)
+  raw(
+    value: string,
+    encoding: 'utf8' | 'base64' | 'hex' = 'utf8',
+    length: number = Buffer.byteLength(value, encoding),
+  ): this {
     const at = this.#pass(length)
+    const end = at + this.#bytes.write(value, at, length, encoding)
     // The memory is not cleared, and must never reach a client as it was.
-    this.#bytes.fill(0, at + this.#bytes.write(value, at, length, encoding), this.#at)
+    if (end < this.#at) this.#bytes.fill(0, end, this.#at)
     return this
   }
 

@@ -17,6 +17,7 @@ export const phrases: Phrases = [
   ['alive PATH DATA, for an ephemeral znode', 'alive PATH DATA，创建临时 znode'],
   ["a path begins with '/'", '路径以“/”开头'],
   ['a path has at most {#n} bytes', '路径最多 {n} 个字节'],
+  ['a path has at most {#n} names', '路径最多 {n} 层'],
   ['a path has no control characters, and no special ones', '路径不能有控制字符和特殊字符'],
   [
     "a path has a name between two '/', and does not end with one",

@@ -1,0 +1,22 @@
+import type { Milliseconds } from '@lockstep/process'
+
+/** Adds up the time in which a server did not run, by how late its ticks come. */
+export class Stalls {
+  readonly #allowedMs: Milliseconds
+  #tickedAt: Milliseconds | undefined
+  #totalMs: Milliseconds = 0
+
+  constructor(tickMs: Milliseconds) {
+    this.#allowedMs = 2 * tickMs
+  }
+
+  tick(now: Milliseconds): void {
+    this.#totalMs = this.upTo(now)
+    this.#tickedAt = now
+  }
+
+  /** A stall counts as soon as it is over, also if its tick has not come yet. */
+  upTo(now: Milliseconds): Milliseconds {
+    return this.#totalMs + Math.max(0, now - (this.#tickedAt ?? now) - this.#allowedMs)
+  }
+}
