@@ -1,5 +1,4 @@
 import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
-import type { SecureContextOptions } from 'node:tls'
 import {
   type Message,
   type Milliseconds,
@@ -20,7 +19,7 @@ import { linkUrls, tryLinkUrl } from './links/address.ts'
 import { Link, type LinkEvents } from './links/link.ts'
 import { limitRules, limitsOf } from './links/limits.ts'
 import { secretKey } from './links/secret.ts'
-import { credentialsOf, type TlsOptions, tlsRule } from './links/tls.ts'
+import { type Credentials, credentialsOf, type TlsOptions, tlsRule } from './links/tls.ts'
 import { isUnanswered, type NumberedMessage, wireVersion } from './links/wire.ts'
 import type { HostedNode } from './node.ts'
 import type { Attachment } from './attachment.ts'
@@ -121,7 +120,7 @@ class Client implements LiveClient {
   readonly #options: ClientOptions
   readonly #onRefused: ClientOptions['onRefused']
   readonly #secret: KeyObject | undefined
-  readonly #credentials: SecureContextOptions | undefined
+  readonly #credentials: Credentials | undefined
   readonly #attachment: Attachment | undefined
   readonly #clock = new HostClock()
   readonly #draws: Draws

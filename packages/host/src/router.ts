@@ -1,5 +1,4 @@
 import type { KeyObject } from 'node:crypto'
-import type { SecureContextOptions } from 'node:tls'
 import { type DropReason, dropReasons, type Message, type NodeId } from '@lockstep/process'
 import type { Attachment } from './attachment.ts'
 import type { Bundles } from './bundles.ts'
@@ -11,6 +10,7 @@ import { type LinkFault, LinkFaults } from './links/link-faults.ts'
 import { type OnDropped, Outbox } from './links/outbox.ts'
 import { PeerAddresses } from './links/peer-addresses.ts'
 import type { AcceptedLink, Handler } from './links/server.ts'
+import type { Credentials } from './links/tls.ts'
 import { type Traffic, TrafficCount } from './links/traffic.ts'
 import { type NumberedMessage, readMessages, unanswered, wireVersion } from './links/wire.ts'
 import type { NodeFault } from './node-fault.ts'
@@ -25,7 +25,7 @@ export interface RouterOptions {
   /** The secret that peers must know, if there is one. */
   readonly secret: KeyObject | undefined
   /** The certificates with which peers are dialled, if the links use TLS. */
-  readonly credentials: SecureContextOptions | undefined
+  readonly credentials: Credentials | undefined
   readonly limits: LinkLimits
   readonly tracer: Tracer
   readonly turn: Turn

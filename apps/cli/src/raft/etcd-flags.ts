@@ -5,8 +5,9 @@ import type { StartEtcdOptions } from '@lockstep/raft/etcd'
 import { InvalidArgumentError, Option } from 'commander'
 import { wholeNumber } from '../terminal/arguments.ts'
 import { bootstrapDelayOption, secretFileOption } from '../terminal/live-options.ts'
-import { pemFile } from '../terminal/tls-files.ts'
+import { pemFile, type TlsFiles, tlsOf } from '../terminal/tls-files.ts'
 import { UsageError } from '../terminal/usage.ts'
+import { withVariable } from './etcd-variables.ts'
 
 /** The flags as they were read. */
 export interface EtcdFlags {
@@ -20,13 +21,13 @@ export interface EtcdFlags {
   readonly initialClusterState: 'new' | 'existing'
   readonly initialClusterToken: string
   readonly bootstrapDelay?: number
-  readonly certFile?: Buffer
-  readonly keyFile?: Buffer
-  readonly trustedCaFile?: Buffer
+  readonly certFile?: string
+  readonly keyFile?: string
+  readonly trustedCaFile?: string
   readonly clientCertAuth?: boolean
-  readonly peerCertFile?: Buffer
-  readonly peerKeyFile?: Buffer
-  readonly peerTrustedCaFile?: Buffer
+  readonly peerCertFile?: string
+  readonly peerKeyFile?: string
+  readonly peerTrustedCaFile?: string
   readonly peerClientCertAuth?: boolean
   readonly secretFile?: string
   readonly quotaBackendBytes?: number
@@ -42,10 +43,8 @@ export interface EtcdFlags {
 const clientUrl = 'http://127.0.0.1:2379'
 const peerUrl = 'http://127.0.0.1:2380'
 
-/** As in etcd, each flag can also be a variable, such as `ETCD_DATA_DIR`. */
 function flag(usage: string, text: string, read?: (text: string) => unknown): Option {
-  const option = new Option(usage, text)
-  option.env(`ETCD_${option.name().replaceAll('-', '_').toUpperCase()}`)
+  const option = withVariable(new Option(usage, text))
   return read === undefined ? option : option.argParser(read)
 }
 
@@ -90,7 +89,7 @@ export function etcdFlags(): readonly Option[] {
       .choices(['new', 'existing'])
       .default('new'),
     flag('--initial-cluster-token <name>', 'the name of the cluster').default('raft'),
-    bootstrapDelayOption().env('ETCD_BOOTSTRAP_DELAY'),
+    withVariable(bootstrapDelayOption()),
     ...tlsFlags('', 'clients'),
     ...tlsFlags('peer-', 'members'),
     secretFileOption(),
@@ -144,12 +143,10 @@ export function etcdOptionsOf(flags: EtcdFlags): StartEtcdOptions & { readonly d
   if (peers.get(name) !== own) {
     throw new UsageError(`--initial-cluster must have this member: ${name}=${own}. Check --name.`)
   }
-  const tls = tlsOf({
-    cert: flags.peerCertFile,
-    key: flags.peerKeyFile,
-    ca: flags.peerTrustedCaFile,
-    clientCertAuth: flags.peerClientCertAuth || undefined,
-  })
+  const tls = certificatesOf(
+    { tlsCert: flags.peerCertFile, tlsKey: flags.peerKeyFile, tlsCa: flags.peerTrustedCaFile },
+    flags.peerClientCertAuth,
+  )
   if (
     [...peers.values(), listenPeerUrls ?? own].some(
       (one) => one.startsWith('https') !== (tls !== undefined),
@@ -170,12 +167,10 @@ export function etcdOptionsOf(flags: EtcdFlags): StartEtcdOptions & { readonly d
     bootstrapDelayMs: flags.bootstrapDelay,
     tls,
     clientUrls: flags.listenClientUrls,
-    clientTls: tlsOf({
-      cert: flags.certFile,
-      key: flags.keyFile,
-      ca: flags.trustedCaFile,
-      clientCertAuth: flags.clientCertAuth || undefined,
-    }),
+    clientTls: certificatesOf(
+      { tlsCert: flags.certFile, tlsKey: flags.keyFile, tlsCa: flags.trustedCaFile },
+      flags.clientCertAuth,
+    ),
     config: configOf(flags),
     ...(advertiseClientUrls !== undefined && { advertiseClientUrls }),
     ...(progressNotifyMs !== undefined && { progressNotifyMs }),
@@ -207,8 +202,9 @@ function configOf(flags: EtcdFlags): NonNullable<StartEtcdOptions['config']> {
   }
 }
 
-function tlsOf(tls: TlsOptions): TlsOptions | undefined {
-  return Object.values(tls).some(Boolean) ? tls : undefined
+/** As in etcd, an authority makes certificates mandatory, whatever the flag says. */
+function certificatesOf(files: TlsFiles, clientCertAuth = false): TlsOptions | undefined {
+  return clientCertAuth ? { ...tlsOf(files), clientCertAuth } : tlsOf(files)
 }
 
 function linkOf(peer: string): string {

@@ -12,6 +12,7 @@ import { note, say } from '../terminal/output.ts'
 import { untilNodeEnds } from '../terminal/refused-node.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { type EtcdFlags, etcdFlags, etcdOptionsOf } from './etcd-flags.ts'
+import { ignoredVariables } from './etcd-variables.ts'
 
 export function addEtcd(program: Command): void {
   const etcd = program
@@ -27,6 +28,7 @@ export function addEtcd(program: Command): void {
 }
 
 async function etcdCommand(flags: EtcdFlags): Promise<void> {
+  const ignored = ignoredVariables(etcdFlags(), process.env)
   const options = etcdOptionsOf(flags)
   if (existsSync(join(options.directory, 'member', 'wal'))) {
     throw new UsageError(
@@ -36,6 +38,7 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
   const { name: id, logLevel: level } = flags
   const bootstrap = options.join !== true
   const log = new NodeLog({ id, level, bootstrap, journal: raftLab.views.journal, write: note })
+  if (ignored.length > 0) log.warn('ignores these variables', { ignored })
   const secret = (await readSecret(flags.secretFile))?.text
   const ending = endingSignal()
   const member = await started({ ...options, secret, onEvent: log.onEvent, onWarning: log.warn })

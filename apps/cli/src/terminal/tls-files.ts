@@ -4,17 +4,18 @@ import type { TlsOptions } from '@lockstep/host'
 import { messageOf } from '@lockstep/process/async'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 
-/** The contents of the files. */
+/** The paths of the files. */
 export interface TlsFiles {
-  readonly tlsCert?: Buffer
-  readonly tlsKey?: Buffer
-  readonly tlsCa?: Buffer
+  readonly tlsCert?: string | undefined
+  readonly tlsKey?: string | undefined
+  readonly tlsCa?: string | undefined
 }
 
-/** Reads the file that an option names. */
-export function pemFile(path: string): Buffer {
+/** Checks that the file of an option can be read, and returns its path. */
+export function pemFile(path: string): string {
   try {
-    return readFileSync(path)
+    readFileSync(path)
+    return path
   } catch (error) {
     throw new InvalidArgumentError(`${messageOf(error)}.`)
   }
@@ -32,7 +33,11 @@ export function withTlsFiles(command: Command): Command {
     .addOption(file('ca', 'the authority that signs the certificates of nodes and clients'))
 }
 
-/** The certificates; `undefined` if no file was named. */
-export function tlsOf({ tlsCert: cert, tlsKey: key, tlsCa: ca }: TlsFiles): TlsOptions | undefined {
-  return (cert ?? key ?? ca) === undefined ? undefined : { cert, key, ca }
+/** The certificates, which are read again for each connection; `undefined` if no file was named. */
+export function tlsOf({ tlsCert, tlsKey, tlsCa }: TlsFiles): TlsOptions | undefined {
+  if ((tlsCert ?? tlsKey ?? tlsCa) === undefined) return undefined
+  const read = (path: string | undefined): Buffer | undefined =>
+    path === undefined ? undefined : readFileSync(path)
+  const renew = (): TlsOptions => ({ cert: read(tlsCert), key: read(tlsKey), ca: read(tlsCa) })
+  return { ...renew(), renew }
 }

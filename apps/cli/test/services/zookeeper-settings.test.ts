@@ -44,7 +44,7 @@ test.runIf(hasCurator())('no setting that restricts access is ignored', async ()
     try {
       optionsOf(settings, () => '1')
     } catch (error) {
-      expect(String(error)).toContain(name)
+      if (!String(error).includes(name)) throw error
     }
     return settings.left.includes(name)
   }

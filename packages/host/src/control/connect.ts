@@ -78,7 +78,7 @@ export async function connectControl(
   const shaking = new DiallerHandshake(greeting, secretKey(secret))
   const credentials = options.tls && credentialsOf(options.tls)
   const dialled = dialledUrl(new URL(controlPath, url), credentials)
-  const socket = new WebSocket(dialled, { ...socketOptions, ...credentials })
+  const socket = new WebSocket(dialled, { ...socketOptions, ...credentials?.() })
   // A paused process accepts connections but never answers.
   const patience = setTimeout(() => socket.terminate(), patienceMs)
   return new Promise<Control>((resolve, reject) => {

@@ -1,5 +1,4 @@
 import type { KeyObject } from 'node:crypto'
-import type { SecureContextOptions } from 'node:tls'
 import type { Message, Milliseconds } from '@lockstep/process'
 import { backoffMs, type BackoffOptions } from '@lockstep/process/async'
 import * as v from 'valibot'
@@ -10,7 +9,13 @@ import { Connection, type ConnectionEnd, socketOptions } from './connection.ts'
 import { hangUp } from './hang-up.ts'
 import { type OnDropped, Outbox, type OutboxLimits } from './outbox.ts'
 import { DiallerHandshake, unprovenWelcome } from './secret.ts'
-import { dialledUrl, tlsFailureOf, uncertified, uncertifiedStatus } from './tls.ts'
+import {
+  type Credentials,
+  dialledUrl,
+  tlsFailureOf,
+  uncertified,
+  uncertifiedStatus,
+} from './tls.ts'
 import {
   type Hello,
   type NumberedMessage,
@@ -30,7 +35,7 @@ export interface Introduction {
   /** The secret that the other side must know, if there is one. */
   readonly secret: KeyObject | undefined
   /** The certificates, if the link uses TLS. */
-  readonly credentials?: SecureContextOptions | undefined
+  readonly credentials?: Credentials | undefined
 }
 
 /** The limits of a link. */
@@ -166,7 +171,7 @@ export class Link {
     const { hello, secret, credentials } = this.#introduction
     const socket = new WebSocket(dialledUrl(this.url, credentials), {
       ...socketOptions,
-      ...credentials,
+      ...credentials?.(),
       maxPayload: messageBytesMax,
       handshakeTimeout: handshakeMs,
     })

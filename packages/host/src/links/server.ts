@@ -15,7 +15,13 @@ import type { LinkLimits } from './link.ts'
 import { Lobby } from './lobby.ts'
 import { Quotas } from './quotas.ts'
 import { ListenerHandshake, secretTexts } from './secret.ts'
-import { isAdmitted, listeningOptions, type TlsOptions, uncertifiedStatus } from './tls.ts'
+import {
+  followRenewals,
+  isAdmitted,
+  listeningOptions,
+  type TlsOptions,
+  uncertifiedStatus,
+} from './tls.ts'
 import {
   controlPath,
   goodbyeCode,
@@ -335,7 +341,10 @@ function httpServerOf({ limits, tls, onRefused }: ServerOptions, answer: Request
   const timeouts = { headersTimeout: handshakeMs, connectionsCheckingInterval: handshakeMs }
   if (tls === undefined) return createServer(timeouts, answer)
   const options = { ...timeouts, ...listeningOptions(tls), handshakeTimeout: handshakeMs }
-  const server = process.getBuiltinModule('node:https').createServer(options, answer)
+  const server = followRenewals(
+    process.getBuiltinModule('node:https').createServer(options, answer),
+    tls,
+  )
   return server.on('tlsClientError', ({ code }: NodeJS.ErrnoException) => {
     if (code !== 'ERR_SSL_HTTP_REQUEST') return
     onRefused('bad-tls', 'a node or a client tried to connect without TLS', undefined)

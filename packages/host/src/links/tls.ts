@@ -1,5 +1,6 @@
-import type { SecureContextOptions, TLSSocket, TlsOptions as ServerOptions } from 'node:tls'
+import type { SecureContextOptions, Server, TLSSocket, TlsOptions as ServerOptions } from 'node:tls'
 import { messageOf, type OptionRule } from '@lockstep/process/async'
+import { warn } from '@lockstep/process/internal'
 import { HostError } from '../host-error.ts'
 
 /** Certificates in PEM. A server needs `cert` and `key`; a client needs them if its server has a `ca`. */
@@ -12,9 +13,19 @@ export interface TlsOptions {
   readonly ca?: string | Uint8Array | undefined
   /** Whether a server admits only those whose certificate `ca` has signed. Default: `true` if `ca` is given. */
   readonly clientCertAuth?: boolean | undefined
+  /**
+   * Gives the certificates as they are now, such as by reading their files. It is called for each new connection.
+   * If it throws, or they cannot work, the last good ones stay in use and the process warns.
+   */
+  readonly renew?: (() => Pems) | undefined
 }
 
-const pems = new Set(['cert', 'key', 'ca'])
+type Pems = Pick<TlsOptions, 'cert' | 'key' | 'ca'>
+
+/** Gives the certificates for a new connection, as Node takes them. Until a renewal it is the same object. */
+export type Credentials = () => SecureContextOptions
+
+const pems = ['cert', 'key', 'ca'] as const
 
 /**
  * The rule for `TlsOptions`. It refuses every unknown name, because a lost `ca` would admit everybody.
@@ -22,33 +33,38 @@ const pems = new Set(['cert', 'key', 'ca'])
  * @internal
  */
 export const tlsRule: OptionRule = (tls) => {
-  const isValid = ([name, value]: readonly [string, unknown]): boolean =>
-    pems.has(name)
-      ? value === undefined || typeof value === 'string' || value instanceof Uint8Array
-      : name === 'clientCertAuth' && typeof (value ?? false) === 'boolean'
+  const isValid = ([name, value]: readonly [string, unknown]): boolean => {
+    if (name === 'clientCertAuth') return typeof (value ?? false) === 'boolean'
+    if (name === 'renew') return value === undefined || typeof value === 'function'
+    const isPem = value === undefined || typeof value === 'string' || value instanceof Uint8Array
+    return isPem && pems.some((one) => one === name)
+  }
   if (tls === undefined) return undefined
   if (typeof tls === 'object' && tls !== null && Object.entries(tls).every(isValid))
     return undefined
-  return 'an object with cert, key and ca in PEM, and the flag clientCertAuth'
+  return 'an object with cert, key and ca in PEM, the flag clientCertAuth, and the function renew'
 }
 
 function badTls(text: string, cause?: unknown): HostError {
   return new HostError('bad-tls', text, { cause })
 }
 
-/** The certificates as Node takes them. Throws a `HostError` with code `bad-tls` if they cannot work. */
-export function credentialsOf(tls: TlsOptions): SecureContextOptions {
-  const credentials: { cert?: string; key?: string; ca?: string } = {}
-  for (const name of ['cert', 'key', 'ca'] as const) {
+function textsOf(tls: Pems): SecureContextOptions {
+  const texts: { cert?: string; key?: string; ca?: string } = {}
+  for (const name of pems) {
     const given = tls[name]
-    if (given === undefined) continue
-    const pem = Buffer.from(given).toString()
-    // Node would take such a `ca` without a word, and trust nobody.
-    if (!pem.includes('-----BEGIN '))
-      throw badTls(`the ${name} for TLS is not PEM. Give the content of its file.`)
-    credentials[name] = pem
+    if (given !== undefined) texts[name] = Buffer.from(given).toString()
   }
-  if ((tls.cert === undefined) !== (tls.key === undefined))
+  return texts
+}
+
+function checked(credentials: SecureContextOptions): SecureContextOptions {
+  for (const [name, pem] of Object.entries(credentials)) {
+    // Node would take such a `ca` without a word, and trust nobody.
+    if (!String(pem).includes('-----BEGIN '))
+      throw badTls(`the ${name} for TLS is not PEM. Give the content of its file.`)
+  }
+  if ((credentials.cert === undefined) !== (credentials.key === undefined))
     throw badTls('the cert and the key for TLS need each other')
   try {
     process.getBuiltinModule('node:tls').createSecureContext(credentials)
@@ -56,6 +72,38 @@ export function credentialsOf(tls: TlsOptions): SecureContextOptions {
     throw badTls(`the cert and the key for TLS cannot be used: ${messageOf(error)}`, error)
   }
   return credentials
+}
+
+/** Throws a `HostError` with code `bad-tls` if the certificates cannot work. */
+export function credentialsOf(tls: TlsOptions): Credentials {
+  let current = checked(textsOf(tls))
+  let failure = ''
+  return () => {
+    try {
+      // What a renewal leaves out stays. Without its `ca`, a server would trust the public authorities.
+      const renewed = { ...current, ...textsOf(tls.renew?.() ?? {}) }
+      if (pems.some((name) => renewed[name] !== current[name])) current = checked(renewed)
+      failure = ''
+    } catch (error) {
+      if (failure !== messageOf(error))
+        warn(
+          `the earlier certificates stay in use, because their renewal failed: ${messageOf(error)}`,
+        )
+      failure = messageOf(error)
+    }
+    return current
+  }
+}
+
+/** Lets a server show and trust the renewed certificates in each new connection. */
+export function followRenewals<Secure extends Server>(server: Secure, tls: TlsOptions): Secure {
+  const credentials = credentialsOf(tls)
+  let used: SecureContextOptions | undefined
+  return server.prependListener('connection', () => {
+    const current = credentials()
+    if (current !== used) server.setSecureContext(current)
+    used = current
+  })
 }
 
 /** Whether a server with these options admits only clients with a certificate. */
@@ -75,7 +123,7 @@ export function listeningOptions(tls: TlsOptions): ServerOptions {
   const requestCert = asksForCertificates(tls)
   if (requestCert && tls.ca === undefined)
     throw badTls('clientCertAuth needs the ca that signs the certificates of clients')
-  return { ...credentialsOf(tls), requestCert, rejectUnauthorized: false }
+  return { ...checked(textsOf(tls)), requestCert, rejectUnauthorized: false }
 }
 
 /**
@@ -90,7 +138,7 @@ export function isAdmitted(socket: TLSSocket, tls: TlsOptions): boolean {
 }
 
 /** The URL to dial. With TLS, no address leads to a connection without it. */
-export function dialledUrl(url: string | URL, credentials: SecureContextOptions | undefined): URL {
+export function dialledUrl(url: string | URL, credentials: Credentials | undefined): URL {
   const dialled = new URL(url)
   if (credentials === undefined || dialled.protocol === 'wss:') return dialled
   const port = dialled.port || '80'

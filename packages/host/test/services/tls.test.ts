@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { connect as connectTcp } from 'node:net'
 import { connect as connectTls } from 'node:tls'
 import { type Certificate, hasOpenssl, selfSigned } from '@lockstep/servers'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import {
   connectClient,
   connectControl,
@@ -58,6 +58,20 @@ describe.runIf(hasOpenssl())('links with TLS', () => {
     await expect.poll(() => received, patiently).toEqual(['n1'])
     await using control = await connectControl(n1.url, 'test', undefined, { tls: ours })
     expect(await control.look()).toMatchObject({ id: 'n1' })
+  })
+
+  test('new connections use renewed certificates at both ends, and the last good ones meanwhile', async () => {
+    const warned = vi.spyOn(process, 'emitWarning').mockReturnValue()
+    onTestFinished(() => warned.mockRestore())
+    let current = ours
+    const renewing = { ...ours, renew: () => current }
+    const node = await started('n1', echo, { tls: renewing })
+    current = { ...ours, cert: theirs.cert }
+    expect(await dial(node, ours).echoed()).toMatchObject({ type: 'echoed' })
+    expect(JSON.stringify(warned.mock.calls)).toContain('their renewal failed')
+    current = theirs
+    expect(await dial(node, renewing).echoed()).toMatchObject({ type: 'echoed' })
+    expect(await dial(node, { ...ours, ca: theirs.ca }).echoed()).toBeUndefined()
   })
 
   test.for([

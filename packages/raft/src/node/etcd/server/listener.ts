@@ -7,7 +7,7 @@ import {
   type ServerHttp2Stream,
 } from 'node:http2'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
-import { createServer as createTlsServer, type TLSSocket } from 'node:tls'
+import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls'
 import {
   type GatewayNode,
   HostError,
@@ -15,6 +15,7 @@ import {
   listeningOptions,
   type TlsOptions,
 } from '@lockstep/host'
+import { followRenewals } from '@lockstep/host/internal'
 import type { Milliseconds } from '@lockstep/process'
 import type { Site } from './call.ts'
 import { Connection, heldBytesMax } from './connection.ts'
@@ -57,7 +58,9 @@ export class Listener {
     this.#site = site
     this.#show = show
     this.#server =
-      tls === undefined ? createServer((socket) => this.#greet(socket)) : this.#secureServer(tls)
+      tls === undefined
+        ? createServer((socket) => this.#greet(socket))
+        : followRenewals(this.#secureServer(tls), tls)
     this.#server.maxConnections = connectionsMax
     this.#server.on('drop', () =>
       site.warn('refused a client: too many connections', { connectionsMax }),
@@ -109,7 +112,7 @@ export class Listener {
     for (const socket of this.#sockets) socket.destroy()
   }
 
-  #secureServer(tls: TlsOptions): Server {
+  #secureServer(tls: TlsOptions): TlsServer {
     const options = {
       ...listeningOptions(tls),
       ALPNProtocols: ['h2', 'http/1.1'],
