@@ -24,9 +24,9 @@ export function withPeers(command: Command, text: string, alternative: string): 
   })
 }
 
-/** Reads the address of a node as its URL. */
+/** Reads the address of a node as its URL. It may also be a peer URL of etcd's `--initial-cluster`. */
 export function nodeUrl(text: string): string {
-  const url = tryLinkUrl(text.trim())
+  const url = tryLinkUrl(text.trim().replace(/^http(?=s?:\/\/)/, 'ws'))
   if (url !== undefined) return url
   throw new InvalidArgumentError('Write an address as host:port, or as ws://host:port/link.')
 }

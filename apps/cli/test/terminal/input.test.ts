@@ -21,19 +21,17 @@ describe('--peers', () => {
   }
 
   test('takes addresses and URLs, with the spaces and commas that people type', () => {
-    expect(peersOf('--peers', ' n1 = a:1， n2=wss://b/x,\nn3=[::1]:3,')).toEqual({
+    expect(peersOf('--peers', ' n1 = a:1， n2=wss://b/x,\nn3=[::1]:3,n4=https://d:4')).toEqual({
       n1: 'ws://a:1/link',
       n2: 'wss://b/x',
       n3: 'ws://[::1]:3/link',
+      n4: 'wss://d:4/link',
     })
   })
 
-  test.for(['', 'a:1', '=a:1', 'n1=a', 'n1=http://a:1', 'n1=a:1,n1=a:2'])(
-    "refuses '%s'",
-    (list) => {
-      expect(() => peersOf('--peers', list)).toThrow(/is invalid/)
-    },
-  )
+  test.for(['', 'a:1', '=a:1', 'n1=a', 'n1=ftp://a:1', 'n1=a:1,n1=a:2'])("refuses '%s'", (list) => {
+    expect(() => peersOf('--peers', list)).toThrow(/is invalid/)
+  })
 
   test('comes from the environment, unless a directory is named', () => {
     vi.stubEnv('LOCKSTEP_PEERS', 'n1=a:1')

@@ -28,6 +28,7 @@ import { KnownNodes } from './known-nodes.ts'
 import { type Asking, LeaderSearch } from './leader-search.ts'
 import { type MembershipOutcome, membershipOutcome, passesIn } from './membership-outcome.ts'
 import { Obstacles, passingCodes } from './obstacles.ts'
+import { inOpeningOrder } from './opening-order.ts'
 import {
   type Answer,
   type Failure,
@@ -327,9 +328,8 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
    * there is none. The limits of one call do not end the request, because other calls wait for it too.
    */
   #open(deadline: Milliseconds, options: CallOptions | undefined): Promise<Failure | undefined> {
-    this.#opening ??= this.#openOnce(
-      options?.timeoutMs === undefined ? deadline : this.#deadlineOf({}),
-    )
+    const until = options?.timeoutMs === undefined ? deadline : this.#deadlineOf({})
+    this.#opening ??= inOpeningOrder(this.#port, () => this.#openOnce(until))
     if (options === undefined) return this.#opening
     return withinLimits(this.#opening, options, deadline, this.#port).then((ended) => {
       if (ended === undefined) return late

@@ -6,7 +6,7 @@ import type { Site } from './server/call.ts'
 import { Listener } from './server/listener.ts'
 import { Member } from './service/member.ts'
 import { Watching } from './service/watching.ts'
-import { etcdError } from './wire/status.ts'
+import { etcdError, notAMember } from './wire/status.ts'
 
 const tickMs: Milliseconds = 100
 /** How long the calls in flight may take when the gateway closes. */
@@ -29,7 +29,8 @@ export class EtcdServer {
   readonly #beside: Omit<GatewayNode, 'listen'>
   readonly #listeners: Listener[] = []
   readonly #timers: readonly NodeJS.Timeout[]
-  #leaderSeenAt: Milliseconds = performance.now()
+  /** Ticks are counted, so that a pause of the process is no time without a leader. */
+  #leaderlessTicks = 0
   #closing: Promise<void> | undefined
 
   /** `progressNotifyMs` is the time between two notifications to a quiet watch that asks for them. */
@@ -58,14 +59,7 @@ export class EtcdServer {
 
   /** Says where the list of members shows this one. */
   advertise(clientUrls: readonly string[], peerUrl: string): void {
-    const scheme = this.#beside.tls === undefined ? 'http' : 'https'
-    const peerUrls = [
-      peerUrl
-        .replace(/^ws(?=:)/, scheme)
-        .replace(/^wss/, 'https')
-        .replace(/\/link$/, ''),
-    ]
-    this.#site.member.advertise({ id: this.#beside.host.id, peerUrls, clientUrls })
+    this.#site.member.advertise(clientUrls, peerUrl)
   }
 
   /** Ends the streams, lets the other calls finish for a moment, and closes all ports. */
@@ -89,13 +83,16 @@ export class EtcdServer {
     for (const listener of this.#listeners) listener.cut()
   }
 
-  /** A member that is cut off would leave the caches of its watchers stale without a word. */
+  /** A member that is cut off or removed would leave the caches of its watchers stale without a word. */
   #tick(): void {
     const { member, calls } = this.#site
+    const { isStarting } = member
     member.tick()
-    if (member.hasLeader) this.#leaderSeenAt = performance.now()
+    if (member.isOutside) for (const call of calls) if (call.method.isStream) call.end(notAMember())
+    if (isStarting) for (const call of calls) call.awaitFirstLeader()
+    this.#leaderlessTicks = member.hasLeader || isStarting ? 0 : this.#leaderlessTicks + 1
     const patienceMs = leaderlessTimeouts * member.node.config.electionTimeoutMinMs
-    if (performance.now() - this.#leaderSeenAt < patienceMs) return
+    if (this.#leaderlessTicks * tickMs < patienceMs) return
     for (const call of calls) {
       if (call.method.isStream && call.requiresLeader) call.end(etcdError('not-leader'))
     }

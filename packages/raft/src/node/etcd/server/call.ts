@@ -5,7 +5,7 @@ import { messageOf } from '@lockstep/process/async'
 import type { Channel, Handler } from '../service/channel.ts'
 import type { Method, Service } from '../service/methods.ts'
 import type { Splitter } from '../wire/framing.ts'
-import { etcdError, invalid, StatusError } from '../wire/status.ts'
+import { etcdError, invalid, notAMember, StatusError } from '../wire/status.ts'
 import type { Connection } from './connection.ts'
 import { requestText } from './request-text.ts'
 
@@ -50,6 +50,8 @@ export class Call implements Channel {
   #heldBytes = 0
   #input: 'empty' | 'open' | 'ended' | 'finished' = 'empty'
   #hasEnded = false
+  /** Set while the call waits for the first leader of a member that has just started. */
+  #heldUntil: Milliseconds | undefined
   #tell: ((outcome: string) => void) | undefined
 
   constructor(site: Site, connection: Connection, method: Method, transport: Transport) {
@@ -73,7 +75,27 @@ export class Call implements Channel {
     input.on('end', () => this.#guarded(() => this.#inputEnded()))
     output.on('close', () => this.#closed())
     if (this.method.isStream) output.on('drain', () => this.#guarded(() => this.#drained()))
-    if (this.requiresLeader && !this.#site.member.hasLeader) this.end(etcdError('not-leader'))
+    const { member } = this.#site
+    if (member.isOutside) return this.end(notAMember())
+    if (this.timeoutMs === 0)
+      return this.end(new StatusError('deadlineExceeded', 'context deadline exceeded'))
+    if (!this.requiresLeader || member.hasLeader) return
+    if (member.isStarting) this.#heldUntil = performance.now() + this.timeoutMs
+    else this.end(etcdError('not-leader'))
+  }
+
+  /** Called regularly until the member has had a leader. After 'no leader', a watching client would give up. */
+  awaitFirstLeader(): void {
+    if (this.#heldUntil === undefined) return
+    if (!this.#site.member.isStarting) {
+      this.#heldUntil = undefined
+      this.resume()
+    } else if (performance.now() > this.#heldUntil)
+      this.end(new StatusError('unavailable', 'lockstep: this member has not had a leader yet'))
+  }
+
+  get client(): object {
+    return this.#connection
   }
 
   get isCongested(): boolean {
@@ -124,6 +146,7 @@ export class Call implements Channel {
   }
 
   #proceed(): void {
+    if (this.#heldUntil !== undefined) return this.#account()
     while (this.#waiting.length > 0 && !this.isCongested && this.#handler.isBusy !== true) {
       this.#receive(this.#waiting.pop() as Buffer)
     }

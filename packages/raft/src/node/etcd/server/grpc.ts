@@ -90,5 +90,5 @@ function timeoutIn(header: unknown): Milliseconds | undefined {
   const [, digits, unit = ''] =
     (typeof header === 'string' && /^(\d{1,8})([HMSmun])$/.exec(header)) || []
   const unitMs = unitsMs[unit]
-  return unitMs === undefined ? undefined : Math.ceil(Number(digits) * unitMs)
+  return unitMs === undefined ? undefined : Math.floor(Number(digits) * unitMs)
 }

@@ -1,13 +1,12 @@
-/** etcd's JSON gateway, `/version` and `/health`, over HTTP/1.1 or HTTP/2. */
+/** etcd's JSON gateway, `/version` and the probes, over HTTP/1.1 or HTTP/2. */
 import type { IncomingHttpHeaders } from 'node:http'
 import type { Readable, Writable } from 'node:stream'
-import { messageOf, withDeadline } from '@lockstep/process/async'
-import type { Member } from '../service/member.ts'
 import { jsonMethod, type Method } from '../service/methods.ts'
+import { probe, type Report } from '../service/probes.ts'
 import { etcdVersion } from '../service/unary.ts'
 import { JsonSplitter } from '../wire/framing.ts'
 import { decodeJson } from '../wire/json.ts'
-import { type CodeName, codes, etcdError, StatusError } from '../wire/status.ts'
+import { type CodeName, codes, StatusError } from '../wire/status.ts'
 import { Call, type Site, type Transport } from './call.ts'
 import type { Connection } from './connection.ts'
 
@@ -25,6 +24,7 @@ export interface Exchange {
 const json = { 'content-type': 'application/json' }
 const statuses: Readonly<Record<CodeName, number>> = {
   invalidArgument: 400,
+  deadlineExceeded: 504,
   notFound: 404,
   permissionDenied: 403,
   resourceExhausted: 429,
@@ -34,7 +34,6 @@ const statuses: Readonly<Record<CodeName, number>> = {
   internal: 500,
   unavailable: 503,
 }
-const healthTimeoutMs = 1000
 
 export function serveHttp(site: Site, connection: Connection, exchange: Exchange): void {
   const [path = '', query] = exchange.url.split('?')
@@ -47,7 +46,8 @@ export function serveHttp(site: Site, connection: Connection, exchange: Exchange
   }
   if (path === '/version')
     return answer(exchange, 200, { etcdserver: etcdVersion, etcdcluster: '3.5.0' })
-  if (path === '/health') return void serveHealth(site.member, exchange, new URLSearchParams(query))
+  const report = probe(site.member, path, query)
+  if (report !== undefined) return void serveProbe(exchange, report)
   const method = jsonMethod(path)
   if (method instanceof StatusError) return refuse(exchange, method)
   if (exchange.method !== 'POST') {
@@ -56,25 +56,12 @@ export function serveHttp(site: Site, connection: Connection, exchange: Exchange
   new Call(site, connection, method, transportOf(site, method, exchange)).start()
 }
 
-async function serveHealth(
-  member: Member,
-  exchange: Exchange,
-  query: URLSearchParams,
-): Promise<void> {
-  const reason = await illnessOf(member, query)
-  answer(exchange, reason === '' ? 200 : 503, { health: String(reason === ''), reason })
-}
-
-async function illnessOf(member: Member, query: URLSearchParams): Promise<string> {
-  if (member.node.store.noSpace && !query.getAll('exclude').includes('NOSPACE'))
-    return 'ALARM NOSPACE'
-  if (query.get('serializable') === 'true') return ''
-  if (!member.hasLeader) return 'RAFT NO LEADER'
-  const late = () => etcdError('timeout')
-  return withDeadline(member.barrier.pass(), { timeoutMs: healthTimeoutMs, late }).then(
-    () => '',
-    (error: unknown) => `RANGE ERROR:${messageOf(error)}`,
-  )
+async function serveProbe(exchange: Exchange, report: Promise<Report>): Promise<void> {
+  const { status, type, body } = await report
+  if (exchange.output.destroyed) return
+  exchange.begin(status, { 'content-type': type })
+  exchange.output.end(body)
+  exchange.input.resume()
 }
 
 function transportOf(site: Site, method: Method, exchange: Exchange): Transport {

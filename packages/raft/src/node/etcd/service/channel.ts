@@ -1,9 +1,15 @@
 import type { Milliseconds } from '@lockstep/process'
 
-/** The way back to the client of one call, over gRPC or JSON. */
-export interface Channel {
+/** Who asks for a write. */
+export interface Caller {
+  /** The same for all calls of one connection. Clients get equal shares. */
+  readonly client: object
   /** How long one request may take. */
   readonly timeoutMs: Milliseconds
+}
+
+/** The way back to the client of one call, over gRPC or JSON. */
+export interface Channel extends Caller {
   /** Whether the client has yet to read what was sent. No request arrives meanwhile. */
   readonly isCongested: boolean
   /** Does nothing once the call has ended. */

@@ -27,7 +27,10 @@ export class KeepAlives implements Handler<LeaseRequest> {
   receive(request: LeaseRequest): void {
     this.#open++
     this.#latest = leaseOf(request.ID)
-    const renewed = keepAlive(this.#member, request, this.#member.timeoutMs)
+    const renewed = keepAlive(this.#member, request, {
+      client: this.#channel.client,
+      timeoutMs: this.#member.timeoutMs,
+    })
     this.#answered = Promise.all([renewed, this.#answered]).then(
       ([response]) => {
         this.#open--

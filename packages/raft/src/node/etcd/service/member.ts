@@ -2,27 +2,21 @@ import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { GatewayNode } from '@lockstep/host'
 import type { Milliseconds, NodeId } from '@lockstep/process'
-import { TryRaftClient } from '../../../core/client/try-client.ts'
-import { membersOf } from '../../../core/configuration.ts'
-import { storeFormat } from '../../../store/format.ts'
+import { isMember, membersOf } from '../../../core/configuration.ts'
 import type { Revision } from '../../../store/key-value.ts'
 import type { MemberUrls } from '../../../store/members.ts'
 import type { StoreNode } from '../../../store/node.ts'
-import type { AnswerTo, ReadOp, StoreOp, StoreValue } from '../../../store/operation.ts'
-import { etcdError } from '../wire/status.ts'
+import type { AnswerTo, StoreOp } from '../../../store/operation.ts'
+import type { Caller } from './channel.ts'
 import { answerIn, valueOf } from './outcomes.ts'
 import { OwnPort } from './own-port.ts'
 import { ReadBarrier } from './read-barrier.ts'
 import { Reads } from './reads.ts'
+import { Writes } from './writes.ts'
 
-/** The most writes of all clients that wait for their commit. */
-const writesMax = 10_000
 const publishAgainMs: Milliseconds = 2_000
 
-/**
- * A node as a member of etcd. It reads from its own store, and sends writes to the leader in one
- * session, so that its retries after a failover are applied once.
- */
+/** A node as a member of etcd. It reads from its own store, and sends writes to the leader. */
 export class Member {
   readonly node: StoreNode
   readonly barrier: ReadBarrier
@@ -31,18 +25,20 @@ export class Member {
   /** How long a request may take. etcd allows as much. */
   readonly timeoutMs: Milliseconds
   readonly #cluster: string
+  readonly #hasTls: boolean
   readonly #warn: GatewayNode['warn']
   readonly #port: OwnPort
-  readonly #client: TryRaftClient<StoreOp, StoreValue, ReadOp>
+  readonly #writes: Writes
   #urls: MemberUrls | undefined
   #publishAt: Milliseconds = 0
-  #writes = 0
+  #hadLeader = false
 
   constructor(beside: Omit<GatewayNode, 'listen'>, node: StoreNode) {
     const { electionTimeoutMinMs, entryBytesMax, sessionWindow } = node.config
     this.node = node
     this.reads = new Reads(node.store)
     this.#cluster = beside.cluster
+    this.#hasTls = beside.tls !== undefined
     this.#warn = beside.warn
     this.id = this.idOf(node.id)
     this.timeoutMs = 5_000 + 2 * electionTimeoutMinMs
@@ -55,11 +51,21 @@ export class Member {
       pipelineMax: sessionWindow,
       entryBytesMax,
     }
-    this.#client = new TryRaftClient(this.#port.port, options, storeFormat)
+    this.#writes = new Writes(this.#port.port, options)
   }
 
   get hasLeader(): boolean {
     return this.node.raft.leader !== undefined
+  }
+
+  /** Whether this member has had no leader since its start. */
+  get isStarting(): boolean {
+    return !this.#hadLeader
+  }
+
+  /** Whether the log of this node does not count it among the members: it was removed, or is still joining. */
+  get isOutside(): boolean {
+    return !this.isEmpty && !isMember(this.node.raft.log.configuration, this.node.id)
   }
 
   /** Whether this member has no log. Its empty store is no earlier state of a cluster that may exist. */
@@ -97,10 +103,13 @@ export class Member {
     const known = [this.#urls, ...this.node.store.members]
     return membersOf(configuration).map((name) => {
       const urls = known.find((one) => one?.id === name)
+      const address = configuration.addresses.find(({ id }) => id === name)?.address
+      // etcd's clients take a member without a name for one that has not started.
+      const isUnstarted = urls === undefined && address !== undefined
       return {
         ID: this.idOf(name),
-        name,
-        peerURLs: urls?.peerUrls,
+        name: isUnstarted ? '' : name,
+        peerURLs: isUnstarted ? [this.#peerUrlOf(address)] : urls?.peerUrls,
         clientURLs: urls?.clientUrls,
         isLearner: configuration.learners.includes(name),
       }
@@ -108,24 +117,18 @@ export class Member {
   }
 
   /** Lets the leader carry out an operation. */
-  async propose<Op extends StoreOp>(
-    op: Op,
-    timeoutMs: Milliseconds,
-  ): Promise<AnswerTo[Op['type']]> {
-    if (this.#writes >= writesMax && op.type !== 'keep-alive') throw etcdError('overloaded')
-    this.#writes++
-    const outcome = await this.#client.propose(op, { timeoutMs })
-    this.#writes--
-    return valueOf(answerIn(op, outcome))
+  async propose<Op extends StoreOp>(op: Op, caller: Caller): Promise<AnswerTo[Op['type']]> {
+    return valueOf(answerIn(op, await this.#writes.propose(op, caller)))
   }
 
   /** Says where this member is reached. The others hear of it once there is a leader. */
-  advertise(urls: MemberUrls): void {
-    this.#urls = urls
+  advertise(clientUrls: readonly string[], address: string): void {
+    this.#urls = { id: this.node.id, peerUrls: [this.#peerUrlOf(address)], clientUrls }
   }
 
   /** Follows the peers, and publishes the URLs until the store has them. Called regularly. */
   tick(): void {
+    this.#hadLeader ||= this.hasLeader
     this.#port.follow()
     const member = this.#urls
     if (member === undefined || !this.hasLeader || !this.isUpgraded) return
@@ -139,9 +142,18 @@ export class Member {
     return this.#port.port.close()
   }
 
+  /** The address of a node as etcd writes it. */
+  #peerUrlOf(address: string): string {
+    const isSecure = this.#hasTls || address.startsWith('wss:')
+    return `${isSecure ? 'https' : 'http'}://${address.replace(/^wss?:\/\/|\/link$/g, '')}`
+  }
+
   async #publish(member: MemberUrls): Promise<void> {
     this.#publishAt = Number.POSITIVE_INFINITY
-    const outcome = await this.#client.propose({ type: 'publish', member })
+    const outcome = await this.#writes.propose(
+      { type: 'publish', member },
+      { client: this, timeoutMs: this.timeoutMs },
+    )
     this.#publishAt = performance.now() + publishAgainMs
     if (outcome.type === 'ok' || outcome.code === 'closed') return
     this.#warn('could not publish its client URLs', { why: outcome.text })

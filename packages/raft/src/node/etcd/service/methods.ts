@@ -30,7 +30,7 @@ function once(answer: unary.Unary<never>): Serving {
   const open: Method['open'] = ({ member }, channel) => {
     const requests: never[] = []
     const respond = async (): Promise<void> => {
-      channel.send(await answer(member, requests[0] as never, channel.timeoutMs))
+      channel.send(await answer(member, requests[0] as never, channel))
       channel.end()
     }
     return {
@@ -77,6 +77,7 @@ const table: readonly (readonly [string, string, Serving, ...string[]])[] = [
   ['Cluster/MemberList', 'MemberList', once(unary.memberList), 'cluster/member/list'],
   ['Maintenance/Status', 'Status', once(unary.status), 'maintenance/status'],
   ['Maintenance/Alarm', 'Alarm', once(unary.alarm), 'maintenance/alarm'],
+  ['Auth/AuthStatus', 'AuthStatus', once(unary.authStatus), 'auth/status'],
 ]
 
 const byGrpcPath = new Map<string, Method>()

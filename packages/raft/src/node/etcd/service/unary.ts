@@ -1,4 +1,5 @@
 /** The calls that have one request and one response. */
+import { randomInt } from 'node:crypto'
 import type { Milliseconds } from '@lockstep/process'
 import { wrongIn } from '@lockstep/process/validation'
 import { readIn, type TxnStep, type TxnStepResult } from '../../../store/operation.ts'
@@ -14,6 +15,7 @@ import type {
 } from '../wire/requests.ts'
 import { etcdError, invalid, StatusError } from '../wire/status.ts'
 import { etcdBytesOfText } from '../wire/text.ts'
+import type { Caller } from './channel.ts'
 import type { Member } from './member.ts'
 import {
   beyond,
@@ -39,11 +41,7 @@ const ttlBeyondSeconds = 9e9 + 1
 const noSpace = 1
 
 /** Answers a request, or throws a `StatusError`. */
-export type Unary<Request> = (
-  member: Member,
-  request: Request,
-  timeoutMs: Milliseconds,
-) => Promise<object>
+export type Unary<Request> = (member: Member, request: Request, caller: Caller) => Promise<object>
 
 export const range: Unary<RangeRequest> = async (member, request) => {
   const op = checked(rangeOf(request))
@@ -52,19 +50,19 @@ export const range: Unary<RangeRequest> = async (member, request) => {
   return responseOf(result, member.header(result.revision))
 }
 
-export const put: Unary<PutRequest> = (member, request, timeoutMs) =>
-  write(member, putOf(request), timeoutMs)
+export const put: Unary<PutRequest> = (member, request, caller) =>
+  write(member, putOf(request), caller)
 
-export const deleteRange: Unary<DeleteRangeRequest> = (member, request, timeoutMs) =>
-  write(member, deleteOf(request), timeoutMs)
+export const deleteRange: Unary<DeleteRangeRequest> = (member, request, caller) =>
+  write(member, deleteOf(request), caller)
 
-async function write(member: Member, step: TxnStep, timeoutMs: Milliseconds): Promise<object> {
+async function write(member: Member, step: TxnStep, caller: Caller): Promise<object> {
   const op = { type: 'txn', compare: [], success: [step], failure: [] } as const
-  const { revision, results } = await member.propose(op, timeoutMs)
+  const { revision, results } = await member.propose(op, caller)
   return responseOf(results[0] as TxnStepResult, member.header(revision))
 }
 
-export const txn: Unary<TxnRequest> = async (member, request, timeoutMs) => {
+export const txn: Unary<TxnRequest> = async (member, request, caller) => {
   const op = txnOf(request)
   const onlyReads = readIn(op) !== undefined
   const wrong = onlyReads ? operation(op) : undefined
@@ -72,25 +70,26 @@ export const txn: Unary<TxnRequest> = async (member, request, timeoutMs) => {
   if (onlyReads && (!isSerializable(request) || member.isEmpty)) await member.barrier.pass()
   const result = onlyReads
     ? valueOf(await member.reads.query(op))
-    : await member.propose(op, timeoutMs)
+    : await member.propose(op, caller)
   return responseOf(result, member.header(result.revision))
 }
 
-export const compact: Unary<{ readonly revision: Int64 }> = async (member, request, timeoutMs) => {
+export const compact: Unary<{ readonly revision: Int64 }> = async (member, request, caller) => {
   const op = { type: 'compact', revision: countOf(request.revision) } as const
-  return { header: member.header((await member.propose(op, timeoutMs)).revision) }
+  return { header: member.header((await member.propose(op, caller)).revision) }
 }
 
 export const grant: Unary<LeaseRequest & { readonly TTL: Int64 }> = async (
   member,
   { ID, TTL },
-  timeoutMs,
+  caller,
 ) => {
-  const lease = leaseOf(ID)
+  // As in etcd, the server's ids keep clear of the small ones that clients choose.
+  const lease = leaseOf(ID) || randomInt(2 ** 32, 2 ** 48)
   if (lease === beyond)
     throw invalid(`the id of a lease must be from 0 to ${beyond - 1}; 0 lets the server choose`)
   const ttlMs = 1000 * Math.min(Math.max(ttlMinSeconds, TTL.toNumber()), ttlBeyondSeconds)
-  const granted = await member.propose({ type: 'grant', lease, ttlMs }, timeoutMs)
+  const granted = await member.propose({ type: 'grant', lease, ttlMs }, caller)
   return {
     header: member.header(granted.revision),
     ID: granted.lease,
@@ -98,13 +97,13 @@ export const grant: Unary<LeaseRequest & { readonly TTL: Int64 }> = async (
   }
 }
 
-export const revoke: Unary<LeaseRequest> = async (member, { ID }, timeoutMs) => {
-  const { revision } = await member.propose({ type: 'revoke', lease: leaseOf(ID) }, timeoutMs)
+export const revoke: Unary<LeaseRequest> = async (member, { ID }, caller) => {
+  const { revision } = await member.propose({ type: 'revoke', lease: leaseOf(ID) }, caller)
   return { header: member.header(revision) }
 }
 
-export const keepAlive: Unary<LeaseRequest> = async (member, { ID }, timeoutMs) => {
-  const kept = await member.propose({ type: 'keep-alive', lease: leaseOf(ID) }, timeoutMs)
+export const keepAlive: Unary<LeaseRequest> = async (member, { ID }, caller) => {
+  const kept = await member.propose({ type: 'keep-alive', lease: leaseOf(ID) }, caller)
   // A TTL of 0 says that the lease is gone, and `StoreClient` can grant less than a second.
   return { header: member.header(kept.revision), ID, TTL: Math.ceil(kept.ttlMs / 1000) }
 }
@@ -113,9 +112,9 @@ export const keepAlive: Unary<LeaseRequest> = async (member, { ID }, timeoutMs) 
 export const timeToLive: Unary<LeaseRequest & { readonly keys: boolean }> = async (
   member,
   { ID, keys },
-  timeoutMs,
+  caller,
 ) => {
-  const left = await member.propose({ type: 'time-to-live', lease: leaseOf(ID), keys }, timeoutMs)
+  const left = await member.propose({ type: 'time-to-live', lease: leaseOf(ID), keys }, caller)
   return {
     header: member.header(left.revision),
     ID,
@@ -159,8 +158,13 @@ export const status: Unary<object> = async (member) => {
   }
 }
 
+export const authStatus: Unary<object> = async (member) => ({
+  header: member.header(),
+  authRevision: 1,
+})
+
 /** All members hold the same bytes, so there is one alarm, which each member reports as its own. */
-export const alarm: Unary<AlarmRequest> = async (member, request, timeoutMs) => {
+export const alarm: Unary<AlarmRequest> = async (member, request, caller) => {
   const action = (['get', 'raise', 'clear'] as const)[request.action]
   if (action === undefined) throw invalid('the action on an alarm is unknown')
   const isMeant = request.alarm === noSpace || (action === 'get' && request.alarm === 0)
@@ -171,7 +175,7 @@ export const alarm: Unary<AlarmRequest> = async (member, request, timeoutMs) => 
   const isListed = isMeant && (action === 'raise' || member.node.store.noSpace)
   if (isListed && action !== 'get') {
     if (!member.isUpgraded) throw invalid('alarms need all members to be upgraded')
-    await member.propose({ type: 'alarm', noSpace: action === 'raise' }, timeoutMs)
+    await member.propose({ type: 'alarm', noSpace: action === 'raise' }, caller)
   }
   const memberID = action === 'get' ? member.id : request.memberID
   return { header: member.header(), alarms: isListed ? [{ memberID, alarm: noSpace }] : [] }

@@ -22,7 +22,8 @@ export class WatchStream implements Handler<WatchRequest> {
   /** The watchers that may have events to send, in the order of their turns. */
   readonly #behind = new Set<Watcher>()
   #nextId = 0
-  #owesProgress = false
+  /** How many progress requests have no answer yet. */
+  #owedProgress = 0
 
   constructor(member: Member, watching: Watching, channel: Channel) {
     this.#member = member
@@ -39,7 +40,7 @@ export class WatchStream implements Handler<WatchRequest> {
     this.#watching.look()
     if (create !== null) this.#create(create)
     if (cancel !== null) this.#cancel(String(cancel.watch_id))
-    if (progress !== null) this.#owesProgress = true
+    if (progress !== null) this.#owedProgress++
     this.#watching.serve(this)
   }
 
@@ -49,7 +50,7 @@ export class WatchStream implements Handler<WatchRequest> {
 
   closed(): void {
     for (const watcher of this.#watchers.values()) this.#remove(watcher)
-    this.#owesProgress = false
+    this.#owedProgress = 0
     this.#watching.streams.delete(this)
     this.#watching.awaiting.delete(this)
   }
@@ -62,17 +63,15 @@ export class WatchStream implements Handler<WatchRequest> {
   sendNext(): boolean {
     if (this.#channel.isCongested) return false
     const [watcher] = this.#behind
-    if (watcher === undefined) {
-      if (this.#owesProgress) this.#answerProgress()
-      return false
-    }
+    if (watcher === undefined) return this.#owedProgress > 0 && this.#answerProgress()
     this.#behind.delete(watcher)
     const { store } = this.#member.node
     const batch = watcher.take(store)
     if (batch === undefined) {
       this.#remove(watcher)
       // Clients take a compaction at 0 for none.
-      this.#send({ watch_id: watcher.id, canceled: true, compact_revision: store.compacted || -1 })
+      const ending = { canceled: true, compact_revision: store.compacted || -1 }
+      this.#send({ header: this.#member.header(0), watch_id: watcher.id, ...ending })
       return true
     }
     if (watcher.next !== undefined) this.#behind.add(watcher)
@@ -147,10 +146,14 @@ export class WatchStream implements Handler<WatchRequest> {
     return next === undefined && start <= this.#watching.index.seen + 1
   }
 
-  #answerProgress(): void {
-    this.#owesProgress = ![...this.#watchers.values()].every((watcher) => this.#isCurrent(watcher))
-    if (this.#owesProgress) this.#watching.awaiting.add(this)
-    else this.#send({ watch_id: noWatch })
+  /** Returns whether the request got its answer. */
+  #answerProgress(): boolean {
+    const isCurrent = [...this.#watchers.values()].every((watcher) => this.#isCurrent(watcher))
+    if (isCurrent) {
+      this.#owedProgress--
+      this.#send({ watch_id: noWatch })
+    } else this.#watching.awaiting.add(this)
+    return isCurrent
   }
 
   #sendEvents(watcher: Watcher, { events, revision }: Batch): void {

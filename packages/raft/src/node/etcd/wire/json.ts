@@ -72,8 +72,8 @@ function integerIn(given: unknown, type: 'int64' | 'uint64', path: string): stri
 /** Node would skip what is not base64, and so store another key than the one that was meant. */
 function bytesIn(given: unknown, path: string): Buffer {
   const digits = typeof given === 'string' ? given.replace(/[\r\n]/g, '') : '?'
-  if (digits.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(digits)) {
-    return Buffer.from(digits, 'base64')
-  }
+  // Protobuf's mapping also allows the URL-safe alphabet, and no padding.
+  const isWhole = digits.endsWith('=') ? digits.length % 4 === 0 : digits.length % 4 !== 1
+  if (isWhole && /^[\w+/-]*={0,2}$/.test(digits)) return Buffer.from(digits, 'base64')
   throw invalid(`${path} must be base64`)
 }

@@ -1,6 +1,7 @@
 /** The status codes of gRPC that the gateway uses. */
 export const codes = {
   invalidArgument: 3,
+  deadlineExceeded: 4,
   notFound: 5,
   permissionDenied: 7,
   resourceExhausted: 8,
@@ -80,6 +81,11 @@ export function etcdError(code: Known): StatusError {
 /** The error for a request that can never succeed. Clients do not retry after its code. */
 export function invalid(text: string): StatusError {
   return new StatusError('invalidArgument', `lockstep: ${text}`)
+}
+
+/** Clients turn to another member after this code. */
+export function notAMember(): StatusError {
+  return new StatusError('unavailable', 'lockstep: this node is not a member of its cluster')
 }
 
 /** The error for a failure of the store's client. A limit that etcd lacks keeps its own text. */

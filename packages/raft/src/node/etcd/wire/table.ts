@@ -156,6 +156,8 @@ export const messages: Readonly<Record<string, Readonly<Record<string, Field>>>>
   AlarmRequest: { action: [1, 'AlarmAction'], memberID: [2, 'uint64'], alarm: [3, 'AlarmType'] },
   AlarmResponse: { header, alarms: [2, 'AlarmMember', 'repeated'] },
   AlarmMember: { memberID: [1, 'uint64'], alarm: [2, 'AlarmType'] },
+  AuthStatusRequest: {},
+  AuthStatusResponse: { header, enabled: [2, 'bool'], authRevision: [3, 'uint64'] },
   StatusRequest: {},
   StatusResponse: {
     header,

@@ -1,0 +1,63 @@
+/** `/health`, `/livez` and `/readyz`, as etcd 3.5 serves them. */
+import { messageOf, withDeadline } from '@lockstep/process/async'
+import { etcdError } from '../wire/status.ts'
+import type { Member } from './member.ts'
+
+/** The response to a probe. */
+export interface Report {
+  readonly status: number
+  readonly type: string
+  readonly body: string
+}
+
+const timeoutMs = 1000
+
+/** The store is in memory and has no alarm for corruption, so only a linearizable read can fail. */
+const checks: Readonly<Record<string, readonly string[]>> = {
+  livez: ['serializable_read'],
+  readyz: ['data_corruption', 'serializable_read', 'linearizable_read'],
+}
+
+/** `undefined` if the path is no probe. */
+export function probe(member: Member, path: string, query = ''): Promise<Report> | undefined {
+  if (path === '/health') return health(member, new URLSearchParams(query))
+  const [, group = '', only] = /^\/(livez|readyz)(?:\/(\w+))?$/.exec(path) ?? []
+  const names = checks[group]?.filter((name) => name === (only ?? name)) ?? []
+  return names.length === 0 ? undefined : check(member, names, new URLSearchParams(query))
+}
+
+async function health(member: Member, query: URLSearchParams): Promise<Report> {
+  const isFull = member.node.store.noSpace && !query.getAll('exclude').includes('NOSPACE')
+  const isLocal = query.get('serializable') === 'true'
+  const reason = isFull ? 'ALARM NOSPACE' : isLocal ? '' : await whyUnreadable(member)
+  const body = JSON.stringify({ health: String(reason === ''), reason })
+  return { status: reason === '' ? 200 : 503, type: 'application/json', body }
+}
+
+async function check(
+  member: Member,
+  names: readonly string[],
+  query: URLSearchParams,
+): Promise<Report> {
+  const asked = names.filter((name) => !query.getAll('exclude').includes(name))
+  const reason = asked.includes('linearizable_read') ? await whyUnreadable(member) : ''
+  const lines = asked.map((name) =>
+    name === 'linearizable_read' && reason !== ''
+      ? `[-]${name} failed: ${reason}\n`
+      : `[+]${name} ok\n`,
+  )
+  const type = 'text/plain; charset=utf-8'
+  if (reason !== '') return { status: 503, type, body: lines.join('') }
+  return { status: 200, type, body: `${query.has('verbose') ? lines.join('') : ''}ok\n` }
+}
+
+/** Why a linearizable read fails; empty if it succeeds. */
+async function whyUnreadable(member: Member): Promise<string> {
+  if (member.isOutside) return 'NOT A MEMBER'
+  if (!member.hasLeader) return 'RAFT NO LEADER'
+  const late = (): Error => etcdError('timeout')
+  return await withDeadline(member.barrier.pass(), { timeoutMs, late }).then(
+    () => '',
+    (error: unknown) => `RANGE ERROR:${messageOf(error)}`,
+  )
+}
