@@ -15,13 +15,7 @@ export {
 export type { Gateway, GatewayNode, OpenGateway, ShownClient } from './gateway.ts'
 export { CorruptLogError, HostError, type HostErrorCode, refusalIn } from './host-error.ts'
 export { endpointOf, tryLinkUrl } from './links/address.ts'
-export {
-  followRenewals,
-  isAdmitted,
-  listeningOptions,
-  type TlsOptions,
-  tlsRule,
-} from './links/tls.ts'
+export { isAdmitted, listeningOptions, type TlsOptions, tlsRule } from './links/tls.ts'
 export type { Traffic } from './links/traffic.ts'
 export { type HostMark, hostMarks } from './marks.ts'
 export { type HostedNode, type NodeOptions, type RunningNode, startNode } from './node.ts'
