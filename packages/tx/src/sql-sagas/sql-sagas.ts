@@ -222,7 +222,7 @@ export class SqlSagas {
 
   /**
    * Gives a value to the step `waitFor(name)` of a saga, now or when it is reached. Returns false if the saga has
-   * ended, is cancelled or compensates, or has this signal already: the first value counts.
+   * ended, is cancelled, has timed out or compensates, or has this signal already: the first value counts.
    *
    * @throws {TxError} `no-such-transaction`, or `invalid-option` if the saga has no such step.
    */
@@ -234,6 +234,9 @@ export class SqlSagas {
         throw new TxError('invalid-option', text)
       }
       if (inbox.isCancelled || progress.undoing !== undefined) return undefined
+      const [, wakeAt = Infinity] = progress.wakes.find(([step]) => step === name) ?? []
+      const deadline = progress.startedAt + (origin.timeoutMs ?? Infinity)
+      if (this.#clock.wall() >= Math.min(wakeAt, deadline)) return undefined
       if (inbox.signals.some(([step]) => step === name)) return undefined
       return { ...inbox, signals: [...inbox.signals, [name, stored]] }
     })
@@ -360,7 +363,7 @@ export class SqlSagas {
       const text = `the id '${id}' belongs to a saga '${found.origin.saga}' with another input or name`
       throw new TxError('invalid-option', text, { transaction: id })
     }
-    if (!this.#worker.hasRoomFor(id)) return void (await insert(row))
+    if (!this.#worker.takesNew(id)) return await insert(row).then(() => this.#worker.queued())
     const inFlight = soundSagaRules.ready(
       this.#plans.get(row.plan)?.definition.steps ?? [],
       new Set(),

@@ -25,6 +25,10 @@ const pageMax = 100
 /** A saga sees no async context of its starter, just as after a takeover. */
 const inFirstContext = asyncLocalStorage()?.snapshot() ?? ((work) => work())
 
+function detached(work: () => Promise<void>): Promise<void> {
+  return inFirstContext(() => leavingTransactions(work))
+}
+
 /** Runs sagas in this process, and takes up those that are due or have lost their owner. */
 export class Worker {
   readonly closing: Cancellation = new Cancellation()
@@ -34,7 +38,12 @@ export class Worker {
   readonly #present = new Map<string, Execution | 'arriving'>()
   readonly #tasks = new Set<Promise<unknown>>()
   readonly #bell: Bell
+  /** Ends the renewals of the lease, once no step runs any more. */
+  readonly #leaving = new Cancellation()
+  #renewing: Promise<void> | undefined
   #isAsked = false
+  /** Whether sagas may be waiting in the database for a place. New ones must not overtake them. */
+  #hasBacklog = false
   #parked: ReadonlySet<string> = new Set()
 
   constructor(options: WorkerOptions) {
@@ -48,16 +57,16 @@ export class Worker {
     const { engines, life, leaseMs, pollMs, clock } = this.#options
     const renew = (): Promise<void> => engines.renew(life, this.#hashes, leaseMs)
     await renew()
-    const pause = (ms: Milliseconds) => () => clock.sleep(ms, { signal: this.closing })
-    this.#repeat(renew, pause(leaseMs / 3))
-    this.#repeat(() => this.#tidy(), pause(leaseMs))
+    const pause = (ms: Milliseconds, signal: Cancellation) => () => clock.sleep(ms, { signal })
+    this.#renewing = this.#repeat(renew, pause(leaseMs / 3, this.#leaving), this.#leaving)
+    void this.#task(this.#repeat(() => this.#tidy(), pause(leaseMs, this.closing)))
     if (this.#hashes.length === 0) return
     this.#isAsked = true
     const untilAsked = async (): Promise<void> => {
       if (!this.#isAsked) await this.#bell.sleep(pollMs, this.closing)
       this.#isAsked = false
     }
-    this.#repeat(() => this.#poll(), untilAsked)
+    void this.#task(this.#repeat(() => this.#poll(), untilAsked))
   }
 
   /** Looks for work at once. */
@@ -70,8 +79,18 @@ export class Worker {
     return this.#present.get(id) instanceof Execution
   }
 
-  /** Whether `admit` would take this saga. */
-  hasRoomFor(id: string): boolean {
+  /** Whether a new saga may run here at once. Otherwise it must be stored as waiting, and `queued` be called. */
+  takesNew(id: string): boolean {
+    return !this.#hasBacklog && this.#hasRoomFor(id)
+  }
+
+  /** Notes that a new saga waits in the database. */
+  queued(): void {
+    this.#hasBacklog = true
+    if (this.#present.size < this.#options.runningMax) this.ask()
+  }
+
+  #hasRoomFor(id: string): boolean {
     const hasRoom = this.#present.size + 1 <= this.#options.runningMax
     return hasRoom && !this.#present.has(id) && !this.closing.aborted
   }
@@ -107,13 +126,16 @@ export class Worker {
     for (const one of this.#present.values())
       if (one !== 'arriving') one.owned.stopping.cancel(reason)
     while (this.#tasks.size > 0) await Promise.allSettled(this.#tasks)
+    this.#leaving.cancel(reason)
+    await this.#renewing
     await engines.leave(life).catch(stalled)
   }
 
   async #run(id: string, execution: Execution, isTakeover: boolean): Promise<void> {
     this.#present.set(id, execution)
-    await inFirstContext(() => leavingTransactions(() => execution.run(isTakeover)))
+    await detached(() => execution.run(isTakeover))
     this.#present.delete(id)
+    if (this.#hasBacklog) this.ask()
     this.#options.left(execution.owned.row)
   }
 
@@ -150,6 +172,7 @@ export class Worker {
         )
       )
         claimed++
+    this.#hasBacklog = claimed === room || this.#present.size >= runningMax
     if (claimed === room) this.ask()
   }
 
@@ -159,7 +182,7 @@ export class Worker {
     read: () => Promise<SagaRow | undefined>,
     isTakeover = false,
   ): Promise<boolean> {
-    if (!this.hasRoomFor(id)) return false
+    if (!this.#hasRoomFor(id)) return false
     let claimed: SagaRow | undefined
     await this.admit(
       id,
@@ -186,14 +209,17 @@ export class Worker {
     while (!this.closing.aborted && (await table.removeEnded(before)));
   }
 
-  #repeat(work: () => Promise<void>, pause: () => Promise<void>): void {
-    const loop = async (): Promise<void> => {
-      while (!this.closing.aborted) {
+  #repeat(
+    work: () => Promise<void>,
+    pause: () => Promise<void>,
+    until = this.closing,
+  ): Promise<void> {
+    return detached(async () => {
+      while (!until.aborted) {
         await pause().catch(() => undefined)
-        if (!this.closing.aborted) await work().catch(this.#options.stalled)
+        if (!until.aborted) await work().catch(this.#options.stalled)
       }
-    }
-    void this.#task(loop())
+    })
   }
 
   #task<Value>(task: Promise<Value>): Promise<Value> {

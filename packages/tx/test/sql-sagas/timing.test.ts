@@ -320,3 +320,53 @@ describe('an engine', () => {
     ])
   })
 })
+
+describe('a full engine', () => {
+  test('gives a free place to the saga that has waited, without a poll', async () => {
+    const begun: string[] = []
+    const saga = Saga.named('order').step('a', {
+      run: ({ input }) => (begun.push(input), clock.sleep(5)),
+    })
+    const { engine } = await opened([saga], { runningMax: 1 })
+    const greedy = engine.run(saga, 'first').then(() => engine.run(saga, 'greedy'))
+    await engine.start(saga, 'modest')
+    await pass(30)
+    expect(begun).toEqual(['first', 'modest', 'greedy'])
+    await greedy
+  })
+})
+
+test('an engine that closes keeps its lease until its steps have ended', async () => {
+  let calls = 0
+  const saga = Saga.named('order').step('a', { run: () => (calls++, clock.sleep(1_000)) })
+  const { engine, database, start } = await opened([saga], { leaseMs: 300 })
+  await start()
+  const expiry = () =>
+    database.prepare('select count(*) as count from lockstep_saga_engine where expires > 0').get()
+  const closing = engine.close()
+  database.exec('update lockstep_saga_engine set expires = 0')
+  await pass(150)
+  const renewed = expiry().count
+  await pass(1_000)
+  await closing
+  expect([renewed, expiry().count, calls]).toEqual([1, 0, 1])
+})
+
+test.each([
+  ['step', { timeoutMs: 500 }, {}],
+  ['saga', {}, { timeoutMs: 500 }],
+])(
+  'a signal is too late after the timeout of its %s, even if no process has noticed',
+  async (_, ofStep, ofSaga) => {
+    const saga = Saga.named('order').waitFor('payment', ofStep)
+    const { engine, database, start } = await opened([saga])
+    await start('1', ofSaga)
+    await start('2', ofSaga)
+    await engine.close()
+    const { engine: front } = await opened([saga], { runningMax: 0 }, database)
+    await pass(499)
+    expect(await front.signal('1', 'payment')).toBe(true)
+    await pass(1)
+    expect(await front.signal('2', 'payment')).toBe(false)
+  },
+)
