@@ -8,6 +8,8 @@ import { parseBranch, prefixOf } from './transaction-id.ts'
 
 /** The number of parts that end at the same time. */
 const atOnce = 16
+/** A service answers a rollback only at its timeout if any resource behind it hangs, although its own parts have ended. */
+const atOnceInService = 256
 
 interface FoundBranch extends BranchKey {
   readonly transaction: string
@@ -81,7 +83,11 @@ export async function recoverOnce(
     if (!rules.mayRollBack(parsed.transaction, parsed.id, known)) return []
     return [{ id, evidence: '', transaction: parsed.transaction }]
   })
-  const backward = await failuresOf(left, (branch) => finish(branch, 'rollback'))
+  const backward = await failuresOf(
+    left,
+    (branch) => finish(branch, 'rollback'),
+    resource.isComposite === true ? atOnceInService : atOnce,
+  )
   const failures = [...unreached, ...lasts, ...forward, ...backward]
   for (const error of failures) observer.failed(name, error)
   return { committed: ended.committed, rolledBack: ended['rolled-back'], failed: failures.length }
@@ -91,10 +97,11 @@ export async function recoverOnce(
 async function failuresOf<Item>(
   items: readonly Item[],
   handle: (item: Item) => Promise<unknown>,
+  count = atOnce,
 ): Promise<readonly unknown[]> {
   const failures: unknown[] = []
-  for (let at = 0; at < items.length; at += atOnce) {
-    const results = await Promise.allSettled(items.slice(at, at + atOnce).map(handle))
+  for (let at = 0; at < items.length; at += count) {
+    const results = await Promise.allSettled(items.slice(at, at + count).map(handle))
     for (const one of results) if (one.status === 'rejected') failures.push(one.reason)
   }
   return failures

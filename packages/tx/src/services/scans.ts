@@ -6,7 +6,6 @@
  */
 import type { Clock, Milliseconds } from '@lockstep/process'
 import { uniqueText } from '../core/jitter.ts'
-import { TxError } from '../core/tx-error.ts'
 import { hopsMax } from './wire.ts'
 
 /** How a scan has come to a service. */
@@ -69,17 +68,14 @@ export class Scans {
     if (id === undefined) return work()
     const now = this.#clock.elapsed()
     for (const [other, { untilMs }] of this.#seen) {
-      if (untilMs < now) this.#seen.delete(other)
-      // The later ones are mostly younger.
-      else if (this.#seen.size < rememberedMax) break
+      // The later ones are mostly younger. A flood makes room, because a refusal would stop every caller's recovery.
+      if (untilMs >= now && this.#seen.size < rememberedMax) break
+      this.#seen.delete(other)
     }
     const sender = scan.via.at(-1)
     const seen = this.#seen.get(id + subject)
     if (seen !== undefined) {
       return seen.sender === sender ? (seen.answer as Promise<Answer>) : Promise.resolve(nothing)
-    }
-    if (this.#seen.size >= rememberedMax) {
-      return Promise.reject(new TxError('overloaded', `${rememberedMax} scans have come at once`))
     }
     const answer = work()
     this.#seen.set(id + subject, { sender, answer, untilMs: now + scan.ms })

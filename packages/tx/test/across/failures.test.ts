@@ -313,7 +313,9 @@ describe('a scan', () => {
     now = 11
     expect(await once('shop', 3)).toBe(3)
     for (let other = 1; other < 10_000; other++) void once(`${other}`, 0)
-    await expect(once('more', 0)).rejects.toMatchObject({ code: 'overloaded' })
+    // A refusal would let one caller's flood stop the recovery of all others.
+    expect([await once('shop', 4), await once('more', 5)]).toEqual([4, 5])
+    expect(await once('9999', 6)).toBe(0)
   })
 })
 

@@ -89,3 +89,23 @@ test("the root's recovery reports a service that is silent behind another", asyn
   expect((await shop.recover()).root).toMatchObject({ failed: 1 })
   expect(failures).toContainEqual(expect.stringMatching(/prepared in s0\.s1/))
 })
+
+test('rollbacks in a service do not wait for each other while a resource behind it hangs', async () => {
+  const log = new MemoryLog()
+  const hanging = Promise.withResolvers()
+  const [left, asked] = [[], new Set()]
+  const stock = Object.assign(new MemoryResource(), {
+    isComposite: true,
+    prepared: async () => left,
+    finish: ({ id }) => (asked.add(id), hanging.promise),
+  })
+  await using shop = await Coordinator.open({ name: 'shop', resources: { stock }, log })
+  for (let count = 0; count < 100; count++)
+    left.push(`${(await shop.run(async () => 0)).transaction}/*`)
+  const recovering = shop.recover()
+  await expect
+    .poll(() => asked.size)
+    .toBe(100)
+    .finally(() => hanging.resolve('rolled-back'))
+  await recovering
+})
