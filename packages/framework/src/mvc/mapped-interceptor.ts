@@ -12,9 +12,15 @@ export interface InterceptedPaths {
 }
 
 const somePatterns = (value: unknown): string | undefined =>
-  Array.isArray(value) && value.every((one) => typeof one === 'string')
+  value === undefined || (Array.isArray(value) && value.every((one) => typeof one === 'string'))
     ? undefined
     : 'a list of path patterns'
+
+/** Paths are decoded first, so a pattern with an escape would silently guard another path. */
+function patternOf(text: string): PathPattern {
+  if (!/%[\da-f]{2}/i.test(text)) return new PathPattern(text)
+  throw new SyntaxError(`the path pattern '${text}' has an escape; write the character itself`)
+}
 
 /**
  * Limits an interceptor to some paths, like Spring's `addPathPatterns` and `excludePathPatterns`.
@@ -26,13 +32,15 @@ export function mappedInterceptor(
   interceptor: HandlerInterceptor,
 ): HandlerInterceptor {
   checkOptions(paths, { include: somePatterns, exclude: somePatterns })
-  const included = (paths.include ?? ['/**']).map((text) => new PathPattern(text))
-  const excluded = (paths.exclude ?? []).map((text) => new PathPattern(text))
+  const included = (paths.include ?? ['/**']).map(patternOf)
+  const excluded = (paths.exclude ?? []).map(patternOf)
   if (included.length === 0) throw new SyntaxError('include is empty; leave it out for all paths')
   const at = ({ request }: Exchange): HandlerInterceptor | undefined => {
     const segments = segmentsOf(request.path)
     const fits = (pattern: PathPattern): boolean => pattern.match(segments) !== undefined
-    return included.some(fits) && !excluded.some(fits) ? interceptor : undefined
+    return included.some((pattern) => pattern.mayMatch(segments)) && !excluded.some(fits)
+      ? interceptor
+      : undefined
   }
   return {
     preHandle: (exchange, handler) => at(exchange)?.preHandle?.(exchange, handler) ?? true,

@@ -17,12 +17,17 @@ import { ResponseStatusError } from './response-status-error.ts'
 const pieces = /\{(\w+)(?::((?:[^{}]|\{[^{}]*\})+))?\}|[?*]|[^{}?*]+/g
 
 const everything = '/**'
+const lengthMax = 255
+/** A character outside of the Basic Multilingual Plane is two code units. */
+const oneCharacter = '(?:[\\ud800-\\udbff][\\udc00-\\udfff]|[^\\ud800-\\udbff])'
 
 /** A segment with wildcards. Its variables are named groups. */
 interface Form {
   readonly expression: RegExp
   /** The name of the variable, if the segment is nothing but `{name}`. */
   readonly whole: string | undefined
+  /** Whether a segment of more than `lengthMax` characters is never tried. */
+  readonly isBounded: boolean
 }
 
 /** A pattern that paths fit or not. */
@@ -78,6 +83,17 @@ export class PathPattern {
       if (found.groups !== undefined) variables = { ...variables, ...found.groups }
     }
     return variables
+  }
+
+  /** Whether the path fits, or has a segment that is too long to tell. A guard must not let that one pass. */
+  mayMatch(path: readonly string[]): boolean {
+    const { length } = this.#segments
+    if (this.isPrefix ? path.length < length : path.length !== length) return false
+    return this.#segments.every((segment, at) => {
+      const text = path[at] as string
+      if (typeof segment === 'string') return segment === text
+      return (segment.isBounded && text.length > lengthMax) || segment.expression.test(text)
+    })
   }
 }
 
@@ -159,11 +175,12 @@ function segmentOf(segment: string, pattern: string): string | Form {
   const form = found.map(([piece, name, own = '.+']) => {
     if (name !== undefined) return `(?<${name}>${own})`
     if (piece === '*') return '.*'
-    return piece === '?' ? '.' : piece.replaceAll(/[\\^$.+|()[\]]/g, '\\$&')
+    return piece === '?' ? oneCharacter : piece.replaceAll(/[\\^$.+|()[\]]/g, '\\$&')
   })
   // With k wildcards, a segment of n characters takes up to n^k steps, and the client chooses n.
   const wildcards = found.filter(([piece, name]) => piece === '*' || name !== undefined).length
-  const bound = wildcards > 1 ? '(?!.{256})' : ''
+  const isBounded = wildcards > 1
+  const bound = isBounded ? `(?!.{${lengthMax + 1}})` : ''
   const expression = new RegExp(`^${bound}(?:${form.join('')})$`, 's')
-  return { expression, whole: /^\{(?!__proto__)(\w+)\}$/.exec(segment)?.[1] }
+  return { expression, isBounded, whole: /^\{(?!__proto__)(\w+)\}$/.exec(segment)?.[1] }
 }

@@ -1,11 +1,12 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server, ServerResponse } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import type { AddressInfo, Socket } from 'node:net'
 import program from 'node:process'
 import { type BeanDefinition, beanMethod, Lifecycle, Token } from '@lockstep/framework/ioc'
-import { DispatcherServlet } from '@lockstep/framework/mvc'
+import { DispatcherServlet, type WebAnswer, type WebRequest } from '@lockstep/framework/mvc'
 import type { Milliseconds } from '@lockstep/process'
 import { checkOptions, endsWithin, option } from '@lockstep/process/async'
+import { leavingTransactions } from '@lockstep/process/internal'
 import { listenerRules, requestListener, type RequestListenerOptions } from './request-listener.ts'
 
 /** Says where a server listens, and how long its shutdown may take. */
@@ -41,9 +42,37 @@ export function webServer(options: WebServerOptions): BeanDefinition {
     graceMs: option.duration({ min: 0 }),
     keepAliveMs: option.duration(),
   })
-  const create = (servlet: DispatcherServlet): WebServer =>
-    serverOf(httpServer(options).on('request', requestListener(servlet, options)), options)
+  const create = (servlet: DispatcherServlet): WebServer => {
+    const dispatches = new Dispatches(servlet)
+    const server = httpServer(options).on('request', requestListener(dispatches, options))
+    return serverOf(server, dispatches, options)
+  }
   return beanMethod(WebServer, [DispatcherServlet], create, { provides: [Lifecycle] })
+}
+
+/** Counts the requests that are being handled. A handler goes on after its client has left. */
+class Dispatches {
+  readonly #servlet: DispatcherServlet
+  #count = 0
+  #onIdle: (() => void) | undefined
+  readonly #end = (): void => {
+    if (--this.#count === 0) this.#onIdle?.()
+  }
+
+  constructor(servlet: DispatcherServlet) {
+    this.#servlet = servlet
+  }
+
+  service(request: WebRequest): Promise<WebAnswer> {
+    const answering = this.#servlet.service(request)
+    this.#count++
+    answering.then(this.#end, this.#end)
+    return answering
+  }
+
+  async idle(): Promise<void> {
+    if (this.#count > 0) await new Promise<void>((resolve) => (this.#onIdle = resolve))
+  }
 }
 
 /** Once the shutdown has begun, each response tells its client to send nothing more on that connection. */
@@ -60,6 +89,7 @@ function httpServer({ keepAliveMs = 75_000 }: WebServerOptions): Server {
 
 function serverOf(
   server: Server,
+  dispatches: Dispatches,
   { port, host = '127.0.0.1', graceMs = 20_000 }: WebServerOptions,
 ): WebServer {
   // A kept-alive connection would hold the shutdown up after its last response.
@@ -67,15 +97,24 @@ function serverOf(
     if (!server.listening) server.closeIdleConnections()
   }
   server.on('request', (_, outgoing: ServerResponse) => outgoing.once('close', closeIdle))
+  // Node does not count a connection as idle before its first request, and browsers open such ones in advance.
+  const sockets = new Set<Socket>()
+  server.on('connection', (socket) =>
+    sockets.add(socket.once('close', () => sockets.delete(socket))),
+  )
+  // Each request would inherit the transaction of the code that starts the server.
+  const listen = (): Server => leavingTransactions(() => server.listen(port, host))
   return {
     phase: Number.MAX_SAFE_INTEGER,
     get port() {
       return (server.address() as AddressInfo | null)?.port ?? port
     },
-    start: async () => void (await once(server.listen(port, host), 'listening')),
+    start: async () => void (await once(listen(), 'listening')),
     async stop() {
       const closed = once(server.close(), 'close')
-      if (!(await endsWithin(closed, { timeoutMs: graceMs }))) server.closeAllConnections()
+      for (const socket of sockets) if (socket.bytesRead === 0) socket.destroy()
+      const drained = closed.then(() => dispatches.idle())
+      if (!(await endsWithin(drained, { timeoutMs: graceMs }))) server.closeAllConnections()
       await closed
     },
   }

@@ -71,9 +71,27 @@ describe('a path', () => {
     }
   })
 
-  test.each([{ include: [] }, { include: ['admin'] }, { include: '/admin' }, { includes: ['/'] }])(
-    'of an interceptor is refused as %j',
-    (paths) => expect(() => mvc.mappedInterceptor(paths, deny)).toThrow(/include|pattern/),
+  test.each([
+    [{ include: ['/files/*.secret.*'] }, `/files/${'a'.repeat(300)}.secret.b`, 403],
+    [{ include: ['/files/*.secret.*'] }, '/files/a.b', 200],
+    [{ include: ['/files/?'] }, '/files/😀', 403],
+    [{ exclude: ['/files/*.public.*'] }, `/files/${'a'.repeat(300)}`, 403],
+    [{ exclude: ['/files/*.public.*'] }, '/files/a.public.b', 200],
+  ])('meets the interceptor of %j as the route reads it (%#)', async (paths, path, status) => {
+    const { ask } = await serve([getMapping('/files/{name}', [], () => 'file')], {
+      beans: [existing(mvc.HandlerInterceptor, mvc.mappedInterceptor(paths, deny))],
+    })
+    expect((await ask(`GET ${encodeURI(path)}`)).status).toBe(status)
+  })
+
+  test.each([
+    { include: [] },
+    { include: ['/a%20b'] },
+    { include: ['admin'] },
+    { include: '/admin' },
+    { includes: ['/'] },
+  ])('of an interceptor is refused as %j', (paths) =>
+    expect(() => mvc.mappedInterceptor(paths, deny)).toThrow(/include|pattern/),
   )
 })
 
