@@ -71,6 +71,12 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
     return asCurrent(transaction as CurrentTransaction | undefined, work)
   }
 
+  /** Whether transactional methods join a transaction that they find, such as that of `coordinator.run`. @internal */
+  joinsGlobal(found: object): boolean {
+    const { coordinator = this.#coordinator } = found as CurrentTransaction
+    return coordinator === this.#coordinator
+  }
+
   #takeEnd(transaction: GlobalTransaction<All, In>): End {
     const end = this.#ends.get(transaction)
     if (end === undefined)
@@ -87,6 +93,11 @@ export class JoiningTransactionManager<All extends Resources, In extends Mode = 
     const text =
       "this work needs a caller's transaction. To begin one here, use a GlobalTransactionManager"
     return Promise.reject(new TxError('invalid-option', text))
+  }
+
+  /** Transactional methods join every transaction that they find. @internal */
+  joinsGlobal(): boolean {
+    return true
   }
 
   /** Is never called, because no transaction begins here. */

@@ -17,6 +17,14 @@ export function markBy<V>(annotation: Annotation<V>, value: V): MethodMark {
     second: string | symbol | ClassMethodDecoratorContext,
     _descriptor?: PropertyDescriptor,
   ) => {
+    const isOfBean =
+      typeof second === 'object'
+        ? second.kind === 'method' && !second.static
+        : typeof first !== 'function'
+    if (!isOfBean)
+      throw new TypeError(
+        `${annotation.name} has no effect here; put it on a method that is not static`,
+      )
     if (typeof second !== 'object') return annotation.onPrototype(first, second, value)
     const { name } = second
     if (second.private) {

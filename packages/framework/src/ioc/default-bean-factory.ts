@@ -6,6 +6,7 @@
  * Lockstep has a factory method here: `getBean`. The singletons stand in a registry, and a factory
  * delegates unknown beans to its parent.
  */
+import { leavingGlobalTransaction } from '@lockstep/process/internal'
 import { BeanError } from './bean-error.ts'
 import type { BeanFactory } from './bean-factory.ts'
 import { BeanCreator } from './bean-life.ts'
@@ -261,8 +262,11 @@ export class DefaultBeanFactory implements BeanFactory {
     store?.begin(creation)
     asker?.waitFor(creation)
     this.#makingCount += 1
+    // A singleton outlives the global transaction that happens to need it first, and so do its timers.
+    const isSingleton = definition.scope === 'singleton'
     drive(this.creator.createBean(creation), {
-      enter: (part) => runningCreation.run(creation, part),
+      enter: (part) =>
+        runningCreation.run(creation, isSingleton ? () => leavingGlobalTransaction(part) : part),
       onValue: (bean) => this.#finish(creation, bean),
       onError: (error) => this.#fail(creation, error),
     })

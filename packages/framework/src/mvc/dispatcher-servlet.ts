@@ -17,6 +17,7 @@
 import { all, beanMethod, type Configuration } from '../ioc/index.ts'
 import type { WebRequest } from './web-request.ts'
 import type { WebAnswer } from './web-answer.ts'
+import { aroundDispatches, leadingMappings } from './dispatch-hooks.ts'
 import { Exchange } from './exchange.ts'
 import {
   answerOf,
@@ -67,9 +68,16 @@ export function headAfterFailure(request: ServedRequest): Head {
 /** Takes all requests of a program. */
 export class DispatcherServlet {
   protected readonly strategies: DispatcherStrategies
+  readonly #dispatch: (exchange: Exchange) => Promise<WebAnswer>
 
   constructor(strategies: DispatcherStrategies) {
     this.strategies = strategies
+    this.#dispatch = strategies.interceptors
+      .flatMap((one) => aroundDispatches.get(one) ?? [])
+      .reduceRight<(exchange: Exchange) => Promise<WebAnswer>>(
+        (inner, around) => (exchange) => around(exchange, () => inner(exchange)),
+        (exchange) => this.doDispatch(exchange),
+      )
   }
 
   /**
@@ -81,7 +89,7 @@ export class DispatcherServlet {
     if (exchangeKey in request) request[exchangeKey] = exchange
     let answer: WebAnswer | undefined
     try {
-      answer = await this.doDispatch(exchange)
+      answer = await this.#dispatch(exchange)
       return withHead(answer, joinedHead(exchange, answer))
     } finally {
       release(exchange, answer?.body)
@@ -218,7 +226,11 @@ export const webMvc: Configuration = {
       ) => {
         const converters = [...ownConverters, ...usualConverters]
         return new DispatcherServlet({
-          handlerMappings: [new RequestMappingHandlerMapping(controllers), ...mappings],
+          handlerMappings: [
+            ...mappings.filter((one) => leadingMappings.has(one)),
+            new RequestMappingHandlerMapping(controllers),
+            ...mappings.filter((one) => !leadingMappings.has(one)),
+          ],
           handlerAdapters: [new HandlerMethodAdapter(converters, returnValueHandlers), ...adapters],
           interceptors,
           exceptionResolvers: nearestFirst(exceptionResolvers),

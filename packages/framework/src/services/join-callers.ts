@@ -1,16 +1,17 @@
+import { InvalidOptionError } from '@lockstep/process/async'
 import { asyncLocalStorage } from '@lockstep/process/internal'
-import { type Configuration, existing } from '../ioc/index.ts'
+import { type BeanDefinition, type Configuration, existing } from '../ioc/index.ts'
 import {
   type Exchange,
+  HandlerAdapter,
   HandlerInterceptor,
   HandlerMapping,
-  HandlerMethod,
   ResponseStatusError,
   type WebRequest,
-  exchange as wholeExchange,
 } from '../mvc/index.ts'
-import { isStreamed } from '../mvc/web-answer.ts'
-import { callersTransactions } from '../transactions/callers-transactions.ts'
+import { aroundDispatches, leadingMappings } from '../mvc/dispatch-hooks.ts'
+import { normalPath } from '../mvc/normal-path.ts'
+import { isStreamed, type StreamedBody } from '../mvc/web-answer.ts'
 import type { Transactions } from '../transactions/index.ts'
 
 /** What the framework uses of a `Service` of `@lockstep/tx/services`. */
@@ -27,6 +28,8 @@ export interface JoiningService {
 /**
  * Runs the handler of each request that brings a transaction in that transaction, so that transactional
  * methods join it. Other requests are handled as usual. Coordinators send their orders to `orderPath`.
+ *
+ * @throws {InvalidOptionError} if that is not a path.
  */
 export function joinCallers<T>(
   service: JoiningService,
@@ -38,26 +41,48 @@ export function joinCallers<T>(
       if (!service.hasTransaction(request)) return proceed()
       const response = { setHeader: (name: string, value: string) => (headers[name] = value) }
       const handle = async (): Promise<Result> => withBodyInContext(await proceed())
-      const work = (transaction: unknown): Promise<Result> => {
-        callersTransactions.add(Object(transaction))
-        return transactions.runIn(transaction as T, handle)
-      }
+      const work = (transaction: unknown): Promise<Result> =>
+        transactions.runIn(transaction as T, handle)
       return service.join(request, response, work).catch(withStatus)
     },
   }
-  const orders = new HandlerMethod(`POST ${orderPath}`, [wholeExchange], async ([exchange]) =>
-    service.answer(await (exchange as Exchange).request.text()).catch(withStatus),
+  aroundDispatches.set(interceptor, ({ request }, dispatch) =>
+    service.hasTransaction(request) ? transactions.aroundCallersRequest(dispatch) : dispatch(),
   )
-  const mapping: HandlerMapping = {
-    getHandler: ({ request: { method, path } }) =>
-      method === 'POST' && path === orderPath ? orders : undefined,
-  }
   return {
     beans: [
       existing(HandlerInterceptor, interceptor, { name: 'callersTransactions' }),
-      existing(HandlerMapping, mapping, { name: 'coordinatorsOrders' }),
+      ...orderBeans(service, orderPath),
     ],
   }
+}
+
+/** Locks wait for these answers. So they pass the program's routes, converters and return-value handlers by. */
+function orderBeans(service: JoiningService, orderPath: string): readonly BeanDefinition[] {
+  if (!/^\/[^?#]*$/.test(orderPath))
+    throw new InvalidOptionError('orderPath must begin with a slash, and have no query')
+  const wanted = normalPath(orderPath)
+  const orders = { name: `POST ${orderPath}` }
+  const mapping: HandlerMapping = {
+    getHandler: ({ request: { method, path } }) =>
+      method === 'POST' && path === wanted ? orders : undefined,
+  }
+  leadingMappings.add(mapping)
+  const adapter: HandlerAdapter = {
+    supports: (handler) => handler === orders,
+    handle: async ({ request }) => {
+      const answer = await service.answer(await request.text()).catch(withStatus)
+      const headers = { 'content-type': 'application/json' }
+      return { status: 200, headers, body: JSON.stringify(answer) }
+    },
+  }
+  return [
+    existing(HandlerMapping, mapping, { name: 'coordinatorsOrders' }),
+    existing(HandlerAdapter, adapter, {
+      name: 'coordinatorsOrdersAdapter',
+      order: Number.MIN_SAFE_INTEGER,
+    }),
+  ]
 }
 
 /**
@@ -69,13 +94,27 @@ function withBodyInContext<Result>(result: Result): Result {
   if (!isStreamed(body)) return result
   const enter = asyncLocalStorage()?.snapshot() ?? ((work) => work())
   const read = (): AsyncIterator<unknown> => {
-    const parts = enter(() => body[Symbol.asyncIterator]())
+    const parts = enter(() => partsOf(body))
     return {
       next: () => enter(() => parts.next()),
       return: async () => (await enter(() => parts.return?.())) ?? { done: true, value: undefined },
     }
   }
   return { ...result, body: { [Symbol.asyncIterator]: read } }
+}
+
+interface WebStream {
+  getReader(): { read(): Promise<IteratorResult<unknown>>; cancel(): Promise<unknown> }
+}
+
+/** The iterator of a web stream cannot be ended while it waits for a part, but its reader can. */
+function partsOf(body: StreamedBody): AsyncIterator<unknown> {
+  if (!('getReader' in body)) return body[Symbol.asyncIterator]()
+  const reader = (body as WebStream).getReader()
+  return {
+    next: () => reader.read(),
+    return: async () => ({ done: true, value: await reader.cancel() }),
+  }
 }
 
 /** The refusal of a token has a status of its own. */

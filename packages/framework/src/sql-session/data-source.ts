@@ -43,13 +43,19 @@ export function dataSourceOf(given: DataSource | SqlClient, wait: WaitOptions): 
 }
 
 const plainSources = new WeakSet<DataSource>()
+const followingSources = new WeakSet<DataSource>()
 
 /** Whether a source is known to ignore global transactions. One of the program's own may follow them. */
 export function commitsAlone(source: DataSource): boolean {
   return plainSources.has(source)
 }
 
-/** Sessions wait for the only connection of a database within `wait`. A pool has its own limit. */
+/** Whether a source is a pool for ORMs, whose connections join global transactions. */
+export function followsGlobal(source: DataSource): boolean {
+  return followingSources.has(source)
+}
+
+/** Sessions wait for a connection within `wait`. Without its `timeoutMs`, a pool has only its own limit. */
 export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
   const source: DataSource = {
     dialect: driver.dialect,
@@ -57,8 +63,12 @@ export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
     async connect() {
       // The start of an embedded database does not count as a wait for other sessions.
       await driver.server()
-      const connection = await (driver.connectionsMax === 1
-        ? waitFor('the only connection', wait, (deadline) => driver.connect(deadline))
+      const connection = await (driver.connectionsMax === 1 || wait.timeoutMs !== undefined
+        ? waitFor(
+            driver.connectionsMax === 1 ? 'the only connection' : 'all connections',
+            wait,
+            (deadline) => driver.connect(deadline),
+          )
         : driver.connect())
       return {
         async execute(sql, values) {
@@ -69,6 +79,7 @@ export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
       }
     },
   }
-  if (!isStandIn(driver)) plainSources.add(source)
+  if (isStandIn(driver)) followingSources.add(source)
+  else plainSources.add(source)
   return source
 }

@@ -1,7 +1,7 @@
 /** What a session may do while a global transaction of `@lockstep/tx` is current. */
-import { transactionVariables } from '@lockstep/process/internal'
-import { callersTransactions } from '../transactions/callers-transactions.ts'
-import { commitsAlone, type DataSource } from './data-source.ts'
+import type { AmbientTransaction } from '@lockstep/process/internal'
+import { ambientTransaction, hasCommitted } from '../transactions/global-transactions.ts'
+import { commitsAlone, followsGlobal, type DataSource } from './data-source.ts'
 import type { MappedStatement } from './mapped-statement.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 
@@ -11,9 +11,16 @@ interface Effects {
   readonly clearsCache: boolean
 }
 
+/** The global transaction that a connection joins if the code that asks takes it. */
+export function globalTransactionOf(source: DataSource): AmbientTransaction | undefined {
+  return followsGlobal(source) ? ambientTransaction() : undefined
+}
+
 /**
  * Refuses a statement that a global rollback would not undo, or after which a cache would be stale. The decision
  * may reach another replica, so no cache can be cleared after it.
+ *
+ * `joined` is the global transaction of the session's connection.
  *
  * Returns whether the statement may see changes that are not decided yet. No cache may keep its rows then.
  *
@@ -23,11 +30,16 @@ export function admitInGlobalTransaction(
   { id }: Pick<MappedStatement<never>, 'id'>,
   { writes, clearsCache }: Effects,
   source: DataSource,
+  joined: AmbientTransaction | undefined,
 ): boolean {
-  const transaction = transactionVariables()?.global.getStore()
-  if (transaction === undefined) return false
+  const transaction = ambientTransaction()
+  if (writes && joined !== globalTransactionOf(source)) {
+    const text = `${id} would not end with the global transaction of its caller, because the session has begun elsewhere; open another session`
+    throw new SqlSessionError('global-transaction', text)
+  }
+  if (transaction === undefined) return joined !== undefined
   if (commitsAlone(source)) {
-    if (!writes || !(transaction.isOpen || callersTransactions.has(transaction))) return false
+    if (!writes || hasCommitted(transaction)) return false
     const text = `${id} would commit apart from the global transaction; give the sessions a postgresOrmPool or mysqlOrmPool as their dataSource, or call it in outsideTransaction`
     throw new SqlSessionError('global-transaction', text)
   }

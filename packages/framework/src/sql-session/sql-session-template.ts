@@ -1,8 +1,34 @@
-import { Transactions } from '../transactions/transactions.ts'
+import type { AmbientTransaction } from '@lockstep/process/internal'
+import type { GlobalAware } from '../transactions/global-transactions.ts'
+import { type TransactionManager, Transactions } from '../transactions/transactions.ts'
 import type { SqlResult } from './data-source.ts'
 import type { SelectStatement, UpdateStatement } from './mapped-statement.ts'
 import type { RowBounds } from './query.ts'
 import type { SqlSession, SqlSessionFactory } from './sql-session.ts'
+
+/** All templates of a factory share its transactions. Otherwise one would commit alone within those of another. */
+const transactionsByFactory = new WeakMap<SqlSessionFactory, Transactions<SqlSession>>()
+
+/** A session's connection stays in the global transaction in which the session has begun, or outside of all. */
+function managerOf(
+  factory: SqlSessionFactory,
+): TransactionManager<SqlSession> & GlobalAware<SqlSession> {
+  const globals = new WeakMap<SqlSession, AmbientTransaction>()
+  return {
+    hasIsolation: true,
+    begin: async (options) => {
+      const session = factory.openSession(options)
+      const global = factory.globalTransaction()
+      if (global !== undefined) globals.set(session, global as AmbientTransaction)
+      return session
+    },
+    commit: (session) => Promise.all([session.commit(), session.close()]),
+    rollback: (session) => session.abort(),
+    savepoint: (session) => session.savepoint(),
+    globalOf: (session) => globals.get(session),
+    isSuspended: (session) => globals.get(session) !== factory.globalTransaction(),
+  }
+}
 
 /**
  * Finds the right session for each statement, so that singletons can share one object.
@@ -16,13 +42,8 @@ export class SqlSessionTemplate {
 
   constructor(factory: SqlSessionFactory) {
     this.#factory = factory
-    this.transactions = new Transactions({
-      hasIsolation: true,
-      begin: async (options) => factory.openSession(options),
-      commit: (session) => Promise.all([session.commit(), session.close()]),
-      rollback: (session) => session.abort(),
-      savepoint: (session) => session.savepoint(),
-    })
+    this.transactions = transactionsByFactory.get(factory) ?? new Transactions(managerOf(factory))
+    transactionsByFactory.set(factory, this.transactions)
   }
 
   /** Works like `SqlSession.selectList`. */

@@ -1,11 +1,11 @@
 import type { SqlClient } from '@lockstep/drivers'
 import { checkOptions, option, type OptionRules, Semaphore } from '@lockstep/process/async'
-import { followTransactions } from '@lockstep/process/internal'
+import { type AmbientTransaction, followTransactions } from '@lockstep/process/internal'
 import { isolations } from '../transactions/isolation.ts'
 import { BaseExecutor, type Executor, type LocalCacheScope } from './base-executor.ts'
 import { CachingExecutor } from './caching-executor.ts'
 import { type DataSource, dataSourceOf, type SqlResult } from './data-source.ts'
-import { admitInGlobalTransaction } from './global-transaction.ts'
+import { admitInGlobalTransaction, globalTransactionOf } from './global-transaction.ts'
 import { type WaitOptions, waitRules } from './key-locks.ts'
 import type { MappedStatement, SelectStatement, UpdateStatement } from './mapped-statement.ts'
 import { boundSql, cacheKeyOf, type RowBounds } from './query.ts'
@@ -13,7 +13,7 @@ import { SqlSessionError } from './sql-session-error.ts'
 import { shapeOf } from './statement-shape.ts'
 import { type SessionOptions, Transaction } from './transaction.ts'
 
-/** What all sessions of one database have in common. `timeoutMs` limits the wait for a database's only connection. */
+/** What all sessions of one database have in common. `timeoutMs` limits the wait for a connection. */
 export interface SqlConfiguration extends WaitOptions {
   /** The name of the database in cache keys. Two databases need two names. */
   readonly environment: string
@@ -50,6 +50,11 @@ export class SqlSessionFactory {
     this.#configuration = { ...configuration, dataSource }
   }
 
+  /** The global transaction that a session joins if the code that asks uses it. @internal */
+  globalTransaction(): object | undefined {
+    return globalTransactionOf(this.#configuration.dataSource)
+  }
+
   /** Opens a session, which its owner must close. The session takes a connection only when it needs one. */
   openSession(options: SessionOptions = {}): SqlSession {
     checkOptions(options, sessionRules)
@@ -70,6 +75,8 @@ export class SqlSession {
   readonly #turns = new Semaphore()
   /** Whether the transaction has changes that are not committed. */
   #isDirty = false
+  /** The global transaction in which the session's connection was taken. */
+  #global: AmbientTransaction | undefined
   #closing: Promise<void> | undefined
 
   constructor(configuration: CheckedConfiguration, options: SessionOptions) {
@@ -132,6 +139,7 @@ export class SqlSession {
 
   /** Marks the present state of the transaction. Returns what undoes all later statements. Not for auto-commit. */
   async savepoint(): Promise<() => Promise<void>> {
+    this.#joinedGlobal()
     const undo = await this.#inTurn(() => this.executor.savepoint())
     return () => this.#inTurn(undo)
   }
@@ -183,7 +191,20 @@ export class SqlSession {
     }
     const { dataSource, cacheEnabled = true } = this.#configuration
     const clearsCache = flushes && cacheEnabled && statement.cache !== undefined
-    return admitInGlobalTransaction(statement, { writes, clearsCache }, dataSource)
+    return admitInGlobalTransaction(
+      statement,
+      { writes, clearsCache },
+      dataSource,
+      this.#joinedGlobal(),
+    )
+  }
+
+  /** The global transaction in which the next statement runs. */
+  #joinedGlobal(): AmbientTransaction | undefined {
+    const isBound =
+      this.#options.isAutoCommit !== true && (this.executor.hasConnection || this.#turns.held > 0)
+    if (!isBound) this.#global = globalTransactionOf(this.#configuration.dataSource)
+    return this.#global
   }
 
   #ending(end: (isDirty: boolean) => Promise<void>): Promise<void> {

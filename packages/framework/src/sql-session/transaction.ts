@@ -1,6 +1,7 @@
 import { InvalidOptionError } from '@lockstep/process/async'
 import type { Isolation } from '../transactions/isolation.ts'
 import type { DataSource, SqlConnection, SqlResult } from './data-source.ts'
+import { globalTransactionOf } from './global-transaction.ts'
 import type { BoundSql } from './query.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 
@@ -24,6 +25,8 @@ export class Transaction {
   readonly #source: DataSource
   readonly #isAutoCommit: boolean
   readonly #opening: readonly string[]
+  /** A branch cannot be read-only for one of its users. The session still refuses statements that write. */
+  readonly #openingInBranch: readonly string[]
   #connection: SqlConnection | undefined
   #refusal: SqlSessionError | undefined
   #savepoints = 0
@@ -32,6 +35,10 @@ export class Transaction {
     this.#source = source
     this.#isAutoCommit = options.isAutoCommit === true
     this.#opening = openingOf(source, options)
+    this.#openingInBranch =
+      options.isReadOnly === true
+        ? openingOf(source, { ...options, isReadOnly: false })
+        : this.#opening
   }
 
   get hasConnection(): boolean {
@@ -44,7 +51,9 @@ export class Transaction {
     try {
       if (this.#connection === undefined) {
         this.#connection = await this.#source.connect()
-        for (const opening of this.#opening) await this.#connection.execute(opening, [])
+        const isInBranch = globalTransactionOf(this.#source) !== undefined
+        const openings = isInBranch ? this.#openingInBranch : this.#opening
+        for (const opening of openings) await this.#connection.execute(opening, [])
       }
       return await this.#connection.execute(sql, values)
     } catch (cause) {

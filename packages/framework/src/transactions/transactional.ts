@@ -5,6 +5,7 @@ import { methodsOf } from '../aop/methods.ts'
 import { annotated } from '../aop/pointcut.ts'
 import { BeanError } from '../ioc/bean-error.ts'
 import type { MadeSingleton, SmartInitializingSingleton } from '../ioc/callbacks.ts'
+import { TransactionError } from './transaction-error.ts'
 import type { TransactionAttributes, Transactions } from './transactions.ts'
 
 /** Marks methods that run in a transaction: `transactional.on(Orders, 'place', {})`. */
@@ -18,11 +19,29 @@ export const transactional: Annotation<TransactionAttributes> = new Annotation('
 export function transactionAspect(transactions: Transactions<unknown>): Aspect {
   const aspect: Aspect & SmartInitializingSingleton = {
     pointcut: annotated(transactional),
-    around: ({ target, method }, proceed) =>
-      transactions.run(() => proceed(), transactional.of(target, method)),
+    around: async ({ target, method }, proceed) => {
+      const attributes = transactional.of(target, method)
+      if (isGenerator(Reflect.get(target, method)) && wouldBegin(transactions, attributes)) {
+        const message = `${method} is a generator, whose body would run after the commit; iterate over it within a transactional method`
+        throw new TransactionError('no-transaction', message)
+      }
+      return await transactions.run(() => proceed(), attributes)
+    },
     afterSingletonsInstantiated: (singletons) => singletons?.forEach(refuseIdleMark),
   }
   return aspect
+}
+
+function isGenerator(method: unknown): boolean {
+  return Object.prototype.toString.call(method).endsWith('GeneratorFunction]')
+}
+
+function wouldBegin(
+  transactions: Transactions<unknown>,
+  { propagation = 'required' }: TransactionAttributes = {},
+): boolean {
+  if (propagation === 'required') return transactions.current() === undefined
+  return propagation === 'requires-new' || propagation === 'nested'
 }
 
 function refuseIdleMark({ definition, bean }: MadeSingleton): void {

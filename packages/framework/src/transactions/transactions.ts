@@ -1,7 +1,19 @@
 import { checkOptions, messageOf, option, type OptionRules } from '@lockstep/process/async'
-import { type AsyncVariable, followTransactions } from '@lockstep/process/internal'
+import {
+  type AsyncVariable,
+  followTransactions,
+  leavingGlobalTransaction,
+  transactionVariables,
+} from '@lockstep/process/internal'
 import { lastingVariable } from '../ioc/async-variable.ts'
 import { attemptAll } from '../ioc/attempts.ts'
+import {
+  ambientTransaction,
+  type GlobalAware,
+  globalUnits,
+  hasCommitted,
+  unitOf,
+} from './global-transactions.ts'
 import { type Isolation, isolations } from './isolation.ts'
 import { TransactionError } from './transaction-error.ts'
 import { Unit } from './unit.ts'
@@ -72,9 +84,12 @@ export interface TransactionManager<T> {
   around?<R>(transaction: T | undefined, work: () => Promise<R>): Promise<R>
 }
 
+/** The units without a transaction that stand for the rest of a caller's request. */
+const besideHandlers = new WeakSet<object>()
+
 /** Runs work in transactions. The work finds its transaction by `current`, also after an `await`. */
 export class Transactions<T> {
-  readonly #manager: TransactionManager<T>
+  readonly #manager: TransactionManager<T> & GlobalAware<T>
   readonly #units: AsyncVariable<Unit<T> | undefined>
 
   /**
@@ -110,7 +125,7 @@ export class Transactions<T> {
   /**
    * Runs a hook once the current transaction has committed, outside of it. After a rollback it never runs.
    *
-   * @throws {TransactionError} `no-transaction`, `unwanted-transaction` under `runIn`, or `rolled-back` if the
+   * @throws {TransactionError} `no-transaction`, `unwanted-transaction` if other code commits, as under `runIn`, or `rolled-back` if the
    *   code belongs to work that was undone.
    */
   afterCommit(hook: () => unknown): void {
@@ -122,9 +137,10 @@ export class Transactions<T> {
       )
     }
     if (unit.state !== 'open') throw tooLate(unit)
-    if (unit.isForeign) {
+    const global = this.#manager.globalOf?.(unit.transaction)
+    if (unit.isForeign || (global !== undefined && globalUnits.get(global)?.isForeign !== false)) {
       const message =
-        'this transaction commits in another process, so no hook could run after it; use an outbox'
+        'other code commits this transaction, maybe in another process, so no hook could run after it; use an outbox'
       throw new TransactionError('unwanted-transaction', message)
     }
     unit.afterCommit.push(hook)
@@ -140,6 +156,15 @@ export class Transactions<T> {
    */
   async run<R>(work: () => R | Promise<R>, attributes: TransactionAttributes = {}): Promise<R> {
     checkOptions(attributes, attributeRules)
+    const { propagation } = attributes
+    // A local transaction is a part of the global one, so it cannot be suspended alone.
+    const suspends = propagation === 'requires-new' || propagation === 'not-supported'
+    return suspends && this.#manager.globalOf !== undefined
+      ? leavingGlobalTransaction(() => this.#propagate(work, attributes))
+      : this.#propagate(work, attributes)
+  }
+
+  #propagate<R>(work: () => R | Promise<R>, attributes: TransactionAttributes): R | Promise<R> {
     const { propagation = 'required', undoes = () => true } = attributes
     const outer = this.#unit()
     const [inside, outside] = actions[propagation]
@@ -148,7 +173,10 @@ export class Transactions<T> {
         const message = 'this work needs a transaction; begin one around it, or let it be required'
         throw new TransactionError('no-transaction', message)
       }
-      return outside === 'begin' ? this.#begin(work, attributes, undoes) : work()
+      if (outside === 'leave') return this.#without(work, propagation)
+      if (propagation !== 'requires-new' && attributes.isReadOnly !== true)
+        this.#refuseBesideHandler()
+      return this.#begin(work, attributes, undoes)
     }
     if (outer.state !== 'open' && inside !== 'begin' && inside !== 'leave') throw tooLate(outer)
     if (inside === 'join' || inside === 'nest') refuseWeaker(outer, attributes.isolation)
@@ -183,6 +211,28 @@ export class Transactions<T> {
     return this.#unitOfWork(unit, work, () => true, { keep: nothing, undo: nothing })
   }
 
+  /** Runs a request that has brought a transaction. Around its handler, no work may begin one unasked. @internal */
+  aroundCallersRequest<R>(work: () => R): R {
+    const unit = new Unit(undefined as T, undefined)
+    besideHandlers.add(unit)
+    return this.#units.run(unit, work)
+  }
+
+  #refuseBesideHandler(): void {
+    const unit = this.#units.getStore()
+    if (unit === undefined || !besideHandlers.has(unit) || unit.isLeftBehind) return
+    const message =
+      "only the handler runs in the caller's transaction, so this work would commit alone; move it there, or use requires-new"
+    throw new TransactionError('no-transaction', message)
+  }
+
+  /** Runs work that has found no transaction. It must not meet one that has committed, either. */
+  #without<R>(work: () => R | Promise<R>, propagation: Propagation): R | Promise<R> {
+    const found = this.#manager.joinsGlobal && ambientTransaction()
+    const leaves = propagation === 'not-supported' || (found !== undefined && hasCommitted(found))
+    return leaves ? this.#in(undefined, work) : work()
+  }
+
   #in<R>(unit: Unit<T> | undefined, work: () => R | Promise<R>): R | Promise<R> {
     return this.#units.run(
       unit,
@@ -190,13 +240,25 @@ export class Transactions<T> {
     )
   }
 
+  /** The unit of the code that asks. That code may have entered or left a global transaction by other means. */
+  #unit(): Unit<T> | undefined {
+    const manager = this.#manager
+    const own = this.#ownUnit()
+    if (own !== undefined && manager.isSuspended?.(own.transaction) === true) return undefined
+    if (manager.joinsGlobal === undefined || transactionVariables() === undefined) return own
+    const found = ambientTransaction()
+    if (found === undefined) return undefined
+    if (found === own?.transaction || !manager.joinsGlobal(found)) return own
+    return unitOf(found) as Unit<T> | undefined
+  }
+
   /**
    * Work may outlive its unit. If the unit was kept, the work belongs to the one around it, or to none. But a
    * caller's transaction may still roll back then, so work that outlives its vote stays with it, and is refused.
    */
-  #unit(): Unit<T> | undefined {
+  #ownUnit(): Unit<T> | undefined {
     let unit = this.#units.getStore()
-    if (unit?.isLeftBehind === true) return undefined
+    if (unit === undefined || unit.isLeftBehind || besideHandlers.has(unit)) return undefined
     while (unit?.state === 'kept' && !(unit.isForeign && unit.outer === undefined))
       unit = unit.outer
     return unit
@@ -217,7 +279,10 @@ export class Transactions<T> {
     return this.#unitOfWork(unit, work, undoes, {
       keep: async () => {
         await this.#manager.commit(transaction)
-        if (unit.afterCommit.length > 0) await this.#in(undefined, () => runHooks(unit))
+        if (unit.afterCommit.length === 0) return
+        const global = this.#manager.globalOf?.(transaction)
+        if (global === undefined) await this.#in(undefined, () => runHooks(unit))
+        else globalUnits.get(global)?.afterCommit.push(...unit.afterCommit)
       },
       undo: () => this.#manager.rollback(transaction),
     })
@@ -256,6 +321,7 @@ export class Transactions<T> {
     undoes: (error: unknown) => boolean,
     end: { readonly keep: () => Promise<unknown>; readonly undo: () => Promise<unknown> },
   ): Promise<R> {
+    if (this.#manager.joinsGlobal !== undefined) globalUnits.set(Object(unit.transaction), unit)
     let result: R
     try {
       result = await this.#in(unit, () => joined(unit, work, undoes))
@@ -317,7 +383,7 @@ async function joined<R>(
   try {
     return await work()
   } catch (error) {
-    if (undoes(error)) unit.failures.push(error)
+    if (undoes(error)) unit.fail(error)
     throw error
   }
 }

@@ -7,6 +7,8 @@ import { TransactionError } from './transaction-error.ts'
 /** How long a transaction waits at its end for joined work that nobody has awaited. */
 const unfinishedMsMax = 30_000
 
+export type UnitState = 'open' | 'kept' | 'undone'
+
 /** A transaction, or a nested part of it that can be undone alone. */
 export class Unit<T> {
   readonly transaction: T
@@ -20,9 +22,9 @@ export class Unit<T> {
   readonly nesting: Semaphore = new Semaphore()
   /** How often the unit's own work has asked for the transaction. */
   uses = 0
-  /** Whether another process decides the end. */
+  /** Whether somebody else decides the end. */
   isForeign: boolean
-  state: 'open' | 'kept' | 'undone' = 'open'
+  #state: UnitState = 'open'
   readonly #parts = new Set<Promise<unknown>>()
   readonly #begunIn: Creation | undefined = runningCreation.getStore()
   readonly #scope: object | undefined = transactionVariables()?.scope.getStore()
@@ -32,6 +34,10 @@ export class Unit<T> {
     this.isolation = isolation
     this.outer = outer
     this.isForeign = outer?.isForeign ?? false
+  }
+
+  get state(): UnitState {
+    return this.#state
   }
 
   /**
@@ -44,6 +50,11 @@ export class Unit<T> {
     if (creation === undefined || creation === this.#begunIn) return false
     const { holder } = creation
     return holder?.definition.scope === 'singleton' && !holder.isMaking
+  }
+
+  /** Makes the unit rollback-only. */
+  fail(error: unknown): void {
+    this.failures.push(error)
   }
 
   /** Lets the unit's end wait for a part, even if its caller does not. */
@@ -66,9 +77,9 @@ export class Unit<T> {
     if (isWaiting()) {
       const message =
         'work that joined the transaction did not end with it; await that work, or let it be requires-new'
-      this.failures.push(new TransactionError('rolled-back', message))
+      this.fail(new TransactionError('rolled-back', message))
     }
-    this.state = this.failures.length === 0 ? 'kept' : 'undone'
-    return this.state
+    this.#state = this.failures.length === 0 ? 'kept' : 'undone'
+    return this.#state
   }
 }

@@ -27,9 +27,21 @@ export function asyncLocalStorage(): AsyncLocalStorageClass | undefined {
   return (globalThis as Platform).process?.getBuiltinModule?.('node:async_hooks').AsyncLocalStorage
 }
 
+/** What code that is not handed a global transaction knows of it. */
+export interface AmbientTransaction {
+  readonly id: string
+  /** Whether work may still use it. */
+  readonly isOpen: boolean
+  readonly isRolledBack?: boolean
+  /** Whether a request has brought it. It may then roll back long after this service has voted. */
+  readonly isCallers?: boolean
+  /** Lets it roll back, even if its work returns. Returns what withdraws this. */
+  veto(reason: string): () => void
+}
+
 interface TransactionVariables {
   /** The global transaction of `@lockstep/tx`. */
-  readonly global: AsyncVariable<{ readonly id: string; readonly isOpen: boolean } | undefined>
+  readonly global: AsyncVariable<AmbientTransaction | undefined>
   /** A local transaction counts only while this has the value that it had at the transaction's beginning. */
   readonly scope: AsyncVariable<object>
 }
@@ -45,6 +57,11 @@ export function transactionVariables(): TransactionVariables | undefined {
 export function followTransactions(): TransactionVariables | undefined {
   const Storage = asyncLocalStorage()
   return (variables ??= Storage && { global: new Storage(), scope: new Storage() })
+}
+
+/** Runs work outside of the global transaction. Local transactions of the framework are not left. */
+export function leavingGlobalTransaction<Result>(work: () => Result): Result {
+  return variables?.global.getStore() === undefined ? work() : variables.global.run(undefined, work)
 }
 
 /** Runs work in none of its caller's transactions. A rollback of these must not take its changes back. */

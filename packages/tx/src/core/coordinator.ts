@@ -209,7 +209,7 @@ export class Coordinator<All extends Resources> {
   ): Promise<Committed<Value>> {
     const deadline = deadlineOf(this.#clock, timeoutMs, signal)
     const { resources, tracer } = this.#options
-    const options = { mode, timeoutMs, deadline }
+    const options = { mode, timeoutMs, deadline, coordinator: this }
     const participants = new Participants(transaction, resources, options)
     let value: Value
     let ballot: Ballot

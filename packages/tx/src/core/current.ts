@@ -1,13 +1,12 @@
 /** Lets code that is not handed the transaction, such as the pool of an ORM, find it after any `await`. */
-import { transactionVariables } from '@lockstep/process/internal'
+import { type AmbientTransaction, transactionVariables } from '@lockstep/process/internal'
 import { TxError } from './tx-error.ts'
 
 /** What such code may do with the transaction that it finds. */
-export interface CurrentTransaction {
-  readonly id: string
-  readonly isOpen: boolean
+export interface CurrentTransaction extends AmbientTransaction {
+  /** The coordinator that has begun it, if that is in this process. */
+  readonly coordinator?: object | undefined
   on(resource: never): Promise<unknown>
-  veto(reason: string): () => void
 }
 
 /** The reasons for which a transaction must not commit. */
@@ -43,4 +42,26 @@ export function asCurrent<Value>(
 ): Promise<Value> {
   const current = transactionVariables()?.global
   return current === undefined ? work() : current.run(transaction, async () => await work())
+}
+
+/**
+ * Runs the work of a local transaction, and keeps an ORM from sending its statements to the global transaction around
+ * it. A global rollback would take them back, and leave the fence or the message that belongs to them.
+ */
+export function barringCurrent<Result>(
+  owner: string,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  const outer = currentTransaction()
+  if (outer === undefined) return work()
+  const text = `the work of ${owner} commits by itself, apart from ${outer.id}. Use inSession()`
+  const barred = {
+    id: outer.id,
+    get isOpen() {
+      return outer.isOpen
+    },
+    veto: (reason: string) => outer.veto(reason),
+    on: () => Promise.reject(new TxError('invalid-option', text)),
+  }
+  return asCurrent(barred, work)
 }

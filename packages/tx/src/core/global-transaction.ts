@@ -61,6 +61,8 @@ interface ParticipantsOptions<In extends Mode> {
   readonly timeoutMs: Milliseconds
   /** Ends the transaction early. */
   readonly deadline: Deadline
+  /** Set at the root. */
+  readonly coordinator?: object
   /** Set in a service, whose parts have names of their own. */
   readonly joined?: { readonly hops: number; nameOf(resource: string): string }
 }
@@ -71,6 +73,7 @@ export class Participants<All extends Resources, In extends Mode>
 {
   readonly id: string
   readonly mode: In
+  readonly coordinator: object | undefined
   readonly #resources: All
   readonly #timeoutMs: Milliseconds
   readonly #deadline: Deadline
@@ -85,6 +88,7 @@ export class Participants<All extends Resources, In extends Mode>
     this.id = id
     this.#resources = resources
     this.mode = options.mode
+    this.coordinator = options.coordinator
     this.#timeoutMs = options.timeoutMs
     this.#deadline = options.deadline
     this.#joined = options.joined
@@ -108,6 +112,14 @@ export class Participants<All extends Resources, In extends Mode>
   /** Whether the work may still use the transaction. */
   get isOpen(): boolean {
     return this.#phase === 'work'
+  }
+
+  get isRolledBack(): boolean {
+    return this.#phase === 'rollback'
+  }
+
+  get isCallers(): boolean {
+    return this.#joined !== undefined
   }
 
   /** Lets the transaction roll back, even if its work returns. Returns what withdraws this. */

@@ -4,6 +4,7 @@ import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
 import { textIn } from '../sql/query-forms.ts'
 import type { Borrower, Method } from './borrower.ts'
+import { bindingCallbacks, bound, withBoundCallback } from './bound-callbacks.ts'
 import { Follower, type Following, inPlaceOf, quiet, replied } from './following.ts'
 import { RoutedClient } from './routed-client.ts'
 
@@ -70,7 +71,9 @@ function withCallbacks(core: RealPool, follower: Follower, options: Options): ob
     (method: Method): Send =>
     (...statement) => {
       const borrower = follower.borrow()
-      return (borrower === undefined ? core : borrowed(borrower))[method](...statement)
+      return (borrower === undefined ? core : borrowed(borrower))[method](
+        ...withBoundCallback(statement),
+      )
     }
   return {
     query: sender('query'),
@@ -78,7 +81,12 @@ function withCallbacks(core: RealPool, follower: Follower, options: Options): ob
     getConnection: (callback: Callback): void => {
       const borrower = follower.borrow()
       if (borrower !== undefined) void replied(Promise.resolve(borrowed(borrower)), callback)
-      else core.getConnection((error, real) => callback(error, real && withOptions(real, options)))
+      else
+        core.getConnection(
+          bound((error, real) =>
+            callback(error, real && withOptions(bindingCallbacks(real), options)),
+          ),
+        )
     },
     end: (callback?: Callback): unknown => replied(Promise.resolve(), callback),
   }

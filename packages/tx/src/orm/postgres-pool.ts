@@ -4,6 +4,7 @@ import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
 import { textIn, withForms } from '../sql/query-forms.ts'
 import type { Borrower } from './borrower.ts'
+import { bindingCallbacks, withBoundCallback } from './bound-callbacks.ts'
 import { Follower, type Following, inPlaceOf, quiet, replied } from './following.ts'
 import { RoutedClient } from './routed-client.ts'
 
@@ -34,12 +35,14 @@ export function postgresOrmPool<Pool extends PostgresPool>(
     query: (...statement: readonly unknown[]): unknown => {
       const borrower = follower.borrow()
       const target = borrower === undefined ? pool : borrowedClient(borrower)
-      return (target as { readonly query: Query }).query(...statement)
+      return (target as { readonly query: Query }).query(...withBoundCallback(statement))
     },
     connect: (callback?: Callback): unknown => {
       const borrower = follower.borrow()
       const client: Promise<{ release(isBroken?: boolean): void }> =
-        borrower === undefined ? pool.connect() : Promise.resolve(borrowedClient(borrower))
+        borrower === undefined
+          ? pool.connect().then(bindingCallbacks)
+          : Promise.resolve(borrowedClient(borrower))
       return replied(client, callback, (lent) => [(isBroken?: boolean) => lent.release(isBroken)])
     },
     end: (callback?: Callback): unknown => replied(Promise.resolve(), callback),
@@ -88,6 +91,9 @@ function mapDeep(value: unknown, read: (item: string) => unknown): unknown {
 const setup =
   /^(?:SET standard_conforming_strings=on;)(?:SET client_min_messages TO \w+;)?(?:SET (TIME ZONE [^;]+);)?$/
 
+/** Sequelize's option `searchPath` puts this before each statement. It must not stay on the real pool's connection. */
+const ownSearchPath = /^SET (search_path to [^;]+;\s*\S)/
+
 function sequelizeClient(driver: SqlDriver, follower: Follower, types: unknown): object {
   const client = new RoutedClient(driver, follower)
   let isNew = true
@@ -99,7 +105,10 @@ function sequelizeClient(driver: SqlDriver, follower: Follower, types: unknown):
       const [settings, zone] = (isNew ? setup.exec(text) : null) ?? []
       isNew = false
       if (settings !== undefined) return checkSettings(driver, zone)
-      return client.run('query', [{ text, types }, ...statement.slice(1)])
+      return client.run('query', [
+        { text: text.replace(ownSearchPath, 'SET LOCAL $1'), types },
+        ...statement.slice(1),
+      ])
     }),
     connect: (callback: Callback) => replied(Promise.resolve(), callback),
     end: (callback: Callback) => replied(client.end(), callback),

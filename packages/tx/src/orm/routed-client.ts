@@ -7,6 +7,16 @@ import type { Follower } from './following.ts'
 
 type Client = Record<Method, (...statement: readonly unknown[]) => Promise<unknown>>
 
+/** A statement that only says for all later ones which tables, rights or time zone they have. */
+const sessionSetting =
+  /^\s*(?:set\s+(?:session\s+)?(?:search_path|schema|role|authorization|time[ _]?zone)\b|use\s)[^;]*;?\s*$/i
+
+function refusalOfSetting(): TxError {
+  const text =
+    "this setting would reach only one of the pool's connections. Make it on the real pool's event for new connections"
+  return new TxError('invalid-option', text)
+}
+
 /**
  * A client for an ORM that pools its clients itself, as Sequelize does. One client serves many callers in turn,
  * so each statement looks for its transaction. From BEGIN to its end, they all go the way that the BEGIN went.
@@ -27,6 +37,9 @@ export class RoutedClient {
 
   run(method: Method, statement: readonly unknown[]): Promise<unknown> {
     if (this.#awaitsBegin && this.#follower.borrow() !== undefined) void this.end()
+    const isInOwnTransaction = this.#local !== undefined || this.#borrower?.hasBegun === true
+    if (!isInOwnTransaction && sessionSetting.test(textIn(statement)))
+      return Promise.reject(refusalOfSetting())
     if (this.#borrower?.hasBegun !== true)
       this.#borrower = this.#local === undefined ? this.#follower.borrow() : undefined
     return this.#borrower?.run(method, statement) ?? this.#runOutside(method, statement)
@@ -46,11 +59,7 @@ export class RoutedClient {
 
   async #runOutside(method: Method, statement: readonly unknown[]): Promise<unknown> {
     const control = controlIn(textIn(statement))
-    if (control === 'set-default-mode') {
-      const text =
-        "this setting would reach only one of the pool's connections. Make it on the real pool's event for new connections"
-      throw new TxError('invalid-option', text)
-    }
+    if (control === 'set-default-mode') throw refusalOfSetting()
     const hadOnlyMode = this.#awaitsBegin
     this.#awaitsBegin = control === 'set-mode' && (this.#local === undefined || hadOnlyMode)
     const ends = control === 'commit' || control === 'rollback'

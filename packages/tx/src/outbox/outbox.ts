@@ -7,6 +7,7 @@
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { leavingTransactions } from '@lockstep/process/internal'
+import { barringCurrent } from '../core/current.ts'
 import type { Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type Database, type SessionIn, transactionsOf } from '../sql/database.ts'
@@ -53,7 +54,9 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
     timeoutMs: Milliseconds,
     work: (session: Session, send: Send) => Promise<Value>,
   ): Promise<Value> {
-    return sendingIn(this.#database, timeoutMs, work)
+    return sendingIn(this.#database, timeoutMs, (session, send) =>
+      barringCurrent('an Outbox', () => work(session, send)),
+    )
   }
 
   /**

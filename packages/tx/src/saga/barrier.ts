@@ -1,5 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
-import { asCurrent, currentTransaction } from '../core/current.ts'
+import { barringCurrent } from '../core/current.ts'
 import { asStored } from '../core/stored-value.ts'
 import type { Fences } from '../tcc/fence.ts'
 import { isSagaKey } from '../tcc/saga-keys.ts'
@@ -46,7 +46,7 @@ export class Barrier<Session> {
         throw new TxError('suspended', `${key} was compensated before it arrived (suspension)`)
       const [done] = calls
       if (done !== undefined) return { value: done.result as Result }
-      const result = asStored(await barringCurrent(() => work(session)))
+      const result = asStored(await barringCurrent('a Barrier', () => work(session)))
       const call = { action: 'step', input: sagaKey ?? null, result }
       return { value: result as Result, fence: { state: 'confirmed', calls: [call] } }
     })
@@ -62,27 +62,9 @@ export class Barrier<Session> {
   ): Promise<void> {
     await this.#fences.change(key, timeoutMs, async (session, { state, calls }) => {
       if (state === 'cancelled') return { value: undefined }
-      for (const { result } of calls) await barringCurrent(() => work(session, result as never))
+      for (const { result } of calls)
+        await barringCurrent('a Barrier', () => work(session, result as never))
       return { value: undefined, fence: { state: 'cancelled', calls } }
     })
   }
-}
-
-/**
- * Keeps an ORM from sending the work's statements to the caller's global transaction. Its rollback would take them back
- * and leave the fence, so that no repetition would run them again.
- */
-function barringCurrent<Result>(work: () => Promise<Result>): Promise<Result> {
-  const outer = currentTransaction()
-  if (outer === undefined) return work()
-  const text = `the work of a Barrier commits with its fence, apart from ${outer.id}. Use inSession()`
-  const barred = {
-    id: outer.id,
-    get isOpen() {
-      return outer.isOpen
-    },
-    veto: (reason: string) => outer.veto(reason),
-    on: () => Promise.reject(new TxError('invalid-option', text)),
-  }
-  return asCurrent(barred, work)
 }

@@ -42,6 +42,7 @@ import { ServiceError } from './service-error.ts'
 import { ServiceResource } from './service-resource.ts'
 import { messageIn } from './token.ts'
 import { aTraceContext, inTraceOf, type TraceContext } from './trace-context.ts'
+import { emitIn } from './request-events.ts'
 import { ballotOf, type RequestBallot } from './request-ballot.ts'
 import {
   bodyLengthMax,
@@ -151,7 +152,7 @@ export class Service<All extends Resources> {
     const ballot = ballotOf(request, response, (vote) => caller.key.sign({ answers: token }, vote))
     const about = { transaction: join.tx, mode: join.mode, service: name }
     return await inTraceOf(traceContext, request, () =>
-      traced(tracer, 'join', about, () => this.#prepare(join, ballot, work)),
+      traced(tracer, 'join', about, () => this.#prepare(join, request, ballot, work)),
     )
   }
 
@@ -170,6 +171,7 @@ export class Service<All extends Resources> {
 
   async #prepare<Value>(
     { tx, mode, ms, hops }: Join,
+    request: IncomingRequest,
     ballot: RequestBallot,
     work: (transaction: JoinedTransaction<All>) => Promise<Value>,
   ): Promise<Value> {
@@ -180,6 +182,7 @@ export class Service<All extends Resources> {
     const deadline = deadlineOf(clock, timeoutMs)
     const joined = { hops, nameOf: (resource: string) => drawPartName(name, resource, clock) }
     const participants = new Participants(tx, resources, { mode, timeoutMs, deadline, joined })
+    emitIn(participants, request)
     try {
       const working = asCurrent(participants, () => work(participants as JoinedTransaction<All>))
       const value = await orAborted(working, deadline)

@@ -245,8 +245,8 @@ describe('the pool for MySQL', () => {
   })
 
   test.each([
-    ["SET time_zone = '+00:00'", null, 1],
-    ["SET time_zone = '+08:00'", expect.objectContaining({ code: 'invalid-option' }), 1],
+    ["SET time_zone = '+00:00'", null, 0],
+    ["SET time_zone = '+08:00'", expect.objectContaining({ code: 'invalid-option' }), 0],
     ["x; SET time_zone = '+08:00'", null, 2],
     ["SET time_zone = '+08:00'; x", null, 2],
   ])("checks Sequelize's first statement %s", async (sql, error, sends) => {
@@ -257,7 +257,7 @@ describe('the pool for MySQL', () => {
     const ask = async (text) => (await called((reply) => connection.query(text, reply)))[0]
     expect([await ask(sql), await ask(sql), connection.stream]).toEqual([
       error,
-      null,
+      sends === 0 ? expect.objectContaining({ code: 'invalid-option' }) : null,
       { destroyed: false },
     ])
     expect(log.filter((one) => one.includes(sql))).toHaveLength(sends)

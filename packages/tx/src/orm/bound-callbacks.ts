@@ -1,0 +1,38 @@
+/**
+ * The drivers call a callback in the async context of whoever opened the connection. Its statements would then go to
+ * that code's global transaction, and be lost with its rollback.
+ */
+import { asyncLocalStorage } from '@lockstep/process/internal'
+
+type Send = (...statement: readonly unknown[]) => unknown
+
+/** Lets a callback run in the context of the code that asks. */
+export function bound<Callback extends (...results: never[]) => unknown>(
+  callback: Callback,
+): Callback {
+  const enter = asyncLocalStorage()?.snapshot() ?? ((work) => work())
+  return function (this: unknown, ...results) {
+    return enter(() => callback.apply(this, results))
+  } as Callback
+}
+
+/** The same statement, with its callback bound. */
+export function withBoundCallback(statement: readonly unknown[]): readonly unknown[] {
+  return statement.map((one) => (typeof one === 'function' ? bound(one as Send) : one))
+}
+
+const binding = new WeakSet<object>()
+
+/** Makes a connection of the real pool bind its callbacks. It stays the same object, because ORMs and pools compare it. */
+export function bindingCallbacks<Connection extends object>(connection: Connection): Connection {
+  if (binding.has(connection)) return connection
+  binding.add(connection)
+  for (const method of ['query', 'execute']) {
+    const send = Reflect.get(connection, method) as Send | undefined
+    if (send !== undefined)
+      Reflect.set(connection, method, (...statement: readonly unknown[]) =>
+        send.apply(connection, [...withBoundCallback(statement)]),
+      )
+  }
+  return connection
+}
