@@ -255,9 +255,10 @@ describe('the pool for MySQL', () => {
     expect(connection.once('error', () => undefined)).toBe(false)
     await called((reply) => connection.once('connect', reply))
     const ask = async (text) => (await called((reply) => connection.query(text, reply)))[0]
+    const refusal = expect.objectContaining({ code: 'invalid-option' })
     expect([await ask(sql), await ask(sql), connection.stream]).toEqual([
       error,
-      sends === 0 ? expect.objectContaining({ code: 'invalid-option' }) : null,
+      sends === 0 ? refusal : null,
       { destroyed: false },
     ])
     expect(log.filter((one) => one.includes(sql))).toHaveLength(sends)
