@@ -1,6 +1,6 @@
 /** How `Transactions` and the global transactions of `@lockstep/tx` agree on which transaction some code is in. */
 import { type AmbientTransaction, transactionVariables } from '@lockstep/process/internal'
-import { Unit, type UnitState } from './unit.ts'
+import { Unit } from './unit.ts'
 
 /** What Lockstep's own managers have besides the members of `TransactionManager`. */
 export interface GlobalAware<T> {
@@ -28,27 +28,6 @@ export const globalUnits: WeakMap<object, Unit<unknown>> = new WeakMap()
 /** The unit that work in a global transaction joins. `undefined` after the commit. */
 export function unitOf(transaction: AmbientTransaction): Unit<unknown> | undefined {
   const unit = globalUnits.get(transaction)
-  if (unit === undefined) return hasCommitted(transaction) ? undefined : new FoundUnit(transaction)
+  if (unit === undefined) return hasCommitted(transaction) ? undefined : Unit.found(transaction)
   return unit.state === 'kept' && !unit.isForeign ? undefined : unit
-}
-
-/** A global transaction that was begun without the framework. It cannot wait for parts, but they can veto it. */
-class FoundUnit extends Unit<AmbientTransaction> {
-  constructor(transaction: AmbientTransaction) {
-    super(transaction, undefined)
-    this.isForeign = true
-  }
-
-  override get state(): UnitState {
-    if (this.transaction.isOpen) return 'open'
-    return this.transaction.isRolledBack === true ? 'undone' : 'kept'
-  }
-
-  override fail(): void {
-    this.transaction.veto('a transactional method has failed')
-  }
-
-  override including<R>(part: Promise<R>): Promise<R> {
-    return part.finally(this.transaction.veto('the work ended before a transactional method'))
-  }
 }

@@ -1,5 +1,5 @@
 import { endsWithin, Semaphore } from '@lockstep/process/async'
-import { transactionVariables } from '@lockstep/process/internal'
+import { type AmbientTransaction, transactionVariables } from '@lockstep/process/internal'
 import { type Creation, runningCreation } from '../ioc/creation.ts'
 import type { Isolation } from './isolation.ts'
 import { TransactionError } from './transaction-error.ts'
@@ -7,7 +7,7 @@ import { TransactionError } from './transaction-error.ts'
 /** How long a transaction waits at its end for joined work that nobody has awaited. */
 const unfinishedMsMax = 30_000
 
-export type UnitState = 'open' | 'kept' | 'undone'
+type UnitState = 'open' | 'kept' | 'undone'
 
 /** A transaction, or a nested part of it that can be undone alone. */
 export class Unit<T> {
@@ -25,6 +25,8 @@ export class Unit<T> {
   /** Whether somebody else decides the end. */
   isForeign: boolean
   #state: UnitState = 'open'
+  /** A global transaction that was begun without the framework. It cannot wait for parts, but they can veto it. */
+  #found: AmbientTransaction | undefined
   readonly #parts = new Set<Promise<unknown>>()
   readonly #begunIn: Creation | undefined = runningCreation.getStore()
   readonly #scope: object | undefined = transactionVariables()?.scope.getStore()
@@ -36,8 +38,17 @@ export class Unit<T> {
     this.isForeign = outer?.isForeign ?? false
   }
 
+  /** The unit of a global transaction that other code has begun and will end. */
+  static found(transaction: AmbientTransaction): Unit<AmbientTransaction> {
+    const unit = new Unit(transaction, undefined)
+    unit.isForeign = true
+    unit.#found = transaction
+    return unit
+  }
+
   get state(): UnitState {
-    return this.#state
+    if (this.#found === undefined || this.#found.isOpen) return this.#state
+    return this.#found.isRolledBack === true ? 'undone' : 'kept'
   }
 
   /**
@@ -55,15 +66,18 @@ export class Unit<T> {
   /** Makes the unit rollback-only. */
   fail(error: unknown): void {
     this.failures.push(error)
+    this.#found?.veto('a transactional method has failed')
   }
 
   /** Lets the unit's end wait for a part, even if its caller does not. */
   async including<R>(part: Promise<R>): Promise<R> {
     this.#parts.add(part)
+    const withdrawVeto = this.#found?.veto('the work ended before a transactional method')
     try {
       return await part
     } finally {
       this.#parts.delete(part)
+      withdrawVeto?.()
     }
   }
 
