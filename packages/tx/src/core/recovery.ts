@@ -5,6 +5,7 @@ import type { BranchEnd, BranchKey, Resource } from './resource.ts'
 import type { Knowledge, TxRules } from './rules.ts'
 import { traced, type Tracer } from './tracing.ts'
 import { parseBranch, prefixOf } from './transaction-id.ts'
+import { TxError } from './tx-error.ts'
 
 /** The number of parts that end at the same time. */
 const atOnce = 16
@@ -77,20 +78,28 @@ export async function recoverOnce(
   // Another resource or a service in the same database ends its own parts, in its own way.
   const isOfAnother = (owner: string): boolean =>
     owner !== name && (names.has(owner) || parsePart(owner) !== undefined)
+  const unknown: string[] = []
   const left = found.flatMap((id): readonly FoundBranch[] => {
     const parsed = parseBranch(id)
     if (parsed === undefined || isOfAnother(parsed.resource)) return []
-    if (!rules.mayRollBack(parsed.transaction, parsed.id, known)) return []
-    return [{ id, evidence: '', transaction: parsed.transaction }]
+    const { transaction } = parsed
+    if (rules.mayRollBack(transaction, parsed.id, known)) return [{ id, evidence: '', transaction }]
+    if (!known.lives.has(parsed.id.life) && !known.committed.has(transaction)) unknown.push(id)
+    return []
   })
   const backward = await failuresOf(
     left,
     (branch) => finish(branch, 'rollback'),
     resource.isComposite === true ? atOnceInService : atOnce,
   )
-  const failures = [...unreached, ...lasts, ...forward, ...backward]
+  const failures = [...unreached, ...lasts, ...forward, ...backward, ...unknown.map(ofAnotherLog)]
   for (const error of failures) observer.failed(name, error)
   return { committed: ended.committed, rolledBack: ended['rolled-back'], failed: failures.length }
+}
+
+function ofAnotherLog(branch: string): TxError {
+  const text = `${branch} stays prepared, because this log does not know the process that began it. Restore the log that it wrote, or end the branch by hand`
+  return new TxError('outcome-unknown', text)
 }
 
 /** Handles all items, some at the same time. One that fails does not stop the others. */
