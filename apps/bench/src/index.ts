@@ -67,7 +67,10 @@ export const benches: Readonly<Record<string, Bench>> = {
   },
   page: async () => {
     const { benchPage } = await import('./page/page.ts')
-    return benchPage(labNamed('raft'), { measureMs: 5_000 })
+    return benchPage(labNamed('raft'), {
+      measureMs: 5_000,
+      baseline: process.env['LOCKSTEP_BASELINE_PAGE'],
+    })
   },
   raft: async () => {
     const { benchRaft } = await import('./raft.ts')

@@ -1,55 +1,65 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { gzipSync } from 'node:zlib'
-import type { Playground } from '@lockstep/playground/browser'
-import { builtPage } from '@lockstep/playground/server'
+import { loadedKilobytes, Playground, shownStep } from '@lockstep/playground/browser'
+import { builtPage, startServer } from '@lockstep/playground/server'
 
-/** What a browser loads for a lesson that runs without a server. */
+/** What a browser loads for the first step of a lesson that runs without a server. */
 export interface LessonLoad {
-  /** Everything together, compressed by gzip. */
+  /** Everything that was requested before the step appeared, compressed by gzip. */
   readonly kilobytes: number
-  /** From the beginning of the navigation until the first step stands in its run. The median of some loads. */
+  /** From the beginning of the navigation until the step is drawn with its picture. The median of some loads. */
   readonly readyMs: number
 }
 
-const loads = 5
-const ready = '.moments button'
-/** Runs in the page, whose content security policy forbids the `eval` of `waitForFunction`. */
-const whenReady = `new Promise((resolve) => {
-  const look = () => document.querySelector('${ready}') ? resolve(performance.now()) : requestAnimationFrame(look)
-  look()
-})`
+/** The loads of one lesson by this build of the page, and by another one. */
+export interface LessonLoads {
+  readonly own: LessonLoad
+  readonly baseline: LessonLoad | undefined
+}
 
-/** Opens a lesson with an empty cache, and adds up the files that the page and its worker load. */
-export async function measureLoad(playground: Playground, experiment: string): Promise<LessonLoad> {
-  const files = new Set(['/index.html'])
-  const times: number[] = []
-  for (let load = 0; load < loads; load++) {
-    const { page } = await playground.open(`?session=worker&experiment=${experiment}`)
-    const [readyAt] = await Promise.all([
-      page.evaluate<number>(whenReady),
-      page.locator(ready).first().waitFor({ state: 'attached' }),
-    ])
-    times.push(readyAt)
-    await page.waitForLoadState('networkidle')
-    const loaded = 'performance.getEntriesByType("resource").map(({ name }) => name)'
-    const lists = [
-      page.evaluate<string[]>(loaded),
-      ...page.workers().map((one) => one.evaluate<string[]>(loaded)),
-    ]
-    const urls = [
-      ...(await Promise.all(lists)).flat(),
-      ...page.workers().map((worker) => worker.url()),
-    ]
-    for (const url of urls) files.add(new URL(url).pathname)
-    await page.close()
-  }
-  return {
-    kilobytes: [...files].reduce((sum, file) => sum + kilobytes(file), 0),
-    readyMs: times.toSorted((a, b) => a - b)[Math.floor(loads / 2)] ?? Number.NaN,
+const rounds = 7
+
+/** Opens each lesson with an empty cache. With the folder of another built page, the two take turns. */
+export async function measureLoads(
+  experiments: readonly string[],
+  baseline: string | undefined,
+): Promise<readonly LessonLoads[]> {
+  const sites: { readonly folder: string; readonly playground: Playground }[] = []
+  try {
+    for (const folder of baseline === undefined ? [builtPage] : [builtPage, baseline]) {
+      const server = await startServer({ host: '127.0.0.1', port: 0, page: folder, live: false })
+      sites.push({ folder, playground: await Playground.on(server) })
+    }
+    const results: LessonLoads[] = []
+    for (const experiment of experiments) {
+      const loads = sites.map((): LessonLoad[] => [])
+      for (let round = 0; round < rounds; round++) {
+        for (const [i, { folder, playground }] of sites.entries())
+          loads[i]?.push(await measureLoad(playground, folder, experiment))
+      }
+      const [own = [], other] = loads
+      results.push({ own: medianOf(own), baseline: other && medianOf(other) })
+    }
+    return results
+  } finally {
+    for (const { playground } of sites) await playground.end()
   }
 }
 
-function kilobytes(file: string): number {
-  return gzipSync(readFileSync(join(builtPage, file)), { level: 9 }).length / 1000
+async function measureLoad(
+  playground: Playground,
+  folder: string,
+  experiment: string,
+): Promise<LessonLoad> {
+  const page = await playground.newPage()
+  const step = await shownStep(
+    page,
+    `${playground.url}?session=worker&lang=en&experiment=${experiment}`,
+  )
+  await page.close()
+  return { kilobytes: loadedKilobytes(folder, step.files), readyMs: step.drawnMs }
+}
+
+function medianOf(loads: readonly LessonLoad[]): LessonLoad {
+  const median = (key: keyof LessonLoad): number =>
+    loads.map((load) => load[key]).toSorted((a, b) => a - b)[loads.length >> 1] ?? Number.NaN
+  return { kilobytes: median('kilobytes'), readyMs: median('readyMs') }
 }

@@ -3,7 +3,7 @@ import { Playground } from '@lockstep/playground/browser'
 import type { Lab } from '@lockstep/sim'
 import { measureChallenges } from './challenges.ts'
 import { measureFrames } from './frames.ts'
-import { measureLoad } from './load.ts'
+import { measureLoads } from './load.ts'
 import { measureSwarms } from './swarms.ts'
 
 /** A figure of the page, and the most that it should be. */
@@ -14,24 +14,15 @@ export interface PageRow {
 }
 
 /** Measures the built page in Chromium: how much a lesson of each area loads, how long its scripts take a frame,
- * how fast a worker runs a swarm, and how long people wait for the grading of a challenge. */
+ * how fast a worker runs a swarm, and how long people wait for the grading of a challenge. `baseline` is the folder of
+ * another build of the page, with which the loads are compared. */
 export async function benchPage(
   lab: Lab,
-  { measureMs }: { readonly measureMs: number },
+  { measureMs, baseline }: { readonly measureMs: number; readonly baseline?: string | undefined },
 ): Promise<readonly PageRow[]> {
+  const loads = await loadRows(baseline)
   const playground = await Playground.start()
   try {
-    const loads: PageRow[] = []
-    for (const {
-      name,
-      experiments: [first],
-    } of [...labs, ...tracedAreas]) {
-      const { kilobytes, readyMs } = await measureLoad(playground, first?.id ?? '')
-      loads.push(
-        row(`a lesson of ${name}, KB by gzip`, kilobytes, 350),
-        row(`a lesson of ${name}, ready after ms`, readyMs, 500),
-      )
-    }
     const { inFlight, sortedMs } = await measureFrames(playground, lab, measureMs)
     const swarms = await measureSwarms(playground, Math.ceil(measureMs / 200))
     const waits = await measureChallenges(playground, measureMs)
@@ -57,6 +48,31 @@ export async function benchPage(
   } finally {
     await playground.end()
   }
+}
+
+async function loadRows(baseline: string | undefined): Promise<readonly PageRow[]> {
+  const areas = [...labs, ...tracedAreas]
+  const loads = await measureLoads(
+    areas.map(({ experiments: [first] }) => first?.id ?? ''),
+    baseline,
+  )
+  return loads.flatMap(({ own, baseline: other }, i) => {
+    const lesson = `a lesson of ${areas[i]?.name}`
+    return [
+      row(`${lesson}, KB by gzip`, own.kilobytes, 150),
+      row(
+        `${lesson}, ready after ms`,
+        own.readyMs,
+        other === undefined ? 500 : Math.round(other.readyMs / 3),
+      ),
+      ...(other === undefined
+        ? []
+        : [
+            row('the baseline, KB by gzip', other.kilobytes),
+            row('the baseline, ready after ms', other.readyMs),
+          ]),
+    ]
+  })
 }
 
 function row(figure: string, value: number, goal: number | '' = ''): PageRow {

@@ -2,7 +2,6 @@ import {
   createEffect,
   createMemo,
   type JSX,
-  lazy,
   Match,
   on,
   onCleanup,
@@ -10,7 +9,7 @@ import {
   Show,
   Switch,
 } from 'solid-js'
-import { type Address, readAddress } from './app/address.ts'
+import { type Address, type Face, readAddress } from './app/address.ts'
 import { shownGroup } from './app/catalogue.ts'
 import { keyCommands } from './app/commands.ts'
 import { type App as Parts, AppContext } from './app/context.ts'
@@ -19,27 +18,40 @@ import { followAddress } from './app/history.ts'
 import { listenForKeys } from './app/keys.ts'
 import { Model } from './app/model.ts'
 import { openAddress, runTitle } from './app/scenarios.ts'
-import { createView } from './app/view.ts'
-import { Downloaded } from './parts/downloaded.tsx'
-import { Compare } from './compare/compare.tsx'
-import { Help } from './dialogs/help.tsx'
-import { Palette } from './dialogs/palette.tsx'
-import { Partition } from './dialogs/partition.tsx'
-import { Frame } from './frame.tsx'
+import { createView, type View } from './app/view.ts'
+import { download } from './parts/download.tsx'
 import { createGuide } from './app/guide.ts'
-import { Home } from './home/home.tsx'
-import { Lesson } from './lesson/lesson.tsx'
+import { Lesson, tracedParts } from './lesson/lesson.tsx'
 import { Announcer } from './panels/announcer.tsx'
 import type { Connect } from './session/transport.ts'
-import { language, texts } from './texts.ts'
+import type { LoadLesson } from './stored/load.ts'
+import { language, loadPhrases, texts } from './texts.ts'
 
-/** The editor and the challenges are a download of their own. */
-const Challenges = lazy(async () => ({
-  default: (await import('./challenge/challenges.tsx')).Challenges,
-}))
+const home = download(() => import('./home/home.tsx'))
+const workbench = download(() => import('./workbench.ts'))
+const challenges = download(() => import('./challenge/challenges.tsx'))
+
+/** Where the page gets its runs. */
+export interface Start {
+  readonly connect: Connect
+  readonly loadLesson: LoadLesson
+}
+
+/** Downloads a face ahead, unless it is large enough to deserve a loading state. */
+export async function loadFace(face: Face): Promise<void> {
+  if (face === 'home') await home.load()
+  if (face === 'workbench' || face === 'compare') await workbench.load()
+}
+
+/** Downloads what the first picture did not need. */
+function loadRest(): void {
+  for (const part of [home, workbench, tracedParts]) void part.load()
+  // Without the phrases, the session's texts stay English.
+  if (language() === 'zh') loadPhrases().catch(() => {})
+}
 
 /** The page: one model in its faces, with its dialogs and its keys. */
-export function App(props: { connect: Connect }): JSX.Element {
+export function App(props: Start): JSX.Element {
   const view = createView()
   let openings = 0
   const open = async (address: Address): Promise<void> => {
@@ -47,7 +59,7 @@ export function App(props: { connect: Connect }): JSX.Element {
     await openAddress(app, address)
     openings--
   }
-  const model = new Model(props.connect, () => void open(readAddress(location)))
+  const model = new Model(props.connect, () => void open(readAddress(location)), props.loadLesson)
   const finished = createStoredIds('finished')
   const answered = {
     right: createStoredIds('answered.right'),
@@ -73,38 +85,47 @@ export function App(props: { connect: Connect }): JSX.Element {
   )
   createEffect(on([language, area, model.welcome], () => void model.learn(area()), { defer: true }))
   createEffect(on([model.experiment, view.face], () => view.setPicture(undefined)))
+  createEffect(on(model.status, (status) => status !== 'connecting' && loadRest()))
   onMount(() => onCleanup(listenForKeys(() => keyCommands(app))))
   return (
     <AppContext.Provider value={app}>
+      <Faces view={view} />
+      <Announcer />
+    </AppContext.Provider>
+  )
+}
+
+/** The face and the dialog that are open. */
+function Faces(props: { view: View }): JSX.Element {
+  const { view } = props
+  return (
+    <>
       <Switch>
         <Match when={view.face() === 'home'}>
-          <Home />
+          <home.Show>{({ Home }) => <Home />}</home.Show>
         </Match>
         <Match when={view.face() === 'lesson'}>
           <Lesson />
         </Match>
         <Match when={view.face() === 'compare'}>
-          <Compare />
+          <workbench.Show>{({ Compare }) => <Compare />}</workbench.Show>
         </Match>
         <Match when={view.face() === 'challenge'}>
-          <Downloaded>
-            <Challenges />
-          </Downloaded>
+          <challenges.Show>{({ Challenges }) => <Challenges />}</challenges.Show>
         </Match>
         <Match when={view.face() === 'workbench'}>
-          <Frame />
+          <workbench.Show>{({ Frame }) => <Frame />}</workbench.Show>
         </Match>
       </Switch>
       <Show when={view.dialog() === 'help'}>
-        <Help />
+        <workbench.Show>{({ Help }) => <Help />}</workbench.Show>
       </Show>
       <Show when={view.dialog() === 'palette'}>
-        <Palette />
+        <workbench.Show>{({ Palette }) => <Palette />}</workbench.Show>
       </Show>
       <Show when={view.dialog() === 'partition'}>
-        <Partition />
+        <workbench.Show>{({ Partition }) => <Partition />}</workbench.Show>
       </Show>
-      <Announcer />
-    </AppContext.Provider>
+    </>
   )
 }

@@ -1,13 +1,23 @@
 import { render } from 'solid-js/web'
-import { App } from './app.tsx'
+import { App, loadFace, type Start } from './app.tsx'
+import { readAddress } from './app/address.ts'
 import { speakFirst } from './app/language.ts'
-import type { Connect } from './session/transport.ts'
+import { tracedParts } from './lesson/lesson.tsx'
+import type { StoredLesson } from './stored/format.ts'
 
-/** Shows the page, with runs of the session that `connect` leads to. */
-export async function show(connect: Connect): Promise<void> {
+/** Shows the page. `first` is the stored lesson that its address names. */
+export async function show(
+  start: Start,
+  first: Promise<StoredLesson | undefined> | undefined,
+): Promise<void> {
   const root = document.getElementById('page')
   if (root === null) throw new Error('index.html has no element with the id "page"')
-  // No text may appear in another language first.
-  await speakFirst()
-  render(() => <App connect={connect} />, root)
+  const lesson = await first
+  await Promise.all([
+    // No text may appear in another language first.
+    speakFirst(lesson !== undefined),
+    loadFace(readAddress(location).face),
+    lesson?.messages[0]?.type === 'traced' ? tracedParts.load() : undefined,
+  ])
+  render(() => <App {...start} />, root)
 }

@@ -1,14 +1,31 @@
-/** The first script of the page. It is small, so that the session starts before the rest is here. */
+/** The first script of the page. It is small, so that everything that the address needs is requested at once. */
+import { readAddress } from './app/address.ts'
+import { wantedLanguage } from './app/wanted-language.ts'
 import { early } from './session/early.ts'
+import { whenIdle } from './session/idle.ts'
 import { connectSocket } from './session/socket.ts'
 import { connectWorker } from './session/worker-port.ts'
+import { lessonsIn, type LoadLesson } from './stored/load.ts'
 
 /**
  * A server with sessions says so in the `html` element of the page. On any other host the session is
  * a worker. `?session=worker` and `?session=server` choose.
  */
-const session =
-  new URLSearchParams(location.search).get('session') ?? document.documentElement.dataset['session']
-const connect = early(session === 'server' ? connectSocket : connectWorker)
+const { session: announced, lessons: folder } = document.documentElement.dataset
+const session = new URLSearchParams(location.search).get('session') ?? announced
+const connect = session === 'server' ? connectSocket : connectWorker
+const loadLesson: LoadLesson =
+  folder === undefined ? async () => undefined : lessonsIn(new URL(folder, document.baseURI))
 
-void import('./main.tsx').then(({ show }) => show(connect))
+const { experiment, link } = readAddress(location)
+const language = wantedLanguage()
+const first =
+  experiment === undefined || link !== undefined ? undefined : loadLesson(experiment, language)
+const start = { connect: (first === undefined ? early : whenIdle)(connect), loadLesson }
+
+// Whoever needs these parts imports them again, and reports a failure.
+void Promise.allSettled([
+  language === 'zh' && import('../texts/zh.ts'),
+  language === 'zh' && first === undefined && import('../texts/zh-phrases.ts'),
+])
+void import('./main.tsx').then(({ show }) => show(start, first))

@@ -44,7 +44,7 @@ export function setPhrases(ofAreas: Phrases): void {
  */
 export async function speak(next: Language): Promise<void> {
   wanted = next
-  const loaded = next === 'en' ? en : await loadChinese()
+  const loaded = next === 'en' ? en : (await import('../texts/zh.ts')).zh
   if (wanted !== next) return
   batch(() => {
     setCatalogue(loaded)
@@ -52,13 +52,10 @@ export async function speak(next: Language): Promise<void> {
   })
 }
 
-/** The first load of the page does not contain the Chinese texts. */
-async function loadChinese(): Promise<Texts> {
-  const [{ zh }, { phrasesZh }] = await Promise.all([
-    import('../texts/zh.ts'),
-    import('../texts/zh-phrases.ts'),
-  ])
+/** Downloads the Chinese of what a session says in general. A stored lesson brings what it needs of that. */
+export async function loadPhrases(): Promise<void> {
+  const { phrasesZh } = await import('../texts/zh-phrases.ts')
+  if (phrases.common === phrasesZh) return
   phrases.common = phrasesZh
   setPhrases(phrases.ofAreas)
-  return zh
 }

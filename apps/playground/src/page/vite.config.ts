@@ -2,6 +2,7 @@ import { defineConfig, type Plugin } from 'vite'
 import solid from 'vite-plugin-solid'
 import { sandbox } from './challenge/sandbox/plugin.ts'
 import { splitAreas } from './split/plugin.ts'
+import { storeLessons } from './stored/plugin.ts'
 
 /**
  * Lets the browser fetch `main.tsx` together with `start.ts`, which imports it only after the
@@ -11,10 +12,12 @@ const preloadMain: Plugin = {
   name: 'preload-main',
   transformIndexHtml: {
     order: 'post',
-    handler: (_html, { bundle = {} }) =>
+    handler: (html, { bundle = {} }) =>
       Object.values(bundle)
         .filter((file) => file.type === 'chunk' && file.isDynamicEntry && file.name === 'main')
-        .map(({ fileName }) => ({
+        .flatMap((file) => (file.type === 'chunk' ? [file.fileName, ...file.imports] : []))
+        .filter((fileName) => !html.includes(fileName))
+        .map((fileName) => ({
           tag: 'link',
           attrs: { rel: 'modulepreload', crossorigin: true, href: `./${fileName}` },
           injectTo: 'head',
@@ -34,7 +37,22 @@ const sources = {
 export default defineConfig({
   ...sources,
   base: './',
-  plugins: [solid(), preloadMain, sandbox(sources)],
+  plugins: [storeLessons(), solid(), preloadMain, sandbox(sources)],
   worker: { format: 'es', plugins: () => [splitAreas()] },
-  build: { target: 'es2023', outDir: '../../dist/page', emptyOutDir: true },
+  build: {
+    target: 'es2023',
+    outDir: '../../dist/page',
+    emptyOutDir: true,
+    rolldownOptions: {
+      output: {
+        codeSplitting: {
+          groups: [
+            // What a lesson needs is two files. Left alone, it would be a dozen, which load and compress worse.
+            { name: 'start', tags: ['$initial'], priority: 1 },
+            { name: 'lesson', test: /page[\\/]app\.tsx$/ },
+          ],
+        },
+      },
+    },
+  },
 })

@@ -5,9 +5,15 @@ import { join } from 'node:path'
  * The `index.html` of a built page, with the word that this server has sessions. Without that word
  * the page runs its simulations itself. `undefined` if the page is not built.
  */
-export function readIndex(page: string, hasCampaigns: boolean): string | undefined {
+export function readIndex(
+  page: string,
+  hasCampaigns: boolean,
+  hasOwnLab: boolean,
+): string | undefined {
   const path = join(page, 'index.html')
   if (!existsSync(path)) return undefined
   const words = `data-session="server"${hasCampaigns ? ' data-campaigns' : ''}`
-  return readFileSync(path, 'utf8').replace('data-session="worker"', words)
+  const html = readFileSync(path, 'utf8').replace('data-session="worker"', words)
+  // The lessons of a user's lab are not stored, and may have the ids of stored ones.
+  return hasOwnLab ? html.replace(/ data-lessons="[^"]*"/, '') : html
 }

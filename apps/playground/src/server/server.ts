@@ -59,7 +59,7 @@ export class ServerError extends Error {
 /** Starts the server. Throws a `ServerError` if it cannot listen or has no page to serve. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { campaigns } = options
-  const index = readIndex(options.page, campaigns !== undefined)
+  const index = readIndex(options.page, campaigns !== undefined, options.labFile !== undefined)
   if (index === undefined) {
     throw new ServerError(
       'page-not-built',

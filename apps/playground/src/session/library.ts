@@ -11,7 +11,7 @@ export interface Areas {
 }
 
 /** What a page knows of all areas from the start. */
-interface Catalogue {
+export interface Catalogue {
   readonly labs: readonly LabCard[]
   readonly experiments: readonly ExperimentCard[]
   readonly ways: Ways

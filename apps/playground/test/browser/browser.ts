@@ -3,6 +3,8 @@ import { isAvailable } from '@lockstep/servers'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { builtPage, type RunningServer, startServer } from '../../src/server/server.ts'
 
+export { loadedKilobytes, shownStep } from './first-step.ts'
+
 const executablePath = '/usr/bin/chromium'
 
 /** Whether Chromium is installed. Without it the tests are skipped, unless they are required. */
@@ -58,13 +60,23 @@ export class Playground {
     return new Playground(server, browser)
   }
 
+  get url(): string {
+    return this.#server.url
+  }
+
+  /** An empty tab with an empty cache. */
+  async newPage(width = 1440): Promise<Page> {
+    const page = await this.#browser.newPage({ viewport: { width, height: 900 } })
+    page.setDefaultTimeout(30_000)
+    return page
+  }
+
   /** Opens the page for the first time. `errors` collects its errors and warnings. */
   async open(
     query = '?view=workbench',
     width = 1440,
   ): Promise<{ readonly page: Page; readonly errors: readonly string[] }> {
-    const page = await this.#browser.newPage({ viewport: { width, height: 900 } })
-    page.setDefaultTimeout(30_000)
+    const page = await this.newPage(width)
     const errors: string[] = []
     page.on('pageerror', (error) => errors.push(error.message))
     page.on('console', (message) => {

@@ -18,13 +18,13 @@ export function groupOf(card: ExperimentCard): string {
 
 export function groupTitle(model: Model, card: ExperimentCard): string {
   if (card.kind === 'traced') return texts.rail.groups[card.group] ?? card.group
-  return say(model.welcome()?.labs.find(({ name }) => name === card.area)?.title ?? card.area)
+  return say(model.catalogue()?.labs.find(({ name }) => name === card.area)?.title ?? card.area)
 }
 
 /** All experiments in their groups. */
 export function groupsOf(model: Model): readonly Group[] {
   const found = new Map<string, Group & { readonly cards: ExperimentCard[] }>()
-  for (const card of model.welcome()?.experiments ?? []) {
+  for (const card of model.catalogue()?.experiments ?? []) {
     const name = groupOf(card)
     const group = found.get(name) ?? { name, title: groupTitle(model, card), cards: [] }
     group.cards.push(card)
@@ -48,6 +48,6 @@ export function following(model: Model, card: ExperimentCard): ExperimentCard | 
 
 /** Those of some lessons that the session has, in the given order. */
 export function cardsOf(model: Model, ids: readonly string[]): readonly ExperimentCard[] {
-  const known = model.welcome()?.experiments ?? []
+  const known = model.catalogue()?.experiments ?? []
   return ids.flatMap((id) => known.find((card) => card.id === id) ?? [])
 }

@@ -158,7 +158,12 @@ function createPlaces(model: Model, steps: Accessor<readonly Step[]>): Accessor<
     if (traced !== undefined) return tracedPlaces(traced, steps())
     if (run === undefined || run.opening.world === 'live') return []
     // A run that is executed again after an edit keeps its places until it is complete.
-    return model.recording.judged() === undefined ? before : placesOf(run, steps())
+    if (model.recording.judged() === undefined) return before
+    const stored = model.recording.stored?.places ?? []
+    const isStored =
+      stored.length === steps().length && steps().every(({ id }, i) => id === stored[i]?.step)
+    if (!isStored) return placesOf(run, steps())
+    return stored.map(({ row, names, isFound }) => ({ row, names: new Map(names), isFound }))
   }, [])
 }
 

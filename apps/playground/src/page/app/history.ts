@@ -43,7 +43,7 @@ export function followAddress(app: App, isOpening: () => boolean): void {
   let shown = placeOf(readAddress(location))
   let waiting: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
-    if (model.welcome() === undefined || isOpening() || model.player.playing()) return
+    if (model.catalogue() === undefined || isOpening() || model.player.playing()) return
     const address = presentAddress(app)
     const url = writeAddress(new URL(location.href), address)
     const isNew = placeOf(address) !== shown

@@ -5,7 +5,7 @@ import type { Model } from './model.ts'
 /** The session's description of the lab whose run is shown. */
 export function labOf(model: Model): LabCard | undefined {
   const lab = model.run()?.opening.scenario.lab
-  return model.welcome()?.labs.find(({ name }) => name === lab)
+  return model.catalogue()?.labs.find(({ name }) => name === lab)
 }
 
 /** The rules that the run breaks on purpose. */

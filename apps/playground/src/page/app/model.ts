@@ -1,7 +1,7 @@
 import type { Fault } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import type { AreaWords, Scenario } from '@lockstep/sim'
-import { type Accessor, createSignal, type Setter } from 'solid-js'
+import { type Accessor, batch, createSignal, type Setter } from 'solid-js'
 import {
   type ExperimentCard,
   type FromSession,
@@ -19,6 +19,8 @@ import {
   type Status,
 } from '../session/session.ts'
 import type { Connect } from '../session/transport.ts'
+import type { StoredLesson } from '../stored/format.ts'
+import type { LoadLesson } from '../stored/load.ts'
 import { language, setPhrases, texts } from '../texts.ts'
 import { Watches } from './watches.ts'
 import type { Frames } from './frames.ts'
@@ -27,6 +29,8 @@ import type { Player } from './player.ts'
 import { Recording } from './recording.ts'
 import type { Selection } from './selection.ts'
 import type { TracedRun } from '../run/traced-run.ts'
+
+const edits: ReadonlySet<Request['type']> = new Set(['open', 'fault', 'operate', 'undo', 'redo'])
 
 /**
  * The state that the parts of the page share: the session, the run, the place in it, and the
@@ -48,6 +52,8 @@ export class Model {
   readonly notices: Notices = createNotices()
   readonly status: Accessor<Status>
   readonly welcome: Accessor<Answer<'welcome'> | undefined>
+  /** The labs and lessons of the session. Until it has greeted, those that came with a stored lesson. */
+  readonly catalogue: Accessor<StoredLesson['catalogue'] | undefined>
   /** What the areas say, in the language of the page. */
   readonly words: Accessor<AreaWords>
   /** The experiment that the run began with; `undefined` for a link or a file. */
@@ -70,11 +76,26 @@ export class Model {
   readonly #setChanging: Setter<MemberChange | undefined>
   readonly #setExperiment: (card: ExperimentCard | undefined) => void
   readonly #begin: (model: Model) => void
+  readonly #loadLesson: LoadLesson | undefined
+  readonly #setStoredCatalogue: Setter<StoredLesson['catalogue'] | undefined>
+  readonly #greeting = Promise.withResolvers<void>()
   #client: SessionClient
+  /** Whether a connection has failed or broken, so that the next session knows nothing of the run. */
+  #isInterrupted = false
+  /** Count the lessons, runs and words that were asked for. Only the newest ones are wanted. */
+  #lookups = 0
+  #openings = 0
+  #learnings = 0
+  /** Resolves once the newest edit of the scenario has its answer. */
+  #edited: Promise<unknown> = Promise.resolve()
 
-  /** `begin` opens the first run, once the session has greeted. */
-  constructor(connect: Connect, begin: (model: Model) => void) {
+  /** `begin` opens the first run. With `loadLesson`, the default run of a lesson does not wait for the session. */
+  constructor(connect: Connect, begin: (model: Model) => void, loadLesson?: LoadLesson) {
     this.connect = connect
+    this.#loadLesson = loadLesson
+    const [storedCatalogue, setStoredCatalogue] = createSignal<StoredLesson['catalogue']>()
+    this.catalogue = () => this.welcome() ?? storedCatalogue()
+    this.#setStoredCatalogue = setStoredCatalogue
     const [status, setStatus] = createSignal<Status>('connecting')
     const [welcome, setWelcome] = createSignal<Answer<'welcome'>>()
     const [words, setWords] = createSignal<AreaWords>({ experiments: {} })
@@ -104,12 +125,40 @@ export class Model {
     this.#setExperiment = (card) => setExperiment(() => card)
     this.#begin = begin
     this.#client = this.#converse(connect)
+    queueMicrotask(() => begin(this))
+  }
+
+  /**
+   * The cards among which to look for a lesson: those that are stored with it, or else all of the session. `undefined`
+   * if another run was asked for meanwhile.
+   */
+  async cardsWith(id: string | undefined): Promise<readonly ExperimentCard[] | undefined> {
+    const mine = ++this.#lookups
+    const isEarly = this.welcome() === undefined && id !== undefined
+    const stored = isEarly ? await this.#loadLesson?.(id, language()) : undefined
+    if (stored === undefined) await this.#greeting.promise
+    return mine === this.#lookups ? (this.welcome() ?? stored?.catalogue)?.experiments : undefined
   }
 
   /** Runs a scenario from its start. With `at`, the cursor goes to that time. */
   async open(scenario: Scenario, card: ExperimentCard | undefined, at?: number): Promise<boolean> {
     if (at === undefined) this.player.pause()
     return this.#openAs(card, { type: 'open', scenario }, at)
+  }
+
+  /**
+   * Runs the scenario again with a change, unless that returns `undefined`. It waits for the edits that are in flight,
+   * so that it keeps them.
+   */
+  change(by: (scenario: Scenario) => Scenario | undefined, at?: number): Promise<boolean> {
+    const card = this.experiment()
+    const changed = this.#edited.then(() => {
+      const now = this.run()?.opening.scenario
+      const next = now !== undefined && card === this.experiment() ? by(now) : undefined
+      return next !== undefined && this.open(next, card, at)
+    })
+    this.#edited = changed
+    return changed
   }
 
   /** Runs a traced experiment. */
@@ -127,6 +176,8 @@ export class Model {
     flaws = [],
   }: Pick<Scenario, 'lab' | 'nodes' | 'config' | 'flaws'>): Promise<void> {
     if (this.welcome()?.live === false) return this.notices.tell(texts.home.liveElsewhere, 'error')
+    this.#openings++
+    this.#setSwitching(false)
     this.simulated = this.experiment() ?? this.simulated
     if (await this.#attempt({ type: 'go-live', lab, nodes, settings: config, flaws }, undefined))
       this.#setExperiment(undefined)
@@ -192,13 +243,15 @@ export class Model {
 
   /** Learns the titles of all lessons, and all that one area says, in the language of the page. */
   async learn(area: string | undefined): Promise<void> {
+    const mine = ++this.#learnings
+    if (this.welcome() === undefined) return
     try {
       const answer = await this.ask({
         type: 'words',
         language: language(),
         ...(area !== undefined && { area }),
       })
-      if (answer.type !== 'words') return
+      if (answer.type !== 'words' || mine !== this.#learnings) return
       setPhrases(answer.words.phrases ?? [])
       this.#setWords(answer.words)
     } catch {
@@ -208,7 +261,9 @@ export class Model {
 
   /** Asks the session. Rejects with `Refused`. */
   ask(request: Request): Promise<FromSession> {
-    return this.#client.ask(request).catch((error: unknown) => {
+    const answer = this.#client.ask(request)
+    if (edits.has(request.type)) this.#edited = Promise.allSettled([this.#edited, answer])
+    return answer.catch((error: unknown) => {
       // A session that follows a lost one knows nothing of the live cluster on the page.
       const isUnknown = error instanceof Refused && error.code === 'nothing-open'
       if (!isUnknown || this.run()?.opening.world !== 'live') throw error
@@ -225,14 +280,19 @@ export class Model {
   /** Starts again with another transport to a session. */
   reconnect(connect: Connect): void {
     this.connect = connect
+    this.#isInterrupted = true
     this.#client.close()
     this.#client = this.#converse(connect)
   }
 
   #converse(connect: Connect): SessionClient {
     return new SessionClient(connect, {
-      status: (status) => this.#setStatus(status),
+      status: (status) => {
+        if (status === 'lost') this.#isInterrupted = true
+        this.#setStatus(status)
+      },
       message: (message) => this.#receive(message),
+      speech: (speech) => this.recording.setSpeech(speech),
     })
   }
 
@@ -247,6 +307,8 @@ export class Model {
   #welcomed(message: Answer<'welcome'>): void {
     this.#setWelcome(message)
     if (message.version !== protocolVersion) this.notices.tell(texts.rail.otherVersion, 'error')
+    this.#greeting.resolve()
+    if (!this.#isInterrupted) return
     const opening = this.run()?.opening
     if (opening === undefined) this.#begin(this)
     else if (opening.world === 'simulated')
@@ -262,13 +324,45 @@ export class Model {
     request: Request,
     aim: number | undefined,
   ): Promise<boolean> {
+    const mine = ++this.#openings
+    this.#lookups++
     const before = this.experiment()
     this.#setSwitching(card !== before)
     this.#setExperiment(card)
+    const isDefault =
+      request.type !== 'open' || (card?.kind === 'simulated' && request.scenario === card.scenario)
+    const stored = card && isDefault ? await this.#loadLesson?.(card.id, language()) : undefined
+    if (mine !== this.#openings) return false
+    if (card !== undefined && stored !== undefined) {
+      this.#showStored(card, stored, request, aim)
+      return true
+    }
     const opened = await this.#attempt(request, aim)
+    if (mine !== this.#openings) return false
     if (!opened) this.#setExperiment(before)
     this.#setSwitching(false)
     return opened
+  }
+
+  #showStored(
+    { id }: ExperimentCard,
+    stored: StoredLesson,
+    request: Request,
+    aim: number | undefined,
+  ): void {
+    const judged = stored.messages.find((message) => message.type === 'judged')
+    this.#client.catchUp(request, judged?.traceHash)
+    this.recording.aim = aim
+    batch(() => {
+      this.#setStoredCatalogue(stored.catalogue)
+      if (stored.language === language()) {
+        const words = withLesson(this.words(), stored.words, id)
+        setPhrases(words.phrases ?? [])
+        this.#setWords(words)
+      }
+      this.recording.receiveStored(stored)
+      this.#setSwitching(false)
+    })
   }
 
   /** Sends a request of the person, and tells them if it was refused. */
@@ -278,8 +372,20 @@ export class Model {
       await this.ask(request)
       return true
     } catch (error) {
-      this.notices.tell(messageOf(error), 'error')
+      if (!(error instanceof Refused && error.code === 'overtaken'))
+        this.notices.tell(messageOf(error), 'error')
       return false
     }
+  }
+}
+
+/** The words that are known, and those that were stored with a lesson. Of other lessons, these have only titles. */
+function withLesson(known: AreaWords, stored: AreaWords, id: string): AreaWords {
+  const own = stored.experiments[id]
+  return {
+    ...known,
+    experiments: { ...stored.experiments, ...known.experiments, ...(own && { [id]: own }) },
+    glossary: { ...known.glossary, ...stored.glossary },
+    phrases: [...new Map([...(known.phrases ?? []), ...(stored.phrases ?? [])])],
   }
 }

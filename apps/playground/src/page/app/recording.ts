@@ -1,9 +1,10 @@
 import type { NodeId } from '@lockstep/process'
 import { type Accessor, batch, createSignal, type Setter } from 'solid-js'
-import type { FromSession } from '../../session/protocol.ts'
+import type { FromSession, Speech } from '../../session/protocol.ts'
 import { Run } from '../run/run.ts'
 import { TracedRun } from '../run/traced-run.ts'
 import type { Answer } from '../session/session.ts'
+import type { StoredRun } from '../stored/format.ts'
 import { Frames } from './frames.ts'
 import { automatic, Player } from './player.ts'
 import { createSetting } from './settings.ts'
@@ -32,6 +33,8 @@ export class Recording {
   readonly player: Player
   /** The time for the cursor once its rows are here. It is set before a run opens again. */
   aim: number | undefined
+  /** What the build stored of the run, until the run changes. */
+  stored: StoredRun | undefined
   readonly #setRun: (run: Run | undefined) => void
   readonly #setTraced: (traced: TracedRun | undefined) => void
   readonly #setJudged: Setter<Answer<'judged'> | undefined>
@@ -127,6 +130,19 @@ export class Recording {
     }
   }
 
+  /** Takes a whole run at once. */
+  receiveStored(stored: StoredRun): void {
+    batch(() => {
+      for (const message of stored.messages) this.receive(message)
+      this.stored = stored
+    })
+  }
+
+  /** Replaces the sentences of the run. */
+  setSpeech(speech: Speech): void {
+    if (this.#run !== undefined) this.#run.opening = { ...this.#run.opening, speech }
+  }
+
   /** The live cluster did not start. */
   stopWaiting(): void {
     this.#setStarting(undefined)
@@ -146,6 +162,7 @@ export class Recording {
   }
 
   #opened(message: Answer<'opened'>): void {
+    this.stored = undefined
     if (this.#run === undefined || message.fromRow === 0) this.#run = new Run(message)
     else {
       this.#run.opening = message
@@ -165,6 +182,7 @@ export class Recording {
   }
 
   #openTraced(message: Answer<'traced'>): void {
+    this.stored = undefined
     this.#run = undefined
     this.#head = undefined
     batch(() => {

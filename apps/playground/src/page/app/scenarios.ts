@@ -1,6 +1,6 @@
 import { messageOf } from '@lockstep/process/async'
 import { turnedLike } from '../guide/outcomes.ts'
-import { decodeLink, type OwnGuide, type Scenario } from '@lockstep/sim'
+import type { OwnGuide, Scenario } from '@lockstep/sim'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { say, texts } from '../texts.ts'
 import type { Address } from './address.ts'
@@ -25,7 +25,8 @@ export async function openAddress(app: App, address: Address): Promise<void> {
     model.player.pause()
     return
   }
-  const cards = model.welcome()?.experiments ?? []
+  const cards = await model.cardsWith(link === undefined ? experiment : undefined)
+  if (cards === undefined) return
   const card = cards.find(({ id }) => id === experiment)
   if (experiment !== undefined && card === undefined)
     model.notices.tell(texts.share.unknownExperiment(experiment), 'error')
@@ -55,8 +56,10 @@ async function openLink(
   at: number | undefined,
 ): Promise<void> {
   model.select(undefined)
+  const codec = await import('./decode-link.ts').catch(() => undefined)
+  if (codec === undefined) return model.notices.tell(texts.challenge.notDownloaded, 'error')
   try {
-    const scenario = decodeLink(fragment)
+    const scenario = codec.decodeLink(fragment)
     // An address may name an experiment of another area than its scenario. Then its guide does not fit.
     const named = isScenarioLike(scenario) && card?.area === scenario.lab ? card : undefined
     if (isScenarioLike(scenario)) await model.open(scenario, named ?? cardOf(model, scenario), at)
@@ -107,8 +110,7 @@ function writtenGuide(model: Model): OwnGuide | undefined {
 
 /** Runs the same scenario from its start, with a change. */
 export function change(model: Model, by: Partial<Scenario>): void {
-  const scenario = model.run()?.opening.scenario
-  if (scenario !== undefined) void model.open({ ...scenario, ...by }, model.experiment())
+  void model.change((scenario) => ({ ...scenario, ...by }))
 }
 
 /** Runs the same scenario with another seed. */
@@ -119,10 +121,10 @@ export function newSeed(model: Model): void {
 
 /** Breaks one more rule on purpose, or stops breaking it. */
 export function toggleFlaw(model: Model, flaw: string): void {
-  const flaws = model.run()?.opening.scenario.flaws ?? []
-  change(model, {
+  void model.change(({ flaws = [], ...scenario }) => ({
+    ...scenario,
     flaws: flaws.includes(flaw) ? flaws.filter((name) => name !== flaw) : [...flaws, flaw],
-  })
+  }))
 }
 
 /** The title of the run: that of its experiment, or of its lab. */

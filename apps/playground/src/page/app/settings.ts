@@ -1,28 +1,18 @@
 import { type Accessor, createSignal } from 'solid-js'
-
-const prefix = 'lockstep.'
-
-function read<T>(key: string, initial: T): T {
-  try {
-    const kept: unknown = JSON.parse(localStorage.getItem(prefix + key) ?? 'null')
-    return typeof kept === typeof initial ? (kept as T) : initial
-  } catch {
-    return initial
-  }
-}
+import { readSetting, storageKey } from './storage.ts'
 
 /**
  * A signal of a string, a number or a boolean that survives a reload. Without storage it lives as
  * long as the page.
  */
 export function createSetting<T>(key: string, initial: T): [Accessor<T>, (value: T) => void] {
-  const [value, setValue] = createSignal<T>(read(key, initial))
+  const [value, setValue] = createSignal<T>(readSetting(key, initial))
   return [
     value,
     (next) => {
       setValue(() => next)
       try {
-        localStorage.setItem(prefix + key, JSON.stringify(next))
+        localStorage.setItem(storageKey(key), JSON.stringify(next))
       } catch {
         // Storage may be full or refused. The page works without it.
       }
@@ -33,7 +23,7 @@ export function createSetting<T>(key: string, initial: T): [Accessor<T>, (value:
 /** Reports what other tabs store for a setting. Returns the function that ends this. */
 export function followSetting<T>(key: string, initial: T, changed: (value: T) => void): () => void {
   const onStorage = (event: StorageEvent): void => {
-    if (event.key === prefix + key) changed(read(key, initial))
+    if (event.key === storageKey(key)) changed(readSetting(key, initial))
   }
   addEventListener('storage', onStorage)
   return () => removeEventListener('storage', onStorage)

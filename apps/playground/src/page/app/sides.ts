@@ -21,7 +21,7 @@ export function sidesOf(model: Model): readonly Side[] {
   const card = model.experiment()
   const scenario = model.run()?.opening.scenario
   if (card?.kind !== 'simulated' || scenario === undefined) return []
-  const named = (model.welcome()?.experiments ?? []).filter(
+  const named = (model.catalogue()?.experiments ?? []).filter(
     (one): one is SimulatedCard => one.kind === 'simulated' && card.compare.includes(one.id),
   )
   if (named.length > 0)

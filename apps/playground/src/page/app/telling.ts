@@ -1,5 +1,5 @@
 import { type Accessor, createEffect, createSignal, onCleanup } from 'solid-js'
-import type { Answer } from '../session/session.ts'
+import type { Told } from '../../session/speech.ts'
 import { speakerOf } from '../speech.ts'
 import { say } from '../texts.ts'
 import type { Model } from './model.ts'
@@ -9,7 +9,7 @@ const playingMs = 250
 
 /** One sentence about the step that is shown, from the session. Empty before the first one. */
 export function createTelling(model: Model): Accessor<string> {
-  const [told, setTold] = createSignal<Answer<'told'>>()
+  const [told, setTold] = createSignal<Told>()
   let waiting: ReturnType<typeof setTimeout> | undefined
   let newest = 0
   const ask = async (): Promise<void> => {
@@ -25,9 +25,17 @@ export function createTelling(model: Model): Accessor<string> {
     if (mine === newest && answer?.type === 'told') setTold(answer)
   }
   createEffect(() => {
-    model.player.shown()
+    const { row } = model.player.shown()
     model.run()
     if (model.isSwitching()) setTold(undefined)
+    const [, stored] = model.recording.stored?.told.find(([at]) => at === row) ?? []
+    if (stored !== undefined && !model.isSwitching()) {
+      newest++
+      clearTimeout(waiting)
+      waiting = undefined
+      setTold(stored)
+      return
+    }
     waiting ??= setTimeout(() => void ask(), model.player.playing() ? playingMs : restingMs)
   })
   onCleanup(() => clearTimeout(waiting))

@@ -11,6 +11,7 @@ import { PageButtons } from '../parts/page-buttons.tsx'
 import { texts } from '../texts.ts'
 import { Desk } from './desk.tsx'
 import { passKey, wordsOf } from '../app/challenge-words.ts'
+import '../styles/challenge.css'
 
 /** The face of the challenges: one of them, or the list. */
 export function Challenges(): JSX.Element {

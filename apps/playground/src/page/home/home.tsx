@@ -1,4 +1,4 @@
-import { createEffect, For, type JSX, lazy, Match, on, Show, Switch } from 'solid-js'
+import { createEffect, For, type JSX, Match, on, Show, Switch } from 'solid-js'
 import type { Tab } from '../app/address.ts'
 import { groupsOf, shownGroup } from '../app/catalogue.ts'
 import { useApp } from '../app/context.ts'
@@ -7,7 +7,7 @@ import { CentreState } from '../panels/centre-state.tsx'
 import { LanguageSwitch } from '../panels/language-switch.tsx'
 import { Notices } from '../panels/notices.tsx'
 import { Brand } from '../parts/brand.tsx'
-import { Downloaded } from '../parts/downloaded.tsx'
+import { download } from '../parts/download.tsx'
 import { Link } from '../parts/link.tsx'
 import { PageButtons } from '../parts/page-buttons.tsx'
 import { texts } from '../texts.ts'
@@ -19,7 +19,7 @@ import { Search } from './search.tsx'
 import { Ways } from './ways.tsx'
 
 /** The questions are a download of their own. */
-const Review = lazy(async () => ({ default: (await import('../review/review.tsx')).Review }))
+const review = download(() => import('../review/review.tsx'))
 
 /** The first page: a search, the ways in, and the course or the map. Its address may name an area or a review. */
 export function Home(): JSX.Element {
@@ -61,9 +61,7 @@ export function Home(): JSX.Element {
             )}
           </Match>
           <Match when={isReview()}>
-            <Downloaded>
-              <Review />
-            </Downloaded>
+            <review.Show>{({ Review }) => <Review />}</review.Show>
           </Match>
         </Switch>
       </main>

@@ -1,4 +1,4 @@
-import { createEffect, createSignal, For, type JSX } from 'solid-js'
+import { createEffect, createSignal, For, type JSX, untrack } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { openExperiment } from '../app/scenarios.ts'
 import type { Answer } from '../session/session.ts'
@@ -32,8 +32,7 @@ export function Ways(): JSX.Element {
     const way = chosen()
     if (welcome === undefined || way === undefined) return
     choose(undefined)
-    // The model first opens the address of the page, in the task in which the session greets.
-    queueMicrotask(() => open(welcome, way))
+    untrack(() => open(welcome, way))
   })
   return (
     <For each={['see', 'break', 'live'] as const}>

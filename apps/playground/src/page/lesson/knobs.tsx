@@ -11,11 +11,11 @@ export function Knobs(): JSX.Element {
   const scenario = createMemo((): Scenario | undefined => model.run()?.opening.scenario)
   const stripOf = createStrips(model, guide.knobs, scenario)
   const turn = async (knob: Knob, position: number): Promise<void> => {
-    const now = scenario()
-    if (now === undefined || position === knobPosition(now, knob)) return
     const { at } = model.player.moment
     const step = guide.steps()[guide.index()]?.id
-    if (await model.open(withKnob(now, knob, position), model.experiment(), at)) guide.stay(step)
+    const turned = (now: Scenario): Scenario | undefined =>
+      position === knobPosition(now, knob) ? undefined : withKnob(now, knob, position)
+    if (await model.change(turned, at)) guide.stay(step)
   }
   return (
     <For each={guide.knobs()}>

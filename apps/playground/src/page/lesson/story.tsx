@@ -101,7 +101,7 @@ function Caveat(): JSX.Element {
 function aboutOf(model: Model): string {
   const card = model.experiment()
   if (card === undefined) return ''
-  const known = model.welcome()?.experiments ?? []
+  const known = model.catalogue()?.experiments ?? []
   const before = known.filter(({ id }) => card.after.includes(id))
   const number = coreLessons.indexOf(card.id) + 1
   return texts.lesson.about(

@@ -6,6 +6,7 @@ import { texts } from '../texts.ts'
 import { questions } from './questions.ts'
 import { Quiz } from './quiz.tsx'
 import { Sheet } from './sheet.tsx'
+import '../styles/review.css'
 
 /** The quiz or the sheet of a chapter. Without a chapter, the quiz of all wrong answers. */
 export function Review(): JSX.Element {

@@ -33,8 +33,13 @@ export function Sheet(props: { chapter: Chapter }): JSX.Element {
         </button>
       </header>
       <h2>{texts.lesson.remember}</h2>
+      <Show when={lessons.error !== undefined}>
+        <p class="problem" role="alert">
+          {texts.challenge.notDownloaded}
+        </p>
+      </Show>
       <div class="sheet-columns">
-        <For each={lessons()}>
+        <For each={lessons.error === undefined ? lessons() : []}>
           {({ title, remember }) => (
             <section>
               <h3>{title}</h3>

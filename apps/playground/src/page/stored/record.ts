@@ -1,0 +1,130 @@
+import type { AreaWords, Sentences, Step } from '@lockstep/sim'
+import { type Library, wordsOf } from '../../session/library.ts'
+import type { ExperimentCard, FromSession, Language, ToSession } from '../../session/protocol.ts'
+import { Session } from '../../session/session.ts'
+import { phrasesZh } from '../../texts/zh-phrases.ts'
+import { coreLessons } from '../app/course.ts'
+import { outcomeOf, stepsTo } from '../guide/outcomes.ts'
+import { placesOf } from '../guide/places.ts'
+import { Run } from '../run/run.ts'
+import type { StoredRun } from './format.ts'
+
+/** Lets a session run a lesson, and keeps what it sends. Rejects if the session refuses. */
+export async function recordRun(library: Library, card: ExperimentCard): Promise<StoredRun> {
+  const ask = converse(library)
+  const catalogue = catalogueOf(library, card)
+  if (card.kind === 'traced') {
+    const messages = await ask({ type: 'trace', request: 1, experiment: card.id }, 'judged')
+    return { catalogue, messages, places: [], told: [] }
+  }
+  const messages = await ask({ type: 'open', request: 1, scenario: card.scenario }, 'judged')
+  const run = runOf(messages)
+  const outcome = outcomeOf(card.staging, card.scenario)
+  const steps: readonly Step[] = outcome === undefined ? card.steps : stepsTo(outcome, card.steps)
+  const places = placesOf(run, steps).map((place, i) => ({
+    ...place,
+    step: steps[i]?.id ?? '',
+    names: [...place.names],
+  }))
+  const told: StoredRun['told'][number][] = []
+  for (const row of new Set(places.map((place) => run.eventEnd(place.row)))) {
+    const [answer] = await ask({ type: 'tell', request: 2, row }, 'told')
+    if (answer?.type === 'told')
+      told.push([row, { text: answer.text, ...(answer.facts && { facts: answer.facts }) }])
+  }
+  return withUsedSentences({ catalogue, messages, places, told })
+}
+
+/** Leaves out the sentences of facts that do not occur. */
+function withUsedSentences(run: StoredRun): StoredRun {
+  const codes = new Set(
+    Array.from(JSON.stringify(run).matchAll(/"say":"([^"]*)"/g), ([, code]) => code),
+  )
+  const used = (all: Sentences): Sentences =>
+    Object.fromEntries(Object.entries(all).filter(([code]) => codes.has(code)))
+  const messages = run.messages.map((message) => {
+    if (message.type !== 'opened') return message
+    const { names, sentences } = message.speech
+    return {
+      ...message,
+      speech: { names, sentences: { en: used(sentences.en), zh: used(sentences.zh) } },
+    }
+  })
+  return { ...run, messages }
+}
+
+/** The words of a lesson, the titles of those that it leads to, and the terms and phrases that occur in them or its run. */
+export async function recordWords(
+  library: Library,
+  card: ExperimentCard,
+  run: StoredRun,
+  language: Language,
+): Promise<AreaWords> {
+  const all = await wordsOf(library, language, card.area)
+  const experiments = Object.fromEntries(
+    run.catalogue.experiments.flatMap(({ id }) => {
+      const words = all.experiments[id]
+      if (words === undefined) return []
+      return [[id, id === card.id ? words : { title: words.title, summary: '', steps: {} }]]
+    }),
+  )
+  const said = JSON.stringify(experiments)
+  const terms = Object.entries(all.glossary ?? {}).filter(([name]) => said.includes(name))
+  const english = JSON.stringify(
+    [run.catalogue.labs, run.messages, run.told],
+    (key, value: unknown) => (key === 'speech' ? undefined : value),
+  )
+  const phrases = [...(language === 'zh' ? phrasesZh : []), ...(all.phrases ?? [])].filter(
+    ([template]) =>
+      template
+        .split(/\{[^}]*\}/)
+        .every((text) => english.includes(JSON.stringify(text).slice(1, -1))),
+  )
+  return { experiments, glossary: Object.fromEntries(terms), phrases }
+}
+
+type Ask = (request: ToSession, last: FromSession['type']) => Promise<readonly FromSession[]>
+
+/** A session that takes one request at a time, and returns its messages up to one of a type. */
+function converse(library: Library): Ask {
+  let listener: ((message: FromSession) => void) | undefined
+  const session = new Session({ library, send: (message) => listener?.(message) })
+  return (request, last) =>
+    new Promise((resolve, reject) => {
+      const messages: FromSession[] = []
+      listener = (message) => {
+        if (message.type === 'refused') reject(new Error(message.text))
+        if (message.type !== 'progress') messages.push(structuredClone(message))
+        if (message.type === last) resolve(messages)
+      }
+      session.receive(request)
+    })
+}
+
+function runOf([opened, ...rest]: readonly FromSession[]): Run {
+  if (opened?.type !== 'opened') throw new Error('A run must begin with the message "opened".')
+  const run = new Run(opened)
+  for (const message of rest) {
+    if (message.type === 'rows') run.append(message.rows)
+    if (message.type === 'summaries') run.summarize(message.changes)
+    if (message.type === 'history') run.operations = message.operations
+  }
+  return run
+}
+
+/** The lesson with those that it builds on, is compared with, or is followed by, in the order of the catalogue. */
+function catalogueOf({ catalogue }: Library, card: ExperimentCard): StoredRun['catalogue'] {
+  const { labs, experiments } = catalogue
+  const groupOf = (one: ExperimentCard): string => (one.kind === 'traced' ? one.group : one.area)
+  const order = coreLessons.includes(card.id)
+    ? coreLessons
+    : experiments.filter((one) => groupOf(one) === groupOf(card)).map(({ id }) => id)
+  const ids = [card.id, order[order.indexOf(card.id) + 1], ...card.after, ...card.compare]
+  const flaws = card.kind === 'simulated' ? card.scenario.flaws : []
+  return {
+    labs: labs
+      .filter(({ name }) => name === card.area)
+      .map((lab) => ({ ...lab, flaws: lab.flaws.filter(({ name }) => flaws?.includes(name)) })),
+    experiments: experiments.filter(({ id }) => ids.includes(id)),
+  }
+}
