@@ -27,7 +27,7 @@ const randomKeys: IdExperiment = {
       look: ['n1'],
       ask: { choices: ['v4', 'v7'], right: 'v4' },
     },
-    { id: 'end', when: 'at > 2080', look: ['n1'] },
+    { id: 'end', when: 'at > 2080', look: ['db'], pictures: ['boxes'] },
     { id: 'why', look: ['n1'] },
   ],
   scenario: {

@@ -5,7 +5,7 @@ import { put, source, steady, writes, type ZabExperiment } from './steady.ts'
 const broadcast: ZabExperiment = {
   id: 'zab-broadcast',
   chapter: 'broadcast',
-  pictures: ['logs', 'lanes'],
+  pictures: ['lanes', 'logs'],
   windowMs: [198, 254],
   code: source('core/leading.ts##count'),
   minutes: 3,

@@ -35,6 +35,8 @@ export const lessons: AreaWords['experiments'] = {
       'XA and TCC have no dirty reads.',
       'In AT mode, SELECT FOR UPDATE waits for the global lock and avoids them.',
     ],
+    differs:
+      'This run is the library’s AT, which has a PREPARE and no TC. Seata’s AT has the same dirty read.',
     elsewhere: [
       'Seata: AT mode is read uncommitted by default; use `SELECT FOR UPDATE` with `@GlobalLock`',
     ],
@@ -113,6 +115,8 @@ export const lessons: AreaWords['experiments'] = {
       'TCC and Saga hold none, and meet no isolation level.',
       'Their steps should commute, or take a semantic lock of their own.',
     ],
+    differs:
+      'This run is the library’s saga, which starts independent steps in parallel. The textbook’s runs them one by one.',
     elsewhere: [
       'Seata: Saga mode guarantees no isolation, and leaves it to the design of the business',
     ],

@@ -33,6 +33,7 @@ export const lessons: AreaWords['experiments'] = {
       'XA 和 TCC 没有脏读。',
       '在 AT 模式下，SELECT FOR UPDATE 会等待全局锁，从而避免脏读。',
     ],
+    differs: '这次运行用的是本库的 AT，它有 PREPARE 而没有 TC。Seata 的 AT 同样会出现脏读。',
     elsewhere: ['Seata：AT 模式默认是读未提交；可配合 `@GlobalLock` 使用 `SELECT FOR UPDATE`'],
     topics: [
       { name: '脏读', also: ['G1a', '读未提交'], step: 'undone' },
@@ -103,6 +104,7 @@ export const lessons: AreaWords['experiments'] = {
       'TCC 和 Saga 不持锁，不满足任何隔离级别。',
       '它们的步骤应当满足交换律，或者自己加语义锁。',
     ],
+    differs: '这次运行用的是本库的 Saga，互不依赖的步骤会并行执行；教科书的 Saga 则逐个执行。',
     elsewhere: ['Seata：Saga 模式不保证隔离性，需要在业务设计中应对'],
     topics: [{ name: '写循环', also: ['G0', '可交换的更新'], step: 'second' }],
   },
