@@ -133,6 +133,8 @@ export type FromSession =
       /** What epochs are called here, such as 'term'. */
       readonly epoch: string
       readonly speech: Speech
+      /** Why this scenario cannot run live, although its lab can. */
+      readonly notLive?: string
       readonly fromRow: number
     }
   /** A traced run, complete. A `judged` follows. It has no rows, and nothing can be done to it. */

@@ -150,6 +150,7 @@ export class Simulation {
     this.#rows = new RowsBuilder(lab.views, fromRow)
     const { clients } = this.#execution
     const nodes = this.#execution.states().map(({ id }) => id)
+    const notLive = lab.live?.refuses?.(this.#execution.scenario.config)
     send({
       type: 'opened',
       request,
@@ -160,6 +161,7 @@ export class Simulation {
       clients,
       epoch: lab.views.legend.epoch,
       speech: speechOf(lab, this.#execution.scenario, [...nodes, ...clients]),
+      ...(notLive !== undefined && { notLive }),
       fromRow,
     })
   }

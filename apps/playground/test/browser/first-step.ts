@@ -15,8 +15,9 @@ export interface ShownStep {
  * Runs in the page, whose content security policy forbids the `eval` of `waitForFunction`. A step is there when it has
  * its text, its place in the run and a picture. It is drawn after the next frame.
  */
-const watch = `window.shownStep = new Promise((resolve) => {
-  const parts = ['.moments button', '.story-text:not(:empty)', '.lesson-stage .tabs']
+const watch = `window.shownStep = new Promise((resolve, reject) => {
+  setTimeout(() => reject(new Error('No step appeared within 30 seconds.')), 30000)
+  const parts = ['.moments button', '.story-text:not(:empty)', '.lesson-stage .pictures']
   const observer = new MutationObserver(() => {
     if (!parts.every((part) => document.querySelector(part))) return
     observer.disconnect()

@@ -60,6 +60,14 @@ describe.skipIf(!findChromium())('the page on a static host', () => {
     await page.close()
   })
 
+  test('stays in a lesson that cannot go live, and says why', async () => {
+    const { page } = await site.open('?lang=zh&experiment=raft-log-conflict')
+    await page.getByTestId('go-live').click()
+    await page.getByText('教科书版本的 Raft 只能在模拟器中运行。').waitFor()
+    await page.getByTestId('step').waitFor()
+    await page.close()
+  })
+
   test.each([
     ['judgeLinear', 'judgeLinearizable'],
     ['path of one write', 'The path of one write'],

@@ -148,6 +148,7 @@ export const chapters: readonly Chapter[] = [
     groups: ['lock'],
     lessons: [
       'lock-set-nx-px',
+      'lock-pause',
       'lock-failover',
       'lock-redlock',
       'lock-redlock-clock',

@@ -1,0 +1,155 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { decodeLink } from '@lockstep/sim'
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { labs, tracedAreas } from '../../src/areas.ts'
+import { placesOf } from '../../src/page/guide/places.ts'
+import { fileOf, type StoredRun, unpack } from '../../src/page/stored/format.ts'
+import { builtPage } from '../../src/server/server.ts'
+import { experimentCards } from '../../src/session/cards.ts'
+import type { FromSession } from '../../src/session/protocol.ts'
+import { played } from '../page/played.ts'
+import { Page as Reader } from '../session/page.ts'
+import { findChromium, loadedKilobytes, Playground, shownStep } from './browser.ts'
+import { serveStatic } from './static-host.ts'
+
+const cards = experimentCards(labs, tracedAreas)
+const kilobytesMax = 150
+/** The longest run of all, in an optional lesson, exceeds that in Chinese. */
+const exceptions: Readonly<Record<string, number>> = { 'raft-rolling-restart': 155 }
+
+function pathOf(file: string): string {
+  const lessons = join(builtPage, 'lessons')
+  return join(lessons, readdirSync(lessons)[0] ?? '', file)
+}
+
+/** The messages of a run, with only the sentences whose facts occur in a text. */
+function runIn(messages: readonly FromSession[], text: string): readonly FromSession[] {
+  const used = (sentences: object) =>
+    Object.fromEntries(
+      Object.entries(sentences).filter(([code]) => text.includes(`"say":"${code}"`)),
+    )
+  return messages
+    .filter(({ type }) => type !== 'welcome' && type !== 'progress')
+    .map((message) => {
+      if (message.type !== 'opened') return message
+      const { names, sentences } = message.speech
+      return {
+        ...message,
+        speech: { names, sentences: { en: used(sentences.en), zh: used(sentences.zh) } },
+      }
+    })
+}
+
+test.each(cards)('the stored run of $id equals that of a session', async (card) => {
+  const text = gunzipSync(readFileSync(pathOf(fileOf(card.id, 'run')))).toString()
+  const stored = unpack(JSON.parse(text) as StoredRun)
+  expect(stored.catalogue.experiments).toContainEqual(card)
+  if (card.kind === 'traced') {
+    const reader = new Reader()
+    await reader.run({ type: 'trace', experiment: card.id })
+    expect(stored.messages).toEqual(runIn(reader.messages, text))
+    return
+  }
+  const { page, run } = await played(card.scenario)
+  expect(stored.messages).toEqual(runIn(page.messages, text))
+  const places = placesOf(run, card.steps)
+  expect(
+    stored.places.map(({ step: _step, names, ...rest }) => ({ ...rest, names: new Map(names) })),
+  ).toEqual(places)
+  expect(new Set(stored.told.map(([row]) => row))).toEqual(
+    new Set(places.map(({ row }) => run.eventEnd(row))),
+  )
+  for (const [row, told] of stored.told)
+    expect(await page.answer(page.ask({ type: 'tell', row }))).toMatchObject(told)
+})
+
+describe.skipIf(!findChromium())('a stored lesson', () => {
+  let site: Playground
+
+  beforeAll(async () => {
+    site = await Playground.on(await serveStatic())
+  })
+
+  afterAll(() => site.end())
+
+  /** A tab whose worker cannot start until `release` is called. */
+  async function held(): Promise<{ readonly page: Page; readonly release: () => void }> {
+    const page = await site.newPage()
+    const { promise, resolve } = Promise.withResolvers<undefined>()
+    await page.context().route(/\/worker-[^/]*\.js$/, async (route) => {
+      await promise
+      await route.continue()
+    })
+    return { page, release: () => resolve(undefined) }
+  }
+
+  // Chinese loads all that English does, and more.
+  test.each(['simulated', 'traced'])(
+    'that is %s appears without a session, within its size',
+    async (kind) => {
+      const ids = cards.filter((card) => card.kind === kind).map(({ id }) => id)
+      const { page } = await held()
+      const { files } = await shownStep(page, `${site.url}?lang=zh&experiment=${ids[0]}`)
+      const common = files.filter((file) => !/^(lessons|patterns)\//.test(file))
+      expect(files.filter((file) => file.startsWith('lessons/'))).toHaveLength(2)
+      const shared = loadedKilobytes(builtPage, common)
+      const tooLarge = ids.flatMap((id) => {
+        const own =
+          statSync(pathOf(fileOf(id, 'run'))).size + statSync(pathOf(fileOf(id, 'zh'))).size
+        const listing = loadedKilobytes(
+          builtPage,
+          kind === 'traced' ? [`patterns/zh/${id}.json`] : [],
+        )
+        const kilobytes = shared + own / 1000 + listing
+        return kilobytes > (exceptions[id] ?? kilobytesMax) ? [[id, kilobytes]] : []
+      })
+      expect(tooLarge).toEqual([])
+      await page.close()
+    },
+  )
+
+  test('keeps a crash and two turns of knobs that come before the session', async () => {
+    const { page, release } = await held()
+    await page.goto(`${site.url}?experiment=lock-pause&step=2`)
+    await page.getByTestId('telling').locator('span:not(:empty)').waitFor()
+    const choice = page.locator('.knob .choice').last()
+    const slider = page.locator('.knob input').first()
+    await page.getByTestId('tab-ring').click()
+    await page.locator('[data-node]').first().click({ button: 'right' })
+    await page
+      .getByRole('menuitem', { name: /^Crash/ })
+      .first()
+      .click()
+    await choice.click()
+    await slider.fill('0')
+    const shown = await page.locator('.knob output').first().textContent()
+    release()
+    await page.waitForURL(/#./)
+    await choice.and(page.locator('[aria-pressed="true"]')).waitFor()
+    await page
+      .locator('.knob output')
+      .first()
+      .getByText(shown ?? '', { exact: true })
+      .waitFor({ state: 'detached' })
+    expect(await slider.inputValue()).toBe('0')
+    await expect
+      .poll(() => JSON.stringify(decodeLink(new URL(page.url()).hash.slice(1))))
+      .toContain('"crash"')
+    await page.close()
+  })
+
+  test.each([
+    ['is missing', { status: 404 }],
+    ['is damaged', { body: '<!doctype html>' }],
+  ])('that %s is run by the session', async (_, response) => {
+    const page = await site.newPage()
+    await page.route(/\.run\.bin$/, (route) => route.fulfill(response))
+    await page.goto(`${site.url}?experiment=raft-election&step=3`)
+    await page.locator('[data-node="n3"][data-role="leader"]').waitFor()
+    expect(await page.getByRole('alert').count()).toBe(0)
+    await page.close()
+  })
+})

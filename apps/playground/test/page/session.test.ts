@@ -1,0 +1,86 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { SessionClient } from '../../src/page/session/session.ts'
+import type { Listener } from '../../src/page/session/transport.ts'
+import { labNamed } from '../../src/areas.ts'
+import type { FromSession, ToSession } from '../../src/session/protocol.ts'
+import { Page } from '../session/page.ts'
+
+const scenario = labNamed('idgen').experiments[0]?.scenario
+if (scenario === undefined) throw new Error('The lab has no experiment.')
+const page = new Page()
+await page.run({ type: 'open', scenario })
+const [welcome, ...run] = page.messages
+const traceHash = page.judged?.traceHash
+
+/** A client whose session is played by the test. */
+function connected() {
+  const sent: ToSession[] = []
+  const heard: FromSession['type'][] = []
+  let session: Listener | undefined
+  const client = new SessionClient(
+    (listener) => {
+      session = listener
+      return { send: (request) => sent.push(request), close: () => {} }
+    },
+    { status: () => {}, speech: () => {}, message: ({ type }) => heard.push(type) },
+  )
+  const say = (message: FromSession | undefined): void => message && session?.message(message)
+  const sayRun = (request: number): void => {
+    for (const message of run) say(message.type === 'opened' ? { ...message, request } : message)
+  }
+  return { client, sent, heard, say, sayRun }
+}
+
+describe('a client that shows a stored run', () => {
+  const edits = fc.array(fc.constantFrom('undo', 'redo' as const), { maxLength: 8 })
+
+  test('sends all edits in their order, and none before the session has caught up', () => {
+    fc.assert(
+      fc.property(edits, edits, (early, late) => {
+        const { client, sent, heard, say, sayRun } = connected()
+        client.catchUp({ type: 'open', scenario }, traceHash)
+        for (const type of early) void client.ask({ type })
+        expect(sent).toEqual([])
+        say(welcome)
+        for (const type of late) void client.ask({ type })
+        expect(sent.map(({ type }) => type)).toEqual(['open'])
+        sayRun(1)
+        expect(sent.map(({ type }) => type)).toEqual(['open', ...early, ...late])
+        expect(heard).toEqual(['welcome'])
+      }),
+    )
+  })
+
+  test("reports the session's run if that has another hash", () => {
+    const { client, heard, say, sayRun } = connected()
+    client.catchUp({ type: 'open', scenario }, 'of another build')
+    say(welcome)
+    sayRun(1)
+    expect(heard).toEqual(['welcome', ...run.map(({ type }) => type)])
+  })
+
+  test('hides the run that it asked for earlier, and reports the next one', () => {
+    const { client, heard, say, sayRun } = connected()
+    say(welcome)
+    void client.ask({ type: 'open', scenario })
+    client.catchUp({ type: 'open', scenario }, traceHash)
+    void client.ask({ type: 'open', scenario })
+    sayRun(1)
+    sayRun(2)
+    expect(heard).toEqual(['welcome'])
+    sayRun(3)
+    expect(heard).toHaveLength(1 + run.length)
+  })
+
+  test('refuses an edit if the session could not catch up, because it would change another run', async () => {
+    const { client, sent, heard, say } = connected()
+    say(welcome)
+    client.catchUp({ type: 'open', scenario }, traceHash)
+    const edit = client.ask({ type: 'undo' })
+    say({ type: 'refused', request: 1, code: 'not-downloaded', text: '' })
+    await expect(edit).rejects.toMatchObject({ code: 'not-downloaded' })
+    expect(sent).toHaveLength(1)
+    expect(heard).toContain('refused')
+  })
+})
