@@ -2,7 +2,7 @@ import { loadedKilobytes, Playground, shownStep } from '@lockstep/playground/bro
 import { builtPage, startServer } from '@lockstep/playground/server'
 
 /** What a browser loads for the first step of a lesson that runs without a server. */
-export interface LessonLoad {
+interface LessonLoad {
   /** Everything that was requested before the step appeared, compressed by gzip. */
   readonly kilobytes: number
   /** From the beginning of the navigation until the step is drawn with its picture. The median of some loads. */

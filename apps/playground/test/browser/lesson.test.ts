@@ -105,6 +105,8 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
     const { page, errors } = await open('')
     const { promise: greeted, resolve: greet } = Promise.withResolvers<undefined>()
     const { promise: released, resolve: release } = Promise.withResolvers<undefined>()
+    // Without its stored run, the lesson waits for the session.
+    await page.route(/\.run\.bin$/, (route) => route.fulfill({ body: '' }))
     await page.routeWebSocket(/./, (socket) => {
       let heard = 0
       // Only the greeting arrives at once.

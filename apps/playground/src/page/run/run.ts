@@ -29,6 +29,8 @@ export interface Opening {
   /** The lab's word for epochs, such as 'term'. */
   readonly epoch: string
   readonly speech?: Speech
+  /** Why this scenario cannot run live, although its lab can. */
+  readonly notLive?: string
 }
 
 /**
