@@ -2,7 +2,7 @@ import { defineConfig, type Plugin } from 'vite'
 import solid from 'vite-plugin-solid'
 import { sandbox } from './challenge/sandbox/plugin.ts'
 import { splitAreas } from './split/plugin.ts'
-import { storeLessons } from './stored/plugin.ts'
+import { storeLessons } from './recorder/plugin.ts'
 
 /**
  * Lets the browser fetch `main.tsx` together with `start.ts`, which imports it only after the

@@ -7,7 +7,7 @@ import { coreLessons } from '../app/course.ts'
 import { outcomeOf, stepsTo } from '../guide/outcomes.ts'
 import { placesOf } from '../guide/places.ts'
 import { Run } from '../run/run.ts'
-import type { StoredRun } from './format.ts'
+import type { StoredRun } from '../stored/format.ts'
 
 /** Lets a session run a lesson, and keeps what it sends. Rejects if the session refuses. */
 export async function recordRun(library: Library, card: ExperimentCard): Promise<StoredRun> {

@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib'
 import { labs, tracedAreas, ways } from '../../areas.ts'
 import { libraryOf } from '../../session/library.ts'
-import { fileOf, pack } from './format.ts'
+import { fileOf, pack } from '../stored/format.ts'
 import { recordRun, recordWords } from './record.ts'
 
 const library = libraryOf({ labs, tracedAreas }, ways)
