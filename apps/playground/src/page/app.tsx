@@ -59,7 +59,10 @@ export function App(props: Start): JSX.Element {
     await openAddress(app, address)
     openings--
   }
-  const model = new Model(props.connect, () => void open(readAddress(location)), props.loadLesson)
+  // The workbench needs its session at once, so it gains nothing from a stored run.
+  const loadLesson: LoadLesson = async (id, wanted) =>
+    view.face() === 'lesson' ? await props.loadLesson(id, wanted) : undefined
+  const model = new Model(props.connect, () => void open(readAddress(location)), loadLesson)
   const finished = createStoredIds('finished')
   const answered = {
     right: createStoredIds('answered.right'),

@@ -17,10 +17,12 @@ const connect = session === 'server' ? connectSocket : connectWorker
 const loadLesson: LoadLesson =
   folder === undefined ? async () => undefined : lessonsIn(new URL(folder, document.baseURI))
 
-const { experiment, link } = readAddress(location)
+const { face, experiment, link } = readAddress(location)
 const language = wantedLanguage()
 const first =
-  experiment === undefined || link !== undefined ? undefined : loadLesson(experiment, language)
+  face !== 'lesson' || experiment === undefined || link !== undefined
+    ? undefined
+    : loadLesson(experiment, language)
 const start = { connect: (first === undefined ? early : whenIdle)(connect), loadLesson }
 
 // Whoever needs these parts imports them again, and reports a failure.

@@ -152,4 +152,12 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
     expect(await page.getByRole('alert').count()).toBe(0)
     await page.close()
   })
+
+  test('opens at the time that its address names', async () => {
+    const { page } = await playground.open('?experiment=raft-election&at=777')
+    await page.getByTestId('step').waitFor()
+    await page.getByTestId('clock').filter({ hasText: '777' }).waitFor()
+    expect(new URL(page.url()).searchParams.get('at')).toBe('777')
+    await page.close()
+  })
 })

@@ -175,6 +175,7 @@ export class Model {
     config = {},
     flaws = [],
   }: Pick<Scenario, 'lab' | 'nodes' | 'config' | 'flaws'>): Promise<void> {
+    await this.#greeting.promise
     if (this.welcome()?.live === false) return this.notices.tell(texts.home.liveElsewhere, 'error')
     this.#openings++
     this.#setSwitching(false)

@@ -34,6 +34,8 @@ export async function openAddress(app: App, address: Address): Promise<void> {
   if (link !== undefined) await openLink(model, link, card, at)
   else await openExperiment(model, card ?? cards[0], at)
   guide.arrive(step, at === undefined)
+  // A stored run is complete at once, so the guide has gone to its step already.
+  if (at !== undefined && model.recording.stored !== undefined) model.player.restore(at)
 }
 
 /** Opens an experiment from its start, or at a time. */
