@@ -114,7 +114,12 @@ export const electionRestriction: RaftExperiment = {
       look: ['n3'],
       ask: { choices: ['yes', 'no'], right: 'no' },
     },
-    { id: 'refuses', when: { mark: 'refused a stale log' }, look: ['n2'] },
+    {
+      id: 'refuses',
+      when: { kind: 'deliver', node: 'n3', peer: 'n2' },
+      look: ['n2'],
+      windowMs: [415, 445],
+    },
     { id: 'leads', when: { mark: 'became leader', node: 'n2' }, look: ['n2'] },
     { id: 'equal', when: 'nodes.n3.log.end > 4', look: ['n3'] },
   ],

@@ -166,7 +166,7 @@ const joint: RaftExperiment = {
     { id: 'change', when: { mark: 'entered a joint configuration', as: 'leader' }, look: ['logs'] },
     {
       id: 'joint',
-      pictures: ['boxes'],
+      pictures: ['logs'],
       look: ['leader'],
       ask: { choices: ['new', 'both'], right: 'both' },
     },
