@@ -1,11 +1,13 @@
 import { endsWithin, Semaphore } from '@lockstep/process/async'
-import { transactionVariables } from '@lockstep/process/internal'
+import { type AmbientTransaction, transactionVariables } from '@lockstep/process/internal'
 import { type Creation, runningCreation } from '../ioc/creation.ts'
 import type { Isolation } from './isolation.ts'
 import { TransactionError } from './transaction-error.ts'
 
 /** How long a transaction waits at its end for joined work that nobody has awaited. */
 const unfinishedMsMax = 30_000
+
+type UnitState = 'open' | 'kept' | 'undone'
 
 /** A transaction, or a nested part of it that can be undone alone. */
 export class Unit<T> {
@@ -20,9 +22,11 @@ export class Unit<T> {
   readonly nesting: Semaphore = new Semaphore()
   /** How often the unit's own work has asked for the transaction. */
   uses = 0
-  /** Whether another process decides the end. */
+  /** Whether somebody else decides the end. */
   isForeign: boolean
-  state: 'open' | 'kept' | 'undone' = 'open'
+  #state: UnitState = 'open'
+  /** A global transaction that was begun without the framework. It cannot wait for parts, but they can veto it. */
+  #found: AmbientTransaction | undefined
   readonly #parts = new Set<Promise<unknown>>()
   readonly #begunIn: Creation | undefined = runningCreation.getStore()
   readonly #scope: object | undefined = transactionVariables()?.scope.getStore()
@@ -32,6 +36,19 @@ export class Unit<T> {
     this.isolation = isolation
     this.outer = outer
     this.isForeign = outer?.isForeign ?? false
+  }
+
+  /** The unit of a global transaction that other code has begun and will end. */
+  static found(transaction: AmbientTransaction): Unit<AmbientTransaction> {
+    const unit = new Unit(transaction, undefined)
+    unit.isForeign = true
+    unit.#found = transaction
+    return unit
+  }
+
+  get state(): UnitState {
+    if (this.#found === undefined || this.#found.isOpen) return this.#state
+    return this.#found.isRolledBack === true ? 'undone' : 'kept'
   }
 
   /**
@@ -46,13 +63,21 @@ export class Unit<T> {
     return holder?.definition.scope === 'singleton' && !holder.isMaking
   }
 
+  /** Makes the unit rollback-only. */
+  fail(error: unknown): void {
+    this.failures.push(error)
+    this.#found?.veto('a transactional method has failed')
+  }
+
   /** Lets the unit's end wait for a part, even if its caller does not. */
   async including<R>(part: Promise<R>): Promise<R> {
     this.#parts.add(part)
+    const withdrawVeto = this.#found?.veto('the work ended before a transactional method')
     try {
       return await part
     } finally {
       this.#parts.delete(part)
+      withdrawVeto?.()
     }
   }
 
@@ -66,9 +91,9 @@ export class Unit<T> {
     if (isWaiting()) {
       const message =
         'work that joined the transaction did not end with it; await that work, or let it be requires-new'
-      this.failures.push(new TransactionError('rolled-back', message))
+      this.fail(new TransactionError('rolled-back', message))
     }
-    this.state = this.failures.length === 0 ? 'kept' : 'undone'
-    return this.state
+    this.#state = this.failures.length === 0 ? 'kept' : 'undone'
+    return this.#state
   }
 }

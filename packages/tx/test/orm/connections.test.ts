@@ -245,8 +245,8 @@ describe('the pool for MySQL', () => {
   })
 
   test.each([
-    ["SET time_zone = '+00:00'", null, 1],
-    ["SET time_zone = '+08:00'", expect.objectContaining({ code: 'invalid-option' }), 1],
+    ["SET time_zone = '+00:00'", null, 0],
+    ["SET time_zone = '+08:00'", expect.objectContaining({ code: 'invalid-option' }), 0],
     ["x; SET time_zone = '+08:00'", null, 2],
     ["SET time_zone = '+08:00'; x", null, 2],
   ])("checks Sequelize's first statement %s", async (sql, error, sends) => {
@@ -255,9 +255,10 @@ describe('the pool for MySQL', () => {
     expect(connection.once('error', () => undefined)).toBe(false)
     await called((reply) => connection.once('connect', reply))
     const ask = async (text) => (await called((reply) => connection.query(text, reply)))[0]
+    const refusal = expect.objectContaining({ code: 'invalid-option' })
     expect([await ask(sql), await ask(sql), connection.stream]).toEqual([
       error,
-      null,
+      sends === 0 ? refusal : null,
       { destroyed: false },
     ])
     expect(log.filter((one) => one.includes(sql))).toHaveLength(sends)

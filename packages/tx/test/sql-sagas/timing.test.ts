@@ -1,61 +1,12 @@
 /** When a saga stays in its process, and when it waits in the database. Time passes only when a test says so. */
 import { DatabaseSync } from 'node:sqlite'
-import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { Saga } from '../../src/index.ts'
 import { SqlSagas } from '../../src/sql-sagas/index.ts'
 
-beforeEach(
-  () =>
-    void vi.useFakeTimers({
-      now: 2 ** 41,
-      toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'],
-    }),
-)
-afterEach(() => void vi.useRealTimers())
+import { clock, failing, opened, pass, useVirtualTime } from './virtual-time.ts'
 
-const pass = (ms = 0) => vi.advanceTimersByTimeAsync(ms)
-const clock = {
-  wall: () => Date.now(),
-  elapsed: () => Date.now(),
-  sleep: (ms, { signal } = {}) =>
-    new Promise<void>((resolve, reject) => {
-      if (signal?.aborted) return reject(signal.reason)
-      const timer = setTimeout(resolve, ms)
-      signal?.addEventListener('abort', () => (clearTimeout(timer), reject(signal.reason)))
-    }),
-}
-const failing = () => Promise.reject(new Error('down'))
-
-async function opened(sagas, options = {}, database = new DatabaseSync(':memory:')) {
-  const heard: string[] = []
-  const hear = (what) => (id, more) =>
-    void heard.push(`${what} ${id?.message ?? id} ${more?.message ?? more ?? ''}`.trim())
-  const observer = Object.fromEntries(
-    ['failed', 'undoing', 'ended', 'parked', 'stalled'].map((what) => [what, hear(what)]),
-  )
-  const engine = await SqlSagas.open({
-    name: 'shop',
-    sagas,
-    database,
-    clock,
-    observer,
-    pollMs: 100,
-    leaseMs: 3e6,
-    ...options,
-  })
-  onTestFinished(() => engine.close())
-  const start = async (id = '1', more = {}, saga = sagas[0]) => (
-    await engine.start(saga, null, { id, ...more }), await pass()
-  )
-  /** The state of a saga, and in how many milliseconds it is due. */
-  const standing = (id = '1') => {
-    const { state, due } = database
-      .prepare('select state, due from lockstep_saga where id = ?')
-      .get(id)
-    return state === 'waiting' ? [state, due - Date.now()] : [state]
-  }
-  return { engine, database, heard, start, standing }
-}
+useVirtualTime()
 
 describe('a sleeping saga', () => {
   test.each([
@@ -320,3 +271,53 @@ describe('an engine', () => {
     ])
   })
 })
+
+describe('a full engine', () => {
+  test('gives a free place to the saga that has waited, without a poll', async () => {
+    const begun: string[] = []
+    const saga = Saga.named('order').step('a', {
+      run: ({ input }) => (begun.push(input), clock.sleep(5)),
+    })
+    const { engine } = await opened([saga], { runningMax: 1 })
+    const greedy = engine.run(saga, 'first').then(() => engine.run(saga, 'greedy'))
+    await engine.start(saga, 'modest')
+    await pass(30)
+    expect(begun).toEqual(['first', 'modest', 'greedy'])
+    await greedy
+  })
+})
+
+test('an engine that closes keeps its lease until its steps have ended', async () => {
+  let calls = 0
+  const saga = Saga.named('order').step('a', { run: () => (calls++, clock.sleep(1_000)) })
+  const { engine, database, start } = await opened([saga], { leaseMs: 300 })
+  await start()
+  const expiry = () =>
+    database.prepare('select count(*) as count from lockstep_saga_engine where expires > 0').get()
+  const closing = engine.close()
+  database.exec('update lockstep_saga_engine set expires = 0')
+  await pass(150)
+  const renewed = expiry().count
+  await pass(1_000)
+  await closing
+  expect([renewed, expiry().count, calls]).toEqual([1, 0, 1])
+})
+
+test.each([
+  ['step', { timeoutMs: 500 }, {}],
+  ['saga', {}, { timeoutMs: 500 }],
+])(
+  'a signal is too late after the timeout of its %s, even if no process has noticed',
+  async (_, ofStep, ofSaga) => {
+    const saga = Saga.named('order').waitFor('payment', ofStep)
+    const { engine, database, start } = await opened([saga])
+    await start('1', ofSaga)
+    await start('2', ofSaga)
+    await engine.close()
+    const { engine: front } = await opened([saga], { runningMax: 0 }, database)
+    await pass(499)
+    expect(await front.signal('1', 'payment')).toBe(true)
+    await pass(1)
+    expect(await front.signal('2', 'payment')).toBe(false)
+  },
+)
