@@ -43,16 +43,25 @@ function runIn(messages: readonly FromSession[], text: string): readonly FromSes
     })
 }
 
-test.each(cards)('the stored run of $id equals that of a session', async (card) => {
-  const text = gunzipSync(readFileSync(pathOf(fileOf(card.id, 'run')))).toString()
-  const stored = unpack(JSON.parse(text) as StoredRun)
+function storedOf(id: string): { readonly text: string; readonly stored: StoredRun } {
+  const text = gunzipSync(readFileSync(pathOf(fileOf(id, 'run')))).toString()
+  return { text, stored: unpack(JSON.parse(text) as StoredRun) }
+}
+
+const traced = cards.filter((card) => card.kind === 'traced')
+const simulated = cards.filter((card) => card.kind === 'simulated')
+
+test.each(traced)('the stored calls of $id equal those of a session', async (card) => {
+  const { text, stored } = storedOf(card.id)
+  const reader = new Reader()
+  await reader.run({ type: 'trace', experiment: card.id })
   expect(stored.catalogue.experiments).toContainEqual(card)
-  if (card.kind === 'traced') {
-    const reader = new Reader()
-    await reader.run({ type: 'trace', experiment: card.id })
-    expect(stored.messages).toEqual(runIn(reader.messages, text))
-    return
-  }
+  expect(stored.messages).toEqual(runIn(reader.messages, text))
+})
+
+test.each(simulated)('the stored run of $id equals that of a session', async (card) => {
+  const { text, stored } = storedOf(card.id)
+  expect(stored.catalogue.experiments).toContainEqual(card)
   const { page, run } = await played(card.scenario)
   expect(stored.messages).toEqual(runIn(page.messages, text))
   const places = placesOf(run, card.steps)
@@ -154,7 +163,7 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
   })
 
   test('opens at the time that its address names', async () => {
-    const { page } = await playground.open('?experiment=raft-election&at=777')
+    const { page } = await site.open('?experiment=raft-election&at=777')
     await page.getByTestId('step').waitFor()
     await page.getByTestId('clock').filter({ hasText: '777' }).waitFor()
     expect(new URL(page.url()).searchParams.get('at')).toBe('777')

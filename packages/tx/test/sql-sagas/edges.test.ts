@@ -15,7 +15,7 @@ const slow = Saga.named('report').step('a', { run: endless })
 function watched() {
   const database = new DatabaseSync(':memory:')
   const prepare = database.prepare.bind(database)
-  const seen = { all: [] as string[], before: (_: string): unknown => undefined }
+  const seen = { all: [] as string[], before: (_sql: string): unknown => undefined }
   database.prepare = (sql) => {
     const statement = prepare(sql)
     for (const method of sql.includes('lockstep_saga') ? ['all', 'run'] : []) {

@@ -1,6 +1,5 @@
 /** When a saga stays in its process, and when it waits in the database. Time passes only when a test says so. */
-import { DatabaseSync } from 'node:sqlite'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { Saga } from '../../src/index.ts'
 import { SqlSagas } from '../../src/sql-sagas/index.ts'
 

@@ -154,8 +154,8 @@ export class Model {
     const card = this.experiment()
     const changed = this.#edited.then(() => {
       const now = this.run()?.opening.scenario
-      const next = now !== undefined && card === this.experiment() ? by(now) : undefined
-      return next !== undefined && this.open(next, card, at)
+      const edited = now !== undefined && card === this.experiment() ? by(now) : undefined
+      return edited !== undefined && this.open(edited, card, at)
     })
     this.#edited = changed
     return changed
