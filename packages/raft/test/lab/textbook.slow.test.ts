@@ -12,7 +12,7 @@ test.each(versions)(
       ...raftLab.scenario,
       nodes: 3,
       config: {
-        textbook: { etcd, applyMs: 10, flushMs: 10, stepsBack: etcd === '3.1' ? 'term' : 'entry' },
+        textbook: { etcd, applyMs: 10, writeMs: 10, stepsBack: etcd === '3.1' ? 'term' : 'entry' },
       },
       work: { script: writerAndReader(60, 40), timeoutMs: 3_000 },
       faults: {

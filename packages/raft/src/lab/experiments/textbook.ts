@@ -148,7 +148,7 @@ export const readByIndex: RaftExperiment = {
     config: {
       attemptTimeoutMs: 400,
       heartbeatMs: 100,
-      textbook: { applyMs: 70, flushMs: 50, etcd: '3.1' },
+      textbook: { applyMs: 70, writeMs: 50, etcd: '3.1' },
     },
     work: {
       script: [

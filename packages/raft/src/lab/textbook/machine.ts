@@ -8,7 +8,7 @@ export class SlowMachine {
   readonly store: Map<string, string> = new Map()
   applied = 0
   isApplying = false
-  isFlushing = false
+  isWriting = false
   readonly #context: Pick<Context, 'setTimer' | 'mark'>
   readonly #settings: TextbookSettings
   /** The writes that were applied, by session and number. A client may repeat one. */
@@ -24,9 +24,9 @@ export class SlowMachine {
     return (this.#settings.applyMs ?? 0) > 0
   }
 
-  /** Before etcd 3.2, a flush holds the one lock of the storage. */
+  /** Before etcd 3.2, a write transaction holds the one lock of the storage. */
   get isLocked(): boolean {
-    return this.isFlushing && this.#settings.etcd !== '3.2'
+    return this.isWriting && this.#settings.etcd !== '3.2'
   }
 
   /** Begins with the next committed entry, if there is one and the storage is free. The timer `apply` ends it. */
@@ -39,7 +39,7 @@ export class SlowMachine {
     )
   }
 
-  /** Executes the entry that was begun. After a write, the timer `flush` frees the storage. */
+  /** Executes the entry that was begun. After a write, the timer `write` frees the storage. */
   apply({ index, command }: Entry<StoreOp>): KvValue {
     this.isApplying = false
     this.applied = index
@@ -50,9 +50,9 @@ export class SlowMachine {
     const name = `${session.client} ${session.seq}`
     if (op.type === 'put' && !this.#written.has(name)) this.store.set(op.key, op.value)
     this.#written.add(name)
-    const { flushMs = 0 } = this.#settings
-    this.isFlushing = flushMs > 0
-    if (this.isFlushing) this.#context.setTimer('flush', flushMs)
+    const { writeMs = 0 } = this.#settings
+    this.isWriting = writeMs > 0
+    if (this.isWriting) this.#context.setTimer('write', writeMs)
     return { type: 'done' }
   }
 

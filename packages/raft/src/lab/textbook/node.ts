@@ -72,7 +72,7 @@ export class TextbookNode implements Process<ToNode, Saved, never> {
       this.#proposed.delete(entry.index)
       if (asker !== undefined) this.#reply(asker, { type: 'applied', value })
     }
-    if (timer === 'flush') this.#machine.isFlushing = false
+    if (timer === 'write') this.#machine.isWriting = false
     this.#raft.timeout(timer)
     this.#proceed()
   }

@@ -4,9 +4,9 @@ import type { Milliseconds } from '@lockstep/process'
 export interface TextbookSettings {
   /** How long the state machine needs for a command. */
   readonly applyMs?: Milliseconds
-  /** How long the storage needs to flush a write that was applied. */
-  readonly flushMs?: Milliseconds
-  /** Reads go through the log in 3.0, and use ReadIndex since 3.1. Since 3.2 they do not wait for a flush. */
+  /** How long a write transaction keeps the storage busy after an apply. */
+  readonly writeMs?: Milliseconds
+  /** Reads go through the log in 3.0, and use ReadIndex since 3.1. Since 3.2 they do not wait for a write transaction. */
   readonly etcd?: '3.0' | '3.1' | '3.2'
   /** How far a leader lowers `nextIndex` after a rejection. */
   readonly stepsBack?: 'entry' | 'term'

@@ -73,7 +73,7 @@ function leaderSpans(
   machine: SlowMachine,
   reads: readonly Read[],
 ): readonly Span[] {
-  const { applied, isApplying, isFlushing, isLocked } = machine
+  const { applied, isApplying, isWriting, isLocked } = machine
   const spanOf = (say: string, index: number, colour: number): Span => ({
     key: `${say} ${index}`,
     label: { say, index },
@@ -87,7 +87,7 @@ function leaderSpans(
     { key: `commit ${commit}`, label: `commitIndex ${commit}` },
     { key: `applied ${applied}`, label: `lastApplied ${applied}` },
     ...(isApplying ? [spanOf('applying', applied + 1, 2)] : []),
-    ...(isFlushing ? [spanOf(isLocked ? 'flushing-locked' : 'flushing', 0, 2)] : []),
+    ...(isWriting ? [spanOf(isLocked ? 'writing-locked' : 'writing', 0, 2)] : []),
     ...reads.slice(0, 1).map((read) => spanOf(waitOf(read), read.readIndex, 3)),
   ]
 }

@@ -118,10 +118,10 @@ export const reads: AreaWords['experiments'] = {
         choices: { now: 'Yes', later: 'Not yet' },
       },
       wait: {
-        text: '`lastApplied` has reached the read index. But in etcd 3.1 reads and writes share one lock in the storage, and a flush holds it.',
+        text: '`lastApplied` has reached the read index. But in etcd 3.1 reads and writes share one lock in the storage, and a write transaction holds it.',
       },
       answer: {
-        text: 'The flush has ended, and {c2} reads 2. The read is [linearizable], and needed no entry and no clock.',
+        text: 'The write transaction has ended, and {c2} reads 2. The read is [linearizable], and needed no entry and no clock.',
       },
       etcd: {
         text: 'Switch the version, and watch how long the read takes. etcd 3.0 sends it through the log. etcd 3.2 has a finer lock and a buffer.',
@@ -132,7 +132,7 @@ export const reads: AreaWords['experiments'] = {
       logged:
         'etcd 3.0 appends the read as entry 4. It is replicated and committed like a write, and then waits for its turn to be applied.',
       buffered:
-        'In etcd 3.2 a read takes only a read lock, and finds unflushed writes in a buffer. {c2} gets 2 as soon as entry 3 is applied, during the flush.',
+        'In etcd 3.2 a read takes only a read lock, and finds unflushed writes in a buffer. {c2} gets 2 as soon as entry 3 is applied. It waits for no write transaction, only for a flush to disk.',
     },
     remember: [
       'Note the commit index, and confirm the leadership with a majority.',

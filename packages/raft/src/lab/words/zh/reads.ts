@@ -106,10 +106,10 @@ export const reads: AreaWords['experiments'] = {
         choices: { now: '可以', later: '还不行' },
       },
       wait: {
-        text: '`lastApplied` 追上了 readIndex。但在 etcd 3.1 中，读写共用存储层的一把锁，而刷盘正持有这把锁。',
+        text: '`lastApplied` 追上了 readIndex。但在 etcd 3.1 中，读写共用存储层的一把锁，而一个写事务正持有这把锁。',
       },
       answer: {
-        text: '刷盘结束，{c2} 读到 2。这次读是[线性一致|linearizable]的，既没有写日志，也不依赖时钟。',
+        text: '写事务结束，{c2} 读到 2。这次读是[线性一致|linearizable]的，既没有写日志，也不依赖时钟。',
       },
       etcd: {
         text: '切换版本，看看这次读要花多久。etcd 3.0 让读请求走一遍日志；etcd 3.2 细化了锁，并增加了缓冲区。',
@@ -119,7 +119,7 @@ export const reads: AreaWords['experiments'] = {
     outcomes: {
       logged: 'etcd 3.0 把读请求追加为条目 4。它像写入一样被复制、提交，然后排队等待应用。',
       buffered:
-        '在 etcd 3.2 中，读请求只加读锁，尚未刷盘的写入可以从缓冲区读到。条目 3 一应用完，{c2} 就读到了 2，此时刷盘还没有结束。',
+        '在 etcd 3.2 中，读请求只加读锁，尚未刷盘的写入可以从缓冲区读到。条目 3 一应用完，{c2} 就读到了 2，不必等写事务结束；只有刷盘时才需要等待。',
     },
     remember: [
       '记下提交索引，并向多数节点确认 Leader 身份。',
