@@ -16,7 +16,7 @@ export const failover: AreaWords['experiments'] = {
         text: 'The master crashes before it can send the copy again. The replica has no key.',
       },
       over: {
-        text: 'The master stays silent, so Sentinel promotes the replica with `REPLICAOF NO ONE`.',
+        text: 'A quorum of Sentinels finds the master down. One of them, elected by a majority, promotes the replica with `REPLICAOF NO ONE`.',
         ask: 'Who holds the lock, as the new master sees it?',
         answer: 'The key never reached it.',
         choices: { nobody: 'Nobody' },

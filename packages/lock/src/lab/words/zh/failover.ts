@@ -14,7 +14,7 @@ export const failover: AreaWords['experiments'] = {
       },
       crash: { text: '主节点还来不及重发就崩溃了。从节点上没有这个 key。' },
       over: {
-        text: '主节点一直没有响应，哨兵用 `REPLICAOF NO ONE` 把从节点提升为主节点。',
+        text: '达到 quorum 个哨兵认为主节点下线（客观下线）后，由过半哨兵选出的 Leader 用 `REPLICAOF NO ONE` 把从节点提升为主节点。',
         ask: '在新的主节点看来，谁持有锁？',
         answer: '这个 key 从未到达它那里。',
         choices: { nobody: '没有人' },

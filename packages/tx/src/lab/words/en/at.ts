@@ -74,7 +74,7 @@ export const lessons: AreaWords['experiments'] = {
       },
     },
     remember: [
-      'The row lock ends with phase one. The global lock ends with phase two.',
+      'The row lock ends with phase one. The global lock lasts until the global commit, or the end of a rollback.',
       'The global lock keeps the before image valid.',
       'Transactions on a hot row still run one at a time.',
     ],
