@@ -33,7 +33,7 @@ const terms = v.pipe(v.array(v.pipe(limit, v.maxValue(9))), v.maxLength(20))
 const textbook = v.partial(
   v.strictObject({
     applyMs: delay,
-    flushMs: delay,
+    writeMs: delay,
     etcd: v.picklist(['3.0', '3.1', '3.2']),
     stepsBack: v.picklist(['entry', 'term']),
     logs: v.pipe(v.array(terms), v.maxLength(9)),
