@@ -60,10 +60,15 @@ export function App(props: Start): JSX.Element {
     openings--
   }
   const model = new Model(props.connect, () => void open(readAddress(location)), props.loadLesson)
-  const finished = createStoredIds('finished')
+  let hasWarned = false
+  const onUnsaved = (): void => {
+    if (!hasWarned) model.notices.tell(texts.course.unsaved, 'error')
+    hasWarned = true
+  }
+  const finished = createStoredIds('finished', onUnsaved)
   const answered = {
-    right: createStoredIds('answered.right'),
-    wrong: createStoredIds('answered.wrong'),
+    right: createStoredIds('answered.right', onUnsaved),
+    wrong: createStoredIds('answered.wrong', onUnsaved),
   }
   const guide = createGuide(model, finished)
   const app: Parts = {

@@ -34,6 +34,7 @@ export const course = {
   stored: 'Your progress stays in this browser. Export it as a backup, or for another device.',
   export: 'Export progress',
   import: 'Import',
+  unsaved: 'This browser cannot save your progress. Export it before you close the page.',
   imported: 'The progress in the file has been added to yours.',
   notProgress: (file: string) => `${file} is not a file that “Export progress” has written.`,
   unknownChapter: (id: string) => `The course has no chapter called “${id}”.`,

@@ -34,6 +34,7 @@ export const courseZh: typeof course = {
   stored: '学习进度保存在这个浏览器中。可以导出备份，或导入到其他设备。',
   export: '导出进度',
   import: '导入',
+  unsaved: '浏览器无法保存学习进度，请在关闭页面之前导出进度。',
   imported: '文件中的进度已合并到当前进度。',
   notProgress: (file) => `${file} 不是“导出进度”生成的文件。`,
   unknownChapter: (id) => `课程中没有“${id}”这一章。`,

@@ -33,6 +33,14 @@ describe.skipIf(!findChromium())('a reader of the course', () => {
 
   afterAll(() => playground.end())
 
+  test('is told when the browser cannot save the progress', async () => {
+    const page = await playground.newPage()
+    await page.addInitScript("Storage.prototype.setItem = () => { throw new Error('full') }")
+    await page.goto(`${playground.url}?experiment=framework-redis-cache`)
+    await finishLesson(page)
+    await expect.poll(() => page.getByText(texts.unsaved).count()).toBe(1)
+  })
+
   test('walks through a chapter, fails a question, reloads, and meets that question again', async () => {
     const { page, errors } = await playground.open('')
     await page.getByText(texts.chapters.mybatis).click()

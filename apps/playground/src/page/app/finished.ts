@@ -18,8 +18,11 @@ export interface Answered {
 }
 
 /** Every release stores one string with spaces under these keys, and keeps the ids that it does not know. */
-export function createStoredIds(key: 'finished' | 'answered.right' | 'answered.wrong'): StoredIds {
-  const [kept, keep] = createSetting(key, '')
+export function createStoredIds(
+  key: 'finished' | 'answered.right' | 'answered.wrong',
+  onUnsaved: () => void,
+): StoredIds {
+  const [kept, keep] = createSetting(key, '', onUnsaved)
   const ids = createMemo<ReadonlySet<string>>(() => new Set(kept().split(' ').filter(Boolean)))
   // Otherwise two tabs would overwrite each other's progress.
   onCleanup(followSetting(key, '', keep))

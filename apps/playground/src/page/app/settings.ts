@@ -3,9 +3,13 @@ import { readSetting, storageKey } from './storage.ts'
 
 /**
  * A signal of a string, a number or a boolean that survives a reload. Without storage it lives as
- * long as the page.
+ * long as the page, and `onUnsaved` is called at each change.
  */
-export function createSetting<T>(key: string, initial: T): [Accessor<T>, (value: T) => void] {
+export function createSetting<T>(
+  key: string,
+  initial: T,
+  onUnsaved?: () => void,
+): [Accessor<T>, (value: T) => void] {
   const [value, setValue] = createSignal<T>(readSetting(key, initial))
   return [
     value,
@@ -15,6 +19,7 @@ export function createSetting<T>(key: string, initial: T): [Accessor<T>, (value:
         localStorage.setItem(storageKey(key), JSON.stringify(next))
       } catch {
         // Storage may be full or refused. The page works without it.
+        onUnsaved?.()
       }
     },
   ]
