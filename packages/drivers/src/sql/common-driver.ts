@@ -31,6 +31,12 @@ const usualDefaults: SqlDefaults = { isDurable: true, autocommits: true, complet
 
 const checking = new WeakMap<object, SqlDriver>()
 const accepting = new WeakMap<object, SqlDriver>()
+const clients = new WeakMap<object, object>()
+
+/** Whether two drivers are known to be of different pools or connections. */
+export function haveDifferentClients(one: object, other: object): boolean {
+  return clients.has(one) && clients.has(other) && clients.get(one) !== clients.get(other)
+}
 
 /** One driver for each client, so that the server is asked for its version once. */
 export function driverFor<Client>(
@@ -41,6 +47,7 @@ export function driverFor<Client>(
   const drivers = checksServer ? checking : accepting
   const driver = drivers.get(client) ?? new CommonDriver(client, adapt(), checksServer)
   drivers.set(client, driver)
+  clients.set(driver, client)
   return driver as SqlDriver<Client>
 }
 

@@ -7,6 +7,8 @@ export interface CurrentTransaction extends AmbientTransaction {
   /** The coordinator that has begun it, if that is in this process. */
   readonly coordinator?: object | undefined
   on(resource: never): Promise<unknown>
+  /** Call this only after `on` has succeeded. */
+  driverOf?(resource: string): object | undefined
 }
 
 /** The reasons for which a transaction must not commit. */

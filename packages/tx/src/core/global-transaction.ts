@@ -12,6 +12,7 @@ import { type NamedResource, resourceIn } from './participants-by-mode.ts'
 import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resource.ts'
 import type { TxRules, Vote } from './rules.ts'
 import { branchText } from './transaction-id.ts'
+import { resourceDrivers } from './resource-drivers.ts'
 import { TxError } from './tx-error.ts'
 
 /** What the work of a transaction gets. */
@@ -107,6 +108,11 @@ export class Participants<All extends Resources, In extends Mode>
     this.#enlisted.set(name, enlisted)
     const { branch } = await orAborted(enlisted, this.#deadline)
     return branch.session as SessionOf<All[Name], In>
+  }
+
+  /** The driver of a resource, if it is on a database server. */
+  driverOf(name: string): object | undefined {
+    return resourceDrivers.get(resourceIn(this.#resources, name, this.mode).resource)
   }
 
   /** Whether the work may still use the transaction. */

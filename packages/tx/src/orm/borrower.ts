@@ -23,13 +23,20 @@ export class Borrower {
   readonly #resource: string
   /** What the client returns for a statement without rows. */
   readonly #nothing: () => unknown
+  readonly #onJoined: (transaction: CurrentTransaction) => void
   /** Set while a transaction of the ORM is open. */
   #withdrawVeto: (() => void) | undefined
 
-  constructor(transaction: CurrentTransaction, resource: string, nothing: () => unknown) {
+  constructor(
+    transaction: CurrentTransaction,
+    resource: string,
+    nothing: () => unknown,
+    onJoined: (transaction: CurrentTransaction) => void,
+  ) {
     this.#transaction = transaction
     this.#resource = resource
     this.#nothing = nothing
+    this.#onJoined = onJoined
   }
 
   get hasBegun(): boolean {
@@ -44,6 +51,7 @@ export class Borrower {
       return this.#nothing()
     }
     const session = (await this.#transaction.on(this.#resource as never)) as Session
+    this.#onJoined(this.#transaction)
     const send = session[method]
     if (send !== undefined) return await send.call(session, ...statement)
     const text = `'${this.#resource}' takes no statements in this mode. In an action of TCC or a saga, use inSession()`

@@ -1,7 +1,7 @@
 import type { SqlDriver } from '@lockstep/drivers'
-import { standingInFor } from '@lockstep/drivers/internal'
-import { followTransactions } from '@lockstep/process/internal'
-import { asCurrent, currentTransaction, Vetoes } from '../core/current.ts'
+import { haveDifferentClients, standingInFor } from '@lockstep/drivers/internal'
+import { followTransactions, warn } from '@lockstep/process/internal'
+import { asCurrent, type CurrentTransaction, currentTransaction, Vetoes } from '../core/current.ts'
 import { checkResourceName } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import { Borrower } from './borrower.ts'
@@ -31,20 +31,33 @@ export interface Following {
 export class Follower {
   readonly #resource: string
   readonly #nothing: () => unknown
+  readonly #driver: SqlDriver
+  #hasWarned = false
 
   /** @throws {TxError} `invalid-option`. */
-  constructor(resource: string, nothing: () => unknown) {
+  constructor(resource: string, nothing: () => unknown, driver: SqlDriver) {
     if (typeof resource !== 'string')
       throw new TxError('invalid-option', 'give the name that the database has among the resources')
     checkResourceName(resource)
     this.#resource = resource
     this.#nothing = nothing
+    this.#driver = driver
   }
 
   /** `undefined` outside of a transaction. */
   borrow(): Borrower | undefined {
     const transaction = currentTransaction()
-    return transaction && new Borrower(transaction, this.#resource, this.#nothing)
+    return transaction && new Borrower(transaction, this.#resource, this.#nothing, this.#compare)
+  }
+
+  /** Two pools may lead to one database, so this is no refusal. */
+  readonly #compare = (transaction: CurrentTransaction): void => {
+    const theirs = this.#hasWarned ? undefined : transaction.driverOf?.(this.#resource)
+    if (theirs === undefined || !haveDifferentClients(theirs, this.#driver)) return
+    this.#hasWarned = true
+    warn(
+      `the resource '${this.#resource}' has another pool than the ORM. In a transaction, the ORM writes to the database of the resource. Give both the same pool`,
+    )
   }
 
   readonly inSession: Following['inSession'] = async (session, work) => {

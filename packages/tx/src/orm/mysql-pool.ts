@@ -47,7 +47,7 @@ export function mysqlOrmPool<Core extends object>(
   const driver = driverOf(pool, 'mysql')
   if (typeof pool.pool !== 'object')
     throw new TxError('invalid-option', 'an ORM needs a pool of mysql2/promise')
-  const follower = new Follower(resource, nothing)
+  const follower = new Follower(resource, nothing, driver)
   const core = pool.pool as RealPool
   return inPlaceOf(pool.pool, driver, {
     ...withCallbacks(core, follower, {}),

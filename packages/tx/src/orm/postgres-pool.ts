@@ -30,7 +30,7 @@ export function postgresOrmPool<Pool extends PostgresPool>(
 ): Pool & Following {
   const driver = driverOf(pool, 'postgres')
   if (!driver.isPool) throw new TxError('invalid-option', 'an ORM needs a Pool of pg')
-  const follower = new Follower(resource, nothing)
+  const follower = new Follower(resource, nothing, driver)
   const members = {
     query: (...statement: readonly unknown[]): unknown => {
       const borrower = follower.borrow()

@@ -19,6 +19,7 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/process/async'
+import { warn } from '@lockstep/process/internal'
 import { asCurrent } from '../core/current.ts'
 import type { DecidedBranch } from '../core/decision-log.ts'
 import { type GlobalTransaction, Participants } from '../core/global-transaction.ts'
@@ -229,9 +230,13 @@ function coordinatorOf(transaction: string): string {
   return transaction.split('/')[1] ?? ''
 }
 
-function checkResource(service: string, name: string, { kind }: Resource): void {
+function checkResource(service: string, name: string, resource: Resource): void {
   checkResourceName(name)
-  if (kind === 'last')
+  if (resource instanceof ServiceResource && resource.name === service)
+    warn(
+      `'${service}' calls a service of its own name. Recovery takes that for a replica, and never looks at its databases. If it is none, rename it`,
+    )
+  if (resource.kind === 'last')
     throw new TxError(
       'invalid-option',
       `a service must prepare, and the last resource '${name}' cannot`,

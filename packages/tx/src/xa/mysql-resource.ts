@@ -2,6 +2,7 @@ import { type SqlConnection, type SqlDriver, sqlFailureOf } from '@lockstep/driv
 import { withReserve } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted, systemClock } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
+import { resourceDrivers } from '../core/resource-drivers.ts'
 import { answered, answerMs } from '../sql/answered.ts'
 import { checkMysqlServer, connectionTo, driverOf, within } from '../sql/drivers.ts'
 import { interrupt } from '../sql/interrupt.ts'
@@ -34,6 +35,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
 
   constructor(pool: MysqlSource<Connection>) {
     this.#driver = driverOf(pool, 'mysql')
+    resourceDrivers.set(this, this.#driver)
   }
 
   /** @throws {TxError} `invalid-option` if the user may not recover prepared parts, or a crash could lose them. */

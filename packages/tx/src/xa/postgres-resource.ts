@@ -2,6 +2,7 @@ import { postgresLiteral, type SqlDriver, sqlFailureOf } from '@lockstep/drivers
 import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
+import { resourceDrivers } from '../core/resource-drivers.ts'
 import { answered } from '../sql/answered.ts'
 import { driverOf, within } from '../sql/drivers.ts'
 import {
@@ -64,6 +65,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
 
   constructor(database: PostgresSource<Connection>) {
     this.#driver = driverOf(database, 'postgres')
+    resourceDrivers.set(this, this.#driver)
     this.#urgent = withReserve(this.#driver)
   }
 

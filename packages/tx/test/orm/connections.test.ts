@@ -296,10 +296,8 @@ test.each([
   ],
 ])("Sequelize's client sends %j as %s", async (statements, expected) => {
   const { shop, log, connect } = await fakeMysql()
-  const client = new RoutedClient(
-    sqlDriver({ getConnection: connect }),
-    new Follower('db', () => undefined),
-  )
+  const driver = sqlDriver({ getConnection: connect })
+  const client = new RoutedClient(driver, new Follower('db', () => undefined, driver))
   const send = (sql) =>
     sql === 'end()' ? client.end() : client.run('query', [sql]).catch(({ code }) => log.push(code))
   await shop

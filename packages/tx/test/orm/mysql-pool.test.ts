@@ -59,7 +59,7 @@ test('a statement that fails outside of a transaction gives its connection back'
   const driver = sqlDriver({
     getConnection: async () => ({ query, execute: query, release, destroy: release }),
   })
-  const client = new RoutedClient(driver, new Follower('db', () => undefined))
+  const client = new RoutedClient(driver, new Follower('db', () => undefined, driver))
   await expect(client.run('query', ['select 1 from gone'])).rejects.toThrow('no such table')
   expect(release).toHaveBeenCalledOnce()
 })

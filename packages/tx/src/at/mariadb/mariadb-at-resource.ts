@@ -1,3 +1,4 @@
+import { resourceDrivers } from '../../core/resource-drivers.ts'
 import { MysqlTransactions } from '../../sql/mysql/mysql-transactions.ts'
 import {
   type MysqlConnection,
@@ -22,12 +23,14 @@ export function mariadbAtResource<Connection extends MysqlConnection>(
 ): AutocommitResource<MysqlSession<Connection>> {
   // An older snapshot would hide the global locks of others.
   const database = new MysqlTransactions<Connection>(pool, { isolation: 'read committed' })
-  return new AutocommitResource(
+  const resource = new AutocommitResource(
     database,
     mariadbEngine(database.builtOn),
     sessionOf<Connection>,
     options,
   )
+  resourceDrivers.set(resource, database.builtOn)
+  return resource
 }
 
 function sessionOf<Connection extends MysqlConnection>(

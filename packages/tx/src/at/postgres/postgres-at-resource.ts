@@ -15,6 +15,7 @@ import {
   statementsOn,
 } from '../../sql/postgres/postgres-client.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
+import { resourceDrivers } from '../../core/resource-drivers.ts'
 import type { BranchPhase } from '../../sql/xid-rules.ts'
 import { type AtOptions, checkAtOptions } from '../../sql/lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
@@ -49,6 +50,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   constructor(database: PostgresSource<Connection>, options: AtOptions = {}) {
     checkAtOptions(options)
     this.#driver = driverOf(database, 'postgres')
+    resourceDrivers.set(this, this.#driver)
     this.#lockWait = options
   }
 
