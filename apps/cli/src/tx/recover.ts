@@ -60,6 +60,8 @@ async function recovered({ name, log }: RecoverOptions, databases: Databases): P
     observer: {
       recovered: (transaction, database, end) => ended.push({ transaction, database, end }),
       failed: (database, error) => {
+        // A branch that the log does not know is listed below, and is no failure of its database.
+        if (error instanceof TxError && error.code === 'no-such-transaction') return
         failed[database] = messageOf(error)
       },
     },

@@ -99,7 +99,7 @@ export async function recoverOnce(
 
 function ofAnotherLog(branch: string): TxError {
   const text = `${branch} stays prepared, because this log does not know the process that began it. Restore the log that it wrote, or end the branch by hand`
-  return new TxError('outcome-unknown', text)
+  return new TxError('no-such-transaction', text)
 }
 
 /** Handles all items, some at the same time. One that fails does not stop the others. */
