@@ -1,3 +1,4 @@
+// Over 450 lines: the public methods of the engine share its table, its worker and its waiters.
 /**
  * Sagas that live in a SQL database, so that they outlive any one process.
  *
