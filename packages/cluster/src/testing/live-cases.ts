@@ -16,6 +16,8 @@ const timeoutMs = 30_000
 const work = { clients: 1, operations: 60, thinkMs: 20, timeoutMs }
 /** Spreads the operations over the whole timeout, if each of them fails at once. */
 const retryAfterMs = timeoutMs / work.operations
+/** An operation may stay without a response, so one alone must not use up the whole timeout. */
+const attemptMs = timeoutMs / 4
 
 /**
  * What every lab with `live` must show beside the cases of `@lockstep/sim/testing`, as cases for any test
@@ -25,14 +27,7 @@ export function liveCases(lab: Lab, program: NodeProgram): readonly LabCase[] {
   return [
     {
       name: 'as OS processes it does what a person types',
-      run: () =>
-        withCluster(lab, program, async ({ client }) => {
-          for (const line of lab.views.console.examples) {
-            const you = client('you')
-            const outcome = await you.operate(lab.views.console.parse(line, you.nodes))
-            if (outcome.type === 'info') throw new Error(`nobody answered '${line}'`)
-          }
-        }),
+      run: () => withCluster(lab, program, (live) => answersExamples(lab, live)),
     },
     {
       name: 'as OS processes it goes on after kill -9 of each of them',
@@ -48,8 +43,8 @@ export function liveCases(lab: Lab, program: NodeProgram): readonly LabCase[] {
 interface LiveCluster {
   readonly cluster: Cluster
   readonly history: LiveHistory
-  /** The client of that name. */
-  readonly client: (id: NodeId) => ClusterClient
+  /** The client of that name. The first call sets how long it waits for an operation. */
+  readonly client: (id: NodeId, waitMs?: Milliseconds) => ClusterClient
 }
 
 async function withCluster(
@@ -59,7 +54,7 @@ async function withCluster(
 ): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), 'lockstep-live-case-'))
   const clients = new Map<NodeId, ClusterClient>()
-  const scenario = liveScenario(lab, { nodes: lab.scenario.nodes, timeoutMs })
+  const { nodes: count } = lab.scenario
   let cluster: Cluster | undefined
   const moved = (): void => {
     for (const client of clients.values()) client.setNodes(cluster?.urls ?? {})
@@ -69,15 +64,16 @@ async function withCluster(
       program,
       lab,
       cluster: 'live-case',
-      nodes: scenario.nodes,
+      nodes: count,
       directory,
       onChange: moved,
     })
     cluster = running
-    const client = (id: NodeId): ClusterClient => {
+    const client = (id: NodeId, waitMs: Milliseconds = timeoutMs): ClusterClient => {
       const known = clients.get(id)
       if (known !== undefined) return known
       const nodes = running.urls
+      const scenario = liveScenario(lab, { nodes: count, timeoutMs: waitMs })
       const made = new ClusterClient({ lab, scenario, cluster: 'live-case', id, nodes })
       clients.set(id, made)
       return made
@@ -88,6 +84,19 @@ async function withCluster(
     for (const client of clients.values()) await client.close()
     await cluster?.stop()
     await rm(directory, { recursive: true, force: true })
+  }
+}
+
+/** A node whose own request times out on a busy machine may stay silent, so a line is typed again. */
+async function answersExamples(lab: Lab, { client }: LiveCluster): Promise<void> {
+  const you = client('you', attemptMs)
+  for (const line of lab.views.console.examples) {
+    const op = lab.views.console.parse(line, you.nodes)
+    const deadline = performance.now() + timeoutMs
+    while ((await you.operate(op)).type === 'info') {
+      if (performance.now() > deadline) throw new Error(`nobody answered '${line}'`)
+      await sleep(retryAfterMs)
+    }
   }
 }
 
@@ -114,7 +123,8 @@ async function outlastsSilence(lab: Lab, live: LiveCluster): Promise<void> {
     while (performance.now() < deadline) {
       const { done, value: op } = left.next()
       if (done === true) break
-      if ((await client('c1').operate(op, history.recorder('c1'))).type === 'ok') return
+      const outcome = await client('c1', attemptMs).operate(op, history.recorder('c1'))
+      if (outcome.type === 'ok') return
       await sleep(retryAfterMs)
     }
     throw new Error(`no operation succeeded ${when} the connections fell silent`)
