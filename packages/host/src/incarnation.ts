@@ -62,6 +62,7 @@ interface HeldMessage {
 export class Incarnation implements Context {
   readonly id: NodeId
   readonly incarnation: number
+  readonly savesIterators = true
   readonly timers: Timers
   readonly #options: IncarnationOptions
   readonly #tracer: Tracer

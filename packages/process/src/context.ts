@@ -84,6 +84,11 @@ export interface Context<Out extends Message = Message, Entry = unknown, Snapsho
    * A later snapshot of either kind may replace this one before it is written.
    */
   compact(snapshot: Snapshot, keepFrom: number): void
+  /**
+   * Whether a snapshot may have an iterator in place of a long array. The world then takes the elements
+   * while it writes, once, and recovers them as an array. They must not depend on when they are taken.
+   */
+  readonly savesIterators?: boolean
   /** Notes a named, interesting state in the trace. */
   mark(name: string, data?: unknown): void
 }

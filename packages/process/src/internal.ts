@@ -9,3 +9,4 @@ export {
   leavingTransactions,
   transactionVariables,
 } from './async/transaction-variables.ts'
+export { snapshotList } from './replication/snapshot-list.ts'

@@ -16,6 +16,8 @@ export interface SyncedFile {
 export interface Files {
   list(): Promise<readonly string[]>
   read(name: string): Promise<Uint8Array>
+  /** Reads at most so many bytes from an offset on; none at the end of the file. */
+  readPart(name: string, from: number, bytesMax: number): Promise<Uint8Array>
   /**
    * Creates or replaces a file, with one write for each part. The content is durable when this
    * resolves, but the name is not.
@@ -44,6 +46,12 @@ export class DirectoryFiles implements Files {
 
   read(name: string): Promise<Uint8Array> {
     return readFile(join(this.#path, name))
+  }
+
+  async readPart(name: string, from: number, bytesMax: number): Promise<Uint8Array> {
+    await using file = await open(join(this.#path, name), 'r')
+    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(bytesMax), 0, bytesMax, from)
+    return buffer.subarray(0, bytesRead)
   }
 
   async write(name: string, parts: readonly Uint8Array[]): Promise<void> {

@@ -2,9 +2,9 @@ import type { RecoveredState } from '@lockstep/process'
 import * as v from 'valibot'
 import { type Codec, codecOf, plain, ShapesSchema } from '../codec.ts'
 import { CorruptLogError } from '../host-error.ts'
-import { checksum } from './checksum.ts'
 import type { Files } from './files.ts'
 import { type Frame, findFrame, readFrame } from './frame.ts'
+import { readSnapshotFile } from './read-snapshot.ts'
 import type { WalRules } from './rules.ts'
 import { decodeSegmentHeader, type SegmentHeader, segmentName, segmentNumber } from './segment.ts'
 import { isSnapshotName, type SnapshotMarker, SnapshotMarkerSchema } from './snapshot.ts'
@@ -93,7 +93,7 @@ export async function recover(files: Files, rules: WalRules): Promise<RecoveredL
   const used = new Set(reading.segments.map((segment) => segmentName(segment.number)))
   return {
     saved: {
-      snapshot: content === undefined ? undefined : plain.decode(content),
+      snapshot: content?.snapshot,
       first: reading.first,
       entries: reading.entries.slice(reading.first - reading.entriesFrom),
     },
@@ -103,7 +103,7 @@ export async function recover(files: Files, rules: WalRules): Promise<RecoveredL
     snapshotFile:
       snapshotName === undefined || content === undefined
         ? undefined
-        : { name: snapshotName, bytes: content.length },
+        : { name: snapshotName, bytes: content.bytes },
     torn: reading.torn,
     stale: names.filter((name) => isOurs(name) && !used.has(name) && name !== snapshotName),
   }
@@ -123,18 +123,15 @@ function isOurs(name: string): boolean {
   return segmentNumber(name) !== undefined || isSnapshotName(name) || name.endsWith('.new')
 }
 
-async function readSnapshot(
+function readSnapshot(
   files: Files,
   name: string,
   present: readonly string[],
   marker: SnapshotMarker | undefined,
-): Promise<Uint8Array> {
+): ReturnType<typeof readSnapshotFile> {
   if (!present.includes(name))
     throw new CorruptLogError(name, 0, 'the log names this snapshot, but the file is missing')
-  const content = await files.read(name)
-  if (marker?.file === name && marker.checksum !== checksum(content))
-    throw new CorruptLogError(name, 0, 'the checksum of the snapshot does not match')
-  return content
+  return readSnapshotFile(files, name, marker?.file === name ? marker.checksum : undefined)
 }
 
 /** The end of the frames of a segment. */

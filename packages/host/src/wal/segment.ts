@@ -23,7 +23,7 @@ import { checksum } from './checksum.ts'
  * | 44–51 | length of the file when the segment began, as a double |
  * | 52–55 | CRC-32C of the bytes before |
  *
- * Versions 4 and 5 are the same but for their number. They had no length of the file. Their checksum
+ * Version 6 has the same segments, but no snapshots in slices. Versions 4 and 5 are the same but for their number. They had no length of the file. Their checksum
  * was at byte 44, and their frames began at byte 48.
  */
 export interface SegmentHeader {
@@ -47,12 +47,13 @@ export interface SegmentHeader {
 }
 
 const magic = Buffer.from('LOCKSTEP')
-const version = 6
+const version = 7
 
 /** The offset of the header's checksum, for each version that can be read. */
 const checksumOffsets: ReadonlyMap<number, number> = new Map([
   [4, 44],
   [5, 44],
+  [6, 52],
   [version, 52],
 ])
 const checksumBytes = 4
@@ -134,7 +135,7 @@ export function decodeSegmentHeader(file: string, segment: Uint8Array): DecodedH
       first: bytes.readDoubleLE(24),
       previousBytes: bytes.readDoubleLE(32),
       isReused: bytes.readUInt32LE(40) === 1,
-      fileBytesMin: found === version ? bytes.readDoubleLE(44) : 0,
+      fileBytesMin: found >= 6 ? bytes.readDoubleLE(44) : 0,
     },
     framesFrom: end + checksumBytes,
   }

@@ -1,8 +1,8 @@
 import type { Milliseconds } from '@lockstep/process'
 import { notPlain } from '../host-error.ts'
-import { encodeInSlices } from '../slices.ts'
 import { checksumOn } from './checksum.ts'
 import type { Files } from './files.ts'
+import { encodeInSlices } from './slices.ts'
 import type { SnapshotContent } from './snapshot.ts'
 
 /**

@@ -48,6 +48,10 @@ export class CrashFiles implements Files {
     return Promise.resolve(this.#inode(name).content.slice())
   }
 
+  readPart(name: string, from: number, bytesMax: number): Promise<Uint8Array> {
+    return Promise.resolve(this.#inode(name).content.slice(from, from + bytesMax))
+  }
+
   async write(name: string, parts: readonly Uint8Array[]): Promise<void> {
     const inode = { content: new Uint8Array(), durable: new Uint8Array() }
     this.#change({ kind: 'link', name, inode })

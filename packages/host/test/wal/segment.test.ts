@@ -19,13 +19,13 @@ test('a header is read as it was written', () => {
 
 test.each([
   [2, 32],
-  [7, 52],
+  [8, 52],
 ])('a segment of format %i is refused by its version', (version, covered) => {
   const bytes = Buffer.from(encodeSegmentHeader(header))
   bytes.writeUInt32LE(version, 8)
   expect(decodeSegmentHeader('a.log', bytes)).toBe(`a header of unknown version ${version}`)
   bytes.writeUInt32LE(checksum(bytes.subarray(0, covered)), covered)
   expect(() => decodeSegmentHeader('a.log', bytes)).toThrow(
-    `a.log has format ${version}, and this version of Lockstep reads the formats 4 to 6. Start the node with the version that wrote the file.`,
+    `a.log has format ${version}, and this version of Lockstep reads the formats 4 to 7. Start the node with the version that wrote the file.`,
   )
 })

@@ -31,5 +31,5 @@ test('a snapshot is encoded slice by slice, and other work runs between the slic
 })
 
 test('other work runs after each part of a slow slice', async () => {
-  expect(await pausesAt(5)).toHaveLength(3)
+  expect(await pausesAt(5)).toHaveLength(5)
 })

@@ -1,20 +1,26 @@
 import { test as propertyTest } from '@fast-check/vitest'
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { plain } from '../src/codec.ts'
-import { encodeInSlices } from '../src/slices.ts'
+import { plain } from '../../src/codec.ts'
+import { encodeInSlices, SliceDecoder } from '../../src/wal/slices.ts'
 
 const { value } = fc.letrec<{ value: unknown }>((tie) => ({
   value: fc.oneof(
     { depthSize: 'medium' },
     fc.string(),
+    fc.string({ unit: fc.constantFrom('a', 'é', '\0'), minLength: 250, maxLength: 270 }),
+    fc.string({ unit: fc.constantFrom('é', '\ufeff'), minLength: 250, maxLength: 270 }),
     fc.double({ noNaN: true }),
     fc.integer(),
     fc.boolean(),
     fc.constant(null),
     fc.uint8Array({ maxLength: 40 }),
     fc.array(tie('value')),
-    fc.dictionary(fc.string(), tie('value'), { noNullPrototype: true }),
+    fc.dictionary(
+      fc.string().filter((key) => key !== '__proto__'),
+      tie('value'),
+      { noNullPrototype: true },
+    ),
     fc.record(
       { key: fc.string(), version: fc.nat(), left: tie('value') },
       { noNullPrototype: true },
@@ -43,15 +49,46 @@ function tree(keys: number, valueBytes: number): unknown {
   return level[0]
 }
 
+function decoded(slices: Iterable<Uint8Array>, chunkBytes = 1000): unknown {
+  const file = Buffer.concat([...slices])
+  const decoder = new SliceDecoder()
+  for (let at = 0; at < file.length; at += chunkBytes)
+    decoder.push(file.subarray(at, at + chunkBytes))
+  return decoder.value
+}
+
 describe('a value that is encoded in slices', () => {
-  propertyTest.prop([value, fc.integer({ min: 1, max: 200 })], { numRuns: 500 })(
-    'decodes like one that was encoded at once',
-    (of, bytesMax) => {
-      expect(plain.decode(Buffer.concat([...encodeInSlices(of, bytesMax)]))).toEqual(
-        plain.decode(plain.encode(of)),
+  const size = fc.integer({ min: 1, max: 400 })
+
+  propertyTest.prop([value, size, size], { numRuns: 500 })(
+    'decodes like one that was encoded at once, from chunks of any size',
+    (of, bytesMax, chunkBytes) => {
+      expect(decoded(encodeInSlices(of, bytesMax), chunkBytes)).toEqual(
+        plain.decode(Buffer.from(plain.encode(of))),
       )
     },
   )
+
+  propertyTest.prop([value, size])('is refused without its last slice', (of, bytesMax) => {
+    const slices = [...encodeInSlices(of, bytesMax)]
+    expect(() => decoded(slices.slice(0, -1))).toThrow('incomplete')
+  })
+
+  test('has an array for an iterator, whose elements are taken as the slices are', () => {
+    let taken = 0
+    function* numbers() {
+      while (taken < 10_000) yield taken++
+    }
+    const slices = encodeInSlices({ numbers: numbers() }, 100)
+    const first = Array.from({ length: 6 }, () => slices.next().value as Uint8Array)
+    expect(taken).toBeLessThan(100)
+    expect(decoded([...first, ...slices])).toEqual({ numbers: [...Array(10_000).keys()] })
+  })
+
+  test('takes one byte for each character of binary data', () => {
+    const file = Buffer.concat([...encodeInSlices([{ value: 'é'.repeat(10_000) }], 1000)])
+    expect(file.length).toBeLessThan(10_100)
+  })
 
   test('a tree of 100,000 keys never needs more work at a time than one slice', () => {
     const bytesMax = 64 * 1024

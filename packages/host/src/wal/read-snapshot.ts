@@ -1,0 +1,59 @@
+import { plain } from '../codec.ts'
+import { CorruptLogError } from '../host-error.ts'
+import { checksumOn } from './checksum.ts'
+import type { Files } from './files.ts'
+import { SliceDecoder, slicesMark } from './slices.ts'
+
+/** How many bytes are read at a time. */
+const chunkBytes = 1 << 20
+
+/**
+ * Reads a snapshot file of any size. The checksum is verified in a pass of its own, so damaged bytes never
+ * reach the decoder.
+ *
+ * @throws `CorruptLogError` if the file does not have the `expected` checksum.
+ */
+export async function readSnapshotFile(
+  files: Files,
+  name: string,
+  expected: number | undefined,
+): Promise<{ readonly snapshot: unknown; readonly bytes: number }> {
+  let [bytes, checksum] = [0, 0]
+  let firstByte: number | undefined
+  for await (const chunk of chunksOf(files, name)) {
+    firstByte ??= chunk[0]
+    checksum = checksumOn(checksum, chunk)
+    bytes += chunk.length
+  }
+  if (expected !== undefined && expected !== checksum)
+    throw new CorruptLogError(name, 0, 'the checksum of the snapshot does not match')
+  const chunks = chunksOf(files, name)
+  const snapshot = await (firstByte === slicesMark ? ofSlices(chunks) : ofDocument(chunks, bytes))
+  return { snapshot, bytes }
+}
+
+async function* chunksOf(files: Files, name: string): AsyncGenerator<Uint8Array> {
+  for (let from = 0; ; ) {
+    const chunk = await files.readPart(name, from, chunkBytes)
+    if (chunk.length === 0) return
+    from += chunk.length
+    yield chunk
+  }
+}
+
+async function ofSlices(chunks: AsyncIterable<Uint8Array>): Promise<unknown> {
+  const decoder = new SliceDecoder()
+  for await (const chunk of chunks) decoder.push(chunk)
+  return decoder.value
+}
+
+/** A snapshot from before format 7. */
+async function ofDocument(chunks: AsyncIterable<Uint8Array>, bytes: number): Promise<unknown> {
+  const document = Buffer.allocUnsafe(bytes)
+  let at = 0
+  for await (const chunk of chunks) {
+    document.set(chunk, at)
+    at += chunk.length
+  }
+  return plain.decode(document)
+}
