@@ -68,6 +68,7 @@ export class Commitment {
     if (isAwaited) this.#replication.commits(index)
     this.#commit = index
     const entries = this.#state.log.between(this.#applied, index)
+    this.#compaction.applied(this.#state.log.bytesBetween(this.#applied, index))
     this.#replica.prefetch(entries)
     let isUpgraded = false
     for (const entry of entries) {

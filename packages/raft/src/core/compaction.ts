@@ -11,15 +11,17 @@
  * in memory                 6  7  8  9 10 11 12   base 5: 6 to 10 stay for slow followers
  * on disk    an older snapshot, and every entry after it
  * ```
+ *
+ * Both intervals are bounded in entries and in bytes.
  */
 import type { Context, NodeId } from '@lockstep/process'
-import { slicesForDisk, stateOfSlices } from '@lockstep/process/replication'
-import type { RaftConfig } from './config.ts'
+import { type RaftConfig, logBytesMaxOf } from './config.ts'
 import type { Marking } from './marks.ts'
 import type { RaftMessage } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState, WalEntry } from './persistent-state.ts'
 import type { Replica } from './replica.ts'
+import { savedState, stateOfSaved } from './saved-state.ts'
 import {
   type Chunk,
   entriesBetween,
@@ -27,16 +29,18 @@ import {
   type Snapshot,
   sizeOf,
 } from './snapshot.ts'
-import { isUncut } from './snapshot-text.ts'
 import { SnapshotAssembly } from './snapshot-transfer.ts'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
 
 /** The part of the world that writes snapshots. */
 export type SnapshotDisk = Pick<
   Context<RaftMessage, WalEntry, SavedSnapshot>,
-  'saveSnapshot' | 'compact'
+  'saveSnapshot' | 'compact' | 'savesIterators'
 > &
   Marking
+
+/** The log on disk may take this share of a large state. A restart reads all of it into memory. */
+const logShareOfState = 0.25
 
 /** The newest snapshot of one node, and the one that it is being sent. */
 export class Compaction {
@@ -50,6 +54,8 @@ export class Compaction {
   #pause: number
   /** The last index of the snapshot that was written last, and how many pieces it has. */
   #written = { index: noIndex, pieces: 0 }
+  /** The bytes of the entries that were applied since the last snapshot, and since the last written one. */
+  readonly #appliedBytes = { sinceTaken: 0, sinceWritten: 0 }
   #assembly: SnapshotAssembly | undefined
 
   constructor(
@@ -74,8 +80,15 @@ export class Compaction {
     return this.#snapshot
   }
 
+  /** Entries of so many bytes were applied. */
+  applied(bytes: number): void {
+    this.#appliedBytes.sinceTaken += bytes
+    this.#appliedBytes.sinceWritten += bytes
+  }
+
   /** Whether enough entries were applied for another snapshot. */
   get isDue(): boolean {
+    if (this.#appliedBytes.sinceTaken >= logBytesMaxOf(this.#config) / 2) return true
     return this.#state.applied - (this.#snapshot?.index ?? noIndex) >= this.#pause
   }
 
@@ -104,19 +117,19 @@ export class Compaction {
     this.#hold(snapshot)
     log.compact(base)
     this.#context.mark('took a snapshot', { index, base: log.base })
-    const { index: last, pieces } = this.#written
-    if (!mustLast && index - last < entriesBetween(this.#config.snapshotEntries, pieces)) return
-    this.#written = { index, pieces: sizeOf(state, this.#replica.format) }
+    if (!mustLast && !this.#isWriteDue) return
+    this.#wrote(snapshot)
     this.#context.compact(...this.#toSave(snapshot))
   }
 
   /** Goes on from a snapshot, whether it comes from the disk or from a leader. */
   resume(saved: SavedSnapshot): void {
-    const { index, term, configuration, base, baseTerm, slices } = saved
-    const state = slices ? { ...saved.state, machine: stateOfSlices(slices) } : saved.state
+    const { index, term, configuration, base, baseTerm } = saved
+    const state = stateOfSaved(saved, this.#replica.format)
+    const snapshot: Snapshot = { index, term, configuration, state }
     this.#replica.restore(state, configuration)
-    this.#hold({ index, term, configuration, state })
-    this.#written = { index, pieces: sizeOf(state, this.#replica.format) }
+    this.#hold(snapshot)
+    this.#wrote(snapshot)
     this.#state.log.reset(base, baseTerm, { index, configuration })
   }
 
@@ -148,14 +161,27 @@ export class Compaction {
     const { base, baseTerm } = this.#state.log
     const keepFrom = this.#state.log.positionAt(asIndex(base + 1)) ?? this.#persistent.end
     this.#persistent.writeVote()
-    const saved = { ...snapshot, base, baseTerm }
-    const slices = isUncut(this.#replica.format) ? slicesForDisk(saved.state.machine) : undefined
-    if (slices === undefined) return [saved, keepFrom]
-    return [{ ...saved, state: { ...saved.state, machine: null }, slices }, keepFrom]
+    const content = savedState(snapshot.state, this.#replica.format, this.#context)
+    return [{ ...snapshot, base, baseTerm, ...content }, keepFrom]
+  }
+
+  get #isWriteDue(): boolean {
+    const { index, pieces } = this.#written
+    const entriesMax = entriesBetween(this.#config.snapshotEntries, pieces)
+    if (this.#state.applied - index >= entriesMax) return true
+    const { sinceWritten: bytes } = this.#appliedBytes
+    if (bytes < 2 * logBytesMaxOf(this.#config)) return false
+    return bytes >= logShareOfState * (this.#replica.machine.stateBytes ?? 0)
+  }
+
+  #wrote({ index, state }: Snapshot): void {
+    this.#written = { index, pieces: sizeOf(state, this.#replica.format) }
+    this.#appliedBytes.sinceWritten = 0
   }
 
   #hold(snapshot: Snapshot): void {
     this.#snapshot = snapshot
+    this.#appliedBytes.sinceTaken = 0
     const { machine } = this.#replica
     const between = machine.entriesBetweenSaves?.(snapshot.state.machine) ?? 0
     this.#pause = Math.max(this.#config.snapshotEntries, between)

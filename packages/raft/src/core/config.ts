@@ -92,6 +92,11 @@ export interface RaftConfig {
    */
   readonly keepEntries: number
   /**
+   * About the most bytes of applied entries in memory, whatever their number. The disk holds twice as
+   * many, or a quarter of a large state. A follower that catches up from a snapshot may hold back more.
+   */
+  readonly logBytesMax?: number
+  /**
    * About the most bytes of one part of a snapshot on its way to a follower. A larger piece travels
    * alone.
    */
@@ -154,6 +159,13 @@ export interface RaftOptions extends Partial<RaftConfig> {
   readonly bootstrapDelayMs?: Milliseconds
 }
 
+const logBytesMax = 32 * 1024 * 1024
+
+/** The setting `logBytesMax`, which a configuration from an earlier release lacks. */
+export function logBytesMaxOf(config: RaftConfig): number {
+  return config.logBytesMax ?? logBytesMax
+}
+
 /** Defaults for a cluster in one place, with disks that sync in a few milliseconds. */
 export const raftDefaults: RaftConfig = {
   electionTimeoutMinMs: 150,
@@ -175,6 +187,7 @@ export const raftDefaults: RaftConfig = {
   confirmDelayMs: 10,
   snapshotEntries: 10_000,
   keepEntries: 5000,
+  logBytesMax,
   snapshotChunkBytes: 256 * 1024,
   learnerLagMax: 1000,
   lingerMs: 20,

@@ -52,6 +52,11 @@ export interface Pieces<State = unknown, Piece = unknown> {
   count(state: State): number
   /** The pieces in their order, without the first `skip` ones. Equal states give equal pieces. */
   from(state: State, skip: number): Iterable<Piece>
+  /**
+   * The same pieces in a shorter form, which may refer to earlier pieces. They are written to the disk one
+   * by one in place of the state, and sent once the log has version 4. `assemble` takes both forms.
+   */
+  packedFrom?(state: State, skip: number): Iterable<Piece>
   /** About how many bytes a piece takes. */
   bytes(piece: Piece): number
   /** Whether a value from a peer is a piece. */

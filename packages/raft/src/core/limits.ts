@@ -24,6 +24,23 @@ export interface SessionLimits {
 /** The limits of a whole replica. */
 export type ReplicaLimits = Limits & SessionLimits
 
+/**
+ * Among the limits of a machine whose rules need version 4 of the log. Version 3 ignores a limit that it
+ * does not know, and would diverge. It refuses a negative one, so the version is negated.
+ */
+export const version4: Limits = { negatedVersion: -4 }
+
+/** Whether only nodes of version 4 accept these limits. */
+export function isOfVersion4(limits: Limits | undefined): boolean {
+  return limits?.['negatedVersion'] !== undefined
+}
+
+/** The limits as version 3 has them. */
+export function limitsOfVersion3(limits: ReplicaLimits): ReplicaLimits {
+  const { negatedVersion: _, ...earlier } = limits
+  return isOfVersion4(limits) ? (earlier as ReplicaLimits) : limits
+}
+
 const ofSessions = ['sessionsMax', 'sessionTimeoutMs', 'sessionWindow', 'sessionBytesMax'] as const
 
 /** The most limits of a replica, and the longest name of one. */
@@ -39,7 +56,8 @@ export const replicaLimits: Check = (value) => {
     if (name.length > nameLengthMax)
       return ` must have names of at most ${nameLengthMax} characters`
     const isLimit = typeof limit === 'number' && limit >= 0 && limit <= Number.MAX_SAFE_INTEGER
-    if (!isLimit) return `.${name} must be a number that is not negative`
+    if (!isLimit && (name !== 'negatedVersion' || limit !== version4[name]))
+      return `.${name} must be a number that is not negative`
   }
   const missing = ofSessions.find((name) => !(Number(value[name]) >= 1))
   return missing === undefined ? undefined : `.${missing} must be at least 1`

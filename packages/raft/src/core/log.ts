@@ -127,6 +127,16 @@ export class Log {
     return bytes
   }
 
+  /** The earliest index from `after` on, such that the entries behind it up to `upTo` take at most so many bytes. */
+  reachBack(after: LogIndex, upTo: LogIndex, bytesMax: number): LogIndex {
+    let index: number = upTo
+    for (let bytes = 0; index > after; index--) {
+      bytes += this.#sizeAt(index - this.#base - 1)
+      if (bytes > bytesMax) break
+    }
+    return asIndex(index)
+  }
+
   /**
    * About how many bytes all entries take. In a long log, some of them speak for the others, so that
    * a look at a node takes no longer.

@@ -47,6 +47,8 @@ export class Progress {
   #isProbing = true
   /** The snapshot that this follower is getting. */
   transfer: SnapshotTransfer | undefined
+  /** Whether the follower has installed a snapshot, and still lacks entries that the log would remove. */
+  isCatchingUp = false
   /** The highest commit index that the follower was told and could use. */
   commitSent: LogIndex = noIndex
 
@@ -104,8 +106,10 @@ export class Progress {
    * that.
    */
   acknowledged(index: LogIndex): boolean {
-    if (this.transfer !== undefined && index >= this.transfer.snapshot.index)
+    if (this.transfer !== undefined && index >= this.transfer.snapshot.index) {
+      this.isCatchingUp = this.transfer.hasBegun
       this.transfer = undefined
+    }
     this.#land(index)
     this.#isProbing = false
     // The append of the last probe may still arrive, so the next one follows it.

@@ -22,8 +22,9 @@ import type { AppendEntries, AppendResult, InstallSnapshot, SnapshotResult } fro
 import type { NodeState } from './node-state.ts'
 import { Progress, type WindowLimits } from './progress.ts'
 import type { Replica } from './replica.ts'
+import { retainedBase } from './retention.ts'
 import type { Rules } from './rules.ts'
-import { questionOf, sizeOf, type Snapshot } from './snapshot.ts'
+import { questionOf, type Snapshot } from './snapshot.ts'
 import { SnapshotTransfer } from './snapshot-transfer.ts'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
 
@@ -59,7 +60,7 @@ export class Replication {
   readonly #limits: WindowLimits
   readonly #contact: Contact
   readonly #lastLeader: LastLeader
-  readonly #replica: Pick<Replica, 'format' | 'limits'>
+  readonly #replica: Pick<Replica, 'format' | 'limits' | 'machine'>
   readonly #state: NodeState & { readonly snapshot: Snapshot | undefined }
   readonly #disks = new FollowerDisks()
   #followers: readonly Progress[] = []
@@ -84,7 +85,7 @@ export class Replication {
     parts: {
       readonly contact: Contact
       readonly lastLeader: LastLeader
-      readonly replica: Pick<Replica, 'format' | 'limits'>
+      readonly replica: Pick<Replica, 'format' | 'limits' | 'machine'>
       readonly state: NodeState & { readonly snapshot: Snapshot | undefined }
     },
   ) {
@@ -320,20 +321,9 @@ export class Replication {
     this.#context.send(from, { type: 'InstallSnapshot', term, ...admission, ...chunk })
   }
 
-  /**
-   * The new base of the log, after a snapshot up to `newest`. Some entries before `newest` stay for
-   * slow followers. If a follower is getting a snapshot, the entries after that snapshot stay too,
-   * for a while. Otherwise the follower would need another snapshot at once.
-   */
+  /** The new base of the log, after a snapshot up to `newest`. */
   baseBelow(newest: LogIndex): LogIndex {
-    let kept = newest - this.#config.keepEntries
-    for (const { transfer } of this.#followers) {
-      if (transfer?.hasBegun !== true) continue
-      const { index: sent, state } = transfer.snapshot
-      const pieces = Math.max(this.#config.snapshotEntries, sizeOf(state, this.#replica.format))
-      if (newest - sent <= 2 * pieces) kept = Math.min(kept, sent)
-    }
-    return asIndex(Math.max(kept, this.#state.log.base))
+    return retainedBase(this.#state, this.#config, this.#replica, this.#followers, newest)
   }
 
   /** Sends a follower the entries that are new for it, after its answer. */

@@ -2,7 +2,7 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Configuration } from './configuration.ts'
 import type { Format } from './format.ts'
 import { hashOf } from './hash.ts'
-import type { ReplicaLimits } from './limits.ts'
+import { isOfVersion4, type ReplicaLimits } from './limits.ts'
 import type { SessionTable, Uses } from './sessions.ts'
 import type { LogIndex, Term } from './term.ts'
 import { pairsOf } from './tree.ts'
@@ -33,6 +33,8 @@ export interface SavedSnapshot<State = unknown> extends Snapshot<State> {
   readonly baseTerm: Term
   /** The machine's state as slices of JSON, in place of one that the disk would change. */
   readonly slices?: readonly string[]
+  /** The machine's state as its packed pieces, if it has such. */
+  readonly pieces?: Iterable<unknown>
 }
 
 /** How many pieces a state has: those of the machine, and one for each session. */
@@ -89,7 +91,7 @@ export function chunkOf(
   format: Format,
   text?: number,
 ): Chunk {
-  const { machine, sessions: table } = snapshot.state
+  const { machine, sessions: table, limits } = snapshot.state
   const count = format.pieces.count(machine)
   const pieces: unknown[] = []
   const sessions: SavedSession[] = []
@@ -99,7 +101,8 @@ export function chunkOf(
     return bytes <= bytesMax || pieces.length + sessions.length === 0
   }
   if (offset < count) {
-    for (const piece of format.pieces.from(machine, offset)) {
+    const packed = isOfVersion4(limits) ? format.pieces.packedFrom?.(machine, offset) : undefined
+    for (const piece of packed ?? format.pieces.from(machine, offset)) {
       if (!hasRoom(format.pieces.bytes(piece))) break
       pieces.push(piece)
     }

@@ -47,6 +47,8 @@ export interface StateMachine<
    * given.
    */
   entriesBetweenSaves?(state: State): number
+  /** About how many bytes the state takes. A large state is written less often. 0 if not given. */
+  readonly stateBytes?: number
   /**
    * The settings of this node that change what `apply` does, by name. While the node leads, it writes
    * them into the log. They must not change while the node runs.

@@ -4,13 +4,19 @@
  * A new leader whose settings differ from the limits in its log appends a `limits` entry, before any
  * command of its term. So the settings of the leader are in force, on every node from the same index.
  *
- * Older nodes cannot read that entry. So while the log has no limits yet, the leader first asks all
- * members for their versions, as etcd does for its cluster version. An older node does not answer.
- * Until all have answered, the cluster writes what the older nodes understand.
+ * Older nodes cannot read that entry. So before the log moves to a later version, the leader asks all
+ * members for theirs, as etcd does for its cluster version. Versions 1 and 2 do not answer. Until all
+ * have answered, the cluster writes what the older nodes understand.
  */
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { isMember, membersOf } from './configuration.ts'
-import { areSameLimits, type Limits } from './limits.ts'
+import {
+  areSameLimits,
+  isOfVersion4,
+  type Limits,
+  limitsOfVersion3,
+  type ReplicaLimits,
+} from './limits.ts'
 import type { PeerMessage, VersionMessage } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import type { Raft } from './raft.ts'
@@ -29,8 +35,8 @@ interface Leadership {
   readonly term: Term
   /** The newest limits in the log; `undefined` in a log of an older version. */
   limits: Limits | undefined
-  /** The members that answered that they read this version. */
-  readonly current: Set<NodeId>
+  /** The versions that the members have answered. */
+  readonly versions: Map<NodeId, number>
   /** The members that were asked, and when. */
   readonly asked: Map<NodeId, Milliseconds>
   /** The members that had an empty log, and since when. An older node never gets any further. */
@@ -56,8 +62,8 @@ export class Upgrade {
   receive(from: NodeId, message: VersionMessage): void {
     if (message.type === 'RequestVersion') {
       this.#context.send(from, { type: 'Version', version: logVersion })
-    } else if (message.version >= logVersion && this.#leadership.asked.has(from)) {
-      this.#leadership.current.add(from)
+    } else if (this.#leadership.asked.has(from)) {
+      this.#leadership.versions.set(from, message.version)
     }
   }
 
@@ -91,22 +97,33 @@ export class Upgrade {
 
   /** As the leader, asks for versions and proposes limits. Called before commands are proposed. */
   flush(): void {
-    const { role, term, log } = this.#raft
+    const { role, term } = this.#raft
     if (role !== 'leader') return
     if (this.#leadership.term !== term) this.#lead(term)
-    const { limits, current, empty } = this.#leadership
+    const { limits, empty } = this.#leadership
     if (empty.size > 0) this.#askEmptyMembers()
     if (limits === this.#replica.settings) return
-    if (limits === undefined) {
-      const others = membersOf(log.configuration).filter((id) => id !== this.#context.id)
-      const unknown = others.filter((id) => !current.has(id))
-      for (const id of unknown) this.#ask(id)
-      if (unknown.length > 0) return
-    }
+    const next = this.#readableSettings()
+    if (next === undefined || (limits !== undefined && areSameLimits(limits, next))) return
+    if (this.#raft.propose({ type: 'limits', limits: next }) === undefined) return
+    this.#leadership.limits = next
+    this.#context.mark('changed the limits', { limits: next })
+  }
+
+  /** This node's settings in the newest version that all members read. Asks those that may be older. */
+  #readableSettings(): ReplicaLimits | undefined {
     const { settings } = this.#replica
-    if (this.#raft.propose({ type: 'limits', limits: settings }) === undefined) return
-    this.#leadership.limits = settings
-    this.#context.mark('changed the limits', { limits: settings })
+    const { limits, versions } = this.#leadership
+    const [inLog, needed] = [versionOf(limits), versionOf(settings)]
+    let oldest = needed
+    for (const id of membersOf(this.#raft.log.configuration)) {
+      const version = Math.max(inLog, versions.get(id) ?? 0)
+      if (id === this.#context.id || version >= needed) continue
+      oldest = Math.min(oldest, version)
+      this.#ask(id)
+    }
+    if (oldest === needed) return settings
+    return oldest < 3 ? undefined : limitsOfVersion3(settings)
   }
 
   #lead(term: Term): void {
@@ -122,10 +139,11 @@ export class Upgrade {
 
   /** Asks the members whose logs stay empty although they answered. */
   #askEmptyMembers(): void {
-    const { empty, current } = this.#leadership
+    const { empty, versions, limits } = this.#leadership
     for (const [id, since] of empty) {
       const follower = this.#raft.followers.find((one) => one.id === id)
-      if (follower?.match !== noIndex || current.has(id)) empty.delete(id)
+      const isCurrent = (versions.get(id) ?? 0) >= versionOf(limits)
+      if (follower?.match !== noIndex || isCurrent) empty.delete(id)
       else if (this.#context.elapsed() - since >= askAgainMs) this.#ask(id)
     }
   }
@@ -143,11 +161,17 @@ export class Upgrade {
   }
 }
 
+/** The version that a node needs to read these limits. Versions 1 and 2 have none. */
+function versionOf(limits: Limits | undefined): number {
+  if (limits === undefined) return 2
+  return isOfVersion4(limits) ? 4 : 3
+}
+
 function leadershipOf(term: Term, limits: Limits | undefined): Leadership {
   return {
     term,
     limits,
-    current: new Set(),
+    versions: new Map(),
     asked: new Map(),
     empty: new Map(),
     reported: new Set(),

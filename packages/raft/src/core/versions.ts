@@ -6,8 +6,9 @@
  * | 1 | members | the settings of each node, and no bound on the work of one command |
  * | 2 | members, `founding` | the settings of each node |
  * | 3 | members, `founding`, `limits` | the limits in the log |
+ * | 4 | the same, and the limits name the version | the limits in the log, and the machine's newer rules |
  *
- * A log of version 1 or 2 becomes one of version 3 with its first `limits` entry.
+ * A log moves to a later version with a `limits` entry. Only a machine with newer rules needs version 4.
  */
 import type { Milliseconds } from '@lockstep/process'
 import { isRecord } from '@lockstep/process/validation'
@@ -19,7 +20,7 @@ import type { ReplicaState } from './snapshot.ts'
 import { pairsOf } from './tree.ts'
 
 /** The version of the log that this node writes. */
-export const logVersion = 3
+export const logVersion = 4
 
 const commands: Readonly<Record<Command['type'], true>> = {
   noop: true,

@@ -73,6 +73,7 @@ export const configSchema: v.GenericSchema = v.pipe(
       lingerMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
       pendingMax: limit,
       entryBytesMax: limit,
+      logBytesMax: limit,
       sessionsMax: limit,
       sessionTimeoutMs: span,
       sessionWindow: limit,

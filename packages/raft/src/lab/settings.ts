@@ -91,5 +91,6 @@ function compaction(draw: Draw): Partial<RaftLabConfig> {
     snapshotEntries: 1 + Math.floor(30 * draw('snapshot') ** 2),
     keepEntries: Math.floor(8 * draw('keep') ** 2),
     snapshotChunkBytes: draw('small pieces') < 0.5 ? 150 : 10_000,
+    ...(draw('short log') < 0.25 && { logBytesMax: 100 + Math.floor(2000 * draw('log bytes')) }),
   }
 }

@@ -1,7 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
 import { completeConfig, type RaftConfig, type RaftOptions } from '../core/config.ts'
-import type { Limits } from '../core/limits.ts'
+import { isOfVersion4, type Limits } from '../core/limits.ts'
 
 /**
  * What one operation may cost. A node does nothing else meanwhile, and longer than an election
@@ -39,6 +39,20 @@ export interface StoreLimits extends WorkLimits {
   readonly quotaBytes?: number
   /** The shortest lease. A new leader must have time to be elected meanwhile. */
   readonly leaseTtlMinMs: Milliseconds
+}
+
+/** The limits under which operations are applied. */
+export interface AppliedLimits extends StoreLimits {
+  /**
+   * Whether the log is from before version 4. Its quota counts a value once for its key and once for each
+   * change that has it. Its answers count with values that they leave out.
+   */
+  readonly overcounts?: boolean
+}
+
+/** The limits in a log, as the store applies them. */
+export function appliedLimitsOf(limits: Limits): AppliedLimits {
+  return { ...storeLimitsOf(limits), overcounts: !isOfVersion4(limits) }
 }
 
 /** Settings of the store beside those of Raft. */

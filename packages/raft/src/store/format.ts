@@ -7,24 +7,28 @@ import {
   optional,
   passes,
   positive,
+  textBytes,
 } from '@lockstep/process/validation'
 import type { Format, Pieces } from '../core/format.ts'
 import { pairsOf } from '../core/tree.ts'
 import { changesOf, History, type SavedHistory } from './history.ts'
-import type { Change, KeyValue, Revision } from './key-value.ts'
-import { Keys, type KeyTable, kvsOf } from './keys.ts'
+import type { Change, Revision } from './key-value.ts'
+import { Keys, type KeyTable, kvIn, kvsOf } from './keys.ts'
 import { type Lease, Leases, type LeaseTable } from './leases.ts'
 import type { MemberUrls } from './members.ts'
 import { type ReadOp, readIn, type StoreOp, type StoreValue } from './operation.ts'
+import { heldKv, type PackedKeyValue, packedKv } from './packed-value.ts'
+import { ChangeReader, type SharedChange, sharedChange } from './shared-changes.ts'
 import { changeBytes, commandBytes, kvBytes, memberBytes, valueBytes } from './size.ts'
 import {
   isOperation,
   isStoreValue,
   keyChange,
-  keyValue,
   leaseState,
   memberUrls,
   operation,
+  packedKeyValue,
+  sharedKeyChange,
 } from './well-formed.ts'
 
 /** A store as plain data that never changes. */
@@ -50,8 +54,9 @@ export type Item =
       readonly first: number
       readonly renewedAt?: Milliseconds
     } & Counters)
-  | { readonly type: 'key'; readonly kv: KeyValue }
+  | { readonly type: 'key'; readonly kv: PackedKeyValue }
   | { readonly type: 'change'; readonly change: Change }
+  | { readonly type: 'shared-change'; readonly change: SharedChange }
   | { readonly type: 'lease'; readonly lease: Lease }
 
 type Counters = Pick<StoreState, 'revision' | 'compacted' | 'now' | 'members' | 'noSpace'>
@@ -66,8 +71,9 @@ const storeItem = oneOfTypes({
     members: optional(listOf(memberUrls)),
     noSpace: optional(flag),
   },
-  key: { kv: keyValue },
+  key: { kv: packedKeyValue },
   change: { change: keyChange },
+  'shared-change': { change: sharedKeyChange },
   lease: { lease: leaseState },
 })
 
@@ -75,6 +81,7 @@ const storeItem = oneOfTypes({
 const pieces: Pieces<StoreState, Item> = {
   count: ({ keys, history, leases }) => 1 + keys.size + history.size + leases.byId.size,
   from: itemsOf,
+  packedFrom: packedItemsOf,
   bytes: itemBytes,
   isPiece: (value) => passes(storeItem, value),
   assemble: () => new StoreAssembly(),
@@ -112,12 +119,25 @@ export function* itemsOf(state: StoreState, skip = 0): Generator<Item> {
   for (const [, lease] of pairsOf(leases.byId, left)) yield { type: 'lease', lease }
 }
 
+/** The same items with each value once, and as bytes. */
+function* packedItemsOf(state: StoreState, skip: number): Generator<Item> {
+  const [oldest] = changesOf(state.history)
+  const current = kvIn(state.keys)
+  for (const item of itemsOf(state, skip)) {
+    if (item.type === 'key') yield { type: 'key', kv: packedKv(item.kv) }
+    else if (item.type !== 'change' || oldest === undefined) yield item
+    else
+      yield { type: 'shared-change', change: sharedChange(item.change, oldest.revision, current) }
+  }
+}
+
 /** Puts a store together from its items. The cost of each does not depend on the others. */
 class StoreAssembly {
   #counters: Counters = { revision: 1, compacted: 0, now: 0 }
   readonly #keys: Keys = new Keys()
   readonly #history: History = new History()
   readonly #leases: Leases = new Leases()
+  readonly #changes: ChangeReader = new ChangeReader((key) => this.#keys.get(key))
 
   add(item: Item): void {
     switch (item.type) {
@@ -129,10 +149,14 @@ class StoreAssembly {
         return
       }
       case 'key':
-        this.#keys.set(item.kv)
+        this.#keys.set(heldKv(item.kv))
         return this.#leases.moved(item.kv.key, 0, item.kv.lease)
       case 'change':
-        return this.#history.add(item.change)
+      case 'shared-change': {
+        const change = this.#changes.read(item.change)
+        if (change !== undefined) this.#history.add(change)
+        return
+      }
       case 'lease':
         return this.#leases.set(item.lease)
       default:
@@ -152,6 +176,11 @@ function itemBytes(item: Item): number {
       return kvBytes(item.kv)
     case 'change':
       return changeBytes(item.change)
+    case 'shared-change': {
+      const { key, before, after } = item.change
+      const own = (kv: typeof after): number => (kv === 'shared' ? 8 : kvBytes(kv))
+      return 32 + textBytes(key) + own(before) + own(after)
+    }
     case 'store':
       return (item.members ?? []).reduce((sum, member) => sum + memberBytes(member), 64)
     case 'lease':

@@ -1,6 +1,6 @@
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
 import { isIn, type KeyRange } from './range.ts'
-import { heldChangeBytes } from './size.ts'
+import { heldChangeBytes, replacedBytesOf } from './size.ts'
 import { emptyTree, type Tree, TreeMap } from '../core/tree.ts'
 
 /**
@@ -48,21 +48,28 @@ export class History {
   #ownsTail = true
   /** The block of the oldest change, if it is full and was used. */
   #oldest: Block | undefined
-  /** `undefined` after `restore`, until the first call of `bytes`. */
-  #bytes: number | undefined = 0
+  /** `undefined` after `restore`, until somebody asks. */
+  #bytes: { all: number; replaced: number } | undefined = { all: 0, replaced: 0 }
 
-  /**
-   * About how many bytes the changes take. They are counted once after `restore`, and kept up to
-   * date from then on.
-   */
+  /** About how many bytes the changes take, with both states of their keys. */
   get bytes(): number {
-    if (this.#bytes === undefined) {
-      this.#bytes = 0
-      for (let number = this.#first; number < this.#next; number++) {
-        this.#bytes += bytesAt(this.#blockOf(number), number % width)
-      }
+    return this.#counted.all
+  }
+
+  /** About how many bytes only the history holds: those of the states that its changes replaced. */
+  get replacedBytes(): number {
+    return this.#counted.replaced
+  }
+
+  /** The bytes are counted once after `restore`, and kept up to date from then on. */
+  get #counted(): { readonly all: number; readonly replaced: number } {
+    if (this.#bytes !== undefined) return this.#bytes
+    const bytes = { all: 0, replaced: 0 }
+    this.#bytes = bytes
+    for (let number = this.#first; number < this.#next; number++) {
+      this.#count(this.#blockOf(number), number % width, 1)
     }
-    return this.#bytes
+    return bytes
   }
 
   /** The history as it is now, to look at. Later changes show in it. */
@@ -100,10 +107,8 @@ export class History {
   add(change: Change): void {
     if (!this.#ownsTail) this.#tail = [...this.#tail]
     this.#ownsTail = true
-    const bytes = heldChangeBytes(change)
-    this.#tail.push(change.revision, change.before, change.after, bytes)
-    this.#next++
-    if (this.#bytes !== undefined) this.#bytes += bytes
+    this.#tail.push(change.revision, change.before, change.after, heldChangeBytes(change))
+    this.#count(this.#tail, this.#next++ % width, 1)
     if (this.#tail.length < slots * width) return
     // A copy has no spare room, unlike an array that grew.
     this.#blocks.set(Math.floor((this.#next - 1) / width), this.#tail.slice())
@@ -143,11 +148,18 @@ export class History {
       const at = this.#first % width
       if (revisionAt(block, at) >= before) return
       this.#first++
-      if (this.#bytes !== undefined) this.#bytes -= bytesAt(block, at)
+      this.#count(block, at, -1)
       if (this.#first % width !== 0) continue
       this.#blocks.delete(this.#first / width - 1)
       this.#oldest = undefined
     }
+  }
+
+  /** Adds a change to the bytes, or takes it out. */
+  #count(block: Block, at: number, sign: 1 | -1): void {
+    if (this.#bytes === undefined) return
+    this.#bytes.all += sign * bytesAt(block, at)
+    this.#bytes.replaced += sign * replacedBytesOf(block[slots * at + 1] as KeyValue | null)
   }
 
   /** The number of the first change of this revision or a later one. */

@@ -1,6 +1,7 @@
 import { hashOf } from '../core/hash.ts'
 import { Hints } from './hints.ts'
 import type { KeyValue } from './key-value.ts'
+import { valueLength } from './packed-value.ts'
 import { pairsOf, type Tree, TreeMap } from '../core/tree.ts'
 import { type Vector, valueAt, VectorList } from './vector.ts'
 
@@ -82,7 +83,7 @@ export class Keys {
       if (kv !== undefined) kvs.push(kv)
     }
     for (const { version } of kvs) looked += version
-    for (const { key, value } of kvs) looked += key.length + value.length
+    for (const kv of kvs) looked += kv.key.length + valueLength(kv)
     this.#looked = looked | 0
   }
 
@@ -136,6 +137,16 @@ export class Keys {
  */
 export function* kvsOf({ order, values }: KeyTable, skip = 0): Generator<KeyValue> {
   for (const [, place] of pairsOf(order, skip)) yield valueAt(values, place)
+}
+
+/** Looks keys up in a table, each in O(log n). */
+export function kvIn({ order, values }: KeyTable): (key: string) => KeyValue | undefined {
+  const places = new TreeMap<string, number>()
+  places.restore(order)
+  return (key) => {
+    const place = places.get(key)
+    return place === undefined ? undefined : valueAt(values, place)
+  }
 }
 
 /** The first keys in their order with their values, at most so many. */

@@ -10,7 +10,7 @@ import type { Revision } from './key-value.ts'
 import type { KeyTable } from './keys.ts'
 import type { DeleteRangeStep, PutStep, RangeOp, RefusalCode, TxnOp } from './operation.ts'
 import { type KeyRange, overlap } from './range.ts'
-import { countIn, keysIn, readRange } from './read-range.ts'
+import { countIn, keysIn, type RangeLimits, readRange } from './read-range.ts'
 import { kvBytes, opBytes } from './size.ts'
 
 /** The limit that a refusal names. */
@@ -50,7 +50,7 @@ function comparedBy({ compare, success, failure }: TxnOp, keys: KeyTable): numbe
 export function excessOfSteps(
   steps: readonly (RangeOp | PutStep | DeleteRangeStep)[],
   ground: Ground,
-  limits: WorkLimits,
+  limits: RangeLimits,
 ): RefusalCode | undefined {
   const { readKeysMax, removedKeysMax, answerBytesMax } = limits
   let read = 0
@@ -74,12 +74,12 @@ function costOf(op: RangeOp, { keys, history, revision }: Ground): number {
 
 /**
  * At least as many bytes as the answers to some steps will have. A range that follows a write to
- * its own keys counts with all of them, because the limit may then choose others.
+ * its own keys counts with one more key for each written one, because its limit may then choose others.
  */
 function answerBytes(
   steps: readonly (RangeOp | PutStep | DeleteRangeStep)[],
   ground: Ground,
-  limits: WorkLimits,
+  limits: RangeLimits,
 ): number {
   const written: { readonly range: KeyRange; readonly bytes: number }[] = []
   let bytes = 0
@@ -88,14 +88,17 @@ function answerBytes(
     switch (step.type) {
       case 'range': {
         const own = written.filter(({ range }) => overlap(range, step))
-        const { limit: _, ...unlimited } = step
-        bytes += rangeBytes(own.length === 0 ? step : unlimited, ground, limits)
+        bytes += rangeBytes(
+          own.length === 0 ? step : widened(step, own, ground, limits),
+          ground,
+          limits,
+        )
         for (const write of own) bytes += write.bytes
         break
       }
       case 'put':
         if (step.prevKv === true) bytes += keptBytes(step, ground)
-        written.push({ range: { key: step.key }, bytes: opBytes(step) })
+        written.push({ range: { key: step.key }, bytes: writtenBytes(step, ground, limits) })
         break
       case 'delete-range':
         if (step.prevKv === true) bytes += keptBytes(step, ground)
@@ -109,7 +112,25 @@ function answerBytes(
   return bytes
 }
 
-function rangeBytes(op: RangeOp, ground: Ground, limits: WorkLimits): number {
+/** A range whose answer before some writes has all the keys that they leave in its answer. */
+function widened(
+  op: RangeOp,
+  writes: readonly { readonly range: KeyRange }[],
+  { keys }: Ground,
+  { overcounts }: RangeLimits,
+): RangeOp {
+  const { limit = 0, ...unlimited } = op
+  if (limit === 0 || overcounts === true) return unlimited
+  return { ...op, limit: writes.reduce((sum, { range }) => sum + countIn(keys, range), limit) }
+}
+
+/** What a put may add to the answer of a later range. */
+function writtenBytes(step: PutStep, ground: Ground, { overcounts }: RangeLimits): number {
+  const keepsValue = step.ignoreValue === true && overcounts !== true
+  return opBytes(step) + (keepsValue ? keptBytes({ key: step.key }, ground) : 0)
+}
+
+function rangeBytes(op: RangeOp, ground: Ground, limits: RangeLimits): number {
   if (op.countOnly === true) return 0
   const { kvs, next } = readRange(ground.keys, ground.history, ground.revision, op, limits)
   if (next !== undefined) return Number.POSITIVE_INFINITY

@@ -1,11 +1,14 @@
 import { rankOf } from '../core/tree.ts'
-import type { WorkLimits } from './config.ts'
+import type { AppliedLimits, WorkLimits } from './config.ts'
 import type { History } from './history.ts'
 import type { KeyValue, Revision } from './key-value.ts'
 import { type KeyTable, kvsOf } from './keys.ts'
 import type { RangeOp, RangeResult, Sort } from './operation.ts'
 import { isIn, type KeyRange, noEnd } from './range.ts'
-import { kvBytes } from './size.ts'
+import { kvBytes, shownBytes } from './size.ts'
+
+/** What bounds the answer to a range. */
+export type RangeLimits = WorkLimits & Pick<AppliedLimits, 'overcounts'>
 
 /** The keys of a range in their order, in O(log n) to the first. */
 export function* keysIn(keys: KeyTable, range: KeyRange): Generator<KeyValue> {
@@ -34,7 +37,7 @@ export function readRange(
   history: History,
   revision: Revision,
   op: RangeOp,
-  limits: WorkLimits,
+  limits: RangeLimits,
 ): RangeResult {
   const isPast = op.revision !== undefined && op.revision !== 0 && op.revision < revision
   const were = isPast ? history.before(op.revision, op) : noChanges
@@ -43,10 +46,13 @@ export function readRange(
   if (op.countOnly === true) return { ...head, kvs: [], count, more: false }
   const source = isPast ? pastOf(keys, were, op) : keysIn(keys, op)
   const { kvs, more, next } = pageOf(source, op, limits)
-  if (next === undefined) return { ...head, ...arranged(kvs, op, more), count }
+  if (op.sort === undefined) {
+    return { ...head, kvs: shown(kvs, op), more, count, ...(next !== undefined && { next }) }
+  }
+  const sorted = next === undefined ? arranged(kvs, op) : undefined
+  if (sorted !== undefined && fits(sorted.kvs, limits)) return { ...head, ...sorted, count }
   // A part cannot be sorted among the others, so the reader must sort all of them.
-  if (op.sort !== undefined) return { ...head, kvs: [], count, more: true, next: op.key }
-  return { ...head, kvs: shown(kvs, op), count, more: true, next }
+  return { ...head, kvs: [], count, more: true, next: op.key }
 }
 
 /** What `readRange` answers for the newest state of one key, without its walks down the tree. */
@@ -108,7 +114,7 @@ interface Page {
 }
 
 /** The keys that the filters leave. Without sorting it reads no more than it must. */
-function pageOf(source: Iterable<KeyValue>, op: RangeOp, limits: WorkLimits): Page {
+function pageOf(source: Iterable<KeyValue>, op: RangeOp, limits: RangeLimits): Page {
   const kvs: KeyValue[] = []
   const limit = op.sort === undefined ? limitOf(op) : Number.POSITIVE_INFINITY
   let looked = 0
@@ -117,11 +123,23 @@ function pageOf(source: Iterable<KeyValue>, op: RangeOp, limits: WorkLimits): Pa
     if (looked++ === limits.readKeysMax) return { kvs, more: true, next: kv.key }
     if (!passes(kv, op)) continue
     if (kvs.length === limit) return { kvs, more: true }
-    bytes += kvBytes(kv)
+    bytes += countedBytes(kv, op, limits)
     if (bytes > limits.answerBytesMax && kvs.length > 0) return { kvs, more: true, next: kv.key }
     kvs.push(kv)
   }
   return { kvs, more: false }
+}
+
+/** What a key counts towards its page. Only sorting tells which keys of a sorted range are in the answer. */
+function countedBytes(kv: KeyValue, op: RangeOp, { overcounts }: RangeLimits): number {
+  if (overcounts === true || op.sort?.by === 'value') return kvBytes(kv)
+  return op.sort === undefined ? shownBytes(kv, op) : 0
+}
+
+/** Whether some keys fit into an answer. One always does. */
+function fits(kvs: readonly KeyValue[], { answerBytesMax }: WorkLimits): boolean {
+  let bytes = 0
+  return kvs.length === 1 || kvs.every((kv) => (bytes += kvBytes(kv)) <= answerBytesMax)
 }
 
 function limitOf({ limit = 0 }: RangeOp): number {
@@ -129,7 +147,12 @@ function limitOf({ limit = 0 }: RangeOp): number {
 }
 
 function shown(kvs: readonly KeyValue[], { keysOnly }: RangeOp): readonly KeyValue[] {
-  return keysOnly === true ? kvs.map((kv) => ({ ...kv, value: '' })) : kvs
+  return keysOnly === true ? kvs.map(withoutValue) : kvs
+}
+
+/** Does not read the value, which may have to be unpacked. */
+function withoutValue({ key, createRevision, modRevision, version, lease }: KeyValue): KeyValue {
+  return { key, value: '', createRevision, modRevision, version, lease }
 }
 
 function passes({ modRevision, createRevision }: KeyValue, op: RangeOp): boolean {
@@ -145,5 +168,8 @@ function passes({ modRevision, createRevision }: KeyValue, op: RangeOp): boolean
 
 function sort(kvs: KeyValue[], { by, order }: Sort): void {
   const sign = order === 'ascending' ? 1 : -1
-  kvs.sort((a, b) => (a[by] < b[by] ? -sign : a[by] > b[by] ? sign : 0))
+  // A packed value is unpacked once, and not for each comparison.
+  const fields = kvs.map((kv) => ({ kv, field: kv[by] }))
+  fields.sort((a, b) => (a.field < b.field ? -sign : a.field > b.field ? sign : 0))
+  for (const [at, { kv }] of fields.entries()) kvs[at] = kv
 }

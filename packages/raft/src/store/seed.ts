@@ -2,6 +2,7 @@ import type { Context, Message, NodeId, Process } from '@lockstep/process'
 import { checkOptions, type OptionRules, option } from '@lockstep/process/async'
 import { configurationOf } from '../core/configuration.ts'
 import type { WalEntry } from '../core/persistent-state.ts'
+import { savedState } from '../core/saved-state.ts'
 import { noSessions } from '../core/sessions.ts'
 import type { SavedSnapshot } from '../core/snapshot.ts'
 import { asIndex, asTerm } from '../core/term.ts'
@@ -68,7 +69,8 @@ export class StoreSeed {
       start: () => {
         const { term } = snapshot
         const keepFrom = context.append({ type: 'vote', term, votedFor: null, node: context.id })
-        context.saveSnapshot(snapshot, keepFrom)
+        const content = savedState(snapshot.state, storeFormat, context)
+        context.saveSnapshot({ ...snapshot, ...content }, keepFrom)
       },
       receive: () => {},
       timeout: () => {},

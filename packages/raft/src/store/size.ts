@@ -2,7 +2,16 @@ import { unreachable } from '@lockstep/process'
 import { textBytes } from '@lockstep/process/validation'
 import type { Change, KeyValue } from './key-value.ts'
 import type { MemberUrls } from './members.ts'
-import type { Compare, StoreOp, StoreValue, TxnOp, TxnStep, TxnStepResult } from './operation.ts'
+import type {
+  Compare,
+  RangeOp,
+  StoreOp,
+  StoreValue,
+  TxnOp,
+  TxnStep,
+  TxnStepResult,
+} from './operation.ts'
+import { valueLength } from './packed-value.ts'
 
 /**
  * What a command counts towards the limit of an entry. Bytes are stored as Latin-1 characters, which
@@ -21,21 +30,21 @@ function storedBytes(text: string): number {
 
 type Measure = (text: string) => number
 
-/** About how many bytes an operation takes on the wire, or with another measure of its values. */
+/** About how many bytes an operation takes on the wire, or with another measure of its strings. */
 export function opBytes(op: StoreOp | TxnStep, measure: Measure = textBytes): number {
   switch (op.type) {
     case 'put':
-      return textBytes(op.key) + measure(op.value ?? '')
+      return measure(op.key) + measure(op.value ?? '')
     case 'cas':
-      return textBytes(op.key) + measure(op.from ?? '') + measure(op.to)
+      return measure(op.key) + measure(op.from ?? '') + measure(op.to)
     case 'increment':
-      return 16 + textBytes(op.key)
+      return 16 + measure(op.key)
     case 'get':
     case 'delete':
-      return textBytes(op.key)
+      return measure(op.key)
     case 'range':
     case 'delete-range':
-      return 64 + textBytes(op.key) + textBytes(op.end ?? '')
+      return 64 + measure(op.key) + measure(op.end ?? '')
     case 'txn':
       return txnBytes(op, measure)
     case 'compact':
@@ -90,6 +99,11 @@ export function kvBytes(kv: KeyValue | null): number {
   return kv === null ? 1 : headBytes + textBytes(kv.key) + textBytes(kv.value)
 }
 
+/** About how many bytes a key takes in the answer to a range. */
+export function shownBytes(kv: KeyValue, { keysOnly }: RangeOp): number {
+  return keysOnly === true ? headBytes + textBytes(kv.key) : kvBytes(kv)
+}
+
 /** About how many bytes a change takes in a message. */
 export function changeBytes({ before, after }: Change): number {
   return 24 + kvBytes(before) + kvBytes(after)
@@ -108,12 +122,17 @@ const headBytes = 48
 
 /** About how many bytes of memory a key with its value takes. A character counts as one. */
 export function heldKvBytes(kv: KeyValue | null): number {
-  return kv === null ? 1 : headBytes + kv.key.length + kv.value.length
+  return kv === null ? 1 : headBytes + kv.key.length + valueLength(kv)
 }
 
 /** About how many bytes of memory a change takes. */
 export function heldChangeBytes({ before, after }: Change): number {
   return 24 + heldKvBytes(before) + heldKvBytes(after)
+}
+
+/** About how many bytes of memory a change adds to those of the keys. `before` is the state that it replaced. */
+export function replacedBytesOf(before: KeyValue | null): number {
+  return 24 + heldKvBytes(before)
 }
 
 function txnBytes({ compare, success, failure }: TxnOp, measure: Measure): number {
@@ -125,5 +144,5 @@ function txnBytes({ compare, success, failure }: TxnOp, measure: Measure): numbe
 }
 
 function compareBytes({ key, end, than }: Compare, measure: Measure): number {
-  return 48 + textBytes(key) + textBytes(end ?? '') + (typeof than === 'string' ? measure(than) : 8)
+  return 48 + measure(key) + measure(end ?? '') + (typeof than === 'string' ? measure(than) : 8)
 }

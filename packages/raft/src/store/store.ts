@@ -1,9 +1,9 @@
 // Over 450 lines: every operation of the store, each with all that it changes.
 import { type Milliseconds, unreachable } from '@lockstep/process'
 import { isWhole } from '@lockstep/process/validation'
-import type { Limits } from '../core/limits.ts'
+import { type Limits, version4 } from '../core/limits.ts'
 import type { StateMachine } from '../core/state-machine.ts'
-import { type StoreLimits, storeLimitsOf } from './config.ts'
+import { type AppliedLimits, appliedLimitsOf, type StoreLimits, storeLimitsOf } from './config.ts'
 import { storeFormat, type StoreState } from './format.ts'
 import { History, type SavedHistory } from './history.ts'
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
@@ -28,6 +28,7 @@ import type {
   TxnStepResult,
 } from './operation.ts'
 import { excessOfConditions, excessOfSteps, limitBehind } from './limits.ts'
+import { heldKv } from './packed-value.ts'
 import { growthOf, leaseBytes } from './quota.ts'
 import { keysIn, readKey, readRange } from './read-range.ts'
 import { heldKvBytes } from './size.ts'
@@ -70,7 +71,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   readonly #keys: Keys = new Keys()
   readonly #history: History = new History()
   readonly #leases: Leases = new Leases()
-  #limits: StoreLimits
+  #limits: AppliedLimits
   #revision: Revision = 1
   #compacted: Revision = 0
   #now: Milliseconds = 0
@@ -82,13 +83,13 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #keyBytes: number | undefined = 0
 
   constructor(limits: StoreLimits) {
-    this.limits = storeLimitsOf(limits)
+    this.limits = { ...storeLimitsOf(limits), ...version4 }
     this.#limits = limits
   }
 
   /** Goes on under the limits in the log. */
   useLimits(limits: Limits): void {
-    this.#limits = storeLimitsOf(limits)
+    this.#limits = appliedLimitsOf(limits)
   }
 
   /** How many keys there are. */
@@ -111,7 +112,13 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   /** The bytes that count towards the quota. */
   get usedBytes(): number {
     const { keys, history } = this.bytes
-    return keys + history + leaseBytes * this.#leases.size
+    const past = this.#limits.overcounts === true ? history : this.#history.replacedBytes
+    return keys + past + leaseBytes * this.#leases.size
+  }
+
+  /** About how many bytes a snapshot takes. */
+  get stateBytes(): number {
+    return this.bytes.keys + this.#history.replacedBytes
   }
 
   /** Whether the alarm is raised that refuses all writes which take space. */
@@ -322,7 +329,8 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
 
   #put(key: string, value: string, lease: number): KeyValue | null {
     const revision = this.#revision + 1
-    const after = { key, value, createRevision: revision, modRevision: revision, version: 1, lease }
+    const kv = { key, value, createRevision: revision, modRevision: revision, version: 1, lease }
+    const after = heldKv(kv)
     const before = this.#keys.set(after) ?? null
     if (before !== null) {
       // All versions of a key share one text, so it is in memory only once.

@@ -124,23 +124,40 @@ function isPutOrGet(op: unknown): boolean {
   return op['type'] === 'get' && hasFields(op, 2)
 }
 
-/** A key with its value. */
-export const keyValue: Check = record({
+const keyValueFields: KnownFields = {
   key: text,
   value: text,
   createRevision: positive,
   modRevision: positive,
   version: positive,
   lease: count,
-})
+}
+
+/** A key with its value. */
+export const keyValue: Check = record(keyValueFields)
+
+/** A key with its value in a snapshot. */
+export const packedKeyValue: Check = record({ ...keyValueFields, utf8Bytes: optional(count) })
 
 const keyValueOrNull: Check = (value) => (value === null ? undefined : keyValue(value))
 const changeOfKey = record({ revision: positive, before: keyValueOrNull, after: keyValueOrNull })
 
 /** A change of a key. */
-export const keyChange: Check = (value) => {
-  const wrong = changeOfKey(value)
-  if (wrong !== undefined) return wrong
+export const keyChange: Check = (value) => changeOfKey(value) ?? changesSomething(value)
+
+const sharedState: Check = (value) =>
+  value === null || value === 'shared' ? undefined : packedKeyValue(value)
+const sharedChangeOfKey = record({
+  revision: positive,
+  key: text,
+  before: sharedState,
+  after: sharedState,
+})
+
+/** A change of a key in a snapshot. */
+export const sharedKeyChange: Check = (value) => sharedChangeOfKey(value) ?? changesSomething(value)
+
+function changesSomething(value: unknown): string | undefined {
   const { before, after } = value as Fields
   return before === null && after === null ? ' must change something' : undefined
 }

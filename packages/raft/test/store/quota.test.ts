@@ -51,7 +51,7 @@ test('a node that forgets the alarm does not', () => {
 
 test('a full store takes writes again after a compaction, once its alarm is cleared', () => {
   const store = new Store(limits)
-  const answers = Array.from({ length: 5 }, () => store.apply(put, 1))
+  const answers = Array.from({ length: 7 }, () => store.apply(put, 1))
   expect(answers.at(-1)).toMatchObject({ code: 'no-space', max: 900 })
   expect(store.apply({ type: 'grant', lease: 0, ttlMs: 1 }, 1)).toMatchObject({ code: 'no-space' })
   expect(store.apply({ type: 'delete', key: 'a' }, 1)).toMatchObject({ existed: true })

@@ -1,0 +1,38 @@
+import { logBytesMaxOf, type RaftConfig } from './config.ts'
+import type { NodeState } from './node-state.ts'
+import type { Progress } from './progress.ts'
+import type { Replica } from './replica.ts'
+import { type Snapshot, sizeOf } from './snapshot.ts'
+import { asIndex, type LogIndex } from './term.ts'
+
+/**
+ * The new base of the log, after a snapshot up to `newest`. Some entries before `newest` stay for slow
+ * followers.
+ *
+ * A follower that gets a snapshot needs all entries after it, until it has caught up. Otherwise it would
+ * need another snapshot at once. These entries stay as long as they cost less than another snapshot.
+ */
+export function retainedBase(
+  { log, snapshot }: Pick<NodeState, 'log'> & { readonly snapshot: Snapshot | undefined },
+  config: RaftConfig,
+  { format, machine }: Pick<Replica, 'format' | 'machine'>,
+  followers: readonly Progress[],
+  newest: LogIndex,
+): LogIndex {
+  const logBytesMax = logBytesMaxOf(config)
+  const oldest = asIndex(Math.max(newest - config.keepEntries, log.base))
+  const usual = log.reachBack(oldest, newest, logBytesMax / 2)
+  let base = usual
+  for (const follower of followers) {
+    const { transfer, match } = follower
+    follower.isCatchingUp &&= match < usual
+    if (transfer?.hasBegun !== true && !follower.isCatchingUp) continue
+    const has = transfer?.snapshot.index ?? match
+    const state = (transfer?.snapshot ?? snapshot)?.state
+    if (state === undefined || has < log.base || has >= base) continue
+    const entriesMax = 2 * Math.max(config.snapshotEntries, sizeOf(state, format))
+    const bytesMax = Math.max(4 * logBytesMax, (machine.stateBytes ?? 0) / 2)
+    if (newest - has <= entriesMax && log.bytesBetween(has, newest) <= bytesMax) base = has
+  }
+  return base
+}

@@ -1,0 +1,115 @@
+/**
+ * Long values are held as bytes.
+ *
+ * One character above U+00FF makes V8 keep a whole string in two bytes a character. Binary values of etcd's
+ * clients have such a character, and so has a JSON document with one Chinese word. Such a value is packed
+ * into a string with one character for each byte: UTF-8 up to that last wide character, and Latin-1 after it.
+ *
+ *     value    a 好 é é
+ *     packed   61 E5 A5 BD E9 E9     utf8Bytes = 4
+ *
+ * The `value` of a packed key is a getter, so the rest of the store does not see the difference.
+ */
+import { bytesOfText, textOfBytes } from './client/bytes.ts'
+import type { KeyValue } from './key-value.ts'
+
+/** A key as a snapshot has it. With `utf8Bytes`, its value is packed. */
+export interface PackedKeyValue extends KeyValue {
+  readonly utf8Bytes?: number
+}
+
+interface Packed {
+  readonly bytes: string
+  readonly utf8Bytes: number
+  /** The length of the value itself. */
+  readonly length: number
+}
+
+type Mutable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] }
+type Held = KeyValue & { readonly [packed]?: Packed }
+
+/** What Node and browsers offer to convert strings. Only Node has `Buffer`, which is ten times as fast. */
+interface Platform {
+  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
+  readonly TextDecoder: new (
+    encoding: 'utf-8',
+    options: { readonly ignoreBOM: boolean },
+  ) => { decode(bytes: Uint8Array): string }
+  readonly Buffer?: {
+    from(text: string, encoding: 'latin1' | 'utf8'): NodeBuffer
+    concat(parts: readonly NodeBuffer[]): NodeBuffer
+  }
+}
+
+interface NodeBuffer {
+  readonly length: number
+  toString(encoding: 'latin1' | 'utf8'): string
+}
+
+const { Buffer, TextDecoder, TextEncoder } = globalThis as unknown as Platform
+const packed: unique symbol = Symbol('packed')
+/** A shorter value would not make up for the getter. */
+const lengthMin = 256
+
+const valueGetter: PropertyDescriptor = {
+  enumerable: true,
+  get(this: Held): string {
+    const { bytes, utf8Bytes } = this[packed] as Packed
+    return decodeUtf8(bytes.slice(0, utf8Bytes)) + bytes.slice(utf8Bytes)
+  },
+}
+
+/** The form in which the store holds a key: the same one, unless packing its value saves memory. */
+export function heldKv(kv: Mutable<PackedKeyValue>): Mutable<KeyValue> {
+  if (packed in kv) return kv
+  const { value, utf8Bytes } = kv
+  if (utf8Bytes !== undefined) {
+    const length = decodeUtf8(value.slice(0, utf8Bytes)).length + value.length - utf8Bytes
+    return withGetter(kv, { bytes: value, utf8Bytes, length })
+  }
+  if (value.length < lengthMin || !/[\u0100-\uffff]/.test(value)) return kv
+  const form = pack(value)
+  return form.bytes.length < 2 * value.length ? withGetter(kv, form) : kv
+}
+
+/** A key for a snapshot, without unpacking its value. `heldKv` undoes this. */
+export function packedKv(kv: Held): PackedKeyValue {
+  const form = kv[packed]
+  if (form === undefined) return kv
+  const { key, createRevision, modRevision, version, lease } = kv
+  const { bytes: value, utf8Bytes } = form
+  return { key, value, createRevision, modRevision, version, lease, utf8Bytes }
+}
+
+/** `kv.value.length`, without unpacking the value. */
+export function valueLength(kv: Held): number {
+  return kv[packed]?.length ?? kv.value.length
+}
+
+function withGetter(kv: KeyValue, form: Packed): Mutable<KeyValue> {
+  const { key, createRevision, modRevision, version, lease } = kv
+  const held = Object.defineProperty({ key }, 'value', valueGetter) as Mutable<KeyValue>
+  Object.assign(held, { createRevision, modRevision, version, lease })
+  return Object.defineProperty(held, packed, { value: form })
+}
+
+function pack(value: string): Packed {
+  const { length } = value
+  let end = length
+  while (value.charCodeAt(end - 1) <= 0xff) end--
+  const [wide, narrow] = [value.slice(0, end), value.slice(end)]
+  if (Buffer === undefined) {
+    const utf8 = textOfBytes(new TextEncoder().encode(wide))
+    return { bytes: utf8 + narrow, utf8Bytes: utf8.length, length }
+  }
+  // A slice would stay a view of the two-byte string, so the bytes are copied.
+  const utf8 = Buffer.from(wide, 'utf8')
+  const bytes = Buffer.concat([utf8, Buffer.from(narrow, 'latin1')]).toString('latin1')
+  return { bytes, utf8Bytes: utf8.length, length }
+}
+
+function decodeUtf8(bytes: string): string {
+  if (Buffer !== undefined) return Buffer.from(bytes, 'latin1').toString('utf8')
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
+  return decoder.decode(bytesOfText(bytes) ?? new Uint8Array())
+}
