@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Gateway, GatewayNode, TlsOptions } from '@lockstep/host'
 import { assert, type Milliseconds } from '@lockstep/process'
 import { StoreNode } from '../../store/node.ts'
+import { checkQuota } from './memory.ts'
 import type { Site } from './server/call.ts'
 import { Listener } from './server/listener.ts'
 import { Member } from './service/member.ts'
@@ -11,6 +12,8 @@ import { etcdError, notAMember } from './wire/status.ts'
 const tickMs: Milliseconds = 100
 /** How long the calls in flight may take when the gateway closes. */
 const drainMs: Milliseconds = 1000
+/** How long the index of the history is kept for watchers that resume. */
+const indexMs: Milliseconds = 60_000
 /** The room for the framing of a request beyond the limit of an entry. etcd allows as much. */
 const overheadBytes = 512 * 1024
 /** Streams end after so many election timeouts without a leader, as in etcd. */
@@ -46,6 +49,7 @@ export class EtcdServer {
     this.#timers = [
       setInterval(() => this.#tick(), tickMs),
       setInterval(() => watching.notifyProgress(), progressNotifyMs),
+      setInterval(() => watching.changedKeys.clear(), indexMs),
     ]
   }
 
@@ -104,6 +108,7 @@ export const etcdGateway: Gateway = {
   protocol: 'etcd',
   command: 'etcdctl --endpoints=ENDPOINTS put greeting hello',
   open: async (node) => {
+    if (node.process instanceof StoreNode) checkQuota(node.process.config.quotaBytes)
     const server = new EtcdServer(node)
     try {
       const endpoint = await server.listen(node.listen)

@@ -29,6 +29,7 @@ import { RunningRaft } from '../running-raft.ts'
 import type { StartRaftOptions } from '../start-raft.ts'
 import { completeStoreConfig, storeLimitsOf } from '../../store/config.ts'
 import { type ClientPort, EtcdServer } from './gateway.ts'
+import { checkQuota } from './memory.ts'
 
 /** Says which member to run. Without options it is alone, on free ports, in a temporary directory. */
 export interface StartEtcdOptions extends Partial<StartRaftOptions> {
@@ -107,6 +108,7 @@ export async function startEtcd(given: StartEtcdOptions = {}): Promise<RunningEt
   const { id = 'default', peers = { [id]: '127.0.0.1:0' }, directory = '' } = given
   const options = { ...given, id, peers, directory }
   checkEmbedded(options, rules, { ...raftDefaults, ...storeDefaults, ...etcdDefaults })
+  checkQuota(given.config?.quotaBytes)
   const ports = portsOf(given)
   if (given.directory !== undefined) return start(options, ports, () => Promise.resolve())
   const temporary = await mkdtemp(join(tmpdir(), 'lockstep-etcd-'))

@@ -2,7 +2,7 @@ import type { Readable, Writable } from 'node:stream'
 import type { GatewayNode } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
-import type { Channel, Handler } from '../service/channel.ts'
+import type { Channel, Handler, LongResponse } from '../service/channel.ts'
 import type { Method, Service } from '../service/methods.ts'
 import type { Splitter } from '../wire/framing.ts'
 import { etcdError, invalid, notAMember, StatusError } from '../wire/status.ts'
@@ -22,6 +22,8 @@ export interface Transport {
   readonly requiresLeader: boolean
   decode(message: Buffer): object
   write(response: object): void
+  /** Writes a response bit by bit. Each step of the iterator does a little of the work. */
+  writeInParts(response: LongResponse): Iterator<void>
   end(error: StatusError | undefined): void
   /** Ends the call, and drops what the client has not read. */
   abort(): void
@@ -52,6 +54,8 @@ export class Call implements Channel {
   #hasEnded = false
   /** Set while the call waits for the first leader of a member that has just started. */
   #heldUntil: Milliseconds | undefined
+  /** Continues a long response, once the client has read or the call has ended. */
+  #unblock: (() => void) | undefined
   #tell: ((outcome: string) => void) | undefined
 
   constructor(site: Site, connection: Connection, method: Method, transport: Transport) {
@@ -108,6 +112,21 @@ export class Call implements Channel {
       this.#transport.write(response)
       this.#account()
     })
+  }
+
+  async sendInParts(response: LongResponse): Promise<void> {
+    const steps = this.#transport.writeInParts(response)
+    const step = (): boolean => !this.#hasEnded && steps.next().done !== true
+    this.#transport.output.on('drain', () => this.#unblock?.())
+    while (await this.#site.member.reads.run(step)) {
+      if (this.#hasEnded) return
+      this.#account()
+      if (this.isCongested) await new Promise<void>((resolve) => (this.#unblock = resolve))
+    }
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded
   }
 
   end(error?: unknown): void {
@@ -196,6 +215,7 @@ export class Call implements Channel {
   #finish(outcome: string): void {
     this.#hasEnded = true
     this.#waiting = []
+    this.#unblock?.()
     this.#site.calls.delete(this)
     this.#connection.calls.delete(this)
     this.#handler.closed?.()

@@ -1,6 +1,7 @@
 /** gRPC on a stream of HTTP/2, as grpc/doc/PROTOCOL-HTTP2.md describes it. */
 import { constants, type IncomingHttpHeaders, type ServerHttp2Stream } from 'node:http2'
 import type { Milliseconds } from '@lockstep/process'
+import type { LongResponse } from '../service/channel.ts'
 import { grpcMethod, type Method } from '../service/methods.ts'
 import { FrameSplitter, framed, type Splitter } from '../wire/framing.ts'
 import { codes, StatusError } from '../wire/status.ts'
@@ -52,11 +53,30 @@ class GrpcTransport implements Transport {
   }
 
   write(response: object): void {
+    this.#writeBytes(framed(this.#method.response.encode(response)))
+  }
+
+  /**
+   * Messages of protobuf that follow each other are one message, whose lists are joined. gRPC needs its
+   * length first, so the parts are encoded twice.
+   */
+  *writeInParts({ head: fields, field, parts }: LongResponse): Generator<void> {
+    const { response } = this.#method
+    const first = response.encode(fields)
+    let length = first.length
+    for (const part of parts()) {
+      length += response.encode({ [field]: part }).length
+      yield
+    }
+    this.#writeBytes(framed(first, length))
+    for (const part of parts()) yield this.#writeBytes(response.encode({ [field]: part }))
+  }
+
+  #writeBytes(bytes: Uint8Array): void {
     const stream = this.output
     if (stream.closed || stream.destroyed) return
-    const frame = framed(this.#method.response.encode(response))
     if (!stream.headersSent) stream.respond(head, beforeTrailers)
-    stream.write(frame)
+    stream.write(bytes)
   }
 
   end(error: StatusError | undefined): void {

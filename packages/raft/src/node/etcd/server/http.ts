@@ -1,9 +1,11 @@
 /** etcd's JSON gateway, `/version` and the probes, over HTTP/1.1 or HTTP/2. */
 import type { IncomingHttpHeaders } from 'node:http'
 import type { Readable, Writable } from 'node:stream'
+import type { LongResponse } from '../service/channel.ts'
 import { jsonMethod, type Method } from '../service/methods.ts'
 import { probe, type Report } from '../service/probes.ts'
 import { etcdVersion } from '../service/unary.ts'
+import type { Codec } from '../wire/codec.ts'
 import { JsonSplitter } from '../wire/framing.ts'
 import { decodeJson } from '../wire/json.ts'
 import { type CodeName, codes, StatusError } from '../wire/status.ts'
@@ -67,12 +69,13 @@ async function serveProbe(exchange: Exchange, report: Promise<Report>): Promise<
 function transportOf(site: Site, method: Method, exchange: Exchange): Transport {
   const { input, output, headers } = exchange
   let hasBegun = false
-  const writeLine = (document: object): void => {
+  const writeText = (text: string): void => {
     if (output.destroyed) return
     if (!hasBegun) exchange.begin(200, json)
     hasBegun = true
-    output.write(`${JSON.stringify(document)}\n`)
+    output.write(text)
   }
+  const writeLine = (document: object): void => writeText(`${JSON.stringify(document)}\n`)
   return {
     input,
     output,
@@ -86,6 +89,9 @@ function transportOf(site: Site, method: Method, exchange: Exchange): Transport 
       const result = method.response.json(response)
       writeLine(method.isStream ? { result } : result)
     },
+    *writeInParts(response) {
+      for (const text of jsonInParts(method.response, response)) yield writeText(text)
+    },
     end: (error) => {
       if (error !== undefined && !hasBegun) return refuse(exchange, error)
       if (error !== undefined) {
@@ -97,6 +103,17 @@ function transportOf(site: Site, method: Method, exchange: Exchange): Transport 
     },
     abort: () => output.destroy(),
   }
+}
+
+/** The JSON of a long response, in parts. The list is its last field. */
+function* jsonInParts(codec: Codec, { head, field, parts }: LongResponse): Generator<string> {
+  let before = `${JSON.stringify(codec.json(head)).slice(0, -1)},${JSON.stringify(field)}:[`
+  for (const part of parts()) {
+    const [list] = Object.values(codec.json({ [field]: part }))
+    yield before + JSON.stringify(list).slice(1, -1)
+    before = ','
+  }
+  yield `${before === ',' ? '' : before}]}\n`
 }
 
 function refuse(

@@ -8,12 +8,25 @@ export interface Caller {
   readonly timeoutMs: Milliseconds
 }
 
+/** A response with a list that is too long to encode at once. */
+export interface LongResponse {
+  /** The response without the list. */
+  readonly head: object
+  /** The name of the list. */
+  readonly field: string
+  /** The list, in parts that are not empty. May be called more than once. */
+  readonly parts: () => Iterable<readonly object[]>
+}
+
 /** The way back to the client of one call, over gRPC or JSON. */
 export interface Channel extends Caller {
   /** Whether the client has yet to read what was sent. No request arrives meanwhile. */
   readonly isCongested: boolean
   /** Does nothing once the call has ended. */
   send(response: object): void
+  /** Sends one response as fast as the client reads it. Resolves when it is sent, or the call has ended. */
+  sendInParts(response: LongResponse): Promise<void>
+  readonly hasEnded: boolean
   /** Ends the call, with an error or in success. */
   end(error?: unknown): void
   /** The handler is not busy any more. */

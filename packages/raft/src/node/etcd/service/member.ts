@@ -7,6 +7,9 @@ import type { Revision } from '../../../store/key-value.ts'
 import type { MemberUrls } from '../../../store/members.ts'
 import type { StoreNode } from '../../../store/node.ts'
 import type { AnswerTo, StoreOp } from '../../../store/operation.ts'
+import { opBytes } from '../../../store/size.ts'
+import { etcdError } from '../wire/status.ts'
+import { etcdBytesOfText } from '../wire/text.ts'
 import type { Caller } from './channel.ts'
 import { answerIn, valueOf } from './outcomes.ts'
 import { OwnPort } from './own-port.ts'
@@ -118,6 +121,10 @@ export class Member {
 
   /** Lets the leader carry out an operation. */
   async propose<Op extends StoreOp>(op: Op, caller: Caller): Promise<AnswerTo[Op['type']]> {
+    const { entryBytesMax } = this.node.config
+    // The store counts `é` as one byte, and etcd as two.
+    if (opBytes(op) > entryBytesMax && opBytes(op, etcdLength) > entryBytesMax)
+      throw etcdError('too-large')
     return valueOf(answerIn(op, await this.#writes.propose(op, caller)))
   }
 
@@ -158,4 +165,8 @@ export class Member {
     if (outcome.type === 'ok' || outcome.code === 'closed') return
     this.#warn('could not publish its client URLs', { why: outcome.text })
   }
+}
+
+function etcdLength(text: string): number {
+  return etcdBytesOfText(text).length
 }

@@ -26,11 +26,15 @@ export interface Method {
 
 type Serving = Pick<Method, 'isStream' | 'open'>
 
-function once(answer: unary.Unary<never>): Serving {
+/** `answer` returns `undefined` if it has sent the response itself. */
+function once(
+  answer: (member: Member, request: never, channel: Channel) => Promise<object | undefined>,
+): Serving {
   const open: Method['open'] = ({ member }, channel) => {
     const requests: never[] = []
     const respond = async (): Promise<void> => {
-      channel.send(await answer(member, requests[0] as never, channel))
+      const response = await answer(member, requests[0] as never, channel)
+      if (response !== undefined) channel.send(response)
       channel.end()
     }
     return {

@@ -5,7 +5,7 @@ import type { TxnStepResult } from '../../../store/operation.ts'
 import type { WatchEvent } from '../../../store/watch-event.ts'
 import { etcdBytesOfText } from '../wire/text.ts'
 
-function kvOf(kv: KeyValue): object {
+export function kvResponseOf(kv: KeyValue): object {
   return {
     key: etcdBytesOfText(kv.key),
     create_revision: kv.createRevision,
@@ -20,11 +20,11 @@ function kvOf(kv: KeyValue): object {
 export function responseOf(result: TxnStepResult, header: object): object {
   switch (result.type) {
     case 'range':
-      return { header, kvs: result.kvs.map(kvOf), more: result.more, count: result.count }
+      return { header, kvs: result.kvs.map(kvResponseOf), more: result.more, count: result.count }
     case 'put':
-      return { header, prev_kv: result.prevKv && kvOf(result.prevKv) }
+      return { header, prev_kv: result.prevKv && kvResponseOf(result.prevKv) }
     case 'delete-range':
-      return { header, deleted: result.deleted, prev_kvs: result.prevKvs?.map(kvOf) }
+      return { header, deleted: result.deleted, prev_kvs: result.prevKvs?.map(kvResponseOf) }
     case 'txn':
       return { header, succeeded: result.succeeded, responses: result.results.map(stepResponseOf) }
     default:
@@ -46,8 +46,8 @@ function stepResponseOf(result: TxnStepResult): object {
 }
 
 export function eventResponseOf(event: WatchEvent): object {
-  const before = event.prevKv && kvOf(event.prevKv)
-  if (event.type === 'put') return { kv: kvOf(event.kv), prev_kv: before }
+  const before = event.prevKv && kvResponseOf(event.prevKv)
+  if (event.type === 'put') return { kv: kvResponseOf(event.kv), prev_kv: before }
   const kv = { key: etcdBytesOfText(event.key), mod_revision: event.modRevision }
   return { type: 1, kv, prev_kv: before }
 }

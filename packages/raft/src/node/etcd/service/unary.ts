@@ -15,7 +15,8 @@ import type {
 } from '../wire/requests.ts'
 import { etcdError, invalid, StatusError } from '../wire/status.ts'
 import { etcdBytesOfText } from '../wire/text.ts'
-import type { Caller } from './channel.ts'
+import type { Caller, Channel } from './channel.ts'
+import { sendLongRange } from './long-range.ts'
 import type { Member } from './member.ts'
 import {
   beyond,
@@ -43,11 +44,17 @@ const noSpace = 1
 /** Answers a request, or throws a `StatusError`. */
 export type Unary<Request> = (member: Member, request: Request, caller: Caller) => Promise<object>
 
-export const range: Unary<RangeRequest> = async (member, request) => {
+export async function range(
+  member: Member,
+  request: RangeRequest,
+  channel: Channel,
+): Promise<object | undefined> {
   const op = checked(rangeOf(request))
   if (!request.serializable || member.isEmpty) await member.barrier.pass()
-  const result = valueOf(await member.reads.range(op))
-  return responseOf(result, member.header(result.revision))
+  const result = valueOf(await member.reads.query(op))
+  if (result.next === undefined) return responseOf(result, member.header(result.revision))
+  await sendLongRange(member, op, channel)
+  return undefined
 }
 
 export const put: Unary<PutRequest> = (member, request, caller) =>

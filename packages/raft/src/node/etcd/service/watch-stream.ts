@@ -66,7 +66,7 @@ export class WatchStream implements Handler<WatchRequest> {
     if (watcher === undefined) return this.#owedProgress > 0 && this.#answerProgress()
     this.#behind.delete(watcher)
     const { store } = this.#member.node
-    const batch = watcher.take(store)
+    const batch = watcher.take(store, this.#watching.changedKeys)
     if (batch === undefined) {
       this.#remove(watcher)
       // Clients take a compaction at 0 for none.

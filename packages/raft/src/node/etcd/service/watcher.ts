@@ -4,6 +4,7 @@ import { heldKvBytes } from '../../../store/size.ts'
 import type { Store } from '../../../store/store.ts'
 import { eventOf, type WatchEvent, type WatchFilter } from '../../../store/watch-event.ts'
 import type { WatchCreateRequest } from '../wire/requests.ts'
+import { ChangedKeys } from './changed-keys.ts'
 import { countOf, keyRangeOf } from './operations.ts'
 import type { Indexed } from './watchers.ts'
 
@@ -72,13 +73,21 @@ export class Watcher implements Indexed {
   }
 
   /** Takes the next events from the history; `undefined` if they were compacted. */
-  take({ history, revision: newest, compacted }: Store): Batch | undefined {
+  take({ history, revision: newest, compacted }: Store, changed: ChangedKeys): Batch | undefined {
     const { next = newest + 1 } = this
     if (next < compacted) return undefined
+    this.next = changed.skip(this.range, next)
+    if (this.next > next) return { events: [], revision: this.next - 1 }
     const events: WatchEvent[] = []
     let [bytes, looked, revision] = [0, 0, next]
+    let spanEnd = ChangedKeys.spanAfter(next)
     for (const change of history.since(next)) {
-      if (change.revision > revision && (bytes >= batchBytes || looked >= batchChanges)) {
+      let isOver = bytes >= batchBytes || looked >= batchChanges
+      if (change.revision >= spanEnd) {
+        isOver ||= changed.skip(this.range, change.revision) > change.revision
+        spanEnd = ChangedKeys.spanAfter(change.revision)
+      }
+      if (change.revision > revision && isOver) {
         this.next = change.revision
         return { events, revision }
       }

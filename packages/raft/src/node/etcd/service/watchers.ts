@@ -70,7 +70,8 @@ export class Watchers {
   }
 }
 
-function hasAny(range: KeyRange, sorted: readonly string[]): boolean {
+/** Whether any of some sorted keys is in a range. */
+export function hasAny(range: KeyRange, sorted: readonly string[]): boolean {
   let low = 0
   let high = sorted.length
   while (low < high) {

@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Store } from '../../../store/store.ts'
+import { ChangedKeys } from './changed-keys.ts'
 import { Watchers } from './watchers.ts'
 
 /** Watches may take so much of one turn of the event loop. Raft's heartbeats need the loop too. */
@@ -18,6 +19,7 @@ interface Served {
 /** Gives the watch streams of a gateway their turns. They read the history of this node's own store. */
 export class Watching {
   readonly index: Watchers
+  readonly changedKeys: ChangedKeys
   readonly streams: Set<Served> = new Set()
   /** The streams that may have something to send, in the order of their turns. */
   readonly due: Set<Served> = new Set()
@@ -27,6 +29,7 @@ export class Watching {
 
   constructor(store: Store) {
     this.index = new Watchers(store)
+    this.changedKeys = new ChangedKeys(store)
   }
 
   /** Why there is no room for another watch, whose key and end have so many bytes. */

@@ -15,11 +15,23 @@ export interface Splitter {
 
 const prefixBytes = 5
 
-/** A message of gRPC: a flag for compression, its length in four bytes, and its bytes. */
-export function framed(message: Uint8Array): Buffer {
+/** The longest message that the implementations of gRPC send. */
+const lengthMax = 2 ** 31 - 1
+
+/**
+ * A message of gRPC: a flag for compression, its length in four bytes, and its bytes. With a greater
+ * `length`, the rest must follow.
+ *
+ * @throws {StatusError} if the message is too long for gRPC.
+ */
+export function framed(message: Uint8Array, length: number = message.length): Buffer {
+  if (length > lengthMax) {
+    const text = `grpc: trying to send message larger than max (${length} vs. ${lengthMax})`
+    throw new StatusError('resourceExhausted', text)
+  }
   const frame = Buffer.allocUnsafe(prefixBytes + message.length)
   frame[0] = 0
-  frame.writeUInt32BE(message.length, 1)
+  frame.writeUInt32BE(length, 1)
   frame.set(message, prefixBytes)
   return frame
 }
