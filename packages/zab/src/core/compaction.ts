@@ -3,6 +3,9 @@ import type { NodeContext } from './node-context.ts'
 import type { Replica } from './replica.ts'
 import type { Storage } from './storage.ts'
 
+/** The log may take this share of a state that is much larger than `snapshotBytes`. */
+const logShareOfState = 0.25
+
 /**
  * Keeps the history of a server short, in memory and on disk.
  *
@@ -54,7 +57,7 @@ export class Compaction {
 
   get #isSnapshotDue(): boolean {
     const { snapshotTxns, snapshotBytes, logSizeFactor } = this.#config
-    if (this.#bytes >= snapshotBytes) return true
+    if (this.#bytes >= Math.max(snapshotBytes, logShareOfState * this.#replica.bytes)) return true
     return this.#txns >= snapshotTxns && this.#bytes >= logSizeFactor * this.#replica.bytes
   }
 

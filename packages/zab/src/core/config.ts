@@ -60,7 +60,7 @@ export interface ZabConfig {
   readonly keepTxns: number
   /** After so many transactions, the memory forgets the older ones. */
   readonly forgetTxns: number
-  /** About how many bytes of transactions are applied at the most between two snapshots. */
+  /** About the most bytes of transactions between two snapshots, unless a quarter of the state is more. */
   readonly snapshotBytes: number
   /**
    * The history keeps about this share of the state's size. So a late follower of a large

@@ -4,13 +4,19 @@ import type { ZabConfig } from './config.ts'
 import type { History, Place } from './history.ts'
 import type { Synchronization } from './rules.ts'
 import { countWithin, sizeOf } from './size.ts'
-import type { MachineState } from './storage.ts'
+import type { MachineState, OutgoingState } from './storage.ts'
 
 /** The epoch of a leader, and how far its history is committed. */
 export interface Progress {
   readonly epoch: number
   /** The index of the last committed transaction; `undefined` until a majority belongs to the epoch. */
   readonly committed: number | undefined
+}
+
+/** One part is made ahead, because a packet says whether it is the last one. */
+interface UnsentParts {
+  next: IteratorResult<unknown>
+  readonly rest: Iterator<unknown>
 }
 
 /**
@@ -24,9 +30,8 @@ export class Feed {
   readonly #channel: Channel
   readonly #config: Pick<ZabConfig, 'batchTxns' | 'batchBytesMax'>
   readonly #isVoter: boolean
-  /** The parts of a snapshot on its way. */
-  #parts: readonly unknown[] | undefined
-  #partsSent = 0
+  /** The unsent parts of a snapshot on its way. */
+  #parts: UnsentParts | undefined
   readonly #form: Pick<MachineState, 'isText'> = {}
   readonly #begin: Place
   /** The index of the last transaction that was sent. */
@@ -44,7 +49,7 @@ export class Feed {
     config: Pick<ZabConfig, 'batchTxns' | 'batchBytesMax'>,
     follower: { readonly isVoter: boolean; readonly target: number },
     plan: Synchronization,
-    state: () => MachineState,
+    state: () => OutgoingState,
   ) {
     this.#channel = channel
     this.#config = config
@@ -54,7 +59,8 @@ export class Feed {
       const { at, parts, ...form } = state()
       this.#form = form
       this.#begin = at
-      this.#parts = parts
+      const rest = parts[Symbol.iterator]()
+      this.#parts = { next: rest.next(), rest }
     } else {
       this.#begin = plan.after
       const { zxid } = plan.after
@@ -105,9 +111,10 @@ export class Feed {
     this.#entrusted = index
   }
 
-  #sendPart(all: readonly unknown[]): void {
-    const parts = all.slice(this.#partsSent, ++this.#partsSent)
-    const isLast = this.#partsSent >= all.length
+  #sendPart(unsent: UnsentParts): void {
+    const parts = unsent.next.done === true ? [] : [unsent.next.value]
+    unsent.next = unsent.rest.next()
+    const isLast = unsent.next.done === true
     const bytes = sizeOf(parts)
     this.#channel.send({ type: 'Snap', at: this.#begin, parts, ...this.#form, isLast }, bytes)
     if (isLast) this.#parts = undefined

@@ -7,7 +7,7 @@ import type { Place } from './history.ts'
 import type { Ending, Parts } from './leading.ts'
 import type { Forwarded, LeaderInfo, NewLeader, Packet, Snap } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
-import type { Replica } from './replica.ts'
+import type { IncomingState, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import { Settled } from './settled.ts'
 import { countWithin, sizeOf } from './size.ts'
@@ -39,7 +39,7 @@ export class Following {
   readonly #unsent: { readonly request: Forwarded; readonly bytes: number }[] = []
   /** How many of these are urgent. */
   #urgent = 0
-  #parts: unknown[] = []
+  #incoming: IncomingState | undefined
   /**
    * After a snapshot that this server did not need: the index up to which the leader has sent its history.
    * `undefined` once this server has nothing behind that.
@@ -224,10 +224,10 @@ export class Following {
   }
 
   #onSnap({ at, parts, isText, isLast }: Snap): Ending {
-    for (const part of parts) this.#parts.push(part)
+    const incoming = (this.#incoming ??= this.#replica.receive({ at, ...(isText && { isText }) }))
+    for (const part of parts) incoming.add(part)
     if (!isLast) return undefined
-    const state = { at, parts: this.#parts, ...(isText && { isText }) }
-    this.#parts = []
+    this.#incoming = undefined
     this.#needsSnapshot = false
     const use = this.#rules.useOfSnapshot(this.#storage.history, this.#committed, at)
     if (use === 'refuse') return lacksCommitted
@@ -236,8 +236,8 @@ export class Following {
       this.#context.mark('kept its history', { at: zxidText(at.zxid) })
       return undefined
     }
-    this.#replica.restore(state)
-    this.#storage.install(state)
+    this.#replica.install(incoming)
+    this.#storage.install(this.#replica.stateToStore)
     this.#committed = at.index
     this.#context.mark('installed a snapshot', { at: zxidText(at.zxid) })
     return undefined

@@ -3,8 +3,8 @@ import { operationBytesMax, type ZabConfig } from './config.ts'
 import type { History, Place } from './history.ts'
 import { start } from './history.ts'
 import { fits } from './size.ts'
-import type { Now, Primary, StateMachine } from './state-machine.ts'
-import type { MachineState } from './storage.ts'
+import type { Now, Primary, Restoring, StateMachine } from './state-machine.ts'
+import type { MachineState, OutgoingState } from './storage.ts'
 import type { Txn } from './txn.ts'
 
 /** A transaction that was applied, and the answer of the machine. */
@@ -19,6 +19,23 @@ interface Boxed {
 }
 
 const boxed = (parts: readonly unknown[]): readonly Boxed[] => parts.map((part) => ({ part }))
+
+/** A snapshot that is arriving. Its parts go to a machine that restores lazily, or are kept. */
+export class IncomingState {
+  readonly of: Omit<MachineState, 'parts'>
+  readonly restoring: Restoring | undefined
+  readonly parts: unknown[] = []
+
+  constructor(of: Omit<MachineState, 'parts'>, restoring: Restoring | undefined) {
+    this.of = of
+    this.restoring = restoring
+  }
+
+  add(part: unknown): void {
+    if (this.restoring === undefined) this.parts.push(part)
+    else this.restoring.add(part)
+  }
+}
 
 /** One server's copy of the state machine. It only gets transactions that are committed. */
 export class Replica {
@@ -54,17 +71,24 @@ export class Replica {
    *
    * @throws {InvalidOptionError} if JSON cannot say the state.
    */
-  get stateToSend(): MachineState {
+  get stateToSend(): OutgoingState {
+    if (this.#machine.isStrict === true) return this.#strictState
     const { at, parts } = this.state
-    if (this.#machine.isStrict === true || parts.every(fitsMessage)) return { at, parts }
+    if (parts.every(fitsMessage)) return { at, parts }
     return { at, parts: slicesOf(boxed(parts)), isText: true }
   }
 
   /** The state in a form that the disk gives back unchanged. */
-  get stateToStore(): MachineState {
+  get stateToStore(): OutgoingState {
+    if (this.#machine.isStrict === true) return this.#strictState
     const { at, parts } = this.state
-    const slices = this.#machine.isStrict === true ? undefined : slicesForDisk(boxed(parts))
+    const slices = slicesForDisk(boxed(parts))
     return slices === undefined ? { at, parts } : { at, parts: slices, isText: true }
+  }
+
+  get #strictState(): OutgoingState {
+    const parts = this.#machine.snapshotLazily?.() ?? this.#machine.snapshot()
+    return { at: this.#applied, parts }
   }
 
   /**
@@ -105,6 +129,18 @@ export class Replica {
     const own = isText ? (stateOfSlices(parts) as readonly Boxed[]).map(({ part }) => part) : parts
     this.#machine.restore(own)
     this.#applied = at
+  }
+
+  /** Begins to take the parts of a leader's snapshot. */
+  receive(of: Omit<MachineState, 'parts'>): IncomingState {
+    return new IncomingState(of, of.isText ? undefined : this.#machine.restoreLazily?.())
+  }
+
+  /** Goes on from a snapshot whose parts have all arrived. */
+  install({ of, parts, restoring }: IncomingState): void {
+    if (restoring === undefined) return this.restore({ ...of, parts })
+    restoring.finish()
+    this.#applied = of.at
   }
 
   /** Applies every transaction up to an index of the history that was not applied before. */

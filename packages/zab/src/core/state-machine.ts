@@ -27,6 +27,13 @@ export interface Primary<Operation = unknown, Change = unknown> {
   due?(now: Now): readonly Operation[]
 }
 
+/** A snapshot that is being restored. */
+export interface Restoring {
+  add(part: unknown): void
+  /** Goes on from all parts that were added. */
+  finish(): void
+}
+
 /**
  * A state machine that ZAB replicates: a counter, a tree of nodes, a queue.
  *
@@ -58,6 +65,13 @@ export interface StateMachine<
    * of `apply` must not change what was returned.
    */
   snapshot(): readonly unknown[]
+  /**
+   * What `snapshot` would return now, made part by part while it is written or sent. For a state that is
+   * too large for one step. Counts only with `isStrict`.
+   */
+  snapshotLazily?(): Iterable<unknown>
+  /** Begins a `restore` that takes the parts one by one. The state stays as it is until `finish`. */
+  restoreLazily?(): Restoring
   /** Whether every part is certainly small plain data, so that the core need not look. `false` if not given. */
   readonly isStrict?: boolean
   /** About how many bytes a snapshot takes now. A large state gets fewer snapshots, and a longer log. */

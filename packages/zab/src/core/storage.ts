@@ -1,4 +1,5 @@
 import { assert, type Context, type NodeId, type RecoveredState, Refusal } from '@lockstep/process'
+import { snapshotList } from '@lockstep/process/internal'
 import { isRecord } from '@lockstep/process/validation'
 import type { Memory } from './founding.ts'
 import { History, type Place } from './history.ts'
@@ -26,6 +27,11 @@ export interface MachineState {
   readonly isText?: true
 }
 
+/** A state whose parts may be made while they are read, which is possible only once. */
+export interface OutgoingState extends Omit<MachineState, 'parts'> {
+  readonly parts: Iterable<unknown>
+}
+
 /** A snapshot on disk. It replaces every record before those that the disk still has. */
 export interface SavedSnapshot extends MachineState {
   readonly acceptedEpoch: number
@@ -45,7 +51,10 @@ const recordTypes: ReadonlySet<unknown> = new Set<DiskRecord['type']>([
   'truncate',
 ])
 
-type Disk = Pick<Context<never, DiskRecord, SavedSnapshot>, 'append' | 'saveSnapshot' | 'compact'>
+type Disk = Pick<
+  Context<never, DiskRecord, SavedSnapshot>,
+  'append' | 'saveSnapshot' | 'compact' | 'savesIterators'
+>
 
 /**
  * What a server must not forget: the two epochs and the history (§4 of the paper: `f.p`, `f.a` and
@@ -162,7 +171,7 @@ export class Storage {
   }
 
   /** Replaces the whole history by the state of another server. */
-  install(state: MachineState): void {
+  install(state: OutgoingState): void {
     this.history.reset(state.at)
     this.#positions = []
     this.#durable = state.at.index
@@ -180,7 +189,7 @@ export class Storage {
   }
 
   /** Replaces the start of the history by a state, and keeps the last `keep` transactions before it. */
-  compact(state: MachineState, keep: number): void {
+  compact(state: OutgoingState, keep: number): void {
     this.forgetUpTo(state.at.index - keep)
     const keepFrom = this.#positions[0] ?? this.#promiseAgain()
     this.#disk.compact(this.#snapshotOf(state), keepFrom)
@@ -235,10 +244,13 @@ export class Storage {
     return this.#founding
   }
 
-  #snapshotOf(state: MachineState): SavedSnapshot {
+  #snapshotOf(state: OutgoingState): SavedSnapshot {
     const { acceptedEpoch, currentEpoch, voters } = this
     const founding = this.#foundingKnown
-    return { acceptedEpoch, currentEpoch, founding, voters, base: this.history.base, ...state }
+    const { base } = this.history
+    // The disk gives an array back.
+    const parts = snapshotList(this.#disk, state.parts) as readonly unknown[]
+    return { acceptedEpoch, currentEpoch, founding, voters, base, ...state, parts }
   }
 
   #write(record: DiskRecord): number {

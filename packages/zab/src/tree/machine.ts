@@ -1,16 +1,9 @@
 import { unreachable } from '@lockstep/process'
 import { sizeOf } from '../core/size.ts'
-import type { Now, Primary, StateMachine } from '../core/state-machine.ts'
+import type { Now, Primary, Restoring, StateMachine } from '../core/state-machine.ts'
 import { noZxid, type Zxid } from '../core/zxid.ts'
 import { aclSeenBy, allows } from './acl.ts'
-import {
-  timeless,
-  isAsked,
-  type NodeChange,
-  type Session,
-  type Stamp,
-  type TreeChange,
-} from './change.ts'
+import { timeless, isAsked, type NodeChange, type Stamp, type TreeChange } from './change.ts'
 import { completeTreeConfig, type TreeConfig } from './config.ts'
 import { withEncoding } from './data.ts'
 import type { GuardedEvent } from './event.ts'
@@ -24,22 +17,15 @@ import type {
   Written,
 } from './operation.ts'
 import { TreePrimary } from './primary.ts'
+import { addPart, type Part, partsOf } from './snapshot.ts'
 import { Tree } from './tree.ts'
-import { type SessionId, sizeOfNode, statOf, type Znode } from './znode.ts'
+import { statOf } from './znode.ts'
 
 /** What a server gets when it applies a change: the answer for its client, and the events for watchers. */
 export interface Applied {
   readonly answer: TreeAnswer
   readonly events: readonly GuardedEvent[]
 }
-
-/** A part of a snapshot. */
-export type Part =
-  | { readonly nodes: readonly (readonly [path: string, node: Znode])[] }
-  | { readonly sessions: readonly (readonly [id: SessionId, session: Session])[] }
-
-/** A part of a snapshot ends once it has so many bytes. */
-const partBytes = 16 * 1024
 
 /** The tree of ZooKeeper as a state machine for ZAB. */
 export class TreeMachine
@@ -95,19 +81,22 @@ export class TreeMachine
   }
 
   snapshot(): readonly Part[] {
-    const { sessions, nodes } = this.#tree
-    return [
-      ...inParts(sessions, (_, session) => sizeOf(session)).map((part) => ({ sessions: part })),
-      ...inParts(nodes, sizeOfNode).map((part) => ({ nodes: part })),
-    ]
+    return [...this.snapshotLazily()]
+  }
+
+  snapshotLazily(): Iterable<Part> {
+    return partsOf(this.#tree)
   }
 
   restore(parts: readonly unknown[]): void {
-    this.#tree = new Tree()
-    for (const part of parts as readonly Part[]) {
-      if ('nodes' in part) for (const [path, node] of part.nodes) this.#tree.put(path, node)
-      else for (const [id, session] of part.sessions) this.#tree.putSession(id, session)
-    }
+    const restoring = this.restoreLazily()
+    for (const part of parts) restoring.add(part)
+    restoring.finish()
+  }
+
+  restoreLazily(): Restoring {
+    const tree = new Tree()
+    return { add: (part) => addPart(tree, part as Part), finish: () => void (this.#tree = tree) }
   }
 
   /** Returns the answer for the client, and adds the events for watchers. */
@@ -180,21 +169,4 @@ export class TreeMachine
     }
     return { names, hasMore: false }
   }
-}
-
-function inParts<Key, Value>(
-  all: ReadonlyMap<Key, Value>,
-  bytesOf: (key: Key, value: Value) => number,
-): readonly (readonly (readonly [Key, Value])[])[] {
-  const parts: (readonly [Key, Value])[][] = []
-  let left = 0
-  for (const pair of all) {
-    if (left <= 0) {
-      parts.push([])
-      left = partBytes
-    }
-    parts.at(-1)?.push(pair)
-    left -= bytesOf(pair[0], pair[1])
-  }
-  return parts
 }

@@ -3,7 +3,8 @@ import type { Milliseconds, NodeId, Process } from '@lockstep/process'
 import type { Place } from '../core/history.ts'
 import type { NodeContext } from '../core/node-context.ts'
 import { Storage } from '../core/storage.ts'
-import { type Part, TreeMachine } from './machine.ts'
+import { TreeMachine } from './machine.ts'
+import type { Part } from './snapshot.ts'
 import type { SessionId, Znode } from './znode.ts'
 
 /**

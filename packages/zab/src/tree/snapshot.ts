@@ -1,0 +1,62 @@
+/** A tree as the parts of a snapshot, and back. */
+import { sizeOf } from '../core/size.ts'
+import { isSameZxid } from '../core/zxid.ts'
+import type { Session } from './change.ts'
+import type { Tree } from './tree.ts'
+import { persistent, type SessionId, sizeOfNode, type Znode } from './znode.ts'
+
+/** A part of a snapshot. */
+export type Part =
+  | { readonly nodes: readonly (readonly [path: string, node: Znode])[] }
+  | { readonly sessions: readonly (readonly [id: SessionId, session: Session])[] }
+
+/** A part of a snapshot ends once it has so many bytes. */
+const partBytes = 16 * 1024
+
+/** The keys and the values of a map. V8 copies them without a look at any of them. */
+type Copied<Key, Value> = readonly [keys: readonly Key[], values: readonly Value[]]
+
+/** The parts of a tree as it is now. Records never change, so only the references are copied at once. */
+export function partsOf({ sessions, nodes }: Tree): Iterable<Part> {
+  return cut(
+    [[...sessions.keys()], [...sessions.values()]],
+    [[...nodes.keys()], [...nodes.values()]],
+  )
+}
+
+function* cut(sessions: Copied<SessionId, Session>, nodes: Copied<string, Znode>): Generator<Part> {
+  for (const part of inParts(sessions, (_, session) => sizeOf(session))) yield { sessions: part }
+  for (const part of inParts(nodes, sizeOfNode)) yield { nodes: part }
+}
+
+function* inParts<Key, Value>(
+  [keys, values]: Copied<Key, Value>,
+  bytesOf: (key: Key, value: Value) => number,
+): Generator<readonly (readonly [Key, Value])[]> {
+  for (let at = 0; at < keys.length; ) {
+    const part: (readonly [Key, Value])[] = []
+    for (let left = partBytes; left > 0 && at < keys.length; at++) {
+      const pair = [keys[at] as Key, values[at] as Value] as const
+      part.push(pair)
+      left -= bytesOf(...pair)
+    }
+    yield part
+  }
+}
+
+/** Adds the znodes or sessions of a part to a tree. */
+export function addPart(tree: Tree, part: Part): void {
+  if ('nodes' in part) for (const [path, node] of part.nodes) tree.put(path, shared(node))
+  else for (const [id, session] of part.sessions) tree.putSession(id, session)
+}
+
+/** A decoded znode has its own copy of each record. The equal ones are shared again. */
+function shared(node: Znode): Znode {
+  const { lifetime, czxid, mzxid, pzxid } = node
+  return {
+    ...node,
+    lifetime: lifetime.type === 'persistent' ? persistent : lifetime,
+    mzxid: isSameZxid(mzxid, czxid) ? czxid : mzxid,
+    pzxid: isSameZxid(pzxid, czxid) ? czxid : pzxid,
+  }
+}
