@@ -8,11 +8,15 @@ import { InvalidOptionError } from '@lockstep/process/async'
 import { type RunningEtcd, startEtcd, type StartEtcdOptions } from '@lockstep/raft/etcd'
 import { raftLab } from '@lockstep/raft/lab'
 import type { Command } from 'commander'
+import { boundGarbage, enlargeHeap } from '../terminal/heap.ts'
 import { note, say } from '../terminal/output.ts'
 import { untilNodeEnds } from '../terminal/refused-node.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { type EtcdFlags, etcdFlags, etcdOptionsOf } from './etcd-flags.ts'
 import { ignoredVariables } from './etcd-variables.ts'
+
+/** Tiny keys take more than they count, and a member holds its old store while it receives a snapshot. */
+const heapPerQuota = 3
 
 export function addEtcd(program: Command): void {
   const etcd = program
@@ -30,6 +34,8 @@ export function addEtcd(program: Command): void {
 async function etcdCommand(flags: EtcdFlags): Promise<void> {
   const ignored = ignoredVariables(etcdFlags(), process.env)
   const options = etcdOptionsOf(flags)
+  enlargeHeap(heapPerQuota * (flags.quotaBackendBytes ?? 0))
+  boundGarbage()
   if (existsSync(join(options.directory, 'member', 'wal'))) {
     throw new UsageError(
       `${options.directory} holds the data of a real etcd, which Lockstep cannot read. Choose another --data-dir, and copy the keys with 'etcdctl make-mirror'.`,

@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { setFlagsFromString } from 'node:v8'
 import { NodeLog } from '@lockstep/cluster/log'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { LockstepError, messageOf } from '@lockstep/process/async'
 import { startZooKeeper, type StartZooKeeperOptions } from '@lockstep/zab/zookeeper'
 import type { Command } from 'commander'
 import { port, repeated } from '../terminal/arguments.ts'
+import { boundGarbage } from '../terminal/heap.ts'
 import { note, say } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { propertiesOf, systemPropertiesOf } from './properties.ts'
@@ -44,12 +44,6 @@ export function addZooKeeper(program: Command): void {
 const withoutFile =
   'clientPort=2181\ndataDir=.lockstep/zookeeper\ntickTime=2000\n4lw.commands.whitelist=*'
 
-/**
- * By default V8 lets the nursery grow to a multiple of a small tree, and the heap to four times its content.
- * Unlike `--max-semi-space-size`, these two still work in a process that runs.
- */
-const v8Flags = ['--semi-space-growth-factor=1', '--heap-growing-percent=60']
-
 /** What the log says of the protocol. */
 const levels = {
   'started an election': 'info',
@@ -67,7 +61,7 @@ async function zooKeeperCommand(
   file: string | undefined,
   flags: ZooKeeperCommandOptions,
 ): Promise<void> {
-  for (const flag of v8Flags) setFlagsFromString(flag)
+  boundGarbage()
   const ending = endingSignal()
   const { initialize, ...options } = await optionsFrom(file, flags)
   const journal = { levels, standing: () => undefined }

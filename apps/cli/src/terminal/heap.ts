@@ -1,0 +1,38 @@
+/** The heap of a server whose data is in memory. */
+import { getHeapStatistics, setFlagsFromString } from 'node:v8'
+
+const mebibyte = 1024 * 1024
+/** About how much garbage may pile up between two full collections of a heap that is not large. */
+const garbageBytes = 32 * mebibyte
+const growingPercent = { min: 15, max: 60 }
+
+/**
+ * By default V8 lets the nursery grow to a multiple of a small store, and the heap to four times its
+ * content. Unlike `--max-semi-space-size`, these flags still work in a process that runs.
+ */
+export function boundGarbage(): void {
+  setFlagsFromString('--semi-space-growth-factor=1')
+  const adjust = (): void => {
+    const wanted = Math.round((100 * garbageBytes) / getHeapStatistics().used_heap_size)
+    const percent = Math.min(growingPercent.max, Math.max(growingPercent.min, wanted))
+    setFlagsFromString(`--heap-growing-percent=${percent}`)
+  }
+  adjust()
+  setInterval(adjust, 1000).unref()
+}
+
+/**
+ * Replaces this process by one with a heap of at least so many bytes, under the same process id. Returns
+ * if the heap is large enough, if the user has chosen its size, or if this Node cannot replace a process.
+ */
+export function enlargeHeap(bytes: number): void {
+  const { execArgv, execPath, argv, env } = process
+  const isChosen = /--max[-_]old[-_]space[-_]size/.test(
+    [...execArgv, env['NODE_OPTIONS']].join(' '),
+  )
+  if (isChosen || getHeapStatistics().heap_size_limit >= bytes) return
+  // `execve` came with Node 22.15. It does not work on Windows, and would close the channel to a parent.
+  if (process.platform === 'win32' || process.send !== undefined) return
+  const flag = `--max-old-space-size=${Math.ceil(bytes / mebibyte)}`
+  process.execve?.(execPath, [execPath, ...execArgv, flag, ...argv.slice(1)], env)
+}
