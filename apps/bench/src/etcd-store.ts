@@ -4,7 +4,7 @@
  * The bench has its own client for the four calls that it needs. The published clients for Node
  * spend more time on a call than etcd does, so the bench would measure them.
  */
-import { type ClientHttp2Session, connect, constants } from 'node:http2'
+import type { ClientHttp2Session } from 'node:http2'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
@@ -16,13 +16,14 @@ import {
   temporaryDirectory,
 } from '@lockstep/servers'
 import type { Lane } from './load.ts'
-import { bytesField, type Fields, fieldsOf, grpcFrame } from './grpc.ts'
+import { bytesField, fieldsOf } from './grpc.ts'
+import { call, once, opened } from './grpc-calls.ts'
 
 const startWithinMs = 120_000
 const probeMs = 5
 
 /** The programs that take etcd's flags. */
-const programs = {
+export const etcdPrograms: Readonly<Record<'etcd' | 'lockstep', Command>> = {
   etcd: { file: 'etcd', arguments: ['--logger', 'zap'] },
   lockstep: {
     file: process.execPath,
@@ -32,7 +33,7 @@ const programs = {
       'etcd',
     ],
   },
-} as const
+}
 
 /** etcd's default. Neither side compacts during the bench. */
 const quotaBytes = String(2 ** 31)
@@ -55,7 +56,7 @@ export class EtcdStore {
     this.#directory = directory
   }
 
-  static async start(program: keyof typeof programs = 'etcd'): Promise<EtcdStore> {
+  static async start(program: keyof typeof etcdPrograms = 'etcd'): Promise<EtcdStore> {
     const directory = await temporaryDirectory('lockstep-bench-etcd-')
     const ports = await freePorts(6)
     const names = ['e1', 'e2', 'e3']
@@ -64,13 +65,13 @@ export class EtcdStore {
     const members = names.map((name, index) => {
       const clientUrl = `http://127.0.0.1:${ports[index + 3]}`
       const args = [
-        programs[program].arguments,
+        etcdPrograms[program].arguments,
         ['--name', name, '--data-dir', join(directory.path, name)],
         ['--listen-peer-urls', peerUrl(index), '--initial-advertise-peer-urls', peerUrl(index)],
         ['--listen-client-urls', clientUrl, '--advertise-client-urls', clientUrl],
         ['--initial-cluster', cluster, '--quota-backend-bytes', quotaBytes, '--log-level', 'error'],
       ].flat()
-      const command = { file: programs[program].file, arguments: args }
+      const command = { file: etcdPrograms[program].file, arguments: args }
       return { name, command, clientUrl, process: ServerProcess.launch(command) }
     })
     const store = new EtcdStore(members, directory)
@@ -181,46 +182,5 @@ function firstAnswer(probes: readonly ClientHttp2Session[], began: number): Prom
         })
       }
     }, probeMs)
-  })
-}
-
-async function once(url: string, path: string, request: Uint8Array): Promise<Fields> {
-  const session = opened(url)
-  try {
-    return fieldsOf(await call(session, path, request))
-  } finally {
-    session.destroy()
-  }
-}
-
-function opened(url: string): ClientHttp2Session {
-  const session = connect(url)
-  // The calls on a connection report its errors.
-  session.on('error', () => {})
-  return session
-}
-
-/** One unary call. Resolves with the bytes of the answer. */
-function call(session: ClientHttp2Session, path: string, request: Uint8Array): Promise<Uint8Array> {
-  return new Promise((resolve, reject) => {
-    const stream = session.request({
-      [constants.HTTP2_HEADER_METHOD]: 'POST',
-      [constants.HTTP2_HEADER_PATH]: path,
-      'content-type': 'application/grpc',
-      te: 'trailers',
-    })
-    const chunks: Buffer[] = []
-    let status = 'no status'
-    stream.setTimeout(2_000, () => stream.close())
-    stream.on('error', reject)
-    stream.on('data', (chunk: Buffer) => chunks.push(chunk))
-    stream.on('trailers', (trailers) => {
-      status = String(trailers['grpc-status'])
-    })
-    stream.on('close', () => {
-      if (status === '0') resolve(Buffer.concat(chunks).subarray(5))
-      else reject(new Error(`etcd answered ${path} with status ${status}`))
-    })
-    stream.end(grpcFrame(request))
   })
 }

@@ -13,9 +13,14 @@ export function grpcFrame(message: Uint8Array): Buffer {
 }
 
 /** A protobuf field of bytes or text. */
-export function bytesField(field: number, text: string): Buffer {
-  const bytes = Buffer.from(text)
+export function bytesField(field: number, content: string | Uint8Array): Buffer {
+  const bytes = typeof content === 'string' ? Buffer.from(content) : content
   return Buffer.concat([varint((field << 3) | 2), varint(bytes.length), bytes])
+}
+
+/** A protobuf field with a number or a flag. */
+export function numberField(field: number, value: number | bigint): Buffer {
+  return Buffer.concat([varint(field << 3), varint(value)])
 }
 
 /** Reads a message of varints and fields with a length. Throws a `RangeError` for any other field. */
@@ -43,12 +48,9 @@ export function fieldsOf(message: Uint8Array): Fields {
   return fields
 }
 
-function varint(value: number): Buffer {
+function varint(value: number | bigint): Buffer {
   const bytes: number[] = []
-  let left = value
-  while (left >= 0x80) {
-    bytes.push((left & 0x7f) | 0x80)
-    left >>>= 7
-  }
-  return Buffer.from([...bytes, left])
+  let left = BigInt(value)
+  for (; left >= 0x80n; left >>= 7n) bytes.push(Number(left & 0x7fn) | 0x80)
+  return Buffer.from([...bytes, Number(left)])
 }

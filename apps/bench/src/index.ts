@@ -104,6 +104,13 @@ export const benches: Readonly<Record<string, Bench>> = {
     const span = { rounds: 5, warmUpMs: 150, measureMs: 550 }
     return benchSameClient({ outstanding: [64], connections: 4, keys: 10_000, ...span })
   },
+  size: async () => (await import('./size/size.ts')).benchSize({ share: 1, of: 'lockstep' }),
+  'size-originals': async () =>
+    (await import('./size/size.ts')).benchSize({ share: 1, of: 'originals' }),
+  soak: async () => {
+    const { benchSoak } = await import('./size/soak.ts')
+    return benchSoak({ samples: 10, sampleMs: 180_000 })
+  },
   'raft-core': async () => {
     const { benchRaftCore } = await import('./raft-core.ts')
     return benchRaftCore({

@@ -50,9 +50,10 @@ export function foreignCores(before: Spent, after: Spent): number {
   return Math.round(Math.min(availableParallelism(), Math.max(0, cores)) * 100) / 100
 }
 
-/** Resident memory of a process, by Linux. */
-export function residentMegabytes(pid: number): number {
-  const [, kilobytes] = /VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? []
+/** Resident memory of a process, by Linux: that of now, or with `VmHWM` the most since its start. */
+export function residentMegabytes(pid: number, field: 'VmRSS' | 'VmHWM' = 'VmRSS'): number {
+  const status = readFileSync(`/proc/${pid}/status`, 'utf8')
+  const [, kilobytes] = new RegExp(`${field}:\\s+(\\d+)`).exec(status) ?? []
   return Math.round(Number(kilobytes) / 1024)
 }
 

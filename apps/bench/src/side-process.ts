@@ -44,7 +44,7 @@ async function serve(options: SideOptions): Promise<void> {
 
   process.on('message', (asked: Asked) => {
     if (asked.do === 'memory')
-      answer({ is: 'memory', megabytes: store.pids.map(residentMegabytes) })
+      answer({ is: 'memory', megabytes: store.pids.map((pid) => residentMegabytes(pid)) })
     if (asked.do === 'measure') {
       void measured(asked.load).then((round) => answer({ is: 'round', round }), failed)
     }

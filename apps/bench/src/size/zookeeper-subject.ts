@@ -1,0 +1,217 @@
+import { mkdir, writeFile } from 'node:fs/promises'
+import { connect } from 'node:net'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import {
+  type Command,
+  freePorts,
+  type TemporaryDirectory,
+  temporaryDirectory,
+} from '@lockstep/servers'
+import { type Client, CreateMode, createClient, type Stat } from 'node-zookeeper-client'
+import { memberNumbers, Members } from './members.ts'
+import { sampleOf, type Session, type Subject, valueOf } from './subject.ts'
+
+/** The programs that take a `zoo.cfg`. */
+const programs: Readonly<Record<'zookeeper' | 'lockstep', Command>> = {
+  zookeeper: {
+    file: 'java',
+    arguments: [
+      ['-Xmx2g', '-cp', '/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar'],
+      ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-Dzookeeper.admin.enableServer=false'],
+      ['org.apache.zookeeper.server.quorum.QuorumPeerMain'],
+    ].flat(),
+  },
+  lockstep: {
+    file: process.execPath,
+    arguments: [
+      '--conditions=@lockstep/source',
+      fileURLToPath(new URL('../../../cli/src/main.ts', import.meta.url)),
+      'zookeeper',
+    ],
+  },
+}
+
+/** How many znodes share a parent. */
+const siblings = 1000
+
+/** `lockstep zookeeper` or the installed ZooKeeper, with a million znodes of 1 kB of text. */
+export class ZooKeeperSubject implements Subject {
+  readonly name: string
+  readonly members: Members
+  readonly keys = 1_000_000
+  readonly valueBytes = 1000
+  readonly outstanding = 128
+  readonly #program: keyof typeof programs
+  readonly #ports: readonly number[]
+  readonly #clients = new Set<Client>()
+  readonly #parents = new Map<number, Promise<void>>()
+  #leader = 0
+  #client: Promise<Client> | undefined
+
+  static async start(program: keyof typeof programs): Promise<ZooKeeperSubject> {
+    const directory = await temporaryDirectory('lockstep-bench-size-')
+    return new ZooKeeperSubject(program, await freePorts(9), directory)
+  }
+
+  private constructor(
+    program: keyof typeof programs,
+    ports: readonly number[],
+    directory: TemporaryDirectory,
+  ) {
+    this.name = program === 'zookeeper' ? 'ZooKeeper' : 'lockstep zookeeper'
+    this.#program = program
+    this.#ports = ports
+    this.members = new Members(directory, (at) => this.#commandOf(at))
+  }
+
+  async create(key: number): Promise<void> {
+    const client = await this.#connected
+    const parent = Math.floor(key / siblings)
+    const made = this.#parents.get(parent) ?? create(client, `/${parent}`, Buffer.alloc(0))
+    this.#parents.set(parent, made)
+    await made
+    await create(client, pathOf(key), this.#dataOf(key))
+  }
+
+  async rewrite(key: number): Promise<void> {
+    const client = await this.#connected
+    await settled((done) => client.setData(pathOf(key), this.#dataOf(key), -1, done))
+  }
+
+  compact(): Promise<void> {
+    return Promise.resolve()
+  }
+
+  async openSession(name: string): Promise<Session> {
+    const owner = await this.#connect(this.#leader)
+    await create(owner, `/${name}`, Buffer.alloc(0), CreateMode.EPHEMERAL)
+    return {
+      isAlive: async () => (await statOf(await this.#connected, `/${name}`)) !== null,
+      close: () => Promise.resolve(this.#close(owner)),
+    }
+  }
+
+  async watchOnce(key: number): Promise<void> {
+    const client = await this.#connected
+    await new Promise<void>((resolve, reject) => {
+      client.getData(
+        pathOf(key),
+        () => resolve(),
+        (error) => {
+          if (error) reject(error)
+          else this.rewrite(key).catch(reject)
+        },
+      )
+    })
+  }
+
+  async leadership(): Promise<{ leader: number; term: number }> {
+    for (const at of memberNumbers) {
+      const report = await this.#reportOf(at)
+      if (!report.includes('Mode: leader')) continue
+      this.#leader = at
+      return { leader: at, term: Number(BigInt(/Zxid: (\w+)/.exec(report)?.[1] ?? 0) >> 32n) }
+    }
+    throw new Error('no member leads')
+  }
+
+  async replace(at: number): Promise<void> {
+    await this.members.wipe(at)
+    await this.members.start(at, true)
+  }
+
+  async verify(at: number, keys: number): Promise<void> {
+    const [, count = 0] = /Node count: (\d+)/.exec(await this.#reportOf(at)) ?? []
+    if (Number(count) < keys) throw new Error(`member ${at} lacks znodes`)
+    const client = await this.#connect(at)
+    try {
+      for (const key of sampleOf(keys)) {
+        const data = await settled<Buffer>((done) => client.getData(pathOf(key), done))
+        if (!this.#dataOf(key).equals(data))
+          throw new Error(`member ${at} has wrong data in znode ${key}`)
+      }
+    } finally {
+      this.#close(client)
+    }
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    for (const client of this.#clients) this.#close(client)
+    await this.members.remove()
+  }
+
+  get #connected(): Promise<Client> {
+    return (this.#client ??= this.#connect(this.#leader))
+  }
+
+  #connect(at: number): Promise<Client> {
+    const client = createClient(`127.0.0.1:${this.#ports[at]}`, { sessionTimeout: 10_000 })
+    this.#clients.add(client)
+    return new Promise((resolve, reject) => {
+      const late = setTimeout(() => reject(new Error(`member ${at} gives no session`)), 30_000)
+      client.once('connected', () => {
+        clearTimeout(late)
+        resolve(client)
+      })
+      client.connect()
+    })
+  }
+
+  #close(client: Client): void {
+    this.#clients.delete(client)
+    client.close()
+  }
+
+  #dataOf(key: number): Buffer {
+    return Buffer.from(valueOf(key, this.valueBytes / 2).toString('hex'))
+  }
+
+  #reportOf(at: number): Promise<string> {
+    const socket = connect({ host: '127.0.0.1', port: this.#ports[at] as number, timeout: 30_000 })
+    socket.on('timeout', () => socket.destroy(new Error(`member ${at} does not answer`)))
+    socket.write('srvr')
+    return text(socket)
+  }
+
+  /** With the timeouts of ZooKeeper's own example. */
+  async #commandOf(at: number): Promise<Command> {
+    const dataDir = this.members.directoryOf(at)
+    const [ports, file] = [this.#ports, join(dataDir, 'zoo.cfg')]
+    const servers = memberNumbers.map(
+      (one) =>
+        `server.${one + 1}=127.0.0.1:${ports[3 + one]}:${ports[6 + one]};127.0.0.1:${ports[one]}`,
+    )
+    const settings = ['tickTime=2000', 'initLimit=10', 'syncLimit=5', 'maxClientCnxns=0']
+    await mkdir(dataDir, { recursive: true })
+    await writeFile(join(dataDir, 'myid'), String(at + 1))
+    await writeFile(file, [`dataDir=${dataDir}`, ...settings, ...servers].join('\n'))
+    const program = programs[this.#program]
+    return { file: program.file, arguments: [...program.arguments, file] }
+  }
+}
+
+function pathOf(key: number): string {
+  return `/${Math.floor(key / siblings)}/${key}`
+}
+
+function settled<Value>(
+  ask: (done: (error: unknown, value: Value) => void) => void,
+): Promise<Value> {
+  return promisify(ask)()
+}
+
+async function create(
+  client: Client,
+  path: string,
+  data: Buffer,
+  mode: number = CreateMode.PERSISTENT,
+): Promise<void> {
+  await settled((done) => client.create(path, data, mode, done))
+}
+
+function statOf(client: Client, path: string): Promise<Stat | null> {
+  return settled((done) => client.exists(path, done))
+}
