@@ -180,6 +180,52 @@ describe('a node whose log has limits', () => {
   })
 })
 
+describe('a cluster with a member of version 3', () => {
+  const put = { type: 'put', key: 'a', value: 'x'.repeat(1000) } as const
+
+  /** The member answers with its version, and gets a snapshot. Returns all that was sent to it. */
+  function mixed() {
+    const { cluster, settings } = upgraded(2)
+    const sent: string[] = []
+    settings.set('n1', { snapshotEntries: 1, keepEntries: 0 })
+    cluster.crash('n1')
+    cluster.restart('n1')
+    cluster.cut((one) => {
+      if (one.to === 'n3') sent.push(JSON.stringify(one.message))
+      return versionOf('n3')(one)
+    })
+    cluster.campaign('n1')
+    cluster.at('n1').receive('n3', { type: 'Version', version: 3 } as Message)
+    cluster.beat('n1')
+    cluster.crash('n3')
+    cluster.apply('n1', put)
+    cluster.restart('n3')
+    for (let beat = 0; beat < 4; beat++) cluster.beat('n1')
+    return { cluster, sent: sent.join() }
+  }
+  const usedBytesOf = (cluster: StoreCluster): number[] =>
+    ids.map((id) => cluster.at(id).node.store.usedBytes)
+
+  it('sends that member limits and snapshots only in the form that it reads', () => {
+    const { cluster, sent } = mixed()
+    expect(cluster.at('n3').marks).toContain('installed a snapshot')
+    expect(sent).toContain('"limits"')
+    expect(sent).not.toMatch(/negatedVersion|shared-change/)
+  })
+
+  it('counts the quota as that member does, and anew on all nodes once it is upgraded', () => {
+    const { cluster } = mixed()
+    const [before = 0] = usedBytesOf(cluster)
+    expect(usedBytesOf(cluster)).toEqual([before, before, before])
+    cluster.heal()
+    cluster.pass(2000)
+    for (let beat = 0; beat < 2; beat++) cluster.beat('n1')
+    const [after = 0] = usedBytesOf(cluster)
+    expect(usedBytesOf(cluster)).toEqual([after, after, after])
+    expect(before - after).toBeGreaterThan(1000)
+  })
+})
+
 it('a snapshot of version 1 is refused as such', () => {
   const host = new StoreHost('n2', ids)
   host.receive('n1', { type: 'InstallSnapshot', term: 1, items: [] } as Message)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { storeDefaults, type StoreLimits } from '../../src/store/config.ts'
+import { storeDefaults, type StoreLimits, storeLimitsOf } from '../../src/store/config.ts'
 import type { StoreOp, StoreValue, TxnStep } from '../../src/store/operation.ts'
 import { everyKey } from '../../src/store/range.ts'
 import { replicatedStore } from '../../src/store/node.ts'
@@ -59,6 +59,22 @@ describe('an operation that would cost too much', () => {
     const put = { type: 'put', key: 'k2', value: '中'.repeat(160) } as const
     expect(refused(store, txn(put, { ...reading, limit: 1 }))).toMatchObject({ code: 'too-large' })
     expect(store.apply(txn(removal), 1)).toMatchObject({ results: [{ deleted: 2 }] })
+  })
+
+  it.each<TxnStep[]>([
+    [{ ...reading, keysOnly: true }],
+    [{ ...reading, limit: 1, sort: { by: 'modRevision', order: 'descending' } }],
+    [
+      { type: 'put', key: 'k0', value: '' },
+      { ...reading, limit: 1 },
+    ],
+  ])('is not refused for values that its answer leaves out, but in an older log: %j', (...steps) => {
+    const limits = { ...storeDefaults, answerBytesMax: 1500 }
+    const store = storeWith(5, limits, 'x'.repeat(500))
+    store.useLimits(storeLimitsOf(limits))
+    expect(refused(store, txn(...steps))).toMatchObject({ code: 'too-large' })
+    store.useLimits(store.limits)
+    expect(store.apply(txn(...steps), 1)).toMatchObject({ type: 'txn' })
   })
 
   it('is refused when a lease would get too many keys, except for keys that it has', () => {

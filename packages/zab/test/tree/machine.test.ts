@@ -227,6 +227,36 @@ describe('the tree', () => {
     )
   })
 
+  /** The parts are read, and added to another machine, only after all later changes. */
+  function staysAsBegun(partsOf: (machine: TreeMachine) => Iterable<unknown>) {
+    return fc.property(history, fc.nat(20), (events, at) => {
+      const { log } = play(events).ensemble
+      const machine = new TreeMachine()
+      for (const { zxid, change } of log.slice(0, at)) machine.apply(change, zxid)
+      const [early, parts] = [structuredClone(machine.snapshot()), partsOf(machine)]
+      for (const { zxid, change } of log.slice(at)) machine.apply(change, zxid)
+      const [late, restoring] = [machine.snapshot(), machine.restoreLazily()]
+      for (const part of parts) restoring.add(structuredClone(part))
+      expect(machine.snapshot()).toEqual(late)
+      restoring.finish()
+      expect(machine.snapshot()).toEqual(early)
+    })
+  }
+
+  test('has a lazy snapshot of the moment at which it began, and restores it in one step', () => {
+    fc.assert(
+      staysAsBegun((machine) => machine.snapshotLazily()),
+      { numRuns },
+    )
+  })
+
+  test('has none if the snapshot begins with its first part', () => {
+    const tooLazy = staysAsBegun(function* (machine) {
+      yield* machine.snapshotLazily()
+    })
+    expect(fc.check(tooLazy, planted).failed).toBe(true)
+  })
+
   test('is the same after a snapshot whose records are of different moments (ZOOKEEPER-3145)', () => {
     fc.assert(
       fc.property(history, fc.nat(50), fc.boolean(), fc.nat(), (events, at, areLate, bits) => {

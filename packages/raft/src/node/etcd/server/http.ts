@@ -105,15 +105,16 @@ function transportOf(site: Site, method: Method, exchange: Exchange): Transport 
   }
 }
 
-/** The JSON of a long response, in parts. The list is its last field. */
+/** The JSON of a long response, in parts. The list is its last field, and is left out if it is empty. */
 function* jsonInParts(codec: Codec, { head, field, parts }: LongResponse): Generator<string> {
-  let before = `${JSON.stringify(codec.json(head)).slice(0, -1)},${JSON.stringify(field)}:[`
+  yield JSON.stringify(codec.json(head)).slice(0, -1)
+  let before = `,${JSON.stringify(field)}:[`
   for (const part of parts()) {
     const [list] = Object.values(codec.json({ [field]: part }))
     yield before + JSON.stringify(list).slice(1, -1)
     before = ','
   }
-  yield `${before === ',' ? '' : before}]}\n`
+  yield before === ',' ? ']}\n' : '}\n'
 }
 
 function refuse(

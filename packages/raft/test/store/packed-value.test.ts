@@ -1,0 +1,35 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { heldKv, type PackedKeyValue, packedKv, valueLength } from '../../src/store/packed-value.ts'
+import { mutant } from '../mutant.ts'
+
+const run = fc.string({ unit: fc.constantFrom('a', 'é', '\0'), maxLength: 300, size: 'max' })
+const wide = fc.constantFrom('好', '\ufeff', '😀', '\u0100', '')
+const value = fc.array(fc.tuple(wide, run), { maxLength: 4 }).map((runs) => runs.flat().join(''))
+const kvOf = (text: string) => {
+  return { key: 'k', value: text, createRevision: 2, modRevision: 3, version: 2, lease: 0 }
+}
+
+function keepsValues(send: (kv: PackedKeyValue) => PackedKeyValue) {
+  return fc.property(value, (text) => {
+    const held = heldKv(kvOf(text))
+    for (const kv of [held, heldKv(send(packedKv(held)))]) {
+      expect(structuredClone(kv)).toEqual(kvOf(text))
+      expect(valueLength(kv)).toBe(text.length)
+    }
+  })
+}
+
+test('a value is the same when it is held, and after a snapshot', () => {
+  fc.assert(keepsValues(structuredClone))
+})
+
+test('a snapshot that forgets where the UTF-8 ends is noticed', () => {
+  const forgetful = keepsValues(({ utf8Bytes: _, ...kv }) => kv)
+  expect(fc.check(forgetful, mutant).failed).toBe(true)
+})
+
+test('one wide character does not double a long value', () => {
+  const { value: bytes } = packedKv(heldKv(kvOf(`好${'é'.repeat(1000)}`)))
+  expect(bytes).toBe(`\u00e5\u00a5\u00bd${'é'.repeat(1000)}`)
+})
