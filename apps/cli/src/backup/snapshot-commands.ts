@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { nodeIds } from '@lockstep/sim'
 import type { Command } from 'commander'
@@ -6,6 +6,7 @@ import { wholeNumber } from '../terminal/arguments.ts'
 import { counted, document, say } from '../terminal/output.ts'
 import { type Peers, withPeers } from '../terminal/peers.ts'
 import { shellWord } from '../terminal/shell-word.ts'
+import { boundGarbage, enlargeHeap } from '../terminal/heap.ts'
 import { UsageError } from '../terminal/usage.ts'
 import type { BackupHead } from './backup-file.ts'
 import type { Destination } from './disks.ts'
@@ -110,6 +111,9 @@ async function show<Options, Held extends Summary>(
   say(`${counted(bytes, 'byte')} in format ${version}, SHA-256 ${sha256}`)
 }
 
+/** A restore holds the whole state in memory. */
+const heapPerBackup = 2
+
 async function restore<Options, Held extends Summary>(
   backups: Backups<Options, Held>,
   file: string,
@@ -117,6 +121,8 @@ async function restore<Options, Held extends Summary>(
 ): Promise<void> {
   const destination = destinationOf(options)
   const { directory, members, own } = destination
+  enlargeHeap(heapPerBackup * statSync(file).size)
+  boundGarbage()
   const restored = await backups.restore(resolve(file), destination)
   if (options.json === true) {
     return document({ directory, nodes: members.length, members, ...restored })

@@ -13,14 +13,19 @@ export interface Restored {
 /** Makes the disks of a new cluster from a backup. */
 export async function restoreStore(file: string, destination: Destination): Promise<Restored> {
   await checkDestination(destination)
-  const items: StoreItem[] = []
-  const backup = await readBackup(file, storeFormat, (item) => items.push(item))
+  // The seed needs the checksum, so the items wait. As strings, binary values would take twice their size.
+  const waiting: Buffer[] = []
+  const backup = await readBackup(file, storeFormat, (item) =>
+    waiting.push(Buffer.from(JSON.stringify(item))),
+  )
   const seed = new StoreSeed({
     nodes: destination.members.toSorted(),
     revision: backup.revision,
     founding: clusterIdOf(destination, backup.sha256),
   })
-  for (const item of items) {
+  waiting.reverse()
+  for (let bytes = waiting.pop(); bytes !== undefined; bytes = waiting.pop()) {
+    const item = JSON.parse(bytes.toString()) as StoreItem
     if (item.type === 'key') seed.addKey(item.kv)
     else seed.addLease(item.id, item.ttlMs)
   }
