@@ -73,18 +73,30 @@ export async function measureSize(given: Subject, share: number): Promise<SizeFi
     system: subject.name,
     keys,
     dataMiB: Math.round((keys * subject.valueBytes) / 2 ** 20),
-    ...{ fillSeconds, elections, isSessionAlive, longestWriteMs, catchUpSeconds, restartSeconds },
-    ...{ emptyMiB, peakMiB, peakOfRestartMiB: members.memory('VmHWM') - emptyMiB, diskMiB },
+    fillSeconds,
+    elections,
+    isSessionAlive,
+    longestWriteMs,
+    catchUpSeconds,
+    restartSeconds,
+    emptyMiB,
+    peakMiB,
+    peakOfRestartMiB: members.memory('VmHWM') - emptyMiB,
+    diskMiB,
   }
 }
+
+/** Without compactions, the old values of the rewritten key would add to the data. */
+const writesPerCompaction = 500
 
 /** Rewrites a key a hundred times a second at most. `stop` returns the longest write, or its failure. */
 function keepWriting(subject: Subject, key: number): { stop(): Promise<number> } {
   const stopping = new AbortController()
   const write = async (): Promise<number> => {
     let longest = 0
-    for (; !stopping.signal.aborted; await sleep(10)) {
+    for (let writes = 1; !stopping.signal.aborted; writes++) {
       longest = Math.max(longest, await secondsOf(() => subject.rewrite(key), 3))
+      await (writes % writesPerCompaction === 0 ? subject.compact() : sleep(10))
     }
     return Math.round(1000 * longest)
   }

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
@@ -96,16 +97,11 @@ export class ZooKeeperSubject implements Subject {
 
   async watchOnce(key: number): Promise<void> {
     const client = await this.#connected
-    await new Promise<void>((resolve, reject) => {
-      client.getData(
-        pathOf(key),
-        () => resolve(),
-        (error) => {
-          if (error) reject(error)
-          else this.rewrite(key).catch(reject)
-        },
-      )
-    })
+    const watcher = new EventTarget()
+    const fired = once(watcher, 'fired')
+    const fire = (): void => void watcher.dispatchEvent(new Event('fired'))
+    await settled((done) => client.getData(pathOf(key), fire, done))
+    await Promise.all([this.rewrite(key), fired])
   }
 
   async leadership(): Promise<{ leader: number; term: number }> {
