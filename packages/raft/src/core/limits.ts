@@ -38,7 +38,7 @@ export function isOfVersion4(limits: Limits | undefined): boolean {
 /** The limits as version 3 has them. */
 export function limitsOfVersion3(limits: ReplicaLimits): ReplicaLimits {
   const { negatedVersion: _, ...earlier } = limits
-  return isOfVersion4(limits) ? (earlier as ReplicaLimits) : limits
+  return isOfVersion4(limits) ? earlier : limits
 }
 
 const ofSessions = ['sessionsMax', 'sessionTimeoutMs', 'sessionWindow', 'sessionBytesMax'] as const

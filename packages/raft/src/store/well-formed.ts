@@ -134,7 +134,7 @@ const keyValueFields: KnownFields = {
 }
 
 /** A key with its value. */
-export const keyValue: Check = record(keyValueFields)
+const keyValue: Check = record(keyValueFields)
 
 /** A key with its value in a snapshot. */
 export const packedKeyValue: Check = record({ ...keyValueFields, utf8Bytes: optional(count) })

@@ -24,26 +24,32 @@ function storeWith(watched: readonly number[]): Store {
 
 function requestFrom(start: number): WatchCreateRequest {
   const { request } = grpcMethod('/etcdserverpb.Watch/Watch') as Method
-  const bytes = request.encode({ create_request: { key: Buffer.from('watched'), start_revision: start } })
+  const bytes = request.encode({
+    create_request: { key: Buffer.from('watched'), start_revision: start },
+  })
   return (request.decode(Buffer.from(bytes)) as WatchRequest).create_request as WatchCreateRequest
 }
 
 function missesNothing(Index: typeof ChangedKeys) {
   const some = fc.uniqueArray(revision, { maxLength: 4 })
-  return fc.property(some, fc.array(revision, { minLength: 1, maxLength: 4 }), (watched, starts) => {
-    const store = storeWith(watched)
-    const index = new Index(store)
-    for (const from of starts) {
-      const watcher = new Watcher('0', requestFrom(from), store.revision, () => {})
-      watcher.wake(from)
-      const seen: number[] = []
-      while ((watcher.next ?? Infinity) <= store.revision) {
-        const events = watcher.take(store, index)?.events ?? []
-        seen.push(...events.map((event) => (event.type === 'put' ? event.kv.modRevision : 0)))
+  return fc.property(
+    some,
+    fc.array(revision, { minLength: 1, maxLength: 4 }),
+    (watched, starts) => {
+      const store = storeWith(watched)
+      const index = new Index(store)
+      for (const from of starts) {
+        const watcher = new Watcher('0', requestFrom(from), store.revision, () => {})
+        watcher.wake(from)
+        const seen: number[] = []
+        while ((watcher.next ?? Infinity) <= store.revision) {
+          const events = watcher.take(store, index)?.events ?? []
+          seen.push(...events.map((event) => (event.type === 'put' ? event.kv.modRevision : 0)))
+        }
+        expect(seen).toEqual(watched.filter((at) => at >= from).toSorted((a, b) => a - b))
       }
-      expect(seen).toEqual(watched.filter((at) => at >= from).toSorted((a, b) => a - b))
-    }
-  })
+    },
+  )
 }
 
 test('watchers that resume through the index get every event once', () => {

@@ -28,7 +28,8 @@ test('a range that is sent in parts equals one that is sent whole, over gRPC and
     const { header, ...overGrpc } = await parted.client.get('k', { ...all, ...more })
     expect(overGrpc).toEqual(expected)
     expect(await post(parted.etcd.endpoint, 'kv/range', request)).toEqual({
-      ...{ status: 200, header },
+      status: 200,
+      header,
       ...expected,
     })
   })

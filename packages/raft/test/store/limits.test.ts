@@ -68,14 +68,17 @@ describe('an operation that would cost too much', () => {
       { type: 'put', key: 'k0', value: '' },
       { ...reading, limit: 1 },
     ],
-  ])('is not refused for values that its answer leaves out, but in an older log: %j', (...steps) => {
-    const limits = { ...storeDefaults, answerBytesMax: 1500 }
-    const store = storeWith(5, limits, 'x'.repeat(500))
-    store.useLimits(storeLimitsOf(limits))
-    expect(refused(store, txn(...steps))).toMatchObject({ code: 'too-large' })
-    store.useLimits(store.limits)
-    expect(store.apply(txn(...steps), 1)).toMatchObject({ type: 'txn' })
-  })
+  ])(
+    'is not refused for values that its answer leaves out, but in an older log: %j',
+    (...steps) => {
+      const limits = { ...storeDefaults, answerBytesMax: 1500 }
+      const store = storeWith(5, limits, 'x'.repeat(500))
+      store.useLimits(storeLimitsOf(limits))
+      expect(refused(store, txn(...steps))).toMatchObject({ code: 'too-large' })
+      store.useLimits(store.limits)
+      expect(store.apply(txn(...steps), 1)).toMatchObject({ type: 'txn' })
+    },
+  )
 
   it('is refused when a lease would get too many keys, except for keys that it has', () => {
     const store = storeWith(0, { removedKeysMax: 2 })

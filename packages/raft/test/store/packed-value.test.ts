@@ -25,7 +25,7 @@ test('a value is the same when it is held, and after a snapshot', () => {
 })
 
 test('a snapshot that forgets where the UTF-8 ends is noticed', () => {
-  const forgetful = keepsValues(({ utf8Bytes: _, ...kv }) => kv)
+  const forgetful = keepsValues(({ value: bytes }) => kvOf(bytes))
   expect(fc.check(forgetful, mutant).failed).toBe(true)
 })
 
