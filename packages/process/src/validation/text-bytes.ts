@@ -3,9 +3,12 @@ interface Platform {
   readonly TextEncoder: new () => {
     encodeInto(text: string, bytes: Uint8Array): { readonly read: number; readonly written: number }
   }
+  /** Only in Node. It counts Latin-1 many times as fast as the encoder. */
+  readonly Buffer?: { byteLength(text: string): number }
 }
 
-const encoder = new (globalThis as unknown as Platform).TextEncoder()
+const { Buffer, TextEncoder } = globalThis as unknown as Platform
+const encoder = new TextEncoder()
 const scratch = new Uint8Array(16 * 1024)
 
 /** For texts up to this length a loop is quicker than the call of the encoder. */
@@ -14,6 +17,7 @@ const shortMax = 24
 /** How many bytes a text takes in UTF-8, which is what messages and disks hold. */
 export function textBytes(text: string): number {
   if (text.length <= shortMax && isAscii(text)) return text.length
+  if (Buffer !== undefined) return Buffer.byteLength(text)
   let bytes = 0
   for (let at = 0; at < text.length; ) {
     const { read, written } = encoder.encodeInto(text.slice(at), scratch)

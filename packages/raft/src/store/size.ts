@@ -22,9 +22,13 @@ export function commandBytes(op: StoreOp): number {
 }
 
 function storedBytes(text: string): number {
-  let bytes = textBytes(text)
-  if (bytes === text.length) return bytes
-  for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) >> 7 === 1) bytes--
+  const { length } = text
+  let bytes = length
+  for (let at = text.search(/[\u0100-\uffff]/); at >= 0 && at < length; at++) {
+    const unit = text.charCodeAt(at)
+    // Each half of a surrogate pair takes two bytes.
+    if (unit > 0xff) bytes += unit < 0x800 || unit >> 11 === 0x1b ? 1 : 2
+  }
   return bytes
 }
 

@@ -71,6 +71,15 @@ test('without a quota, limits and snapshots have no field that an earlier releas
   expect(() => replicatedStore({ nodes: ['n1'], quotaBytes: Number.NaN })).toThrow('quotaBytes')
 })
 
+test('a character beyond Latin-1 counts as in UTF-8', () => {
+  fc.assert(
+    fc.property(fc.string({ unit: 'binary' }), (value) => {
+      const expected = Buffer.byteLength(value.replaceAll(/[\u0080-\u00ff]/g, 'x'))
+      expect(storeFormat.commandBytes({ type: 'put', key: 'k', value })).toBe(1 + expected)
+    }),
+  )
+})
+
 test('every byte of a value counts once', () => {
   fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {

@@ -123,7 +123,7 @@ export class Member {
   async propose<Op extends StoreOp>(op: Op, caller: Caller): Promise<AnswerTo[Op['type']]> {
     const { entryBytesMax } = this.node.config
     // The store counts `é` as one byte, and etcd as two.
-    if (opBytes(op) > entryBytesMax && opBytes(op, etcdLength) > entryBytesMax)
+    if (opBytes(op, etcdLengthMax) > entryBytesMax && opBytes(op, etcdLength) > entryBytesMax)
       throw etcdError('too-large')
     return valueOf(answerIn(op, await this.#writes.propose(op, caller)))
   }
@@ -165,6 +165,10 @@ export class Member {
     if (outcome.type === 'ok' || outcome.code === 'closed') return
     this.#warn('could not publish its client URLs', { why: outcome.text })
   }
+}
+
+function etcdLengthMax(text: string): number {
+  return 3 * text.length
 }
 
 function etcdLength(text: string): number {
