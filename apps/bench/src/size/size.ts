@@ -47,8 +47,10 @@ export async function measureSize(given: Subject, share: number): Promise<SizeFi
   const { members } = subject
   const keys = Math.round(share * subject.keys)
   await members.startAll()
-  const { leader, term } = await eventually(members, () => subject.leadership())
+  await eventually(members, () => subject.leadership())
   await subject.create(keys)
+  // A zxid shows the epoch only after the first write.
+  const { leader, term } = await subject.leadership()
   const emptyMiB = members.memory()
   const session = await subject.openSession('session')
   const writer = keepWriting(subject, keys)

@@ -46,12 +46,12 @@ export function sampleOf(keys: number): readonly number[] {
   return Array.from({ length: 100 }, (_, at) => Math.floor((at * (keys - 1)) / 99))
 }
 
-/** Repeats an attempt until it succeeds, for at most ten minutes, and while all members run. */
+/** Repeats an attempt until it succeeds, for at most twenty minutes, and while all members run. */
 export async function eventually<Result>(
   members: Members,
   attempt: () => Promise<Result>,
 ): Promise<Result> {
-  const deadline = performance.now() + 600_000
+  const deadline = performance.now() + 1_200_000
   for (;;) {
     try {
       return await attempt()
