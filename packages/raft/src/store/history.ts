@@ -50,6 +50,12 @@ export class History {
   #oldest: Block | undefined
   /** `undefined` after `restore`, until somebody asks. */
   #bytes: { all: number; replaced: number } | undefined = { all: 0, replaced: 0 }
+  #compactedBytes = 0
+
+  /** About how many bytes of replaced states this node has dropped since its start. */
+  get compactedBytes(): number {
+    return this.#compactedBytes
+  }
 
   /** About how many bytes the changes take, with both states of their keys. */
   get bytes(): number {
@@ -149,6 +155,7 @@ export class History {
       if (revisionAt(block, at) >= before) return
       this.#first++
       this.#count(block, at, -1)
+      this.#compactedBytes += replacedBytesAt(block, at)
       if (this.#first % width !== 0) continue
       this.#blocks.delete(this.#first / width - 1)
       this.#oldest = undefined
@@ -159,7 +166,7 @@ export class History {
   #count(block: Block, at: number, sign: 1 | -1): void {
     if (this.#bytes === undefined) return
     this.#bytes.all += sign * bytesAt(block, at)
-    this.#bytes.replaced += sign * replacedBytesOf(block[slots * at + 1] as KeyValue | null)
+    this.#bytes.replaced += sign * replacedBytesAt(block, at)
   }
 
   /** The number of the first change of this revision or a later one. */
@@ -218,6 +225,10 @@ function revisionAt(block: Block, at: number): Revision {
 }
 
 /** The bytes of a change. They stand beside it, because what it held is in no cache any more. */
+function replacedBytesAt(block: Block, at: number): number {
+  return replacedBytesOf(block[slots * at + 1] as KeyValue | null)
+}
+
 function bytesAt(block: Block, at: number): number {
   return block[slots * at + 3] as number
 }

@@ -157,7 +157,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /** The history, to look at. */
-  get history(): Pick<History, 'since'> {
+  get history(): Pick<History, 'since' | 'compactedBytes'> {
     return this.#history
   }
 

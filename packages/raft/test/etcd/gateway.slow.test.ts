@@ -69,7 +69,7 @@ test('a range beyond the limits of one answer comes whole, sorted and limited', 
 test('a full store raises NOSPACE, and takes writes again after a compaction and a disarm', async () => {
   const { etcd, client } = await started({ config: { quotaBytes: 5000 } })
   const answers = await Promise.all(
-    Array.from({ length: 6 }, () => client.put('a', 'x'.repeat(600))),
+    Array.from({ length: 12 }, () => client.put('a', 'x'.repeat(600))),
   )
   expect(answers.at(-1)).toEqual({ code: 8, message: 'etcdserver: mvcc: database space exceeded' })
   const { alarms } = await client.call('Maintenance/Alarm')

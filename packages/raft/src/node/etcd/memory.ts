@@ -12,16 +12,29 @@ const mebibyte = 1024 * 1024
  * @throws {InvalidOptionError} if the machine, the container or Node's heap cannot hold a full store.
  */
 export function checkQuota(quotaBytes: number | undefined): void {
-  if (quotaBytes === undefined || quotaBytes === Number.POSITIVE_INFINITY) return
+  const shortage = shortageOf(quotaBytes)
+  if (shortage !== undefined) throw new InvalidOptionError(shortage)
+}
+
+/** Why memory cannot hold a full store; `undefined` if it can. */
+export function shortageOf(quotaBytes: number | undefined): string | undefined {
+  if (quotaBytes === undefined || quotaBytes === Number.POSITIVE_INFINITY) return undefined
   const needed = Math.ceil((memoryPerQuota * quotaBytes) / mebibyte)
-  const refuse = (bytes: number, what: string, remedy: string): void => {
+  const lackIn = (what: string, bytes: number, remedy: string): string | undefined => {
     const has = Math.floor(bytes / mebibyte)
-    if (needed <= has) return
-    throw new InvalidOptionError(
-      `a quota of ${quotaBytes} bytes needs ${needed} MiB of memory, and ${what} has ${has} MiB: lower the quota${remedy}`,
-    )
+    if (needed <= has) return undefined
+    return `a quota of ${quotaBytes} bytes needs ${needed} MiB of memory, and ${what} has ${has} MiB: lower the quota${remedy}`
   }
-  refuse(Math.min(totalmem(), process.constrainedMemory() || Infinity), 'this machine', '')
   const remedy = `, or set NODE_OPTIONS=--max-old-space-size=${2 * needed}`
-  refuse(getHeapStatistics().heap_size_limit, "Node's heap", remedy)
+  return (
+    lackIn('this machine', Math.min(totalmem(), process.constrainedMemory() || Infinity), '') ??
+    lackIn("Node's heap", oldSpaceBytes(), remedy)
+  )
+}
+
+/** V8's limit includes the nursery, which does not shrink with the flag. The last flag counts. */
+function oldSpaceBytes(): number {
+  const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ')
+  const chosen = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1]
+  return Math.min(getHeapStatistics().heap_size_limit, Number(chosen) * mebibyte || Infinity)
 }

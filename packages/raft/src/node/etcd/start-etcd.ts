@@ -29,7 +29,7 @@ import { RunningRaft } from '../running-raft.ts'
 import type { StartRaftOptions } from '../start-raft.ts'
 import { completeStoreConfig, storeLimitsOf } from '../../store/config.ts'
 import { type ClientPort, EtcdServer } from './gateway.ts'
-import { checkQuota } from './memory.ts'
+import { checkQuota, shortageOf } from './memory.ts'
 
 /** Says which member to run. Without options it is alone, on free ports, in a temporary directory. */
 export interface StartEtcdOptions extends Partial<StartRaftOptions> {
@@ -109,6 +109,9 @@ export async function startEtcd(given: StartEtcdOptions = {}): Promise<RunningEt
   const options = { ...given, id, peers, directory }
   checkEmbedded(options, rules, { ...raftDefaults, ...storeDefaults, ...etcdDefaults })
   checkQuota(given.config?.quotaBytes)
+  // A small store runs well in a small container, so the default quota is not refused.
+  const why = shortageOf(given.config?.quotaBytes ?? etcdDefaults.quotaBytes)
+  if (why !== undefined) given.onWarning?.('may run out of memory', { why })
   const ports = portsOf(given)
   if (given.directory !== undefined) return start(options, ports, () => Promise.resolve())
   const temporary = await mkdtemp(join(tmpdir(), 'lockstep-etcd-'))

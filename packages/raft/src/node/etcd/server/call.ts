@@ -41,6 +41,7 @@ export interface Site extends Service {
 export class Call implements Channel {
   readonly method: Method
   readonly timeoutMs: Milliseconds
+  readonly deadline: Milliseconds
   readonly requiresLeader: boolean
   readonly #site: Site
   readonly #connection: Connection
@@ -60,10 +61,9 @@ export class Call implements Channel {
 
   constructor(site: Site, connection: Connection, method: Method, transport: Transport) {
     this.method = method
-    this.timeoutMs = Math.min(
-      site.member.timeoutMs,
-      transport.timeoutMs ?? Number.POSITIVE_INFINITY,
-    )
+    const { timeoutMs = Number.POSITIVE_INFINITY } = transport
+    this.timeoutMs = Math.min(site.member.timeoutMs, timeoutMs)
+    this.deadline = performance.now() + timeoutMs
     this.requiresLeader = transport.requiresLeader
     this.#site = site
     this.#connection = connection
@@ -108,7 +108,7 @@ export class Call implements Channel {
 
   send(response: object): void {
     this.#guarded(() => {
-      if (this.#connection.isFull) return this.#abort()
+      if (this.#connection.isFull) return this.abort()
       this.#transport.write(response)
       this.#account()
     })
@@ -118,7 +118,7 @@ export class Call implements Channel {
     const steps = this.#transport.writeInParts(response)
     const step = (): boolean => !this.#hasEnded && steps.next().done !== true
     this.#transport.output.on('drain', () => this.#unblock?.())
-    while (await this.#site.member.reads.run(step)) {
+    while (await this.#site.member.reads.run(this, step)) {
       if (this.#hasEnded) return
       this.#account()
       if (this.isCongested) await new Promise<void>((resolve) => (this.#unblock = resolve))
@@ -134,6 +134,16 @@ export class Call implements Channel {
     const status = error === undefined ? undefined : this.#statusOf(error)
     this.#finish(status?.message ?? 'OK')
     this.#transport.end(status)
+  }
+
+  /** A status would wait behind the responses that the client does not read. */
+  abort(): void {
+    if (this.#hasEnded) return
+    this.#site.warn('ended a call of a client that does not read its responses', {
+      method: this.method.name,
+    })
+    this.#finish('not read')
+    this.#transport.abort()
   }
 
   resume(): void {
@@ -196,15 +206,6 @@ export class Call implements Channel {
   #hold(bytes: number): void {
     this.#connection.heldBytes += bytes - this.#heldBytes
     this.#heldBytes = bytes
-  }
-
-  /** A status would wait behind the responses that the client does not read. */
-  #abort(): void {
-    this.#site.warn('ended a call of a client that does not read its responses', {
-      method: this.method.name,
-    })
-    this.#finish('not read')
-    this.#transport.abort()
   }
 
   #closed(): void {

@@ -27,6 +27,10 @@ export interface Channel extends Caller {
   /** Sends one response as fast as the client reads it. Resolves when it is sent, or the call has ended. */
   sendInParts(response: LongResponse): Promise<void>
   readonly hasEnded: boolean
+  /** When the client's own timeout is over, by `performance.now()`. */
+  readonly deadline: Milliseconds
+  /** Ends the call of a client that reads too slowly, and drops what it has not read. */
+  abort(): void
   /** Ends the call, with an error or in success. */
   end(error?: unknown): void
   /** The handler is not busy any more. */

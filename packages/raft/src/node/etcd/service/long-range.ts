@@ -1,16 +1,21 @@
 /**
- * A range that does not fit into one answer of the store. It is read in parts of one revision, and its one
+ * A range that does not fit into one answer of the store. It is read in parts from a saved state, and its one
  * response is encoded in parts, as fast as the client reads. Meanwhile only references to the keys are held.
  */
 import { Semaphore } from '@lockstep/process/async'
+import { storeLimitsOf } from '../../../store/config.ts'
 import { wholeRange } from '../../../store/client/whole-range.ts'
+import type { StoreState } from '../../../store/format.ts'
+import { History } from '../../../store/history.ts'
 import type { KeyValue } from '../../../store/key-value.ts'
 import type { RangeOp, RangeResult } from '../../../store/operation.ts'
+import { readRange } from '../../../store/read-range.ts'
 import { heldKvBytes } from '../../../store/size.ts'
+import type { Store } from '../../../store/store.ts'
 import { invalid } from '../wire/status.ts'
 import type { Channel } from './channel.ts'
-import type { Member } from './member.ts'
-import { valueOf } from './outcomes.ts'
+import { answerIn, valueOf } from './outcomes.ts'
+import type { Reads } from './reads.ts'
 import { kvResponseOf, responseOf } from './responses.ts'
 
 /** About how many bytes are encoded at a time. */
@@ -19,33 +24,92 @@ const partBytes = 256 * 1024
 const sorted = { keysMax: 1_000_000, valueBytesMax: 64 * 1024 * 1024 }
 /** Further long ranges of a connection wait. */
 const perClientMax = 4
-const inFlight = new WeakMap<object, Semaphore>()
+/** All ranges may keep so much alive of what the store has compacted: a share of its quota, or at least some bytes. */
+const stale = { shareOfQuota: 0.25, bytesMin: 32 * 1024 * 1024 }
 
-/** Sends the response to a long range. */
-export async function sendLongRange(member: Member, op: RangeOp, channel: Channel): Promise<void> {
-  const semaphore = inFlight.get(channel.client) ?? new Semaphore(perClientMax)
-  inFlight.set(channel.client, semaphore)
-  await semaphore.run(async () => {
-    const { kvs, ...result } = await read(member, op, channel)
-    const head = responseOf({ ...result, kvs: [] }, member.header(result.revision))
-    await channel.sendInParts({ head, field: 'kvs', parts: () => partsOf(kvs) })
-  })
+/** A range in flight. */
+interface Retained {
+  /** The bytes of its keys, as far as they are read. */
+  bytes: number
+  /** What the store had compacted when the range began. */
+  readonly compactedBytes: number
 }
 
-async function read(member: Member, op: RangeOp, channel: Channel): Promise<RangeResult> {
-  let [keys, bytes] = [0, 0]
-  const outcome = await wholeRange(op, async (part) => {
-    if (channel.hasEnded) throw invalid('the call has ended')
-    const answer = await member.reads.query(part)
-    if (op.sort === undefined || answer.type !== 'ok') return answer
-    keys += answer.value.kvs.length
-    if (op.sort.by === 'value') for (const kv of answer.value.kvs) bytes += heldKvBytes(kv)
-    if (keys <= sorted.keysMax && bytes <= sorted.valueBytesMax) return answer
-    throw invalid(
-      `a sorted range has at most ${sorted.keysMax} keys, and one that is sorted by value at most ${sorted.valueBytesMax} bytes: read it without sorting`,
-    )
-  })
-  return valueOf(outcome)
+export class LongRanges {
+  readonly #store: Store
+  readonly #reads: Reads
+  readonly #header: (revision: number) => object
+  readonly #semaphores = new WeakMap<object, Semaphore>()
+  /** The oldest first. */
+  readonly #inFlight = new Map<Channel, Retained>()
+
+  constructor(store: Store, reads: Reads, header: (revision: number) => object) {
+    this.#store = store
+    this.#reads = reads
+    this.#header = header
+  }
+
+  async send(op: RangeOp, channel: Channel): Promise<void> {
+    const semaphore = this.#semaphores.get(channel.client) ?? new Semaphore(perClientMax)
+    this.#semaphores.set(channel.client, semaphore)
+    await semaphore.run(async () => {
+      const retained = { bytes: 0, compactedBytes: this.#store.history.compactedBytes }
+      this.#inFlight.set(channel, retained)
+      try {
+        const { kvs, ...result } = await this.#read(op, channel, retained)
+        const head = responseOf({ ...result, kvs: [] }, this.#header(result.revision))
+        await channel.sendInParts({ head, field: 'kvs', parts: () => partsOf(kvs) })
+      } finally {
+        this.#inFlight.delete(channel)
+      }
+    })
+  }
+
+  /** Ends the ranges that are late, and the oldest ones while too much is kept alive. Called regularly. */
+  tick(): void {
+    const { history, limits } = this.#store
+    const { quotaBytes = 0 } = limits
+    let room = Math.max(stale.bytesMin, stale.shareOfQuota * quotaBytes)
+    for (const [channel, { bytes, compactedBytes }] of [...this.#inFlight].toReversed()) {
+      const kept = Math.min(bytes, history.compactedBytes - compactedBytes)
+      if (kept > room || performance.now() > channel.deadline) channel.abort()
+      else room -= kept
+    }
+  }
+
+  async #read(op: RangeOp, channel: Channel, retained: Retained): Promise<RangeResult> {
+    // This fails if the revision was compacted while the range waited.
+    const { key, revision = 0 } = op
+    const probe = { type: 'range', key, revision, countOnly: true } as const
+    const read = await this.#reads.run(channel, () => {
+      valueOf(answerIn(probe, { type: 'ok', value: this.#store.query(probe) }))
+      return readerOf(this.#store.save(), this.#store)
+    })
+    let keys = 0
+    const outcome = await wholeRange(op, async (part) => {
+      if (channel.hasEnded) throw invalid('the call has ended')
+      const value = await this.#reads.run(channel, () => read(part))
+      keys += value.kvs.length
+      for (const kv of value.kvs) retained.bytes += heldKvBytes(kv)
+      if (isSortable(op, keys, retained.bytes)) return { type: 'ok', value }
+      throw invalid(
+        `a sorted range has at most ${sorted.keysMax} keys, and one that is sorted by value at most ${sorted.valueBytesMax} bytes: read it without sorting`,
+      )
+    })
+    return valueOf(outcome)
+  }
+}
+
+/** Later compactions do not reach a saved state. */
+function readerOf(state: StoreState, { limits }: Store): (op: RangeOp) => RangeResult {
+  const history = new History()
+  history.restore(state.history)
+  return (op) => readRange(state.keys, history, state.revision, op, storeLimitsOf(limits))
+}
+
+function isSortable({ sort }: RangeOp, keys: number, bytes: number): boolean {
+  if (sort === undefined) return true
+  return keys <= sorted.keysMax && (sort.by !== 'value' || bytes <= sorted.valueBytesMax)
 }
 
 function* partsOf(kvs: readonly KeyValue[]): Generator<readonly object[]> {

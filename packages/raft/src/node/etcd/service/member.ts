@@ -11,6 +11,7 @@ import { opBytes } from '../../../store/size.ts'
 import { etcdError } from '../wire/status.ts'
 import { etcdBytesOfText } from '../wire/text.ts'
 import type { Caller } from './channel.ts'
+import { LongRanges } from './long-range.ts'
 import { answerIn, valueOf } from './outcomes.ts'
 import { OwnPort } from './own-port.ts'
 import { ReadBarrier } from './read-barrier.ts'
@@ -24,6 +25,7 @@ export class Member {
   readonly node: StoreNode
   readonly barrier: ReadBarrier
   readonly reads: Reads
+  readonly longRanges: LongRanges
   readonly id: number
   /** How long a request may take. etcd allows as much. */
   readonly timeoutMs: Milliseconds
@@ -40,6 +42,7 @@ export class Member {
     const { electionTimeoutMinMs, entryBytesMax, sessionWindow } = node.config
     this.node = node
     this.reads = new Reads(node.store)
+    this.longRanges = new LongRanges(node.store, this.reads, (revision) => this.header(revision))
     this.#cluster = beside.cluster
     this.#hasTls = beside.tls !== undefined
     this.#warn = beside.warn
@@ -54,7 +57,7 @@ export class Member {
       pipelineMax: sessionWindow,
       entryBytesMax,
     }
-    this.#writes = new Writes(this.#port.port, options)
+    this.#writes = new Writes(this.#port.port, node.store, options)
   }
 
   get hasLeader(): boolean {
@@ -137,6 +140,7 @@ export class Member {
   tick(): void {
     this.#hadLeader ||= this.hasLeader
     this.#port.follow()
+    this.longRanges.tick()
     const member = this.#urls
     if (member === undefined || !this.hasLeader || !this.isUpgraded) return
     if (performance.now() < this.#publishAt) return

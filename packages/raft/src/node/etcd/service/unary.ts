@@ -16,7 +16,6 @@ import type {
 import { etcdError, invalid, StatusError } from '../wire/status.ts'
 import { etcdBytesOfText } from '../wire/text.ts'
 import type { Caller, Channel } from './channel.ts'
-import { sendLongRange } from './long-range.ts'
 import type { Member } from './member.ts'
 import {
   beyond,
@@ -51,9 +50,9 @@ export async function range(
 ): Promise<object | undefined> {
   const op = checked(rangeOf(request))
   if (!request.serializable || member.isEmpty) await member.barrier.pass()
-  const result = valueOf(await member.reads.query(op))
+  const result = valueOf(await member.reads.query(op, channel))
   if (result.next === undefined) return responseOf(result, member.header(result.revision))
-  await sendLongRange(member, op, channel)
+  await member.longRanges.send(op, channel)
   return undefined
 }
 
@@ -76,7 +75,7 @@ export const txn: Unary<TxnRequest> = async (member, request, caller) => {
   if (wrong !== undefined) throw invalid(wrongIn('the transaction', wrong))
   if (onlyReads && (!isSerializable(request) || member.isEmpty)) await member.barrier.pass()
   const result = onlyReads
-    ? valueOf(await member.reads.query(op))
+    ? valueOf(await member.reads.query(op, caller))
     : await member.propose(op, caller)
   return responseOf(result, member.header(result.revision))
 }
@@ -135,9 +134,9 @@ function secondsOf(ms: Milliseconds): number {
   return Math.floor(ms / 1000)
 }
 
-export const leases: Unary<object> = async (member) => {
+export const leases: Unary<object> = async (member, _, caller) => {
   await member.barrier.pass()
-  const list = valueOf(await member.reads.query({ type: 'leases' }))
+  const list = valueOf(await member.reads.query({ type: 'leases' }, caller))
   return { header: member.header(list.revision), leases: list.leases.map((ID) => ({ ID })) }
 }
 

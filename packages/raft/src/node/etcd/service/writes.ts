@@ -1,13 +1,17 @@
 /**
  * Sends the writes of all clients to the leader. They travel in sessions, so that a retry after a failover is applied
  * once. A session keeps its answers until they have arrived, and refuses further writes once these are large. So only
- * writes with short answers share a session. Keep-alives have their own, and wait behind no other write.
+ * writes with short answers share a session. Keep-alives have their own, and wait behind no other write. Costly
+ * transactions go one at a time, because every node applies all committed entries in one step.
  */
-import type { Port } from '@lockstep/process'
+import { type Port, unreachable } from '@lockstep/process'
 import type { Outcome } from '../../../core/client/outcome.ts'
 import { type RaftClientOptions, TryRaftClient } from '../../../core/client/try-client.ts'
 import { storeFormat } from '../../../store/format.ts'
 import type { ReadOp, StoreOp, StoreValue, TxnStep } from '../../../store/operation.ts'
+import type { KeyRange } from '../../../store/range.ts'
+import { countIn } from '../../../store/read-range.ts'
+import type { Store } from '../../../store/store.ts'
 import { etcdError } from '../wire/status.ts'
 import type { Caller } from './channel.ts'
 import { FairQueue } from './fair-queue.ts'
@@ -16,6 +20,8 @@ type Session = TryRaftClient<StoreOp, StoreValue, ReadOp>
 
 /** The most writes in flight whose answers may be large. Each has a session to itself. */
 const exclusiveMax = 64
+/** A transaction that may look at more keys is costly. */
+const cheapKeysMax = 1000
 /** The most writes of one connection that wait in one queue. */
 const waitingMax = 10_000
 
@@ -29,8 +35,14 @@ export class Writes {
   readonly #short: Lane
   readonly #keepAlives: Lane
   readonly #large: Lane
+  readonly #costly: Lane
+  readonly #store: Store
 
-  constructor(port: Port, options: RaftClientOptions & { readonly pipelineMax: number }) {
+  constructor(
+    port: Port,
+    store: Store,
+    options: RaftClientOptions & { readonly pipelineMax: number },
+  ) {
     const open = (): Session => new TryRaftClient(port, options, storeFormat)
     const shared = (): Lane => {
       const session = open()
@@ -47,6 +59,8 @@ export class Writes {
         return session.propose(op, limits).finally(() => idle.push(session))
       },
     }
+    this.#costly = { queue: new FairQueue(1), propose: this.#large.propose }
+    this.#store = store
   }
 
   /** @throws {StatusError} if the write was not sent. */
@@ -70,9 +84,32 @@ export class Writes {
 
   #laneOf(op: StoreOp): Lane {
     if (op.type === 'keep-alive') return this.#keepAlives
+    if (op.type === 'txn' && keysLookedAt(op, this.#store) > cheapKeysMax) return this.#costly
     const mayBeLarge =
       op.type === 'txn' ? returnsValues(op) : op.type === 'time-to-live' && op.keys === true
     return mayBeLarge ? this.#large : this.#short
+  }
+}
+
+/** About how many keys and changes a step looks at now, in the costlier of its branches. */
+function keysLookedAt(step: TxnStep, store: Store): number {
+  const count = (range: KeyRange): number =>
+    range.end === undefined ? 0 : countIn(store.state.keys, range)
+  const sum = (steps: readonly TxnStep[]): number =>
+    steps.reduce((keys, one) => keys + keysLookedAt(one, store), 0)
+  switch (step.type) {
+    case 'txn': {
+      const compared = step.compare.reduce((keys, one) => keys + count(one), 0)
+      return compared + Math.max(sum(step.success), sum(step.failure))
+    }
+    case 'range':
+      return count(step) + (step.revision ? store.revision - step.revision : 0)
+    case 'delete-range':
+      return count(step)
+    case 'put':
+      return 0
+    default:
+      return unreachable(step)
   }
 }
 
