@@ -159,7 +159,7 @@ export class Incarnation implements Context {
   }
 
   /** The state of the process for a backup; `undefined` if it offers none. */
-  backup(): readonly unknown[] | undefined {
+  backup(): Iterable<unknown> | undefined {
     return this.#process.backup?.()
   }
 

@@ -89,7 +89,7 @@ export interface Process<In extends Message = Message, Entry = unknown, Snapshot
    *
    * @throws {Refusal} when the state may be out of date.
    */
-  backup?(): readonly unknown[]
+  backup?(): Iterable<unknown>
   /** The state as plain data, for people to read. No code may depend on its form. */
   view(): unknown
 }

@@ -13,7 +13,8 @@ export function addSnapshot(kv: Command): void {
     command: 'kv',
     lab: 'raft',
     connected: kvCommand,
-    save: (path, options) => withStore(options, (store, { name }) => saveBackup(store, name, path)),
+    save: (path, options) =>
+      withStore(options, (store, cluster) => saveBackup(store, cluster, path)),
     read: (path) => readBackup(path, storeFormat),
     restore: restoreStore,
     content: ({ keys, leases }) => `${counted(keys, 'key')} and ${counted(leases, 'lease')}`,

@@ -13,7 +13,7 @@ import {
   storeShapes,
 } from '@lockstep/raft'
 import { inDirectory } from '@lockstep/servers'
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 import { readBackup } from '../../src/backup/backup-file.ts'
 import { storeFormat } from '../../src/raft/snapshot/format.ts'
 import { restoreStore } from '../../src/raft/snapshot/restore.ts'
@@ -30,7 +30,7 @@ async function startStore(
   directory: string,
   ids: readonly string[],
   options: Partial<StoreOptions> = {},
-): Promise<{ readonly store: Store; readonly stop: () => Promise<void> }> {
+) {
   const build = replicatedStore({ nodes: ids, ...options })
   const nodes = await Promise.all(
     ids.map((id) =>
@@ -45,7 +45,8 @@ async function startStore(
     await Promise.all(nodes.map((node) => node.stop(0)))
   }
   closing.push(stop)
-  return { store: new StoreClient(port, { nodes: ids, timeoutMs: 20_000 }), stop }
+  const cluster = { name: 'c', urls, secret: undefined, tls: undefined }
+  return { store: new StoreClient(port, { nodes: ids, timeoutMs: 20_000 }), cluster, stop }
 }
 
 async function keysOf(store: Store, revision = 0): Promise<readonly KeyValue[]> {
@@ -60,14 +61,14 @@ describe('a backup of a running cluster', () => {
   }, async () => {
     await inDirectory(async (directory) => {
       const file = join(directory, 'backup')
-      const { store, stop } = await startStore(join(directory, 'old'), ['n1'], {
+      const { store, cluster, stop } = await startStore(join(directory, 'old'), ['n1'], {
         answerBytesMax: 500,
       })
       await store.grant(60_000, { id: 7 })
       await store.put('leased', '\u2028 中 \n', { lease: 7 })
       for (let i = 0; i < 30; i++) await store.put(`k${i}`, String(i))
       await store.delete('k23')
-      const saving = saveBackup(store.try, 'c', file)
+      const saving = saveBackup(store.try, cluster, file)
       const during = Array.from({ length: 20 }, (_, i) => store.put(`k${i}`, 'later'))
       await Promise.all([saving, ...during])
       const summary = await readBackup(file, storeFormat)
@@ -97,12 +98,32 @@ describe('a backup of a running cluster', () => {
     })
   })
 
+  test('is made although its revision is compacted before the last key is read', async () => {
+    await inDirectory(async (directory) => {
+      const { store, cluster } = await startStore(directory, ['n1'], { readKeysMax: 2 })
+      for (let at = 0; at < 8; at++) await store.put(`k${at}`, `好${'é'.repeat(600_000)}`)
+      const parts = store.try.parts.bind(store.try)
+      vi.spyOn(store.try, 'parts').mockImplementation(async function* (range) {
+        for await (const part of parts(range)) {
+          yield part
+          await store.put('later', '')
+          await store.try.compact(10)
+        }
+      })
+      const file = join(directory, 'backup')
+      await saveBackup(store.try, cluster, file)
+      const saved: KeyValue[] = []
+      await readBackup(file, storeFormat, (item) => item.type === 'key' && saved.push(item.kv))
+      expect(saved).toEqual(await keysOf(store))
+    })
+  })
+
   test('nodes that restore it apart form one cluster, unless their token or members differ', async () => {
     await inDirectory(async (directory) => {
       const file = join(directory, 'backup')
       const old = await startStore(join(directory, 'old'), ['n1'])
       await old.store.put('a', '中\r\n')
-      await saveBackup(old.store.try, 'c', file)
+      await saveBackup(old.store.try, old.cluster, file)
       // As Notepad saves it.
       await writeFile(file, `\uFEFF${(await readFile(file, 'utf8')).replaceAll('\n', '\r\n')}`)
       const restore = (folder: string, id: string, token: string, among = members) =>
@@ -123,7 +144,7 @@ describe('a backup of a running cluster', () => {
       })
       const [first, ...others] = await Promise.all(clusterIds)
       expect(others.map((one) => one === first)).toEqual([true, false, false])
-      const { store } = await startStore(join(directory, 'new'), ['n1', 'n2'])
+      const { store, cluster } = await startStore(join(directory, 'new'), ['n1', 'n2'])
       expect(await keysOf(store)).toMatchObject([{ key: 'a', value: '中\r\n' }])
     })
   })
@@ -131,9 +152,9 @@ describe('a backup of a running cluster', () => {
   test('is refused when one byte differs, or the end is missing', { timeout: 60_000 }, async () => {
     await inDirectory(async (directory) => {
       const file = join(directory, 'backup')
-      const { store } = await startStore(join(directory, 'old'), ['n1'])
+      const { store, cluster } = await startStore(join(directory, 'old'), ['n1'])
       for (const key of ['a', 'b']) await store.put(key, 'value')
-      await saveBackup(store.try, 'c', file)
+      await saveBackup(store.try, cluster, file)
       const bytes = await readFile(file)
       const at = bytes.indexOf('value":"value') + 'value":"v'.length
       const odd: readonly (readonly [Buffer, RegExp])[] = [

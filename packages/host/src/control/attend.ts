@@ -16,7 +16,7 @@ import {
 export interface ControlledNode {
   readonly tracer: Tracer
   look(): NodeState
-  backup(): readonly unknown[] | undefined
+  backup(): Iterable<unknown> | undefined
   fault(fault: NodeFault): void
   setPeers(peers: Readonly<Record<string, string>>): void
 }
@@ -25,7 +25,7 @@ export interface ControlledNode {
 const watcherBytesMax = 16 << 20
 
 /** A backup leaves in small answers, so that the node keeps serving meanwhile. */
-const partsAtOnce = 8
+const backupBytesAtOnce = 256 * 1024
 
 /** Serves one control link. */
 export function attend(controlled: ControlledNode, { connection, refuse }: AcceptedLink): Handler {
@@ -88,14 +88,21 @@ export function attend(controlled: ControlledNode, { connection, refuse }: Accep
 
 /** Hands out the parts of one backup at a time. */
 function backupsOf(controlled: ControlledNode): (begins: boolean) => readonly unknown[] {
-  let unsent: unknown[] = []
+  let unsent: Iterator<unknown> = [].values()
   return (begins) => {
     if (begins) {
       const parts = controlled.backup()
       if (parts === undefined) throw new Error('its protocol offers no backup')
-      unsent = parts.toReversed()
+      unsent = parts[Symbol.iterator]()
     }
-    return unsent.splice(-partsAtOnce).toReversed()
+    const next: unknown[] = []
+    for (let bytes = 0; bytes < backupBytesAtOnce; ) {
+      const part = unsent.next()
+      if (part.done === true) break
+      next.push(part.value)
+      bytes += plain.encode(part.value).length
+    }
+    return next
   }
 }
 

@@ -7,6 +7,8 @@ import type { Raft } from '../core/raft.ts'
 import { paper, type Rules } from '../core/rules.ts'
 import type { SavedSnapshot } from '../core/snapshot.ts'
 import { completeStoreConfig, type StoreConfig, type StoreOptions } from './config.ts'
+import type { StoreState } from './format.ts'
+import { kvsOf } from './keys.ts'
 import type { WatchReply } from './messages.ts'
 import { Store } from './store.ts'
 import { isWatch, watchRefusal } from './validate.ts'
@@ -95,9 +97,19 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
     this.node.stop(finished)
   }
 
+  /** The revision, and then its keys one by one. The reader must check that the revision is recent enough. */
+  backup(): Iterable<unknown> {
+    return revisionAndKeys(this.store.save())
+  }
+
   view(): StoreView {
     return storeViewOf(this.node.view(), this.store, this.raft.snapshot)
   }
+}
+
+function* revisionAndKeys({ revision, keys }: StoreState): Generator<unknown> {
+  yield revision
+  yield* kvsOf(keys)
 }
 
 /**

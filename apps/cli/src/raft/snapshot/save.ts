@@ -1,10 +1,16 @@
-import { everyKey, type StoreOutcome, type TryStoreClient } from '@lockstep/raft'
+import { connectControl, HostError } from '@lockstep/host'
+import {
+  everyKey,
+  type KeyValue,
+  type RangeResult,
+  type StoreOutcome,
+  type TryStoreClient,
+} from '@lockstep/raft'
 import { BackupError } from '../../backup/backup-error.ts'
 import { writeBackup } from '../../backup/backup-file.ts'
+import type { RunningCluster } from '../../terminal/running-cluster.ts'
 import { storeFormat, type StoreHead, type StoreItem } from './format.ts'
 
-/** How often a backup is begun again because its revision was compacted meanwhile. */
-const attemptsMax = 3
 /** How many leases are asked for at a time. */
 const leasesAtOnce = 64
 /** A lease that ended while the backup was made lives so long after a restore. */
@@ -12,29 +18,65 @@ const endedTtlMs = 1
 
 class CompactedError extends BackupError {}
 
-/** Saves all keys of one revision, and the leases, into a file. */
-export async function saveBackup(
-  store: TryStoreClient,
-  cluster: string,
-  path: string,
-): Promise<void> {
-  for (let attempt = 1; ; attempt++) {
+/** Some keys of one revision. */
+type Part = Pick<RangeResult, 'revision' | 'kvs'>
+type Nodes = Pick<RunningCluster, 'name' | 'urls' | 'secret' | 'tls'>
+
+/**
+ * Saves all keys of one revision, and the leases, into a file. Nodes of every release serve them as a range.
+ * If that revision is compacted meanwhile, a node is asked for a state that it holds until it is read.
+ */
+export async function saveBackup(store: TryStoreClient, nodes: Nodes, path: string): Promise<void> {
+  const save = (parts: AsyncIterable<Part>): Promise<void> =>
+    writeBackup(path, storeFormat, linesOf(store, nodes.name, parts))
+  try {
+    await save(partsOfRange(store))
+  } catch (error) {
+    if (!(error instanceof CompactedError)) throw error
+    await save(partsOfState(store, nodes))
+  }
+}
+
+async function* partsOfRange(store: TryStoreClient): AsyncGenerator<Part> {
+  for await (const part of store.parts(everyKey)) yield valueOf(part)
+}
+
+/** The state of the first node that has every write which was acknowledged before. */
+async function* partsOfState(store: TryStoreClient, nodes: Nodes): AsyncGenerator<Part> {
+  const { name, urls, secret, tls } = nodes
+  const newest = valueOf(await store.range(everyKey, { countOnly: true })).revision
+  const reasons: string[] = []
+  for (const [id, url] of Object.entries(urls)) {
+    let revision: number | undefined
     try {
-      return await writeBackup(path, storeFormat, linesOf(store, cluster))
+      await using control = await connectControl(url, name, secret, { tls })
+      for await (const part of control.backup()) {
+        if (revision === undefined && (part as number) < newest) break
+        const kvs = revision === undefined ? [] : [part as KeyValue]
+        revision ??= part as number
+        yield { revision, kvs }
+      }
+      if (revision !== undefined) return
+      reasons.push(`${id} lags behind`)
     } catch (error) {
-      if (!(error instanceof CompactedError) || attempt === attemptsMax) throw error
+      if (!(error instanceof HostError)) throw error
+      reasons.push(`${id}: ${error.message}`)
+      if (revision !== undefined) break
     }
   }
+  throw new BackupError(
+    `There is no backup: its revision was compacted meanwhile, and no node sent its state (${reasons.join('; ')}).`,
+  )
 }
 
 async function* linesOf(
   store: TryStoreClient,
   cluster: string,
+  parts: AsyncIterable<Part>,
 ): AsyncGenerator<StoreHead | StoreItem> {
   const leases = new Set<number>()
   let hasHead = false
-  for await (const part of store.parts(everyKey)) {
-    const { revision, kvs } = valueOf(part)
+  for await (const { revision, kvs } of parts) {
     if (!hasHead) {
       yield { type: 'backup', version: 1, cluster, revision, savedAt: new Date().toISOString() }
       hasHead = true
