@@ -4,7 +4,7 @@ import { builtPage, isLoopback, ServerError, startServer } from '@lockstep/playg
 import { resultsOption, withResults } from './campaign/open-results.ts'
 import type { Results } from './campaign/results.ts'
 import { campaignCards } from './campaign/status.ts'
-import { port } from './terminal/arguments.ts'
+import { address, port } from './terminal/arguments.ts'
 import { say } from './terminal/output.ts'
 import { experimentUrl, playPort } from './page-url.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
@@ -22,7 +22,7 @@ export function addPlay(program: Command): void {
     .description('Serves the playground and prints its URL.')
     .argument('[lab]', 'the lab to open: its name, or a file such as ./my-lab.ts')
     .option('--port <number>', 'the port to listen on; 0 takes any free one', port, playPort)
-    .option('--host <address>', 'the address to listen on', '127.0.0.1')
+    .option('--host <address>', 'the address to listen on', address, '127.0.0.1')
     .addOption(resultsOption())
     .addHelpText('after', '\nExample:\n  lockstep play --port 0')
     .action((source: string | undefined, options: PlayOptions) =>

@@ -10,7 +10,7 @@ import { type Command, InvalidArgumentError } from 'commander'
 import { type IdDatabase, openIdDatabase } from './service/id-database.ts'
 import { IdMetrics } from './service/id-metrics.ts'
 import { serveIds } from './service/id-service.ts'
-import { port, wholeNumber } from '../terminal/arguments.ts'
+import { address, port, wholeNumber } from '../terminal/arguments.ts'
 import { say } from '../terminal/output.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { UsageError } from '../terminal/usage.ts'
@@ -57,7 +57,7 @@ export function addServe(id: Command): void {
       'use --worker without the database; no other process may have that number, and the clock must not go back over a restart',
     )
     .option('--no-server-check', 'accept a database that can lose a commit, and so repeat ids')
-    .option('--host <address>', 'where to listen', '127.0.0.1')
+    .option('--host <address>', 'where to listen', address, '127.0.0.1')
     .option('--port <number>', 'port 0 takes any free one', port, 7180)
     .option(
       '--rate <ids>',

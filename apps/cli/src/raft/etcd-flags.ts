@@ -184,7 +184,8 @@ function configOf(flags: EtcdFlags): NonNullable<StartEtcdOptions['config']> {
     heartbeatInterval,
     snapshotCount,
   } = flags
-  const { autoCompactionMode: mode, autoCompactionRetention: retention = '0' } = flags
+  const { autoCompactionMode: mode, autoCompactionRetention: given = '0' } = flags
+  const retention = given.replace(/^0[smh]$/, '0')
   if (retention !== '0' && (mode !== 'revision' || !/^[1-9]\d*$/.test(retention))) {
     throw new UsageError(
       'There is no compaction by time. Write --auto-compaction-mode revision --auto-compaction-retention 10000.',
@@ -240,7 +241,11 @@ function boolean(text: string): boolean {
 const unitsMs = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const
 
 function duration(text: string): number {
-  const [, digits, unit] = /^([1-9]\d*)(ms|s|m|h)$/.exec(text) ?? []
-  if (unit === undefined) throw new InvalidArgumentError('Write it as 500ms, 5s, 10m or 1h.')
-  return Number(digits) * unitsMs[unit as keyof typeof unitsMs]
+  let [ms, length] = [0, 0]
+  for (const [part, digits, unit] of text.matchAll(/(\d+)(ms|s|m|h)/gy)) {
+    ms += Number(digits) * unitsMs[unit as keyof typeof unitsMs]
+    length += part.length
+  }
+  if (ms > 0 && length === text.length) return ms
+  throw new InvalidArgumentError('Write it as 500ms, 5s, 1m30s or 1h.')
 }

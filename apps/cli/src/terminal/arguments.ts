@@ -18,6 +18,12 @@ export const seed: (text: string) => number = wholeNumber(0, 2 ** 32 - 1)
 
 export const port: (text: string) => number = wholeNumber(0, 65_535)
 
+/** An unset variable gives an empty address, which Node would take for all interfaces. */
+export function address(text: string): string {
+  if (text.trim() !== '') return text
+  throw new InvalidArgumentError('Give an address, such as 127.0.0.1, or 0.0.0.0 for all.')
+}
+
 /** Reads a condition over a run. */
 export function condition(text: string): Expression {
   try {

@@ -4,6 +4,7 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 const mebibyte = 1024 * 1024
 /** About how much garbage may pile up between two full collections of a heap that is not large. */
 const garbageBytes = 32 * mebibyte
+const descriptor = /\/dev\/(fd\/|stdin)|\/proc\/self\/fd\//
 const growingPercent = { min: 15, max: 60 }
 
 /**
@@ -33,6 +34,8 @@ export function enlargeHeap(bytes: number): void {
   if (isChosen || getHeapStatistics().heap_size_limit >= bytes) return
   // `execve` came with Node 22.15. It does not work on Windows, and would close the channel to a parent.
   if (process.platform === 'win32' || process.send !== undefined) return
+  // It would also close inherited descriptors, and lose what was read from a pipe.
+  if ([...argv, ...Object.values(env)].some((word) => descriptor.test(word ?? ''))) return
   const flag = `--max-old-space-size=${Math.ceil(bytes / mebibyte)}`
   process.execve?.(execPath, [execPath, ...execArgv, flag, ...argv.slice(1)], env)
 }

@@ -1,5 +1,5 @@
 /** The options that name the certificates of the links between nodes. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import type { TlsOptions } from '@lockstep/host'
 import { messageOf } from '@lockstep/process/async'
 import { type Command, InvalidArgumentError, Option } from 'commander'
@@ -11,10 +11,21 @@ export interface TlsFiles {
   readonly tlsCa?: string | undefined
 }
 
+/** What was read from pipes, which can be read only once. */
+const piped = new Map<string, Buffer>()
+
+function contentOf(path: string): Buffer {
+  const known = piped.get(path)
+  if (known !== undefined) return known
+  const content = readFileSync(path)
+  if (!statSync(path).isFile()) piped.set(path, content)
+  return content
+}
+
 /** Checks that the file of an option can be read, and returns its path. */
 export function pemFile(path: string): string {
   try {
-    readFileSync(path)
+    contentOf(path)
     return path
   } catch (error) {
     throw new InvalidArgumentError(`${messageOf(error)}.`)
@@ -37,7 +48,7 @@ export function withTlsFiles(command: Command): Command {
 export function tlsOf({ tlsCert, tlsKey, tlsCa }: TlsFiles): TlsOptions | undefined {
   if ((tlsCert ?? tlsKey ?? tlsCa) === undefined) return undefined
   const read = (path: string | undefined): Buffer | undefined =>
-    path === undefined ? undefined : readFileSync(path)
+    path === undefined ? undefined : contentOf(path)
   const renew = (): TlsOptions => ({ cert: read(tlsCert), key: read(tlsKey), ca: read(tlsCa) })
   return { ...renew(), renew }
 }

@@ -15,13 +15,25 @@ export function propertiesOf(text: string): Map<string, string> {
   return properties
 }
 
-/** ZooKeeper's system properties in the variables that `zkServer.sh` passes to Java. */
-export function systemPropertiesOf(
-  variables: Readonly<Record<string, string | undefined>>,
-): Map<string, string> {
-  const flags = `${variables['SERVER_JVMFLAGS'] ?? ''} ${variables['JVMFLAGS'] ?? ''}`
-  const found = flags.matchAll(/(?:^|\s)-D((?:zookeeper|jute|znode)\.[^\s=]+)=(\S*)/g)
+type Variables = Readonly<Record<string, string | undefined>>
+
+/** The system properties that concern ZooKeeper, in the variables that `zkServer.sh` passes to Java. */
+export function systemPropertiesOf(variables: Variables): Map<string, string> {
+  const found = jvmFlagsOf(variables).matchAll(
+    /(?:^|\s)-D((?:zookeeper|jute|znode|readonlymode|java\.security)\.[^\s=]+)=(\S*)/g,
+  )
   return new Map(Array.from(found, ([, name = '', value = '']) => [name, value]))
+}
+
+/** The bytes that the last `-Xmx` in these variables names; 0 without one. */
+export function heapBytesOf(variables: Variables): number {
+  const found = jvmFlagsOf(variables).matchAll(/(?:^|\s)-Xmx(\d+)([kmgtKMGT]?)(?!\S)/g)
+  const [, digits = 0, unit = ''] = [...found].at(-1) ?? []
+  return Number(digits) * 1024 ** ['', 'k', 'm', 'g', 't'].indexOf(unit.toLowerCase())
+}
+
+function jvmFlagsOf(variables: Variables): string {
+  return `${variables['SERVER_JVMFLAGS'] ?? ''} ${variables['JVMFLAGS'] ?? ''}`
 }
 
 function unescaped(text: string): string {

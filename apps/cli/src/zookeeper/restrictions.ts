@@ -26,8 +26,8 @@ const restrictions: Readonly<Record<string, Restriction>> = {
 /** `take` gives the value of a setting, if it has one. */
 export function refuseRestrictions(take: (name: string) => string | undefined): void {
   for (const [name, { harmless, lack }] of Object.entries(restrictions)) {
-    const value = take(name)?.toLowerCase() ?? harmless
-    if (value !== harmless && value !== '')
+    const value = take(name)?.toLowerCase().replace('sha-1', 'sha1') ?? harmless
+    if (value !== harmless)
       throw new UsageError(`This server cannot ${lack}. Remove ${name} to run without.`)
   }
 }

@@ -20,9 +20,9 @@ export class Settings {
     return [...this.#left.keys()]
   }
 
-  /** Reads a setting that stays without effect. */
+  /** Reads a setting that stays without effect. An empty one is not set. */
   peek(name: string): string | undefined {
-    return this.#left.get(name)
+    return this.#left.get(name) || undefined
   }
 
   text(name: string): string | undefined {

@@ -5,11 +5,11 @@ import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { LockstepError, messageOf } from '@lockstep/process/async'
 import { startZooKeeper, type StartZooKeeperOptions } from '@lockstep/zab/zookeeper'
 import type { Command } from 'commander'
-import { port, repeated } from '../terminal/arguments.ts'
-import { boundGarbage } from '../terminal/heap.ts'
+import { address, port, repeated } from '../terminal/arguments.ts'
+import { boundGarbage, enlargeHeap } from '../terminal/heap.ts'
 import { note, say } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
-import { propertiesOf, systemPropertiesOf } from './properties.ts'
+import { heapBytesOf, propertiesOf, systemPropertiesOf } from './properties.ts'
 import { given, optionsOf, Settings } from './zoo-cfg.ts'
 
 interface ZooKeeperCommandOptions {
@@ -26,7 +26,7 @@ export function addZooKeeper(program: Command): void {
     .description("Runs a server for ZooKeeper's own clients, alone or in an ensemble.")
     .argument('[file]', 'a zoo.cfg; the options below override it')
     .option('--port <number>', 'the port for clients; 2181 without a file', port)
-    .option('--host <address>', 'the address for clients; by default 127.0.0.1')
+    .option('--host <address>', 'the address for clients; by default 127.0.0.1', address)
     .option('--dir <directory>', 'the data directory; .lockstep/zookeeper without a file')
     .option(
       '-D, --define <name=value>',
@@ -61,6 +61,7 @@ async function zooKeeperCommand(
   file: string | undefined,
   flags: ZooKeeperCommandOptions,
 ): Promise<void> {
+  enlargeHeap(heapBytesOf(process.env))
   boundGarbage()
   const ending = endingSignal()
   const { initialize, ...options } = await optionsFrom(file, flags)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { propertiesOf, systemPropertiesOf } from '../../src/zookeeper/properties.ts'
+import { heapBytesOf, propertiesOf, systemPropertiesOf } from '../../src/zookeeper/properties.ts'
 import { optionsOf, Settings } from '../../src/zookeeper/zoo-cfg.ts'
 
 function read(text: string, myId = '2') {
@@ -65,6 +65,13 @@ test("the variables of zkServer.sh give ZooKeeper's properties, and no others", 
     ['zookeeper.enforceQuota', 'true'],
     ['jute.maxbuffer', '2048'],
   ])
+  expect([heapBytesOf(variables), heapBytesOf({})]).toEqual([2 ** 30, 0])
+})
+
+test('an empty setting is not set, so an empty address does not mean all interfaces', () => {
+  const read = (text: string) => optionsOf(new Settings(propertiesOf(text)), () => '1')
+  const empty = 'clientPortAddress=\nenforceQuota=\nDigestAuthenticationProvider.superDigest='
+  expect(read(empty)).toStrictEqual(read(''))
 })
 
 test.each([

@@ -106,7 +106,9 @@ async function startIn(
   options: StartZooKeeperOptions,
   cleanUp: () => Promise<void>,
 ): Promise<RunningZooKeeper> {
-  const { host = '127.0.0.1', port = 0, ensemble, onWarning = () => {} } = options
+  const { port = 0, ensemble, onWarning = () => {} } = options
+  // Node would take an empty address for all interfaces.
+  const host = options.host || '127.0.0.1'
   const own = nodeOptionsOf(directory, options)
   checkEmbedded(
     own,
