@@ -29,9 +29,12 @@ export class SlowMachine {
     return this.isWriting && this.#settings.etcd !== '3.2'
   }
 
-  /** Begins with the next committed entry, if there is one and the storage is free. The timer `apply` ends it. */
+  /**
+   * Begins with the next committed entry, if there is one. In every version of etcd it waits for the write transaction
+   * of the entry before. The timer `apply` ends it.
+   */
   begin(next: Entry<StoreOp> | undefined): void {
-    if (next === undefined || this.isApplying || this.isLocked) return
+    if (next === undefined || this.isApplying || this.isWriting) return
     this.isApplying = true
     this.#context.setTimer(
       'apply',
