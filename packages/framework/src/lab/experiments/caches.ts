@@ -91,7 +91,7 @@ const twoCaches: TracedExperiment = {
     const reprice = tea.update<{ price: number }>('reprice', 'update tea set price = #{price}')
     const dataSource = priceTable(probe)
     const factory = new SqlSessionFactory({ environment: 'shop', dataSource })
-    const a = probe.watch('a', factory.openSession(), ['selectOne', 'commit'])
+    const a = probe.watch('a', factory.openSession(), ['selectOne', 'clearCache'])
     const b = probe.watch('b', factory.openSession(), ['selectOne', 'update', 'commit'])
     probe.watch('firstLevelA', firstLevelOf(a), ['query'])
     probe.watch('firstLevelB', firstLevelOf(b), ['query'])
@@ -111,9 +111,9 @@ const twoCaches: TracedExperiment = {
     await b.update(reprice, { price: 6 })
     await a.selectOne(price, undefined)
     await b.commit()
-    trace.scene('a reads before and after its own commit')
+    trace.scene('a reads before and after it clears its cache')
     await a.selectOne(price, undefined)
-    await a.commit()
+    await a.clearCache()
     await a.selectOne(price, undefined)
   },
   calls: `
@@ -148,12 +148,12 @@ const twoCaches: TracedExperiment = {
     program -> b.commit()
       b -> secondLevel.clear()
     program <- b
-    == a reads before and after its own commit ==
+    == a reads before and after it clears its cache ==
     program -> a.selectOne()
       a -> secondLevel.get()
       a -> firstLevelA.query(): { price: 5 }
     program <- a: { price: 5 }
-    program -> a.commit()
+    program -> a.clearCache()
     program -> a.selectOne()
       a -> secondLevel.get()
       a -> firstLevelA.query()

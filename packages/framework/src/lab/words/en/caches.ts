@@ -34,7 +34,7 @@ export const caches: LessonWords = {
         answer: 'It reads 5. No other session can clear its first level, so keep sessions short.',
       },
       fresh: {
-        text: 'The commit of session a clears its first level, and it reads 6. MyBatis would publish the old 5 at this commit. Lockstep drops it.',
+        text: '`clearCache` empties the first level of session a, and it reads 6. A commit empties it too, but MyBatis then publishes the old 5, which Lockstep drops.',
       },
       stale: {
         text: 'Session a reads the stale 5 from its own first level, while the database holds 6.',

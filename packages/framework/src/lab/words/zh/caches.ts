@@ -33,7 +33,7 @@ export const caches: LessonWords = {
         answer: '读到 5。其他会话不能清空它的一级缓存，所以会话应当尽量短。',
       },
       fresh: {
-        text: '会话 a 提交时清空了一级缓存，于是读到 6。MyBatis 会在这次提交时把旧的 5 写入二级缓存，Lockstep 则丢弃它。',
+        text: '`clearCache` 清空了会话 a 的一级缓存，于是读到 6。提交也会清空一级缓存，但 MyBatis 会同时把旧的 5 写入二级缓存，Lockstep 则丢弃它。',
       },
       stale: {
         text: '会话 a 从自己的一级缓存读到了过期的 5，而数据库中已经是 6。',

@@ -10,7 +10,7 @@ export const phrases: readonly (readonly [english: string, chinese: string])[] =
   ['a reads twice', 'a 读取两次'],
   ['b reads, and then commits', 'b 读取，然后提交'],
   ['b changes the price', 'b 修改价格'],
-  ['a reads before and after its own commit', 'a 在自己提交前后各读一次'],
+  ['a reads before and after it clears its cache', 'a 在清空缓存前后各读一次'],
   ['template method', '模板方法'],
   ['facade, factory and singleton', '门面、工厂和单例'],
   ['prototype', '原型'],
