@@ -14,7 +14,7 @@ const rooms = [0, 320, 676, 1_400]
 describe.each(runs)('the diagram of %s', (_, { diagram }) => {
   test('has every arrow and every label within it, however much room there is', () => {
     for (const room of rooms) {
-      const layout = arrangeSequence(diagram, room)
+      const layout = arrangeSequence(diagram, room, 400)
       expect(layout.width).toBeGreaterThanOrEqual(room)
       for (const row of diagram.steps.keys()) {
         const arrow = arrowOf(diagram, layout, row)
@@ -30,7 +30,7 @@ describe.each(runs)('the diagram of %s', (_, { diagram }) => {
   })
 
   test('goes down with every step, and an arrow goes from its caller to its callee', () => {
-    const layout = arrangeSequence(diagram, 676)
+    const layout = arrangeSequence(diagram, 676, 0)
     expect(layout.rows.toSorted((a, b) => a - b)).toEqual(layout.rows)
     expect(new Set(layout.rows).size).toBe(diagram.steps.length)
     for (const [row, step] of diagram.steps.entries()) {
@@ -43,6 +43,15 @@ describe.each(runs)('the diagram of %s', (_, { diagram }) => {
         step.caller === step.callee ? 0 : Math.sign(end - start),
       )
     }
+  })
+
+  test('has no two headings that overlap on a phone', () => {
+    const { columns, headings } = arrangeSequence(diagram, 390, 400)
+    const edges = [...columns].flatMap(([name, x]) => {
+      const half = (Math.max(...(headings.get(name) ?? []).map(({ length }) => length)) * 7.25) / 2
+      return [x - half, x + half]
+    })
+    expect(edges).toEqual(edges.toSorted((a, b) => a - b))
   })
 
   test('has no two calls of the time line in one place', () => {

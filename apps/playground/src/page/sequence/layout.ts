@@ -6,8 +6,12 @@ export interface SequenceLayout {
   readonly height: number
   /** The middle of each participant's lifeline. */
   readonly columns: ReadonlyMap<string, number>
-  /** The distance between two lifelines. */
-  readonly gap: number
+  /** The lines of each participant's heading. A long class name breaks before a capital. */
+  readonly headings: ReadonlyMap<string, readonly string[]>
+  /** The height of the headings, which stand above the diagram. */
+  readonly headPx: number
+  /** The distance between two calls. */
+  readonly rowPx: number
   /** The line of each step, from the top. */
   readonly rows: readonly number[]
 }
@@ -25,52 +29,111 @@ export interface Arrow {
 const marginPx = 52
 const gapMinPx = 76
 const gapMaxPx = 220
-const topPx = 30
-const rowPx = 34
-const scenePx = 44
+const laneMinPx = 36
+const rowMinPx = 20
+const rowMaxPx = 34
+/** The height of a line of a heading. */
+const linePx = 14
 const busyPx = 4
 const loopPx = 34
 /** The width of a letter of the labels. */
 const letterPx = 7.25
 const edgePx = 10
 
-/** Spreads participants over the available width, and steps from top to bottom. */
-export function arrangeSequence(diagram: SequenceDiagram, room: number): SequenceLayout {
-  const { participants, steps } = diagram
+/**
+ * Spreads participants over the available width, and steps from top to bottom. Lanes and rows move closer together
+ * where that saves scrolling. `heightPx` includes the headings.
+ */
+export function arrangeSequence(
+  diagram: SequenceDiagram,
+  widthPx: number,
+  heightPx: number,
+): SequenceLayout {
+  const words = diagram.participants.map((name) =>
+    (diagram.labels?.[name] ?? name).split(/(?<=[a-z])(?=[A-Z ])/),
+  )
+  const isNarrow = widthPx < 2 * marginPx + (words.length - 1) * gapMinPx
+  const { width, lanes } = isNarrow ? packLanes(words, widthPx) : spreadLanes(diagram, widthPx)
+  const headings = lanes.map((lane, i) => linesOf(words[i] ?? [], lane.width))
+  const headPx = edgePx + linePx * Math.max(...headings.map((lines) => lines.length))
+  const fitting = (heightPx - headPx - edgePx) / rowsOfLongestScene(diagram)
+  const rowPx = Math.floor(Math.max(rowMinPx, Math.min(rowMaxPx, fitting)))
+  let y = 0
+  const rows = diagram.steps.map((step) => (y += Math.round(rowPx * shareOf(step))))
+  const named = <T>(values: readonly T[]): ReadonlyMap<string, T> =>
+    new Map(values.map((value, i) => [diagram.participants[i] ?? '', value]))
+  return {
+    width,
+    height: y + edgePx,
+    columns: named(lanes.map(({ x }) => x)),
+    headings: named(headings),
+    headPx,
+    rowPx,
+    rows,
+  }
+}
+
+interface Lanes {
+  readonly width: number
+  /** The middle of each lane, and the width that its heading may take. */
+  readonly lanes: readonly { readonly x: number; readonly width: number }[]
+}
+
+/** Lanes at equal distances. */
+function spreadLanes({ participants, steps }: SequenceDiagram, width: number): Lanes {
   const gaps = Math.max(1, participants.length - 1)
   const last = participants.at(-1)
   const loops = steps.some(
     (one) => one.type === 'call' && one.caller === last && one.callee === last,
   )
   // The label of a call to itself stands to the right of its lifeline.
-  const free = Math.max(0, room - 2 * marginPx - gaps * gapMinPx)
+  const free = Math.max(0, width - 2 * marginPx - gaps * gapMinPx)
   const spare = loops ? Math.min(gapMaxPx, free) : 0
-  const gap = Math.max(gapMinPx, Math.min(gapMaxPx, (room - spare - 2 * marginPx) / gaps))
-  const needed = gap * (participants.length - 1) + 2 * marginPx + spare
-  const width = Math.max(room, needed)
-  const left = marginPx + (width - needed) / 2
-  let y = topPx - rowPx
-  const rows = steps.map(({ type }) => (y += type === 'scene' ? scenePx : rowPx))
-  return {
-    width,
-    height: y + rowPx,
-    columns: new Map(participants.map((name, i) => [name, left + gap * i])),
-    gap,
-    rows,
-  }
+  const gap = Math.min(gapMaxPx, (width - spare - 2 * marginPx) / gaps)
+  const left = (width - spare - gap * (participants.length - 1)) / 2
+  const heading = Math.min(gap - edgePx / 2, 2 * marginPx + edgePx)
+  return { width, lanes: participants.map((_, i) => ({ x: left + gap * i, width: heading })) }
 }
 
-/** The heading of a lane in lines that fit above it. A long class name breaks before a capital. */
-export function headingOf(name: string, { gap }: SequenceLayout): readonly string[] {
-  const lettersMax = Math.min(gap - edgePx / 2, 2 * marginPx + edgePx) / letterPx
+/** Each lane is as wide as the longest word of its heading, and they share what is left. */
+function packLanes(headings: readonly (readonly string[])[], room: number): Lanes {
+  const widths = headings.map((words) =>
+    Math.max(laneMinPx, ...words.map((word) => word.trim().length * letterPx + edgePx / 2)),
+  )
+  const needed = widths.reduce((sum, width) => sum + width, 0)
+  const spare = Math.max(0, room - needed) / widths.length
+  let right = 0
+  const lanes = widths.map((width) => {
+    right += width + spare
+    return { x: right - (width + spare) / 2, width: width + spare - edgePx / 2 }
+  })
+  return { width: Math.max(room, needed), lanes }
+}
+
+/** Joins words to lines that fit a width. */
+function linesOf(words: readonly string[], width: number): readonly string[] {
   const lines: string[] = []
-  for (const word of name.split(/(?<=[a-z])(?=[A-Z ])/)) {
+  for (const word of words) {
     const last = lines.at(-1)
-    if (last !== undefined && last.length + word.length <= lettersMax)
+    if (last !== undefined && (last.length + word.length) * letterPx <= width)
       lines[lines.length - 1] = last + word
     else lines.push(word.trim())
   }
   return lines
+}
+
+/** The height of a step, in rows. A return without a value has no label. */
+function shareOf(step: Step): number {
+  if (step.type === 'scene') return 1.3
+  return step.type === 'return' && step.text === '' ? 0.65 : 1
+}
+
+function rowsOfLongestScene({ steps }: SequenceDiagram): number {
+  let rows = 0
+  return Math.max(
+    1,
+    ...steps.map((step) => (rows = (step.type === 'scene' ? 0 : rows) + shareOf(step))),
+  )
 }
 
 /** The arrow of a step. Scenes have none. */

@@ -13,19 +13,13 @@ import {
 import { useApp } from '../app/context.ts'
 import { say, texts } from '../texts.ts'
 import { CallList } from './call-list.tsx'
-import {
-  type Arrow,
-  arrangeSequence,
-  arrowOf,
-  extentOf,
-  headingOf,
-  type SequenceLayout,
-} from './layout.ts'
+import { type Arrow, arrangeSequence, arrowOf, extentOf, type SequenceLayout } from './layout.ts'
 import type { TracedRun } from '../run/traced-run.ts'
 import { stepText } from '../run/step-text.ts'
 
 const busyPx = 8
-const bandPx = 30
+/** How far the band of a step reaches below its arrow. */
+const belowPx = 7
 
 /** The sequence diagram of a traced run, as far as it has been played. The list of calls says the same as text. */
 export function Sequence(props: { run: TracedRun }): JSX.Element {
@@ -33,7 +27,7 @@ export function Sequence(props: { run: TracedRun }): JSX.Element {
   let box!: HTMLDivElement
   const [room, setRoom] = createSignal(0)
   const [height, setHeight] = createSignal(0)
-  const layout = createMemo(() => arrangeSequence(props.run.diagram, room()))
+  const layout = createMemo(() => arrangeSequence(props.run.diagram, room(), height()))
   const row = (): number => model.player.shown().row
   onMount(() => {
     const sizes = new ResizeObserver(() => {
@@ -43,9 +37,7 @@ export function Sequence(props: { run: TracedRun }): JSX.Element {
     sizes.observe(box)
     onCleanup(() => sizes.disconnect())
   })
-  createEffect(
-    on([row, layout, height], ([now, placed]) => keepInSight(box, props.run, placed, now)),
-  )
+  createEffect(on([row, layout], ([now, placed]) => keepInSight(box, props.run, placed, now)))
   return (
     <div
       class="sequence"
@@ -75,10 +67,9 @@ export function Sequence(props: { run: TracedRun }): JSX.Element {
 /** Scrolls to the current step. Of a step that is wider than the box, the beginning stays in sight. */
 function keepInSight(box: HTMLElement, run: TracedRun, layout: SequenceLayout, row: number): void {
   const y = layout.rows[row] ?? 0
-  const view = box.clientHeight - (box.querySelector('.sequence-head')?.clientHeight ?? 0)
-  // Nothing is drawn below the current step, so it stands near the lower edge.
-  if (y < box.scrollTop + bandPx || y > box.scrollTop + view - bandPx)
-    box.scrollTop = Math.max(0, y - view + 1.5 * bandPx)
+  // Nothing is drawn below the current step, so it stands at the lower edge.
+  const lowest = y + belowPx + 3 - (box.clientHeight - layout.headPx)
+  if (y < box.scrollTop + layout.rowPx || box.scrollTop < lowest) box.scrollTop = lowest
   const [left, right] = extentOf(arrowOf(run.diagram, layout, row))
   box.scrollLeft = Math.min(left, Math.max(box.scrollLeft, right - box.clientWidth))
 }
@@ -88,19 +79,16 @@ function Heads(props: { run: TracedRun; layout: SequenceLayout; row: number }): 
     const step = props.run.diagram.steps[props.row]
     return step !== undefined && step.type !== 'scene' && [step.caller, step.callee].includes(name)
   }
-  const heading = (name: string) =>
-    headingOf(props.run.diagram.labels?.[name] ?? name, props.layout)
-  const lines = () => Math.max(...props.run.diagram.participants.map((one) => heading(one).length))
   return (
     <ol
       class="sequence-head"
-      style={{ width: `${props.layout.width}px`, '--lines': lines() }}
+      style={{ width: `${props.layout.width}px`, height: `${props.layout.headPx}px` }}
       aria-label={texts.sequence.participants}
     >
       <For each={[...props.layout.columns]}>
         {([name, x]) => (
           <li style={{ left: `${x}px` }} classList={{ here: here(name) }}>
-            <code>{heading(name).join('\n')}</code>
+            <code>{props.layout.headings.get(name)?.join('\n')}</code>
           </li>
         )}
       </For>
@@ -118,9 +106,9 @@ function Bands(props: { run: TracedRun; layout: SequenceLayout; row: number }): 
           class="band"
           classList={{ now: i() === props.row }}
           x={0}
-          y={y - bandPx + 10}
+          y={y - props.layout.rowPx + belowPx / 2}
           width={props.layout.width}
-          height={bandPx}
+          height={props.layout.rowPx}
           data-step={i()}
           onClick={() => {
             player.pause()
@@ -200,12 +188,11 @@ function ArrowMark(props: { arrow: Arrow; type: Step['type'] }): JSX.Element {
   const shaft = (): string => {
     const { from, to, y, loops } = props.arrow
     return loops
-      ? `M${from} ${y - 5}h26q5 0 5 5t-5 5H${to}`
+      ? `M${from} ${y - 10}h26q5 0 5 5t-5 5H${to}`
       : `M${from} ${y}H${to + (to > from ? -1 : 1)}`
   }
   const head = (): string => {
-    const { from, to, loops } = props.arrow
-    const y = props.arrow.y + (loops ? 5 : 0)
+    const { from, to, y, loops } = props.arrow
     const back = to > from && !loops ? -1 : 1
     if (props.type === 'throw') return `M${to + back * 4} ${y - 4}l8 8m0 -8l-8 8`
     const wing = `M${to + back * 8} ${y - 4}L${to} ${y}L${to + back * 8} ${y + 4}`
