@@ -1,6 +1,7 @@
 import {
   createEffect,
   createMemo,
+  createSignal,
   type JSX,
   Match,
   on,
@@ -53,11 +54,11 @@ function loadRest(): void {
 /** The page: one model in its faces, with its dialogs and its keys. */
 export function App(props: Start): JSX.Element {
   const view = createView()
-  let openings = 0
+  const [openings, setOpenings] = createSignal(0)
   const open = async (address: Address): Promise<void> => {
-    openings++
+    setOpenings((count) => count + 1)
     await openAddress(app, address)
-    openings--
+    setOpenings((count) => count - 1)
   }
   // The workbench needs its session at once, so it gains nothing from a stored run.
   const loadLesson: LoadLesson = async (id, wanted) =>
@@ -82,7 +83,7 @@ export function App(props: Start): JSX.Element {
     guide,
     open: (address) => void open(address),
   }
-  followAddress(app, () => openings > 0)
+  followAddress(app, () => openings() > 0)
   createEffect(() => {
     if (view.face() === 'challenge') return
     const subject = view.face() === 'home' ? shownGroup(model, view)?.title : runTitle(model)

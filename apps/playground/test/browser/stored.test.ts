@@ -150,6 +150,19 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
     await page.close()
   })
 
+  test('changes its language, leads to the next lesson and back, all before the session', async () => {
+    const { page } = await held()
+    await page.goto(`${site.url}?experiment=raft-election&step=6`)
+    await page.getByRole('button', { name: '中文' }).click()
+    const heartbeat = page.getByTestId('step').getByText('心跳').first()
+    await heartbeat.waitFor()
+    await page.getByTestId('onward').click()
+    await page.waitForURL(/experiment=raft-log-replication/)
+    await page.goBack()
+    await heartbeat.waitFor()
+    await page.close()
+  })
+
   test.each([
     ['is missing', { status: 404 }],
     ['is damaged', { body: '<!doctype html>' }],

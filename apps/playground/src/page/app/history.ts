@@ -1,4 +1,4 @@
-import { createEffect, on, onCleanup } from 'solid-js'
+import { type Accessor, createEffect, on, onCleanup } from 'solid-js'
 import { texts } from '../texts.ts'
 import { type Address, homeAddress, readAddress, writeAddress } from './address.ts'
 import type { App } from './context.ts'
@@ -38,15 +38,16 @@ function presentAddress({ model, view, guide }: App): Address {
  * new run or face is a new entry of the history. While an address is being opened, it says more than
  * the page does, so it stays as it is.
  */
-export function followAddress(app: App, isOpening: () => boolean): void {
+export function followAddress(app: App, isOpening: Accessor<boolean>): void {
   const { model, open } = app
   let shown = placeOf(readAddress(location))
   let waiting: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
-    if (model.catalogue() === undefined || isOpening() || model.player.playing()) return
+    if (isOpening() || model.isSwitching()) return
     const address = presentAddress(app)
     const url = writeAddress(new URL(location.href), address)
     const isNew = placeOf(address) !== shown
+    if (model.player.playing() && !isNew) return
     shown = placeOf(address)
     if (url.href === location.href) return
     if (isNew) history.pushState(null, '', url)
@@ -54,10 +55,12 @@ export function followAddress(app: App, isOpening: () => boolean): void {
   }
   createEffect(
     on(
-      () => [presentAddress(app), model.player.playing()],
-      () => {
+      () =>
+        [presentAddress(app), model.player.playing(), model.isSwitching(), isOpening()] as const,
+      ([address]) => {
         clearTimeout(waiting)
-        waiting = setTimeout(write, settleMs)
+        // Until a new place is in the history, Back would skip the place before it.
+        waiting = setTimeout(write, placeOf(address) === shown ? settleMs : 0)
       },
       { defer: true },
     ),

@@ -111,7 +111,10 @@ export class Model {
     this.status = status
     this.welcome = welcome
     this.words = words
-    this.#setWords = (next) => setWords(() => next)
+    this.#setWords = (next) => {
+      setPhrases(next.phrases ?? [])
+      setWords(() => next)
+    }
     this.searching = searching
     this.#setSearching = setSearching
     this.experiment = experiment
@@ -242,19 +245,25 @@ export class Model {
     await this.#attempt({ type: 'redo' }, this.player.moment.at)
   }
 
-  /** Learns the titles of all lessons, and all that one area says, in the language of the page. */
+  /**
+   * Learns the titles of all lessons, and all that one area says, in the language of the page. Until the session has
+   * greeted, it learns only the words that are stored with the lesson.
+   */
   async learn(area: string | undefined): Promise<void> {
     const mine = ++this.#learnings
-    if (this.welcome() === undefined) return
+    if (this.welcome() === undefined) {
+      const id = this.experiment()?.id
+      const stored = id === undefined ? undefined : await this.#loadLesson?.(id, language())
+      if (stored !== undefined && mine === this.#learnings) this.#setWords(stored.words)
+      return
+    }
     try {
       const answer = await this.ask({
         type: 'words',
         language: language(),
         ...(area !== undefined && { area }),
       })
-      if (answer.type !== 'words' || mine !== this.#learnings) return
-      setPhrases(answer.words.phrases ?? [])
-      this.#setWords(answer.words)
+      if (answer.type === 'words' && mine === this.#learnings) this.#setWords(answer.words)
     } catch {
       // The connection is lost. The next welcome asks again.
     }
@@ -356,11 +365,7 @@ export class Model {
     this.recording.aim = aim
     batch(() => {
       this.#setStoredCatalogue(stored.catalogue)
-      if (stored.language === language()) {
-        const words = withLesson(this.words(), stored.words, id)
-        setPhrases(words.phrases ?? [])
-        this.#setWords(words)
-      }
+      if (stored.language === language()) this.#setWords(withLesson(this.words(), stored.words, id))
       this.recording.receiveStored(stored)
       this.#setSwitching(false)
     })
