@@ -36,6 +36,7 @@ export const course = {
   import: 'Import',
   unsaved: 'This browser cannot save your progress. Export it before you close the page.',
   imported: 'The progress in the file has been added to yours.',
+  nothingNew: 'The file has no progress that this browser lacks.',
   notProgress: (file: string) => `${file} is not a file that “Export progress” has written.`,
   unknownChapter: (id: string) => `The course has no chapter called “${id}”.`,
   left: (n: number) => `${n} ${n === 1 ? 'question' : 'questions'} left`,

@@ -36,6 +36,7 @@ export const courseZh: typeof course = {
   import: '导入',
   unsaved: '浏览器无法保存学习进度，请在关闭页面之前导出进度。',
   imported: '文件中的进度已合并到当前进度。',
+  nothingNew: '文件中没有新的进度。',
   notProgress: (file) => `${file} 不是“导出进度”生成的文件。`,
   unknownChapter: (id) => `课程中没有“${id}”这一章。`,
   left: (n) => `还剩 ${n} 题`,

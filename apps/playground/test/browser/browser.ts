@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { isAvailable } from '@lockstep/servers'
-import { type Browser, chromium, type Page } from 'playwright-core'
+import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
 import { builtPage, type RunningServer, startServer } from '../../src/server/server.ts'
 
 export { loadedKilobytes, shownStep } from './first-step.ts'
@@ -69,6 +69,13 @@ export class Playground {
     const page = await this.#browser.newPage({ viewport: { width, height: 900 } })
     page.setDefaultTimeout(30_000)
     return page
+  }
+
+  /** A browser profile, whose tabs share their storage. */
+  async newContext(): Promise<BrowserContext> {
+    const context = await this.#browser.newContext()
+    context.setDefaultTimeout(30_000)
+    return context
   }
 
   /** Opens the page for the first time. `errors` collects its errors and warnings. */

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { chapters } from '../../src/page/app/course.ts'
+import { progressText } from '../../src/page/app/progress-file.ts'
 import { questions } from '../../src/page/review/questions.ts'
 import { course as texts } from '../../src/texts/course.ts'
 import { findChromium, Playground } from './browser.ts'
@@ -39,11 +40,12 @@ describe.skipIf(!findChromium())('a reader of the course', () => {
     await page.goto(`${playground.url}?experiment=framework-redis-cache`)
     await finishLesson(page)
     await expect.poll(() => page.getByText(texts.unsaved).count()).toBe(1)
+    await page.close()
   })
 
   test('walks through a chapter, fails a question, reloads, and meets that question again', async () => {
     const { page, errors } = await playground.open('')
-    await page.getByText(texts.chapters.mybatis).click()
+    await page.getByText(texts.chapters.mybatis, { exact: true }).click()
     await page.locator('[data-experiment="framework-two-caches"]').click()
     await finishLesson(page)
     await page.getByTestId('home').click()
@@ -99,7 +101,41 @@ describe.skipIf(!findChromium())('a reader of the course', () => {
     await other.getByText(texts.notProgress('notes.json')).first().waitFor()
     await upload('progress.json', buffer)
     await countOf(other, 'raft').getByText('1 / 7').waitFor()
+    await upload('again.json', buffer)
+    await other.getByText(texts.nothingNew).first().waitFor()
+    const later = progressText({ finished: [], right: [], wrong: ['holder', 'a-later-question'] })
+    await upload('later.json', Buffer.from(later))
+    await other.getByText(texts.wrongOnes(1)).waitFor()
     await other.close()
+  })
+
+  test('takes a quiz in two tabs, and keeps a second round during a visit to a lesson', async () => {
+    const tabs = await playground.newContext()
+    const [one, other] = await Promise.all([tabs.newPage(), tabs.newPage()])
+    const next = (page: Page) => page.getByRole('button', { name: texts.nextQuestion }).click()
+    await other.goto(`${playground.url}?tab=quiz&chapter=mybatis`)
+    await answer(other, 0)
+    await one.goto(other.url())
+    for (let left = questions.mybatis.length - 1; left > 0; left--) {
+      await answer(one, 0)
+      await next(one)
+    }
+    await next(other)
+    await other.getByRole('button', { name: texts.restart }).click()
+    await answer(other, 0)
+    await other.getByRole('link', { name: texts.seeIt }).click()
+    await other.getByTestId('step').waitFor()
+    await other.goBack()
+    await other.getByText(texts.left(questions.mybatis.length - 1)).waitFor()
+    await tabs.close()
+  })
+
+  test('does not finish a lesson by a link to its last step', async () => {
+    const { page } = await playground.open('?experiment=framework-redis-cache&step=99')
+    await page.getByTestId('onward').waitFor()
+    await page.getByTestId('home').click()
+    expect(await countOf(page, 'mybatis').textContent()).toBe('0 / 2')
+    await page.close()
   })
 
   test.for(['en', 'zh'])('prints each chapter on one sheet in %s', async (language) => {

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { labs, tracedAreas } from '../../src/areas.ts'
 import { chapters, coreLessons, nextLesson } from '../../src/page/app/course.ts'
 import { progressText, readProgress } from '../../src/page/app/progress-file.ts'
-import { openQuestions } from '../../src/page/review/question.ts'
-import { questions } from '../../src/page/review/questions.ts'
+import { openQuestions, taughtQuestions } from '../../src/page/review/question.ts'
+import { questions, questionsAmong } from '../../src/page/review/questions.ts'
 import { experimentCards, wordsIn } from '../../src/session/cards.ts'
 
 const cards = experimentCards(labs, tracedAreas)
@@ -83,6 +83,19 @@ describe('the review', () => {
       expect([id, new Set(en.choices).size, new Set(zh.choices).size]).toEqual([id, 3, 3])
       expect(zh.ask + zh.why).toMatch(/\p{Script=Han}/u)
     }
+  })
+
+  test('asks about an optional lesson only once that is finished, or its question was missed', () => {
+    const held = (finished: string[], wrong: string[]) => {
+      const taught = taughtQuestions(all, new Set(finished), new Set(wrong))
+      return all.filter((question) => !taught.includes(question)).map(({ id }) => id)
+    }
+    expect(held([], [])).toEqual(['cycles', 'propagation', 'suspension'])
+    expect(held(['framework-circle'], ['suspension'])).toEqual(['propagation'])
+  })
+
+  test('ignores the ids of questions that it does not have', () => {
+    expect(questionsAmong(new Set(['gone', 'holder'])).map(({ id }) => id)).toEqual(['holder'])
   })
 
   test('asks the wrong answers first, then the new questions, and none that was right', () => {

@@ -1,11 +1,11 @@
-import { type Accessor, createMemo, onCleanup } from 'solid-js'
-import { createSetting, followSetting } from './settings.ts'
+import { type Accessor, createMemo } from 'solid-js'
+import { createSetting } from './settings.ts'
 
 /** Ids that survive a reload, in the order in which they were added. */
 export interface StoredIds {
   readonly ids: Accessor<ReadonlySet<string>>
   readonly add: (...ids: readonly string[]) => void
-  readonly remove: (id: string) => void
+  readonly remove: (...ids: readonly string[]) => void
 }
 
 /** The lessons that a reader has finished, and the challenges that were passed. */
@@ -22,10 +22,9 @@ export function createStoredIds(
   key: 'finished' | 'answered.right' | 'answered.wrong',
   onUnsaved: () => void,
 ): StoredIds {
-  const [kept, keep] = createSetting(key, '', onUnsaved)
+  // Two tabs that did not follow each other would overwrite each other's progress.
+  const [kept, keep] = createSetting(key, '', { onUnsaved, followsTabs: true })
   const ids = createMemo<ReadonlySet<string>>(() => new Set(kept().split(' ').filter(Boolean)))
-  // Otherwise two tabs would overwrite each other's progress.
-  onCleanup(followSetting(key, '', keep))
   const change = (next: Iterable<string>): void => {
     const text = [...new Set(next)].join(' ')
     if (text !== kept()) keep(text)
@@ -33,6 +32,6 @@ export function createStoredIds(
   return {
     ids,
     add: (...added) => change([...ids(), ...added]),
-    remove: (id) => change([...ids()].filter((other) => other !== id)),
+    remove: (...removed) => change([...ids()].filter((id) => !removed.includes(id))),
   }
 }

@@ -77,10 +77,12 @@ export function createGuide(model: Model, finished: Finished): Guide {
   const meaning = (name: string): string => place()?.names.get(name) ?? name
   const answer = (): string | undefined => answers().get(step()?.id ?? '')
   const isDone = createTask(model, step, place)
-  createEffect(() => {
+  // A link to the last step, as the quiz has them, does not finish a lesson.
+  const moveTo = (next: number): void => {
     const now = id()
-    if (now !== undefined && index() > 0 && index() === steps().length - 1) finished.add(now)
-  })
+    setIndex(next)
+    if (now !== undefined && next > 0 && next === steps().length - 1) finished.add(now)
+  }
   return {
     steps,
     words,
@@ -97,7 +99,7 @@ export function createGuide(model: Model, finished: Finished): Guide {
     go: (next) => {
       const to = Math.max(0, Math.min(next, steps().length - 1))
       const isAhead = to > index()
-      setIndex(to)
+      moveTo(to)
       const there = places()[to]
       // The run is not complete yet.
       if (there === undefined) setArriving(true)
@@ -111,7 +113,7 @@ export function createGuide(model: Model, finished: Finished): Guide {
     },
     stay: (name) => {
       const kept = steps().findIndex((one) => one.id === name)
-      setIndex(kept < 0 ? steps().length - 1 : kept)
+      moveTo(kept < 0 ? steps().length - 1 : kept)
       setArriving(true)
     },
   }

@@ -1,16 +1,25 @@
-import { type Accessor, createSignal } from 'solid-js'
+import { type Accessor, createSignal, onCleanup } from 'solid-js'
 import { readSetting, storageKey } from './storage.ts'
 
 /**
  * A signal of a string, a number or a boolean that survives a reload. Without storage it lives as
- * long as the page, and `onUnsaved` is called at each change.
+ * long as the page, and `onUnsaved` is called at each change. One that `followsTabs` takes what other tabs store.
  */
 export function createSetting<T>(
   key: string,
   initial: T,
-  onUnsaved?: () => void,
+  { onUnsaved, followsTabs = false }: { onUnsaved?: () => void; followsTabs?: boolean } = {},
 ): [Accessor<T>, (value: T) => void] {
   const [value, setValue] = createSignal<T>(readSetting(key, initial))
+  if (followsTabs) {
+    // This only reads. To write the value back could replace a newer one of the other tab.
+    const onStorage = (event: StorageEvent): void => {
+      if (event.key === null || event.key === storageKey(key))
+        setValue(() => readSetting(key, initial))
+    }
+    addEventListener('storage', onStorage)
+    onCleanup(() => removeEventListener('storage', onStorage))
+  }
   return [
     value,
     (next) => {
@@ -23,13 +32,4 @@ export function createSetting<T>(
       }
     },
   ]
-}
-
-/** Reports what other tabs store for a setting. Returns the function that ends this. */
-export function followSetting<T>(key: string, initial: T, changed: (value: T) => void): () => void {
-  const onStorage = (event: StorageEvent): void => {
-    if (event.key === storageKey(key)) changed(readSetting(key, initial))
-  }
-  addEventListener('storage', onStorage)
-  return () => removeEventListener('storage', onStorage)
 }

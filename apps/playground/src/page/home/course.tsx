@@ -4,15 +4,22 @@ import type { ExperimentCard } from '../../session/protocol.ts'
 import { cardsOf, groupOf } from '../app/catalogue.ts'
 import { useApp } from '../app/context.ts'
 import { type Chapter, chapters, coreLessons, nextLesson } from '../app/course.ts'
+import type { Model } from '../app/model.ts'
 import { titleOf } from '../app/scenarios.ts'
 import { Link } from '../parts/link.tsx'
 import { texts } from '../texts.ts'
 import { Progress } from './progress.tsx'
 
+/** The titles come after the catalogue. Until then a lesson would be shown by its id. */
+function hasTitle(model: Model, { id }: ExperimentCard): boolean {
+  return id in model.words().experiments
+}
+
 /** The button to the next lesson of the course. */
 export function Continue(): JSX.Element {
   const { model, finished } = useApp()
-  const card = () => cardsOf(model, [nextLesson(finished.ids()) ?? ''])[0]
+  const card = () =>
+    cardsOf(model, [nextLesson(finished.ids()) ?? '']).find((one) => hasTitle(model, one))
   const hasBegun = (): boolean => coreLessons.some((id) => finished.ids().has(id))
   return (
     <Show when={card()}>
@@ -32,8 +39,11 @@ export function Continue(): JSX.Element {
 /** The chapters with the reader's progress. The one with the next lesson is open. */
 export function Course(): JSX.Element {
   const { model } = useApp()
+  const isKnown = (): boolean =>
+    model.welcome() !== undefined &&
+    cardsOf(model, coreLessons).every((card) => hasTitle(model, card))
   return (
-    <Show when={model.welcome()}>
+    <Show when={isKnown()} fallback={<p class="meta">{texts.loading}</p>}>
       <div class="course">
         <ol>
           <For each={chapters}>{(chapter, i) => <Part chapter={chapter} number={i() + 1} />}</For>

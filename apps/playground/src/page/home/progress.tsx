@@ -3,8 +3,11 @@ import { useApp } from '../app/context.ts'
 import { coreLessons } from '../app/course.ts'
 import { progressBytesMax, progressText, readProgress } from '../app/progress-file.ts'
 import { saveFile } from '../app/save-file.ts'
+import { download } from '../parts/download.tsx'
 import { Link } from '../parts/link.tsx'
 import { texts } from '../texts.ts'
+
+const questions = download(() => import('../review/questions.ts'))
 
 /** Beside the course: the questions that wait for another try, and the progress as a file. */
 export function Progress(): JSX.Element {
@@ -26,21 +29,22 @@ export function Progress(): JSX.Element {
     if (progress === undefined)
       return model.notices.tell(texts.course.notProgress(file.name), 'error')
     const isNew = (id: string): boolean => !right.ids().has(id) && !wrong.ids().has(id)
+    const count = (): number => finished.ids().size + right.ids().size + wrong.ids().size
+    const before = count()
     finished.add(...progress.finished)
     wrong.add(...progress.wrong.filter(isNew))
     right.add(...progress.right.filter(isNew))
-    model.notices.tell(texts.course.imported)
+    model.notices.tell(count() > before ? texts.course.imported : texts.course.nothingNew)
   }
   const done = (): number => coreLessons.filter((id) => finished.ids().has(id)).length
   return (
     <div class="progress">
       <section>
         <h2>{texts.course.review}</h2>
-        <Show when={wrong.ids().size > 0} fallback={<p>{texts.course.noneWrong}</p>}>
-          <p>{texts.course.wrongOnes(wrong.ids().size)}</p>
-          <Link to={{ tab: 'quiz' }} class="button" data-testid="to-wrong">
-            {texts.course.tryAgain}
-          </Link>
+        <Show when={wrong.ids().size > 0} fallback={<Missed count={0} />}>
+          <questions.Show>
+            {({ questionsAmong }) => <Missed count={questionsAmong(wrong.ids()).length} />}
+          </questions.Show>
         </Show>
       </section>
       <section>
@@ -69,5 +73,16 @@ export function Progress(): JSX.Element {
         />
       </section>
     </div>
+  )
+}
+
+function Missed(props: { count: number }): JSX.Element {
+  return (
+    <Show when={props.count > 0} fallback={<p>{texts.course.noneWrong}</p>}>
+      <p>{texts.course.wrongOnes(props.count)}</p>
+      <Link to={{ tab: 'quiz' }} class="button" data-testid="to-wrong">
+        {texts.course.tryAgain}
+      </Link>
+    </Show>
   )
 }

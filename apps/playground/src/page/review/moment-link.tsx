@@ -1,20 +1,23 @@
-import type { JSX } from 'solid-js'
+import { type JSX, Show } from 'solid-js'
 import { cardsOf } from '../app/catalogue.ts'
 import { useApp } from '../app/context.ts'
 import { Link } from '../parts/link.tsx'
 import { texts } from '../texts.ts'
 import type { ReviewQuestion } from './question.ts'
 
-/** The link to the step of a lesson that shows the answer to a question. */
+/** The link to the step of a lesson that shows the answer to a question, once the lesson's steps are known. */
 export function MomentLink(props: { question: ReviewQuestion }): JSX.Element {
   const { model } = useApp()
-  const step = (): number => {
-    const [card] = cardsOf(model, [props.question.lesson])
-    return Math.max(0, card?.steps.findIndex(({ id }) => id === props.question.step) ?? 0)
-  }
   return (
-    <Link to={{ face: 'lesson', experiment: props.question.lesson, step: step() }} class="moment">
-      {texts.course.seeIt} ›
-    </Link>
+    <Show when={cardsOf(model, [props.question.lesson])[0]}>
+      {(card) => {
+        const step = (): number => card().steps.findIndex(({ id }) => id === props.question.step)
+        return (
+          <Link to={{ face: 'lesson', experiment: card().id, step: step() }} class="moment">
+            {texts.course.seeIt} ›
+          </Link>
+        )
+      }}
+    </Show>
   )
 }

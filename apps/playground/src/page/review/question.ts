@@ -1,4 +1,5 @@
 import type { Language } from '../../session/protocol.ts'
+import { coreLessons } from '../app/course.ts'
 
 /** A question in one language. Backticks mark code. */
 interface QuestionWords {
@@ -14,6 +15,17 @@ export interface ReviewQuestion extends Readonly<Record<Language, QuestionWords>
   readonly id: string
   readonly lesson: string
   readonly step: string
+}
+
+/** The questions that a quiz may ask. One on an optional lesson waits until that is finished, unless it was missed before. */
+export function taughtQuestions(
+  questions: readonly ReviewQuestion[],
+  finished: ReadonlySet<string>,
+  wrong: ReadonlySet<string>,
+): readonly ReviewQuestion[] {
+  return questions.filter(
+    ({ id, lesson }) => coreLessons.includes(lesson) || finished.has(lesson) || wrong.has(id),
+  )
 }
 
 /**

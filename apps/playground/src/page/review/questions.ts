@@ -12,7 +12,7 @@ import { structural } from './questions/structural.ts'
 import { transactions } from './questions/transactions.ts'
 import { zab } from './questions/zab.ts'
 
-/** The interview questions of each chapter. They also cover its optional lessons. */
+/** The interview questions of each chapter. A few are on its optional lessons. */
 export const questions: Readonly<Record<ChapterId, readonly ReviewQuestion[]>> = {
   principles,
   creational,
@@ -25,4 +25,11 @@ export const questions: Readonly<Record<ChapterId, readonly ReviewQuestion[]>> =
   zab,
   raft,
   locks,
+}
+
+/** The questions with some ids. Progress from another release may have ids that this one does not know. */
+export function questionsAmong(wanted: ReadonlySet<string>): readonly ReviewQuestion[] {
+  return Object.values(questions)
+    .flat()
+    .filter(({ id }) => wanted.has(id))
 }

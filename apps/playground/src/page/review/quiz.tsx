@@ -21,7 +21,14 @@ export function Quiz(props: {
   const [hasMoved, setHasMoved] = createSignal(false)
   const advance = (question: ReviewQuestion): void => {
     setHasMoved(true)
-    setQueue([...queue().slice(1), ...turnsOf(wrong.ids().has(question.id) ? [question] : [])])
+    const later = [...queue().slice(1), ...turnsOf([question])]
+    // This also drops what another tab has answered.
+    setQueue(later.filter((turn) => !right.ids().has(turn.question.id)))
+  }
+  // The new round is stored, so it goes on after a visit to a lesson.
+  const restart = (): void => {
+    right.remove(...props.questions.map(({ id }) => id))
+    setQueue(turnsOf(props.questions))
   }
   return (
     <section class="quiz" data-testid="quiz">
@@ -33,11 +40,7 @@ export function Quiz(props: {
             <h2 role="status">{wasEmpty ? texts.course.nothingWrong : texts.course.allRight}</h2>
             <Show when={props.chapter}>
               <div class="row">
-                <button
-                  type="button"
-                  class="button large"
-                  onClick={() => setQueue(turnsOf(props.questions))}
-                >
+                <button type="button" class="button large" onClick={restart}>
                   {texts.course.restart}
                 </button>
                 <Link to={{ tab: 'sheet', chapter: props.chapter }} class="button large">

@@ -3,19 +3,16 @@ import { useApp } from '../app/context.ts'
 import { chapters } from '../app/course.ts'
 import { Link } from '../parts/link.tsx'
 import { texts } from '../texts.ts'
-import { questions } from './questions.ts'
+import { taughtQuestions } from './question.ts'
+import { questions, questionsAmong } from './questions.ts'
 import { Quiz } from './quiz.tsx'
 import { Sheet } from './sheet.tsx'
 import '../styles/review.css'
 
 /** The quiz or the sheet of a chapter. Without a chapter, the quiz of all wrong answers. */
 export function Review(): JSX.Element {
-  const { view, answered } = useApp()
+  const { view, finished, answered } = useApp()
   const chapter = () => chapters.find(({ id }) => id === view.home().chapter)
-  const missed = () =>
-    Object.values(questions)
-      .flat()
-      .filter(({ id }) => answered.wrong.ids().has(id))
   return (
     <>
       <Link to={{ tab: 'course' }} class="to-map">
@@ -29,7 +26,10 @@ export function Review(): JSX.Element {
           {({ id }) => (
             <>
               <h1>{texts.course.quizOf(texts.course.chapters[id])}</h1>
-              <Quiz questions={questions[id]} chapter={id} />
+              <Quiz
+                questions={taughtQuestions(questions[id], finished.ids(), answered.wrong.ids())}
+                chapter={id}
+              />
             </>
           )}
         </Match>
@@ -38,7 +38,7 @@ export function Review(): JSX.Element {
         </Match>
         <Match when>
           <h1>{texts.course.review}</h1>
-          <Quiz questions={missed()} />
+          <Quiz questions={questionsAmong(answered.wrong.ids())} />
         </Match>
       </Switch>
     </>

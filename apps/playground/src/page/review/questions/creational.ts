@@ -107,7 +107,7 @@ export const creational: readonly ReviewQuestion[] = [
   {
     id: 'enum',
     lesson: 'pattern-singleton-holder',
-    step: 'enum',
+    step: 'same',
     en: {
       ask: 'Which singleton resists reflection, serialization and cloning without extra code?',
       choices: ['An enum', 'A static holder', 'Double-checked locking'],

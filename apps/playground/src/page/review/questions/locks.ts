@@ -4,7 +4,7 @@ export const locks: readonly ReviewQuestion[] = [
   {
     id: 'nx-px',
     lesson: 'lock-set-nx-px',
-    step: 'lock',
+    step: 'ask',
     en: {
       ask: 'Why must `NX` and `PX` be in one `SET`?',
       choices: [
@@ -26,8 +26,8 @@ export const locks: readonly ReviewQuestion[] = [
   },
   {
     id: 'release',
-    lesson: 'lock-wrong-release',
-    step: 'deleted',
+    lesson: 'lock-set-nx-px',
+    step: 'release',
     en: {
       ask: "Why does a release compare the key's value first?",
       choices: [

@@ -3,8 +3,8 @@ import type { ReviewQuestion } from '../question.ts'
 export const raft: readonly ReviewQuestion[] = [
   {
     id: 'random-timeout',
-    lesson: 'raft-split-vote',
-    step: 'again',
+    lesson: 'raft-election',
+    step: 'asks',
     en: {
       ask: "Why are Raft's election timeouts random?",
       choices: [
@@ -164,7 +164,7 @@ export const raft: readonly ReviewQuestion[] = [
   {
     id: 'read-index',
     lesson: 'raft-read-index',
-    step: 'cost',
+    step: 'wait',
     en: {
       ask: 'What does a ReadIndex read wait for?',
       choices: [

@@ -4,7 +4,7 @@ export const structural: readonly ReviewQuestion[] = [
   {
     id: 'jdk-proxy',
     lesson: 'pattern-proxy',
-    step: 'remote',
+    step: 'allowed',
     en: {
       ask: 'What does a JDK dynamic proxy require?',
       choices: ['An interface', 'A class that is not final', 'A constructor without parameters'],
@@ -144,7 +144,7 @@ export const structural: readonly ReviewQuestion[] = [
   {
     id: 'bridge',
     lesson: 'pattern-bridge',
-    step: 'small',
+    step: 'full',
     en: {
       ask: 'What does a bridge separate?',
       choices: [

@@ -129,7 +129,7 @@ export const transactions: readonly ReviewQuestion[] = [
   {
     id: 'backward',
     lesson: 'tx-saga-backward',
-    step: 'undone',
+    step: 'ended',
     en: {
       ask: 'T1 and T2 of a saga have committed, and T3 fails. What does backward recovery run?',
       choices: ['C2, then C1', 'C1, then C2', 'A database rollback'],

@@ -45,7 +45,7 @@ export const zab: readonly ReviewQuestion[] = [
   },
   {
     id: 'trunc',
-    lesson: 'zab-surplus',
+    lesson: 'zab-surplus-and-gap',
     step: 'removes',
     en: {
       ask: 'An old leader returns with a proposal that only it has logged. What happens to it?',
