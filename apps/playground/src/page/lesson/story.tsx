@@ -47,9 +47,7 @@ export function Story(): JSX.Element {
             <Outcome />
           </Show>
           <Show when={isLast()}>
-            <Takeaways title={texts.lesson.remember} lines={guide.words()?.remember} />
             <ChapterEnd />
-            <LessonChallenges />
           </Show>
         </div>
         <div class="row story-ways">
@@ -72,7 +70,14 @@ export function Story(): JSX.Element {
             </button>
           </Show>
         </div>
+        {/* A knob changes the text of the step, so both must fit on one screen. */}
         <Knobs />
+        <Show when={isLast()}>
+          <div class="story-end">
+            <Takeaways title={texts.lesson.remember} lines={guide.words()?.remember} />
+            <LessonChallenges />
+          </div>
+        </Show>
       </Show>
       <span class="spring" />
       <Show when={guide.words()?.differs}>
