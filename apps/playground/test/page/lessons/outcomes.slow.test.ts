@@ -37,6 +37,12 @@ async function falseClaimsOf(
   const claims = steps.flatMap(({ id }, i) =>
     places[i]?.isFound === true ? [] : [`${id} does not come`],
   )
+  const { row = 0 } = places.at(-1) ?? {}
+  // Long after the lesson's window, the time axis shows a stretch in which nothing happens.
+  const [fromMs, toMs] = lesson.windowMs ?? [0, Number.POSITIVE_INFINITY]
+  const isPastWindow = run.timeOf(row) / 1000 > toMs + (toMs - fromMs)
+  if (outcome !== undefined && run.trace.name[row] === 'heal' && isPastWindow)
+    claims.push('the picture has left the subject')
   const { is, by } = (outcome ?? lesson).expect
   const failed = verdicts.flatMap((one) =>
     one.is === 'holds' ? [] : [one.is === 'violated' ? one.by : one.is],

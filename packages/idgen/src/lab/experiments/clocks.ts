@@ -87,6 +87,8 @@ const setBack: IdScenario = {
 }
 
 const jump = { id: 'jump', path: 'faults.0.jump', values: evenly(-160, 0, 10) }
+/** The first ID after the jump has arrived. */
+const afterJump = 'at >= 612'
 
 const clockSetBack: IdExperiment = {
   id: 'ids-clock-set-back',
@@ -120,14 +122,14 @@ const clockSetBack: IdExperiment = {
       id: 'small',
       knobs: { jump: [-20, 0] },
       keeps: ['start'],
-      when: { kind: 'phase', name: 'heal' },
+      when: afterJump,
       expect: { is: 'holds' },
     },
     {
       id: 'followed',
       knobs: { rule: 0 },
       keeps: ['start', 'back'],
-      when: { kind: 'phase', name: 'heal' },
+      when: { kind: 'ok', node: 'c1' },
       expect: { is: 'violated' },
     },
   ],
@@ -164,7 +166,7 @@ const clockFollowedBack: IdExperiment = {
       id: 'small',
       knobs: { jump: [-20, 0] },
       keeps: [],
-      when: { kind: 'phase', name: 'heal' },
+      when: afterJump,
       expect: { is: 'holds' },
     },
     {

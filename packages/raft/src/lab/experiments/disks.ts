@@ -81,7 +81,7 @@ export const voteWithoutSync: RaftExperiment = {
       id: 'synced',
       knobs: { rule: 1 },
       keeps: ['founded'],
-      when: { kind: 'phase', name: 'heal' },
+      when: { mark: 'became leader' },
       expect: { is: 'holds' },
     },
   ],

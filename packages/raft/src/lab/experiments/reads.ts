@@ -170,7 +170,8 @@ const lostLeaseSafe: RaftExperiment = {
       id: 'longer',
       knobs: { rule: 0 },
       keeps: [],
-      when: { kind: 'phase', name: 'heal' },
+      // The first read under the old lease after the new leader's write.
+      when: 'at > 685.5',
       expect: { is: 'violated', by: 'linearizability' },
     },
   ],
@@ -276,7 +277,7 @@ const readByLease: RaftExperiment = {
       id: 'expired',
       knobs: { rate: [0.6, 1] },
       keeps: ['clock', 'again', 'cost', 'next'],
-      when: { kind: 'phase', name: 'heal' },
+      when: { kind: 'ok', node: 'c2' },
       expect: { is: 'holds' },
     },
   ],
