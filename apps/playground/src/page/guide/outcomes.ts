@@ -24,9 +24,13 @@ export function outcomeOf(
   )
 }
 
-/** The guide to an outcome. Its last step takes over the guide's task, which a knob may have just solved. */
-export function stepsTo({ id, keeps, when }: Outcome, steps: readonly Step[]): readonly Step[] {
-  const ask = taskOf(steps)?.ask
+/**
+ * The guide to an outcome. A violation takes over the guide's task, which a knob has just solved. With harmless
+ * settings the task may be impossible.
+ */
+export function stepsTo(outcome: Outcome, steps: readonly Step[]): readonly Step[] {
+  const { id, keeps, when, expect } = outcome
+  const ask = expect.is === 'violated' ? taskOf(steps)?.ask : undefined
   return [
     ...steps.filter((step) => keeps.includes(step.id)),
     { id, when, look: ['verdict'], ...(ask && { ask }) },

@@ -49,6 +49,9 @@ async function falseClaimsOf(
   )
   const isRight = is === 'holds' ? failed.length === 0 : failed.some((one) => one === (by ?? one))
   if (!isRight) claims.push(`the run violates '${failed.join()}'`)
+  const ask = steps.at(-1)?.ask
+  if (outcome !== undefined && ask !== undefined && is === 'holds')
+    claims.push('a task is offered where nothing can be broken')
   for (const language of ['en', 'zh'] as const) {
     const area = lab.words[language]
     const usual = area?.experiments[lesson.id]

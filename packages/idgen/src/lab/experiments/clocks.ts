@@ -88,7 +88,7 @@ const setBack: IdScenario = {
 
 const jump = { id: 'jump', path: 'faults.0.jump', values: evenly(-160, 0, 10) }
 /** The first ID after the jump has arrived. */
-const afterJump = 'at >= 612'
+const afterJump = 'at >= 610'
 
 const clockSetBack: IdExperiment = {
   id: 'ids-clock-set-back',

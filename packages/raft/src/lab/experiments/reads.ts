@@ -170,8 +170,8 @@ const lostLeaseSafe: RaftExperiment = {
       id: 'longer',
       knobs: { rule: 0 },
       keeps: [],
-      // The first read under the old lease after the new leader's write.
-      when: 'at > 685.5',
+      // The first stale read has arrived.
+      when: 'at >= 690',
       expect: { is: 'violated', by: 'linearizability' },
     },
   ],
