@@ -17,8 +17,6 @@ import { serveStatic } from './static-host.ts'
 
 const cards = experimentCards(labs, tracedAreas)
 const kilobytesMax = 150
-/** The longest run of all, in an optional lesson, exceeds that in Chinese. */
-const exceptions: Readonly<Record<string, number>> = { 'raft-rolling-restart': 155 }
 
 function pathOf(file: string): string {
   const lessons = join(builtPage, 'lessons')
@@ -113,7 +111,7 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
           kind === 'traced' ? [`patterns/zh/${id}.json`] : [],
         )
         const kilobytes = shared + own / 1000 + listing
-        return kilobytes > (exceptions[id] ?? kilobytesMax) ? [[id, kilobytes]] : []
+        return kilobytes > kilobytesMax ? [[id, kilobytes]] : []
       })
       expect(tooLarge).toEqual([])
       await page.close()

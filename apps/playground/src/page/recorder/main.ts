@@ -7,7 +7,9 @@ import { recordRun, recordWords } from './record.ts'
 
 const library = libraryOf({ labs, tracedAreas }, ways)
 const files: Record<string, string> = {}
-const encode = (data: object): string => gzipSync(JSON.stringify(data)).toString('base64')
+// A low `memLevel` makes short blocks, each with a Huffman code that suits one column of the run.
+const encode = (data: object): string =>
+  gzipSync(JSON.stringify(data), { level: 9, memLevel: 4 }).toString('base64')
 for (const card of library.catalogue.experiments) {
   const run = await recordRun(library, card)
   files[fileOf(card.id, 'run')] = encode(pack(run))

@@ -72,6 +72,14 @@ function recodeRows(rows: Rows, code: Coding): Rows {
     step: code(rows.step),
     // A cause is an earlier row. To take its distance is its own inverse.
     cause: rows.cause.map((cause, i) => (cause < 0 ? cause : rows.from + i - cause)),
+    value: codeDeadlines(rows, code),
     glyphs: rows.glyphs.map(([, glyph], i) => [drawn[i] ?? 0, glyph]),
   }
+}
+
+/** The deadlines of timers grow too. The values of other rows stay as they are. */
+function codeDeadlines({ kind, value }: Rows, code: Coding): readonly number[] {
+  const deadlines = code(value.filter((_, i) => kind[i] === 'arm'))
+  let next = 0
+  return value.map((one, i) => (kind[i] === 'arm' ? (deadlines[next++] ?? 0) : one))
 }
