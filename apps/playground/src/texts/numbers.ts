@@ -1,8 +1,12 @@
+interface Format {
+  readonly format: (value: number) => string
+}
+
 /** Numbers and times, as a language writes them. Times are in microseconds. */
 interface Numbers {
-  readonly count: Intl.NumberFormat
-  readonly fixed3: Intl.NumberFormat
-  readonly upTo1: Intl.NumberFormat
+  readonly count: Format
+  readonly fixed3: Format
+  readonly upTo1: Format
   readonly ms: (us: number) => string
   readonly aboutMs: (us: number) => string
   /** A difference of time with its sign. */
@@ -14,14 +18,20 @@ export function numbersIn(tag: string): Numbers {
   const exactly3 = { minimumFractionDigits: 3, maximumFractionDigits: 3 }
   const upTo1 = { maximumFractionDigits: 1 }
   const unit = { style: 'unit', unit: 'millisecond' } as const
-  const exact = new Intl.NumberFormat(tag, { ...unit, ...exactly3 })
-  const about = new Intl.NumberFormat(tag, { ...unit, ...upTo1 })
+  const exact = lazyFormat(tag, { ...unit, ...exactly3 })
+  const about = lazyFormat(tag, { ...unit, ...upTo1 })
   return {
-    count: new Intl.NumberFormat(tag),
-    fixed3: new Intl.NumberFormat(tag, exactly3),
-    upTo1: new Intl.NumberFormat(tag, upTo1),
+    count: lazyFormat(tag),
+    fixed3: lazyFormat(tag, exactly3),
+    upTo1: lazyFormat(tag, upTo1),
     ms: (us) => exact.format(us / 1000),
     aboutMs: (us) => about.format(us / 1000),
     signedMs: (us) => `${us > 0 ? '+' : '−'}${about.format(Math.abs(us) / 1000)}`,
   }
+}
+
+/** The texts have twenty formats, which are slow to create. The first picture needs few of them. */
+function lazyFormat(tag: string, options?: Intl.NumberFormatOptions): Format {
+  let created: Intl.NumberFormat | undefined
+  return { format: (value) => (created ??= new Intl.NumberFormat(tag, options)).format(value) }
 }
