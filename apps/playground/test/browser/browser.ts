@@ -7,6 +7,26 @@ export { loadedKilobytes, shownStep } from './first-step.ts'
 
 const executablePath = '/usr/bin/chromium'
 
+/** This list replaces that of Playwright. */
+const disabledFeatures = [
+  // Each new window would render the popups of its address bar, which costs more than half as much as our page.
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  // These use the network.
+  'AimEnabled',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PreconnectToSearch',
+  // These disturb automation.
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'PaintHolding',
+]
+
 /** Whether Chromium is installed. Without it the tests are skipped, unless they are required. */
 export function findChromium(): boolean {
   return isAvailable('chromium', existsSync(executablePath), "Debian's chromium brings it.")
@@ -55,6 +75,7 @@ export class Playground {
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        `--disable-features=${disabledFeatures.join()}`,
       ],
     })
     return new Playground(server, browser)
