@@ -51,7 +51,7 @@ test('a node that forgets the alarm does not', () => {
 
 test('a full store takes writes again after a compaction, once its alarm is cleared', () => {
   const store = new Store(limits)
-  const answers = Array.from({ length: 5 }, () => store.apply(put, 1))
+  const answers = Array.from({ length: 7 }, () => store.apply(put, 1))
   expect(answers.at(-1)).toMatchObject({ code: 'no-space', max: 900 })
   expect(store.apply({ type: 'grant', lease: 0, ttlMs: 1 }, 1)).toMatchObject({ code: 'no-space' })
   expect(store.apply({ type: 'delete', key: 'a' }, 1)).toMatchObject({ existed: true })
@@ -69,6 +69,15 @@ test('without a quota, limits and snapshots have no field that an earlier releas
     { type: 'store', revision: 1, compacted: 0, now: 0, first: 0, renewedAt: 0 },
   ])
   expect(() => replicatedStore({ nodes: ['n1'], quotaBytes: Number.NaN })).toThrow('quotaBytes')
+})
+
+test('a character beyond Latin-1 counts as in UTF-8', () => {
+  fc.assert(
+    fc.property(fc.string({ unit: 'binary' }), (value) => {
+      const expected = Buffer.byteLength(value.replaceAll(/[\u0080-\u00ff]/g, 'x'))
+      expect(storeFormat.commandBytes({ type: 'put', key: 'k', value })).toBe(1 + expected)
+    }),
+  )
 })
 
 test('every byte of a value counts once', () => {
