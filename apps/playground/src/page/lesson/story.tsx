@@ -50,26 +50,7 @@ export function Story(): JSX.Element {
             <ChapterEnd />
           </Show>
         </div>
-        <div class="row story-ways">
-          <button
-            type="button"
-            class="button large"
-            disabled={guide.index() === 0}
-            onClick={() => guide.go(guide.index() - 1)}
-          >
-            {texts.lesson.back}
-          </button>
-          <Show when={!isLast()} fallback={<Onward />}>
-            <button
-              type="button"
-              class="button large primary"
-              data-testid="next"
-              onClick={() => guide.go(guide.index() + 1)}
-            >
-              {texts.lesson.next}
-            </button>
-          </Show>
-        </div>
+        <Ways isLast={isLast()} />
         {/* A knob changes the text of the step, so both must fit on one screen. */}
         <Knobs />
         <Show when={isLast()}>
@@ -88,6 +69,33 @@ export function Story(): JSX.Element {
       </Show>
       <Deeds />
     </aside>
+  )
+}
+
+/** The buttons to the step before, and to the next step or lesson. */
+function Ways(props: { isLast: boolean }): JSX.Element {
+  const { guide } = useApp()
+  return (
+    <div class="row story-ways">
+      <button
+        type="button"
+        class="button large"
+        disabled={guide.index() === 0}
+        onClick={() => guide.go(guide.index() - 1)}
+      >
+        {texts.lesson.back}
+      </button>
+      <Show when={!props.isLast} fallback={<Onward />}>
+        <button
+          type="button"
+          class="button large primary"
+          data-testid="next"
+          onClick={() => guide.go(guide.index() + 1)}
+        >
+          {texts.lesson.next}
+        </button>
+      </Show>
+    </div>
   )
 }
 
