@@ -37,12 +37,21 @@ async function falseClaimsOf(
   const claims = steps.flatMap(({ id }, i) =>
     places[i]?.isFound === true ? [] : [`${id} does not come`],
   )
+  const { row = 0 } = places.at(-1) ?? {}
+  // Long after the lesson's window, the time axis shows a stretch in which nothing happens.
+  const [fromMs, toMs] = lesson.windowMs ?? [0, Number.POSITIVE_INFINITY]
+  const isPastWindow = run.timeOf(row) / 1000 > toMs + (toMs - fromMs)
+  if (outcome !== undefined && run.trace.name[row] === 'heal' && isPastWindow)
+    claims.push('the picture has left the subject')
   const { is, by } = (outcome ?? lesson).expect
   const failed = verdicts.flatMap((one) =>
     one.is === 'holds' ? [] : [one.is === 'violated' ? one.by : one.is],
   )
   const isRight = is === 'holds' ? failed.length === 0 : failed.some((one) => one === (by ?? one))
   if (!isRight) claims.push(`the run violates '${failed.join()}'`)
+  const ask = steps.at(-1)?.ask
+  if (outcome !== undefined && ask !== undefined && is === 'holds')
+    claims.push('a task is offered where nothing can be broken')
   for (const language of ['en', 'zh'] as const) {
     const area = lab.words[language]
     const usual = area?.experiments[lesson.id]
