@@ -5,7 +5,7 @@ const mebibyte = 1024 * 1024
 /** About how much garbage may pile up between two full collections of a heap that is not large. */
 const garbageBytes = 32 * mebibyte
 const descriptor = /\/dev\/(fd\/|stdin)|\/proc\/self\/fd\//
-const growingPercent = { min: 15, max: 60 }
+const growingPercent = { min: 10, max: 60 }
 
 /**
  * By default V8 lets the nursery grow to a multiple of a small store, and the heap to four times its

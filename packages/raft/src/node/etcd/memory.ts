@@ -2,8 +2,8 @@ import { totalmem } from 'node:os'
 import { getHeapStatistics } from 'node:v8'
 import { InvalidOptionError } from '@lockstep/process/async'
 
-/** A full store takes about so many times its quota, with the log and the collector's slack. */
-const memoryPerQuota = 1.5
+/** A full store takes up to so many times its quota. It takes most at a restart, which reads the log since its snapshot. */
+const memoryPerQuota = 2
 const mebibyte = 1024 * 1024
 
 /**
