@@ -29,8 +29,9 @@ const general: Readonly<Record<string, readonly string[]>> = {
   check: ['process'],
   host: ['process'],
   cluster: ['process', 'sim', 'host', 'patterns'],
+  maelstrom: ['process', 'sim', 'check'],
 }
-const worlds: readonly string[] = ['sim', 'host', 'check', 'cluster', 'servers']
+const worlds: readonly string[] = ['sim', 'host', 'check', 'cluster', 'maelstrom', 'servers']
 
 /**
  * Layers within a room, besides its lab: each folder of `src` with the folders that it may import. Files

@@ -15,6 +15,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   campaign: async () => (await import('./campaign/campaign.ts')).addCampaign,
   judge: async () => (await import('./judge/judge.ts')).addJudge,
   challenge: async () => (await import('./challenge/challenge.ts')).addChallenge,
+  maelstrom: async () => (await import('./maelstrom/maelstrom.ts')).addMaelstrom,
   cluster: async () => (await import('./cluster.ts')).addCluster,
   node: async () => (await import('./node.ts')).addNode,
   kv: async () => (await import('./raft/kv.ts')).addKv,

@@ -149,6 +149,7 @@ export class Execution<Config, Op, Value> {
       disk: full.disk,
       encodes: full.encodes ?? false,
       effort: lab.effort,
+      delayOf: lab.delayOf,
       clocks: full.clocks,
       keeping: { rows: 'columns', hash: 'rows', ...options.keeping },
       freeze: options.freeze ?? false,
@@ -172,6 +173,11 @@ export class Execution<Config, Op, Value> {
   /** Virtual time in microseconds. */
   get now(): number {
     return this.#world.now
+  }
+
+  /** When the next event is due, in microseconds. */
+  get nextAt(): number | undefined {
+    return this.#world.nextAt
   }
 
   get trace(): Trace {
@@ -226,6 +232,14 @@ export class Execution<Config, Op, Value> {
       }
     }
     return this.#ended
+  }
+
+  /** Sets a timer of a server that is up, for input from outside. The scenario then no longer decides the run. */
+  interrupt(id: NodeId, timer: string, atMs: Milliseconds): void {
+    const world = this.#world
+    const running = world.nodes.get(id)?.running
+    const at = Math.max(world.now, microseconds(atMs))
+    running?.timers.set(timer, world.alarm(at, running, timer, -1))
   }
 
   /** How nodes and services stand now. */

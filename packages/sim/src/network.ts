@@ -2,6 +2,7 @@ import type { Message, NodeId } from '@lockstep/process'
 import { dropReasons, type DropReason } from '@lockstep/process'
 import { decodedCopy, EncodingError } from './encoding.ts'
 import { microseconds } from './clock.ts'
+import type { Lab } from './lab/lab.ts'
 import type { NetworkSettings } from './scenario.ts'
 import type { Arrival, Endpoint, Link } from './topology.ts'
 import { rows, type Trace } from './trace.ts'
@@ -22,6 +23,7 @@ export class Network {
   readonly #wires: Wires
   /** Whether messages are encoded and decoded on their way. */
   readonly #encodes: boolean
+  readonly #delayOf: Lab['delayOf']
   /** Whether the network has stopped losing and doubling messages by chance. */
   calm = false
   /** Gets each message before the network does, and says whether it takes the message over. */
@@ -31,10 +33,11 @@ export class Network {
   /** Lost and doubled messages by the name of the draw: what a shrinker can force or leave out. */
   readonly accidents: string[] = []
 
-  constructor(net: NetworkSettings, wires: Wires, encodes: boolean) {
+  constructor(net: NetworkSettings, wires: Wires, encodes: boolean, delayOf: Lab['delayOf']) {
     this.#net = net
     this.#wires = wires
     this.#encodes = encodes
+    this.#delayOf = delayOf
   }
 
   send(from: Endpoint, to: NodeId, message: Message): void {
@@ -116,7 +119,10 @@ export class Network {
   /** When what leaves over a link now arrives. */
   arrival(link: Link): number {
     const net = this.#net
-    let delay = net.delayMinMs + net.delaySpreadMs * link.delay.next()
+    const share = link.delay.next()
+    let delay =
+      this.#delayOf?.(link.from.id, link.to.id, share, this.#wires.now / 1000) ??
+      net.delayMinMs + net.delaySpreadMs * share
     if (net.tailShare > 0) {
       const drawn = link.tail.next()
       if (drawn < net.tailShare) delay += net.tailMs * (drawn / net.tailShare)

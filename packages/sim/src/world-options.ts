@@ -1,5 +1,5 @@
 import type { Message, Process } from '@lockstep/process'
-import type { Invariants } from './lab/lab.ts'
+import type { Invariants, Lab } from './lab/lab.ts'
 import type { SimNode } from './node.ts'
 import type { ClockSettings, DiskSettings, NetworkSettings } from './scenario.ts'
 import type { Keeping } from './trace.ts'
@@ -19,6 +19,7 @@ export interface WorldOptions {
   readonly encodes?: boolean
   /** How much work a message is for a process, or a timer if there is no message. 1 by default. */
   readonly effort?: ((process: Process, message: Message | undefined) => number) | undefined
+  readonly delayOf?: Lab['delayOf']
   /** Called after every step of a process, with the row that began the step. */
   readonly onStep?: (node: SimNode, row: number) => void
 }

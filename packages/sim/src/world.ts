@@ -90,7 +90,7 @@ export class SimWorld implements Machinery, Wires {
     this.#options = options
     this.draws = new Draws(options.seed, options.forced)
     this.trace = new Trace(options.keeping)
-    this.network = new Network(options.net, this, options.encodes ?? false)
+    this.network = new Network(options.net, this, options.encodes ?? false, options.delayOf)
     this.topology = new Topology(this.draws)
   }
 

@@ -81,6 +81,7 @@ interface Optional<Config, Op, Value>
       | 'losableDisks'
       | 'strangers'
       | 'effort'
+      | 'delayOf'
       | 'shapes'
       | 'exploring'
       | 'live'

@@ -2,6 +2,7 @@ import type {
   Fault,
   History,
   Message,
+  Milliseconds,
   NodeId,
   Port,
   Process,
@@ -183,6 +184,11 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
    * without a message. A throttled node works for so long before it reacts.
    */
   readonly effort?: (process: Process, message: Message | undefined) => number
+  /**
+   * The delay of a message that is sent at `atMs`, for a lab whose links differ. It replaces `delayMinMs` and
+   * `delaySpreadMs`. `drawn` is a number in [0, 1).
+   */
+  readonly delayOf?: (from: NodeId, to: NodeId, drawn: number, atMs: Milliseconds) => Milliseconds
   /** The most important judge comes first. The summary of a good run shows the first verdict. */
   readonly judges: readonly Judge<Op, Value>[]
   /** Further checks of a simulated run, which see its scenario too. */

@@ -1,0 +1,68 @@
+import { closeSync, mkdirSync, openSync, readdirSync, rmSync, writeSync } from 'node:fs'
+import { join } from 'node:path'
+import { messageOf } from '@lockstep/process/async'
+import { note } from '../terminal/output.ts'
+import { UsageError } from '../terminal/usage.ts'
+
+const logLengthMax = 10_000_000
+const bufferLengthMax = 65_536
+
+interface Log {
+  readonly file: number
+  unwritten: string
+  length: number
+}
+
+/** Keeps each node's stderr in a file of bounded size, such as `n0.log`. */
+export class NodeLogs {
+  readonly #directory: string
+  readonly #isEchoed: boolean
+  readonly #logs = new Map<string, Log>()
+
+  /** Removes the logs of the run before. With `isEchoed`, the lines also go to our stderr. */
+  constructor(directory: string, isEchoed: boolean) {
+    this.#directory = directory
+    this.#isEchoed = isEchoed
+    try {
+      mkdirSync(directory, { recursive: true })
+      const old = readdirSync(directory).filter((name) => /^n\d+\.log$/.test(name))
+      for (const name of old) rmSync(join(directory, name))
+    } catch (error) {
+      throw new UsageError(`Cannot keep logs in ${directory}: ${messageOf(error)}`)
+    }
+  }
+
+  get isEmpty(): boolean {
+    return this.#logs.size === 0
+  }
+
+  add(node: string, line: string): void {
+    const log = this.#logs.get(node) ?? this.#open(node)
+    if (log.length > logLengthMax) return
+    log.length += line.length + 1
+    const text =
+      log.length > logLengthMax ? `(The log ends here, at ${logLengthMax / 1e6} MB.)` : line
+    if (this.#isEchoed) note(`${node}: ${text}`)
+    log.unwritten += `${text}\n`
+    if (log.unwritten.length > bufferLengthMax) flush(log)
+  }
+
+  close(): void {
+    for (const log of this.#logs.values()) {
+      flush(log)
+      closeSync(log.file)
+    }
+  }
+
+  #open(node: string): Log {
+    const file = openSync(join(this.#directory, `${node}.log`), 'w')
+    const log = { file, unwritten: '', length: 0 }
+    this.#logs.set(node, log)
+    return log
+  }
+}
+
+function flush(log: Log): void {
+  writeSync(log.file, log.unwritten)
+  log.unwritten = ''
+}

@@ -1,0 +1,62 @@
+import { once } from 'node:events'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { temporaryDirectory } from '@lockstep/servers'
+import { afterAll, describe, expect, test, vi } from 'vitest'
+import { lockstep, startLockstep } from '../command.ts'
+
+const main = join(import.meta.dirname, '../../../../packages/maelstrom/test/nodes/main.ts')
+const directory = await temporaryDirectory('lockstep-maelstrom-')
+const cwd = directory.path
+afterAll(() => directory.remove())
+
+const argsOf = (flags: string, bin = `"${process.execPath}" "${main}"`): string[] => [
+  'maelstrom',
+  'test',
+  '--bin',
+  bin,
+  ...flags.split(' '),
+]
+
+describe.concurrent('maelstrom test', () => {
+  test('prints the figures of a right node', async () => {
+    const flags = '--node-count 2 --concurrency 2n --time-limit 0.5 --rate 50 --recovery-time 0.5'
+    const { code, stdout } = await lockstep(argsOf(`-w broadcast ${flags} broadcast`), { cwd })
+    expect(stdout).toMatch(/^Messages +\d+\.\d\d per operation/m)
+    const [exit, said] = stdout.includes('the machine was overloaded')
+      ? [4, /The result is unknown.\n$/]
+      : [0, /^Stable latency +median[^]*Everything looks good!\n$/m]
+    expect([code, stdout]).toEqual([exit, expect.stringMatching(said)])
+  })
+
+  test('fails a wrong node, and keeps its log', async () => {
+    const flags = '-w echo --node-count 1 --time-limit 0.3 --store wrong --key-count 2 --json'
+    const { code, stdout } = await lockstep(argsOf(`${flags} echo wrong`), { cwd })
+    const { verdict, notes } = JSON.parse(stdout)
+    expect([code, verdict.by]).toEqual([1, 'echo'])
+    expect(notes).toContain('keyCount has no effect on the workload echo')
+    expect(await readFile(join(cwd, 'wrong/n0.log'), 'utf8')).toMatch(/^started as \d+\n$/)
+  })
+
+  test.for([
+    ['--store a', './missing', 2, /^lockstep: Cannot start .\/missing: there is no such file.\n$/],
+    ['--store b --node-count 1', 'sh -c "echo oops >&2; exit 3"', 1, /n0 exited with code 3: oops/],
+    ['--nemesis flood', 'cat', 2, /Choose from partition, kill/],
+  ] as const)('refuses %s with %s', async ([flags, bin, exit, said]) => {
+    const { code, stderr } = await lockstep(argsOf(flags, bin), { cwd })
+    expect([code, stderr]).toEqual([exit, expect.stringMatching(said)])
+  })
+
+  test('leaves no grandchild behind after Ctrl-C', async () => {
+    const bin = "sh -c 'sleep 100 & echo $! >&2; wait'"
+    const flags = '--node-count 1 --log-stderr --store interrupted'
+    const { child, finished } = startLockstep(argsOf(flags, bin), { cwd })
+    const [, pid] = /n0: (\d+)/.exec(String(await once(child.stderr!, 'data')))!
+    const stateOf = (): Promise<string> => readFile(`/proc/${pid}/stat`, 'utf8').catch(() => 'gone')
+    expect(await stateOf()).toMatch(/\) [RSD] /)
+    child.kill('SIGINT')
+    expect((await finished).code).toBe(130)
+    // A container may have no process that reaps orphans.
+    await vi.waitFor(async () => expect(await stateOf()).toMatch(/^gone$|\) Z /), 10_000)
+  })
+})

@@ -1,0 +1,158 @@
+import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { clipped } from '../clipped.ts'
+import { ProgramError } from '../program-error.ts'
+import { type Command, startErrorOf } from './command.ts'
+import { Lines } from './lines.ts'
+import { StderrTail } from './stderr-tail.ts'
+
+const lineLengthMax = 4_000_000
+const logLengthMax = 2_000
+/** How much input may wait for a program that does not read. */
+const unreadLengthMax = 64_000_000
+/** Go's `bufio.Scanner`, and so Maelstrom's Go library, gives up on a longer line. */
+const scannerLengthMax = 65_536
+/** How long the pipes may stay open after the program has ended or lost its input. */
+const drainMs = 1_000
+const isWindows = process.platform === 'win32'
+
+/** Hears what a child does. */
+export interface ChildListener {
+  printed(line: string): void
+  logged(line: string): void
+  /** Called at most once, and never after `kill`. */
+  failed(error: ProgramError): void
+}
+
+/** A program under test. It runs in a process group of its own, because it is often a script that starts another. */
+export class Child {
+  /** The children that must not outlive this process. */
+  static readonly #running = new Set<Child>()
+  static readonly #killAll = (): void => {
+    for (const child of Child.#running) child.#killGroup()
+  }
+
+  readonly #name: string
+  readonly #process: ChildProcessWithoutNullStreams
+  readonly #closed: Promise<unknown>
+  readonly #stdout: Lines
+  readonly #tail = new StderrTail()
+  #listener: ChildListener | undefined
+  #unwritten = ''
+  #longestInput = 0
+  #printedLength = 0
+
+  /** `name` begins the sentences about this child. */
+  constructor(name: string, [file, ...args]: Command, listener: ChildListener) {
+    this.#name = name
+    this.#listener = listener
+    const child = spawn(file, args, { detached: !isWindows, windowsHide: true })
+    this.#process = child
+    if (Child.#running.size === 0) process.on('exit', Child.#killAll)
+    Child.#running.add(this)
+    this.#stdout = new Lines(lineLengthMax, (line, isCut) => {
+      if (!isCut) return this.#listener?.printed(line)
+      const text = `${name} printed a line of more than ${lineLengthMax} characters: ${clipped(line)}`
+      this.#fail(new ProgramError('bad-output', text))
+    })
+    const stderr = new Lines(logLengthMax, (line, isCut) => {
+      this.#tail.push(line)
+      this.#listener?.logged(isCut ? `${line}…` : line)
+    })
+    this.#closed = new Promise((resolve) => child.on('close', resolve))
+    child.on('error', (error) => this.#fail(startErrorOf(file, error)))
+    child.on('exit', (code, signal) => {
+      this.#killGroup()
+      void this.#drained().then(() => this.#exited(signal ?? `code ${code}`))
+    })
+    // A write to a program that has ended fails, and its exit says more.
+    child.stdin.on('error', () => undefined)
+    child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      this.#printedLength += text.length
+      this.#stdout.push(text)
+    })
+    child.stderr.setEncoding('utf8').on('data', (text: string) => stderr.push(text))
+    child.stderr.on('end', () => stderr.end())
+  }
+
+  /** Adds a line to the input. `flush` sends it. */
+  write(line: string): void {
+    this.#unwritten += `${line}\n`
+    this.#longestInput = Math.max(this.#longestInput, line.length)
+  }
+
+  flush(): void {
+    if (this.#unwritten === '') return
+    const { stdin } = this.#process
+    stdin.write(this.#unwritten)
+    this.#unwritten = ''
+    if (stdin.writableLength <= unreadLengthMax) return
+    const text = `${this.#name} does not keep up with its stdin, where ${unreadLengthMax / 1e6} MB are waiting`
+    this.#fail(new ProgramError('silent', text, this.#tail.shown))
+  }
+
+  /**
+   * Finds out why an answer is overdue. It closes the program's input, because most programs then exit and flush
+   * their output. `overdue` follows the name: 'did not answer init'.
+   */
+  async explainSilence(overdue: string): Promise<ProgramError> {
+    const [{ partial }, printedLength, stderr] = [
+      this.#stdout,
+      this.#printedLength,
+      this.#tail.shown,
+    ]
+    this.#listener = undefined
+    this.#process.stdin.end()
+    await this.#drained()
+    const reason =
+      this.#printedLength > printedLength
+        ? 'its output came only when its stdin was closed, so handle each line as it comes, and flush stdout after each reply'
+        : partial === ''
+          ? 'check that it reads stdin line by line, prints its reply, and flushes stdout'
+          : `its output does not end with a newline: ${clipped(partial)}`
+    return new ProgramError('silent', `${this.#name} ${overdue}: ${reason}`, stderr)
+  }
+
+  /** Ends the program and all that it started. */
+  async kill(): Promise<void> {
+    this.#listener = undefined
+    this.#killGroup()
+    await this.#drained()
+    const { stdin, stdout, stderr } = this.#process
+    for (const pipe of [stdin, stdout, stderr]) pipe.destroy()
+  }
+
+  async #drained(): Promise<void> {
+    await Promise.race([this.#closed, sleep(drainMs, undefined, { ref: false })])
+  }
+
+  #killGroup(): void {
+    const { pid } = this.#process
+    if (!Child.#running.delete(this)) return
+    if (Child.#running.size === 0) process.off('exit', Child.#killAll)
+    if (pid === undefined) return
+    try {
+      if (isWindows) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'])
+      else process.kill(-pid, 'SIGKILL')
+    } catch {
+      // The group has no process left.
+    }
+  }
+
+  #exited(how: string): void {
+    const { reason, shown } = this.#tail
+    const long =
+      this.#longestInput < scannerLengthMax
+        ? ''
+        : ` after an input line of ${this.#longestInput} characters (Go's library reads at most 64 KiB)`
+    const why = how === 'code 0' ? 'a node must keep reading stdin until it is closed' : reason
+    const text = `${this.#name} exited with ${how}${long}${why === undefined ? '' : `: ${why}`}`
+    this.#fail(new ProgramError('exited', text, shown))
+  }
+
+  #fail(error: ProgramError): void {
+    const listener = this.#listener
+    this.#listener = undefined
+    listener?.failed(error)
+  }
+}

@@ -1,0 +1,51 @@
+import { existsSync, statSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { ProgramError } from '../program-error.ts'
+
+/** A program and its arguments. No shell reads them. */
+export type Command = readonly [file: string, ...args: string[]]
+
+/** Reads the value of `--bin`: the path of a file, or a command line such as `java Main.java`, with quotes if needed. */
+export function commandOf(text: string): Command {
+  if (isFile(text)) return [resolve(text)]
+  const [file = '', ...args] = Array.from(text.matchAll(/(?:"[^"]*"|'[^']*'|\S)+/g), ([word]) =>
+    word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2'),
+  )
+  if (file === '') throw new ProgramError('cannot-start', 'The command is empty')
+  return [isFile(file) ? resolve(file) : file, ...args]
+}
+
+/** Says why the operating system could not start a file. */
+export function startErrorOf(file: string, error: NodeJS.ErrnoException): ProgramError {
+  return new ProgramError('cannot-start', `Cannot start ${file}: ${reasonOf(file, error)}`)
+}
+
+const interpreters: Readonly<Record<string, string>> = {
+  java: 'java',
+  jar: 'java -jar',
+  py: 'python3',
+  js: 'node',
+  rb: 'ruby',
+  go: 'go run',
+}
+
+function reasonOf(file: string, { code, message }: NodeJS.ErrnoException): string {
+  if (!existsSync(file)) {
+    return /[/\\]/.test(file)
+      ? 'there is no such file'
+      : 'it is neither a file here nor on the PATH'
+  }
+  if (!isFile(file)) return 'it is a directory, so name the program in it'
+  if (code === 'ENOENT') {
+    return 'the interpreter in its first line (#!) is missing, or that line ends with a carriage return'
+  }
+  if (code !== 'EACCES') return message
+  const interpreter = interpreters[/\.(\w+)$/.exec(file)?.[1] ?? '']
+  return typeof interpreter === 'string'
+    ? `it is not executable, so run it with --bin "${interpreter} ${file}"`
+    : 'it is not executable, so run chmod +x on it'
+}
+
+function isFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile()
+}

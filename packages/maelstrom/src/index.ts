@@ -1,0 +1,5 @@
+export type { Command } from './children/command.ts'
+export type { TestOptions, TestSettings } from './options.ts'
+export { ProgramError, type ProgramErrorCode } from './program-error.ts'
+export { type RunOptions, type TestResult, testProgram } from './real-time/test-program.ts'
+export type { Figures, Latencies } from './run/figures.ts'

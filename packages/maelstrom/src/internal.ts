@@ -1,0 +1,3 @@
+/** What only Lockstep's own packages use. It may change in any release. */
+export { commandOf } from './children/command.ts'
+export { latencyDistributions, nemesisNames, topologyNames, workloadNames } from './options.ts'

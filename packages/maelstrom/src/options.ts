@@ -1,0 +1,122 @@
+import { type IsolationLevel, isolationLevels } from '@lockstep/check/isolation'
+import type { Milliseconds } from '@lockstep/process'
+import { checkOptions, InvalidOptionError, type OptionRule, option } from '@lockstep/process/async'
+
+/** The workloads, by Maelstrom's names. */
+export const workloadNames = [
+  'echo',
+  'unique-ids',
+  'broadcast',
+  'g-set',
+  'g-counter',
+  'pn-counter',
+  'lin-kv',
+  'txn-list-append',
+  'txn-rw-register',
+  'kafka',
+] as const
+
+export const latencyDistributions = ['constant', 'uniform', 'exponential'] as const
+export const nemesisNames = ['partition', 'kill'] as const
+export const topologyNames = ['grid', 'line', 'total', 'tree', 'tree2', 'tree3', 'tree4'] as const
+
+/** What a test does. The names and defaults are those of Maelstrom's flags. */
+export interface TestSettings {
+  readonly workload: (typeof workloadNames)[number]
+  /** Default: 5. */
+  readonly nodeCount: number
+  /** How many clients there are. Default: one for each node. */
+  readonly concurrency: number
+  /** How long the clients send requests. Default: a minute. */
+  readonly timeLimitMs: Milliseconds
+  /** Requests per second, of all clients together. Default: 5. */
+  readonly rate: number
+  /** The mean delay between servers. Default: 0. */
+  readonly latencyMs: Milliseconds
+  /** Default: `constant`. */
+  readonly latencyDist: (typeof latencyDistributions)[number]
+  /** The faults. `kill` ends a node with SIGKILL and starts it again. Default: none. */
+  readonly nemesis: readonly (typeof nemesisNames)[number][]
+  /** The mean length of a fault, and of the pause after it. Default: 10 seconds. */
+  readonly nemesisIntervalMs: Milliseconds
+  /** The neighbours that `broadcast` suggests. Default: `grid`. */
+  readonly topology: (typeof topologyNames)[number]
+  /** The share of the requests that must succeed. Default: 0. */
+  readonly availability: number
+  /** For transactions. Default: `strict-serializable`. */
+  readonly consistencyModels: readonly IsolationLevel[]
+  /** How many keys are in use at a time. Default: 1 for `lin-kv`, 4 for `kafka`, 10 for transactions. */
+  readonly keyCount: number | undefined
+  /** Default: 4. */
+  readonly maxTxnLength: number
+  /** A key is retired after this many writes. Default: 16, and 1,024 for `kafka`. */
+  readonly maxWritesPerKey: number | undefined
+  /** How long the nodes may converge before the final reads. Default: 10 seconds. */
+  readonly recoveryMs: Milliseconds
+  /** Decides the requests, faults and delays. The program's own timing still differs between runs. Default: 0. */
+  readonly seed: number
+}
+
+/** A workload, and the settings that differ from the defaults. */
+export type TestOptions = Pick<TestSettings, 'workload'> & {
+  readonly [Name in keyof TestSettings]?: TestSettings[Name] | undefined
+}
+
+const hourMs = 3_600_000
+const requestsMax = 200_000
+
+/** @throws `InvalidOptionError` */
+export function settingsOf(options: TestOptions): TestSettings {
+  checkOptions(options, {
+    workload: option.required(option.oneOf(...workloadNames)),
+    nodeCount: option.count({ max: 100 }),
+    concurrency: option.count({ max: 1_000 }),
+    timeLimitMs: option.duration({ max: hourMs }),
+    rate: option.number({ min: 0.01, max: 100_000 }),
+    latencyMs: option.duration({ min: 0, max: 60_000 }),
+    latencyDist: option.oneOf(...latencyDistributions),
+    nemesis: listOf(nemesisNames, 0),
+    nemesisIntervalMs: option.duration({ min: 100, max: hourMs }),
+    topology: option.oneOf(...topologyNames),
+    availability: option.number({ min: 0, max: 1 }),
+    consistencyModels: listOf(isolationLevels, 1),
+    keyCount: option.count({ max: 1_000 }),
+    maxTxnLength: option.count({ max: 100 }),
+    maxWritesPerKey: option.count(),
+    recoveryMs: option.duration({ min: 0, max: hourMs }),
+    seed: option.count({ min: 0, max: 2 ** 32 - 1 }),
+  })
+  const { workload, nodeCount = 5, timeLimitMs = 60_000, rate = 5 } = options
+  if ((rate * timeLimitMs) / 1_000 > requestsMax) {
+    throw new InvalidOptionError(
+      `A test has at most ${requestsMax} requests. Lower the rate or the time limit`,
+    )
+  }
+  return {
+    workload,
+    nodeCount,
+    concurrency: options.concurrency ?? nodeCount,
+    timeLimitMs,
+    rate,
+    latencyMs: options.latencyMs ?? 0,
+    latencyDist: options.latencyDist ?? 'constant',
+    nemesis: options.nemesis ?? [],
+    nemesisIntervalMs: options.nemesisIntervalMs ?? 10_000,
+    topology: options.topology ?? 'grid',
+    availability: options.availability ?? 0,
+    consistencyModels: options.consistencyModels ?? ['strict-serializable'],
+    keyCount: options.keyCount,
+    maxTxnLength: options.maxTxnLength ?? 4,
+    maxWritesPerKey: options.maxWritesPerKey,
+    recoveryMs: options.recoveryMs ?? 10_000,
+    seed: options.seed ?? 0,
+  }
+}
+
+function listOf(names: readonly unknown[], lengthMin: number): OptionRule {
+  return (value) =>
+    value === undefined ||
+    (Array.isArray(value) && value.length >= lengthMin && value.every((one) => names.includes(one)))
+      ? undefined
+      : `a list of ${names.join(', ')}`
+}

@@ -1,0 +1,100 @@
+import type { Milliseconds, NodeId, Verdict } from '@lockstep/process'
+import { checkOptions, option } from '@lockstep/process/async'
+import type { Lab, Run } from '@lockstep/sim'
+import type { Command } from '../children/command.ts'
+import { settingsOf, type TestOptions } from '../options.ts'
+import { type Figures, figuresOf } from '../run/figures.ts'
+import { TestState } from '../run/test-state.ts'
+import { judgeRun } from '../run/verdict.ts'
+import { callsOf } from '../workloads/calls.ts'
+import { PacedRun } from './paced-run.ts'
+
+/** How the OS processes of a test are run and watched. */
+export interface RunOptions {
+  /** How long a node may take to answer `init`. Default: 10 seconds, and 2 more for each further node. */
+  readonly initTimeoutMs?: Milliseconds | undefined
+  /** Gets each line of a node's stderr. */
+  readonly onLog?: (node: NodeId, line: string) => void
+  /** Ends the test and its programs. */
+  readonly signal?: AbortSignal
+}
+
+/** What a test found. */
+export interface TestResult {
+  readonly verdict: Verdict
+  readonly figures: Figures
+  /** The longest time by which the runner handled an event too late. */
+  readonly lagMs: Milliseconds
+  /** What else a reader should know, as sentences. */
+  readonly notes: readonly string[]
+  /** The lab and the run with its whole trace, for pictures. Absent if the run was given up. */
+  readonly simulation?: { readonly lab: Lab; readonly run: Run }
+}
+
+/** The settings that only some workloads read. */
+const specific = [
+  'topology',
+  'consistencyModels',
+  'keyCount',
+  'maxTxnLength',
+  'maxWritesPerKey',
+] as const
+
+/**
+ * Runs a program that speaks Maelstrom's protocol as every node of a cluster, in real time, and checks what the
+ * clients saw. No process that it starts outlives the returned promise.
+ *
+ * @throws `ProgramError` if the program does not start, exits, or breaks the protocol, and `InvalidOptionError`.
+ */
+export async function testProgram(
+  command: Command,
+  options: TestOptions,
+  runOptions: RunOptions = {},
+): Promise<TestResult> {
+  const state = new TestState(settingsOf(options))
+  checkOptions(runOptions, {
+    initTimeoutMs: option.duration(),
+    onLog: option.callback,
+    signal: option.having('throwIfAborted'),
+  })
+  const {
+    initTimeoutMs = 8_000 + 2_000 * state.nodes.length,
+    onLog = () => {},
+    signal,
+  } = runOptions
+  const paced = new PacedRun(state, { command, initTimeoutMs, onLog })
+  const givenUp = await paced.complete(signal)
+  const { lab, execution, monitor } = paced
+  const { lagMs, overload } = monitor
+  const run = givenUp === undefined ? execution.finish() : undefined
+  const calls = callsOf(execution.history)
+  // The simulator's own verdicts say whether the run reached its end.
+  const cut = givenUp ?? run?.verdicts.find(({ is }) => is !== 'holds')
+  const verdict = cut ?? judgeRun(state, calls, overload)
+  const notes = [
+    state.strayReply,
+    overload &&
+      verdict.is !== 'unknown' &&
+      `The machine was overloaded (${overload.text}), so the figures may be too high`,
+    ...ineffective(state, options),
+  ]
+  return {
+    verdict,
+    figures: figuresOf(state, calls, verdict.is === 'holds'),
+    lagMs,
+    notes: notes.filter((note) => typeof note === 'string'),
+    ...(run && { simulation: { lab, run: { ...run, verdict, verdicts: [verdict] } } }),
+  }
+}
+
+/** Maelstrom accepts options that do nothing, so scripts have them. */
+function ineffective({ workload, settings }: TestState, options: TestOptions): readonly string[] {
+  const unread = specific.filter(
+    (name) => options[name] !== undefined && workload.takes?.includes(name) !== true,
+  )
+  const isAlone = settings.nodeCount === 1 && settings.nemesis.includes('partition')
+  return [
+    ...unread.map((name) => `${name} has no effect on the workload ${settings.workload}`),
+    ...(isAlone ? ['A single node cannot be partitioned'] : []),
+  ]
+}

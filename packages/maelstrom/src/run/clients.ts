@@ -1,0 +1,88 @@
+import type { Milliseconds, NodeId } from '@lockstep/process'
+import type { ClientSeat, OperationOutcome } from '@lockstep/sim'
+import { clipped } from '../clipped.ts'
+import { ProgramError } from '../program-error.ts'
+import { type Json, jsonText } from '../protocol/json.ts'
+import { exactEnvelope, isDefinite, type LinePacket } from '../protocol/message.ts'
+import type { Operation } from '../workloads/calls.ts'
+import type { Send } from '../workloads/workload.ts'
+import type { TestState } from './test-state.ts'
+
+type Seat = ClientSeat<object, Operation, Json>
+
+/** A client leaves out requests that are later than this, so a timeout is not followed by a burst. */
+const latenessMaxMs = 1_000
+
+/** The clients of one run. */
+export class Clients {
+  readonly #state: TestState
+  readonly #timeoutMs: Milliseconds
+  /** When each client last got a reply or gave up, or at the latest will. The final reads are not counted. */
+  readonly #busyUntilMs = new Map<NodeId, Milliseconds>()
+
+  constructor(state: TestState) {
+    this.#state = state
+    this.#timeoutMs = state.workload.timeoutMs?.(state.settings) ?? 5_000
+  }
+
+  /** Runs the operations of one client. */
+  async run(seat: Seat): Promise<void> {
+    const { port, operations, scenario } = seat
+    const { workload } = this.#state
+    const perform = workload.session?.() ?? ((request, send) => send(request))
+    for (const [atMs, operation] of operations) {
+      const send: Send = (request) => this.#send(seat, { ...operation, request })
+      if (atMs > port.elapsed()) await port.sleep(atMs - port.elapsed())
+      if (operation.isFinal) {
+        await this.#recovery(seat)
+        const requests = scenario.work.script.map(([, , { request }]) => request)
+        await workload.finalRead?.(send, requests)
+      } else if (port.elapsed() <= Math.min(atMs + latenessMaxMs, scenario.healMs)) {
+        this.#busyUntilMs.set(port.id, port.elapsed() + this.#timeoutMs)
+        await perform(operation.request, send)
+        this.#busyUntilMs.set(port.id, port.elapsed())
+      }
+    }
+  }
+
+  /** The recovery begins after the last reply, so a slow request does not shorten it. */
+  async #recovery({ port }: Seat): Promise<void> {
+    const endMs = Math.max(...this.#busyUntilMs.values()) + this.#state.settings.recoveryMs + 1
+    if (endMs > port.elapsed()) await port.sleep(endMs - port.elapsed())
+  }
+
+  async #send({ port, record }: Seat, operation: Operation): Promise<Json | undefined> {
+    const { node, request } = operation
+    const id = record.invoke(operation)
+    const packet = { type: request.type, body: request }
+    const reply = (await port.call(node, packet, this.#timeoutMs)) as LinePacket | undefined
+    const outcome: OperationOutcome<Json> =
+      reply === undefined
+        ? { type: 'info', why: `no reply within ${this.#timeoutMs} ms` }
+        : this.#outcomeOf(operation, reply.line)
+    if (outcome.type === 'ok') record.ok(id, outcome.value)
+    else record[outcome.type](id, outcome.why)
+    return outcome.type === 'ok' ? outcome.value : undefined
+  }
+
+  #outcomeOf({ node, request }: Operation, line: string): OperationOutcome<Json> {
+    const { body } = exactEnvelope(line)
+    const wrong = (name: string, expected: string): OperationOutcome<Json> => {
+      const text = `${node} answered ${clipped(jsonText(request))} with ${clipped(jsonText(body))}, but "${name}" must be ${expected}`
+      this.#state.mistake ??= new ProgramError('wrong-reply', text)
+      return { type: 'info', why: 'a wrong reply' }
+    }
+    const { type, code, text } = body
+    if (type === 'error') {
+      if (typeof code !== 'number') return wrong('code', 'the number of the error')
+      const why = `error ${code}${typeof text === 'string' ? `, ${clipped(text, 100)}` : ''}`
+      return { type: isDefinite(code) ? 'fail' : 'info', why }
+    }
+    if (type !== `${request.type}_ok`) return wrong('type', `"${request.type}_ok" or "error"`)
+    const field = this.#state.workload.results[request.type]
+    if (field === undefined) return { type: 'ok', value: null }
+    const value = body[field.name]
+    if (!field.is(value, request)) return wrong(field.name, field.expected)
+    return { type: 'ok', value: value ?? null }
+  }
+}

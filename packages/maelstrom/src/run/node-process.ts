@@ -1,0 +1,152 @@
+import type { Context, NodeId, Process } from '@lockstep/process'
+import { clipped } from '../clipped.ts'
+import { ProgramError } from '../program-error.ts'
+import {
+  type Body,
+  type Envelope,
+  isClient,
+  lineOf,
+  numbered,
+  type Packet,
+  readEnvelope,
+  typeOf,
+} from '../protocol/message.ts'
+import { services } from '../services/services.ts'
+import type { TestState } from './test-state.ts'
+
+/** The timer on which a node sends what its program has printed. */
+export const outputTimer = 'output'
+
+/** The sender of `init`. It is no participant of the simulation. */
+const setupClient = 'c0'
+/** How many lines of an incarnation's stderr the trace keeps. */
+const tracedLogsMax = 5_000
+
+/** One incarnation of a node in the simulator. It turns deliveries into a program's input, and its output into sends. */
+export class NodeProcess implements Process<Packet> {
+  readonly #context: Context
+  readonly #state: TestState
+  readonly #write: (line: string) => void
+  readonly #setup: readonly Body[]
+  /** How many requests of the setup the program has answered. */
+  #answered = 0
+  /** After a restart, the input that waits for the end of the setup. */
+  #held: string[] = []
+  #printed: string[] = []
+  #logged: string[] = []
+  #lineCount = 0
+  #logCount = 0
+
+  constructor(context: Context, state: TestState, write: (line: string) => void) {
+    this.#context = context
+    this.#state = state
+    this.#write = write
+    const { nodes, workload, settings } = state
+    const init = { type: 'init', node_id: context.id, node_ids: nodes }
+    this.#setup = workload.setup === undefined ? [init] : [init, workload.setup(nodes, settings)]
+  }
+
+  /** The type of the setup request that the program has yet to answer. */
+  get awaited(): string | undefined {
+    return this.#setup[this.#answered]?.type
+  }
+
+  /** Whether `outputTimer` has work to do. */
+  get hasOutput(): boolean {
+    return this.#printed.length > 0 || this.#logged.length > 0
+  }
+
+  /** Takes a line of the program's stdout. */
+  printed(line: string): void {
+    this.#printed.push(line)
+  }
+
+  /** Takes a line of the program's stderr. */
+  logged(line: string): void {
+    if (++this.#logCount <= tracedLogsMax) this.#logged.push(clipped(line, 300))
+  }
+
+  start(): void {
+    this.#continueSetup()
+  }
+
+  receive(from: NodeId, packet: Packet): void {
+    const { id, incarnation } = this.#context
+    const line =
+      'line' in packet
+        ? packet.line
+        : lineOf(this.#state.nextId(), from, id, { ...packet.body, msg_id: packet.id })
+    // A program may need a service to answer `init`.
+    if (incarnation > 1 && this.awaited !== undefined && !services.has(from)) this.#held.push(line)
+    else this.#write(line)
+  }
+
+  timeout(): void {
+    const [printed, logged] = [this.#printed, this.#logged]
+    this.#printed = []
+    this.#logged = []
+    for (const line of logged) this.#context.mark('log', line)
+    for (const line of printed) this.#route(line)
+  }
+
+  view(): unknown {
+    return { role: 'node' }
+  }
+
+  #route(line: string): void {
+    const state = this.#state
+    this.#lineCount++
+    if (line.trim() === '') return
+    const envelope = readEnvelope(line)
+    if (typeof envelope === 'string') return this.#refuse(line, envelope)
+    const { dest, body } = envelope
+    if (dest === setupClient) return this.#onSetupReply(line, envelope)
+    const packet = { type: typeOf(body), line: numbered(state.nextId(), line, envelope) }
+    const re = body['in_reply_to']
+    if (state.servers.has(dest)) {
+      state.serverMessages++
+      this.#context.send(dest, packet)
+    } else if (!isClient(dest)) {
+      this.#refuse(line, 'has a "dest" that is no node, client or service')
+    } else if (typeof re === 'number') {
+      const reply: Packet = { ...packet, re }
+      this.#context.send(dest, reply)
+    } else {
+      state.strayReply ??= `${this.#place()} goes to a client, but has no number "in_reply_to": ${clipped(line)}`
+    }
+  }
+
+  #onSetupReply(line: string, { body }: Envelope): void {
+    const { awaited } = this
+    const [re, expected] = [body['in_reply_to'], this.#answered + 1]
+    // Libraries that acknowledge `init` by themselves make some programs answer it twice.
+    if (awaited === undefined || (typeof re === 'number' && re >= 1 && re < expected)) return
+    if (re === expected && body['type'] === `${awaited}_ok`) {
+      this.#answered++
+      this.#continueSetup()
+      return
+    }
+    const text = `${this.#place()} must answer ${awaited} with "type": "${awaited}_ok" and "in_reply_to": ${expected}, but it is ${clipped(line)}`
+    this.#state.mistake ??= new ProgramError('wrong-reply', text)
+  }
+
+  #continueSetup(): void {
+    const request = this.#setup[this.#answered]
+    if (request === undefined) {
+      for (const line of this.#held) this.#write(line)
+      this.#held = []
+      return
+    }
+    const body = { ...request, msg_id: this.#answered + 1 }
+    this.#write(lineOf(this.#state.nextId(), setupClient, this.#context.id, body))
+  }
+
+  #refuse(line: string, problem: string): void {
+    const text = `${this.#place()} ${problem}: ${clipped(line)}`
+    this.#state.mistake ??= new ProgramError('bad-output', text)
+  }
+
+  #place(): string {
+    return `Line ${this.#lineCount} of ${this.#context.id}'s stdout`
+  }
+}

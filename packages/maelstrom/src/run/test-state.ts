@@ -1,0 +1,35 @@
+import type { NodeId } from '@lockstep/process'
+import type { TestSettings } from '../options.ts'
+import type { ProgramError } from '../program-error.ts'
+import { services } from '../services/services.ts'
+import type { Workload } from '../workloads/workload.ts'
+import { workloads } from '../workloads/workloads.ts'
+
+/** What the nodes, services and clients of one run share. */
+export class TestState {
+  readonly settings: TestSettings
+  readonly workload: Workload
+  /** Programs rely on these names: n0, n1 and so on. */
+  readonly nodes: readonly NodeId[]
+  /** The nodes and the services. */
+  readonly servers: ReadonlySet<NodeId>
+  /** The first mistake of the program. It ends the run. */
+  mistake: ProgramError | undefined
+  /** A sentence about the first message to a client that had no `in_reply_to`. */
+  strayReply: string | undefined
+  /** How many messages were sent from one server to another. */
+  serverMessages = 0
+  #lastId = 0
+
+  constructor(settings: TestSettings) {
+    this.settings = settings
+    this.workload = workloads[settings.workload]
+    this.nodes = Array.from({ length: settings.nodeCount }, (_, index) => `n${index}`)
+    this.servers = new Set([...this.nodes, ...services.keys()])
+  }
+
+  /** The `id` of the next message. */
+  nextId(): number {
+    return ++this.#lastId
+  }
+}

@@ -1,0 +1,71 @@
+import type { Verdict } from '@lockstep/process'
+import { worstOf } from '@lockstep/sim'
+import type { Call } from '../workloads/calls.ts'
+import type { TestState } from './test-state.ts'
+
+const promptMs = 250
+const recoveryMinMs = 20 * promptMs
+
+/** How far the machine kept a run from its real time. */
+export interface Overload {
+  /** Whether the runner itself stood still, so that requests and faults did not happen as planned. */
+  readonly isStalled: boolean
+  /** What was measured, as a clause. */
+  readonly text: string
+}
+
+/**
+ * The verdict on the calls of a run.
+ *
+ * A contradiction between replies is true on any machine. A missing reply, or a value that had not spread by the
+ * final reads, can also be the fault of an overloaded one, and is then `unknown`. But nodes that answer promptly after
+ * a long recovery have no backlog, so what they lack then is lost.
+ */
+export function judgeRun(state: TestState, calls: readonly Call[], overload?: Overload): Verdict {
+  const { workload, settings } = state
+  const checked = workload.judge(calls, settings)
+  const finals = calls.filter(({ isFinal }) => isFinal)
+  if (checked.is === 'violated') {
+    const culprits = new Set(checked.operations)
+    const hasSettled =
+      overload?.isStalled !== true && settings.recoveryMs >= recoveryMinMs && finals.every(isPrompt)
+    if (hasSettled || !finals.some(({ id }) => culprits.has(id))) return checked
+  }
+  const missed = [unanswered(calls), unreadNode(calls), unavailable(calls, settings.availability)]
+  const verdict = worstOf([checked, ...missed.filter((one) => one !== undefined)])
+  if (overload === undefined || (verdict.is === 'holds' && !overload.isStalled)) return verdict
+  const text = `Unknown: the machine was overloaded (${overload.text}), so this result does not count. ${verdict.text}`
+  return { is: 'unknown', by: 'overload', text }
+}
+
+function isPrompt({ outcome, invokedAt, endedAt }: Call): boolean {
+  return outcome === 'ok' && endedAt - invokedAt <= promptMs * 1_000
+}
+
+/** A node that refuses or ignores everything breaks no rule of safety. */
+function unanswered(calls: readonly Call[]): Verdict | undefined {
+  const served = new Set(
+    calls.flatMap((call) => (call.outcome === 'ok' ? [call.request.type] : [])),
+  )
+  // A right store may refuse every compare-and-set of a short test.
+  const first = calls.find(({ request: { type } }) => type !== 'cas' && !served.has(type))
+  if (first === undefined) return undefined
+  const text = `No ${first.request.type} request succeeded. The first went to ${first.node}, and got ${first.why}`
+  return { is: 'violated', by: 'progress', text, operations: [first.id] }
+}
+
+function unreadNode(calls: readonly Call[]): Verdict | undefined {
+  const failed = calls.find(({ isFinal, outcome }) => isFinal && outcome !== 'ok')
+  if (failed === undefined) return undefined
+  const text = `The final ${failed.request.type} of ${failed.node} got ${failed.why}, although the faults had ended`
+  return { is: 'violated', by: 'progress', text, operations: [failed.id] }
+}
+
+function unavailable(calls: readonly Call[], share: number): Verdict | undefined {
+  const failed = calls.filter(({ outcome }) => outcome !== 'ok')
+  const [first] = failed
+  const succeeded = calls.length - failed.length
+  if (first === undefined || succeeded / calls.length >= share) return undefined
+  const text = `Not available enough: ${succeeded} of ${calls.length} requests succeeded. The first that did not went to ${first.node}, and got ${first.why}`
+  return { is: 'violated', by: 'availability', text, operations: [first.id] }
+}

@@ -1,0 +1,21 @@
+import { clipped } from '../clipped.ts'
+import { jsonText } from '../protocol/json.ts'
+import type { Workload } from './workload.ts'
+
+/** Each reply repeats the string of its request. */
+export const echo: Workload = {
+  requests: (below) => () => ({ type: 'echo', echo: `Please echo ${below(128)}` }),
+  results: {
+    echo: { name: 'echo', expected: 'the string of the request', is: (text) => text !== undefined },
+  },
+  judge(calls) {
+    const answered = calls.filter(({ outcome }) => outcome === 'ok')
+    const wrong = answered.find(({ request, result }) => result !== request['echo'])
+    if (wrong === undefined) {
+      return { is: 'holds', text: `Echoed: ${answered.length} of ${calls.length} requests` }
+    }
+    const [asked, got] = [jsonText(wrong.request['echo']), clipped(jsonText(wrong.result))]
+    const text = `Wrong echo: ${wrong.node} answered ${asked} with ${got}`
+    return { is: 'violated', by: 'echo', text, operations: [wrong.id] }
+  },
+}

@@ -1,0 +1,89 @@
+/** The workload `kafka`: append-only logs, which clients poll from their own offsets. */
+import { isList, isObject, type Json } from '../protocol/json.ts'
+import type { Body } from '../protocol/message.ts'
+import { ActiveKeys } from './active-keys.ts'
+import { judgeLogs, polledOf } from './kafka-checker.ts'
+import type { Send, Workload } from './workload.ts'
+
+/** The next offset to poll, by key. */
+type Positions = Map<string, number>
+
+export const kafka: Workload = {
+  takes: ['keyCount', 'maxWritesPerKey'],
+  requests(below, { keyCount = 4, maxWritesPerKey = 1_024 }) {
+    const keys = new ActiveKeys(below, keyCount, maxWritesPerKey)
+    return () => {
+      const drawn = below(10)
+      if (drawn < 5) {
+        const [key, msg] = keys.forWrite()
+        return { type: 'send', key: String(key), msg }
+      }
+      const type = drawn < 8 ? 'poll' : drawn < 9 ? 'commit_offsets' : 'list_committed_offsets'
+      return { type, keys: keys.all.map(String) }
+    }
+  },
+  results: {
+    send: { name: 'offset', expected: 'an integer from 0 to 2^53 - 1', is: isOffset },
+    poll: {
+      name: 'msgs',
+      expected: 'an object with a list of [offset, message] pairs for each key',
+      is: (msgs) =>
+        hasOnly(msgs, (pairs) => pairs === null || (isList(pairs) && pairs.every(isPair))),
+    },
+    list_committed_offsets: {
+      name: 'offsets',
+      expected: 'an object with an integer for each key',
+      is: (offsets) => hasOnly(offsets, Number.isSafeInteger),
+    },
+  },
+  session() {
+    const positions: Positions = new Map()
+    return (request, send) => {
+      const keys = request['keys'] as readonly string[]
+      if (request.type === 'poll') return poll(keys, positions, send)
+      if (request.type !== 'commit_offsets') return send(request)
+      const polled = [...positions].filter(([key]) => keys.includes(key))
+      const offsets = Object.fromEntries(polled.map(([key, next]) => [key, next - 1]))
+      return send({ type: request.type, offsets })
+    }
+  },
+  async finalRead(send, requests) {
+    const keys = [...new Set(requests.flatMap(keyOfSend))]
+    const positions: Positions = new Map()
+    // A right node returns each message once, so the last of these polls is empty at the latest.
+    for (let polls = 0; polls <= requests.length; polls++) {
+      if (!(await poll(keys, positions, send))) return
+    }
+  },
+  judge: judgeLogs,
+}
+
+/** Polls the keys, and moves the positions behind what came. Resolves with whether any moved. */
+async function poll(keys: readonly string[], positions: Positions, send: Send): Promise<boolean> {
+  const offsets = Object.fromEntries(keys.map((key) => [key, positions.get(key) ?? 0]))
+  let hasMoved = false
+  for (const [key, pairs] of polledOf((await send({ type: 'poll', offsets })) ?? null)) {
+    const last = pairs.at(-1)?.[0]
+    if (last === undefined || last < (positions.get(key) ?? 0)) continue
+    positions.set(key, last + 1)
+    hasMoved = true
+  }
+  return hasMoved
+}
+
+function keyOfSend({ key }: Body): readonly string[] {
+  return typeof key === 'string' ? [key] : []
+}
+
+function isOffset(value: Json | undefined): boolean {
+  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0
+}
+
+function isPair(value: Json): boolean {
+  return isList(value) && value.length === 2 && isOffset(value[0]) && Number.isInteger(value[1])
+}
+
+/** Go encodes an empty map as null. */
+function hasOnly(map: Json | undefined, is: (value: Json | undefined) => boolean): boolean {
+  return map === null || (isObject(map) && Object.values(map).every(is))
+}

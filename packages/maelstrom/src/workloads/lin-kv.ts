@@ -1,0 +1,42 @@
+import { judgeLinearizable, type KvOp, type KvValue, keyValue } from '@lockstep/check'
+import { clipped } from '../clipped.ts'
+import { jsonText } from '../protocol/json.ts'
+import { ActiveKeys } from './active-keys.ts'
+import { type Call, historyOf } from './calls.ts'
+import type { Workload } from './workload.ts'
+
+/** With few values, a compare-and-set often succeeds. */
+const valueCount = 5
+
+/** Reads, writes and compare-and-sets are linearizable. */
+export const linKv: Workload = {
+  takes: ['keyCount', 'maxWritesPerKey'],
+  requests(below, { keyCount = 1, maxWritesPerKey = 16 }) {
+    const keys = new ActiveKeys(below, keyCount, maxWritesPerKey)
+    return () => {
+      if (below(2) === 0) return { type: 'read', key: keys.forRead() }
+      const [key] = keys.forWrite()
+      return below(2) === 0
+        ? { type: 'write', key, value: below(valueCount) }
+        : { type: 'cas', key, from: below(valueCount), to: below(valueCount) }
+    }
+  },
+  results: {
+    read: { name: 'value', expected: "the key's value", is: (value) => value !== undefined },
+  },
+  timeoutMs: ({ latencyMs }) => Math.max(1_000, 10 * latencyMs),
+  judge: (calls) => judgeLinearizable(keyValue, historyOf(calls, opOf, resultOf)),
+}
+
+function opOf({ request: { type, key: name, value, from, to } }: Call): KvOp {
+  const key = jsonText(name)
+  if (type === 'read') return { type: 'get', key }
+  if (type === 'write') return { type: 'put', key, value: jsonText(value) }
+  return { type: 'cas', key, from: jsonText(from), to: jsonText(to) }
+}
+
+function resultOf({ request: { type }, result }: Call): KvValue {
+  if (type === 'write') return { type: 'done' }
+  if (type === 'cas') return { type: 'swapped', swapped: true }
+  return { type: 'value', value: result === null ? null : clipped(jsonText(result)) }
+}

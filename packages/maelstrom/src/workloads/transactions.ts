@@ -1,0 +1,58 @@
+import { checkIsolation, type Step } from '@lockstep/check/isolation'
+import { worstOf } from '@lockstep/sim'
+import { isInteger, isList, type Json, jsonText } from '../protocol/json.ts'
+import { ActiveKeys } from './active-keys.ts'
+import { historyOf } from './calls.ts'
+import type { Workload } from './workload.ts'
+
+export const txnListAppend: Workload = transactions(
+  'append',
+  'a list of integers',
+  (seen) => isList(seen) && seen.every(isInteger),
+)
+
+export const txnRwRegister: Workload = transactions('w', 'an integer', isInteger)
+
+/** Transactions of reads and of `write` steps keep the isolation levels of `consistencyModels`. */
+function transactions(
+  write: 'append' | 'w',
+  content: string,
+  isContent: (seen: Json | undefined) => boolean,
+): Workload {
+  const answers = (asked: Json, step: Json | undefined): boolean => {
+    if (!isList(asked) || !isList(step) || step.length !== 3) return false
+    if (asked[0] !== 'r') return jsonText(asked) === jsonText(step)
+    return step[0] === 'r' && step[1] === asked[1] && (step[2] === null || isContent(step[2]))
+  }
+  return {
+    takes: ['consistencyModels', 'keyCount', 'maxTxnLength', 'maxWritesPerKey'],
+    requests(below, { keyCount = 10, maxWritesPerKey = 16, maxTxnLength }) {
+      const keys = new ActiveKeys(below, keyCount, maxWritesPerKey)
+      const step = (): Json =>
+        below(2) === 0 ? ['r', keys.forRead(), null] : [write, ...keys.forWrite()]
+      return () => ({ type: 'txn', txn: Array.from({ length: 1 + below(maxTxnLength) }, step) })
+    },
+    results: {
+      txn: {
+        name: 'txn',
+        expected: `the steps of the request, with null or ${content} in each read`,
+        is: (steps, { txn }) =>
+          isList(steps) &&
+          isList(txn) &&
+          steps.length === txn.length &&
+          txn.every((asked, index) => answers(asked, steps[index])),
+      },
+    },
+    judge(calls, { consistencyModels }) {
+      const history = historyOf(
+        calls,
+        ({ request }) => request['txn'] as readonly Step[],
+        ({ result }) => result as readonly Step[],
+      )
+      const workload = write === 'w' ? 'rw-register' : 'list-append'
+      return worstOf(
+        consistencyModels.map((level) => checkIsolation(history, { workload, level }).verdict),
+      )
+    },
+  }
+}

@@ -1,0 +1,40 @@
+import type { Milliseconds, NodeId, Verdict } from '@lockstep/process'
+import type { TestSettings } from '../options.ts'
+import type { Json } from '../protocol/json.ts'
+import type { Body } from '../protocol/message.ts'
+import type { Call } from './calls.ts'
+
+/** Draws a whole number from 0 to below `bound`. */
+export type Below = (bound: number) => number
+
+/** The field that carries the result of a reply. */
+interface ResultField {
+  readonly name: string
+  /** Completes the sentence '… must be'. */
+  readonly expected: string
+  is(value: Json | undefined, request: Body): boolean
+}
+
+/** Sends a request. Resolves with the result field of its reply, or with `undefined` unless it succeeded. */
+export type Send = (request: Body) => Promise<Json | undefined>
+
+/** What the clients of a test ask, and how the replies are checked. */
+export interface Workload {
+  /** The settings that only some workloads read. */
+  readonly takes?: readonly (keyof TestSettings)[]
+  /** Makes the generator of all clients' requests. */
+  requests(below: Below, settings: TestSettings): () => Body
+  /** By the type of the request. The replies to other types are only acknowledgements. */
+  readonly results: Readonly<Record<string, ResultField>>
+  /** How long a client waits for a reply. Default: 5 seconds. */
+  timeoutMs?(settings: TestSettings): Milliseconds
+  /** A request that every node gets after `init`. */
+  setup?(nodes: readonly NodeId[], settings: TestSettings): Body
+  /** Makes the state of a client that turns each generated request into its own. By default it is sent as it is. */
+  session?(): (request: Body, send: Send) => Promise<unknown>
+  /** Reads everything from one node after the recovery. `requests` are all generated ones. */
+  finalRead?(send: Send, requests: readonly Body[]): Promise<unknown>
+  judge(calls: readonly Call[], settings: TestSettings): Verdict
+  /** For each value, how long reads could still miss it after it was known. */
+  stableLatenciesMs?(calls: readonly Call[]): readonly Milliseconds[]
+}

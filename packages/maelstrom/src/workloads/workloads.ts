@@ -1,0 +1,22 @@
+import type { TestSettings } from '../options.ts'
+import { gCounter, pnCounter } from './counters.ts'
+import { echo } from './echo.ts'
+import { kafka } from './kafka.ts'
+import { linKv } from './lin-kv.ts'
+import { broadcast, gSet } from './sets.ts'
+import { txnListAppend, txnRwRegister } from './transactions.ts'
+import { uniqueIds } from './unique-ids.ts'
+import type { Workload } from './workload.ts'
+
+export const workloads: Readonly<Record<TestSettings['workload'], Workload>> = {
+  echo,
+  'unique-ids': uniqueIds,
+  broadcast,
+  'g-set': gSet,
+  'g-counter': gCounter,
+  'pn-counter': pnCounter,
+  'lin-kv': linKv,
+  'txn-list-append': txnListAppend,
+  'txn-rw-register': txnRwRegister,
+  kafka,
+}

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest'
+import { virtualRun } from '../virtual-run.ts'
+
+const short = { workload: 'broadcast', nodeCount: 1, timeLimitMs: 500, recoveryMs: 0 } as const
+
+test.for([
+  ['starting up', /^Line 1 of n0's stdout is not JSON \(logs belong on stderr\): starting up$/],
+  ['{', /is not one JSON object/],
+  ['42', /is not a JSON object/],
+  ['{"level":"info"}', /has no string "dest"/],
+  ['{"dest":"n0"}', /has no string "src"/],
+  ['{"src":"n0","dest":"n0","body":"x"}', /has no object "body"/],
+  ['{"src":"n0","dest":"n7","body":{}}', /is no node, client or service/],
+  [
+    '{"src":"n0","dest":"c0","body":{"type":"init_ok"}}',
+    /must answer init with .*"in_reply_to": 1/,
+  ],
+  [`{"src":"n0","dest":"n0","body":{"a":${'['.repeat(999)}${']'.repeat(999)}}}`, /levels/],
+] as const)('a bad line on stdout is named: case %#', async ([line, said]) => {
+  const { state } = await virtualRun(short, (_, print) => print(line))
+  expect(state.mistake?.message).toMatch(said)
+})
+
+test.for([
+  [{ type: 'read' }, '"type" must be "read_ok" or "error"'],
+  [{ value: [] }, '"messages" must be a list of integers'],
+  [{ messages: ['1'] }, '"messages" must be a list of integers'],
+  [{ type: 'error' }, '"code" must be the number of the error'],
+] as const)('the reply %j to a read is named', async ([reply, said]) => {
+  const { state } = await virtualRun(short, (peer) => {
+    peer.on('broadcast', () => ({}))
+    peer.on('read', () => reply)
+  })
+  expect(state.mistake).toMatchObject({
+    code: 'wrong-reply',
+    message: expect.stringContaining(said),
+  })
+  expect(state.mistake?.message).toMatch(/^n0 answered \{/)
+})
+
+test('a reply without in_reply_to is noted', async () => {
+  const { state } = await virtualRun(short, (peer) =>
+    peer.on('topology', () => (peer.send('c1', { type: 'read_ok' }), {})),
+  )
+  expect(state.strayReply).toMatch(/^Line 2 of n0's stdout goes to a client/)
+})

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest'
+import type { Call } from '../../src/workloads/calls.ts'
+import { judgeLogs } from '../../src/workloads/kafka-checker.ts'
+
+type Step = Pick<Call, 'request' | 'result' | 'outcome'>
+
+const send = (msg: number, offset: number, outcome: Call['outcome'] = 'ok'): Step => ({
+  request: { type: 'send', key: 'k', msg },
+  result: outcome === 'ok' ? offset : null,
+  outcome,
+})
+
+/** `pairs` such as '0:1 1:2' are offsets with their messages. */
+const poll = (from: number, pairs: string): Step => ({
+  request: { type: 'poll', offsets: { k: from } },
+  result: { k: pairs.split(' ').map((pair) => pair.split(':').map(Number)) },
+  outcome: 'ok',
+})
+
+test.for([
+  ['offsets with gaps', [send(1, 3), send(2, 7), poll(0, '3:1 7:2')], /^Consistent/],
+  ['an unknown send that is there', [send(1, 0, 'info'), poll(0, '0:1')], /^Consistent/],
+  ['a failed send that is there', [send(1, 0, 'fail'), poll(0, '0:1')], /was not sent/],
+  ['a message before its send', [poll(0, '0:1'), send(1, 0), poll(0, '0:1')], /was not sent/],
+  ['two messages at an offset', [send(1, 0), send(2, 0), poll(0, '0:1')], /message 2 at offset 0/],
+  ['a message at two offsets', [send(1, 0), poll(0, '0:1 1:1')], /message 1 at offset 1/],
+  ['a skip', [send(1, 0), send(2, 1), poll(0, '1:2')], /skipped offset 0/],
+  ['a step back', [send(1, 0), send(2, 1), poll(1, '0:1 1:2')], /went back to offset 0/],
+  [
+    'a lost message',
+    [send(1, 0), send(2, 1), poll(0, '0:1')],
+    /message 2 at offset 1, but no poll/,
+  ],
+  ['a final poll without a reply', [send(1, 0), send(2, 1, 'info')], /^Unknown/],
+] as const)('%s is judged', ([, steps, said]) => {
+  const calls = steps.map((step, id): Call => {
+    const times = { invokedAt: 2 * id, endedAt: 2 * id + 1, isFinal: id === steps.length - 1 }
+    return { ...step, ...times, id, client: 'c1', node: 'n0', why: undefined }
+  })
+  expect(judgeLogs(calls).text).toMatch(said)
+})
