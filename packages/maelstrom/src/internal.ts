@@ -1,3 +1,5 @@
 /** What only Lockstep's own packages use. It may change in any release. */
+export { Child } from './children/child.ts'
 export { commandOf } from './children/command.ts'
 export { latencyDistributions, nemesisNames, topologyNames, workloadNames } from './options.ts'
+export { parseJson } from './protocol/json.ts'

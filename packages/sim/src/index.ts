@@ -34,7 +34,7 @@ export {
 } from './kit/define-lab.ts'
 export { fixedOperations } from './kit/fixed-operations.ts'
 export { type OperationOutcome, paced, type Perform } from './kit/paced.ts'
-export type { AsyncNode, NodeProgram } from './kit/protocols/async-node.ts'
+export type { AsyncNode, AsyncNodeView, NodeProgram } from './kit/protocols/async-node.ts'
 export { asyncProcess } from './kit/protocols/async-process.ts'
 export { asyncViews } from './kit/protocols/async-views.ts'
 export { calling, type CallingOptions, type NodeOperation } from './kit/protocols/calling.ts'

@@ -1,25 +1,34 @@
 import { randomInt } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
+import type { Command as ProgramCommand } from '@lockstep/maelstrom'
+import { commandOf } from '@lockstep/maelstrom/internal'
 import {
   type Challenge,
   gradeInThread,
+  gradeProgram,
+  type JavaFiles,
+  javaFilesOf,
   loadChallenges,
+  type Report,
   starterOf,
 } from '@lockstep/playground/challenges'
 import { messageOf } from '@lockstep/process/async'
 import { type Command, Option } from 'commander'
 import { seed } from '../terminal/arguments.ts'
+import { withForeignProgram } from '../terminal/foreign-program.ts'
 import { document, say, table } from '../terminal/output.ts'
 import { shellWord } from '../terminal/shell-word.ts'
 import { readText } from '../terminal/text-file.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
-import { reportDocument, reportLines } from './report.ts'
+import { type Answer, reportDocument, reportLines } from './report.ts'
 
 interface Options {
   readonly json?: boolean
   readonly from?: string
   readonly seed?: number
   readonly lang: 'en' | 'zh'
+  readonly language?: 'typescript' | 'java'
+  readonly bin?: string
   readonly hints?: boolean
   readonly solution?: boolean
 }
@@ -31,7 +40,18 @@ export function addChallenge(program: Command): void {
     .argument('[id]', 'the challenge; alone, it writes ID.ts and prints the task')
     .argument(
       '[file]',
-      'your answer, which runs with your rights; the exit code is 1 unless it passes',
+      'your answer in TypeScript or Java, which runs with your rights; the exit code is 1 unless it passes',
+    )
+    .addOption(
+      new Option('--language <name>', 'of the starter or solution; java writes Main.java')
+        .choices(['typescript', 'java'])
+        .conflicts(['bin', 'hints']),
+    )
+    .addOption(
+      new Option('--bin <command>', 'grade a program that speaks the stepped protocol').conflicts([
+        'hints',
+        'solution',
+      ]),
     )
     .option('--from <file>', "take a teacher's challenges from a file")
     .option('--seed <number>', 'the first of the fresh seeds; random by default', seed)
@@ -47,7 +67,7 @@ export function addChallenge(program: Command): void {
     .option('--json', 'print one JSON document')
     .addHelpText(
       'after',
-      '\nExamples:\n  lockstep challenge raft-commit\n  lockstep challenge raft-commit raft-commit.ts',
+      '\nExamples:\n  lockstep challenge raft-commit\n  lockstep challenge raft-commit raft-commit.ts\n  lockstep challenge paxos --language java\n  lockstep challenge paxos Main.java',
     )
     .action(act)
 }
@@ -57,13 +77,8 @@ async function act(
   file: string | undefined,
   options: Options,
 ): Promise<void> {
-  const { hints = false, solution = false, lang } = options
-  if ((hints || solution) && (id === undefined || file !== undefined)) {
-    throw new UsageError('--hints and --solution take the id of a challenge, and no file.')
-  }
-  if (options.seed !== undefined && file === undefined) {
-    throw new UsageError('--seed is for grading. Name a challenge and the file of your answer.')
-  }
+  const { hints = false, solution = false, lang, bin } = options
+  checkCall(id, file, options)
   const all = await loadChallenges(options.from)
   if (id === undefined) return list(all, options)
   const challenge = all.find((one) => one.id === id)
@@ -74,9 +89,48 @@ async function act(
   }
   const words = challenge.words[lang] ?? challenge.words.en
   if (hints) for (const hint of words.hints) say(`- ${hint}`)
-  else if (solution) say(`// ${words.explanation}\n${challenge.solution.trim()}`)
+  else if (solution) say(await solutionOf(challenge, options))
+  else if (bin !== undefined)
+    await withForeignProgram(() => gradeCommand(challenge, commandOf(bin), options))
   else if (file === undefined) await begin(challenge, options)
-  else await grade(challenge, file, options)
+  else await gradeFile(challenge, file, options)
+}
+
+function checkCall(id: string | undefined, file: string | undefined, options: Options): void {
+  const { hints = false, solution = false, bin, language } = options
+  if ((hints || solution) && (id === undefined || file !== undefined)) {
+    throw new UsageError('--hints and --solution take the id of a challenge, and no file.')
+  }
+  if ((bin ?? language) !== undefined && (id === undefined || file !== undefined)) {
+    throw new UsageError('--bin and --language take the id of a challenge, and no file.')
+  }
+  if (options.seed !== undefined && (file ?? bin) === undefined) {
+    throw new UsageError('--seed is for grading. Name a challenge and the file of your answer.')
+  }
+}
+
+async function solutionOf(challenge: Challenge, options: Options): Promise<string> {
+  const { explanation } = challenge.words[options.lang] ?? challenge.words.en
+  const java = await javaOf(challenge, options)
+  return java?.solution.trim() ?? `// ${explanation}\n${challenge.solution.trim()}`
+}
+
+/** The Java files of a challenge, if Java was asked for. */
+async function javaOf(challenge: Challenge, options: Options): Promise<JavaFiles | undefined> {
+  if (options.language !== 'java') return undefined
+  checkProtocol(challenge)
+  const files = options.from === undefined ? await javaFilesOf(challenge, options.lang) : undefined
+  if (files !== undefined) return files
+  throw new UsageError(
+    "A teacher's challenge has no Java files. Adapt the starter of another protocol.",
+  )
+}
+
+function checkProtocol({ id, isProtocol = false }: Challenge): void {
+  if (isProtocol) return
+  throw new UsageError(
+    `${id} takes only TypeScript. Other languages can answer a whole protocol, such as unique-ids.`,
+  )
 }
 
 function list(all: readonly Challenge[], { json = false, lang }: Options): void {
@@ -89,17 +143,19 @@ function list(all: readonly Challenge[], { json = false, lang }: Options): void 
   say('\nBegin one with: lockstep challenge ID')
 }
 
-async function begin(challenge: Challenge, { json = false, lang, from }: Options): Promise<void> {
+async function begin(challenge: Challenge, options: Options): Promise<void> {
+  const { json = false, lang, from } = options
   const { id } = challenge
-  const file = `${id}.ts`
+  const java = await javaOf(challenge, options)
+  const file = java === undefined ? `${id}.ts` : 'Main.java'
   const command = `lockstep challenge ${id} ${file}${from === undefined ? '' : ` --from ${shellWord(from)}`}`
   try {
-    await writeFile(file, starterOf(challenge, lang), { flag: 'wx' })
+    await writeFile(file, java?.starter ?? starterOf(challenge, lang), { flag: 'wx' })
   } catch (error) {
     const isTaken = error instanceof Error && 'code' in error && error.code === 'EEXIST'
     throw new UsageError(
       isTaken
-        ? `${file} exists, and stays as it is. Grade it with: ${command}`
+        ? `${file} exists, and stays as it is. ${java === undefined ? 'Grade' : 'Use a new folder for each challenge, or grade'} it with: ${command}`
         : `Cannot write ${file}: ${messageOf(error)}`,
     )
   }
@@ -117,18 +173,32 @@ async function begin(challenge: Challenge, { json = false, lang, from }: Options
   say(`\nWrote ${file}. Grade it with: ${command}`)
 }
 
-async function grade(challenge: Challenge, file: string, options: Options): Promise<void> {
-  const { json = false, from, lang, seed: firstSeed = randomInt(2 ** 32) } = options
+async function gradeFile(challenge: Challenge, file: string, options: Options): Promise<void> {
   const code = (await readText(file)).replaceAll(/\r\n?/g, '\n')
-  const report = await gradeInThread({ id: challenge.id, code, firstSeed, from })
+  if (file.endsWith('.java')) {
+    return withForeignProgram(() => gradeCommand(challenge, ['java', file], options))
+  }
+  const report = await gradeInThread({ ...requestOf(challenge, options), code })
+  print(challenge, report, { file, ...(options.from === undefined && { code }) }, options)
+}
+
+async function gradeCommand(
+  challenge: Challenge,
+  command: ProgramCommand,
+  options: Options,
+): Promise<void> {
+  checkProtocol(challenge)
+  const report = await gradeProgram({ ...requestOf(challenge, options), command })
+  print(challenge, report, { file: command.at(-1) ?? '' }, options)
+}
+
+function requestOf({ id }: Challenge, { from, seed: firstSeed = randomInt(2 ** 32) }: Options) {
+  return { id, firstSeed, from }
+}
+
+function print(challenge: Challenge, report: Report, answer: Answer, options: Options): void {
+  const { json = false, lang } = options
   if (report.result !== 'passed') process.exitCode = exit.unexpected
   if (json) document(reportDocument(challenge, report, lang))
-  else
-    for (const line of reportLines(challenge, report, {
-      file,
-      code,
-      lang,
-      isOnPage: from === undefined,
-    }))
-      say(line)
+  else for (const line of reportLines(challenge, report, answer, lang)) say(line)
 }

@@ -14,6 +14,13 @@ const headlines: Readonly<Record<Report['result'], string>> = {
 /** How many steps up to the blamed call are printed. */
 const stepsShown = 8
 
+/** What was graded. */
+export interface Answer {
+  readonly file: string
+  /** The code, if the page can run it. */
+  readonly code?: string
+}
+
 /** A report for programs. The recording is for the page. */
 export function reportDocument({ id }: Challenge, report: Report, lang: 'en' | 'zh'): unknown {
   const { recording: _recording, note, ...rest } = report
@@ -24,17 +31,8 @@ export function reportDocument({ id }: Challenge, report: Report, lang: 'en' | '
 export function reportLines(
   { id, words }: Challenge,
   report: Report,
-  {
-    file,
-    code,
-    isOnPage,
-    lang,
-  }: {
-    readonly file: string
-    readonly code: string
-    readonly isOnPage: boolean
-    readonly lang: 'en' | 'zh'
-  },
+  { file, code }: Answer,
+  lang: 'en' | 'zh',
 ): readonly string[] {
   const { result, goal, verdict, note, why, found, tried, recording, output } = report
   const { title, goals } = words[lang] ?? words.en
@@ -42,7 +40,7 @@ export function reportLines(
   const place = note?.line === undefined ? '' : `${file}:${note.line}: `
   const all = `${counted(tried.scenarios, 'stored scenario')}, ${counted(tried.inputs, 'input')}, ${states}${counted(tried.seeds, 'seed')} from ${tried.firstSeed}`
   const shrunk = found && recording && `; shrunk from ${found.steps} steps to ${recording.steps}`
-  const isWatchable = result !== 'passed' && recording !== undefined && isOnPage
+  const isWatchable = result !== 'passed' && recording !== undefined && code !== undefined
   const rows: readonly (readonly [string, readonly (string | false | undefined)[]])[] = [
     ['Result', [headlines[result]]],
     ['Missed', [goal && goals[goal]]],

@@ -24,6 +24,8 @@ export interface Runs {
 
 /** A challenge with its grading. `ruleChallenge` and `protocolChallenge` make one. */
 export interface Challenge extends ChallengeCard {
+  /** Whether the answer is the nodes of a protocol, which a program in any language can be. */
+  readonly isProtocol?: boolean
   runsOf(program: Program): Runs
   /** The lab that runs an answer. */
   labOf(program: Program): Lab

@@ -7,8 +7,10 @@ export {
   starterOf,
 } from './card.ts'
 export { type Challenge, lessonTrial, type Runs, type Trial } from './challenge.ts'
+export { gradeProgram, type ProgramRequest } from './grading/grade-program.ts'
 export { gradeInThread, type GradingRequest } from './grading/in-thread.ts'
 export type { Report } from './grading/report.ts'
+export { type JavaFiles, javaFilesOf } from './java/source.ts'
 export { type ProtocolExam, protocolChallenge } from './kinds/protocol-challenge.ts'
 export { type ResultType, resultTypes } from './kinds/result-type.ts'
 export { combinations, type RuleExam, ruleChallenge } from './kinds/rule-challenge.ts'

@@ -23,6 +23,12 @@ const en = {
   'wrong-type': '{call} returned {result}, but its type is {type}',
   'not-deterministic':
     'Two runs of one seed differ. The code must keep nothing outside of its own variables',
+  'not-repeated':
+    'The program does not repeat itself. After the same inputs, {node} answered {input} once with [{first}] and once with [{second}]. Use no threads, clocks or random numbers of your own, and keep nothing over a start',
+  'bad-effect': '{node} printed {printed}, which is no valid effect: {reason}',
+  'endless-step': '{node} keeps waiting for what is already there: {count} times within one step',
+  'program-failed': '{text}',
+  'step-failed': '{text}. {node} was handling {input}',
   undecided: 'A checker could not decide: {text}',
   'nothing-tried':
     'Nothing was judged, so nothing can pass. There must be a checker, and a run or an input for it',
@@ -58,6 +64,12 @@ const zh: Readonly<Record<keyof typeof en, string>> = {
   'too-long': '代码超过了 {max} 个字符',
   'wrong-type': '{call} 返回了 {result}，但它的类型应为 {type}',
   'not-deterministic': '同一个种子的两次运行不同。代码不能在自己的变量之外保存任何状态',
+  'not-repeated':
+    '程序的行为不可重复。在相同的输入之后，{node} 对 {input} 的回答一次是 [{first}]，另一次是 [{second}]。请不要使用自己的线程、时钟或随机数，也不要保留上一次启动的状态',
+  'bad-effect': '{node} 输出了 {printed}，这不是有效的操作：{reason}',
+  'endless-step': '{node} 在不停地等待已经完成的事：一步之内就有 {count} 次',
+  'program-failed': '程序运行失败：{text}',
+  'step-failed': '{node} 在处理 {input} 时失败：{text}',
   undecided: '检查器无法判定：{text}',
   'nothing-tried':
     '没有检查任何内容，因此不能判为通过。至少要有一个检查器，以及供它检查的运行或输入',

@@ -5,7 +5,7 @@ import { ProgramError } from '../program-error.ts'
 import { type Json, jsonText } from '../protocol/json.ts'
 import { exactEnvelope, isDefinite, type LinePacket } from '../protocol/message.ts'
 import type { Operation } from '../workloads/calls.ts'
-import type { Send } from '../workloads/workload.ts'
+import type { Send, Sent } from '../workloads/workload.ts'
 import type { TestState } from './test-state.ts'
 
 type Seat = ClientSeat<object, Operation, Json>
@@ -19,6 +19,7 @@ export class Clients {
   readonly #timeoutMs: Milliseconds
   /** When each client last got a reply or gave up, or at the latest will. The final reads are not counted. */
   readonly #busyUntilMs = new Map<NodeId, Milliseconds>()
+  readonly #sent: Sent[] = []
 
   constructor(state: TestState) {
     this.#state = state
@@ -35,8 +36,7 @@ export class Clients {
       if (atMs > port.elapsed()) await port.sleep(atMs - port.elapsed())
       if (operation.isFinal) {
         await this.#recovery(seat)
-        const requests = scenario.work.script.map(([, , { request }]) => request)
-        await workload.finalRead?.(send, requests)
+        await workload.finalRead?.(send, this.#sent)
       } else if (port.elapsed() <= Math.min(atMs + latenessMaxMs, scenario.healMs)) {
         this.#busyUntilMs.set(port.id, port.elapsed() + this.#timeoutMs)
         await perform(operation.request, send)
@@ -60,6 +60,7 @@ export class Clients {
       reply === undefined
         ? { type: 'info', why: `no reply within ${this.#timeoutMs} ms` }
         : this.#outcomeOf(operation, reply.line)
+    if (!operation.isFinal) this.#sent.push({ request, isOk: outcome.type === 'ok' })
     if (outcome.type === 'ok') record.ok(id, outcome.value)
     else record[outcome.type](id, outcome.why)
     return outcome.type === 'ok' ? outcome.value : undefined

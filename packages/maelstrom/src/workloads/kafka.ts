@@ -1,9 +1,8 @@
 /** The workload `kafka`: append-only logs, which clients poll from their own offsets. */
 import { isList, isObject, type Json } from '../protocol/json.ts'
-import type { Body } from '../protocol/message.ts'
 import { ActiveKeys } from './active-keys.ts'
 import { judgeLogs, polledOf } from './kafka-checker.ts'
-import type { Send, Workload } from './workload.ts'
+import type { Send, Sent, Workload } from './workload.ts'
 
 /** The next offset to poll, by key. */
 type Positions = Map<string, number>
@@ -47,11 +46,11 @@ export const kafka: Workload = {
       return send({ type: request.type, offsets })
     }
   },
-  async finalRead(send, requests) {
-    const keys = [...new Set(requests.flatMap(keyOfSend))]
+  async finalRead(send, sent) {
+    const keys = [...new Set(sent.flatMap(acknowledgedKey))]
     const positions: Positions = new Map()
     // A right node returns each message once, so the last of these polls is empty at the latest.
-    for (let polls = 0; polls <= requests.length; polls++) {
+    for (let polls = 0; polls <= sent.length; polls++) {
       if (!(await poll(keys, positions, send))) return
     }
   },
@@ -71,8 +70,9 @@ async function poll(keys: readonly string[], positions: Positions, send: Send): 
   return hasMoved
 }
 
-function keyOfSend({ key }: Body): readonly string[] {
-  return typeof key === 'string' ? [key] : []
+/** A node may refuse to poll a log that does not exist. */
+function acknowledgedKey({ request: { key }, isOk }: Sent): readonly string[] {
+  return isOk && typeof key === 'string' ? [key] : []
 }
 
 function isOffset(value: Json | undefined): boolean {

@@ -2,7 +2,7 @@ import { checkIsolation, type Step } from '@lockstep/check/isolation'
 import { worstOf } from '@lockstep/sim'
 import { isInteger, isList, type Json, jsonText } from '../protocol/json.ts'
 import { ActiveKeys } from './active-keys.ts'
-import { historyOf } from './calls.ts'
+import { type Call, historyOf } from './calls.ts'
 import type { Workload } from './workload.ts'
 
 export const txnListAppend: Workload = transactions(
@@ -50,9 +50,17 @@ function transactions(
         ({ result }) => result as readonly Step[],
       )
       const workload = write === 'w' ? 'rw-register' : 'list-append'
-      return worstOf(
+      const verdict = worstOf(
         consistencyModels.map((level) => checkIsolation(history, { workload, level }).verdict),
       )
+      if (verdict.is !== 'violated' || !calls.some(readsZero)) return verdict
+      const text = `${verdict.text}. A key that was never written must read as null, not as 0`
+      return { ...verdict, text }
     },
   }
+}
+
+/** No request writes 0, but it is what Go's maps return for a missing key. */
+function readsZero({ result }: Call): boolean {
+  return isList(result) && result.some((step) => isList(step) && step[2] === 0)
 }

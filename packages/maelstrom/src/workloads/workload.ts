@@ -18,6 +18,12 @@ interface ResultField {
 /** Sends a request. Resolves with the result field of its reply, or with `undefined` unless it succeeded. */
 export type Send = (request: Body) => Promise<Json | undefined>
 
+/** A request that has ended. */
+export interface Sent {
+  readonly request: Body
+  readonly isOk: boolean
+}
+
 /** What the clients of a test ask, and how the replies are checked. */
 export interface Workload {
   /** The settings that only some workloads read. */
@@ -32,8 +38,8 @@ export interface Workload {
   setup?(nodes: readonly NodeId[], settings: TestSettings): Body
   /** Makes the state of a client that turns each generated request into its own. By default it is sent as it is. */
   session?(): (request: Body, send: Send) => Promise<unknown>
-  /** Reads everything from one node after the recovery. `requests` are all generated ones. */
-  finalRead?(send: Send, requests: readonly Body[]): Promise<unknown>
+  /** Reads everything from one node after the recovery. `sent` are the requests before it. */
+  finalRead?(send: Send, sent: readonly Sent[]): Promise<unknown>
   judge(calls: readonly Call[], settings: TestSettings): Verdict
   /** For each value, how long reads could still miss it after it was known. */
   stableLatenciesMs?(calls: readonly Call[]): readonly Milliseconds[]

@@ -64,3 +64,21 @@ test('ids from a counter in memory repeat only if nodes are killed', async () =>
   }
   expect(verdicts).toEqual(['holds', 'violated'])
 })
+
+test('a store that reads a missing key as 0 is told so', async () => {
+  const { state, calls } = await virtualRun({ workload: 'txn-rw-register' }, (peer) =>
+    peer.on('txn', ({ txn }) => ({
+      txn: txn.map(([step, key, value]) => [step, key, value ?? 0]),
+    })),
+  )
+  expect(judgeRun(state, calls).text).toMatch(/must read as null, not as 0$/)
+})
+
+test('the final polls name no log whose sends all failed', async () => {
+  const { calls } = await virtualRun({ workload: 'kafka' }, (peer) =>
+    peer.on('send', ({ key, msg }) =>
+      key === '0' ? { offset: msg } : { type: 'error', code: 11 },
+    ),
+  )
+  expect(calls.at(-1)?.request).toEqual({ type: 'poll', offsets: { 0: 0 } })
+})

@@ -1,5 +1,6 @@
 import type { Fact, NodeId } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
+import type { AsyncNode, AsyncNodeView } from '@lockstep/sim'
 import { type Bilingual, codeLengthMax } from '../card.ts'
 import { compile, probes } from './compile.ts'
 import { Mistake } from './mistake.ts'
@@ -37,6 +38,8 @@ type Factory = (...scope: readonly unknown[]) => () => void
 
 /** A reader's code, compiled. It runs with the rights of its thread: whoever runs foreign code must contain it. */
 export class Program {
+  /** Whether a systematic search can read the state of its nodes. */
+  readonly isSearchable: boolean = true
   /** The first mistake of the code. It stays, also if the code or a library catches the error. */
   mistake: Note | undefined
   /** The line of the `return` that ran last. */
@@ -47,7 +50,7 @@ export class Program {
   readonly #source: string
   readonly #scope = scopeOf(
     (mistake) => this.#fail(mistake),
-    (...values) => this.#log(values),
+    (...values) => this.log(values),
   )
   readonly #work = new Work(
     (mistake) => this.#fail(mistake),
@@ -84,6 +87,11 @@ export class Program {
     const found = this.load(name)
     if (typeof found === 'function') return found as (...args: readonly unknown[]) => unknown
     throw new Mistake({ say: 'not-exported', name }, this.lineWith(name))
+  }
+
+  /** Starts a node of a protocol. The view has what its disk kept. */
+  startNode(self: AsyncNode, _view: AsyncNodeView): unknown {
+    return this.loadFunction('node')(self)
   }
 
   /** The first line of code that has a word. */
@@ -134,7 +142,7 @@ export class Program {
     throw mistake
   }
 
-  #log(values: readonly unknown[]): void {
+  protected log(values: readonly unknown[]): void {
     const output = this.observer?.output
     if (output === undefined || output.length >= outputLinesMax) return
     const words = values.map((value) => (typeof value === 'string' ? value : shown(value)))

@@ -129,7 +129,7 @@ class Grading {
   }
 
   async #searched({ searchRounds }: Runs): Promise<Outcome | undefined> {
-    if (searchRounds === undefined) return undefined
+    if (searchRounds === undefined || !this.#program.isSearchable) return undefined
     const { states, scenario } = await this.#runner.search(searchRounds)
     this.tried.states = states
     return scenario && { ...(await this.#runner.lesson({ scenario })), isFoundBySearch: true }

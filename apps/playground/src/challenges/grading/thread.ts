@@ -2,14 +2,23 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { Program } from '../answer/program.ts'
 import { loadChallenges } from '../load.ts'
+import { exchange } from '../stepped/relay.ts'
+import { SteppedProgram } from '../stepped/stepped-program.ts'
 import { grade } from './grade.ts'
-import type { GradingRequest } from './in-thread.ts'
+import type { ThreadData } from './in-thread.ts'
 
-const { id, code, firstSeed, from } = workerData as GradingRequest
+const { id, answer, firstSeed, from } = workerData as ThreadData
 const challenge = (await loadChallenges(from)).find((one) => one.id === id)
 if (challenge === undefined) throw new RangeError(`There is no challenge called '${id}'.`)
 
-const program = new Program(code)
+if (typeof answer !== 'string' && challenge.isProtocol !== true) {
+  throw new RangeError(`The challenge '${id}' is no protocol, so only TypeScript can answer it.`)
+}
+
+const program =
+  typeof answer === 'string'
+    ? new Program(answer)
+    : new SteppedProgram((input) => exchange(answer, input))
 const showLife = (): void => parentPort?.postMessage(undefined)
 process.on('unhandledRejection', (error) => program.rejected(error))
 showLife()

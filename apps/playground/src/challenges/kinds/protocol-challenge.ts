@@ -1,6 +1,7 @@
 import type { NodeId, Process, Recorder } from '@lockstep/process'
 import {
   type AsyncNode,
+  type AsyncNodeView,
   answersAfterHeal,
   asyncProcess,
   asyncViews,
@@ -56,6 +57,7 @@ export function protocolChallenge<Op extends NodeOperation>(
   }
   return {
     ...card,
+    isProtocol: true,
     runsOf: () => exam,
     callsOf: () => [],
     labOf: (program) => reporting(labOf(card, exam, program), program),
@@ -113,7 +115,7 @@ function serversOf<Op extends NodeOperation>(
   const others = Object.keys(services)
   const isClient = (id: NodeId): boolean => !nodes.includes(id) && !others.includes(id)
   const seen = new Set<string>()
-  const node = (self: AsyncNode): unknown => {
+  const node = (self: AsyncNode, view: AsyncNodeView): unknown => {
     given?.(self)
     const on: AsyncNode['on'] = (type, handler) =>
       self.on(type, async (body: never, from) => {
@@ -127,7 +129,7 @@ function serversOf<Op extends NodeOperation>(
         program.observer?.called({ fact, client: from, ...(line !== undefined && { line }) })
         return reply
       })
-    return program.loadFunction('node')({ ...self, on })
+    return program.startNode({ ...self, on }, view)
   }
   const once = (process: Process): Process => {
     const receive = process.receive.bind(process)
@@ -144,7 +146,8 @@ function serversOf<Op extends NodeOperation>(
       (id): ServerDefinition => ({
         id,
         build: (context) => {
-          const process = asyncProcess(context, nodes, node, others)
+          const start: NodeProgram = (self) => node(self, process.view() as AsyncNodeView)
+          const process = asyncProcess(context, nodes, start, others)
           return dropsDuplicates ? once(process) : process
         },
       }),

@@ -1,0 +1,46 @@
+import { type Command, ProgramError } from '@lockstep/maelstrom'
+import type { Milliseconds } from '@lockstep/process'
+import { clipped } from '../answer/shown.ts'
+import { type GradingRequest, inThread } from './in-thread.ts'
+import type { Report } from './report.ts'
+import type { Input } from '../stepped/protocol.ts'
+import { Relay } from '../stepped/relay.ts'
+
+/** A program to grade. It speaks the stepped protocol, and the challenge is one of a protocol. */
+export interface ProgramRequest extends Omit<GradingRequest, 'code'> {
+  /** The program and its arguments. */
+  readonly command: Command
+  /** How long one step may take. The first includes the start of the program. Default: 20 seconds. */
+  readonly stepTimeoutMs?: Milliseconds
+}
+
+/**
+ * Grades a program in any language, without the systematic search. One process runs all nodes and all runs, with
+ * the rights of this one, and does not outlive the returned promise.
+ *
+ * @throws `ProgramError` if the program cannot be started.
+ */
+export async function gradeProgram(request: ProgramRequest): Promise<Report> {
+  const { command, stepTimeoutMs = 20_000, ...rest } = request
+  const relay = new Relay(command, stepTimeoutMs)
+  try {
+    return await inThread({ ...rest, answer: relay.end }, relay.failed)
+  } catch (error) {
+    if (!(error instanceof ProgramError) || error.code === 'cannot-start') throw error
+    const { message: text, stderr } = error
+    const { input } = relay
+    const fact =
+      input === undefined
+        ? { say: 'program-failed', text }
+        : {
+            say: 'step-failed',
+            text,
+            node: (JSON.parse(input) as Input).node,
+            input: clipped(input, 200),
+          }
+    const tried = { scenarios: 0, inputs: 0, seeds: 0, firstSeed: request.firstSeed }
+    return { result: 'error', tried, note: { fact }, output: stderr }
+  } finally {
+    await relay.close()
+  }
+}

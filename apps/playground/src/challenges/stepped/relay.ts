@@ -1,0 +1,110 @@
+/**
+ * Carries steps between the grader's thread and a program. The grader blocks until the answer is there, so a step is
+ * as synchronous as one in TypeScript. The main thread owns the process, and stays free for signals and timeouts.
+ */
+import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads'
+import { type Command, ProgramError } from '@lockstep/maelstrom'
+import { Child } from '@lockstep/maelstrom/internal'
+import type { Milliseconds } from '@lockstep/process'
+
+/** The most characters of the effects of one step. */
+const stepLengthMax = 8_000_000
+const logsMax = 200
+const ticksMax = 10
+
+/** What the program printed in one step. */
+export interface Printed {
+  readonly lines: readonly string[]
+  /** The lines of stderr that have come since the step before. */
+  readonly logs: readonly string[]
+}
+
+/** The grader's end of a relay. */
+export interface RelayEnd {
+  readonly port: MessagePort
+  /** Its one element is 1 while an answer is waiting. */
+  readonly signal: Int32Array
+}
+
+/** Gives the program one input, and blocks until it has ended the step. */
+export function exchange({ port, signal }: RelayEnd, input: string): Printed {
+  port.postMessage(input)
+  // The notification of the step before may come late, so a wake-up proves nothing.
+  while (Atomics.exchange(signal, 0, 0) === 0) Atomics.wait(signal, 0, 0)
+  return receiveMessageOnPort(port)?.message as Printed
+}
+
+/** The main thread's end, with the program. */
+export class Relay {
+  readonly end: RelayEnd
+  /** Rejects with a `ProgramError` if the program ends, hangs or floods. */
+  readonly failed: Promise<never>
+  /** The last input, once the program has answered any. */
+  input: string | undefined
+  readonly #port: MessagePort
+  readonly #child: Child
+  readonly #ticking: NodeJS.Timeout
+  #fail: (error: ProgramError) => void = () => {}
+  #lines: string[] = []
+  #logs: string[] = []
+  #length = 0
+  #hasAnswered = false
+  /** For how many ticks the answer has been due; `undefined` between steps. */
+  #ticks: number | undefined
+
+  constructor(command: Command, stepTimeoutMs: Milliseconds) {
+    const { port1, port2 } = new MessageChannel()
+    this.#port = port1
+    this.end = { port: port2, signal: new Int32Array(new SharedArrayBuffer(4)) }
+    this.failed = new Promise((_, reject) => {
+      this.#fail = reject
+    })
+    this.#child = new Child('The program', command, {
+      printed: (line) => this.#onLine(line),
+      logged: (line) => void (this.#logs.length < logsMax && this.#logs.push(line)),
+      failed: this.#fail,
+    })
+    port1.on('message', (input: string) => {
+      if (this.#hasAnswered) this.input = input
+      this.#ticks = 0
+      this.#child.write(input)
+      this.#child.flush()
+    })
+    // A machine that slept misses ticks, and so raises no alarm.
+    this.#ticking = setInterval(() => {
+      if (this.#ticks === undefined || ++this.#ticks !== ticksMax) return
+      const overdue = `did not end a step with an empty line within ${stepTimeoutMs / 1_000} s`
+      void this.#child.explainSilence(overdue).then(this.#fail)
+    }, stepTimeoutMs / ticksMax)
+  }
+
+  async close(): Promise<void> {
+    clearInterval(this.#ticking)
+    this.#port.close()
+    await this.#child.kill()
+  }
+
+  #onLine(line: string): void {
+    if (line === '') return this.#endStep()
+    this.#length += line.length
+    if (this.#length <= stepLengthMax) this.#lines.push(line)
+    else this.#refuse(`printed more than ${stepLengthMax} characters in one step`)
+  }
+
+  #endStep(): void {
+    if (this.#ticks === undefined) return this.#refuse('printed an empty line that ends no step')
+    const printed: Printed = { lines: this.#lines, logs: this.#logs }
+    this.#lines = []
+    this.#logs = []
+    this.#length = 0
+    this.#ticks = undefined
+    this.#hasAnswered = true
+    this.#port.postMessage(printed)
+    Atomics.store(this.end.signal, 0, 1)
+    Atomics.notify(this.end.signal, 0)
+  }
+
+  #refuse(what: string): void {
+    this.#fail(new ProgramError('bad-output', `The program ${what}`))
+  }
+}

@@ -1,0 +1,153 @@
+import { hash } from 'node:crypto'
+import { type NodeId, unreachable } from '@lockstep/process'
+import type { AsyncNode, AsyncNodeView } from '@lockstep/sim'
+import { Mistake } from '../answer/mistake.ts'
+import { Program } from '../answer/program.ts'
+import { clipped } from '../answer/shown.ts'
+import { type Effect, type Input, readEffect } from './protocol.ts'
+import type { Printed } from './relay.ts'
+
+/** A node that waits for what is already there gets its next input in the same step of the simulator. */
+const inputsPerStepMax = 10_000
+/** How many characters of earlier answers are kept, with their keys. */
+const rememberedLengthMax = 30_000_000
+
+/** One start of a node. */
+interface Incarnation {
+  readonly self: AsyncNode
+  /** Resolves the handlers of the messages that the program has not replied to, by their ids. */
+  readonly unanswered: Map<number, (value: unknown) => void>
+  lastId: number
+  /** A hash of all its inputs. */
+  past: string
+}
+
+/** An answer that runs in another process. It does for that process what an answer in TypeScript does itself. */
+export class SteppedProgram extends Program {
+  override readonly isSearchable = false
+  readonly #exchange: (input: string) => Printed
+  /** What the program printed after each past. A deterministic one never prints anything else. */
+  readonly #remembered = new Map<string, string>()
+  #rememberedLength = 0
+  #inputs = 0
+
+  constructor(exchange: (input: string) => Printed) {
+    super('')
+    this.#exchange = exchange
+  }
+
+  override stepped(): void {
+    super.stepped()
+    this.#inputs = 0
+  }
+
+  override startNode(self: AsyncNode, { durable }: AsyncNodeView): void {
+    const { id: node, nodes } = self
+    const [disk, seed] = [Object.fromEntries(durable), Math.floor(self.random() * 2 ** 32)]
+    const incarnation = { self, unanswered: new Map(), lastId: 0, past: '' }
+    this.#step(incarnation, { node, event: 'start', nodes, disk, seed })
+  }
+
+  #step(incarnation: Incarnation, input: Input): void {
+    if (this.mistake !== undefined) return
+    try {
+      if (++this.#inputs > inputsPerStepMax) {
+        throw new Mistake({ say: 'endless-step', node: input.node, count: inputsPerStepMax })
+      }
+      const text = JSON.stringify(input)
+      const { lines, logs } = this.#exchange(text)
+      for (const line of logs) this.log([line])
+      const effects = lines.map((line) => effectOf(input.node, line))
+      this.#compare(incarnation, text, lines.join(' '))
+      for (const effect of effects) this.#apply(incarnation, effect)
+    } catch (error) {
+      this.report(error)
+    }
+  }
+
+  #compare(incarnation: Incarnation, input: string, printed: string): void {
+    incarnation.past = hash('sha1', incarnation.past + input, 'base64')
+    const { past, self } = incarnation
+    const before = this.#remembered.get(past)
+    if (before === printed) return
+    if (before !== undefined) {
+      const facts = {
+        node: self.id,
+        input: shown(input),
+        first: shown(before),
+        second: shown(printed),
+      }
+      throw new Mistake({ say: 'not-repeated', ...facts })
+    }
+    this.#rememberedLength += past.length + printed.length
+    if (this.#rememberedLength > rememberedLengthMax) {
+      this.#remembered.clear()
+      this.#rememberedLength = 0
+    }
+    this.#remembered.set(past, printed)
+  }
+
+  #apply(incarnation: Incarnation, effect: Effect): void {
+    const { self, unanswered } = incarnation
+    const report = (id: number, result: Promise<unknown>): void =>
+      void result.then((value) =>
+        this.#step(incarnation, { node: self.id, event: 'done', id, value }),
+      )
+    switch (effect.do) {
+      case 'on':
+        return self.on(effect.type, async (body, from) => {
+          const reply = await this.#deliver(incarnation, from, effect.type, body)
+          this.returnLine = effect.line
+          return reply
+        })
+      case 'reply': {
+        const resolve = unanswered.get(effect.id)
+        if (resolve === undefined) {
+          throw badEffect(self.id, JSON.stringify(effect), 'no message with this id awaits a reply')
+        }
+        unanswered.delete(effect.id)
+        return resolve(effect.value)
+      }
+      case 'send':
+        return self.send(effect.to, effect.type, effect.body)
+      case 'call':
+        return report(effect.id, self.call(effect.to, effect.type, effect.body, effect.timeoutMs))
+      case 'ask':
+        return report(effect.id, self.ask(effect.to, effect.type, effect.body))
+      case 'quorum':
+        return report(effect.id, self.quorum(effect.type, effect.body, effect.count))
+      case 'set':
+        return self.durable<unknown>(effect.name, null).set(effect.value)
+      case 'sync':
+        return report(effect.id, self.sync())
+      case 'sleep':
+        return report(effect.id, self.sleep(effect.ms))
+      case 'show':
+        return self.show(effect.name, effect.value)
+      default:
+        return unreachable(effect)
+    }
+  }
+
+  #deliver(incarnation: Incarnation, from: NodeId, type: string, body: unknown): Promise<unknown> {
+    const id = ++incarnation.lastId
+    return new Promise((resolve) => {
+      incarnation.unanswered.set(id, resolve)
+      this.#step(incarnation, { node: incarnation.self.id, event: 'message', id, from, type, body })
+    })
+  }
+}
+
+function effectOf(node: NodeId, line: string): Effect {
+  const effect = readEffect(line)
+  if (typeof effect === 'string') throw badEffect(node, line, effect)
+  return effect
+}
+
+function badEffect(node: NodeId, line: string, why: string): Mistake {
+  return new Mistake({ say: 'bad-effect', node, printed: shown(line), reason: shown(why) })
+}
+
+function shown(text: string): string {
+  return clipped(text, 200)
+}

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest'
+import { grade } from '../../src/challenges/grading/grade.ts'
+import { sayNote } from '../../src/challenges/sentences.ts'
+import type { Input } from '../../src/challenges/stepped/protocol.ts'
+import { SteppedProgram } from '../../src/challenges/stepped/stepped-program.ts'
+import { challengeOf } from './graded.ts'
+
+type Step = (input: Input) => readonly object[]
+
+/** A program that handles `Next`, and prints these effects for each later input. */
+function programOf(step: Step): SteppedProgram {
+  return new SteppedProgram((text) => {
+    const input = JSON.parse(text) as Input
+    const effects = input.event === 'start' ? [{ do: 'on', type: 'Next', line: 7 }] : step(input)
+    return { lines: effects.map((effect) => JSON.stringify(effect)), logs: [input.event] }
+  })
+}
+
+const idOf = (input: Input): number => ('id' in input ? input.id : 0)
+let calls = 0
+
+test.for<readonly [Step, RegExp]>([
+  [() => [{ do: 'fly' }], /^n1 printed \{"do":"fly"\}, which is no valid effect: do: /],
+  [() => [{ do: 'sleep', id: 1 }], /no valid effect: ms: /],
+  [() => [{ do: 'reply', id: 99 }], /no message with this id awaits a reply/],
+  [() => [{ do: 'send', to: 'n9', type: 'A' }], /not to n9/],
+  [() => [{ do: 'set', name: 'a', value: 2 ** 60 }], /BigInt/],
+  [() => [{ do: 'sync', id: 1 }], /^n1 keeps waiting for what is already there/],
+  [(input) => [{ do: 'reply', id: idOf(input), value: 'a' }], /^Next returned 'a', but its type/],
+  [(input) => [{ do: 'reply', id: idOf(input), value: calls++ }], /does not repeat itself/],
+])('a mistake is named: case %#', async ([step, said]) => {
+  const { result, note } = await grade(challengeOf('unique-ids'), programOf(step), 1)
+  expect([result, note && sayNote(note.fact, 'en')]).toEqual(['error', expect.stringMatching(said)])
+})
+
+test('a failure that only a seed finds is shrunk, and has the line and the logs', async () => {
+  const challenge = challengeOf('unique-ids')
+  const program = programOf((input) => [{ do: 'reply', id: idOf(input), value: 1 }])
+  const runsOf = () => ({ ...challenge.runsOf(program), trials: [] })
+  const { result, note, found, recording, output } = await grade(
+    { ...challenge, runsOf },
+    program,
+    1,
+  )
+  expect([result, note?.line, output[0]]).toEqual(['unsafe', 7, 'start'])
+  expect(recording?.steps).toBeLessThan((found?.steps ?? 0) / 2)
+})
