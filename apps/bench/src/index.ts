@@ -24,6 +24,7 @@ export const benches: Readonly<Record<string, Bench>> = {
     const { benchExplore, lostDiskFlaws } = await import('./explore.ts')
     return benchExplore(labNamed('raft'), lostDiskFlaws, { swarmSecondsMax: 240 })
   },
+  'any-language': async () => (await import('./any-language/any-language.ts')).benchAnyLanguage(),
   patterns: async () => {
     const { benchPatterns } = await import('./patterns/patterns.ts')
     return benchPatterns({ rounds: 31, roundMs: 8 })
