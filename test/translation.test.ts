@@ -41,9 +41,12 @@ function withoutComment(line: string): string {
   return line.replace(/\s+# .*/, '')
 }
 
-test('the Chinese README has the headings, commands, links, names and figures of the English one', () => {
-  expect(keptOf(read('README.zh.md'))).toEqual(keptOf(read('README.md')))
-})
+test.each(['README', 'docs/any-language'])(
+  'the Chinese %s has the headings, commands, links, names and figures of the English one',
+  (name) => {
+    expect(keptOf(read(`${name}.zh.md`))).toEqual(keptOf(read(`${name}.md`)))
+  },
+)
 
 test('a document that changes in one language only is found', () => {
   const english =

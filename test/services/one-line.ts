@@ -48,6 +48,11 @@ export function oneLineCases(project: OutsideProject): void {
     )
   })
 
+  test('has the library of the Java challenges', async () => {
+    const args = ['challenge', 'paxos', '--language', 'java', '--solution']
+    expect(await project.run('node_modules/.bin/lockstep', ...args)).toContain('final class Node')
+  })
+
   test('serves the page', async () => {
     const [line] = await once(start('play', '--port', '0').lines, 'line')
     const url = String(line).replace('Lockstep is at ', '')
