@@ -39,7 +39,7 @@ test.for(['lin-kv', 'seq-kv'])('%s compares any JSON, and refuses with the usual
   const cas = { type: 'cas', key: [1], from: { a: 1, b: 2 }, to: { b: 2, a: 1 } }
   const requests = [
     cas,
-    { ...cas, create_if_not_exists: true },
+    { ...cas, from: undefined, create_if_not_exists: true },
     cas,
     { ...cas, from: 1 },
     { type: 'read' },

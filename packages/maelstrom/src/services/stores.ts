@@ -79,22 +79,15 @@ export function lastWriteWinsStore(random: () => number): Service {
   }
 }
 
-const fieldsByType: ReadonlyMap<Json | undefined, readonly string[]> = new Map([
-  ['read', ['key']],
-  ['write', ['key', 'value']],
-  ['cas', ['key', 'from', 'to']],
-])
-
+/** Programs leave out a value that is null, and the `from` of a compare-and-set that only creates. */
 function effectOf(request: JsonObject, current: Json | undefined): Effect {
   const { type, from, to = null, value = null } = request
   const refused = (code: number, text: string): Effect => ({ reply: errorReply(code, text) })
-  const fields = fieldsByType.get(type)
-  if (fields === undefined) {
+  if (type !== 'read' && type !== 'write' && type !== 'cas') {
     return refused(errorCodes.notSupported, 'the type must be read, write or cas')
   }
-  const missing = fields.find((field) => request[field] === undefined)
-  if (missing !== undefined) {
-    return refused(errorCodes.malformedRequest, `the request has no "${missing}"`)
+  if (request['key'] === undefined) {
+    return refused(errorCodes.malformedRequest, 'the request has no "key"')
   }
   const isCurrent = (other: Json | undefined): boolean =>
     current !== undefined && jsonText(other) === jsonText(current)
