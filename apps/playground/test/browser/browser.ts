@@ -1,11 +1,31 @@
 import { existsSync } from 'node:fs'
 import { isAvailable } from '@lockstep/servers'
-import { type Browser, chromium, type Page } from 'playwright-core'
+import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
 import { builtPage, type RunningServer, startServer } from '../../src/server/server.ts'
 
 export { loadedKilobytes, shownStep } from './first-step.ts'
 
 const executablePath = '/usr/bin/chromium'
+
+/** This list replaces that of Playwright. */
+const disabledFeatures = [
+  // Each new window would render the popups of its address bar, which costs more than half as much as our page.
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  // These use the network.
+  'AimEnabled',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PreconnectToSearch',
+  // These disturb automation.
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'PaintHolding',
+]
 
 /** Whether Chromium is installed. Without it the tests are skipped, unless they are required. */
 export function findChromium(): boolean {
@@ -55,6 +75,7 @@ export class Playground {
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        `--disable-features=${disabledFeatures.join()}`,
       ],
     })
     return new Playground(server, browser)
@@ -69,6 +90,13 @@ export class Playground {
     const page = await this.#browser.newPage({ viewport: { width, height: 900 } })
     page.setDefaultTimeout(30_000)
     return page
+  }
+
+  /** A browser profile, whose tabs share their storage. */
+  async newContext(): Promise<BrowserContext> {
+    const context = await this.#browser.newContext()
+    context.setDefaultTimeout(30_000)
+    return context
   }
 
   /** Opens the page for the first time. `errors` collects its errors and warnings. */

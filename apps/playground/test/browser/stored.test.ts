@@ -17,8 +17,6 @@ import { serveStatic } from './static-host.ts'
 
 const cards = experimentCards(labs, tracedAreas)
 const kilobytesMax = 150
-/** The longest run of all, in an optional lesson, exceeds that in Chinese. */
-const exceptions: Readonly<Record<string, number>> = { 'raft-rolling-restart': 155 }
 
 function pathOf(file: string): string {
   const lessons = join(builtPage, 'lessons')
@@ -113,7 +111,7 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
           kind === 'traced' ? [`patterns/zh/${id}.json`] : [],
         )
         const kilobytes = shared + own / 1000 + listing
-        return kilobytes > (exceptions[id] ?? kilobytesMax) ? [[id, kilobytes]] : []
+        return kilobytes > kilobytesMax ? [[id, kilobytes]] : []
       })
       expect(tooLarge).toEqual([])
       await page.close()
@@ -147,6 +145,19 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
     await expect
       .poll(() => JSON.stringify(decodeLink(new URL(page.url()).hash.slice(1))))
       .toContain('"crash"')
+    await page.close()
+  })
+
+  test('changes its language, leads to the next lesson and back, all before the session', async () => {
+    const { page } = await held()
+    await page.goto(`${site.url}?experiment=raft-election&step=6`)
+    await page.getByRole('button', { name: '中文' }).click()
+    const heartbeat = page.getByTestId('step').getByText('心跳').first()
+    await heartbeat.waitFor()
+    await page.getByTestId('onward').click()
+    await page.waitForURL(/experiment=raft-log-replication/)
+    await page.goBack()
+    await heartbeat.waitFor()
     await page.close()
   })
 

@@ -47,32 +47,18 @@ export function Story(): JSX.Element {
             <Outcome />
           </Show>
           <Show when={isLast()}>
-            <Takeaways title={texts.lesson.remember} lines={guide.words()?.remember} />
             <ChapterEnd />
-            <LessonChallenges />
           </Show>
         </div>
-        <div class="row story-ways">
-          <button
-            type="button"
-            class="button large"
-            disabled={guide.index() === 0}
-            onClick={() => guide.go(guide.index() - 1)}
-          >
-            {texts.lesson.back}
-          </button>
-          <Show when={!isLast()} fallback={<Onward />}>
-            <button
-              type="button"
-              class="button large primary"
-              data-testid="next"
-              onClick={() => guide.go(guide.index() + 1)}
-            >
-              {texts.lesson.next}
-            </button>
-          </Show>
-        </div>
+        <Ways isLast={isLast()} />
+        {/* A knob changes the text of the step, so both must fit on one screen. */}
         <Knobs />
+        <Show when={isLast()}>
+          <div class="story-end">
+            <Takeaways title={texts.lesson.remember} lines={guide.words()?.remember} />
+            <LessonChallenges />
+          </div>
+        </Show>
       </Show>
       <span class="spring" />
       <Show when={guide.words()?.differs}>
@@ -83,6 +69,33 @@ export function Story(): JSX.Element {
       </Show>
       <Deeds />
     </aside>
+  )
+}
+
+/** The buttons to the step before, and to the next step or lesson. */
+function Ways(props: { isLast: boolean }): JSX.Element {
+  const { guide } = useApp()
+  return (
+    <div class="row story-ways">
+      <button
+        type="button"
+        class="button large"
+        disabled={guide.index() === 0}
+        onClick={() => guide.go(guide.index() - 1)}
+      >
+        {texts.lesson.back}
+      </button>
+      <Show when={!props.isLast} fallback={<Onward />}>
+        <button
+          type="button"
+          class="button large primary"
+          data-testid="next"
+          onClick={() => guide.go(guide.index() + 1)}
+        >
+          {texts.lesson.next}
+        </button>
+      </Show>
+    </div>
   )
 }
 

@@ -170,7 +170,8 @@ const lostLeaseSafe: RaftExperiment = {
       id: 'longer',
       knobs: { rule: 0 },
       keeps: [],
-      when: { kind: 'phase', name: 'heal' },
+      // The first stale read has arrived.
+      when: 'at >= 690',
       expect: { is: 'violated', by: 'linearizability' },
     },
   ],
@@ -276,7 +277,7 @@ const readByLease: RaftExperiment = {
       id: 'expired',
       knobs: { rate: [0.6, 1] },
       keeps: ['clock', 'again', 'cost', 'next'],
-      when: { kind: 'phase', name: 'heal' },
+      when: { kind: 'ok', node: 'c2' },
       expect: { is: 'holds' },
     },
   ],
