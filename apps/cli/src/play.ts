@@ -8,6 +8,7 @@ import { address, port } from './terminal/arguments.ts'
 import { say } from './terminal/output.ts'
 import { experimentUrl, playPort } from './page-url.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
+import { readText } from './terminal/text-file.ts'
 import { UsageError } from './terminal/usage.ts'
 
 interface PlayOptions {
@@ -20,7 +21,10 @@ export function addPlay(program: Command): void {
   program
     .command('play')
     .description('Serves the playground and prints its URL.')
-    .argument('[lab]', 'the lab to open: its name, or a file such as ./my-lab.ts')
+    .argument(
+      '[lab]',
+      'the lab to open: its name, or a file such as ./my-lab.ts; or a saved run.json',
+    )
     .option('--port <number>', 'the port to listen on; 0 takes any free one', port, playPort)
     .option('--host <address>', 'the address to listen on', address, '127.0.0.1')
     .addOption(resultsOption())
@@ -35,18 +39,28 @@ async function play(
   options: PlayOptions,
   results: Results,
 ): Promise<void> {
-  const [first] = source === undefined ? [] : (await loadLab(source)).experiments
+  const runFile = source?.endsWith('.json') === true ? await checkedRun(source) : undefined
+  const lab = runFile === undefined ? source : undefined
+  const [first] = lab === undefined ? [] : (await loadLab(lab)).experiments
   const ending = endingSignal()
   const server = await startServer({
     ...options,
-    labFile: isLabFile(source ?? '') ? source : undefined,
+    labFile: isLabFile(lab ?? '') ? lab : undefined,
+    runFile,
     campaigns: () => campaignCards(results),
     page: builtPage,
     live: isLoopback(options.host),
   }).catch((error: unknown) => {
     throw error instanceof ServerError ? new UsageError(error.message) : error
   })
-  say(`Lockstep is at ${first === undefined ? server.url : experimentUrl(first.id, server.url)}`)
+  const start = runFile === undefined ? server.url : `${server.url}?view=run`
+  say(`Lockstep is at ${first === undefined ? start : experimentUrl(first.id, server.url)}`)
   process.exitCode = exitCodeOfSignal(await ending)
   await server.close()
+}
+
+async function checkedRun(file: string): Promise<string> {
+  const { readSavedRun } = await import('@lockstep/playground/challenges')
+  if (readSavedRun(await readText(file)) !== undefined) return file
+  throw new UsageError(`${file} is no run that 'maelstrom test' or 'challenge' has saved.`)
 }

@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { Command as ProgramCommand } from '@lockstep/maelstrom'
 import { commandOf } from '@lockstep/maelstrom/internal'
 import {
@@ -17,6 +18,7 @@ import { type Command, Option } from 'commander'
 import { seed } from '../terminal/arguments.ts'
 import { withForeignProgram } from '../terminal/foreign-program.ts'
 import { document, say, table } from '../terminal/output.ts'
+import { keepRun } from '../terminal/saved-run.ts'
 import { shellWord } from '../terminal/shell-word.ts'
 import { readText } from '../terminal/text-file.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
@@ -189,7 +191,11 @@ async function gradeCommand(
 ): Promise<void> {
   checkProtocol(challenge)
   const report = await gradeProgram({ ...requestOf(challenge, options), command })
-  print(challenge, report, { file: command.at(-1) ?? '' }, options)
+  const { title } = challenge.words[options.lang] ?? challenge.words.en
+  const { result, recording } = report
+  const saved = result === 'passed' ? undefined : recording && { ...report, title, recording }
+  const run = await keepRun(join('.lockstep', 'challenge'), saved)
+  print(challenge, report, { file: command.at(-1) ?? '', run }, options)
 }
 
 function requestOf({ id }: Challenge, { from, seed: firstSeed = randomInt(2 ** 32) }: Options) {
@@ -199,6 +205,6 @@ function requestOf({ id }: Challenge, { from, seed: firstSeed = randomInt(2 ** 3
 function print(challenge: Challenge, report: Report, answer: Answer, options: Options): void {
   const { json = false, lang } = options
   if (report.result !== 'passed') process.exitCode = exit.unexpected
-  if (json) document(reportDocument(challenge, report, lang))
+  if (json) document(reportDocument(challenge, report, answer, lang))
   else for (const line of reportLines(challenge, report, answer, lang)) say(line)
 }

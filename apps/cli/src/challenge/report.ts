@@ -2,6 +2,7 @@ import { type Challenge, type Report, sayNote } from '@lockstep/playground/chall
 import { encodeLink } from '@lockstep/sim'
 import { challengeUrl } from '../page-url.ts'
 import { counted } from '../terminal/output.ts'
+import { shellWord } from '../terminal/shell-word.ts'
 
 const headlines: Readonly<Record<Report['result'], string>> = {
   passed: 'passed',
@@ -19,19 +20,26 @@ export interface Answer {
   readonly file: string
   /** The code, if the page can run it. */
   readonly code?: string
+  /** The file of the failing run of a program. */
+  readonly run?: string | undefined
 }
 
 /** A report for programs. The recording is for the page. */
-export function reportDocument({ id }: Challenge, report: Report, lang: 'en' | 'zh'): unknown {
+export function reportDocument(
+  { id }: Challenge,
+  report: Report,
+  { run }: Answer,
+  lang: 'en' | 'zh',
+): unknown {
   const { recording: _recording, note, ...rest } = report
-  return { id, ...rest, ...(note && { note: { ...note, text: sayNote(note.fact, lang) } }) }
+  return { id, ...rest, run, ...(note && { note: { ...note, text: sayNote(note.fact, lang) } }) }
 }
 
 /** A report for people. */
 export function reportLines(
   { id, words }: Challenge,
   report: Report,
-  { file, code }: Answer,
+  { file, code, run }: Answer,
   lang: 'en' | 'zh',
 ): readonly string[] {
   const { result, goal, verdict, note, why, found, tried, recording, output } = report
@@ -57,7 +65,13 @@ export function reportLines(
         found && `by seed ${found.seed}${shrunk ?? ''}. Repeat it with --seed ${found.seed}`,
       ],
     ],
-    ['Watch', [isWatchable && `${challengeUrl(id, encodeLink({ code }))} (after: lockstep play)`]],
+    [
+      'Watch',
+      [
+        isWatchable && `${challengeUrl(id, encodeLink({ code }))} (after: lockstep play)`,
+        run && `lockstep play ${shellWord(run)}`,
+      ],
+    ],
   ]
   return [
     `${title} (${id})`,

@@ -4,6 +4,7 @@ import { commandOf } from '@lockstep/maelstrom/internal'
 import type { Command } from 'commander'
 import { withForeignProgram } from '../terminal/foreign-program.ts'
 import { document, say } from '../terminal/output.ts'
+import { keepRun } from '../terminal/saved-run.ts'
 import { exit } from '../terminal/usage.ts'
 import { addTestFlags, type TestFlags, testOptionsOf } from './flags.ts'
 import { NodeLogs } from './node-logs.ts'
@@ -41,8 +42,16 @@ async function runTest(args: readonly string[], flags: TestFlags): Promise<void>
       onLog: (node, line) => logs.add(node, line),
     },
   )
-  const { simulation: _simulation, ...found } = result
-  const circumstances = { seed, logs: logs.isEmpty ? undefined : store }
+  const { simulation, ...found } = result
+  const saved =
+    simulation !== undefined && result.verdict.is !== 'holds'
+      ? (await import('@lockstep/playground/challenges')).savedTest(simulation)
+      : undefined
+  const circumstances = {
+    seed,
+    run: await keepRun(store, saved),
+    logs: logs.isEmpty ? undefined : store,
+  }
   process.exitCode = exitCodes[result.verdict.is]
   if (json) document({ workload: flags.workload, ...found, ...circumstances })
   else for (const line of reportLines(result, circumstances)) say(line)

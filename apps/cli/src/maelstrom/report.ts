@@ -1,11 +1,14 @@
 import type { Latencies, TestResult } from '@lockstep/maelstrom'
 import { counted } from '../terminal/output.ts'
+import { shellWord } from '../terminal/shell-word.ts'
 
 /** What the command knows of a test beside its result. */
 export interface Circumstances {
   readonly seed: number
   /** The directory of the nodes' logs, if they wrote any. */
   readonly logs: string | undefined
+  /** The file of a run that did not pass. */
+  readonly run: string | undefined
 }
 
 /** Scripts written for Maelstrom may look for these last lines. */
@@ -18,7 +21,7 @@ const conclusions = {
 /** A report for people. */
 export function reportLines(
   { verdict, figures, lagMs, notes }: TestResult,
-  { seed, logs }: Circumstances,
+  { seed, logs, run }: Circumstances,
 ): readonly string[] {
   const { operations, serverMessages, messagesPerOperation, latencies, stableLatencies } = figures
   const { all, ok, fail, info } = operations
@@ -35,6 +38,7 @@ export function reportLines(
     ['Run', `seed ${seed}; the runner lagged by at most ${Math.ceil(lagMs)} ms`],
     ...notes.map((text) => ['Note', text] as const),
     ['Logs', logs],
+    ['Watch', run && `lockstep play ${shellWord(run)}`],
   ]
   const lines = rows.flatMap(([name, text]) => (text === undefined ? [] : [name.padEnd(16) + text]))
   return [...lines, '', conclusions[verdict.is]]

@@ -54,6 +54,8 @@ describe.concurrent('the manual', () => {
       { cwd },
     )
     expect([code, stdout]).toEqual([1, expect.stringContaining('Two operations returned 0')])
+    const saved = await readFile(join(cwd, /lockstep play (\S+)/.exec(stdout)?.[1] ?? ''), 'utf8')
+    expect(JSON.parse(saved).verdict.text).toBe('Two operations returned 0')
   })
 
   test.runIf(hasPython)('has a program for Maelstrom that runs', async () => {

@@ -29,13 +29,22 @@ describe.concurrent('maelstrom test', () => {
     expect([code, stdout]).toEqual([exit, expect.stringMatching(said)])
   })
 
-  test('fails a wrong node, and keeps its log', async () => {
+  test('fails a wrong node, and keeps its log and its run', async () => {
     const flags = '-w echo --node-count 1 --time-limit 0.3 --store wrong --key-count 2 --json'
     const { code, stdout } = await lockstep(argsOf(`${flags} echo wrong`), { cwd })
-    const { verdict, notes } = JSON.parse(stdout)
+    const { verdict, notes, run } = JSON.parse(stdout)
     expect([code, verdict.by]).toEqual([1, 'echo'])
     expect(notes).toContain('keyCount has no effect on the workload echo')
     expect(await readFile(join(cwd, 'wrong/n0.log'), 'utf8')).toMatch(/^started as \d+\n$/)
+
+    const play = startLockstep(['play', run, '--port', '0'], { cwd })
+    try {
+      const [url = ''] = /http\S+\?view=run$/.exec(await play.line('Lockstep is at')) ?? []
+      expect(await (await fetch(new URL('run', url))).json()).toMatchObject({ verdict })
+    } finally {
+      play.child.kill()
+      await play.finished
+    }
   })
 
   test.for([

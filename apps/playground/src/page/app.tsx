@@ -10,7 +10,7 @@ import {
   Show,
   Switch,
 } from 'solid-js'
-import { type Address, type Face, readAddress } from './app/address.ts'
+import { type Address, type Face, playsRecordings, readAddress } from './app/address.ts'
 import { shownGroup } from './app/catalogue.ts'
 import { keyCommands } from './app/commands.ts'
 import { type App as Parts, AppContext } from './app/context.ts'
@@ -31,6 +31,7 @@ import { language, loadPhrases, texts } from './texts.ts'
 const home = download(() => import('./home/home.tsx'))
 const workbench = download(() => import('./workbench.ts'))
 const challenges = download(() => import('./challenge/challenges.tsx'))
+const savedRun = download(() => import('./challenge/saved-run.tsx'))
 
 /** Where the page gets its runs. */
 export interface Start {
@@ -85,7 +86,7 @@ export function App(props: Start): JSX.Element {
   }
   followAddress(app, () => openings() > 0)
   createEffect(() => {
-    if (view.face() === 'challenge') return
+    if (playsRecordings(view.face())) return
     const subject = view.face() === 'home' ? shownGroup(model, view)?.title : runTitle(model)
     document.title = subject === undefined ? texts.product : `${subject} · ${texts.product}`
   })
@@ -121,6 +122,9 @@ function Faces(props: { view: View }): JSX.Element {
         </Match>
         <Match when={view.face() === 'challenge'}>
           <challenges.Show>{({ Challenges }) => <Challenges />}</challenges.Show>
+        </Match>
+        <Match when={view.face() === 'run'}>
+          <savedRun.Show>{({ SavedRunFace }) => <SavedRunFace />}</savedRun.Show>
         </Match>
         <Match when={view.face() === 'workbench'}>
           <workbench.Show>{({ Frame }) => <Frame />}</workbench.Show>

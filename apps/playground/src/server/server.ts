@@ -3,6 +3,7 @@
  * at the WebSocket `/session`, with a worker thread of its own.
  */
 import { existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import { basename, join } from 'node:path'
 import sirv from 'sirv'
@@ -37,6 +38,8 @@ export interface ServerOptions extends SessionSettings {
   readonly sessionsMax?: number
   /** Lists the campaigns that the first page shows. The page asks every few seconds. */
   readonly campaigns?: () => Promise<readonly CampaignCard[]>
+  /** The file of a saved run. It is read for each request, so a reload shows the latest failure. */
+  readonly runFile?: string | undefined
 }
 
 export interface RunningServer {
@@ -58,8 +61,8 @@ export class ServerError extends Error {
 
 /** Starts the server. Throws a `ServerError` if it cannot listen or has no page to serve. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const { campaigns } = options
-  const index = readIndex(options.page, campaigns !== undefined, options.labFile !== undefined)
+  const documents = documentsOf(options)
+  const index = readIndex(options.page, [...documents.keys()], options.labFile !== undefined)
   if (index === undefined) {
     throw new ServerError(
       'page-not-built',
@@ -77,10 +80,11 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
       response.writeHead(200, indexHeaders).end(index)
       return
     }
-    if (campaigns !== undefined && request.url === '/campaigns') {
+    const read = documents.get(request.url ?? '')
+    if (read !== undefined) {
       // A page sends no `Origin` to its own host, also if a foreign name was rebound to this address.
       const { host } = request.headers
-      if (isOriginAllowed(`http://${host}`, host, options.host)) sendJson(response, campaigns())
+      if (isOriginAllowed(`http://${host}`, host, options.host)) sendJson(response, read())
       else response.writeHead(403).end()
       return
     }
@@ -109,10 +113,21 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   }
 }
 
-function sendJson(response: ServerResponse, data: Promise<unknown>): void {
+/** The JSON texts that the server has beside the page, by their paths. */
+function documentsOf({
+  campaigns,
+  runFile,
+}: ServerOptions): ReadonlyMap<string, () => Promise<string>> {
+  const documents = new Map<string, () => Promise<string>>()
+  if (campaigns) documents.set('/campaigns', async () => JSON.stringify(await campaigns()))
+  if (runFile !== undefined) documents.set('/run', () => readFile(runFile, 'utf8'))
+  return documents
+}
+
+function sendJson(response: ServerResponse, data: Promise<string>): void {
   const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' }
   data.then(
-    (value) => response.writeHead(200, headers).end(JSON.stringify(value)),
+    (text) => response.writeHead(200, headers).end(text),
     () => response.writeHead(503).end(),
   )
 }

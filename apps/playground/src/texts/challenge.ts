@@ -94,4 +94,14 @@ export const challenge = {
   run: 'The run',
   toCall: 'Go to the call',
   recorded: 'This run is a recording. Change the code and try again.',
+
+  saved: {
+    title: 'Saved run',
+    lead: '`lockstep maelstrom test` and `lockstep challenge` save a failing run as `run.json`. The file stays in this browser, and no program is started.',
+    open: 'Open a run',
+    unreadable: (name: string) => `${name} is missing, or is no saved run.`,
+    excerpt: 'This run is long, so only the stretches around its evidence have their messages.',
+    evidence: 'Evidence',
+    logs: 'Logs up to this moment, newest first',
+  },
 }

@@ -88,4 +88,14 @@ export const challengeZh: typeof challenge = {
   run: '运行过程',
   toCall: '跳到这次调用',
   recorded: '这次运行是一段录像。请修改代码后重新评测。',
+
+  saved: {
+    title: '保存的运行',
+    lead: '`lockstep maelstrom test` 和 `lockstep challenge` 会把失败的运行保存为 `run.json`。文件只在这个浏览器里读取，不会启动任何程序。',
+    open: '打开一次运行',
+    unreadable: (name) => `${name} 不存在，或者不是保存的运行。`,
+    excerpt: '这次运行很长，因此只保留了证据前后的消息。',
+    evidence: '证据',
+    logs: '截至此刻的日志（最新的在前）',
+  },
 }

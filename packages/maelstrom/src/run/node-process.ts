@@ -19,8 +19,8 @@ export const outputTimer = 'output'
 
 /** The sender of `init`. It is no participant of the simulation. */
 const setupClient = 'c0'
-/** How many lines of an incarnation's stderr the trace keeps. */
-const tracedLogsMax = 5_000
+/** How many lines of all nodes' stderr the trace keeps. */
+const tracedLogsMax = 300_000
 
 /** One incarnation of a node in the simulator. It turns deliveries into a program's input, and its output into sends. */
 export class NodeProcess implements Process<Packet> {
@@ -35,7 +35,6 @@ export class NodeProcess implements Process<Packet> {
   #printed: string[] = []
   #logged: string[] = []
   #lineCount = 0
-  #logCount = 0
 
   constructor(context: Context, state: TestState, write: (line: string) => void) {
     this.#context = context
@@ -63,7 +62,10 @@ export class NodeProcess implements Process<Packet> {
 
   /** Takes a line of the program's stderr. */
   logged(line: string): void {
-    if (++this.#logCount <= tracedLogsMax) this.#logged.push(clipped(line, 300))
+    const count = ++this.#state.logCount
+    if (count < tracedLogsMax) this.#logged.push(clipped(line, 300))
+    if (count === tracedLogsMax)
+      this.#logged.push('(The later lines of all nodes are not kept here.)')
   }
 
   start(): void {

@@ -19,6 +19,8 @@ export class TestState {
   strayReply: string | undefined
   /** How many messages were sent from one server to another. */
   serverMessages = 0
+  /** How many lines the nodes have logged. */
+  logCount = 0
   #lastId = 0
 
   constructor(settings: TestSettings) {

@@ -1,4 +1,4 @@
-/** What a sandbox may send to the page. Foreign code runs there, so every field and size is checked. */
+/** What a sandbox or a file may give to the page. Foreign code has made it, so every field and size is checked. */
 import { type Fact, traceKinds } from '@lockstep/process'
 import * as v from 'valibot'
 import type { Recording } from './recording.ts'
@@ -147,12 +147,12 @@ const rows = v.pipe(
 )
 
 const sentences = v.record(name, text)
-const recording = v.pipe(
+export const recordingSchema = v.pipe(
   v.object({
     lab: name,
     epoch: name,
     seed: number,
-    nodes: listOf(name, 64),
+    nodes: listOf(name, 104),
     clients: listOf(name, 520),
     speech: v.object({
       names: listOf(v.tuple([name, label]), 600),
@@ -185,29 +185,31 @@ const recording = v.pipe(
   ),
 )
 
+export const reportSchema = v.object({
+  result: v.picklist(results),
+  tried: v.object({
+    scenarios: count,
+    inputs: count,
+    states: maybe(count),
+    seeds: count,
+    firstSeed: number,
+  }),
+  goal: maybe(name),
+  note: maybe(v.object({ fact, line: maybe(count), step: maybe(count) })),
+  why: maybe(v.object({ en: text, zh: maybe(text) })),
+  verdict: maybe(verdict),
+  isFoundBySearch: flag,
+  found: maybe(v.object({ seed: number, steps: count })),
+  recording: maybe(v.unknown()),
+  output: listOf(text, 200),
+})
+
 const message = v.union([
   v.object({
     progress: v.object({ stage: v.picklist(stages), done: count, of: between(0, 10_000) }),
   }),
   v.object({
-    report: v.object({
-      result: v.picklist(results),
-      tried: v.object({
-        scenarios: count,
-        inputs: count,
-        states: maybe(count),
-        seeds: count,
-        firstSeed: number,
-      }),
-      goal: maybe(name),
-      note: maybe(v.object({ fact, line: maybe(count), step: maybe(count) })),
-      why: maybe(v.object({ en: text, zh: maybe(text) })),
-      verdict: maybe(verdict),
-      isFoundBySearch: flag,
-      found: maybe(v.object({ seed: number, steps: count })),
-      recording: maybe(v.unknown()),
-      output: listOf(text, 200),
-    }),
+    report: reportSchema,
   }),
 ])
 
@@ -223,7 +225,7 @@ export function readGraderMessage(data: unknown): GraderMessage | undefined {
     const read = v.parse(message, JSON.parse(data), { abortEarly: true })
     if ('progress' in read) return read
     const { recording: given, ...report } = read.report
-    const played = v.safeParse(recording, given, { abortEarly: true })
+    const played = v.safeParse(recordingSchema, given, { abortEarly: true })
     return played.success
       ? { report: { ...report, recording: played.output as Recording } }
       : { report, isPictureLost: given !== undefined }

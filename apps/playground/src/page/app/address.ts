@@ -1,10 +1,15 @@
 /**
  * What the page shows: the first page, one experiment for a reader, the same run with every
- * instrument, the run beside another one, or the challenges.
+ * instrument, the run beside another one, the challenges, or a run from a file.
  */
-export type Face = 'home' | 'lesson' | 'workbench' | 'compare' | 'challenge'
+export type Face = 'home' | 'lesson' | 'workbench' | 'compare' | 'challenge' | 'run'
 
-const named: readonly Face[] = ['workbench', 'compare', 'challenge']
+const named: readonly Face[] = ['workbench', 'compare', 'challenge', 'run']
+
+/** Whether a face plays recordings in a player of its own, and not the run of the session. */
+export function playsRecordings(face: Face): boolean {
+  return face === 'challenge' || face === 'run'
+}
 
 /** The parts of the first page: the course, the map of all topics, a quiz, or a chapter's sheet. */
 export type Tab = 'course' | 'map' | 'quiz' | 'sheet'

@@ -1,3 +1,4 @@
+import { playsRecordings } from './address.ts'
 import { texts } from '../texts.ts'
 import type { App } from './context.ts'
 import type { Model } from './model.ts'
@@ -29,8 +30,7 @@ const speedStep = Math.sqrt(10)
 /** The commands that have a key on the present face of the page, in the order of the help. */
 export function keyCommands(app: App): readonly Command[] {
   const face = app.view.face()
-  // A challenge plays a run of its own.
-  if (face === 'challenge') return group('page', pageRows(app))
+  if (playsRecordings(face)) return group('page', pageRows(app))
   const isTraced = app.model.traced() !== undefined
   return [
     ...(face === 'lesson' ? group('go', stepRows(app)) : []),
@@ -119,7 +119,7 @@ function pageRows({ view }: App): readonly Row[] {
 export function allCommands(app: App): readonly Command[] {
   const { model, view } = app
   const say = texts.commands
-  const run = view.face() === 'challenge' ? undefined : model.run()
+  const run = playsRecordings(view.face()) ? undefined : model.run()
   const rows: Row[] =
     run === undefined
       ? []
@@ -150,7 +150,7 @@ export function allCommands(app: App): readonly Command[] {
           say.experiment(titleOf(model, card)),
           [],
           () => {
-            if (view.face() === 'home' || view.face() === 'challenge') view.setFace('lesson')
+            if (view.face() === 'home' || playsRecordings(view.face())) view.setFace('lesson')
             void openExperiment(model, card)
           },
         ],

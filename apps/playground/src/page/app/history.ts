@@ -18,6 +18,7 @@ function presentAddress({ model, view, guide }: App): Address {
     const { area, tab, chapter } = view.home()
     return { ...homeAddress, area, tab, chapter }
   }
+  if (face === 'run') return { ...homeAddress, face }
   if (face === 'challenge') {
     const { challenge, link } = view.challenge()
     return { ...homeAddress, face, challenge, link }

@@ -3,7 +3,7 @@ import { turnedLike } from '../guide/outcomes.ts'
 import type { OwnGuide, Scenario } from '@lockstep/sim'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { say, texts } from '../texts.ts'
-import type { Address } from './address.ts'
+import { type Address, playsRecordings } from './address.ts'
 import { labOf } from './lab.ts'
 import type { App } from './context.ts'
 import type { Model } from './model.ts'
@@ -21,7 +21,7 @@ export async function openAddress(app: App, address: Address): Promise<void> {
   view.setHome(address)
   view.setChallenge(address)
   view.setFace(face)
-  if (face === 'home' || face === 'challenge') {
+  if (face === 'home' || playsRecordings(face)) {
     model.player.pause()
     return
   }

@@ -2,13 +2,10 @@ import { createEffect, createMemo, For, type JSX, Show } from 'solid-js'
 import type { ChallengeCard } from '../../challenges/card.ts'
 import { cards } from '../../challenges/cards.ts'
 import { useApp } from '../app/context.ts'
-import { Search } from '../home/search.tsx'
-import { LanguageSwitch } from '../panels/language-switch.tsx'
 import { Notices } from '../panels/notices.tsx'
-import { Brand } from '../parts/brand.tsx'
 import { Link } from '../parts/link.tsx'
-import { PageButtons } from '../parts/page-buttons.tsx'
 import { texts } from '../texts.ts'
+import { Bar } from './bar.tsx'
 import { Desk } from './desk.tsx'
 import { passKey, wordsOf } from '../app/challenge-words.ts'
 import '../styles/challenge.css'
@@ -23,21 +20,12 @@ export function Challenges(): JSX.Element {
   })
   return (
     <div class={card() === undefined ? 'home' : 'challenge'}>
-      <header class="lesson-bar">
-        <Brand />
-        <p class="crumbs">
-          <Show when={title()}>
-            <Link to={{ face: 'challenge' }}>{texts.challenge.all}</Link>
-            <strong>{title()}</strong>
-          </Show>
-        </p>
-        <span class="spring" />
-        <Search />
-        <LanguageSwitch />
-        <div class="row tight">
-          <PageButtons />
-        </div>
-      </header>
+      <Bar>
+        <Show when={title()}>
+          <Link to={{ face: 'challenge' }}>{texts.challenge.all}</Link>
+          <strong>{title()}</strong>
+        </Show>
+      </Bar>
       <Show when={card()} keyed fallback={<List />}>
         {(open) => <Desk card={open} />}
       </Show>

@@ -17,11 +17,12 @@ import { texts } from '../texts.ts'
 import { windowOf } from './focus.ts'
 import { connectRecording, scenarioOf } from './recorded-session.ts'
 
-/** The run of a report in the area's own pictures, with a player of its own. */
+/** The run of a report in the area's own pictures, with a player of its own. The children use that player. */
 export function Replay(props: {
-  report: Report
+  report: Pick<Report, 'verdict' | 'note'>
   recording: Recording
   pictures: readonly PictureKind[]
+  children?: JSX.Element
 }): JSX.Element {
   const { report, recording, pictures } = props
   const outer = useApp()
@@ -52,6 +53,7 @@ export function Replay(props: {
   )
   return (
     <AppContext.Provider value={app}>
+      {props.children}
       <section class="replay" aria-label={texts.challenge.run}>
         <div class="row jumps">
           <Show when={callRow() >= 0}>

@@ -1,5 +1,6 @@
 import type { GlyphShape, Shape } from '@lockstep/sim'
 import { createMemo, For, type JSX, Show } from 'solid-js'
+import { playsRecordings } from '../app/address.ts'
 import { type Command, keyCommands } from '../app/commands.ts'
 import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
@@ -15,7 +16,7 @@ export function Help(): JSX.Element {
   const half = (): number => Math.ceil(commands().length / 2)
   return (
     <Dialog title={texts.help.title} class="help" close={() => app.view.setDialog(undefined)}>
-      <Show when={app.view.face() !== 'home' && app.view.face() !== 'challenge'}>
+      <Show when={app.view.face() !== 'home' && !playsRecordings(app.view.face())}>
         <h3>{texts.help.legend}</h3>
         <Show when={app.model.traced() === undefined} fallback={<p>{texts.help.calls}</p>}>
           <Legend />

@@ -1,0 +1,28 @@
+import { mkdir, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { SavedRun } from '@lockstep/playground/challenges'
+import { messageOf } from '@lockstep/process/async'
+import { note } from './output.ts'
+
+/**
+ * Keeps a failing run as `run.json` in a directory, and removes the one before. Resolves with the file if there is one.
+ * The verdict matters more than its picture, so a file that cannot be written is only mentioned.
+ */
+export async function keepRun(
+  directory: string,
+  run: SavedRun | undefined,
+): Promise<string | undefined> {
+  const file = join(directory, 'run.json')
+  try {
+    await rm(file, { force: true })
+    if (run === undefined) return undefined
+    const text = (await import('@lockstep/playground/challenges')).savedRunText(run)
+    if (text === undefined) throw new RangeError('it is larger than the page accepts')
+    await mkdir(directory, { recursive: true })
+    await writeFile(file, text)
+    return file
+  } catch (error) {
+    note(`lockstep: The run is not saved as ${file}: ${messageOf(error)}`)
+    return undefined
+  }
+}

@@ -1,0 +1,106 @@
+import type { TestResult } from '@lockstep/maelstrom'
+import type { NodeId, TraceEvent, Verdict } from '@lockstep/process'
+import type { Lab } from '@lockstep/sim'
+import { historyCards } from '../../session/history-cards.ts'
+import type { OperationCard, Rows } from '../../session/protocol.ts'
+import { RowsBuilder } from '../../session/rows.ts'
+import { speechOf, toldOf } from '../../session/speech.ts'
+import { SummaryWatch } from '../../session/summary-watch.ts'
+import { clipped } from '../answer/shown.ts'
+import type { Recording } from '../grading/recording.ts'
+import { excerptOf } from './excerpt.ts'
+import type { SavedRun } from './saved-run.ts'
+
+/** Each takes about 600 bytes of the file. */
+const keptMax = 20_000
+const evidenceMax = 10
+const rowsAChunk = 8_192
+/** With more clients, lanes show only those of the evidence. */
+const clientsShownMax = 6
+const participantsShownMax = 64
+
+/** A run of `testProgram` as the page draws it. It cannot be run again, so this is made from its trace. */
+export function savedTest({ lab, run }: NonNullable<TestResult['simulation']>): SavedRun {
+  const verdict = shortened(run.verdict)
+  const evidence = (verdict.is === 'violated' ? verdict.operations : undefined) ?? []
+  const { events, isWhole } = excerptOf(run.trace, evidence, keptMax)
+  const active = new Set(events.flatMap(({ kind, node }) => (kind === 'send' ? [node] : [])))
+  const servers = lab
+    .processes(run.scenario)
+    .filter(({ is, id }) => is === 'node' || (is === 'service' && active.has(id)))
+  const [nodes, clients] = [servers.map(({ id }) => id), run.clients.filter((id) => active.has(id))]
+  const invoked = new Set(events.flatMap(({ kind, value }) => (kind === 'invoke' ? [value] : [])))
+  const operations = historyCards(
+    run.history.filter(({ id }) => invoked.has(id)),
+    lab.views,
+  )
+  const shown = operations.filter(({ id }) => evidence.includes(id))
+  const summaries = new SummaryWatch(lab.views)
+  for (const { id, is } of servers) summaries.look(id, { role: is }, 0)
+  const recording: Recording = {
+    lab: lab.name,
+    seed: run.scenario.seed,
+    epoch: lab.views.legend.epoch,
+    nodes,
+    clients,
+    speech: speechOf(lab, run.scenario, [...nodes, ...clients]),
+    rows: chunksOf(lab, events),
+    changes: summaries.take(0),
+    operations,
+    verdicts: [verdict],
+    steps: events.at(-1)?.step ?? 0,
+    told: toldSteps(lab, events),
+    cast: castOf(nodes, clients, shown),
+    windowMs: windowOf(operations, shown),
+  }
+  return { title: lab.title, verdict, recording, output: [], isExcerpt: !isWhole }
+}
+
+/** The first and the last operations of long evidence. Its step is one of the checker, and its fact may be huge. */
+function shortened(verdict: Verdict): Verdict {
+  const text = clipped(verdict.text, 2_000)
+  if (verdict.is !== 'violated') return { ...verdict, text }
+  const { is, by, operations: all = [] } = verdict
+  const operations = [
+    ...new Set([...all.slice(0, evidenceMax / 2), ...all.slice(-evidenceMax / 2)]),
+  ]
+  return { is, by, text, operations }
+}
+
+function chunksOf({ views }: Lab, events: readonly TraceEvent[]): readonly Rows[] {
+  const builder = new RowsBuilder(views, 0)
+  return events.flatMap((event) => {
+    builder.add(event)
+    return builder.length === rowsAChunk || event === events.at(-1) ? [builder.take()] : []
+  })
+}
+
+function toldSteps(lab: Lab, events: readonly TraceEvent[]): Recording['told'] {
+  const firsts = events.filter(({ row, step }) => step !== events[row - 1]?.step)
+  return firsts.map(({ row }, at) => [row, toldOf(lab, events.slice(row, firsts[at + 1]?.row))])
+}
+
+function castOf(
+  nodes: readonly NodeId[],
+  clients: readonly NodeId[],
+  evidence: readonly OperationCard[],
+): readonly NodeId[] {
+  const isShown = (id: NodeId): boolean =>
+    clients.length <= clientsShownMax || evidence.some(({ client }) => client === id)
+  return [...clients.filter(isShown), ...nodes].slice(0, participantsShownMax)
+}
+
+/** A stretch of about eight operations that ends just after the evidence. */
+function windowOf(
+  operations: readonly OperationCard[],
+  evidence: readonly OperationCard[],
+): readonly [fromMs: number, toMs: number] {
+  const gaps = operations
+    .slice(1)
+    .map(({ invokedAt }, at) => invokedAt - (operations[at]?.invokedAt ?? 0))
+  const usualGap = gaps.sort((a, b) => a - b)[gaps.length >> 1] ?? 0
+  const lengthMs = Math.min(2_000, Math.max(10, (8 * usualGap) / 1_000))
+  const ends = evidence.map(({ invokedAt, endedAt = invokedAt }) => endedAt / 1_000)
+  const fromMs = Math.max(0, Math.max(0, ...ends) - 0.8 * lengthMs)
+  return [fromMs, fromMs + lengthMs]
+}

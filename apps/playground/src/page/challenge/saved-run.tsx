@@ -1,0 +1,96 @@
+import type { PictureKind } from '@lockstep/sim'
+import { createEffect, createSignal, ErrorBoundary, type JSX, onMount, Show } from 'solid-js'
+import { readSavedRun, type SavedRun, savedRunLengthMax } from '../../challenges/saved/saved-run.ts'
+import { useApp } from '../app/context.ts'
+import { Notices } from '../panels/notices.tsx'
+import { Prose } from '../parts/prose.tsx'
+import { texts } from '../texts.ts'
+import { Bar } from './bar.tsx'
+import { Evidence } from './evidence.tsx'
+import { Replay } from './replay.tsx'
+import '../styles/challenge.css'
+
+/** The face of a saved run: the one that the server has, or a file that the reader picks. Nothing is executed. */
+export function SavedRunFace(): JSX.Element {
+  const { model } = useApp()
+  const [saved, setSaved] = createSignal<SavedRun>()
+  const open = async (name: string, reading: Promise<string>): Promise<void> => {
+    const run = readSavedRun(await reading.catch(() => ''))
+    if (run === undefined) model.notices.tell(texts.challenge.saved.unreadable(name), 'error')
+    else setSaved(run)
+  }
+  const pick = (file: File): Promise<void> =>
+    open(file.name, file.size > savedRunLengthMax ? Promise.resolve('') : file.text())
+  onMount(() => {
+    if (!('run' in document.documentElement.dataset)) return
+    void open(
+      'run.json',
+      fetch('./run').then((response) => response.text()),
+    )
+  })
+  createEffect(() => {
+    document.title = `${saved()?.title ?? texts.challenge.saved.title} · ${texts.product}`
+  })
+  return (
+    <div class={saved() === undefined ? 'home' : 'challenge saved-run'}>
+      <Bar>
+        <strong>{texts.challenge.saved.title}</strong>
+      </Bar>
+      <Show
+        when={saved()}
+        keyed
+        fallback={
+          <main>
+            <h1>{texts.challenge.saved.title}</h1>
+            <Prose text={texts.challenge.saved.lead} />
+            <Picker onPick={(file) => void pick(file)} />
+          </main>
+        }
+      >
+        {(run) => (
+          <ErrorBoundary fallback={<p class="hint">{texts.challenge.noPicture}</p>}>
+            <Replay report={run} recording={run.recording} pictures={picturesOf(run)}>
+              <Evidence saved={run}>
+                <Picker onPick={(file) => void pick(file)} />
+              </Evidence>
+            </Replay>
+          </ErrorBoundary>
+        )}
+      </Show>
+      <Notices />
+    </div>
+  )
+}
+
+/** A program for Maelstrom shows no state. */
+function picturesOf({ recording }: SavedRun): readonly PictureKind[] {
+  const hasBoxes = recording.changes.some(({ portrait }) => portrait?.boxes !== undefined)
+  return hasBoxes ? ['lanes', 'boxes'] : ['lanes']
+}
+
+function Picker(props: { onPick: (file: File) => void }): JSX.Element {
+  let input!: HTMLInputElement
+  const picked = (): void => {
+    const [file] = input.files ?? []
+    if (file !== undefined) props.onPick(file)
+    // The same file may have a newer run the next time.
+    input.value = ''
+  }
+  return (
+    <p>
+      <button type="button" class="button large" onClick={() => input.click()}>
+        {texts.challenge.saved.open}
+      </button>
+      <input
+        ref={(element) => {
+          input = element
+        }}
+        type="file"
+        accept=".json"
+        hidden
+        data-testid="run-file"
+        onChange={picked}
+      />
+    </p>
+  )
+}
