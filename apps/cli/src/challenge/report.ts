@@ -2,6 +2,7 @@ import { type Challenge, type Report, sayNote } from '@lockstep/playground/chall
 import { encodeLink } from '@lockstep/sim'
 import { challengeUrl } from '../page-url.ts'
 import { counted } from '../terminal/output.ts'
+import { shellWord } from '../terminal/shell-word.ts'
 
 const headlines: Readonly<Record<Report['result'], string>> = {
   passed: 'passed',
@@ -14,27 +15,32 @@ const headlines: Readonly<Record<Report['result'], string>> = {
 /** How many steps up to the blamed call are printed. */
 const stepsShown = 8
 
+/** What was graded. */
+export interface Answer {
+  readonly file: string
+  /** The code, if the page can run it. */
+  readonly code?: string
+  /** The file of the failing run of a program. */
+  readonly run?: string | undefined
+}
+
 /** A report for programs. The recording is for the page. */
-export function reportDocument({ id }: Challenge, report: Report, lang: 'en' | 'zh'): unknown {
+export function reportDocument(
+  { id }: Challenge,
+  report: Report,
+  { run }: Answer,
+  lang: 'en' | 'zh',
+): unknown {
   const { recording: _recording, note, ...rest } = report
-  return { id, ...rest, ...(note && { note: { ...note, text: sayNote(note.fact, lang) } }) }
+  return { id, ...rest, run, ...(note && { note: { ...note, text: sayNote(note.fact, lang) } }) }
 }
 
 /** A report for people. */
 export function reportLines(
   { id, words }: Challenge,
   report: Report,
-  {
-    file,
-    code,
-    isOnPage,
-    lang,
-  }: {
-    readonly file: string
-    readonly code: string
-    readonly isOnPage: boolean
-    readonly lang: 'en' | 'zh'
-  },
+  { file, code, run }: Answer,
+  lang: 'en' | 'zh',
 ): readonly string[] {
   const { result, goal, verdict, note, why, found, tried, recording, output } = report
   const { title, goals } = words[lang] ?? words.en
@@ -42,7 +48,7 @@ export function reportLines(
   const place = note?.line === undefined ? '' : `${file}:${note.line}: `
   const all = `${counted(tried.scenarios, 'stored scenario')}, ${counted(tried.inputs, 'input')}, ${states}${counted(tried.seeds, 'seed')} from ${tried.firstSeed}`
   const shrunk = found && recording && `; shrunk from ${found.steps} steps to ${recording.steps}`
-  const isWatchable = result !== 'passed' && recording !== undefined && isOnPage
+  const isWatchable = result !== 'passed' && recording !== undefined && code !== undefined
   const rows: readonly (readonly [string, readonly (string | false | undefined)[]])[] = [
     ['Result', [headlines[result]]],
     ['Missed', [goal && goals[goal]]],
@@ -59,7 +65,13 @@ export function reportLines(
         found && `by seed ${found.seed}${shrunk ?? ''}. Repeat it with --seed ${found.seed}`,
       ],
     ],
-    ['Watch', [isWatchable && `${challengeUrl(id, encodeLink({ code }))} (after: lockstep play)`]],
+    [
+      'Watch',
+      [
+        isWatchable && `${challengeUrl(id, encodeLink({ code }))} (after: lockstep play)`,
+        run && `lockstep play ${shellWord(run)}`,
+      ],
+    ],
   ]
   return [
     `${title} (${id})`,

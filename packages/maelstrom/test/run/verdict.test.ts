@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest'
+import { judgeRun } from '../../src/run/verdict.ts'
+import { nodes } from '../nodes/nodes.ts'
+import { virtualRun } from '../virtual-run.ts'
+
+const busy = { isStalled: false, text: 'busy' }
+const stalled = { isStalled: true, text: 'stalled' }
+
+test('a contradiction counts on any machine, and a pass unless the runner stalled', async () => {
+  const wrong = await virtualRun({ workload: 'echo' }, (peer) => nodes.echo(peer, true))
+  expect(judgeRun(wrong.state, wrong.calls, stalled).is).toBe('violated')
+  const { state, calls } = await virtualRun({ workload: 'echo' }, (peer) => nodes.echo(peer, false))
+  expect([busy, stalled].map((load) => judgeRun(state, calls, load).is)).toEqual([
+    'holds',
+    'unknown',
+  ])
+})
+
+test('on a busy machine a value is lost only if prompt nodes lack it after a long recovery', async () => {
+  const lossy = (recoveryMs: number) =>
+    virtualRun({ workload: 'g-set', nemesis: ['partition'], recoveryMs }, (peer) =>
+      nodes['g-set'](peer, true),
+    )
+  const [{ state, calls }, short] = [await lossy(5_000), await lossy(500)]
+  const slow = calls.map((call) => ({ ...call, endedAt: call.endedAt + (call.isFinal ? 1e6 : 0) }))
+  expect(
+    [
+      judgeRun(state, calls, busy),
+      judgeRun(state, slow),
+      judgeRun(state, slow, busy),
+      judgeRun(state, calls, stalled),
+      judgeRun(short.state, short.calls, busy),
+    ].map(({ is }) => is),
+  ).toEqual(['violated', 'violated', 'unknown', 'unknown', 'unknown'])
+})
+
+test('a node that answers nothing does not pass', async () => {
+  const { state, calls } = await virtualRun({ workload: 'lin-kv' }, () => {})
+  expect(judgeRun(state, calls)).toMatchObject({ is: 'violated', by: 'progress' })
+  expect(judgeRun(state, calls, busy).is).toBe('unknown')
+})
+
+test.for([
+  [0.5, 'holds'],
+  [1, 'violated'],
+] as const)(
+  'with one node of three refusing, availability %d is %s',
+  async ([availability, is]) => {
+    const { state, calls } = await virtualRun({ workload: 'echo', availability }, (peer) =>
+      peer.on('echo', ({ echo }) => (peer.id === 'n1' ? { type: 'error', code: 11 } : { echo })),
+    )
+    expect(judgeRun(state, calls).is).toBe(is)
+  },
+)
+
+test('ids from a counter in memory repeat only if nodes are killed', async () => {
+  const options = { workload: 'unique-ids', nemesisIntervalMs: 300, timeLimitMs: 20_000 } as const
+  const verdicts = []
+  for (const nemesis of ['partition', 'kill'] as const) {
+    const { state, calls } = await virtualRun({ ...options, nemesis: [nemesis] }, (peer) =>
+      nodes['unique-ids'](peer, false),
+    )
+    verdicts.push(judgeRun(state, calls).is)
+  }
+  expect(verdicts).toEqual(['holds', 'violated'])
+})
+
+test('a store that reads a missing key as 0 is told so', async () => {
+  const { state, calls } = await virtualRun({ workload: 'txn-rw-register' }, (peer) =>
+    peer.on('txn', ({ txn }) => ({
+      txn: txn.map(([step, key, value]) => [step, key, value ?? 0]),
+    })),
+  )
+  expect(judgeRun(state, calls).text).toMatch(/must read as null, not as 0$/)
+})
+
+test('the final polls name no log whose sends all failed', async () => {
+  const { calls } = await virtualRun({ workload: 'kafka' }, (peer) =>
+    peer.on('send', ({ key, msg }) =>
+      key === '0' ? { offset: msg } : { type: 'error', code: 11 },
+    ),
+  )
+  expect(calls.at(-1)?.request).toEqual({ type: 'poll', offsets: { 0: 0 } })
+})
