@@ -157,7 +157,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /** The history, to look at. */
-  get history(): Pick<History, 'since' | 'compactedBytes'> {
+  get history(): Pick<History, 'since' | 'countSince' | 'compactedBytes'> {
     return this.#history
   }
 

@@ -9,16 +9,19 @@ import type { KeyRange } from '../../src/store/range.ts'
 import { Store } from '../../src/store/store.ts'
 import { mutant } from '../mutant.ts'
 
-const revisions = 1500
+const revisions = 700
 const revision = fc.oneof(
   fc.integer({ min: 2, max: revisions }),
-  fc.constantFrom(255, 256, 257, 511, 512, 1023, 1024),
+  fc.constantFrom(2, 129, 130, 131, 257, 258),
 )
 
 function storeWith(watched: readonly number[]): Store {
   const store = new Store({ ...storeDefaults, historyRevisions: Infinity })
-  for (let at = 2; at <= revisions; at++)
-    store.apply({ type: 'put', key: watched.includes(at) ? 'watched' : 'other', value: '' }, 1)
+  for (let at = 2; at <= revisions; at++) {
+    const keys = ['a', 'b', watched.includes(at) ? 'watched' : 'c', 'd']
+    const success = keys.map((key) => ({ type: 'put', key, value: '' }) as const)
+    store.apply({ type: 'txn', compare: [], success, failure: [] }, 1)
+  }
   return store
 }
 
@@ -53,14 +56,14 @@ function missesNothing(Index: typeof ChangedKeys) {
 }
 
 test('watchers that resume through the index get every event once', () => {
-  fc.assert(missesNothing(ChangedKeys), { numRuns: 40 })
+  fc.assert(missesNothing(ChangedKeys), { numRuns: 25 })
 })
 
 test('an index that skips one revision too many loses an event', () => {
   class Hasty extends ChangedKeys {
-    override skip(range: KeyRange, from: number): number {
-      const next = super.skip(range, from)
-      return next > from ? next + 1 : next
+    override toScan(range: KeyRange, from: number) {
+      const next = super.toScan(range, from)
+      return next.from > from ? { ...next, from: next.from + 1 } : next
     }
   }
   expect(fc.check(missesNothing(Hasty), mutant).failed).toBe(true)
@@ -68,7 +71,7 @@ test('an index that skips one revision too many loses an event', () => {
 
 test('a later watcher skips all spans that are indexed in one step', () => {
   const index = new ChangedKeys(storeWith([]))
-  const skip = (from: number): number => index.skip({ key: 'watched' }, from)
-  expect([2, 256, 512, 768, 1024].map(skip)).toEqual([256, 512, 768, 1024, 1024])
-  expect(skip(2)).toBe(1024)
+  const skip = (from: number): number => index.toScan({ key: 'watched' }, from).from
+  expect([2, 130, 258, 386, 514].map(skip)).toEqual([130, 258, 386, 514, 514])
+  expect(skip(7)).toBe(514)
 })

@@ -3,12 +3,21 @@ import type { KeyRange } from '../../../store/range.ts'
 import type { Store } from '../../../store/store.ts'
 import { hasAny } from './watchers.ts'
 
-/** How many revisions a span has. */
-const width = 256
-/** A span with more changes is not indexed, because that would be too long a step. */
-const changesMax = 20_000
+/** A span ends with the revision in which it reaches so many changes, or where a known span begins. */
+const changesMin = 512
 /** The most spans that one call skips. */
 const skippedMax = 1000
+
+/** The revisions from `from` to just before `end`. */
+export interface Revisions {
+  readonly from: Revision
+  readonly end: Revision
+}
+
+interface Span extends Revisions {
+  /** Sorted. */
+  readonly keys: readonly string[]
+}
 
 /**
  * The keys that changed in each span of the history. A watcher that resumes far back skips the spans
@@ -16,52 +25,57 @@ const skippedMax = 1000
  */
 export class ChangedKeys {
   readonly #store: Store
-  /** The sorted keys by the number of their span; `null` if there are too many. */
-  readonly #spans = new Map<number, readonly string[] | null>()
+  /** In their order, and without overlaps. */
+  #spans: Span[] = []
 
   constructor(store: Store) {
     this.#store = store
   }
 
-  /** The first revision of the span after the one with this revision. */
-  static spanAfter(revision: Revision): Revision {
-    return width * (Math.floor(revision / width) + 1)
-  }
-
   /**
-   * Skips revisions from `from` on in which no key of a range changed, and returns the next one. Indexes
-   * at most one span.
+   * The next revisions from `from` on in which a key of a range may have changed. They are none, if there
+   * was more to skip than one call may. Indexes at most one span.
    */
-  skip(range: KeyRange, from: Revision): Revision {
+  toScan(range: KeyRange, from: Revision): Revisions {
+    // A watcher that is only a little behind is faster without the index.
+    if (this.#store.history.countSince(from) < 2 * changesMin) return { from, end: Infinity }
+    const first = this.#placeOf(from)
+    if ((this.#spans[first]?.from ?? Infinity) > from)
+      this.#spans.splice(first, 0, this.#index(from, this.#spans[first]?.from ?? Infinity))
     let next = from
-    for (let left = skippedMax; left > 0; left--) {
-      const end = ChangedKeys.spanAfter(next)
-      // A watcher that is only a little behind is faster without the index.
-      if (end + width > this.#store.revision) break
-      const span = end / width - 1
-      const known = this.#spans.get(span)
-      const keys = known === undefined ? this.#index(span) : known
-      if (keys === null || hasAny(range, keys)) break
-      next = end
-      if (known === undefined) break
+    for (const span of this.#spans.slice(first, first + skippedMax)) {
+      if (span.from > next) break
+      if (hasAny(range, span.keys)) return { from: next, end: span.end }
+      next = span.end
     }
-    return next
+    return { from: next, end: next }
   }
 
   /** Frees the index. */
   clear(): void {
-    this.#spans.clear()
+    this.#spans = []
   }
 
-  #index(span: number): readonly string[] | null {
-    const keys = new Set<string>()
-    let count = 0
-    for (const change of this.#store.history.since(span * width)) {
-      if (change.revision >= (span + 1) * width || ++count > changesMax) break
-      keys.add(keyOf(change))
+  /** The place of the first span that ends after a revision. */
+  #placeOf(revision: Revision): number {
+    let low = 0
+    for (let high = this.#spans.length; low < high; ) {
+      const middle = (low + high) >>> 1
+      if ((this.#spans[middle] as Span).end <= revision) low = middle + 1
+      else high = middle
     }
-    const sorted = count > changesMax ? null : [...keys].sort()
-    this.#spans.set(span, sorted)
-    return sorted
+    return low
+  }
+
+  #index(from: Revision, endMax: Revision): Span {
+    const keys = new Set<string>()
+    let [count, end] = [0, from]
+    for (const change of this.#store.history.since(from)) {
+      if (change.revision >= endMax || (change.revision >= end && count >= changesMin)) break
+      keys.add(keyOf(change))
+      end = change.revision + 1
+      count++
+    }
+    return { from, end: count < changesMin ? endMax : end, keys: [...keys].sort() }
   }
 }

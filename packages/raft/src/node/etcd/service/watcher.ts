@@ -4,7 +4,7 @@ import { heldKvBytes } from '../../../store/size.ts'
 import type { Store } from '../../../store/store.ts'
 import { eventOf, type WatchEvent, type WatchFilter } from '../../../store/watch-event.ts'
 import type { WatchCreateRequest } from '../wire/requests.ts'
-import { ChangedKeys } from './changed-keys.ts'
+import type { ChangedKeys } from './changed-keys.ts'
 import { countOf, keyRangeOf } from './operations.ts'
 import type { Indexed } from './watchers.ts'
 
@@ -76,17 +76,11 @@ export class Watcher implements Indexed {
   take({ history, revision: newest, compacted }: Store, changed: ChangedKeys): Batch | undefined {
     const { next = newest + 1 } = this
     if (next < compacted) return undefined
-    this.next = changed.skip(this.range, next)
-    if (this.next > next) return { events: [], revision: this.next - 1 }
+    const { from, end } = changed.toScan(this.range, next)
     const events: WatchEvent[] = []
-    let [bytes, looked, revision] = [0, 0, next]
-    let spanEnd = ChangedKeys.spanAfter(next)
-    for (const change of history.since(next)) {
-      let isOver = bytes >= batchBytes || looked >= batchChanges
-      if (change.revision >= spanEnd) {
-        isOver ||= changed.skip(this.range, change.revision) > change.revision
-        spanEnd = ChangedKeys.spanAfter(change.revision)
-      }
+    let [bytes, looked, revision] = [0, 0, from - 1]
+    for (const change of history.since(from)) {
+      const isOver = bytes >= batchBytes || looked >= batchChanges || change.revision >= end
       if (change.revision > revision && isOver) {
         this.next = change.revision
         return { events, revision }
