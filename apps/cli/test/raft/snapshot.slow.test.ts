@@ -144,7 +144,7 @@ describe('a backup of a running cluster', () => {
       })
       const [first, ...others] = await Promise.all(clusterIds)
       expect(others.map((one) => one === first)).toEqual([true, false, false])
-      const { store, cluster } = await startStore(join(directory, 'new'), ['n1', 'n2'])
+      const { store } = await startStore(join(directory, 'new'), ['n1', 'n2'])
       expect(await keysOf(store)).toMatchObject([{ key: 'a', value: '中\r\n' }])
     })
   })

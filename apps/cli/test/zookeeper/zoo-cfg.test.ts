@@ -69,9 +69,9 @@ test("the variables of zkServer.sh give ZooKeeper's properties, and no others", 
 })
 
 test('an empty setting is not set, so an empty address does not mean all interfaces', () => {
-  const read = (text: string) => optionsOf(new Settings(propertiesOf(text)), () => '1')
+  const optionsIn = (text: string) => optionsOf(new Settings(propertiesOf(text)), () => '1')
   const empty = 'clientPortAddress=\nenforceQuota=\nDigestAuthenticationProvider.superDigest='
-  expect(read(empty)).toStrictEqual(read(''))
+  expect(optionsIn(empty)).toStrictEqual(optionsIn(''))
 })
 
 test.each([

@@ -107,7 +107,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
   }
 }
 
-function* revisionAndKeys({ revision, keys }: StoreState): Generator<unknown> {
+function* revisionAndKeys({ revision, keys }: StoreState): Generator {
   yield revision
   yield* kvsOf(keys)
 }
