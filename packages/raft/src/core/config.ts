@@ -181,7 +181,8 @@ export const raftDefaults: RaftConfig = {
   entryBytesMax: 1536 * 1024,
   inFlightMessagesMax: 16,
   coalesceAppends: true,
-  inFlightBytesMax: 16 * 1024 * 1024,
+  // A follower that lags gets a whole window in one step, which must not take as long as an election timeout.
+  inFlightBytesMax: 4 * 1024 * 1024,
   uncommittedBytesMax: 64 * 1024 * 1024,
   commitDelayMs: 10,
   confirmDelayMs: 10,
