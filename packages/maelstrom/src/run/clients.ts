@@ -4,7 +4,7 @@ import { clipped } from '../clipped.ts'
 import { ProgramError } from '../program-error.ts'
 import { type Json, jsonText } from '../protocol/json.ts'
 import { exactEnvelope, isDefinite, type LinePacket } from '../protocol/message.ts'
-import type { Operation } from '../workloads/calls.ts'
+import { errorText, type Operation } from '../workloads/calls.ts'
 import type { Send, Sent } from '../workloads/workload.ts'
 import type { TestState } from './test-state.ts'
 
@@ -76,8 +76,7 @@ export class Clients {
     const { type, code, text } = body
     if (type === 'error') {
       if (typeof code !== 'number') return wrong('code', 'the number of the error')
-      const why = `error ${code}${typeof text === 'string' ? `, ${clipped(text, 100)}` : ''}`
-      return { type: isDefinite(code) ? 'fail' : 'info', why }
+      return { type: isDefinite(code) ? 'fail' : 'info', why: errorText(code, text) }
     }
     if (type !== `${request.type}_ok`) return wrong('type', `"${request.type}_ok" or "error"`)
     const field = this.#state.workload.results[request.type]

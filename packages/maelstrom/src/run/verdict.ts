@@ -1,6 +1,7 @@
 import type { Verdict } from '@lockstep/process'
 import { worstOf } from '@lockstep/sim'
 import type { Call } from '../workloads/calls.ts'
+import type { Workload } from '../workloads/workload.ts'
 import type { TestState } from './test-state.ts'
 
 const promptMs = 250
@@ -31,7 +32,11 @@ export function judgeRun(state: TestState, calls: readonly Call[], overload?: Ov
       overload?.isStalled !== true && settings.recoveryMs >= recoveryMinMs && finals.every(isPrompt)
     if (hasSettled || !finals.some(({ id }) => culprits.has(id))) return checked
   }
-  const missed = [unanswered(calls), unreadNode(calls), unavailable(calls, settings.availability)]
+  const missed = [
+    unanswered(workload, calls),
+    unreadNode(calls),
+    unavailable(calls, settings.availability),
+  ]
   const verdict = worstOf([checked, ...missed.filter((one) => one !== undefined)])
   if (overload === undefined || (verdict.is === 'holds' && !overload.isStalled)) return verdict
   const text = `Unknown: the machine was overloaded (${overload.text}), so this result does not count. ${verdict.text}`
@@ -43,14 +48,16 @@ function isPrompt({ outcome, invokedAt, endedAt }: Call): boolean {
 }
 
 /** A node that refuses or ignores everything breaks no rule of safety. */
-function unanswered(calls: readonly Call[]): Verdict | undefined {
-  const served = new Set(
-    calls.flatMap((call) => (call.outcome === 'ok' ? [call.request.type] : [])),
-  )
-  // A right store may refuse every compare-and-set of a short test.
-  const first = calls.find(({ request: { type } }) => type !== 'cas' && !served.has(type))
+function unanswered(workload: Workload, calls: readonly Call[]): Verdict | undefined {
+  const kindOf = ({ request }: Call): string => workload.kindOf?.(request) ?? request.type
+  const answered = calls.filter((call) => call.outcome === 'ok' || workload.isAnswer?.(call))
+  const served = new Set(answered.flatMap((call) => [call.request.type, kindOf(call)]))
+  const first = calls.find((call) => !served.has(kindOf(call)))
   if (first === undefined) return undefined
-  const text = `No ${first.request.type} request succeeded. The first went to ${first.node}, and got ${first.why}`
+  const advice = first.why?.startsWith('no reply')
+    ? '. Check that it prints a reply, ends the line, and flushes stdout'
+    : ''
+  const text = `No ${kindOf(first)} request succeeded. The first went to ${first.node}, and got ${first.why}${advice}`
   return { is: 'violated', by: 'progress', text, operations: [first.id] }
 }
 

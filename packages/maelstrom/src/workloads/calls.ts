@@ -1,5 +1,6 @@
 import { judgeHistory, type ModelName, type Value } from '@lockstep/check/files'
 import type { History, HistoryEvent, NodeId, Verdict } from '@lockstep/process'
+import { clipped } from '../clipped.ts'
 import type { Json } from '../protocol/json.ts'
 import type { Body } from '../protocol/message.ts'
 
@@ -36,6 +37,15 @@ export function callsOf(history: History<Operation, Json>): readonly Call[] {
     const why = 'why' in end ? end.why : undefined
     return [{ ...op, id, client, outcome, result, why, invokedAt: at, endedAt: end.at }]
   })
+}
+
+/** The `why` of a call that got an error. */
+export function errorText(code: number, text: Json | undefined): string {
+  return `error ${code}${typeof text === 'string' ? `, ${clipped(text, 100)}` : ''}`
+}
+
+export function hasError({ why }: Call, code: number): boolean {
+  return why?.split(',', 1)[0] === errorText(code, undefined)
 }
 
 /** The client of a call with its node, because the node is what a reader must look at. */

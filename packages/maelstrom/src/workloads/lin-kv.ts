@@ -1,8 +1,9 @@
 import { judgeLinearizable, type KvOp, type KvValue, keyValue } from '@lockstep/check'
 import { clipped } from '../clipped.ts'
 import { jsonText } from '../protocol/json.ts'
+import { errorCodes } from '../protocol/message.ts'
 import { ActiveKeys } from './active-keys.ts'
-import { type Call, historyOf } from './calls.ts'
+import { type Call, hasError, historyOf } from './calls.ts'
 import type { Workload } from './workload.ts'
 
 /** With few values, a compare-and-set often succeeds. */
@@ -25,7 +26,18 @@ export const linKv: Workload = {
     read: { name: 'value', expected: "the key's value", is: (value) => value !== undefined },
   },
   timeoutMs: ({ latencyMs }) => Math.max(1_000, 10 * latencyMs),
-  judge: (calls) => judgeLinearizable(keyValue, historyOf(calls, opOf, resultOf)),
+  isAnswer,
+  judge(calls) {
+    const answered = calls.map((call): Call => (isAnswer(call) ? { ...call, outcome: 'ok' } : call))
+    return judgeLinearizable(keyValue, historyOf(answered, opOf, resultOf))
+  },
+}
+
+/** 'No such key' and 'another value' are reads of the key. If they were dropped, a store could lose keys and pass. */
+function isAnswer(call: Call): boolean {
+  const { type } = call.request
+  if (hasError(call, errorCodes.keyDoesNotExist)) return type !== 'write'
+  return type === 'cas' && hasError(call, errorCodes.preconditionFailed)
 }
 
 function opOf({ request: { type, key: name, value, from, to } }: Call): KvOp {
@@ -35,8 +47,10 @@ function opOf({ request: { type, key: name, value, from, to } }: Call): KvOp {
   return { type: 'cas', key, from: jsonText(from), to: jsonText(to) }
 }
 
-function resultOf({ request: { type }, result }: Call): KvValue {
+function resultOf(call: Call): KvValue {
+  const { request, result } = call
+  const { type } = request
   if (type === 'write') return { type: 'done' }
-  if (type === 'cas') return { type: 'swapped', swapped: true }
+  if (type === 'cas') return { type: 'swapped', swapped: !isAnswer(call) }
   return { type: 'value', value: result === null ? null : clipped(jsonText(result)) }
 }

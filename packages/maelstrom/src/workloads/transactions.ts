@@ -43,6 +43,8 @@ function transactions(
           txn.every((asked, index) => answers(asked, steps[index])),
       },
     },
+    kindOf: ({ txn }) =>
+      (txn as readonly Step[]).some(([step]) => step === write) ? 'writing txn' : 'txn',
     judge(calls, { consistencyModels }) {
       const history = historyOf(
         calls,

@@ -40,6 +40,10 @@ export interface Workload {
   session?(): (request: Body, send: Send) => Promise<unknown>
   /** Reads everything from one node after the recovery. `sent` are the requests before it. */
   finalRead?(send: Send, sent: readonly Sent[]): Promise<unknown>
+  /** Whether a call that got an error still tells the state, as a compare-and-set that finds another value does. */
+  isAnswer?(call: Call): boolean
+  /** A kind of request that is narrower than its type. Some request of each kind must be answered. */
+  kindOf?(request: Body): string
   judge(calls: readonly Call[], settings: TestSettings): Verdict
   /** For each value, how long reads could still miss it after it was known. */
   stableLatenciesMs?(calls: readonly Call[]): readonly Milliseconds[]

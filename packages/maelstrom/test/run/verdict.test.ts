@@ -37,6 +37,7 @@ test('on a busy machine a value is lost only if prompt nodes lack it after a lon
 test('a node that answers nothing does not pass', async () => {
   const { state, calls } = await virtualRun({ workload: 'lin-kv' }, () => {})
   expect(judgeRun(state, calls)).toMatchObject({ is: 'violated', by: 'progress' })
+  expect(judgeRun(state, calls).text).toMatch(/flushes stdout$/)
   expect(judgeRun(state, calls, busy).is).toBe('unknown')
 })
 
@@ -82,3 +83,27 @@ test('the final polls name no log whose sends all failed', async () => {
   )
   expect(calls.at(-1)?.request).toEqual({ type: 'poll', offsets: { 0: 0 } })
 })
+
+test.for([
+  ['cas', 10, /^No cas request succeeded/],
+  ['cas', 22, /^Not linearizable: .* did not swap/],
+  ['read', 20, /^Not linearizable/],
+] as const)('a store that answers every %s with error %d fails', async ([type, code, said]) => {
+  const { state, calls } = await virtualRun({ workload: 'lin-kv', rate: 50 }, (peer) => {
+    nodes['lin-kv'](peer, false)
+    peer.on(type, () => ({ type: 'error', code }))
+  })
+  expect(judgeRun(state, calls).text).toMatch(said)
+})
+
+test.for(['txn-list-append', 'txn-rw-register'] as const)(
+  'a node that aborts every write fails %s',
+  async (workload) => {
+    const { state, calls } = await virtualRun({ workload }, (peer) =>
+      peer.on('txn', ({ txn }) =>
+        txn.every(([step]) => step === 'r') ? { txn } : { type: 'error', code: 14 },
+      ),
+    )
+    expect(judgeRun(state, calls).text).toMatch(/^No writing txn request succeeded/)
+  },
+)
