@@ -60,10 +60,11 @@ export class Clients {
       reply === undefined
         ? { type: 'info', why: `no reply within ${this.#timeoutMs} ms` }
         : this.#outcomeOf(operation, reply.line)
-    if (!operation.isFinal) this.#sent.push({ request, isOk: outcome.type === 'ok' })
+    const result = outcome.type === 'ok' ? outcome.value : undefined
+    if (!operation.isFinal) this.#sent.push({ request, result })
     if (outcome.type === 'ok') record.ok(id, outcome.value)
     else record[outcome.type](id, outcome.why)
-    return outcome.type === 'ok' ? outcome.value : undefined
+    return result
   }
 
   #outcomeOf({ node, request }: Operation, line: string): OperationOutcome<Json> {

@@ -20,11 +20,20 @@ interface Poll {
   readonly call: Call
 }
 
+/** The offset of one key in a commit, or in a listing of the committed offsets. */
+interface Commit {
+  readonly offset: number
+  readonly call: Call
+}
+
 /** The calls that concern one key. */
 interface Log {
   /** The sends that did not fail, by their messages. */
   readonly sends: Map<number, Call>
   readonly polls: Poll[]
+  /** The commits that did not fail, in the order of their invocations. */
+  readonly commits: Commit[]
+  readonly listings: Commit[]
 }
 
 interface Anomaly {
@@ -43,8 +52,9 @@ export function judgeLogs(calls: readonly Call[]): Verdict {
   const logs = logsOf(calls)
   const finals = calls.filter(({ isFinal }) => isFinal)
   const isComplete = finals.length > 0 && finals.every(({ outcome }) => outcome === 'ok')
-  const checks = [unexpectedIn, conflictIn, disorderIn]
-  if (isComplete) checks.push((log) => lossIn(log, finals.slice(-1)))
+  const checks = [unexpectedIn, conflictIn, disorderIn, uncommittedIn]
+  const lastFinals = new Map(finals.map((call) => [call.node, call]))
+  if (isComplete) for (const last of lastFinals.values()) checks.push((log) => lossIn(log, last))
   for (const check of checks) {
     for (const [key, log] of logs) {
       const anomaly = check(log)
@@ -66,7 +76,7 @@ export function judgeLogs(calls: readonly Call[]): Verdict {
 function logsOf(calls: readonly Call[]): ReadonlyMap<string, Log> {
   const logs = new Map<string, Log>()
   const logOf = (key: string): Log => {
-    const log = logs.get(key) ?? { sends: new Map(), polls: [] }
+    const log = logs.get(key) ?? { sends: new Map(), polls: [], commits: [], listings: [] }
     logs.set(key, log)
     return log
   }
@@ -74,12 +84,23 @@ function logsOf(calls: readonly Call[]): ReadonlyMap<string, Log> {
     const { type, key, msg, offsets } = call.request
     if (type === 'send' && call.outcome !== 'fail')
       logOf(key as string).sends.set(Number(msg), call)
+    if (type === 'commit_offsets' && call.outcome !== 'fail') {
+      for (const [name, offset] of offsetsOf(offsets)) logOf(name).commits.push({ offset, call })
+    }
+    if (type === 'list_committed_offsets') {
+      for (const [name, offset] of offsetsOf(call.result))
+        logOf(name).listings.push({ offset, call })
+    }
     if (type !== 'poll' || !isObject(offsets)) continue
     for (const [polled, pairs] of polledOf(call.result)) {
       logOf(polled).polls.push({ from: Number(offsets[polled] ?? 0), pairs, call })
     }
   }
   return logs
+}
+
+function offsetsOf(offsets: Json | undefined): readonly (readonly [string, number])[] {
+  return Object.entries((isObject(offsets) ? offsets : {}) as Readonly<Record<string, number>>)
 }
 
 function acknowledgedIn({ sends }: Log): readonly Entry[] {
@@ -118,9 +139,13 @@ function conflictIn(log: Log): Anomaly | undefined {
   return undefined
 }
 
-function disorderIn(log: Log): Anomaly | undefined {
+function sortedEntriesIn(log: Log): readonly Entry[] {
   const known = new Map([...polledIn(log), ...acknowledgedIn(log)].map((one) => [one.offset, one]))
-  const entries = [...known.values()].sort((a, b) => a.offset - b.offset)
+  return [...known.values()].sort((a, b) => a.offset - b.offset)
+}
+
+function disorderIn(log: Log): Anomaly | undefined {
+  const entries = sortedEntriesIn(log)
   const previous = new Map(entries.map(({ offset }, index) => [offset, entries[index - 1]]))
   for (const { from, pairs, call } of log.polls) {
     const poll = `a poll by ${callerOf(call)} from offset ${from}`
@@ -137,10 +162,30 @@ function disorderIn(log: Log): Anomaly | undefined {
   return undefined
 }
 
-function lossIn(log: Log, finals: readonly Call[]): Anomaly | undefined {
-  const polled = new Set(polledIn(log).map(({ offset }) => offset))
+/** A consumer resumes at a listed offset. That may be too low, but must not be past a message that nobody committed. */
+function uncommittedIn(log: Log): Anomaly | undefined {
+  const { commits, listings } = log
+  const entries = sortedEntriesIn(log)
+  let [committed, nextCommit, nextEntry] = [-1, 0, 0]
+  for (const { offset, call } of listings.toSorted((a, b) => a.call.endedAt - b.call.endedAt)) {
+    while ((commits[nextCommit]?.call.invokedAt ?? Infinity) <= call.endedAt) {
+      committed = Math.max(committed, commits[nextCommit++]!.offset)
+    }
+    while ((entries[nextEntry]?.offset ?? Infinity) <= committed) nextEntry++
+    const skipped = entries[nextEntry]
+    if (skipped === undefined || skipped.offset >= offset) continue
+    const text = `${callerOf(call)} got ${offset} as the committed offset, but no client had committed offset ${skipped.offset}`
+    return { text, calls: [skipped.call, call] }
+  }
+  return undefined
+}
+
+/** `last` is the last of one node's final polls. */
+function lossIn(log: Log, last: Call): Anomaly | undefined {
+  const finals = log.polls.filter(({ call }) => call.isFinal && call.node === last.node)
+  const polled = new Set(finals.flatMap(({ pairs }) => pairs.map(([offset]) => offset)))
   const lost = acknowledgedIn(log).find(({ offset }) => !polled.has(offset))
   if (lost === undefined) return undefined
-  const text = `${lost.call.node} acknowledged message ${lost.message} at offset ${lost.offset}, but no poll of any node returned it`
-  return { text, calls: [lost.call, ...finals] }
+  const text = `${lost.call.node} acknowledged message ${lost.message} at offset ${lost.offset}, but no final poll of ${last.node} returned it`
+  return { text, calls: [lost.call, last] }
 }

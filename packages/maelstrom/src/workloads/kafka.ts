@@ -7,6 +7,9 @@ import type { Send, Sent, Workload } from './workload.ts'
 /** The next offset to poll, by key. */
 type Positions = Map<string, number>
 
+/** A poll may be stale, so a node lacks a message only after this many empty polls in a row. */
+const emptyPollsMax = 30
+
 export const kafka: Workload = {
   takes: ['keyCount', 'maxWritesPerKey'],
   requests(below, { keyCount = 4, maxWritesPerKey = 1_024 }) {
@@ -47,32 +50,48 @@ export const kafka: Workload = {
     }
   },
   async finalRead(send, sent) {
-    const keys = [...new Set(sent.flatMap(acknowledgedKey))]
+    const ends = endsOf(sent)
     const positions: Positions = new Map()
-    // A right node returns each message once, so the last of these polls is empty at the latest.
-    for (let polls = 0; polls <= sent.length; polls++) {
-      if (!(await poll(keys, positions, send))) return
+    const hasAll = (): boolean => [...ends].every(([key, end]) => (positions.get(key) ?? 0) >= end)
+    // A right node returns each message once, which bounds the polls that move.
+    for (let [moves, empties] = [0, 0]; moves <= sent.length && empties < emptyPollsMax; ) {
+      const outcome = await poll([...ends.keys()], positions, send)
+      if (outcome === 'failed' || (outcome === 'empty' && hasAll())) return
+      if (outcome === 'moved') moves++
+      empties = outcome === 'moved' ? 0 : empties + 1
     }
   },
   judge: judgeLogs,
 }
 
-/** Polls the keys, and moves the positions behind what came. Resolves with whether any moved. */
-async function poll(keys: readonly string[], positions: Positions, send: Send): Promise<boolean> {
+/** Polls the keys, and moves the positions behind what came. */
+async function poll(
+  keys: readonly string[],
+  positions: Positions,
+  send: Send,
+): Promise<'moved' | 'empty' | 'failed'> {
   const offsets = Object.fromEntries(keys.map((key) => [key, positions.get(key) ?? 0]))
+  const result = await send({ type: 'poll', offsets })
+  if (result === undefined) return 'failed'
   let hasMoved = false
-  for (const [key, pairs] of polledOf((await send({ type: 'poll', offsets })) ?? null)) {
+  for (const [key, pairs] of polledOf(result)) {
     const last = pairs.at(-1)?.[0]
     if (last === undefined || last < (positions.get(key) ?? 0)) continue
     positions.set(key, last + 1)
     hasMoved = true
   }
-  return hasMoved
+  return hasMoved ? 'moved' : 'empty'
 }
 
-/** A node may refuse to poll a log that does not exist. */
-function acknowledgedKey({ request: { key }, isOk }: Sent): readonly string[] {
-  return isOk && typeof key === 'string' ? [key] : []
+/** The offset after the last acknowledged message of each log. A node may refuse to poll a log that does not exist. */
+function endsOf(sent: readonly Sent[]): Positions {
+  const ends: Positions = new Map()
+  for (const { request, result } of sent) {
+    const { key } = request
+    if (typeof key !== 'string' || typeof result !== 'number') continue
+    ends.set(key, Math.max(ends.get(key) ?? 0, result + 1))
+  }
+  return ends
 }
 
 function isOffset(value: Json | undefined): boolean {

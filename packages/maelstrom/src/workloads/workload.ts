@@ -21,7 +21,8 @@ export type Send = (request: Body) => Promise<Json | undefined>
 /** A request that has ended. */
 export interface Sent {
   readonly request: Body
-  readonly isOk: boolean
+  /** The result field of its reply, or `undefined` unless it succeeded. */
+  readonly result: Json | undefined
 }
 
 /** What the clients of a test ask, and how the replies are checked. */

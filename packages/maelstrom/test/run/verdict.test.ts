@@ -107,3 +107,24 @@ test.for(['txn-list-append', 'txn-rw-register'] as const)(
     expect(judgeRun(state, calls).text).toMatch(/^No writing txn request succeeded/)
   },
 )
+
+test.for([
+  ['every other poll', 'holds', (polls: number) => polls % 2 === 0],
+  ['every poll', 'violated', () => true],
+] as const)('with one node that answers %s empty, kafka is %s', async ([, is, isEmpty]) => {
+  const logs: Record<string, number[]> = {}
+  const { state, calls } = await virtualRun({ workload: 'kafka', recoveryMs: 0 }, (peer) => {
+    let polls = 0
+    nodes.kafka(peer, false)
+    peer.on('send', ({ key, msg }) => ({ offset: (logs[key] ??= []).push(msg) - 1 }))
+    peer.on('poll', ({ offsets }) => {
+      if (peer.id === 'n1' && isEmpty(polls++)) return { msgs: {} }
+      const polled = Object.entries(offsets).map(([key, from]) => [
+        key,
+        [...(logs[key] ?? []).entries()].slice(from, from + 2),
+      ])
+      return { msgs: Object.fromEntries(polled) }
+    })
+  })
+  expect(judgeRun(state, calls).is).toBe(is)
+})

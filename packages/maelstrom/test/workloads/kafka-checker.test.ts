@@ -17,7 +17,30 @@ const poll = (from: number, pairs: string): Step => ({
   outcome: 'ok',
 })
 
+const commit = (offset: number): Step => ({
+  request: { type: 'commit_offsets', offsets: { k: offset } },
+  result: null,
+  outcome: 'ok',
+})
+
+const list = (offset: number): Step => ({
+  request: { type: 'list_committed_offsets', keys: ['k'] },
+  result: { k: offset },
+  outcome: 'ok',
+})
+
+const [sends, all] = [[send(1, 3), send(2, 7)], poll(0, '3:1 7:2')] as const
+
 test.for([
+  ['a listing of the first offset', [...sends, list(0), list(3), all], /^Consistent/],
+  [
+    'listings around a commit',
+    [...sends, commit(3), list(0), list(3), list(7), all],
+    /^Consistent/,
+  ],
+  ['a listing past a commit', [...sends, commit(3), list(8), all], /had committed offset 7/],
+  ['a listing before its commit', [...sends, list(7), commit(7), all], /had committed offset 3/],
+  ['a message that is gone at the end', [...sends, all, poll(0, '3:1')], /offset 7, but no final/],
   ['offsets with gaps', [send(1, 3), send(2, 7), poll(0, '3:1 7:2')], /^Consistent/],
   ['an unknown send that is there', [send(1, 0, 'info'), poll(0, '0:1')], /^Consistent/],
   ['a failed send that is there', [send(1, 0, 'fail'), poll(0, '0:1')], /was not sent/],
@@ -29,7 +52,7 @@ test.for([
   [
     'a lost message',
     [send(1, 0), send(2, 1), poll(0, '0:1')],
-    /message 2 at offset 1, but no poll/,
+    /message 2 at offset 1, but no final poll of n0/,
   ],
   ['a final poll without a reply', [send(1, 0), send(2, 1, 'info')], /^Unknown/],
 ] as const)('%s is judged', ([, steps, said]) => {
