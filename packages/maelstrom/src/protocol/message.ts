@@ -37,6 +37,10 @@ export function readEnvelope(line: string): Envelope | string {
   try {
     parsed = JSON.parse(line)
   } catch {
+    if (line.startsWith('\uFEFF')) return 'begins with a byte order mark (print UTF-8 without one)'
+    if (/^\s*\{\s*['\w]/.test(line)) {
+      return 'is not JSON, whose keys are in double quotes (print it with a JSON library)'
+    }
     return line.trimStart().startsWith('{')
       ? 'is not one JSON object (print each message on a line of its own, without indentation)'
       : 'is not JSON (logs belong on stderr)'

@@ -78,6 +78,7 @@ export class NodeProcess implements Process<Packet> {
       'line' in packet
         ? packet.line
         : lineOf(this.#state.nextId(), from, id, { ...packet.body, msg_id: packet.id })
+    if (!('line' in packet)) this.#state.lastRequestIds.set(from, packet.id)
     // A program may need a service to answer `init`.
     if (incarnation > 1 && this.awaited !== undefined && !services.has(from)) this.#held.push(line)
     else this.#write(line)
@@ -101,7 +102,10 @@ export class NodeProcess implements Process<Packet> {
     if (line.trim() === '') return
     const envelope = readEnvelope(line)
     if (typeof envelope === 'string') return this.#refuse(line, envelope)
-    const { dest, body } = envelope
+    const { src, dest, body } = envelope
+    if (!state.servers.has(src) && !isClient(src)) {
+      return this.#refuse(line, 'has a "src" that is no node, client or service')
+    }
     if (dest === setupClient) return this.#onSetupReply(line, envelope)
     const packet = { type: typeOf(body), line: numbered(state.nextId(), line, envelope) }
     const re = body['in_reply_to']
@@ -111,6 +115,9 @@ export class NodeProcess implements Process<Packet> {
     } else if (!isClient(dest)) {
       this.#refuse(line, 'has a "dest" that is no node, client or service')
     } else if (typeof re === 'number') {
+      if (re < 1 || re > (state.lastRequestIds.get(dest) ?? 0)) {
+        state.strayReply ??= `${this.#place()} has "in_reply_to": ${re}, but ${dest} has sent no request with that msg_id: ${clipped(line)}`
+      }
       const reply: Packet = { ...packet, re }
       this.#context.send(dest, reply)
     } else {

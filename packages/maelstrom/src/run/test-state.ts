@@ -13,9 +13,11 @@ export class TestState {
   readonly nodes: readonly NodeId[]
   /** The nodes and the services. */
   readonly servers: ReadonlySet<NodeId>
+  /** The last `msg_id` that a node got from each client. Clients count from 1. */
+  readonly lastRequestIds: Map<NodeId, number> = new Map()
   /** The first mistake of the program. It ends the run. */
   mistake: ProgramError | undefined
-  /** A sentence about the first message to a client that had no `in_reply_to`. */
+  /** A sentence about the first message to a client that answered none of its requests. */
   strayReply: string | undefined
   /** How many messages were sent from one server to another. */
   serverMessages = 0

@@ -6,6 +6,9 @@ const short = { workload: 'broadcast', nodeCount: 1, timeLimitMs: 500, recoveryM
 test.for([
   ['starting up', /^Line 1 of n0's stdout is not JSON \(logs belong on stderr\): starting up$/],
   ['{', /is not one JSON object/],
+  ["{'src': 'n0'}", /keys are in double quotes/],
+  ['\uFEFF{}', /byte order mark/],
+  ['{"src":"","dest":"n0","body":{}}', /has a "src" that is no node/],
   ['42', /is not a JSON object/],
   ['{"level":"info"}', /has no string "dest"/],
   ['{"dest":"n0"}', /has no string "src"/],
@@ -43,4 +46,17 @@ test('a reply without in_reply_to is noted', async () => {
     peer.on('topology', () => (peer.send('c1', { type: 'read_ok' }), {})),
   )
   expect(state.strayReply).toMatch(/^Line 2 of n0's stdout goes to a client/)
+})
+
+test.for([
+  [0, undefined],
+  [100, expect.stringContaining('"in_reply_to": 101, but c1 has sent no request')],
+] as const)('an in_reply_to that is off by %d is noted if it is wrong', async ([error, said]) => {
+  const { state } = await virtualRun({ ...short, workload: 'echo' }, (peer) =>
+    peer.on('echo', ({ echo, msg_id: id }) => {
+      peer.send('c1', { type: 'echo_ok', echo, in_reply_to: id + error })
+      return { echo }
+    }),
+  )
+  expect(state.strayReply).toEqual(said)
 })
