@@ -43,10 +43,10 @@ export class Child {
   #printedLength = 0
 
   /** `name` begins the sentences about this child. */
-  constructor(name: string, [file, ...args]: Command, listener: ChildListener) {
+  constructor(name: string, command: Command, listener: ChildListener) {
     this.#name = name
     this.#listener = listener
-    const child = spawn(file, args, { detached: !isWindows, windowsHide: true })
+    const child = spawned(command)
     this.#process = child
     if (Child.#running.size === 0) process.on('exit', Child.#killAll)
     Child.#running.add(this)
@@ -60,7 +60,7 @@ export class Child {
       this.#listener?.logged(isCut ? `${line}…` : line)
     })
     this.#closed = new Promise((resolve) => child.on('close', resolve))
-    child.on('error', (error) => this.#fail(startErrorOf(file, error)))
+    child.on('error', (error) => this.#fail(startErrorOf(command[0], error)))
     child.on('exit', (code, signal) => {
       this.#killGroup()
       void this.#drained().then(() => this.#exited(signal ?? `code ${code}`))
@@ -154,5 +154,14 @@ export class Child {
     const listener = this.#listener
     this.#listener = undefined
     listener?.failed(error)
+  }
+}
+
+/** `spawn` emits the common errors, and throws the others. */
+function spawned([file, ...args]: Command): ChildProcessWithoutNullStreams {
+  try {
+    return spawn(file, args, { detached: !isWindows, windowsHide: true })
+  } catch (error) {
+    throw startErrorOf(file, error as NodeJS.ErrnoException)
   }
 }

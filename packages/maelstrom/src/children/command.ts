@@ -1,5 +1,5 @@
 import { existsSync, statSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { ProgramError } from '../program-error.ts'
 
 /** A program and its arguments. No shell reads them. */
@@ -8,6 +8,8 @@ export type Command = readonly [file: string, ...args: string[]]
 /** Reads the value of `--bin`: the path of a file, or a command line such as `java Main.java`, with quotes if needed. */
 export function commandOf(text: string): Command {
   if (isFile(text)) return [resolve(text)]
+  // A wrong path with spaces is reported whole, and not by its first word.
+  if ([text, dirname(text)].some((path) => /\s/.test(path) && existsSync(path))) return [text]
   const [file = '', ...args] = Array.from(text.matchAll(/(?:"[^"]*"|'[^']*'|\S)+/g), ([word]) =>
     word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2'),
   )
@@ -41,8 +43,9 @@ function reasonOf(file: string, { code, message }: NodeJS.ErrnoException): strin
   }
   if (code !== 'EACCES') return message
   const interpreter = interpreters[/\.(\w+)$/.exec(file)?.[1] ?? '']
+  const word = /\s/.test(file) ? `'${file}'` : file
   return typeof interpreter === 'string'
-    ? `it is not executable, so run it with --bin "${interpreter} ${file}"`
+    ? `it is not executable, so run it with --bin "${interpreter} ${word}"`
     : 'it is not executable, so run chmod +x on it'
 }
 

@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { temporaryDirectory } from '@lockstep/servers'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -61,6 +61,7 @@ describe.concurrent('a mistake gets one sentence', () => {
     ['a log on stdout', sh('echo hello; cat'), /^Line 1 of n0's stdout is not JSON/],
     ['an endless line', sh('yes | tr -d "\n"'), /^n0 printed a line of more than/],
     ['a missing file', ['./missing'], /there is no such file/],
+    ['a path through a file', [join(main, 'x')], /there is no such file/],
     ['a missing command', ['no-such-command-here'], /nor on the PATH/],
     ['a directory', [directory.path], /it is a directory/],
   ] as const)('%s', async ([, command, said]) => {
@@ -75,8 +76,17 @@ describe.concurrent('a mistake gets one sentence', () => {
     await expect(testProgram(sh(script), once, { initTimeoutMs: 1_000 })).rejects.toThrow(said)
   })
 
+  test('a wrong path with spaces', async () => {
+    const folder = join(directory.path, '我的 作业')
+    await mkdir(folder)
+    await expect(testProgram(commandOf(folder), once)).rejects.toThrow('作业: it is a directory')
+    const missing = testProgram(commandOf(join(folder, 'a.py')), once)
+    await expect(missing).rejects.toThrow('a.py: there is no such file')
+  })
+
   test.for([
     ['Main.java', 0o644, /run it with --bin "java .*Main.java"/],
+    ['my node.py', 0o644, /--bin "python3 '.*my node.py'"/],
     ['my node', 0o644, /chmod \+x/],
     ['windows.sh', 0o755, /carriage return/],
   ] as const)('the file %s', async ([name, mode, said]) => {
