@@ -4,13 +4,13 @@ import { messageOf } from '@lockstep/process/async'
 import { note } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 
-const logLengthMax = 10_000_000
+const logBytesMax = 10_000_000
 const bufferLengthMax = 65_536
 
 interface Log {
   readonly file: number
   unwritten: string
-  length: number
+  bytes: number
 }
 
 /** Keeps each node's stderr in a file of bounded size, such as `n0.log`. */
@@ -38,10 +38,9 @@ export class NodeLogs {
 
   add(node: string, line: string): void {
     const log = this.#logs.get(node) ?? this.#open(node)
-    if (log.length > logLengthMax) return
-    log.length += line.length + 1
-    const text =
-      log.length > logLengthMax ? `(The log ends here, at ${logLengthMax / 1e6} MB.)` : line
+    if (log.bytes > logBytesMax) return
+    log.bytes += Buffer.byteLength(line) + 1
+    const text = log.bytes > logBytesMax ? `(The log ends here, at ${logBytesMax / 1e6} MB.)` : line
     if (this.#isEchoed) note(`${node}: ${text}`)
     log.unwritten += `${text}\n`
     if (log.unwritten.length > bufferLengthMax) flush(log)
@@ -56,7 +55,7 @@ export class NodeLogs {
 
   #open(node: string): Log {
     const file = openSync(join(this.#directory, `${node}.log`), 'w')
-    const log = { file, unwritten: '', length: 0 }
+    const log = { file, unwritten: '', bytes: 0 }
     this.#logs.set(node, log)
     return log
   }

@@ -1,8 +1,9 @@
 import { once } from 'node:events'
-import { readFile } from 'node:fs/promises'
+import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { temporaryDirectory } from '@lockstep/servers'
 import { afterAll, describe, expect, test, vi } from 'vitest'
+import { NodeLogs } from '../../src/maelstrom/node-logs.ts'
 import { lockstep, startLockstep } from '../command.ts'
 
 const main = join(import.meta.dirname, '../../../../packages/maelstrom/test/nodes/main.ts')
@@ -68,4 +69,11 @@ describe.concurrent('maelstrom test', () => {
     // A container may have no process that reaps orphans.
     await vi.waitFor(async () => expect(await stateOf()).toMatch(/^gone$|\) Z /), 10_000)
   })
+})
+
+test('a log in Chinese ends at 10 MB too', async () => {
+  const logs = new NodeLogs(join(cwd, 'long'), false)
+  for (let line = 0; line < 4_000; line++) logs.add('n0', '中'.repeat(1_000))
+  logs.close()
+  expect((await stat(join(cwd, 'long/n0.log'))).size / 1e6).toBeCloseTo(10, 1)
 })
