@@ -224,14 +224,20 @@ final class Node {
   }
 
   /** All nodes and runs share one JVM, so a static field would be a memory that no crash erases. */
-  private static void refuseStaticState() {
+  private static void refuseStaticState() throws IllegalAccessException {
     for (Field field : Main.class.getDeclaredFields()) {
       if (!Modifier.isStatic(field.getModifiers())) continue;
-      Class<?> type = field.getType();
-      boolean isContainer = type.isArray() || type.getName().startsWith("java.util.") && type != Comparator.class;
-      if (Modifier.isFinal(field.getModifiers()) && !isContainer) continue;
+      field.setAccessible(true);
+      if (Modifier.isFinal(field.getModifiers()) && !isContainer(field.get(null))) continue;
       throw new IllegalStateException("All nodes would share the field " + field.getName() + ". Remove its 'static'");
     }
+  }
+
+  private static boolean isContainer(Object value) {
+    if (value == null || value instanceof Comparator || value.getClass().isHidden()) return false;
+    String name = value.getClass().getName();
+    if (name.matches("java\\.util\\.(ImmutableCollections|regex\\.Pattern|logging).*")) return false;
+    return value.getClass().isArray() || name.startsWith("java.util.");
   }
 
   private static void watchForHangs() {

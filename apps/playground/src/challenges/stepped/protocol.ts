@@ -47,9 +47,15 @@ export function readEffect(line: string): Effect | string {
   let parsed: unknown
   try {
     parsed = parseJson(line)
+    if (hasBigint(parsed)) return 'an integer must be smaller than 2^53, so send it as a string'
   } catch {
     return 'it is not JSON, and logs belong on stderr'
   }
   const { success, output, issues } = v.safeParse(effect, parsed, { abortEarly: true })
   return success ? output : `${v.getDotPath(issues[0]) ?? 'the line'}: ${issues[0].message}`
+}
+
+function hasBigint(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return typeof value === 'bigint'
+  return Object.values(value).some(hasBigint)
 }

@@ -29,11 +29,19 @@ const mistakes = [
   ],
   ['blocking', next('return self.sleep(1).join();'), /cannot block.*\(Main.java:9\)/],
   ['static', `\n  static int issued;${next('return issued++;')}`, /share the field issued/],
+  [
+    'static-list',
+    `\n  static final List<Integer> all = new ArrayList<>();${next('return 1;')}`,
+    /share the field all/,
+  ],
+  ['long', next('return 1L << 60;'), /smaller than 2\^53/],
   ['random', next('return (int) (Math.random() * 99_999);'), /does not repeat itself/],
 ] as const
 
-/** It answers with whether a record came back from the wire as it was sent. */
+/** It answers with whether a record came back from the wire as it was sent. Its constants are no state. */
 const allTypes = `
+  static final List<String> NAMES = List.of("a");
+  static final Function<Integer, Integer> SAME = Function.identity();
   enum Kind { A }
   record Inner(Kind kind, double share, long big, boolean flag, String text, String none) {}
   record All(Map<String, List<Inner>> lists, Set<Integer> numbers) {}
