@@ -25,6 +25,10 @@ test.skipIf(!findChromium())(
     onTestFinished(() => directory.remove())
     const options = { workload: 'unique-ids', nodeCount: 2, timeLimitMs: 300, rate: 100 } as const
     const { simulation } = await testProgram([process.execPath, '-e', node], options)
+    const { lab, run } = simulation!
+    const verdict = { is: 'unknown', by: 'overload', text: 'A verdict without evidence' } as const
+    const { windowMs, operations } = savedTest({ lab, run: { ...run, verdict } }).recording
+    expect(windowMs[1] * 1_000).toBeGreaterThan(operations.at(-1)!.invokedAt)
     const [runFile, text] = [
       join(directory.path, 'run.json'),
       savedRunText(savedTest(simulation!))!,

@@ -90,7 +90,7 @@ function castOf(
   return [...clients.filter(isShown), ...nodes].slice(0, participantsShownMax)
 }
 
-/** A stretch of about eight operations that ends just after the evidence. */
+/** A stretch of about eight operations that ends just after the evidence, or else after the last operation. */
 function windowOf(
   operations: readonly OperationCard[],
   evidence: readonly OperationCard[],
@@ -100,7 +100,8 @@ function windowOf(
     .map(({ invokedAt }, at) => invokedAt - (operations[at]?.invokedAt ?? 0))
   const usualGap = gaps.sort((a, b) => a - b)[gaps.length >> 1] ?? 0
   const lengthMs = Math.min(2_000, Math.max(10, (8 * usualGap) / 1_000))
-  const ends = evidence.map(({ invokedAt, endedAt = invokedAt }) => endedAt / 1_000)
+  const last = evidence.length > 0 ? evidence : operations.slice(-1)
+  const ends = last.map(({ invokedAt, endedAt = invokedAt }) => endedAt / 1_000)
   const fromMs = Math.max(0, Math.max(0, ...ends) - 0.8 * lengthMs)
   return [fromMs, fromMs + lengthMs]
 }
