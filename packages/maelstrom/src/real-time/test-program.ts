@@ -73,6 +73,9 @@ export async function testProgram(
   const verdict = cut ?? judgeRun(state, calls, overload)
   const notes = [
     state.strayReply,
+    verdict.is !== 'holds' &&
+      state.usedServices.has('seq-kv') &&
+      'seq-kv may answer a read from an old state, however long ago the last write was. A node sees the newest state after a write of its own that changes a value',
     overload &&
       verdict.is !== 'unknown' &&
       `The machine was overloaded (${overload.text}), so the figures may be too high`,

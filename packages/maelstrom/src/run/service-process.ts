@@ -14,6 +14,7 @@ export function serviceProcess(
     timeout: () => {},
     receive(_, { line }) {
       const { src, body } = exactEnvelope(line)
+      state.usedServices.add(context.id)
       const re = body['msg_id']
       const reply = { ...service(body, src), in_reply_to: re }
       const packet: LinePacket = {

@@ -15,6 +15,8 @@ export class TestState {
   readonly servers: ReadonlySet<NodeId>
   /** The last `msg_id` that a node got from each client. Clients count from 1. */
   readonly lastRequestIds: Map<NodeId, number> = new Map()
+  /** The services that have got a request. */
+  readonly usedServices: Set<NodeId> = new Set()
   /** The first mistake of the program. It ends the run. */
   mistake: ProgramError | undefined
   /** A sentence about the first message to a client that answered none of its requests. */

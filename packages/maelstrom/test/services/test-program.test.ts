@@ -32,6 +32,15 @@ describe.concurrent('real processes', () => {
     expect(pids.map(isAlive)).toEqual([false, false])
   })
 
+  test('are told that seq-kv may be stale, if they fail with it', async () => {
+    const { notes } = await testProgram([process.execPath, main, 'lin-kv', 'wrong'], {
+      workload: 'lin-kv',
+      ...brief,
+      availability: 1,
+    })
+    expect(notes).toContainEqual(expect.stringMatching(/^seq-kv may answer a read from an old/))
+  })
+
   test('are killed and started again', async () => {
     const pids = new Set<string>()
     const controller = new AbortController()
