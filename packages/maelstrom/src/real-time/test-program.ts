@@ -5,7 +5,7 @@ import type { Command } from '../children/command.ts'
 import { settingsOf, type TestOptions } from '../options.ts'
 import { type Figures, figuresOf } from '../run/figures.ts'
 import { TestState } from '../run/test-state.ts'
-import { judgeRun } from '../run/verdict.ts'
+import { idleNodesNote, judgeRun } from '../run/verdict.ts'
 import { callsOf } from '../workloads/calls.ts'
 import { PacedRun } from './paced-run.ts'
 
@@ -73,6 +73,7 @@ export async function testProgram(
   const verdict = cut ?? judgeRun(state, calls, overload)
   const notes = [
     state.strayReply,
+    verdict.is === 'holds' && idleNodesNote(calls),
     verdict.is !== 'holds' &&
       state.usedServices.has('seq-kv') &&
       'seq-kv may answer a read from an old state, however long ago the last write was. A node sees the newest state after a write of its own that changes a value',

@@ -43,6 +43,14 @@ export function judgeRun(state: TestState, calls: readonly Call[], overload?: Ov
   return { is: 'unknown', by: 'overload', text }
 }
 
+/** A pass can rest on a few of the nodes, because a node may leave requests unanswered. This says so. */
+export function idleNodesNote(calls: readonly Call[]): string | undefined {
+  const serving = new Set(calls.flatMap(({ node, outcome }) => (outcome === 'info' ? [] : [node])))
+  const idle = new Set(calls.flatMap(({ node }) => (serving.has(node) ? [] : [node])))
+  if (idle.size === 0) return undefined
+  return `No request to ${[...idle].sort().join(', ')} got a definite reply. With --availability, that can fail the test`
+}
+
 function isPrompt({ outcome, invokedAt, endedAt }: Call): boolean {
   return outcome === 'ok' && endedAt - invokedAt <= promptMs * 1_000
 }

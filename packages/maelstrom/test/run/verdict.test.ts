@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judgeRun } from '../../src/run/verdict.ts'
+import { idleNodesNote, judgeRun } from '../../src/run/verdict.ts'
 import { nodes } from '../nodes/nodes.ts'
 import { virtualRun } from '../virtual-run.ts'
 
@@ -127,4 +127,12 @@ test.for([
     })
   })
   expect(judgeRun(state, calls).is).toBe(is)
+})
+
+test('a pass names the nodes that answered nothing', async () => {
+  const { calls } = await virtualRun({ workload: 'echo' }, (peer) =>
+    peer.on('echo', ({ echo }) => (peer.id === 'n1' ? new Promise(() => {}) : { echo })),
+  )
+  expect(idleNodesNote(calls)).toMatch(/^No request to n1 got/)
+  expect(idleNodesNote(calls.filter(({ node }) => node !== 'n1'))).toBeUndefined()
 })
