@@ -4,7 +4,7 @@ import { clipped } from '../clipped.ts'
 import { ProgramError } from '../program-error.ts'
 import { type Json, jsonText } from '../protocol/json.ts'
 import { exactEnvelope, isDefinite, type LinePacket } from '../protocol/message.ts'
-import type { Operation } from '../workloads/calls.ts'
+import { errorText, type Operation } from '../workloads/calls.ts'
 import type { Send, Sent } from '../workloads/workload.ts'
 import type { TestState } from './test-state.ts'
 
@@ -60,10 +60,11 @@ export class Clients {
       reply === undefined
         ? { type: 'info', why: `no reply within ${this.#timeoutMs} ms` }
         : this.#outcomeOf(operation, reply.line)
-    if (!operation.isFinal) this.#sent.push({ request, isOk: outcome.type === 'ok' })
+    const result = outcome.type === 'ok' ? outcome.value : undefined
+    if (!operation.isFinal) this.#sent.push({ request, result })
     if (outcome.type === 'ok') record.ok(id, outcome.value)
     else record[outcome.type](id, outcome.why)
-    return outcome.type === 'ok' ? outcome.value : undefined
+    return result
   }
 
   #outcomeOf({ node, request }: Operation, line: string): OperationOutcome<Json> {
@@ -76,8 +77,7 @@ export class Clients {
     const { type, code, text } = body
     if (type === 'error') {
       if (typeof code !== 'number') return wrong('code', 'the number of the error')
-      const why = `error ${code}${typeof text === 'string' ? `, ${clipped(text, 100)}` : ''}`
-      return { type: isDefinite(code) ? 'fail' : 'info', why }
+      return { type: isDefinite(code) ? 'fail' : 'info', why: errorText(code, text) }
     }
     if (type !== `${request.type}_ok`) return wrong('type', `"${request.type}_ok" or "error"`)
     const field = this.#state.workload.results[request.type]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judgeRun } from '../../src/run/verdict.ts'
+import { idleNodesNote, judgeRun } from '../../src/run/verdict.ts'
 import { nodes } from '../nodes/nodes.ts'
 import { virtualRun } from '../virtual-run.ts'
 
@@ -37,6 +37,7 @@ test('on a busy machine a value is lost only if prompt nodes lack it after a lon
 test('a node that answers nothing does not pass', async () => {
   const { state, calls } = await virtualRun({ workload: 'lin-kv' }, () => {})
   expect(judgeRun(state, calls)).toMatchObject({ is: 'violated', by: 'progress' })
+  expect(judgeRun(state, calls).text).toMatch(/flushes stdout$/)
   expect(judgeRun(state, calls, busy).is).toBe('unknown')
 })
 
@@ -81,4 +82,57 @@ test('the final polls name no log whose sends all failed', async () => {
     ),
   )
   expect(calls.at(-1)?.request).toEqual({ type: 'poll', offsets: { 0: 0 } })
+})
+
+test.for([
+  ['cas', 10, /^No cas request succeeded/],
+  ['cas', 22, /^Not linearizable: .* did not swap/],
+  ['read', 20, /^Not linearizable/],
+] as const)('a store that answers every %s with error %d fails', async ([type, code, said]) => {
+  const { state, calls } = await virtualRun({ workload: 'lin-kv', rate: 50 }, (peer) => {
+    nodes['lin-kv'](peer, false)
+    peer.on(type, () => ({ type: 'error', code }))
+  })
+  expect(judgeRun(state, calls).text).toMatch(said)
+})
+
+test.for(['txn-list-append', 'txn-rw-register'] as const)(
+  'a node that aborts every write fails %s',
+  async (workload) => {
+    const { state, calls } = await virtualRun({ workload }, (peer) =>
+      peer.on('txn', ({ txn }) =>
+        txn.every(([step]) => step === 'r') ? { txn } : { type: 'error', code: 14 },
+      ),
+    )
+    expect(judgeRun(state, calls).text).toMatch(/^No writing txn request succeeded/)
+  },
+)
+
+test.for([
+  ['every other poll', 'holds', (polls: number) => polls % 2 === 0],
+  ['every poll', 'violated', () => true],
+] as const)('with one node that answers %s empty, kafka is %s', async ([, is, isEmpty]) => {
+  const logs: Record<string, number[]> = {}
+  const { state, calls } = await virtualRun({ workload: 'kafka', recoveryMs: 0 }, (peer) => {
+    let polls = 0
+    nodes.kafka(peer, false)
+    peer.on('send', ({ key, msg }) => ({ offset: (logs[key] ??= []).push(msg) - 1 }))
+    peer.on('poll', ({ offsets }) => {
+      if (peer.id === 'n1' && isEmpty(polls++)) return { msgs: {} }
+      const polled = Object.entries(offsets).map(([key, from]) => [
+        key,
+        [...(logs[key] ?? []).entries()].slice(from, from + 2),
+      ])
+      return { msgs: Object.fromEntries(polled) }
+    })
+  })
+  expect(judgeRun(state, calls).is).toBe(is)
+})
+
+test('a pass names the nodes that answered nothing', async () => {
+  const { calls } = await virtualRun({ workload: 'echo' }, (peer) =>
+    peer.on('echo', ({ echo }) => (peer.id === 'n1' ? new Promise(() => {}) : { echo })),
+  )
+  expect(idleNodesNote(calls)).toMatch(/^No request to n1 got/)
+  expect(idleNodesNote(calls.filter(({ node }) => node !== 'n1'))).toBeUndefined()
 })
