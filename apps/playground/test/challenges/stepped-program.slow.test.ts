@@ -24,7 +24,7 @@ test.for<readonly [Step, RegExp]>([
   [() => [{ do: 'sleep', id: 1 }], /no valid effect: ms: /],
   [() => [{ do: 'reply', id: 99 }], /no message with this id awaits a reply/],
   [() => [{ do: 'send', to: 'n9', type: 'A' }], /not to n9/],
-  [() => [{ do: 'set', name: 'a', value: 2 ** 60 }], /BigInt/],
+  [() => [{ do: 'set', name: 'a', value: 2 ** 60 }], /smaller than 2\^53/],
   [() => [{ do: 'sync', id: 1 }], /^n1 keeps waiting for what is already there/],
   [(input) => [{ do: 'reply', id: idOf(input), value: 'a' }], /^Next returned 'a', but its type/],
   [(input) => [{ do: 'reply', id: idOf(input), value: calls++ }], /does not repeat itself/],
