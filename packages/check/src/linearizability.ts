@@ -28,7 +28,7 @@
  * Operations that touch in time count as overlapping, unless they belong to one client. An
  * operation with an unknown outcome may take effect at any time after its call, or never.
  */
-import type { History, Verdict } from '@lockstep/process'
+import { type History, type Verdict, worded } from '@lockstep/process'
 import type { Model } from './model.ts'
 import type { LinearizabilityResult } from './result.ts'
 import { LinearizabilitySearch, type SearchLimits, sliceSteps } from './search.ts'
@@ -67,7 +67,8 @@ export function checkLinearizable<Op, Value, State>(
 ): LinearizabilityResult<Op, Value> {
   const search = new LinearizabilitySearch(model, history, options)
   while (search.run(sliceSteps) === 'running') {
-    if (options.keepGoing?.() === false) search.stop('the search was told to stop')
+    if (options.keepGoing?.() === false)
+      search.stop(worded('check.stopped', 'the search was told to stop'))
   }
   return search.result()
 }

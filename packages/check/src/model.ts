@@ -1,3 +1,5 @@
+import type { WordedFact } from '@lockstep/process'
+
 /** The knowledge of a client about an operation: its value, or nothing. */
 export type Outcome<Value> =
   | { readonly known: true; readonly value: Value }
@@ -43,6 +45,8 @@ export interface Model<Op, Value, State> {
   readonly needs?: Needs<Op, Value>
   /** Describes an operation for people, such as 'get by c3 returned 1' or 'put 2 by c1'. */
   describe(op: Op, outcome: Outcome<Value>, client: string): string
+  /** The description as a fact. A violation has a fact only if this `text` equals the description. */
+  report?(op: Op, outcome: Outcome<Value>, client: string): WordedFact
 }
 
 /** Says how a model divides operations. */

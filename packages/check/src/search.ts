@@ -1,10 +1,10 @@
-import type { History } from '@lockstep/process'
+import { type FactValue, type History, worded, type WordedFact } from '@lockstep/process'
 import { type Evidence, evidenceOf } from './evidence.ts'
 import type { Model } from './model.ts'
 import { type Operation, operationsOf } from './operation.ts'
 import { PartitionSearch } from './partition-search.ts'
 import type { Answer, LinearizabilityResult, PartitionResult } from './result.ts'
-import { counted, noAnswer, verdictOf } from './verdict.ts'
+import { countOf, noAnswer, verdictOf } from './verdict.ts'
 
 /** Limits a search. At a limit, the answer is `unknown`. */
 export interface SearchLimits {
@@ -73,19 +73,20 @@ export class LinearizabilitySearch<Op, Value, State> {
    * Gives up on all partitions without an answer. `reason` must be a clause that can follow the
    * word 'and'.
    */
-  stop(reason: string): void {
+  stop(reason: string | WordedFact): void {
     for (const part of this.#queue) conclude(part, 'unknown', reason)
     this.#queue.length = 0
   }
 
   /** Returns the result so far. A partition without an answer is `unknown`. */
   result(): LinearizabilityResult<Op, Value> {
-    const partitions = this.#parts.map(
-      (part) => part.result ?? resultOf(part, 'unknown', 'the search has not ended'),
-    )
+    const running = worded('check.running', 'the search has not ended')
+    const partitions = this.#parts.map((part) => part.result ?? resultOf(part, 'unknown', running))
     const evidence = this.#evidence
+    const reason =
+      this.#parts.find((_, i) => partitions[i]?.answer === 'unknown')?.reason ?? running
     return {
-      verdict: this.#lacksAnswers ? noAnswer : verdictOf(this.#model, partitions, evidence),
+      verdict: this.#lacksAnswers ? noAnswer : verdictOf(this.#model, partitions, evidence, reason),
       operations: this.#parts.reduce((sum, { operations }) => sum + operations.length, 0),
       partitions,
       steps: this.#steps,
@@ -126,15 +127,13 @@ export class LinearizabilitySearch<Op, Value, State> {
   #keepLimits(): void {
     const { stepsMax, memoEntriesMax } = this.#limits
     if (this.#steps >= stepsMax) {
-      this.stop(`the limit of ${counted(stepsMax, 'step')} was reached`)
+      this.stop(limitOf(stepsMax, 'step'))
     } else if (this.#entries >= memoEntriesMax) {
-      this.#giveUpLargest(
-        `the limit of ${counted(memoEntriesMax, 'remembered configuration')} was reached`,
-      )
+      this.#giveUpLargest(limitOf(memoEntriesMax, 'remembered configuration'))
     }
   }
 
-  #giveUpLargest(reason: string): void {
+  #giveUpLargest(reason: string | WordedFact): void {
     const largest = this.#queue.reduce((a, b) => (entriesOf(b) > entriesOf(a) ? b : a))
     this.#queue.splice(this.#queue.indexOf(largest), 1)
     this.#entries -= entriesOf(largest)
@@ -148,6 +147,8 @@ interface Part<Op, Value, State> {
   /** Exists from the first turn until the answer. */
   search: PartitionSearch<Op, Value, State> | undefined
   result: PartitionResult | undefined
+  /** Why the result is unknown. */
+  reason?: FactValue | undefined
 }
 
 function partsOf<Op, Value, State>(
@@ -174,21 +175,22 @@ function partsOf<Op, Value, State>(
 function conclude<Op, Value, State>(
   part: Part<Op, Value, State>,
   answer: Answer,
-  reason?: string,
+  reason?: string | WordedFact,
 ): void {
   part.result = resultOf(part, answer, reason)
+  part.reason = reason
   part.search = undefined
 }
 
 function resultOf<Op, Value, State>(
   { name, operations, search }: Part<Op, Value, State>,
   answer: Answer,
-  reason?: string,
+  reason?: string | WordedFact,
 ): PartitionResult {
   return {
     name,
     answer,
-    ...(reason === undefined ? {} : { reason }),
+    ...(reason === undefined ? {} : { reason: typeof reason === 'string' ? reason : reason.text }),
     operations: operations.length,
     linearization: search?.linearization().map(({ id }) => id) ?? [],
     steps: search?.steps ?? 0,
@@ -198,4 +200,8 @@ function resultOf<Op, Value, State>(
 
 function entriesOf({ search }: Part<unknown, unknown, unknown>): number {
   return search?.memoEntries ?? 0
+}
+
+function limitOf(most: number, noun: string): WordedFact {
+  return worded('check.limit', 'the limit of {limit} was reached', { limit: countOf(most, noun) })
 }

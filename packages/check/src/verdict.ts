@@ -1,39 +1,86 @@
-import type { Verdict } from '@lockstep/process'
+import { type Fact, type FactValue, type Verdict, worded, type WordedFact } from '@lockstep/process'
 import type { Evidence } from './evidence.ts'
-import { evidenceText } from './evidence-text.ts'
+import { evidenceFact } from './evidence-fact.ts'
 import type { Model } from './model.ts'
+import type { Operation } from './operation.ts'
 import type { PartitionResult } from './result.ts'
 
 /** The name of this judge. */
 const by = 'linearizability'
 
 /** The verdict on a history that has operations, but no answer that could contradict anything. */
-export const noAnswer: Verdict = { is: 'unknown', by, text: 'Unknown: no operation succeeded' }
+export const noAnswer: Verdict = {
+  is: 'unknown',
+  by,
+  ...stated('check.no-success', 'Unknown: no operation succeeded'),
+}
 
 /** Returns the verdict on a history, from the results of its partitions. */
 export function verdictOf<Op, Value, State>(
   model: Model<Op, Value, State>,
   partitions: readonly PartitionResult[],
   evidence: Evidence<Op, Value> | undefined,
+  reason: FactValue,
 ): Verdict {
+  if (evidence !== undefined) return violationOf(model, evidence)
   const noun = model.partition?.noun
-  if (evidence !== undefined) {
-    const text = `${nameOf(noun, evidence.partition)}${evidenceText(model, evidence)}`
-    const operations = [...evidence.core, ...evidence.context]
-      .sort((a, b) => a.calledAt - b.calledAt)
-      .map(({ id }) => id)
-    return { is: 'violated', by, text: `Not linearizable: ${text}`, operations }
-  }
+  const parts = noun === undefined ? undefined : countOf(partitions.length, noun)
   const unknown = partitions.filter(({ answer }) => answer === 'unknown')
   const [first] = unknown
   if (first !== undefined) {
-    const name = nameOf(noun, first.name)
-    const text = `Unknown: ${name}${counted(first.operations, 'operation')}, and ${first.reason}`
-    return { is: 'unknown', by, text: `${text}${others(noun, partitions.length, unknown.length)}` }
+    const operations = inPartition(noun, first.name, countOf(first.operations, 'operation'))
+    const said = stated('check.undecided', 'Unknown: {operations}, and {reason}', {
+      operations,
+      reason,
+    })
+    if (parts === undefined || partitions.length === 1) return { is: 'unknown', by, ...said }
+    const n = partitions.length - unknown.length
+    const english = `{clause}; {n} of {parts} ${n === 1 ? 'is' : 'are'} linearizable`
+    return {
+      is: 'unknown',
+      by,
+      ...stated('check.partly', english, { clause: said.fact, n, parts }),
+    }
   }
-  const operations = partitions.reduce((sum, partition) => sum + partition.operations, 0)
-  const parts = noun === undefined ? '' : ` on ${counted(partitions.length, noun)}`
-  return { is: 'holds', text: `Linearizable: ${counted(operations, 'operation')}${parts}` }
+  const total = partitions.reduce((sum, partition) => sum + partition.operations, 0)
+  const operations = countOf(total, 'operation')
+  const said =
+    parts === undefined
+      ? stated('check.holds', 'Linearizable: {operations}', { operations })
+      : stated('check.parts-hold', 'Linearizable: {operations} on {parts}', { operations, parts })
+  return { is: 'holds', ...said }
+}
+
+function violationOf<Op, Value, State>(
+  model: Model<Op, Value, State>,
+  evidence: Evidence<Op, Value>,
+): Verdict {
+  const name = ({ op, outcome, client }: Operation<Op, Value>): FactValue => {
+    const text = model.describe(op, outcome, client)
+    const fact = model.report?.(op, outcome, client)
+    return fact !== undefined && fact.text === text ? fact : text
+  }
+  const clause = inPartition(
+    model.partition?.noun,
+    evidence.partition,
+    evidenceFact(name, evidence),
+  )
+  const { text, fact } = stated('check.violated', 'Not linearizable: {clause}', { clause })
+  const all = [...evidence.core, ...evidence.context].sort((a, b) => a.calledAt - b.calledAt)
+  const hasFacts = all.every((operation) => typeof name(operation) === 'object')
+  return {
+    is: 'violated',
+    by,
+    text,
+    ...(hasFacts && { fact }),
+    operations: all.map(({ id }) => id),
+  }
+}
+
+/** Returns the `text` and the `fact` of a verdict. */
+export function stated(...wording: Parameters<typeof worded>): { text: string; fact: WordedFact } {
+  const fact = worded(...wording)
+  return { text: fact.text, fact }
 }
 
 /** Returns a number with its noun, such as '1 step' or '20,000 steps'. */
@@ -41,12 +88,12 @@ export function counted(number: number, noun: string): string {
   return `${number.toLocaleString('en-US')} ${noun}${number === 1 ? '' : 's'}`
 }
 
-function nameOf(noun: string | undefined, name: string | undefined): string {
-  return noun === undefined || name === undefined ? '' : `${noun} ${name}: `
+/** `counted` as a fact. */
+export function countOf(number: number, noun: string): WordedFact {
+  return { say: `count.${noun}`, text: counted(number, noun), n: number.toLocaleString('en-US') }
 }
 
-function others(noun: string | undefined, all: number, unknown: number): string {
-  if (noun === undefined || all === 1) return ''
-  const legal = all - unknown
-  return `; ${legal} of ${counted(all, noun)} ${legal === 1 ? 'is' : 'are'} linearizable`
+function inPartition(noun: string | undefined, name: string | undefined, clause: Fact): Fact {
+  if (noun === undefined || name === undefined) return clause
+  return worded(`part.${noun}`, '{noun} {name}: {clause}', { noun, name, clause })
 }

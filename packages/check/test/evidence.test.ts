@@ -8,7 +8,7 @@ import {
   type KvValue,
   type Operation,
 } from '../src/index.ts'
-import { evidenceText } from '../src/evidence-text.ts'
+import { evidenceFact } from '../src/evidence-fact.ts'
 import { isLinearizableByBruteForce } from './brute-force.ts'
 import { kvCall, smallHistory } from './small-histories.ts'
 
@@ -98,15 +98,12 @@ test('a sentence names the last six operations on each side', () => {
   })
   const writes = [1, 2, 3, 4, 5, 6, 7, 8].map((id) => operation(id, 10 * id))
   const said = (count: number): string =>
-    evidenceText(
-      { describe: (op: string) => op },
-      {
-        partition: undefined,
-        core: [...writes.slice(0, count), operation(9, 99)],
-        context: [],
-        minimal: true,
-      },
-    )
+    evidenceFact(({ op }) => op, {
+      partition: undefined,
+      core: [...writes.slice(0, count), operation(9, 99)],
+      context: [],
+      minimal: true,
+    }).text
   expect(said(8)).toBe('w9 after 2 others, w3, w4, w5, w6, w7 and w8')
   expect(said(7)).toBe('w9 after 1 other, w2, w3, w4, w5, w6 and w7')
   expect(said(6)).toBe('w9 after w1, w2, w3, w4, w5 and w6')

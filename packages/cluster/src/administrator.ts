@@ -1,5 +1,5 @@
 import { connectClient, type LiveClient } from '@lockstep/host'
-import { type NodeId, Refusal } from '@lockstep/process'
+import { type NodeId, Refusal, withFact } from '@lockstep/process'
 import { checkOptions, option, Semaphore } from '@lockstep/process/async'
 import type { Administration, Lab, Verb } from '@lockstep/sim'
 import type { Cluster } from './cluster.ts'
@@ -107,7 +107,8 @@ export class Administrator {
       throw new Refusal('fixed', `The nodes of '${name}' are fixed from its start.`)
     }
     return this.#changes.run(() => {
-      if (this.#isEnding) throw new Refusal('ending', 'The cluster ends.', 'closed')
+      if (this.#isEnding)
+        throw withFact(new Refusal('ending', 'The cluster ends.', 'closed'), { say: 'ending' })
       return change(administration)
     })
   }

@@ -1,6 +1,14 @@
 import { connectClient, type LiveClient } from '@lockstep/host'
-import { type Fault, type NodeId, type Port, type Recorder, Refusal } from '@lockstep/process'
+import {
+  type Fact,
+  type Fault,
+  type NodeId,
+  type Port,
+  type Recorder,
+  worded,
+} from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
+import { refusal } from '@lockstep/process/internal'
 import type { Lab, PlannedOperation, ResolvedScenario, Views } from '@lockstep/sim'
 import { BreakablePort } from './breakable-port.ts'
 import { serversOf } from './live-scenario.ts'
@@ -9,7 +17,7 @@ import { type Exchange, watchedPort } from './watched-port.ts'
 /** How an operation ended; `info` means that nobody knows whether it had an effect. */
 export type Outcome =
   | { readonly type: 'ok'; readonly value: unknown }
-  | { readonly type: 'fail' | 'info'; readonly why: string }
+  | { readonly type: 'fail' | 'info'; readonly why: string; readonly fact?: Fact }
 
 /** The end of an operation, in a sentence. */
 export function outcomeText(
@@ -125,7 +133,10 @@ export class ClusterClient {
    */
   operate(op: unknown, record?: Recorder): Promise<Outcome> {
     if (this.#isDown) {
-      return Promise.resolve({ type: 'fail', why: `${this.id} is down, restart it first` })
+      const fact = worded('client.not-sent', '{client} is down, restart it first', {
+        client: this.id,
+      })
+      return Promise.resolve({ type: 'fail', why: fact.text, fact })
     }
     return new Promise((resolve, reject) => {
       const ended = this.run([[0, op]], {
@@ -134,16 +145,17 @@ export class ClusterClient {
           record?.ok(id, value)
           resolve({ type: 'ok', value })
         },
-        fail: (id, why) => {
+        fail: (id, why, fact) => {
           record?.fail(id, why)
-          resolve({ type: 'fail', why })
+          resolve({ type: 'fail', why, ...(fact && { fact }) })
         },
-        info: (id, why) => {
+        info: (id, why, fact) => {
           record?.info(id, why)
-          resolve({ type: 'info', why })
+          resolve({ type: 'info', why, ...(fact && { fact }) })
         },
       })
-      ended.then(() => resolve({ type: 'info', why: 'the client ended without an answer' }), reject)
+      const fact = worded('client.ended', 'the client ended without an answer')
+      ended.then(() => resolve({ type: 'info', why: fact.text, fact }), reject)
     })
   }
 
@@ -152,14 +164,17 @@ export class ClusterClient {
     const { id } = this.#options
     const isPaused = this.#port.isPaused
     if (fault.do === 'restart') {
-      if (!this.#isDown) throw new Refusal('client', `${id} runs. Crash it first.`)
+      if (!this.#isDown) throw refusal('client.up', '{id} runs. Crash it first.', { id })
       this.#restart()
-    } else if (this.#isDown) throw new Refusal('client', `${id} is down. Restart it first.`)
+    } else if (this.#isDown) throw refusal('client.down', '{id} is down. Restart it first.', { id })
     else if (fault.do === 'crash' || fault.do === 'stop') this.#crash()
     else if (fault.do === 'pause' && !isPaused) this.#port.pause()
     else if (fault.do === 'resume' && isPaused) this.#port.resume()
     else if (fault.do === 'clock') this.#port.setClock(fault)
-    else throw new Refusal('client', `Nothing like that can be done to the client ${id} now.`)
+    else
+      throw refusal('client.bad-fault', 'Nothing like that can be done to the client {id} now.', {
+        id,
+      })
   }
 
   /** Undoes every fault of this client. */
@@ -183,8 +198,9 @@ export class ClusterClient {
   #crash(): void {
     this.#isDown = true
     this.#port.end()
+    const fact = worded('client.crashed', 'the client crashed')
     for (const { open, record } of this.#tasks) {
-      for (const id of open) record.info(id, 'the client crashed')
+      for (const id of open) record.info(id, fact.text, fact)
       open.clear()
     }
   }
@@ -221,10 +237,10 @@ export class ClusterClient {
 /** Notes which operations of a task have begun, and which of them are open. */
 function recordOf(task: Task): Recorder {
   const { record, open } = task
-  const end = (type: 'ok' | 'fail' | 'info', id: number, said: unknown): void => {
+  const end = (type: 'ok' | 'fail' | 'info', id: number, said: unknown, fact?: Fact): void => {
     open.delete(id)
     if (type === 'ok') record.ok(id, said)
-    else record[type](id, String(said))
+    else record[type](id, String(said), fact)
   }
   return {
     invoke: (op) => {
@@ -234,7 +250,7 @@ function recordOf(task: Task): Recorder {
       return id
     },
     ok: (id, value) => end('ok', id, value),
-    fail: (id, why) => end('fail', id, why),
-    info: (id, why) => end('info', id, why),
+    fail: (id, why, fact) => end('fail', id, why, fact),
+    info: (id, why, fact) => end('info', id, why, fact),
   }
 }

@@ -6,8 +6,9 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Control, connectControl, type NodeFault } from '@lockstep/host'
-import { type Fault, type NodeId, Refusal, unreachable } from '@lockstep/process'
+import { type Fault, type NodeId, unreachable } from '@lockstep/process'
 import { checkOptions, guarded, option, type OptionRules, Semaphore } from '@lockstep/process/async'
+import { refusal } from '@lockstep/process/internal'
 import type { Lab } from '@lockstep/sim'
 import { Bootstrap } from './bootstrap.ts'
 import { faultText } from './fault-text.ts'
@@ -219,7 +220,7 @@ export class Cluster {
       case 'throttle':
       case 'swap-disk':
       case 'intrude':
-        throw refusal(faultText(fault))
+        throw refusal('cluster.only-simulated', faultText(fault))
       case 'heal':
         return this.#heal()
       default:
@@ -232,10 +233,13 @@ export class Cluster {
    * one.
    */
   async add(id: NodeId): Promise<void> {
-    if (this.#places.has(id)) throw refusal(`There is a node ${id} already.`)
+    if (this.#places.has(id))
+      throw refusal('cluster.exists', 'There is a node {id} already.', { id })
     if (!isNodeName(id)) {
       throw refusal(
-        `A node cannot be called '${id}': take a letter, then letters, digits or hyphens, 32 at most.`,
+        'cluster.bad-name',
+        "A node cannot be called '{id}': take a letter, then letters, digits or hyphens, 32 at most.",
+        { id },
       )
     }
     this.#places.set(id, emptyPlace(true))
@@ -252,7 +256,8 @@ export class Cluster {
   /** Ends a node that is no longer a member, and forgets it. Its disk stays. */
   async remove(id: NodeId): Promise<void> {
     const place = this.#place(id)
-    if (place.standing === 'starting') throw refusal(`${id} starts just now.`)
+    if (place.standing === 'starting')
+      throw refusal('cluster.starting', '{id} starts just now.', { id })
     place.ending = true
     await place.running?.stop()
     this.#places.delete(id)
@@ -280,7 +285,7 @@ export class Cluster {
 
   async #crash(id: NodeId): Promise<void> {
     const place = this.#place(id)
-    if (place.running === undefined) throw refusal(`${id} is down already.`)
+    if (place.running === undefined) throw refusal('cluster.down', '{id} is down already.', { id })
     place.ending = true
     place.running.signal('SIGKILL')
     await place.running.ended
@@ -299,14 +304,14 @@ export class Cluster {
   /** Ends a node as an upgrade does: it first hands over what it leads. */
   async #stop(id: NodeId): Promise<void> {
     const place = this.#place(id)
-    if (place.standing !== 'up') throw refusal(`${id} does not run now.`)
+    if (place.standing !== 'up') throw refusal('cluster.not-up', '{id} does not run now.', { id })
     place.ending = true
     await place.running?.stop()
   }
 
   async #restart(id: NodeId, wipe: boolean): Promise<void> {
     if (this.#place(id).standing !== 'down') {
-      throw refusal(`${id} runs. Kill it first, and then restart it.`)
+      throw refusal('cluster.up', '{id} runs. Kill it first, and then restart it.', { id })
     }
     if (wipe) await this.#wipe(id)
     await this.#start(id)
@@ -315,9 +320,12 @@ export class Cluster {
 
   #pause(id: NodeId): void {
     const place = this.#place(id)
-    if (place.standing !== 'up') throw refusal(`${id} does not run now.`)
+    if (place.standing !== 'up') throw refusal('cluster.not-up', '{id} does not run now.', { id })
     if (!hasSignals())
-      throw refusal('Windows cannot pause a process. Pause a node in a simulation.')
+      throw refusal(
+        'cluster.windows',
+        'Windows cannot pause a process. Pause a node in a simulation.',
+      )
     place.standing = 'paused'
     place.running?.signal('SIGSTOP')
     this.#tell({ type: 'paused', id })
@@ -325,7 +333,8 @@ export class Cluster {
 
   #resume(id: NodeId): void {
     const place = this.#place(id)
-    if (place.standing !== 'paused') throw refusal(`${id} is not paused.`)
+    if (place.standing !== 'paused')
+      throw refusal('cluster.not-paused', '{id} is not paused.', { id })
     place.standing = 'up'
     place.running?.signal('SIGCONT')
     this.#tell({ type: 'resumed', id })
@@ -334,7 +343,7 @@ export class Cluster {
   /** This happens to the connections of the moment, so a node that restarts does not hear it again. */
   async #silence(id: NodeId): Promise<void> {
     const control = this.control(id)
-    if (control === undefined) throw refusal(`${id} does not run now.`)
+    if (control === undefined) throw refusal('cluster.not-up', '{id} does not run now.', { id })
     await control.fault({ do: 'silence', node: id })
   }
 
@@ -442,7 +451,10 @@ export class Cluster {
   #place(id: NodeId): Place {
     const place = this.#places.get(id)
     if (place === undefined) {
-      throw refusal(`There is no node ${id}; there are ${this.nodes.join(', ')}.`)
+      throw refusal('cluster.no-node', 'There is no node {id}; there are {ids}.', {
+        id,
+        ids: this.nodes,
+      })
     }
     return place
   }
@@ -466,9 +478,4 @@ function emptyPlace(joins: boolean): Place {
 function namedIn(fault: NodeFault): readonly NodeId[] {
   if ('node' in fault) return [fault.node]
   return fault.do === 'partition' ? fault.groups.flat() : []
-}
-
-/** A refusal of something that cannot be done to a node now. The text says what can. */
-function refusal(text: string): Refusal {
-  return new Refusal('cluster', text)
 }

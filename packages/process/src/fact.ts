@@ -10,3 +10,34 @@ export interface Fact {
 
 /** What a field of a fact holds. Text and numbers are shown as they are. */
 export type FactValue = string | number | Fact
+
+/** A fact that carries its English, for code that has no table of sentences. */
+export interface WordedFact extends Fact {
+  readonly text: string
+}
+
+/** Creates a fact whose `text` is `english` with each `{field}` filled in. Lists are joined by commas. */
+export function worded(
+  say: string,
+  english: string,
+  fields: Readonly<Record<string, Fact[string]>> = {},
+): WordedFact {
+  const text = english.replaceAll(/\{(\w+)\}/g, (hole, field: string) =>
+    [fields[field] ?? hole]
+      .flat()
+      .map((value) => (typeof value === 'object' ? value['text'] : value))
+      .join(', '),
+  )
+  return { ...fields, say, text }
+}
+
+/** Attaches a fact to an error, so that the playground can show the message in any language. */
+export function withFact<Thrown extends Error>(error: Thrown, fact: Fact | undefined): Thrown {
+  return Object.defineProperty(error, 'fact', { value: fact, configurable: true })
+}
+
+/** Returns the fact that `withFact` attached to an error. */
+export function factOf(error: unknown): Fact | undefined {
+  const fact = error instanceof Error && 'fact' in error ? error.fact : undefined
+  return typeof fact === 'object' && fact !== null && 'say' in fact ? (fact as Fact) : undefined
+}

@@ -1,4 +1,5 @@
 import type { NodeId } from './context.ts'
+import type { Fact } from './fact.ts'
 
 /**
  * One event that a client saw.
@@ -53,9 +54,9 @@ export interface Recorder<Op = unknown, Value = unknown> {
   invoke(op: Op): number
   ok(id: number, value: Value): void
   /** Notes that the operation certainly had no effect. */
-  fail(id: number, why: string): void
+  fail(id: number, why: string, fact?: Fact): void
   /**
    * Notes that the result is unknown: the operation may have had an effect, or may still have one.
    */
-  info(id: number, why: string): void
+  info(id: number, why: string, fact?: Fact): void
 }

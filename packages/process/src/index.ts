@@ -1,7 +1,7 @@
 export { assert } from './assert.ts'
 export { bundled, isBundle } from './bundle.ts'
 export type { Context, Milliseconds, NodeId } from './context.ts'
-export type { Fact, FactValue } from './fact.ts'
+export { type Fact, factOf, type FactValue, withFact, worded, type WordedFact } from './fact.ts'
 export { type Fault, linkSilenceMs, type SimulatedFault, type TimedFault } from './fault.ts'
 export type { History, HistoryEvent, Recorder } from './history.ts'
 export type { Clock, Port, Random, Reply } from './ports.ts'

@@ -9,4 +9,5 @@ export {
   leavingTransactions,
   transactionVariables,
 } from './async/transaction-variables.ts'
+export { refusal } from './refusal.ts'
 export { snapshotList } from './replication/snapshot-list.ts'

@@ -1,4 +1,5 @@
 import { type ErrorKind, LockstepError } from './async/errors.ts'
+import { withFact, worded } from './fact.ts'
 
 /** A request that cannot be met as things stand. The message says how to fix it. */
 export class Refusal extends LockstepError {
@@ -6,4 +7,10 @@ export class Refusal extends LockstepError {
   constructor(code: string, message: string, kind: ErrorKind = 'invalid') {
     super(code, message, { kind })
   }
+}
+
+/** Creates a refusal with a fact. The error's code is that of the fact, up to the first dot. */
+export function refusal(...wording: Parameters<typeof worded>): Refusal {
+  const fact = worded(...wording)
+  return withFact(new Refusal(fact.say.replace(/\..*/, ''), fact.text), fact)
 }

@@ -1,12 +1,14 @@
-import type {
-  History,
-  HistoryEvent,
-  Milliseconds,
-  NodeId,
-  Process,
-  Recorder,
-  TimedFault,
-  Verdict,
+import {
+  type History,
+  type HistoryEvent,
+  type Milliseconds,
+  type NodeId,
+  type Process,
+  type Recorder,
+  type TimedFault,
+  type Verdict,
+  worded,
+  type WordedFact,
 } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import { microseconds } from './clock.ts'
@@ -119,7 +121,7 @@ export class Execution<Config, Op, Value> {
   readonly #until: number
   readonly #budget: typeof budget
   /** The limit at which the run was ended before its time. */
-  #limit: string | undefined
+  #limit: WordedFact | undefined
   #escaped: NodeId | undefined
   /** How many clients have not done all that they have to. */
   #busy = 0
@@ -384,11 +386,16 @@ export class Execution<Config, Op, Value> {
     this.#escaped = idle?.script.id
   }
 
-  #reachedLimit(): string | undefined {
+  #reachedLimit(): WordedFact | undefined {
     const { stepsMax, rowsMax } = this.#budget
     const { steps, trace } = this.#world
-    if (steps >= stepsMax) return `${stepsMax} steps`
-    return trace.length >= rowsMax ? `${rowsMax} events` : undefined
+    if (steps >= stepsMax)
+      return worded('sim.step-limit', 'The run was ended at its limit of {n} steps', {
+        n: stepsMax,
+      })
+    return trace.length >= rowsMax
+      ? worded('sim.event-limit', 'The run was ended at its limit of {n} events', { n: rowsMax })
+      : undefined
   }
 
   #end(): void {

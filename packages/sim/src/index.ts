@@ -43,7 +43,7 @@ export type { DurableValue } from './kit/protocols/durable-values.ts'
 export { type PrimaryView, viewService } from './kit/protocols/view-service.ts'
 export { withServers } from './kit/with-servers.ts'
 export { commonName } from './kit/names.ts'
-export { commonReport, commonSentence } from './kit/sentences.ts'
+export { commonReport, commonSentence, withResult } from './kit/sentences.ts'
 export { listed } from './kit/listed.ts'
 export { causeOf, commonStep, commonTelling } from './kit/telling.ts'
 export { spread } from './kit/spread.ts'
@@ -85,6 +85,7 @@ export {
   type Server,
 } from './lab/participant.ts'
 export { commonPhrasesZh } from './lab/phrases/zh.ts'
+export { commonTranslationsZh } from './lab/translations/zh.ts'
 export { Phrasebook } from './lab/phrasebook.ts'
 export {
   type BitField,

@@ -1,3 +1,4 @@
+import { worded } from '@lockstep/process'
 import { base64urlnopad } from '@scure/base'
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import { Hash } from './hash.ts'
@@ -34,7 +35,11 @@ export function decodeLink(fragment: string): unknown {
   } catch {
     // Whatever is wrong with it, the link is not as it was shared.
   }
-  throw new ScenarioError('link', 'a whole link, as it was shared', `${text.length} characters`)
+  throw new ScenarioError(
+    'link',
+    worded('scenario.link', 'a whole link, as it was shared'),
+    `${text.length} characters`,
+  )
 }
 
 /** White space, as it is or escaped, and the invisible characters at which mail programs break a line. */

@@ -1,4 +1,5 @@
-import { ScenarioError } from './scenario-error.ts'
+import { worded } from '@lockstep/process'
+import { oneOf, ScenarioError } from './scenario-error.ts'
 import type { Lab } from './lab/lab.ts'
 import type { ResolvedScenario } from './scenario.ts'
 import { scheduleEndMs } from './schedule.ts'
@@ -14,7 +15,7 @@ export function checkRunnable<Config, Op, Value>(
   const flaws = lab.flaws.map(({ name }) => name)
   for (const [index, flaw] of scenario.flaws.entries()) {
     if (!flaws.includes(flaw)) {
-      throw new ScenarioError(`flaws[${index}]`, `one of ${flaws.join(', ')}`, flaw)
+      throw new ScenarioError(`flaws[${index}]`, oneOf(flaws), flaw)
     }
   }
   if (scenario.schedule !== undefined && scenario.healMs <= scheduleEndMs(scenario.schedule)) {
@@ -24,14 +25,14 @@ export function checkRunnable<Config, Op, Value>(
   const strangers = (lab.strangers ?? []).map(({ name }) => name)
   for (const [index, fault] of scenario.faults.entries()) {
     if (fault.do !== 'intrude' || strangers.includes(fault.stranger)) continue
-    const names = strangers.length === 0 ? 'no stranger' : `one of ${strangers.join(', ')}`
+    const names = strangers.length === 0 ? 'no stranger' : oneOf(strangers)
     throw new ScenarioError(`faults[${index}].stranger`, names, fault.stranger)
   }
   for (const [index, { at }] of scenario.faults.entries()) {
     if (at >= scenario.healMs) {
       throw new ScenarioError(
         `faults[${index}].at`,
-        `a time before healMs (${scenario.healMs})`,
+        worded('scenario.before-heal', 'a time before healMs ({ms})', { ms: scenario.healMs }),
         at,
       )
     }

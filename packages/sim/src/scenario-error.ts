@@ -1,3 +1,4 @@
+import { withFact, worded, type WordedFact } from '@lockstep/process'
 import { LockstepError } from '@lockstep/process/async'
 
 /** A scenario that cannot run: which field, what was expected there, what was found. */
@@ -6,15 +7,23 @@ export class ScenarioError extends LockstepError {
   readonly path: string
   readonly expected: string
 
-  constructor(path: string, expected: string, found: unknown) {
-    const shown = JSON.stringify(found) ?? 'nothing'
-    super(
-      'bad-scenario',
-      `${path}: expected ${expected}, found ${shown.length > 80 ? `${shown.slice(0, 77)}…` : shown}`,
-      { kind: 'invalid' },
-    )
+  constructor(path: string, expected: string | WordedFact, found: unknown) {
+    const json: string | undefined = JSON.stringify(found)
+    const shown = json !== undefined && json.length > 80 ? `${json.slice(0, 77)}…` : json
+    const fact = worded('scenario.invalid', '{path}: expected {expected}, found {found}', {
+      path,
+      expected,
+      found: shown ?? worded('scenario.nothing', 'nothing'),
+    })
+    super('bad-scenario', fact.text, { kind: 'invalid' })
+    withFact(this, fact)
     this.name = 'ScenarioError'
     this.path = path
-    this.expected = expected
+    this.expected = typeof expected === 'string' ? expected : expected.text
   }
+}
+
+/** The expectation that a value is among `names`. */
+export function oneOf(names: readonly string[]): WordedFact {
+  return worded('scenario.one-of', 'one of {names}', { names })
 }

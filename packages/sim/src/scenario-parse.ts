@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { worded, type WordedFact } from '@lockstep/process'
 import { guideSchema } from './guide-parse.ts'
 import type { Lab } from './lab/lab.ts'
 import { faultKinds, type Scenario } from './scenario.ts'
@@ -151,9 +152,14 @@ function schema(lab: Lab): v.GenericSchema {
  */
 export function parseScenario(input: unknown, labs: readonly Lab[]): Scenario {
   if (isDeeperThan(input, levelsMax)) {
-    throw new ScenarioError('scenario', `at most ${levelsMax} levels of data`, 'more')
+    throw new ScenarioError(
+      'scenario',
+      worded('scenario.levels', 'at most {n} levels of data', { n: levelsMax }),
+      'more',
+    )
   }
-  if (!isObject(input)) throw new ScenarioError('scenario', 'an object', input)
+  if (!isObject(input))
+    throw new ScenarioError('scenario', worded('scenario.object', 'an object'), input)
   const lab = labs.find(({ name }) => name === input['lab'])
   if (lab === undefined) {
     const names = labs.map(({ name }) => `'${name}'`).join(' or ')
@@ -171,7 +177,7 @@ function checkFaults(scenario: Scenario): Scenario {
   const { faults, healMs } = scenario
   const least = Math.ceil(healMs / partsMax)
   if (isProfile(faults) && faults.everyMs < least) {
-    throw new ScenarioError('faults.everyMs', `at least ${least}`, faults.everyMs)
+    throw new ScenarioError('faults.everyMs', atLeast(least), faults.everyMs)
   }
   return scenario
 }
@@ -199,11 +205,17 @@ function pathOf(issue: v.BaseIssue<unknown>): string {
   return path === '' ? 'scenario' : path
 }
 
-function expectation(issue: v.BaseIssue<unknown>): string {
-  if (issue.type === 'strict_object' && issue.expected === 'never') return 'no such field'
-  if (issue.type === 'custom') return issue.message
-  const kind = { integer: 'a whole number', string: 'text' }[issue.type]
-  return (
-    kind ?? issue.expected?.replace(/^>=/, 'at least ').replace(/^<=/, 'at most ') ?? issue.message
-  )
+function expectation({ type, expected, message }: v.BaseIssue<unknown>): string | WordedFact {
+  if (type === 'strict_object' && expected === 'never')
+    return worded('scenario.no-field', 'no such field')
+  if (type === 'custom') return message
+  if (type === 'integer') return worded('scenario.integer', 'a whole number')
+  if (type === 'string') return worded('scenario.string', 'text')
+  if (expected?.startsWith('<='))
+    return worded('scenario.at-most', 'at most {n}', { n: expected.slice(2) })
+  return expected?.startsWith('>=') ? atLeast(expected.slice(2)) : (expected ?? message)
+}
+
+function atLeast(n: string | number): WordedFact {
+  return worded('scenario.at-least', 'at least {n}', { n })
 }

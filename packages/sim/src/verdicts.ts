@@ -1,4 +1,4 @@
-import type { History, NodeId, Verdict } from '@lockstep/process'
+import { type History, type NodeId, type Verdict, worded, type WordedFact } from '@lockstep/process'
 import type { Lab } from './lab/lab.ts'
 import { finalReaderId } from './lab/participant.ts'
 import { Speaker } from './lab/speaker.ts'
@@ -18,7 +18,7 @@ export interface Evidence {
   /** A client that waits for something outside of the world. */
   readonly escaped: NodeId | undefined
   /** The limit at which the run was ended before its time. */
-  readonly limit: string | undefined
+  readonly limit: WordedFact | undefined
   /** The number of the schedule's event that could not happen, counted from 1. */
   readonly impossible?: number | undefined
   /** Clients whose operations did not end in time. */
@@ -70,7 +70,11 @@ export function worstOf(verdicts: readonly Verdict[]): Verdict {
     verdicts.find((verdict) => verdict.is === 'violated' && verdict.step !== undefined) ??
     verdicts.find(({ is }) => is === 'violated') ??
     verdicts.find(({ is }) => is === 'unknown') ??
-    verdicts[0] ?? { is: 'unknown', by: 'nobody', text: 'There is nothing to judge yet.' }
+    verdicts[0] ?? {
+      is: 'unknown',
+      by: 'nobody',
+      ...english.stated(worded('sim.nothing-yet', 'There is nothing to judge yet.')),
+    }
   )
 }
 
@@ -90,16 +94,22 @@ function ofInvariants({ violations, steps }: Evidence, say: string): Verdict {
 function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
   const { escaped, limit, impossible, unfinished, steps } = evidence
   const by = 'liveness'
-  if (limit !== undefined) {
-    return { is: 'unknown', by, text: `The run was ended at its limit of ${limit}` }
-  }
+  if (limit !== undefined) return { is: 'unknown', by, ...english.stated(limit) }
   if (impossible !== undefined) {
-    const text = `Event ${impossible} of the schedule cannot happen, so the run went on without the rest`
-    return { is: 'unknown', by: 'schedule', text }
+    const fact = worded(
+      'sim.impossible',
+      'Event {n} of the schedule cannot happen, so the run went on without the rest',
+      { n: impossible },
+    )
+    return { is: 'unknown', by: 'schedule', ...english.stated(fact) }
   }
   if (escaped !== undefined) {
-    const text = `Client ${escaped} waits for something outside of the simulated world`
-    return { is: 'unknown', by, text }
+    const fact = worded(
+      'sim.escaped',
+      'Client {client} waits for something outside of the simulated world',
+      { client: escaped },
+    )
+    return { is: 'unknown', by, ...english.stated(fact) }
   }
   if (evidence.hasLostQuorum === true) return undefined
   const ends = new Map(history.map(({ id, type }) => [id, type]))

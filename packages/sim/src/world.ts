@@ -6,6 +6,7 @@ import {
   type Process,
   Refusal,
   unreachable,
+  worded,
 } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import { SimClock } from './clock.ts'
@@ -445,8 +446,12 @@ export class SimWorld implements Machinery, Wires {
       body()
       if (running.fuse >= 0) running.process.flush?.()
     } catch (error) {
-      const text = `${node.id} threw: ${messageOf(error)}`
-      if (!(error instanceof Refusal)) this.violated(node, { invariant: 'no process throws', text })
+      const fact = worded('sim.threw', '{node} threw: {error}', {
+        node: node.id,
+        error: messageOf(error),
+      })
+      if (!(error instanceof Refusal))
+        this.violated(node, { invariant: 'no process throws', text: fact.text, fact })
       this.crash(node)
       return
     }

@@ -53,7 +53,8 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
         : { ...judgement, notes: [...notes, ...(judgement.notes ?? [])] }
     if (judgement === nothingJudged || !requests.some(({ ending }) => ending === 'ok')) continue
     const { verdict, notes: own = [] } = judgement
-    const named = { verdict: { ...verdict, text: `Key ${name}: ${verdict.text}` } }
+    const { fact: _ofOneKey, ...plain } = verdict
+    const named = { verdict: { ...plain, text: `Key ${name}: ${verdict.text}` } }
     for (const note of own) if (notes.size < notesMax) notes.add(note)
     if (verdict.is === 'unknown') unknown ??= named
     if (verdict.is === 'violated') wrong = named

@@ -1,5 +1,5 @@
-import type { Verdict } from '@lockstep/process'
-import { counted } from '../verdict.ts'
+import { type Fact, type Verdict, worded } from '@lockstep/process'
+import { countOf, stated } from '../verdict.ts'
 
 /** The name of this judge. */
 const by = 'field truth'
@@ -37,7 +37,7 @@ export class FieldTruth<Id extends bigint | number | string> {
   readonly #bounds: TruthBounds
   #count = 0
   #untrue = 0
-  #first: string | undefined
+  #first: { id: string; lie: Fact } | undefined
 
   constructor(fieldsOf: (id: Id) => IdFields, bounds: TruthBounds) {
     this.#fieldsOf = fieldsOf
@@ -59,26 +59,38 @@ export class FieldTruth<Id extends bigint | number | string> {
     const lie = this.#lieOf(this.#fieldsOf(id), made)
     if (lie === undefined) return
     this.#untrue++
-    this.#first ??= `${id} says ${lie}`
+    this.#first ??= { id: String(id), lie }
   }
 
   verdict(): Verdict {
-    if (this.#count === 0) return { is: 'unknown', by, text: 'Unknown: no id was given' }
-    const all = counted(this.#count, 'id')
-    if (this.#first === undefined) return { is: 'holds', text: `Fields are true: ${all}` }
-    const text = `Fields are not true: ${this.#first}; ${this.#untrue.toLocaleString('en-US')} among ${all}`
-    return { is: 'violated', by, text }
+    if (this.#count === 0)
+      return { is: 'unknown', by, ...stated('ids.none', 'Unknown: no id was given') }
+    const ids = countOf(this.#count, 'id')
+    if (this.#first === undefined)
+      return { is: 'holds', ...stated('ids.true', 'Fields are true: {ids}', { ids }) }
+    const fields = { ...this.#first, n: this.#untrue.toLocaleString('en-US'), ids }
+    const said = stated(
+      'ids.untrue',
+      'Fields are not true: {id} says {lie}; {n} among {ids}',
+      fields,
+    )
+    return { is: 'violated', by, ...said }
   }
 
-  #lieOf({ timeMs, workerId }: IdFields, made: IdOrigin): string | undefined {
+  #lieOf({ timeMs, workerId }: IdFields, made: IdOrigin): Fact | undefined {
     if (made.workerId !== undefined && workerId !== made.workerId) {
-      return `worker ${workerId}, but worker ${made.workerId} made it`
+      return worded('ids.worker', 'worker {n}, but worker {maker} made it', {
+        n: String(workerId),
+        maker: made.workerId,
+      })
     }
     const { behindMs, aheadMs } = this.#bounds
     if (Number.isNaN(timeMs - (made.toMs + aheadMs)) || Number.isNaN(made.fromMs - behindMs))
       throw new RangeError('the time of an id, of its origin or of the bounds is not a number')
-    if (timeMs > made.toMs + aheadMs) return `a time ${timeMs - made.toMs} ms ahead of the clock`
-    if (timeMs < made.fromMs - behindMs) return `a time ${made.fromMs - timeMs} ms behind the clock`
+    if (timeMs > made.toMs + aheadMs)
+      return worded('ids.ahead', 'a time {n} ms ahead of the clock', { n: timeMs - made.toMs })
+    if (timeMs < made.fromMs - behindMs)
+      return worded('ids.behind', 'a time {n} ms behind the clock', { n: made.fromMs - timeMs })
     return undefined
   }
 }

@@ -1,5 +1,5 @@
 import type { Verdict } from '@lockstep/process'
-import { counted } from '../verdict.ts'
+import { countOf, stated } from '../verdict.ts'
 
 /** The name of this judge. */
 const by = 'order'
@@ -46,14 +46,19 @@ export class Order<Id extends bigint | string> {
 
   verdict(): Verdict {
     const count = this.#sum((seen) => seen.count)
-    if (count === 0) return { is: 'unknown', by, text: 'Unknown: no id was given' }
-    const all = `${counted(count, 'id')} of ${counted(this.#sources.size, 'source')}`
+    if (count === 0) return { is: 'unknown', by, ...stated('ids.none', 'Unknown: no id was given') }
+    const all = { ids: countOf(count, 'id'), sources: countOf(this.#sources.size, 'source') }
     for (const [source, { first }] of this.#sources) {
       if (first === undefined) continue
-      const text = `Not in order: ${source} gave ${first[1]} after ${first[0]}; ${counted(this.inversions(), 'inversion')} among ${all}`
-      return { is: 'violated', by, text }
+      const inversions = countOf(this.inversions(), 'inversion')
+      const said = stated(
+        'ids.unordered',
+        'Not in order: {source} gave {id} after {before}; {inversions} among {ids} of {sources}',
+        { ...all, source, id: String(first[1]), before: String(first[0]), inversions },
+      )
+      return { is: 'violated', by, ...said }
     }
-    return { is: 'holds', text: `In order: ${all}` }
+    return { is: 'holds', ...stated('ids.ordered', 'In order: {ids} of {sources}', all) }
   }
 
   #sum(of: (seen: SourceState<Id>) => number): number {

@@ -4,8 +4,9 @@
  * The judge compares all ids of all sources. The answer is exact, because nothing is sampled or
  * hashed.
  */
-import type { Verdict } from '@lockstep/process'
-import { counted } from '../verdict.ts'
+import { type FactValue, type Verdict, worded } from '@lockstep/process'
+import { both } from '../evidence-fact.ts'
+import { countOf, stated } from '../verdict.ts'
 import { Intervals } from './intervals.ts'
 
 /** The name of this judge. */
@@ -45,14 +46,20 @@ export class Uniqueness {
   }
 
   verdict(): Verdict {
-    if (this.count === 0) return { is: 'unknown', by, text: 'Unknown: no id was given' }
+    if (this.count === 0)
+      return { is: 'unknown', by, ...stated('ids.none', 'Unknown: no id was given') }
     const duplicates = this.duplicates()
-    const sources = counted(this.#sources.size, 'source')
-    const all = `${counted(this.count, 'id')} of ${sources}`
-    if (duplicates === 0) return { is: 'holds', text: `Unique: ${all}` }
+    const all = { ids: countOf(this.count, 'id'), sources: countOf(this.#sources.size, 'source') }
+    if (duplicates === 0)
+      return { is: 'holds', ...stated('ids.unique', 'Unique: {ids} of {sources}', all) }
     const first = this.#numbers.firstOverlap() ?? this.#firstText
-    const text = `Not unique: ${counted(duplicates, 'duplicate')} among ${all}, the first is ${first?.id}, given by ${this.#named(first?.by ?? [])}`
-    return { is: 'violated', by, text }
+    const givers = this.#named(first?.by ?? [])
+    const said = stated(
+      'ids.repeated',
+      'Not unique: {duplicates} among {ids} of {sources}, the first is {id}, given by {givers}',
+      { ...all, duplicates: countOf(duplicates, 'duplicate'), id: String(first?.id), givers },
+    )
+    return { is: 'violated', by, ...said }
   }
 
   #addTexts(source: number, ids: readonly string[]): void {
@@ -64,13 +71,14 @@ export class Uniqueness {
     }
   }
 
-  #named(sources: readonly number[]): string {
+  #named(sources: readonly number[]): FactValue {
     const names = [...this.#sources.keys()]
     const twice = [...new Set(sources)].map((source) => {
       const times = sources.filter((other) => other === source).length
-      return times > 1 ? `${names[source]}, ${times} times` : `${names[source]}`
+      const name = names[source] ?? ''
+      return times > 1 ? worded('ids.times', '{name}, {times} times', { name, times }) : name
     })
-    return twice.join(' and ')
+    return twice.reduce(both)
   }
 }
 

@@ -1,6 +1,7 @@
-import { unreachable } from '@lockstep/process'
+import { unreachable, worded, type WordedFact } from '@lockstep/process'
 import { hashText } from '../hash.ts'
 import type { Cell, Model, Outcome } from '../model.ts'
+import { describing, type Ending, nothing } from './description.ts'
 
 /** A request to a key-value store. */
 export type KvOp =
@@ -58,7 +59,7 @@ export const keyValue: Model<KvOp, KvValue, string | null> = {
     isBlind: (op, outcome) => op.type === 'put' || (op.type === 'delete' && !outcome.known),
   },
   needs: { reads: kvReads, writes: kvWrites },
-  describe: (op, outcome, client) => `${asked(op)} by ${client}${answered(outcome)}`,
+  ...describing(requestOf, endingOf),
 }
 
 /** Returns the value of the key after an operation, and the answer. */
@@ -123,36 +124,15 @@ function effectOf(op: KvOp, outcome: Outcome<KvValue>): string | undefined {
   }
 }
 
-function asked(op: KvOp): string {
-  switch (op.type) {
-    case 'get':
-    case 'delete':
-      return op.type
-    case 'put':
-      return `put ${op.value}`
-    case 'cas':
-      return `cas ${op.from ?? 'nothing'} to ${op.to}`
-    default:
-      return unreachable(op)
-  }
+function requestOf(op: KvOp): string | WordedFact {
+  if (op.type !== 'cas') return op.type === 'put' ? `put ${op.value}` : op.type
+  return worded('check.cas', 'cas {from} to {to}', { from: op.from ?? nothing, to: op.to })
 }
 
-function answered(outcome: Outcome<KvValue>): string {
-  return outcome.known ? answerText(outcome.value) : ' (outcome unknown)'
-}
-
-/** Describes an answer, as the end of the sentence about its operation. */
-export function answerText(value: KvValue): string {
-  switch (value.type) {
-    case 'value':
-      return ` returned ${value.value ?? 'nothing'}`
-    case 'done':
-      return ''
-    case 'deleted':
-      return value.existed ? ' found a value' : ' found nothing'
-    case 'swapped':
-      return value.swapped ? ' swapped' : ' did not swap'
-    default:
-      return unreachable(value)
-  }
+/** Classifies a response for the evidence of a violation. */
+export function endingOf(value: KvValue): Ending {
+  if (value.type === 'value')
+    return ['returned', value.value === null ? nothing : String(value.value)]
+  if (value.type === 'deleted') return [value.existed ? 'found' : 'missing']
+  return value.type === 'swapped' ? [value.swapped ? 'swapped' : 'not-swapped'] : ['done']
 }

@@ -1,6 +1,8 @@
-import { unreachable } from '@lockstep/process'
+import { unreachable, worded, type WordedFact } from '@lockstep/process'
 import { hashText } from '../hash.ts'
 import type { Model, Outcome } from '../model.ts'
+import { describing } from './description.ts'
+import { endingOf } from './key-value.ts'
 
 /** The content of a register. Two contents are equal if `===` says so. */
 export type RegisterContent = string | number | boolean | null
@@ -47,7 +49,9 @@ export function register(
       writes: (op) =>
         op.type === 'read' ? [] : [{ key: '', value: op.type === 'write' ? op.value : op.to }],
     },
-    describe: (op, outcome, client) => `${asked(op)} by ${client}${answered(outcome)}`,
+    ...describing(requestOf, (value: RegisterValue) =>
+      value.type === 'value' ? ['returned', String(value.value)] : endingOf(value),
+    ),
   }
 }
 
@@ -96,29 +100,7 @@ function typed(content: RegisterContent): string {
   return `${typeof content} ${content}`
 }
 
-function asked(op: RegisterOp): string {
-  switch (op.type) {
-    case 'read':
-      return 'read'
-    case 'write':
-      return `write ${op.value}`
-    case 'cas':
-      return `cas ${op.from} to ${op.to}`
-    default:
-      return unreachable(op)
-  }
-}
-
-function answered(outcome: Outcome<RegisterValue>): string {
-  if (!outcome.known) return ' (outcome unknown)'
-  switch (outcome.value.type) {
-    case 'value':
-      return ` returned ${outcome.value.value}`
-    case 'done':
-      return ''
-    case 'swapped':
-      return outcome.value.swapped ? ' swapped' : ' did not swap'
-    default:
-      return unreachable(outcome.value)
-  }
+function requestOf(op: RegisterOp): string | WordedFact {
+  if (op.type !== 'cas') return op.type === 'write' ? `write ${op.value}` : op.type
+  return worded('check.cas', 'cas {from} to {to}', { from: String(op.from), to: String(op.to) })
 }

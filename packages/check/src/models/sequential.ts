@@ -1,5 +1,6 @@
 import { hashText } from '../hash.ts'
 import type { Model } from '../model.ts'
+import { describing } from './description.ts'
 
 /**
  * The model of anything whose state is small plain data, such as a counter or a lock: `apply` says which
@@ -27,10 +28,7 @@ export function sequential<Op, Value, State>(
     equal: (a, b) => textOf(a) === textOf(b),
     hash: (state) => hashText(textOf(state)),
     effect: (op) => textOf(op),
-    describe: (op, outcome, client) => {
-      const answer = outcome.known ? ` returned ${textOf(outcome.value)}` : ' (outcome unknown)'
-      return `${textOf(op)} by ${client}${answer}`
-    },
+    ...describing<Op, Value>(textOf, (value) => ['returned', textOf(value)]),
   }
 }
 

@@ -1,7 +1,8 @@
-import { unreachable } from '@lockstep/process'
+import { unreachable, worded, type WordedFact } from '@lockstep/process'
 import { hashText } from '../hash.ts'
 import type { Cell, Model, Outcome } from '../model.ts'
-import { answerText, applyKv, type KvOp, kvReads, type KvValue, kvWrites } from './key-value.ts'
+import { describing, type Ending, nothing } from './description.ts'
+import { applyKv, endingOf, type KvOp, kvReads, type KvValue, kvWrites } from './key-value.ts'
 
 /** A request to a key-value store. One request may use several keys. */
 export type SeveralKeysOp =
@@ -55,7 +56,7 @@ export const severalKeys: Model<SeveralKeysOp, SeveralKeysValue, Content> = {
   effect: effectOf,
   cells: { writes: writesOf, dependsOn },
   needs: { reads: readsOf, writes: writesOf },
-  describe: (op, outcome, client) => `${asked(op)} by ${client}${answered(outcome)}`,
+  ...describing(requestOf, responseOf),
 }
 
 /** The order of an answer's fields does not count. */
@@ -151,7 +152,7 @@ function dependsOn(
   return answer?.type === 'value' && answer.value === value
 }
 
-function asked(op: SeveralKeysOp): string {
+function requestOf(op: SeveralKeysOp): string | WordedFact {
   switch (op.type) {
     case 'get':
     case 'delete':
@@ -159,24 +160,28 @@ function asked(op: SeveralKeysOp): string {
     case 'put':
       return `put ${op.key} = ${op.value}`
     case 'cas':
-      return `cas ${op.key}: ${op.from ?? 'nothing'} to ${op.to}`
+      return worded('check.cas-key', 'cas {key}: {from} to {to}', {
+        ...op,
+        from: op.from ?? nothing,
+      })
     case 'read':
       return `read ${op.keys.join(', ')}`
     case 'write-if':
-      return `write ${contents(op.writes)} if ${contents(op.holds)}`
+      return worded('check.write-if', 'write {writes} if {holds}', {
+        writes: op.writes.map(contentOf),
+        holds: op.holds.map(contentOf),
+      })
     default:
       return unreachable(op)
   }
 }
 
-function answered(outcome: Outcome<SeveralKeysValue>): string {
-  if (!outcome.known) return ' (outcome unknown)'
-  const { value } = outcome
-  if (value.type === 'wrote') return value.wrote ? ' wrote' : ' did not write'
-  if (value.type !== 'read') return answerText(value)
-  return ` returned ${value.values.map((one) => one ?? 'nothing').join(', ')}`
+function responseOf(value: SeveralKeysValue): Ending {
+  if (value.type === 'wrote') return [value.wrote ? 'wrote' : 'not-written']
+  if (value.type !== 'read') return endingOf(value)
+  return ['returned', value.values.map((one) => one ?? nothing)]
 }
 
-function contents(all: readonly KeyContent[]): string {
-  return all.map(({ key, value }) => `${key} = ${value ?? 'nothing'}`).join(', ')
+function contentOf({ key, value }: KeyContent): WordedFact {
+  return worded('check.content', '{key} = {value}', { key, value: value ?? nothing })
 }

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { withFact, worded } from '@lockstep/process'
 import type { Lab } from '../lab/lab.ts'
 import type { ConsoleViews } from '../lab/views.ts'
 import { spread } from './spread.ts'
@@ -44,8 +45,9 @@ export function fixedOperations<const Op extends object, Value = unknown>(
       examples,
       parse: (line) => {
         const op = Object.hasOwn(lines, line.trim()) ? lines[line.trim()] : undefined
-        if (op === undefined) throw new Error(`type one of: ${examples.join(', ')}`)
-        return op
+        if (op !== undefined) return op
+        const fact = worded('sim.unknown-line', 'type one of: {examples}', { examples })
+        throw withFact(new Error(fact.text), fact)
       },
     },
   }

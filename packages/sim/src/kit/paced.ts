@@ -1,9 +1,10 @@
+import type { Fact } from '@lockstep/process'
 import type { ClientSeat, Lab } from '../lab/lab.ts'
 
 /** How one operation ended; `info` means that nobody knows whether it had an effect. */
 export type OperationOutcome<Value> =
   | { readonly type: 'ok'; readonly value: Value }
-  | { readonly type: 'fail' | 'info'; readonly why: string }
+  | { readonly type: 'fail' | 'info'; readonly why: string; readonly fact?: Fact | undefined }
 
 /** Carries out one operation of a client. */
 export type Perform<Config, Op, Value> = (
@@ -24,7 +25,7 @@ export function paced<Config, Op, Value>(
       const id = record.invoke(op)
       const outcome = await perform(op, seat)
       if (outcome.type === 'ok') record.ok(id, outcome.value)
-      else record[outcome.type](id, outcome.why)
+      else record[outcome.type](id, outcome.why, outcome.fact)
     }
   }
 }

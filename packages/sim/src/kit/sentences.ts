@@ -1,4 +1,5 @@
 import type { Fact, TraceEvent } from '@lockstep/process'
+import type { Label } from '../lab/pictures.ts'
 import { Speaker } from '../lab/speaker.ts'
 
 const english = new Speaker()
@@ -18,6 +19,11 @@ export function commonReport(event: TraceEvent): Fact | undefined {
 export function commonSentence(event: TraceEvent): string | undefined {
   const fact = commonReport(event)
   return fact && english.say(fact)
+}
+
+/** An operation with its result, for `reportOperation`: 'get x → 3'. */
+export function withResult(request: Label, result: Label): Fact {
+  return { say: 'with-result', request, result }
 }
 
 const plain: Readonly<Record<string, string>> = {

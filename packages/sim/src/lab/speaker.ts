@@ -1,6 +1,6 @@
-import type { Fact, FactValue, NodeId } from '@lockstep/process'
+import { type Fact, type FactValue, type NodeId, withFact } from '@lockstep/process'
 import type { Label } from './pictures.ts'
-import { commonSentencesEn } from './sentences/en.ts'
+import { clientSentencesEn, commonSentencesEn } from './sentences/en.ts'
 import type { Sentences } from './words.ts'
 
 /** What a speaker knows. */
@@ -12,8 +12,8 @@ export interface SpeakerOptions {
   readonly names?: ReadonlyMap<NodeId, Label>
 }
 
-/** `{field}`, `{@field}` or `{field?one|many}`. */
-export const sentenceHole: RegExp = /\{(@?)(\w+)(?:\?([^|{}]*)\|([^{}]*))?\}/g
+/** `{field}`, `{@field}`, `{field|separator}` or `{field?one|many}`. */
+export const sentenceHole: RegExp = /\{(@?)(\w+)(?:\?([^|{}]*)\|([^{}]*)|\|([^{}]*))?\}/g
 
 const grammars = {
   en: { comma: ', ', and: ' and ', stop: '.', gap: ' ' },
@@ -33,17 +33,20 @@ export class Speaker {
 
   constructor({ language = 'en', sentences = {}, names = new Map() }: SpeakerOptions = {}) {
     this.#grammar = grammars[language]
-    this.#sentences = new Map(Object.entries({ ...commonSentencesEn, ...sentences }))
+    this.#sentences = new Map(
+      Object.entries({ ...commonSentencesEn, ...clientSentencesEn, ...sentences }),
+    )
     this.#names = names
   }
 
-  /** A label without a full stop. An unknown code or a missing field stays visible in braces. */
+  /** A label without a full stop. A missing field stays visible in braces, as does an unknown code without `text`. */
   say(label: Label | number): string {
     if (typeof label !== 'object') return String(label)
-    const template = this.#sentences.get(label.say) ?? `{${label.say}}`
+    const template =
+      this.#sentences.get(label.say) ?? ('text' in label ? '{text}' : `{${label.say}}`)
     const filled = template.replace(
       sentenceHole,
-      (hole, at: string, field: string, one?: string, many?: string) => {
+      (hole, at: string, field: string, one?: string, many?: string, separator?: string) => {
         const value = Object.hasOwn(label, field) ? label[field] : undefined
         if (value === undefined) return hole
         const items: readonly FactValue[] = [value].flat()
@@ -52,7 +55,9 @@ export class Speaker {
         const words = items.map((item) =>
           at === '@' && typeof item === 'string' ? this.name(item) : this.say(item),
         )
-        return border + this.#listed(words) + border
+        return (
+          border + (separator === undefined ? this.#listed(words) : words.join(separator)) + border
+        )
       },
     )
     return filled.replace(spareSpace, '').replaceAll(border, '')
@@ -72,6 +77,24 @@ export class Speaker {
   /** A fact with its sentence, as verdicts and violations carry it. */
   stated(fact: Fact): { readonly text: string; readonly fact: Fact } {
     return { text: this.say(fact), fact }
+  }
+
+  /** A fact with its sentence, as the note of a `Summary`. */
+  noted(fact: Fact): { readonly note: string; readonly noteFact: Fact } {
+    return { note: this.say(fact), noteFact: fact }
+  }
+
+  /** An error with the fact's sentence as its message. `factOf` returns the fact. */
+  error(fact: Fact): Error {
+    return withFact(new Error(this.say(fact)), fact)
+  }
+
+  /** The outcome of an operation that failed (`fail`) or may have taken effect (`info`). */
+  failure(
+    type: 'fail' | 'info',
+    fact: Fact,
+  ): { readonly type: 'fail' | 'info'; readonly why: string; readonly fact: Fact } {
+    return { type, why: this.say(fact), fact }
   }
 
   #listed(words: readonly string[]): string {

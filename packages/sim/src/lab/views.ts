@@ -34,12 +34,16 @@ export interface Summary {
   readonly shape: Shape
   /** The role in a word or two, for people: 'candidate', 'database'. */
   readonly role: string
+  /** The role as a fact, if it has fields. Otherwise `role.NAME` translates it. */
+  readonly roleFact?: Fact
   /** The number that gives the colour: a term, an epoch, a worker id. 0 is grey. */
   readonly epoch: number
   /** Gives the colour in place of the epoch, also to the participant's messages that have none. */
   readonly colour?: number
   /** The line below the role. If it is not given, the stage shows the epoch by the legend's word. */
   readonly note?: string
+  /** The note as a fact, for other languages. */
+  readonly noteFact?: Fact
   /** Positions in the log. `0 <= applied <= commit`, `synced <= end`. */
   readonly log?: {
     readonly end: number
@@ -64,6 +68,10 @@ export interface LogRow {
   /** What is shown for the epoch. If it is not given, its number is shown. */
   readonly label?: string
   readonly text: string
+  /** The text as a fact, for other languages. */
+  readonly fact?: Fact
+  /** The label as a fact, for other languages. */
+  readonly labelFact?: Fact
   /** What the entry's cell shows, in about eight characters: `x=2`. The text by default. */
   readonly short?: Label
   /** Whether the entry is bookkeeping, such as a session, which a lesson can hide. */
@@ -157,5 +165,7 @@ export interface Views<Op, Value> {
   tell(events: readonly TraceEvent[]): string
   /** An operation and, once it is known, its value, in a few words: 'put x = 3'. */
   operation(op: Op, value?: Value): string
+  /** The same for any language. A string, such as a command, is shown as it is. */
+  reportOperation?(op: Op, value?: Value): Label
   readonly console: ConsoleViews<Op>
 }

@@ -65,6 +65,7 @@ export interface Topic {
  * | hole | is replaced by |
  * |---|---|
  * | `{token}` | the field; a list is joined as the language does it |
+ * | `{steps\|; }` | the items of a list, joined by what follows the bar |
  * | `{@node}` | the telling names of the participants in the field |
  * | `{count?seat\|seats}` | the first word if the field is 1 or a list of one, and otherwise the second |
  */
@@ -93,7 +94,13 @@ export interface AreaWords {
   readonly chapters?: Readonly<Record<string, string>>
   /** The sentences of the area's facts. */
   readonly sentences?: Sentences
-  /** What the area says as English text, in this language: its legend, roles, flaws and console errors. */
+  /**
+   * Texts whose English is in the code, by id: `lab.NAME` for the title, `flaw.NAME`, `role.NAME`, `timer.NAME`,
+   * `checker.NAME`, `epoch.WORD`, `shape.NAME`, `glyph.NAME`, `legend.around`, `reason.notLive`, and the code of
+   * any fact that has its own `text`.
+   */
+  readonly translations?: Sentences
+  /** Patterns that translate finished English. New labs use `sentences` and `translations`. */
   readonly phrases?: Phrases
 }
 

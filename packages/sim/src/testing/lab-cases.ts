@@ -18,6 +18,7 @@ import { shrink } from '../shrink.ts'
 import { swarm, swarmScenario } from '../swarm.ts'
 import { writeOut } from '../write-out.ts'
 import { must } from './must.ts'
+import { mustSpeakChinese } from './translation-case.ts'
 import { mustBeTold, mustBeTranslated } from './word-cases.ts'
 
 /** One thing that a lab must show. */
@@ -40,6 +41,8 @@ export interface LabCaseOptions {
   readonly rareMarks?: readonly string[]
   /** The kinds of fault that the lab promises to survive. The swarm must inject each of them. */
   readonly survives?: readonly FaultKind[]
+  /** Adds a case that finds texts without Chinese. It reads `sentences` and `translations`, not `phrases`. */
+  readonly isTranslated?: boolean
 }
 
 /** Every case of a lab. */
@@ -60,6 +63,9 @@ export function labCases<Config, Op, Value>(
     { name: 'the legend explains what is drawn', run: () => cases.isExplained() },
     { name: 'every step of every guide has its words', run: async () => mustBeTold(lab) },
     { name: 'every language has the same sentences', run: async () => mustBeTranslated(lab) },
+    ...(options.isTranslated === true
+      ? [{ name: 'every text has its Chinese', run: () => mustSpeakChinese(lab) }]
+      : []),
     {
       name: 'a swarm finds nothing wrong and reaches every mark',
       run: () => cases.holds(runs, rareMarks, survives),

@@ -17,6 +17,14 @@ export async function toldSteps<Config, Op, Value>(
   scenario: Scenario<Config, Op>,
 ): Promise<readonly ToldStep[]> {
   const { trace } = await run(lab, scenario, { keeping: { rows: 'all' } })
+  return stepsOf(trace).map((step) => ({
+    at: (step[0]?.at ?? 0) / 1000,
+    text: lab.views.tell(step),
+  }))
+}
+
+/** The events of a trace with their data, grouped by step. */
+export function stepsOf(trace: Trace): readonly (readonly TraceEvent[])[] {
   const steps: TraceEvent[][] = []
   for (const event of trace.events()) {
     const step = steps.at(-1)
@@ -24,7 +32,7 @@ export async function toldSteps<Config, Op, Value>(
     if (step !== undefined && isSame) step.push(whole(trace, event))
     else steps.push([whole(trace, event)])
   }
-  return steps.map((step) => ({ at: (step[0]?.at ?? 0) / 1000, text: lab.views.tell(step) }))
+  return steps
 }
 
 /** A delivery with its message, which the trace keeps at the sending. */

@@ -11,15 +11,25 @@ import {
   severalKeys,
   Uniqueness,
 } from '@lockstep/check'
-import { type History, type HistoryEvent, type TraceEvent, traceKinds } from '@lockstep/process'
+import {
+  type History,
+  type HistoryEvent,
+  type TraceEvent,
+  traceKinds,
+  type Verdict,
+  worded,
+} from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import {
   commonPhrasesZh,
   commonSentence,
+  commonSentencesZh,
   commonTelling,
+  commonTranslationsZh,
   Phrasebook,
   ScenarioError,
+  Speaker,
 } from '../../src/index.ts'
 import { parseScenario } from '../../src/scenario-parse.ts'
 import { judge } from '../../src/verdicts.ts'
@@ -36,6 +46,17 @@ function expectChinese(text: string): void {
     text,
     left: expect.not.stringMatching(/[a-z]/i),
   })
+}
+
+const speaker = new Speaker({
+  language: 'zh',
+  sentences: { ...commonSentencesZh, ...commonTranslationsZh },
+})
+
+/** A verdict is Chinese by its fact, and by its text for labs with a phrasebook. */
+function expectChineseVerdict({ text, fact }: Verdict): void {
+  expectChinese(text)
+  expect(speaker.say(fact ?? text).replace(kept, '')).not.toMatch(/[a-z{]/i)
 }
 
 const value = fc.constantFrom('1', '2')
@@ -86,8 +107,8 @@ describe('in Chinese', () => {
     numRuns: 500,
   })('there is every verdict on the histories of a key-value store', (drawn) => {
     const history = historyOf(drawn.map(([[op, answer], isKnown]) => [op, answer, isKnown]))
-    expectChinese(judgeLinearizable(keyValue, history).text)
-    expectChinese(judgeLinearizable(keyValue, history, { stepsMax: 1 }).text)
+    expectChineseVerdict(judgeLinearizable(keyValue, history))
+    expectChineseVerdict(judgeLinearizable(keyValue, history, { stepsMax: 1 }))
   })
 
   test('there are verdicts with other models', () => {
@@ -95,13 +116,13 @@ describe('in Chinese', () => {
       [{ type: 'write', value: 1 }, { type: 'done' }, true],
       [{ type: 'read' }, { type: 'value', value: 3 }, true],
     ] as const)
-    expectChinese(judgeLinearizable(register(0), registers).text)
+    expectChineseVerdict(judgeLinearizable(register(0), registers))
     const counter = sequential(0, (count, by: number) => [count + by, count + by])
-    expectChinese(judgeLinearizable(counter, historyOf([[1, 5, true]])).text)
+    expectChineseVerdict(judgeLinearizable(counter, historyOf([[1, 5, true]])))
     const several = historyOf([
       [{ type: 'read', keys: ['x', 'y'] }, { type: 'read', values: ['1', '2'] }, true],
     ] as const)
-    expectChinese(judgeLinearizable(severalKeys, several).text)
+    expectChineseVerdict(judgeLinearizable(severalKeys, several))
   })
 
   test('there are the verdicts on ids', () => {
@@ -112,12 +133,12 @@ describe('in Chinese', () => {
       aheadMs: 1,
     })
     for (const id of [5, 3, 5]) {
-      for (const judged of [unique, order, truth]) expectChinese(judged.verdict().text)
+      for (const judged of [unique, order, truth]) expectChineseVerdict(judged.verdict())
       unique.add('w1', [String(id)])
       order.add('w1', [BigInt(id)])
       truth.add(id, { fromMs: 5, toMs: 5, workerId: 1 })
     }
-    for (const judged of [unique, order, truth]) expectChinese(judged.verdict().text)
+    for (const judged of [unique, order, truth]) expectChineseVerdict(judged.verdict())
   })
 
   test('there is the verdict on each kind of evidence', () => {
@@ -126,12 +147,18 @@ describe('in Chinese', () => {
     for (const evidence of [
       quiet,
       { ...quiet, escaped: 'c1' },
-      { ...quiet, limit: '7 steps' },
-      { ...quiet, limit: '7 events' },
+      {
+        ...quiet,
+        limit: worded('sim.step-limit', 'The run was ended at its limit of {n} steps', { n: 7 }),
+      },
+      {
+        ...quiet,
+        limit: worded('sim.event-limit', 'The run was ended at its limit of {n} events', { n: 7 }),
+      },
       { ...quiet, unfinished: ['c1', 'c2'] },
     ])
       for (const verdict of judge(counterLab, [], evidence)) {
-        expectChinese(verdict.text)
+        expectChineseVerdict(verdict)
         if (verdict.is !== 'holds') expectChinese(verdict.by)
       }
   })

@@ -1,6 +1,7 @@
 import { fc, test as property } from '@fast-check/vitest'
+import { worded } from '@lockstep/process'
 import { expect, test } from 'vitest'
-import { commonSentencesEn } from '../../src/lab/sentences/en.ts'
+import { clientSentencesEn, commonSentencesEn } from '../../src/lab/sentences/en.ts'
 import { commonSentencesZh } from '../../src/lab/sentences/zh.ts'
 import { Speaker } from '../../src/lab/speaker.ts'
 import { mustBeTranslated } from '../../src/testing/word-cases.ts'
@@ -48,9 +49,15 @@ test.each([
   ['an unknown field', { ...commonSentencesZh, paused: '{@who}' }, 'other fields: who'],
 ])("the check of the kit's translation finds %s", (_, sentences, problem) => {
   const words = {
-    en: { experiments: {}, sentences: commonSentencesEn },
+    en: { experiments: {}, sentences: { ...commonSentencesEn, ...clientSentencesEn } },
     zh: { experiments: {}, sentences },
   }
   const found = Promise.try(() => mustBeTranslated({ experiments: [], words })).then(String, String)
   return expect(found).resolves.toMatch(problem)
+})
+
+test('a fact with its own text needs no sentence, and a hole can name its separator', () => {
+  const fact = worded('ran', 'ran {steps}', { steps: ['{steps}', worded('b', 'b')] })
+  expect(english.say(fact)).toBe('ran {steps}, b')
+  expect(new Speaker({ sentences: { ran: '{steps|; }' } }).say(fact)).toBe('{steps}; b')
 })

@@ -5,6 +5,7 @@ import type { Phrases } from '../words.ts'
 /** The kit's own sentences, for labs that take them as English text from `commonSentence` and `commonTelling`. */
 const events: Phrases = [
   ['.', '。'],
+  ['there is no node {id}; ask one of: {ids}', '没有节点 {id}；可以请求的节点：{ids|、}'],
   ['the client crashed', '客户端崩溃了'],
   ['{node} threw: {error}', '{node} 抛出异常：{error}'],
   ...Object.entries(commonSentencesEn).map(([code, english]): Phrases[number] => [
@@ -186,7 +187,7 @@ const pictures: Phrases = [
   ['Every rule must hold.', '每条规则都必须成立。'],
 ]
 
-/** The Chinese of what simulator, judges and kit say in every lab. */
+/** The Chinese of the simulator's and the checkers' English, for labs and records that have no facts. */
 export const commonPhrasesZh: Phrases = [
   ...events,
   ...judges,

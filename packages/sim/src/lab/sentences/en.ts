@@ -108,3 +108,13 @@ export const commonSentencesEn: Sentences = {
   'within-budget': 'Within budget: {messages} of {budget} messages',
   'over-budget': 'Over budget: {messages} messages, where {budget} are allowed',
 }
+
+/** Operations and console errors that several labs share. They are no part of the common phrasebook. */
+export const clientSentencesEn: Sentences = {
+  'with-result': '{request} → {result}',
+  'no-response': 'no answer',
+  'no-such-node': 'there is no node {node}',
+  'choose-node': 'there is no node {node}; ask one of: {nodes|, }',
+  'no-such-verb': "there is no '{verb}'; try one of: {examples|, }",
+  'bad-usage': 'expected: {usage}',
+}

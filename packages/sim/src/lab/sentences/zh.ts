@@ -64,6 +64,12 @@ export const commonSentencesZh: Sentences = {
   'client-name': '客户端 {number}',
   'person-name': '你的客户端',
   'final-name': '最终读取方',
+  'with-result': '{request} → {result}',
+  'no-response': '没有回答',
+  'no-such-node': '没有节点 {node}',
+  'choose-node': '没有节点 {node}；请选择：{nodes}',
+  'no-such-verb': '没有“{verb}”，可以试试：{examples}',
+  'bad-usage': '正确的写法：{usage}',
 
   // The verdicts on every run.
   'invariants-held': '不变式：在 {steps} 步中始终成立',

@@ -1,0 +1,36 @@
+import { type Fact, worded, type WordedFact } from '@lockstep/process'
+import type { Model } from '../model.ts'
+
+const endings = {
+  done: '',
+  unknown: ' (outcome unknown)',
+  returned: ' returned {value}',
+  found: ' found a value',
+  missing: ' found nothing',
+  swapped: ' swapped',
+  'not-swapped': ' did not swap',
+  wrote: ' wrote',
+  'not-written': ' did not write',
+}
+
+/** How an operation ended, and the value that it returned. */
+export type Ending = readonly [kind: keyof typeof endings, value?: Fact[string]]
+
+/** The content of a missing key. */
+export const nothing: WordedFact = worded('check.nothing', 'nothing')
+
+/** Builds a model's `describe` and `report` from the words for a request and for its response. */
+export function describing<Op, Value>(
+  requestOf: (op: Op) => string | WordedFact,
+  endingOf: (value: Value, op: Op) => Ending,
+): Pick<Model<Op, Value, never>, 'describe' | 'report'> {
+  const report: Model<Op, Value, never>['report'] = (op, outcome, client) => {
+    const [kind, value = '']: Ending = outcome.known ? endingOf(outcome.value, op) : ['unknown']
+    return worded(`check.${kind}`, `{op} by {client}${endings[kind]}`, {
+      op: requestOf(op),
+      client,
+      value,
+    })
+  }
+  return { report, describe: (op, outcome, client) => report(op, outcome, client).text }
+}

@@ -1,0 +1,124 @@
+import { type Fact, factOf, type Message } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
+import type { Lab } from '../lab/lab.ts'
+import { commonSentencesZh } from '../lab/sentences/zh.ts'
+import { sentenceHole } from '../lab/speaker.ts'
+import { commonTranslationsZh } from '../lab/translations/zh.ts'
+import type { Sentences } from '../lab/words.ts'
+import { run } from '../run.ts'
+import type { Scenario } from '../scenario.ts'
+import { swarmScenario } from '../swarm.ts'
+import { must } from './must.ts'
+import { stepsOf } from './told.ts'
+
+/** Checks the Chinese of the static texts, the console's errors, the lessons, and runs with faults and flaws. */
+export async function mustSpeakChinese<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+): Promise<void> {
+  const { sentences, translations } = lab.words.zh ?? {}
+  const gaps = new Gaps({
+    ...commonSentencesZh,
+    ...commonTranslationsZh,
+    ...sentences,
+    ...translations,
+  })
+  const { legend, console } = lab.views
+  gaps.checkIds('lab', lab.name)
+  gaps.checkIds('epoch', legend.epoch)
+  gaps.checkIds('shape', ...Object.keys(legend.shapes))
+  gaps.checkIds('glyph', ...Object.keys(legend.glyphs))
+  if (legend.around !== undefined) gaps.checkIds('legend', 'around')
+  gaps.checkIds('flaw', ...lab.flaws.map(({ name }) => name))
+  for (const line of console.examples.flatMap((one) => [one, `?${one}`, one.replace(/ .*/, '')])) {
+    try {
+      console.parse(line, [])
+    } catch (error) {
+      gaps.checkText(messageOf(error), factOf(error))
+    }
+  }
+  const scenarios = [
+    ...lab.experiments.map(({ scenario }) => scenario),
+    ...Array.from({ length: 8 }, (_, seed) => ({ ...lab.scenario, seed })),
+    ...lab.flaws.map(({ name }) => swarmScenario(lab, [name])),
+  ]
+  for (const scenario of scenarios) await checkRun(lab, scenario, gaps)
+  must(gaps.found.size === 0, `zh lacks ${[...gaps.found].join(', ')}`)
+}
+
+async function checkRun<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+  scenario: Scenario<Config, Op>,
+  gaps: Gaps,
+): Promise<void> {
+  const { views } = lab
+  // A history keeps only the English of a failure.
+  const client: typeof lab.client = ({ record, ...seat }) => {
+    const ending = (type: 'fail' | 'info') => (id: number, why: string, fact?: Fact) => {
+      gaps.checkText(why, fact)
+      record[type](id, why)
+    }
+    return lab.client({
+      ...seat,
+      record: { ...record, fail: ending('fail'), info: ending('info') },
+    })
+  }
+  const lastViews = new Map<string, unknown>()
+  const { trace, verdicts, history } = await run({ ...lab, client }, scenario, {
+    keeping: { rows: 'all' },
+    onStep: (id, process) => {
+      const view = process.view()
+      const { role, roleFact, note = '', noteFact } = views.summary(view)
+      if (roleFact === undefined && role !== '') gaps.checkIds('role', role)
+      gaps.checkText(note, noteFact)
+      gaps.checkFacts([roleFact, views.portrait?.(view, id)])
+      lastViews.set(id, view)
+    },
+  })
+  for (const view of lastViews.values()) gaps.checkFacts(views.log?.(view))
+  for (const event of trace.events())
+    gaps.checkFacts(
+      event.kind === 'send' ? views.glyph(event.data as Message) : views.report?.(event),
+    )
+  for (const events of stepsOf(trace)) gaps.checkFacts(views.reportStep?.(events))
+  for (const verdict of verdicts) {
+    gaps.checkText(verdict.text, verdict.fact)
+    if (verdict.is !== 'holds') gaps.checkIds('checker', verdict.by)
+  }
+  const operations = new Map<number, Op>()
+  for (const event of history) {
+    if (event.type === 'invoke') operations.set(event.id, event.op)
+    const op = operations.get(event.id)
+    if (op !== undefined)
+      gaps.checkFacts(views.reportOperation?.(op, event.type === 'ok' ? event.value : undefined))
+  }
+}
+
+/** Collects what a table of sentences cannot express. */
+class Gaps {
+  readonly found = new Set<string>()
+  readonly #sentences: Sentences
+
+  constructor(sentences: Sentences) {
+    this.#sentences = sentences
+  }
+
+  checkIds(kind: string, ...names: readonly string[]): void {
+    for (const name of names) this.checkFacts({ say: `${kind}.${name}` })
+  }
+
+  checkText(text: string, fact: Fact | undefined): void {
+    if (fact === undefined && /[a-z]/i.test(text)) this.found.add(`a fact for '${text}'`)
+    this.checkFacts(fact)
+  }
+
+  /** Checks every fact in `data`, at any depth. */
+  checkFacts(data: unknown): void {
+    if (typeof data !== 'object' || data === null) return
+    for (const value of Object.values(data)) this.checkFacts(value)
+    if (!('say' in data) || typeof data.say !== 'string') return
+    const sentence = this.#sentences[data.say]
+    if (sentence === undefined) this.found.add(`'${data.say}'`)
+    for (const [, , field = ''] of sentence?.matchAll(sentenceHole) ?? [])
+      if (!(field in data)) this.found.add(`the field ${field} in '${data.say}'`)
+  }
+}
