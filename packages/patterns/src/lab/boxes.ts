@@ -1,12 +1,18 @@
-/** A cache, a table or an object, with what it holds at one moment. Titles and notes are English phrases. */
+/** A cache, a table or an object, with what it holds at one moment. `caption.ID` translates a title or a note. */
 export interface TracedBox {
   readonly title: string
+  /** The id of the title's translation. */
+  readonly id?: string
   readonly note?: string
+  /** The id of the note's translation. */
+  readonly noteId?: string
   readonly rows: readonly {
     /** Names and values are code, and stay untranslated. */
     readonly name: string
     readonly value?: string
     readonly note?: string
+    /** The id of the note's translation. */
+    readonly noteId?: string
     /** From 1. Equal colours mean the same object or value. */
     readonly colour?: number
     readonly isWrong?: boolean
@@ -16,13 +22,15 @@ export interface TracedBox {
 /** Every state that a small system can reach, for a reader who chooses the moves. The first state is the start. */
 export interface StateGraph {
   readonly title: string
+  /** The id of the title's translation. */
+  readonly id?: string
   /** Each box stands here once, because most states differ in few of them. */
   readonly boxes: readonly TracedBox[]
   readonly states: readonly {
     /** Positions in `boxes`. */
     readonly boxes: readonly number[]
     readonly moves: readonly { readonly label: string; readonly to: number }[]
-    /** What the reader has brought about, as an English phrase. */
-    readonly outcome?: { readonly text: string; readonly isWrong: boolean }
+    /** What the reader has brought about, in English. */
+    readonly outcome?: { readonly id?: string; readonly text: string; readonly isWrong: boolean }
   }[]
 }

@@ -40,6 +40,8 @@ export interface Relation {
 export interface ClassPicture {
   /** The scene that shows this design. Empty if all scenes show it. */
   readonly title: string
+  /** The id of the title's translation. */
+  readonly id?: string
   readonly types: readonly PicturedType[]
   readonly relations: readonly Relation[]
 }

@@ -122,11 +122,12 @@ function picturesOf(
   const scenes = moments.flatMap((moment, at) =>
     moment.type === 'scene' ? [{ ...moment, at }] : [],
   )
-  return scenes.map(({ title, at }, i) => {
+  return scenes.map(({ id, title, at }, i) => {
     const shown = moments.slice(at, scenes[i + 1]?.at)
     const busy = new Set(shown.flatMap((one) => ('method' in one ? [one.caller, one.callee] : [])))
     const here = Object.entries(participants).filter(([name]) => busy.has(name))
-    return classPictureOf(Object.fromEntries(here), i === 0 ? before : types, shown, title)
+    const picture = classPictureOf(Object.fromEntries(here), i === 0 ? before : types, shown, title)
+    return id === undefined ? picture : { ...picture, id }
   })
 }
 

@@ -20,6 +20,7 @@ const threads = ['A', 'B'] as const
 export function threadBoxes(machine: DoubleChecked): readonly TracedBox[] {
   const { instance, object, lockOwner } = machine
   const boxOf = (thread: Thread, colour: number): TracedBox => ({
+    id: `thread-${thread}`,
     title: `Thread ${thread}`,
     rows: machine.threads[thread].map(({ java, result }) => {
       if (result === undefined) return { name: java }
@@ -33,7 +34,7 @@ export function threadBoxes(machine: DoubleChecked): readonly TracedBox[] {
     { name: 'lock', value: lockOwner ?? '–' },
     ...(object === undefined ? [] : [{ name: 'obj.port', value: String(object.port) }]),
   ]
-  return [boxOf('A', 1), boxOf('B', 2), { title: 'Shared memory', rows }]
+  return [boxOf('A', 1), boxOf('B', 2), { id: 'shared-memory', title: 'Shared memory', rows }]
 }
 
 /**
@@ -70,15 +71,28 @@ export function interleavings(isVolatile: boolean): StateGraph {
     const shown = threadBoxes(machine).map((box) => boxAt(box, box))
     states.push({ boxes: shown, moves, ...outcomeOf(machine) })
   }
-  return { title: isVolatile ? 'Try it with volatile' : 'Try it without volatile', boxes, states }
+  const mode = isVolatile ? 'with' : 'without'
+  return { id: `try-${mode}-volatile`, title: `Try it ${mode} volatile`, boxes, states }
 }
 
 function outcomeOf(machine: DoubleChecked): Pick<StateGraph['states'][number], 'outcome'> {
   const ports = threads.map((thread) => machine.threads[thread].at(-1)?.result)
   if (ports.includes(0))
-    return { outcome: { text: 'A thread has used a half-constructed object', isWrong: true } }
+    return {
+      outcome: {
+        id: 'half-constructed',
+        text: 'A thread has used a half-constructed object',
+        isWrong: true,
+      },
+    }
   if (ports.includes(undefined)) return {}
-  return { outcome: { text: 'Both threads have used the finished object', isWrong: false } }
+  return {
+    outcome: {
+      id: 'fully-constructed',
+      text: 'Both threads have used the finished object',
+      isWrong: false,
+    },
+  }
 }
 
 /** Gives the position of an item in a list, and appends the item if its key is new. */

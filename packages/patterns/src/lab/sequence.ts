@@ -14,7 +14,7 @@ export interface Answer {
 
 /** One arrow of a diagram, or the title of a scene. */
 export type Step =
-  | { readonly type: 'scene'; readonly title: string }
+  | { readonly type: 'scene'; readonly title: string; readonly id?: string }
   | {
       readonly type: 'call' | 'create'
       readonly caller: string

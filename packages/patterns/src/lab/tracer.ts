@@ -12,7 +12,7 @@ import { textOf } from './text-of.ts'
 
 /** One event of a traced run. `call` is the index of the moment when the call began. */
 export type Moment =
-  | { readonly type: 'scene'; readonly title: string }
+  | { readonly type: 'scene'; readonly title: string; readonly id?: string }
   | {
       readonly type: 'call' | 'create'
       readonly call: number
@@ -83,9 +83,9 @@ export class Tracer {
     this.#look = look
   }
 
-  /** Begins a part of the run, such as 'before' and 'after'. */
-  scene(title: string): void {
-    this.#add({ type: 'scene', title })
+  /** Begins a part of the run, such as 'before' and 'after'. The translation of the title is `caption.ID`. */
+  scene(title: string, id?: string): void {
+    this.#add({ type: 'scene', title, ...(id !== undefined && { id }) })
   }
 
   /**

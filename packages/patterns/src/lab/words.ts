@@ -10,7 +10,7 @@ import { talking } from './words/en/talking.ts'
 import { wrapping } from './words/en/wrapping.ts'
 import { creational as creationalZh } from './words/zh/creational.ts'
 import { instances as instancesZh } from './words/zh/instances.ts'
-import { phrases } from './words/zh/phrases.ts'
+import { translations } from './words/zh/translations.ts'
 import { principles as principlesZh } from './words/zh/principles.ts'
 import { procedures as proceduresZh } from './words/zh/procedures.ts'
 import { sharing as sharingZh } from './words/zh/sharing.ts'
@@ -18,9 +18,10 @@ import { states as statesZh } from './words/zh/states.ts'
 import { talking as talkingZh } from './words/zh/talking.ts'
 import { wrapping as wrappingZh } from './words/zh/wrapping.ts'
 
-/** The words of all experiments in one language, and the phrases that translate what the code says. */
+/** The words of all experiments in one language, and the translations of their captions. */
 interface PatternWords {
   readonly experiments: LessonWords
+  readonly translations?: Readonly<Record<string, string>>
   readonly phrases?: Translations
 }
 
@@ -58,6 +59,6 @@ export const words: { readonly en: PatternWords; readonly zh?: PatternWords } = 
       ...talkingZh,
       ...principlesZh,
     },
-    phrases,
+    translations,
   },
 }

@@ -89,19 +89,19 @@ export function tracedCases(
 
   test('each title and note has its Chinese, and no translation is unused', async () => {
     const runs = await Promise.all(experiments.map(trace))
-    const titles = runs
-      .flatMap(({ diagram, boxes, graphs }) => [
-        ...diagram.steps.map((step) => (step.type === 'scene' ? step.title : undefined)),
-        ...graphs.flatMap(({ title, states }) => [
-          title,
-          ...states.map((one) => one.outcome?.text),
-        ]),
-        ...[...boxes.flat(), ...graphs.flatMap((graph) => graph.boxes)].flatMap(
-          ({ title, note, rows }) => [title, note, ...rows.map((row) => row.note)],
-        ),
-      ])
-      .filter((text) => text !== undefined)
-    const translated = new Map(words.zh?.phrases)
+    const titles = runs.flatMap(({ diagram, boxes, graphs }) => {
+      const all = [...boxes.flat(), ...graphs.flatMap((graph) => graph.boxes)]
+      const outcomes = graphs.flatMap(({ states }) => states.flatMap((one) => one.outcome ?? []))
+      const scenes = diagram.steps.filter((step) => step.type === 'scene')
+      const noted = [...all, ...all.flatMap(({ rows }) => rows)].filter(
+        ({ note }) => note !== undefined,
+      )
+      return [
+        ...[...scenes, ...graphs, ...outcomes, ...all].map(({ id }) => `caption.${id}`),
+        ...noted.map(({ noteId }) => `caption.${noteId}`),
+      ]
+    })
+    const translated = new Map(Object.entries(words.zh?.translations ?? {}))
     expect([...translated.keys()].toSorted()).toEqual([...new Set(titles)].toSorted())
     for (const text of translated.values()) expect(text).toMatch(/\p{Script=Han}/u)
   })

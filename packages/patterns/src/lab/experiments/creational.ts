@@ -233,11 +233,11 @@ const onceSingleton: TracedExperiment = {
       if (kept === undefined) kept = await open()
       return kept
     }
-    for (const [title, get] of [
-      ['before: a simple check', naive],
-      ['after: once', once(open)],
+    for (const [title, id, get] of [
+      ['before: a simple check', 'simple-check', naive],
+      ['after: once', 'once', once(open)],
     ] as const) {
-      trace.scene(title)
+      trace.scene(title, id)
       await Promise.all([
         trace.calling('first', 'holder', get)(),
         trace.calling('second', 'holder', get)(),
@@ -306,16 +306,16 @@ const guardedSingleton: TracedExperiment = {
     })
     const ledger = trace.called('ledger', theLedger())
     access.get()
-    trace.scene('a second instance')
+    trace.scene('a second instance', 'second-instance')
     const attack = (method: string, make: () => unknown): void =>
       refused(trace.calling('attacker', 'Ledger', make, method))
     attack('new', () => new Ledger())
     attack('Reflect.construct', () => Reflect.construct(Ledger, []))
     attack('subclass', () => new (class extends Ledger {})())
-    trace.scene('a forgery and a copy')
+    trace.scene('a forgery and a copy', 'forgery-copy')
     access.is(trace.called('forgery', Object.create(Ledger.prototype) as object))
     access.is(trace.called('copy', Object.assign({}, ledger)))
-    trace.scene('through JSON and back')
+    trace.scene('through JSON and back', 'through-json-back')
     const text = JSON.stringify(ledger)
     const read = (json: string): unknown => JSON.parse(json, reviveSingleton)
     access.is(trace.calling('attacker', 'revive', read)(text))

@@ -44,12 +44,12 @@ export const doubleChecked: TracedExperiment = {
         trace.calling(thread, 'memory', () => machine.step(thread, next), next)()
     }
     trace.showing(() => threadBoxes(machine))
-    trace.scene('without volatile')
+    trace.scene('without volatile', 'without-volatile')
     run('A', 'check', 'lock', 'recheck', 'allocate', 'publish')
     run('B', 'check', 'readPort')
     run('A', 'construct', 'unlock')
     machine = new DoubleChecked({ isVolatile: true })
-    trace.scene('with volatile')
+    trace.scene('with volatile', 'with-volatile')
     run('A', 'check', 'lock', 'recheck', 'allocate')
     refused(() => run('A', 'publish'))
     run('B', 'check')
@@ -135,21 +135,21 @@ export const lockFree: TracedExperiment = {
       return trace.calling(caller, type, work, member)()
     }
     trace.showing(() => ['Eager', 'Lazy', 'Holder'].map((type) => classBox(type, initialized)))
-    trace.scene('eager')
+    trace.scene('eager', 'eager')
     let getEager: (() => object) | undefined
     use('client', 'Eager', 'version', () => {
       getEager = eager(trace.creating('Eager', 'eager', () => ({})))
       return '1.0'
     })
     use('client', 'Eager', 'getInstance', () => getEager?.())
-    trace.scene('static holder')
+    trace.scene('static holder', 'static-holder')
     const newLazy = trace.creating('Holder', 'lazy', () => ({}))
     const Holder = holder({}, 'instance', newLazy)
     const getLazy = (): object => use('Lazy', 'Holder', 'INSTANCE', () => Holder.instance)
     use('client', 'Lazy', 'version', () => '1.0')
     use('client', 'Lazy', 'getInstance', getLazy)
     use('client', 'Lazy', 'getInstance', getLazy)
-    trace.scene('enum, or registered by name')
+    trace.scene('enum, or registered by name', 'enum-registered-name')
     const constant = (name: string) => registered(`lockstep/lab/${name}`, () => ({ ticks: 0 }))()
     trace.called('clock', constant('INSTANCE'))
     trace.calling('client', 'Clock', constant, 'valueOf')('INSTANCE')
@@ -178,9 +178,10 @@ export const lockFree: TracedExperiment = {
 function classBox(type: string, initialized: ReadonlySet<string>): TracedBox {
   const name = type === 'Holder' ? 'Lazy$Holder' : type
   const row = initialized.has(type)
-    ? { name, note: 'initialized', colour: 3 }
-    : { name, note: 'not initialized' }
-  return { title: type === 'Holder' ? 'Nested class' : 'Class', rows: [row] }
+    ? { name, note: 'initialized', noteId: 'initialized', colour: 3 }
+    : { name, note: 'not initialized', noteId: 'not-initialized' }
+  if (type === 'Holder') return { id: 'nested-class', title: 'Nested class', rows: [row] }
+  return { id: 'class', title: 'Class', rows: [row] }
 }
 
 class Order {
@@ -202,14 +203,16 @@ class Order {
 /** Orders that share an address have the same number and colour for it. */
 function orderBoxes(orders: Readonly<Record<string, Order | undefined>>): readonly TracedBox[] {
   const addresses = [...new Set(Object.values(orders).map((order) => order?.address))]
-  return Object.entries(orders).map(([title, order]) => {
-    if (order === undefined) return { title, rows: [] }
+  const titles = { original: 'Original', shallow: 'Shallow clone', deep: 'Deep clone' }
+  return Object.entries(titles).map(([id, title]) => {
+    const order = orders[id]
+    if (order === undefined) return { id, title, rows: [] }
     const colour = addresses.indexOf(order.address) + 1
     const rows = [
       { name: 'address', value: `Address #${colour}`, colour },
       { name: 'address.city', value: order.address.city, colour },
     ]
-    return { title, rows }
+    return { id, title, rows }
   })
 }
 
@@ -243,17 +246,15 @@ export const clones: TracedExperiment = {
     let original: Order | undefined
     let shallow: Order | undefined
     let deep: Order | undefined
-    trace.showing(() =>
-      orderBoxes({ Original: original, 'Shallow clone': shallow, 'Deep clone': deep }),
-    )
+    trace.showing(() => orderBoxes({ original, shallow, deep }))
     const order = trace.creating('client', 'original', () => (original = new Order('Beijing')))()
-    trace.scene('shallow clone')
+    trace.scene('shallow clone', 'shallow-clone')
     const cloneShallow = () => (shallow = trace.called('shallow', shallowClone(order)))
     const first = trace.calling('client', 'original', cloneShallow, 'shallowClone')()
     trace.between('client', 'shallow', first).city()
     trace.between('client', 'shallow', first).shipTo('Shanghai')
     trace.between('client', 'original', order).city()
-    trace.scene('deep clone')
+    trace.scene('deep clone', 'deep-clone')
     const cloneDeep = () => (deep = trace.called('deep', deepClone(order)))
     const second = trace.calling('client', 'original', cloneDeep, 'deepClone')()
     trace.between('client', 'deep', second).city()

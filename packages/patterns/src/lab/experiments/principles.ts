@@ -27,7 +27,7 @@ const openClosed: TracedExperiment = {
     Lines: { kind: 'class', implements: ['Format'] },
   },
   run(trace) {
-    trace.scene('before: the exporter knows all formats')
+    trace.scene('before: the exporter knows all formats', 'exporter-knows-all')
     const closed = {
       write(format: string): string {
         if (format === 'text') return 'a b'
@@ -37,7 +37,7 @@ const openClosed: TracedExperiment = {
     const before = trace.between('client', 'exporter', closed)
     before.write('text')
     refused(() => before.write('lines'))
-    trace.scene('after: formats are registered')
+    trace.scene('after: formats are registered', 'formats-registered')
     const make = trace.creating('registry', 'lines', () => ({ write: () => 'a/b' }))
     const formats = trace.between('exporter', 'registry', Registry.empty.add('lines', make))
     const open = {
@@ -83,9 +83,9 @@ const dependencyInversion: TracedExperiment = {
   run(trace) {
     const database = { query: (_sql: string): readonly number[] => [3, 4] }
     const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)
-    trace.scene('before: policy knows detail')
+    trace.scene('before: policy knows detail', 'policy-knows-detail')
     sum(trace.between('report', 'database', database).query('SELECT cents FROM orders'))
-    trace.scene('after: both know the port')
+    trace.scene('after: both know the port', 'both-know-port')
     const seen = trace.between('port', 'database', database)
     const orders = adapt({ all: () => seen.query('SELECT cents FROM orders') }, { amounts: 'all' })
     sum(trace.between('report', 'port', orders).amounts())
@@ -122,13 +122,13 @@ const singleResponsibility: TracedExperiment = {
     const items = [3, 4]
     const total = (): number => items.reduce((a, b) => a + b, 0)
     const paper = { print: (_line: string): void => undefined }
-    trace.scene('before: one class, two reasons to change')
+    trace.scene('before: one class, two reasons to change', 'two-reasons')
     const byBasket = trace.between('basket', 'printer', paper)
     const both = { total, print: () => byBasket.print(`${total()}`) }
     const before = trace.between('shop', 'basket', both)
     before.total()
     before.print()
-    trace.scene('after: one reason each')
+    trace.scene('after: one reason each', 'one-reason')
     const byReceipt = trace.between('receipt', 'printer', paper)
     const basket = trace.between('shop', 'basket', { total })
     const receipt = { print: (sum: number) => byReceipt.print(`${sum}`) }
@@ -173,11 +173,11 @@ const interfaceSegregation: TracedExperiment = {
       scan: (): string => 'scanned',
       reset: (): string => 'all settings lost',
     }
-    trace.scene('before: the whole machine')
+    trace.scene('before: the whole machine', 'whole-machine')
     const whole = trace.between('guest', 'machine', machine)
     whole.print('a')
     whole.reset()
-    trace.scene('after: a view of it')
+    trace.scene('after: a view of it', 'view')
     const printing = view(trace.between('view', 'machine', machine), ['print'])
     trace.between('guest', 'view', printing).print('a')
     const has = (member: string): boolean => member in printing
@@ -217,11 +217,11 @@ const lawOfDemeter: TracedExperiment = {
   types: friends,
   run(trace) {
     const address = { city: () => 'Oslo' }
-    trace.scene('before: through strangers')
+    trace.scene('before: through strangers', 'through-strangers')
     const customer = { address: () => trace.between('shop', 'address', address) }
     const order = { customer: () => trace.between('shop', 'customer', customer) }
     trace.between('shop', 'order', order).customer().address().city()
-    trace.scene('after: from friend to friend')
+    trace.scene('after: from friend to friend', 'friends')
     const itsAddress = trace.between('customer', 'address', address)
     const friend = { city: () => itsAddress.city() }
     const itsCustomer = trace.between('order', 'customer', friend)
@@ -344,9 +344,9 @@ const liskovSubstitution: TracedExperiment = {
         () => trace.between('contract', name, subtype),
         program,
       )
-    trace.scene('before: a square')
+    trace.scene('before: a square', 'square')
     refused(() => judge('square', new Square()))
-    trace.scene('after: a rectangle with a log')
+    trace.scene('after: a rectangle with a log', 'rectangle-with-log')
     judge('logged', new Logged())
   },
   calls: `
@@ -392,7 +392,7 @@ const compositeReuse: TracedExperiment = {
         for (const item of items) this.add(item)
       }
     }
-    trace.scene('before: the counter extends the list')
+    trace.scene('before: the counter extends the list', 'counter-extends-list')
     class CountingList extends List {
       count = 0
       override add(item: string): void {
@@ -416,7 +416,7 @@ const compositeReuse: TracedExperiment = {
     const before = trace.between('client', 'counting', isOne)
     before.addAll(['a', 'b'])
     before.counted()
-    trace.scene('after: the counter holds the list')
+    trace.scene('after: the counter holds the list', 'counter-holds-list')
     const list = trace.between('counting', 'list', new List())
     let count = 0
     const hasOne = {

@@ -66,9 +66,9 @@ const templateMethod: TracedExperiment = {
     const steps = ['acquire', 'perform', 'succeeded', 'failed', 'release']
     const transfer = trace.hooks('procedure', 'transfer', new Transfer(), steps)
     const procedure = trace.between('client', 'procedure', transfer)
-    trace.scene('the work succeeds')
+    trace.scene('the work succeeds', 'work-succeeds')
     await procedure.run(40)
-    trace.scene('the work fails')
+    trace.scene('the work fails', 'work-fails')
     await rejected(procedure.run(400))
   },
   calls: `

@@ -47,12 +47,12 @@ const mediator: TracedExperiment = {
     n1.register('store', 'n1', 'host-1')
     n2.register('store', 'n2', 'host-2')
     const pick = (): string => client.pick('store').id
-    trace.scene('both are alive')
+    trace.scene('both are alive', 'both-alive')
     pick()
     pick()
     now = 900
     n2.renew('store', 'n2')
-    trace.scene('the lease of n1 has expired')
+    trace.scene('the lease of n1 has expired', 'lease-n1-expired')
     now = 1_000
     pick()
   },

@@ -116,15 +116,15 @@ const subclassStyle: TracedExperiment = {
         inside -= 1
       }
     }
-    trace.scene('a proxy in front of the object')
+    trace.scene('a proxy in front of the object', 'wrapping-proxy')
     trace.between('client', 'proxy', proxied(new Greeter(), handler)).greet()
-    trace.scene('a proxy that is a subclass')
+    trace.scene('a proxy that is a subclass', 'proxy-subclass')
     const create = enhancer(handler)
     const Watched = trace.called('Proxy', create(Greeter))
     trace.between('client', 'proxy', new Watched()).greet()
-    trace.scene('a final method')
+    trace.scene('a final method', 'final-method')
     trace.between('client', 'greeter', new Watched()).id()
-    trace.scene('a proxy of the proxy class')
+    trace.scene('a proxy of the proxy class', 'nested-proxy')
     refused(() => trace.calling('client', 'Enhancer', create, 'create')(Watched))
   },
   calls: `
@@ -192,9 +192,9 @@ const facade: TracedExperiment = {
     const work = (sql: SqlOperations): Promise<number> =>
       trace.between('client', 'template', sql).update('DELETE')
     const transfer = trace.calling('template', 'client', work, 'work')
-    trace.scene('the work succeeds')
+    trace.scene('the work succeeds', 'work-succeeds')
     await template.transaction(transfer)
-    trace.scene('the work fails')
+    trace.scene('the work fails', 'work-fails')
     broken = true
     await rejected(template.transaction(transfer))
   },
@@ -302,10 +302,10 @@ const adapter: TracedExperiment = {
   async run(trace) {
     const map = trace.between('adapter', 'map', new Map<string, number>())
     const store = trace.between('client', 'adapter', adapt(map, { read: 'get', write: 'set' }))
-    trace.scene('new names')
+    trace.scene('new names', 'new-names')
     store.write('a', 1)
     store.read('a')
-    trace.scene('from callback to promise')
+    trace.scene('from callback to promise', 'callback-to-promise')
     const halve = (n: number, done: Callback<number>): void =>
       n % 2 === 0 ? done(null, n / 2) : done(new RangeError('odd'))
     const half = trace.calling(
