@@ -48,7 +48,7 @@ export async function loadFace(face: Face): Promise<void> {
 /** Downloads what the first picture did not need. */
 function loadRest(): void {
   for (const part of [home, workbench, tracedParts]) void part.load()
-  // Without the phrases, the session's texts stay English.
+  // Without the phrases, texts that have no fact stay English.
   if (language() === 'zh') loadPhrases().catch(() => {})
 }
 

@@ -1,20 +1,21 @@
-import { Phrasebook, type Phrases } from '@lockstep/sim'
+import { type AreaWords, Phrasebook, type Phrases, type Sentences } from '@lockstep/sim'
 import { batch, createSignal } from 'solid-js'
-import type { Language } from '../session/protocol.ts'
+import type { Language, Wording } from '../session/protocol.ts'
 import { en, type Texts } from '../texts/en.ts'
 
-/** What a session says in general, and what its areas say, each with its Chinese. */
+/** Patterns for texts without facts: those of users' labs, saved runs and campaigns. */
 const phrases: { common: Phrases; ofAreas: Phrases } = { common: [], ofAreas: [] }
 
 const [language, setLanguage] = createSignal<Language>('en')
 const [catalogue, setCatalogue] = createSignal<Texts>(en)
+const [translations, setTranslations] = createSignal<Sentences>({})
 const [phrasebook, setPhrasebook] = createSignal(new Phrasebook([]))
 
 /** The language of the newest `speak`. Its texts may still be under way. */
 let wanted: Language = 'en'
 
-/** The language that the page speaks. */
-export { language }
+/** The language of the page, and the areas' translations into it. */
+export { language, translations }
 
 /**
  * The texts of the page, in the language that it speaks. Reading one depends on the language, so a
@@ -25,17 +26,34 @@ export const texts: Texts = new Proxy(en, {
 })
 
 /**
- * Returns a text of the session in the language of the page. The session speaks English, and a text
- * without a translation stays English. Like `texts`, the result depends on the language.
+ * Returns a text in the language of the page: by its `id`, or else by a phrasebook. A text without a
+ * translation stays English. Like `texts`, the result depends on the language.
  */
-export function say(text: string): string {
-  return language() === 'en' ? text : (phrasebook().translate(text) ?? text)
+export function say(text: string, id = ''): string {
+  if (language() === 'en' || text === '') return text
+  return translations()[id] ?? phrasebook().translate(text) ?? text
+}
+
+/** Translates a name that is its own id, such as a role. */
+export function sayName(kind: 'role' | 'timer' | 'epoch' | 'checker', name: string): string {
+  return say(name, `${kind}.${name}`)
+}
+
+/** Translates a title or a note of a traced experiment. */
+export function sayCaption(text = '', id = ''): string {
+  return say(text, `caption.${id}`)
+}
+
+/** Returns a response of the session in the language of the page. */
+export function sayWording({ text, zh }: Wording): string {
+  return language() === 'zh' && zh !== undefined ? zh : say(text)
 }
 
 /** Takes the Chinese of what the areas of the session say. */
-export function setPhrases(ofAreas: Phrases): void {
-  phrases.ofAreas = ofAreas
-  setPhrasebook(new Phrasebook([...phrases.common, ...ofAreas]))
+export function setAreaWords(words: Pick<AreaWords, 'phrases' | 'translations'>): void {
+  phrases.ofAreas = words.phrases ?? []
+  setTranslations(words.translations ?? {})
+  setPhrasebook(new Phrasebook([...phrases.common, ...phrases.ofAreas]))
 }
 
 /**
@@ -52,10 +70,10 @@ export async function speak(next: Language): Promise<void> {
   })
 }
 
-/** Downloads the Chinese of what a session says in general. A stored lesson brings what it needs of that. */
+/** Downloads the common phrasebook. A stored lesson brings what it needs of it. */
 export async function loadPhrases(): Promise<void> {
-  const { phrasesZh } = await import('../texts/zh-phrases.ts')
-  if (phrases.common === phrasesZh) return
-  phrases.common = phrasesZh
-  setPhrases(phrases.ofAreas)
+  const { commonPhrasesZh } = await import('../texts/zh-phrases.ts')
+  if (phrases.common === commonPhrasesZh) return
+  phrases.common = commonPhrasesZh
+  setPhrasebook(new Phrasebook([...phrases.common, ...phrases.ofAreas]))
 }

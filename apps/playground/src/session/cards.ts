@@ -1,5 +1,6 @@
-import type { AreaWords, Lab } from '@lockstep/sim'
+import { type AreaWords, commonTranslationsZh, type Lab } from '@lockstep/sim'
 import type { TracedArea } from '../areas.ts'
+import { tracedZh } from '../texts/zh-traced.ts'
 import type { ExperimentCard, Language, SimulatedCard, TracedCard } from './protocol.ts'
 
 /** The experiments of all areas, as a page lists them. */
@@ -68,6 +69,11 @@ export function wordsIn(
           ([id, title]) => [`${name}.${id}`, title],
         ),
       ),
+    ),
+    translations: Object.assign(
+      {},
+      language === 'zh' && { ...commonTranslationsZh, ...tracedZh },
+      ...areas.map((words) => words[language]?.translations),
     ),
     phrases: areas.flatMap((words) => words[language]?.phrases ?? []),
   }

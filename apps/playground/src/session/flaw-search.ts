@@ -1,4 +1,4 @@
-import { Refusal } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
 import { type Lab, type Scenario, shrink, swarm, swarmScenario, type Turn } from '@lockstep/sim'
 import type { Send } from './run.ts'
 
@@ -42,7 +42,10 @@ export class FlawSearch {
       onRun: ({ runs }) => this.#tell('search', runs, runsMax),
     })
     if (violation === undefined) {
-      throw new Refusal('not-found', `${runsMax} runs held, although '${flaw}' is broken.`)
+      throw refusal('not-found.harm', "{n} runs held, although '{rule}' is broken.", {
+        n: runsMax,
+        rule: flaw,
+      })
     }
     const shrunk = await shrink(
       lab,
@@ -62,7 +65,7 @@ export class FlawSearch {
   }
 
   async #turn(): Promise<void> {
-    if (this.#isStopped) throw new Refusal('stopped', 'The search was stopped.')
+    if (this.#isStopped) throw refusal('stopped.search', 'The search was stopped.')
     await this.#options.turn()
   }
 }

@@ -14,11 +14,13 @@ export function historyCards(
     if (event.type === 'invoke') {
       operations.set(id, event.op)
       const text = views.operation(event.op)
+      const label = views.reportOperation?.(event.op)
       cards.set(id, {
         id,
         client,
         text,
         asked: text,
+        ...(label !== undefined && { label, askedLabel: label }),
         invokedAt: at,
         endedAt: undefined,
         outcome: 'invoke',
@@ -28,7 +30,15 @@ export function historyCards(
     const card = cards.get(id)
     if (card === undefined) continue
     const text = event.type === 'ok' ? views.operation(operations.get(id), event.value) : card.text
-    cards.set(id, { ...card, text, endedAt: at, outcome: event.type })
+    const label =
+      event.type === 'ok' ? views.reportOperation?.(operations.get(id), event.value) : undefined
+    cards.set(id, {
+      ...card,
+      text,
+      ...(label !== undefined && { label }),
+      endedAt: at,
+      outcome: event.type,
+    })
   }
   return [...cards.values()]
 }

@@ -1,4 +1,4 @@
-import type { AreaWords, Lab } from '@lockstep/sim'
+import { type AreaWords, type Lab, Phrasebook } from '@lockstep/sim'
 import type { TracedArea } from '../areas.ts'
 import { LessonSearch } from '../search/lesson-search.ts'
 import { experimentCards, wordsIn } from './cards.ts'
@@ -52,8 +52,16 @@ export async function wordsOf(
   ])
   const isWanted = ({ name }: { readonly name: string }): boolean => name === area
   const own = wordsIn(language, labs.filter(isWanted), tracedAreas.filter(isWanted))
+  // A lab's phrasebook wins over another lab's translation of the same name.
+  const book = new Phrasebook(own.phrases ?? [])
+  const isInBook = (name: string): boolean =>
+    (book.translate(name) ?? book.translate(`${name} 1`)) !== undefined
+  const translations = Object.entries({ ...overview.translations, ...own.translations }).filter(
+    ([id]) => id.startsWith('lab.') || !isInBook(nameIn(id)),
+  )
   return {
     ...overview,
+    translations: Object.fromEntries(translations),
     experiments: { ...overview.experiments, ...own.experiments },
     glossary: own.glossary ?? {},
     phrases: [...(own.phrases ?? []), ...(overview.phrases ?? [])],
@@ -73,10 +81,29 @@ function cardOf({ name, title, flaws, roles, views, live }: Lab): LabCard {
   }
 }
 
-function overviewOf({ experiments, chapters = {}, phrases = [] }: AreaWords): AreaWords {
+/** The name in the id of a translation: 'leader' in `role.leader`. */
+export function nameIn(id: string): string {
+  return id.slice(id.indexOf('.') + 1)
+}
+
+function overviewOf({
+  experiments,
+  chapters = {},
+  translations = {},
+  phrases = [],
+}: AreaWords): AreaWords {
   const brief = Object.entries(experiments).map(([id, { title, summary, topics = [] }]) => {
     const onMap = topics.filter(({ isOnMap }) => isOnMap).map(({ also: _also, ...topic }) => topic)
     return [id, { title, summary, steps: {}, topics: onMap }] as const
   })
-  return { experiments: Object.fromEntries(brief), chapters, phrases }
+  // The first page, comparisons and challenges show these names for any lab.
+  const shared = Object.entries(translations).filter(([id]) =>
+    /^(lab|checker|role|epoch|timer)\./.test(id),
+  )
+  return {
+    experiments: Object.fromEntries(brief),
+    chapters,
+    translations: Object.fromEntries(shared),
+    phrases,
+  }
 }

@@ -1,5 +1,6 @@
 import { Administrator, type AdministratorOptions } from '@lockstep/cluster'
-import { type NodeId, Refusal } from '@lockstep/process'
+import type { NodeId, WordedFact } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
 import { liveNodesMax, type MemberChange } from './protocol.ts'
 
 export interface LiveMembersOptions extends Omit<AdministratorOptions, 'id' | 'onExchange'> {
@@ -33,12 +34,15 @@ export class LiveMembers {
   }
 
   /** Makes a change, and says how it ended. Throws a `Refusal` that says how to mend it. */
-  async change({ do: what, node }: MemberChange): Promise<string> {
+  async change({ do: what, node }: MemberChange): Promise<WordedFact> {
     const { nodes } = this.#options.cluster
     if (what === 'add' && !nodes.includes(node) && nodes.length >= liveNodesMax) {
-      throw new Refusal('too-many', `${liveNodesMax} nodes are the most here. Remove one first.`)
+      throw refusal('too-many.nodes', '{n} nodes are the most here. Remove one first.', {
+        n: liveNodesMax,
+      })
     }
-    return what === 'add' ? this.#administrator.join(node) : this.#administrator.leave(node)
+    const say = what === 'add' && nodes.includes(node) ? 'members.add-again' : `members.${what}`
+    return { say, node, text: await this.#administrator[what === 'add' ? 'join' : 'leave'](node) }
   }
 
   /**

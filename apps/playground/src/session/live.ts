@@ -19,11 +19,13 @@ import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
 import {
   type Fault,
   type NodeId,
-  Refusal,
+  type Refusal,
   type TraceEvent,
   type TraceKind,
   unreachable,
+  type WordedFact,
 } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
 import { encodeLink, type Lab, personId, type ResolvedScenario } from '@lockstep/sim'
 import { gateways } from '../node/gateways.ts'
 import { nodeProgram } from '../node/program.ts'
@@ -38,6 +40,7 @@ import type { MemberChange } from './protocol.ts'
 import { RowsBuilder } from './rows.ts'
 import { type LiveStart, parseLine, type Run, type RunRequest } from './run.ts'
 import { speechOf, toldOf } from './speech.ts'
+import { faultFact, translatedBy, wordingOf } from './wording.ts'
 
 /** After this time every process has had time to report. */
 const lateMs = 150
@@ -168,7 +171,7 @@ class LiveRun implements Run {
         return this.#done(request, await this.#changeMembers(request.change))
       case 'undo':
       case 'redo':
-        throw new Refusal('not-live', `A live cluster cannot ${request.type} anything.`)
+        throw refusal(`not-live.${request.type}`, `A live cluster cannot ${request.type} anything.`)
       case 'look':
         return this.#look(request)
       case 'tell':
@@ -190,11 +193,11 @@ class LiveRun implements Run {
     await this.#directory.remove()
   }
 
-  #done({ request }: RunRequest, text: string): void {
-    this.#start.send({ type: 'done', request, text })
+  #done({ request }: RunRequest, fact: WordedFact): void {
+    this.#start.send({ type: 'done', request, ...wordingOf(fact.text, fact, this.#lab.words.zh) })
   }
 
-  async #fault(fault: Fault): Promise<string> {
+  async #fault(fault: Fault): Promise<WordedFact> {
     const cluster = this.#running()
     const aimed = await this.#aimed(fault, cluster)
     const client = 'node' in aimed ? this.#clientNamed(aimed.node) : undefined
@@ -204,10 +207,10 @@ class LiveRun implements Run {
       this.#note({ at: microseconds(), kind: kindOf(aimed), node: client.id })
     }
     if (aimed.do === 'heal') for (const one of [this.#you, this.#load]) one?.heal()
-    return faultText(aimed)
+    return { ...faultFact(aimed), text: faultText(aimed) }
   }
 
-  async #operate(line: string): Promise<string> {
+  async #operate(line: string): Promise<WordedFact> {
     const lab = this.#lab
     const you = this.#you
     if (you === undefined) throw starting()
@@ -215,15 +218,18 @@ class LiveRun implements Run {
     const record = this.#history.recorder(personId)
     const outcome = await this.#operations.run(() => you.operate(op, record))
     const text = outcomeText(lab.views, op, outcome)
-    if (outcome.type === 'ok') return text
-    throw new Refusal(outcome.type === 'fail' ? 'not-done' : 'unknown', text)
+    if (outcome.type === 'ok') return { say: 'operation.done', text }
+    const why = outcome.fact ?? translatedBy(lab.words.zh, outcome.why) ?? outcome.why
+    throw refusal(outcome.type === 'fail' ? 'not-done' : 'unknown.outcome', '{text}', { text, why })
   }
 
-  async #changeMembers(change: MemberChange): Promise<string> {
+  async #changeMembers(change: MemberChange): Promise<WordedFact> {
     this.#running()
     const members = this.#members
     if (members !== undefined) return members.change(change)
-    throw new Refusal('fixed', `The nodes of '${this.#lab.name}' are fixed from its start.`)
+    throw refusal('fixed', "The nodes of '{lab}' are fixed from its start.", {
+      lab: this.#lab.name,
+    })
   }
 
   async #look({ request }: RunRequest): Promise<void> {
@@ -234,7 +240,8 @@ class LiveRun implements Run {
 
   #tell({ request, row }: RunRequest & { readonly type: 'tell' }): void {
     const event = this.#events.get(row)
-    if (event === undefined) throw new Refusal('no-step', `Row ${row} is from too long ago.`)
+    if (event === undefined)
+      throw refusal('no-step.old', 'Row {row} is from too long ago.', { row })
     const message = event.kind === 'deliver' ? this.#events.get(event.cause)?.data : event.data
     const told = toldOf(this.#lab, [{ ...event, data: message }])
     this.#start.send({ type: 'told', request, row, ...told })
@@ -244,7 +251,9 @@ class LiveRun implements Run {
     const event = this.#events.get(row)
     const message = event?.kind === 'send' ? event.data : undefined
     if (message === undefined) {
-      throw new Refusal('no-message', `Row ${row} carries no message, or one from too long ago.`)
+      throw refusal('no-message.old', 'Row {row} carries no message, or one from too long ago.', {
+        row,
+      })
     }
     this.#start.send({ type: 'message', request, row, message })
   }
@@ -287,10 +296,11 @@ class LiveRun implements Run {
 
   async #aimed(fault: Fault, cluster: Cluster): Promise<Fault> {
     if (!('node' in fault) || !fault.node.startsWith('@')) return fault
-    const role = fault.node.slice(1)
-    const node = await holderOf(cluster, this.#lab, role)
-    if (node === undefined) throw new Refusal('no-holder', `Nobody is ${role} now.`)
-    return { ...fault, node }
+    const name = fault.node.slice(1)
+    const node = await holderOf(cluster, this.#lab, name)
+    if (node !== undefined) return { ...fault, node }
+    const role = { say: `role.${name}`, text: translatedBy(this.#lab.words.zh, name) ?? name }
+    throw refusal('no-holder', 'Nobody is {name} now.', { name, role })
   }
 
   #onChange(change: Change): void {
@@ -376,7 +386,7 @@ class LiveRun implements Run {
 }
 
 function starting(): Refusal {
-  return new Refusal('not-ready', 'The cluster is starting. Try again in a moment.')
+  return refusal('not-ready', 'The cluster is starting. Try again in a moment.')
 }
 
 /** The trace's name for a fault of a client. */

@@ -243,17 +243,18 @@ export type FromSession =
    * changes of members like this. A simulation usually answers an edit with the `opened` of the new
    * run. It sends `done` if a newer run replaced that one before the first difference.
    */
-  | { readonly type: 'done'; readonly request: number; readonly text: string }
+  | ({ readonly type: 'done'; readonly request: number } & Wording)
   /**
    * A request could not be done, and the run stays as it was. `text` says how to mend it. For an
    * operation on a live cluster, the code `unknown` means that it may have been done.
    */
-  | {
-      readonly type: 'refused'
-      readonly request: number
-      readonly code: string
-      readonly text: string
-    }
+  | ({ readonly type: 'refused'; readonly request: number; readonly code: string } & Wording)
+
+/** A message in English, and in Chinese if it has a fact. The session words it, because there may be no run. */
+export interface Wording {
+  readonly text: string
+  readonly zh?: string | undefined
+}
 
 /** The most scenarios of one sweep. */
 export const sweptMax = 64
@@ -393,6 +394,9 @@ export interface OperationCard {
   readonly text: string
   /** The same without the outcome. */
   readonly asked: string
+  /** `text` and `asked` for any language, if the lab reports its operations. */
+  readonly label?: Label
+  readonly askedLabel?: Label
   readonly invokedAt: number
   readonly endedAt: number | undefined
   readonly outcome: HistoryEvent['type']

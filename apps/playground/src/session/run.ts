@@ -1,4 +1,4 @@
-import { type NodeId, Refusal } from '@lockstep/process'
+import { factOf, type NodeId, Refusal, withFact } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
 import type { FromSession, ToSession } from './protocol.ts'
@@ -49,6 +49,6 @@ export function parseLine(lab: Lab, line: string, nodes: readonly NodeId[]): unk
   try {
     return lab.views.console.parse(line, nodes)
   } catch (error) {
-    throw new Refusal('bad-operation', messageOf(error))
+    throw withFact(new Refusal('bad-operation', messageOf(error)), factOf(error))
   }
 }

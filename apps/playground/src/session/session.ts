@@ -1,14 +1,7 @@
 import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
-import { Refusal, unreachable, type Verdict } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
-import {
-  type Lab,
-  parseScenario,
-  platformTurn,
-  type Scenario,
-  ScenarioError,
-  type Turn,
-} from '@lockstep/sim'
+import { unreachable, type Verdict } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
+import { type Lab, parseScenario, platformTurn, type Scenario, type Turn } from '@lockstep/sim'
 import { FlawSearch } from './flaw-search.ts'
 import { type Library, wordsOf } from './library.ts'
 import { protocolVersion, type ToSession } from './protocol.ts'
@@ -16,6 +9,7 @@ import type { LiveStart, Run, Send } from './run.ts'
 import { SimulatedRun } from './simulated-run.ts'
 import { Sweep } from './sweep.ts'
 import { TracedRun } from './traced-run.ts'
+import { refusedBy } from './wording.ts'
 
 const hitsMax = 8
 
@@ -38,6 +32,8 @@ export class Session {
   readonly #options: SessionOptions
   readonly #turn: Turn
   #run: Run | undefined
+  /** The lab of the latest run, whose words translate its errors. */
+  #lab: Lab | undefined
   #search: FlawSearch | undefined
   #sweep: Sweep | undefined
   /** To start or end a live run takes time. Later requests wait for it. */
@@ -68,7 +64,7 @@ export class Session {
     try {
       await taken
     } catch (error) {
-      this.#options.send({ type: 'refused', request, ...reasonOf(error) })
+      this.#options.send(refusedBy(error, request, this.#lab?.words.zh))
     }
   }
 
@@ -105,7 +101,7 @@ export class Session {
       case 'tell':
       case 'message':
         if (this.#run === undefined) {
-          throw new Refusal('nothing-open', 'Open an experiment first.')
+          throw refusal('nothing-open', 'Open an experiment first.')
         }
         void this.#orRefuse(request, this.#run.take(request))
         return
@@ -141,7 +137,10 @@ export class Session {
     this.#search?.stop()
     const { send } = this.#options
     if (!lab.flaws.some(({ name }) => name === flaw)) {
-      throw new Refusal('unknown-flaw', `The lab ${lab.name} has no rule called ${flaw}.`)
+      throw refusal('unknown-flaw', 'The lab {lab} has no rule called {rule}.', {
+        lab: lab.name,
+        rule: flaw,
+      })
     }
     this.#search = new FlawSearch({ lab, flaw, request, send, turn: this.#turn })
     await this.#search.run()
@@ -168,6 +167,7 @@ export class Session {
     const { request } = opening
     const run = new SimulatedRun({ lab, scenario, request, send, turn: this.#turn })
     await this.#endRun()
+    this.#lab = lab
     this.#run = run
     void this.#orRefuse(opening, run.begin())
   }
@@ -180,7 +180,7 @@ export class Session {
       .flatMap(({ experiments }) => experiments)
       .find((known) => known.id === id)
     if (experiment === undefined) {
-      throw new Refusal('unknown-experiment', `There is no traced experiment ${id}.`)
+      throw refusal('unknown-experiment', 'There is no traced experiment {id}.', { id })
     }
     // The module has all lessons of the patterns, which no other lesson should have to download.
     const { trace } = await import('@lockstep/patterns/lab')
@@ -194,12 +194,13 @@ export class Session {
     const { nodes, settings, flaws, request } = going
     const lab = await this.#labNamed(going.lab)
     if (goLive === undefined || lab.live === undefined) {
-      throw new Refusal(
-        'not-live',
+      throw refusal(
+        'not-live.here',
         "No processes can be started from here. Start 'lockstep play' on your own machine.",
       )
     }
     await this.#endRun()
+    this.#lab = lab
     this.#run = await goLive(lab, {
       nodes,
       settings,
@@ -218,7 +219,7 @@ export class Session {
 
   async #labNamed(name: string): Promise<Lab> {
     const lab = (await this.#options.library.load(name)).labs.find((one) => one.name === name)
-    if (lab === undefined) throw new Refusal('unknown-lab', `There is no lab ${name}.`)
+    if (lab === undefined) throw refusal('unknown-lab', 'There is no lab {name}.', { name })
     return lab
   }
 
@@ -227,11 +228,4 @@ export class Session {
     this.#run = undefined
     await run?.end()
   }
-}
-
-function reasonOf(error: unknown): { readonly code: string; readonly text: string } {
-  if (error instanceof Refusal || error instanceof ScenarioError) {
-    return { code: error.code, text: error.message }
-  }
-  return { code: 'failed', text: messageOf(error) }
 }

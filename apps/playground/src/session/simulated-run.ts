@@ -1,5 +1,6 @@
 import { CommandHistory, type CommandResult } from '@lockstep/patterns/behavioral/command'
-import { type Fault, type NodeId, Refusal, unreachable } from '@lockstep/process'
+import { type Fault, type NodeId, unreachable } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
 import { type Lab, type Participant, type Scenario, type Turn, writeOut } from '@lockstep/sim'
 import { withFault, withOperation } from './edits.ts'
 import { Inspector } from './inspector.ts'
@@ -56,8 +57,8 @@ export class SimulatedRun implements Run {
       case 'redo':
         return this.#step(request)
       case 'members':
-        throw new Refusal(
-          'not-live',
+        throw refusal(
+          'not-live.members',
           'Nodes join and leave a live cluster only. Go live first, or open the scenario with another number of nodes.',
         )
       case 'look':
@@ -89,7 +90,7 @@ export class SimulatedRun implements Run {
   #step({ type, request }: RunRequest & { readonly type: 'undo' | 'redo' }): Promise<void> {
     const edits = this.#edits
     const isPossible = type === 'undo' ? edits.canUndo : edits.canRedo
-    if (!isPossible) throw new Refusal(`nothing-to-${type}`, `There is nothing to ${type}.`)
+    if (!isPossible) throw refusal(`nothing-to-${type}`, `There is nothing to ${type}.`)
     edits[type]()
     return this.#replaceBy(this.#simulate(edits.state, request))
   }
@@ -110,21 +111,21 @@ export class SimulatedRun implements Run {
     const simulation = this.#simulation
     const nodes = await this.#inspector.look(step)
     if (nodes === undefined || this.#simulation !== simulation) {
-      throw new Refusal('overtaken', 'A newer request replaced this one.')
+      throw refusal('overtaken', 'A newer request replaced this one.')
     }
     this.#send({ type: 'views', request, step, nodes })
   }
 
   #tell({ request, row }: RunRequest & { readonly type: 'tell' }): void {
     const told = this.#simulation.tell(row)
-    if (told === undefined) throw new Refusal('no-step', `The run has no row ${row}.`)
+    if (told === undefined) throw refusal('no-step', 'The run has no row {row}.', { row })
     this.#send({ type: 'told', request, row, ...told })
   }
 
   #message({ request, row }: RunRequest & { readonly type: 'message' }): void {
     const event = this.#simulation.event(row)
     if (event?.data === undefined) {
-      throw new Refusal('no-message', `Row ${row} carries no message.`)
+      throw refusal('no-message', 'Row {row} carries no message.', { row })
     }
     this.#send({ type: 'message', request, row, message: event.data })
   }
@@ -138,10 +139,10 @@ export class SimulatedRun implements Run {
     const ids = this.#participants.map(({ id }) => id)
     const unknown = namedIn(fault).find((id) => !id.startsWith('@') && !ids.includes(id))
     if (unknown === undefined) return
-    throw new Refusal(
-      'unknown-node',
-      `There is no participant ${unknown}; there are ${ids.join(', ')}.`,
-    )
+    throw refusal('unknown-node.participant', 'There is no participant {id}; there are {ids}.', {
+      id: unknown,
+      ids,
+    })
   }
 }
 

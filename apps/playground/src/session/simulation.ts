@@ -1,4 +1,5 @@
 import type { TraceEvent } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
 import {
   encodeLink,
   type Execution,
@@ -13,6 +14,7 @@ import type { FromSession } from './protocol.ts'
 import { isSameRow, RowsBuilder } from './rows.ts'
 import { speechOf, type Told, toldOf } from './speech.ts'
 import { SummaryWatch } from './summary-watch.ts'
+import { refusedBy } from './wording.ts'
 
 const rowsAChunk = 8_192
 const stepsATurn = 1_000
@@ -119,8 +121,12 @@ export class Simulation {
       this.#pass()
       if (ended) return this.#finish()
       if (this.#passed > rowsMax) {
-        const text = `The run passed ${rowsMax} events and was stopped. Make it shorter: fewer operations or an earlier healMs.`
-        send({ type: 'refused', request, code: 'too-long', text })
+        const error = refusal(
+          'too-long',
+          'The run passed {n} events and was stopped. Make it shorter: fewer operations or an earlier healMs.',
+          { n: rowsMax },
+        )
+        send(refusedBy(error, request))
         return
       }
     }

@@ -1,5 +1,11 @@
 import type { NodeId, TraceEvent } from '@lockstep/process'
-import { commonName, commonSentencesZh, type Lab, type ResolvedScenario } from '@lockstep/sim'
+import {
+  commonName,
+  commonSentencesZh,
+  commonTranslationsZh,
+  type Lab,
+  type ResolvedScenario,
+} from '@lockstep/sim'
 import type { FromSession, Speech } from './protocol.ts'
 
 /** The words of an answer about a step. */
@@ -12,12 +18,14 @@ export function speechOf(
   participants: readonly NodeId[],
 ): Speech {
   const en = words.en.sentences ?? {}
+  // A lab with a phrasebook may translate the checkers' English in its own way.
+  const common = words.zh?.phrases === undefined && commonTranslationsZh
   return {
     names: participants.flatMap((id) => {
       const name = views.name?.(id, scenario) ?? commonName(id)
       return name === undefined ? [] : [[id, name] as const]
     }),
-    sentences: { en, zh: { ...commonSentencesZh, ...en, ...words.zh?.sentences } },
+    sentences: { en, zh: { ...commonSentencesZh, ...common, ...en, ...words.zh?.sentences } },
   }
 }
 

@@ -1,4 +1,5 @@
-import { Refusal, type Verdict } from '@lockstep/process'
+import type { Verdict } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
 import { execute, type Lab, type Scenario, type Turn } from '@lockstep/sim'
 
 const stepsATurn = 2_000
@@ -29,7 +30,7 @@ export class Sweep {
     })
     for (let hasEnded = false; !hasEnded; ) {
       await turn()
-      if (this.#isStopped) throw new Refusal('overtaken', 'A newer request replaced this one.')
+      if (this.#isStopped) throw refusal('overtaken', 'A newer request replaced this one.')
       hasEnded = await execution.advance({ steps: execution.steps + stepsATurn })
     }
     return execution.finish().verdict.is

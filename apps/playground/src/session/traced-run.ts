@@ -1,5 +1,5 @@
 import type { TracedRun as Traced } from '@lockstep/patterns/lab'
-import { Refusal } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
 import { verdictOf } from '../traced/verdict.ts'
 import type { Run, Send } from './run.ts'
 
@@ -23,8 +23,8 @@ export class TracedRun implements Run {
   }
 
   async take(): Promise<void> {
-    throw new Refusal(
-      'nothing-open',
+    throw refusal(
+      'nothing-open.traced',
       'A traced experiment cannot be changed. Open a simulated one first.',
     )
   }

@@ -1,12 +1,19 @@
 import type { TracedRun } from '@lockstep/patterns/lab'
-import type { Verdict } from '@lockstep/process'
+import { type Verdict, worded } from '@lockstep/process'
 
 /** Whether a traced run made the calls that its story tells. */
 export function verdictOf({ difference }: Pick<TracedRun, 'difference'>): Verdict {
-  if (difference === undefined) return { is: 'holds', text: 'The run did what the story says.' }
+  if (difference === undefined) {
+    const fact = worded('traced.holds', 'The run did what the story says.')
+    return { is: 'holds', text: fact.text, fact }
+  }
   const { line, expected, seen } = difference
-  const text = `The run did not do what the story says. Step ${line + 1} should be ${quoted(expected)}, and is ${quoted(seen)}.`
-  return { is: 'violated', by: 'expected calls', text, step: line }
+  const fact = worded(
+    'traced.differs',
+    'The run did not do what the story says. Step {n} should be {expected}, and is {seen}.',
+    { n: line + 1, expected: quoted(expected), seen: quoted(seen) },
+  )
+  return { is: 'violated', by: 'expected calls', text: fact.text, fact, step: line }
 }
 
 function quoted(line: string | undefined): string {

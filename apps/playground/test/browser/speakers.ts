@@ -1,9 +1,8 @@
-import { Phrasebook } from '@lockstep/sim'
+import { commonPhrasesZh, Phrasebook } from '@lockstep/sim'
 import { en } from '../../src/texts/en.ts'
 import { zh } from '../../src/texts/zh.ts'
-import { phrasesZh } from '../../src/texts/zh-phrases.ts'
 
-const book = new Phrasebook(phrasesZh)
+const book = new Phrasebook(commonPhrasesZh)
 
 /** The languages of the page. `says` gives a sentence of a session as the page shows it. */
 export const speakers = [

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest'
-import { language, loadPhrases, say, setPhrases, speak, texts } from '../../src/page/texts.ts'
+import { language, loadPhrases, say, setAreaWords, speak, texts } from '../../src/page/texts.ts'
 
 describe('the texts of the page', () => {
   afterEach(() => speak('en'))
@@ -13,13 +13,13 @@ describe('the texts of the page', () => {
   })
 
   test('contain what sessions and areas say, and leave the rest in English', async () => {
-    setPhrases([['{node} became leader', '{node} 成为 Leader']])
+    setAreaWords({ phrases: [['{node} became leader', '{node} 成为 Leader']] })
     expect(say('n1 became leader')).toBe('n1 became leader')
     await Promise.all([speak('zh'), loadPhrases()])
     expect(say('n1 became leader')).toBe('n1 成为 Leader')
     expect(say('n1 crashes')).toBe('n1 崩溃')
     expect(say('n1 dreams')).toBe('n1 dreams')
-    setPhrases([])
+    setAreaWords({ phrases: [] })
     expect(say('n1 became leader')).toBe('n1 became leader')
   })
 })

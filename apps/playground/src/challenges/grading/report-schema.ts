@@ -94,6 +94,8 @@ const summary = v.object({
   epoch: number,
   colour: maybe(number),
   note: text,
+  roleFact: maybe(fact),
+  noteFact: maybe(fact),
   log: maybe(
     v.object({ end: count, synced: count, commit: count, applied: count, compacted: maybe(count) }),
   ),
@@ -108,6 +110,8 @@ const logRow = v.object({
   label: maybe(text),
   text,
   short: maybe(label),
+  fact: maybe(fact),
+  labelFact: maybe(fact),
   isRoutine: flag,
 })
 const change = v.object({
@@ -166,6 +170,8 @@ export const recordingSchema = v.pipe(
         client: name,
         text,
         asked: text,
+        label: maybe(label),
+        askedLabel: maybe(label),
         invokedAt: time,
         endedAt: v.optional(time),
         outcome: v.picklist(['invoke', 'ok', 'fail', 'info']),

@@ -18,7 +18,10 @@ export function groupOf(card: ExperimentCard): string {
 
 export function groupTitle(model: Model, card: ExperimentCard): string {
   if (card.kind === 'traced') return texts.rail.groups[card.group] ?? card.group
-  return say(model.catalogue()?.labs.find(({ name }) => name === card.area)?.title ?? card.area)
+  return say(
+    model.catalogue()?.labs.find(({ name }) => name === card.area)?.title ?? card.area,
+    `lab.${card.area}`,
+  )
 }
 
 /** All experiments in their groups. */

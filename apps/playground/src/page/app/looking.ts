@@ -1,6 +1,7 @@
 import { type Accessor, createEffect, createSignal, onCleanup } from 'solid-js'
 import type { FromSession, NodeView } from '../../session/protocol.ts'
-import { Refused } from '../session/session.ts'
+import { Refused, wordingIn } from '../session/session.ts'
+import { sayWording } from '../texts.ts'
 import type { Model } from './model.ts'
 
 const restingMs = 40
@@ -41,7 +42,7 @@ export function createViews(
     const answer = await model.ask({ type: 'look', step }).catch((error: unknown) => error)
     asking = false
     if (answer instanceof Refused && answer.code === 'overtaken') stale = true
-    else if (answer instanceof Error) setProblem(answer.message)
+    else if (answer instanceof Error) setProblem(sayWording(wordingIn(answer)))
     else show(answer as FromSession)
     if (stale) plan()
   }

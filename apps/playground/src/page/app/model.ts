@@ -1,5 +1,4 @@
 import type { Fault } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
 import type { AreaWords, Scenario } from '@lockstep/sim'
 import { type Accessor, batch, createSignal, type Setter } from 'solid-js'
 import {
@@ -17,11 +16,12 @@ import {
   type Request,
   SessionClient,
   type Status,
+  wordingIn,
 } from '../session/session.ts'
 import type { Connect } from '../session/transport.ts'
 import type { StoredLesson } from '../stored/format.ts'
 import type { LoadLesson } from '../stored/load.ts'
-import { language, setPhrases, texts } from '../texts.ts'
+import { language, setAreaWords, texts } from '../texts.ts'
 import { Watches } from './watches.ts'
 import type { Frames } from './frames.ts'
 import { createNotices, type Notices } from './notices.ts'
@@ -112,7 +112,7 @@ export class Model {
     this.welcome = welcome
     this.words = words
     this.#setWords = (next) => {
-      setPhrases(next.phrases ?? [])
+      setAreaWords(next)
       setWords(() => next)
     }
     this.searching = searching
@@ -213,9 +213,9 @@ export class Model {
     this.#setChanging(change)
     try {
       const answer = await this.ask({ type: 'members', change })
-      if (answer.type === 'done') this.notices.tell(answer.text)
+      if (answer.type === 'done') this.notices.tell(answer)
     } catch (error) {
-      this.notices.tell(messageOf(error), 'error')
+      this.notices.tell(wordingIn(error), 'error')
     } finally {
       this.#setChanging(undefined)
     }
@@ -229,7 +229,7 @@ export class Model {
       if (answer.type === 'found') await this.open(answer.scenario, undefined)
     } catch (error) {
       if (!(error instanceof Refused && error.code === 'stopped'))
-        this.notices.tell(messageOf(error), 'error')
+        this.notices.tell(wordingIn(error), 'error')
     } finally {
       this.#setSearching(undefined)
     }
@@ -308,7 +308,7 @@ export class Model {
 
   #receive(message: FromSession): void {
     if (message.type === 'welcome') this.#welcomed(message)
-    else if (message.type === 'refused') this.notices.tell(message.text, 'error')
+    else if (message.type === 'refused') this.notices.tell(message, 'error')
     else if (message.type === 'searching') this.#setSearching(message)
     else this.recording.receive(message)
   }
@@ -379,7 +379,7 @@ export class Model {
       return true
     } catch (error) {
       if (!(error instanceof Refused && error.code === 'overtaken'))
-        this.notices.tell(messageOf(error), 'error')
+        this.notices.tell(wordingIn(error), 'error')
       return false
     }
   }
@@ -392,6 +392,7 @@ function withLesson(known: AreaWords, stored: AreaWords, id: string): AreaWords 
     ...known,
     experiments: { ...stored.experiments, ...known.experiments, ...(own && { [id]: own }) },
     glossary: { ...known.glossary, ...stored.glossary },
+    translations: { ...known.translations, ...stored.translations },
     phrases: [...new Map([...(known.phrases ?? []), ...(stored.phrases ?? [])])],
   }
 }

@@ -1,15 +1,15 @@
 import { type Accessor, createSignal } from 'solid-js'
+import type { Wording } from '../../session/protocol.ts'
 
-interface Notice {
+interface Notice extends Wording {
   readonly id: number
-  readonly text: string
   readonly tone: 'note' | 'error'
 }
 
 /** Short notes to the person. They disappear by themselves, but errors stay until they are closed. */
 export interface Notices {
   readonly shown: Accessor<readonly Notice[]>
-  tell(text: string, tone?: Notice['tone']): void
+  tell(message: string | Wording, tone?: Notice['tone']): void
   dismiss(id: number): void
 }
 
@@ -25,10 +25,11 @@ export function createNotices(): Notices {
   return {
     shown,
     dismiss,
-    tell(text, tone = 'note') {
+    tell(message, tone = 'note') {
+      const { text, zh }: Wording = typeof message === 'string' ? { text: message } : message
       const id = ++ids
       setShown((notices) =>
-        [...notices.filter((notice) => notice.text !== text), { id, text, tone }].slice(
+        [...notices.filter((notice) => notice.text !== text), { id, text, zh, tone }].slice(
           -noticesMax,
         ),
       )

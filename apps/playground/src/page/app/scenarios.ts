@@ -136,7 +136,7 @@ export function runTitle(model: Model): string | undefined {
   const card = model.experiment()
   if (card !== undefined) return titleOf(model, card)
   const title = labOf(model)?.title ?? lab
-  return title === undefined ? undefined : say(title)
+  return title === undefined ? undefined : say(title, `lab.${lab}`)
 }
 
 /** The title of an experiment, in the language of the page. */

@@ -82,6 +82,7 @@ function verdictOf({ verdict, recording }: Report): string | undefined {
   if (verdict.fact === undefined || recording === undefined) return say(verdict.text)
   const { names, sentences } = recording.speech
   const known = { ...noteSentences[language()], ...sentences[language()] }
+  if ('text' in verdict.fact && !(verdict.fact.say in known)) return say(verdict.text)
   const options = { language: language(), sentences: known, names: new Map(names) }
   return new Speaker(options).say(verdict.fact)
 }

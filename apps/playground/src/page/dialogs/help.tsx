@@ -75,7 +75,7 @@ function Legend(): JSX.Element {
           {([shape, text]) => (
             <li>
               <ShapeSample shape={shape} />
-              {say(text)}
+              {say(text, `shape.${shape}`)}
             </li>
           )}
         </For>
@@ -85,13 +85,13 @@ function Legend(): JSX.Element {
           {([shape, text]) => (
             <li>
               <GlyphSample shape={shape} />
-              {say(text)}
+              {say(text, `glyph.${shape}`)}
             </li>
           )}
         </For>
       </ul>
       <p>
-        {say(legend()?.around ?? '')} {texts.help.disk} {texts.help.links}
+        {say(legend()?.around ?? '', 'legend.around')} {texts.help.disk} {texts.help.links}
       </p>
     </>
   )

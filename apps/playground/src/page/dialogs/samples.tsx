@@ -26,6 +26,8 @@ export function ShapeSample(props: { shape: Shape | 'down' | 'paused' }): JSX.El
             epoch: 2,
             ...(shape === 'dotted' ? { votes: { granted: ['a', 'b'], needed: 3 } } : {}),
           },
+          role: '',
+          note: '',
           timerLeft: undefined,
           unsynced: 0,
           clockOffset: 0,

@@ -1,6 +1,6 @@
 import { createSignal, Index, type JSX, onCleanup, Show } from 'solid-js'
 import type { CampaignCard, FailureCard } from '../../session/campaign-card.ts'
-import { say, texts } from '../texts.ts'
+import { say, sayName, texts } from '../texts.ts'
 
 const askEveryMs = 2000
 
@@ -69,7 +69,7 @@ function Campaign(card: CampaignCard): JSX.Element {
 function Failure(failure: FailureCard): JSX.Element {
   return (
     <a href={`#${failure.link}`}>
-      <strong>{say(failure.by)}</strong>
+      <strong>{sayName('checker', failure.by)}</strong>
       <span>{say(failure.text)}</span>
       <span class="meta">
         {texts.campaigns.seen(failure.count, failure.firstSeed, failure.isShrunk)}

@@ -1,6 +1,7 @@
 import { type Accessor, createEffect, createSignal } from 'solid-js'
 import type { Hit } from '../../search/lesson-search.ts'
 import { useApp } from '../app/context.ts'
+import { wordingIn } from '../session/session.ts'
 
 /** The lessons that fit a query. The session searches, because it has the words of all languages. */
 export function createHits(query: Accessor<string>): {
@@ -17,7 +18,7 @@ export function createHits(query: Accessor<string>): {
     const answer = await model.ask({ type: 'find', query: text }).catch((error: unknown) => {
       // The page says elsewhere that the connection is lost. With the next one, this asks again.
       if (model.status() === 'ready' && error instanceof Error)
-        model.notices.tell(error.message, 'error')
+        model.notices.tell(wordingIn(error), 'error')
       return undefined
     })
     return answer?.type === 'hits' ? answer.hits : undefined

@@ -1,10 +1,11 @@
-import { messageOf } from '@lockstep/process/async'
 import { personId } from '@lockstep/sim'
 import { createEffect, createMemo, createSignal, For, type JSX, on, Show } from 'solid-js'
-import type { OperationCard } from '../../session/protocol.ts'
+import type { OperationCard, Wording } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
-import { say, texts } from '../texts.ts'
+import { wordingIn } from '../session/session.ts'
+import { sayLabel } from '../speech.ts'
+import { sayWording, texts } from '../texts.ts'
 import { CommandLine } from './command-line.tsx'
 import { outcomeOf } from './outcome.ts'
 
@@ -13,7 +14,7 @@ const ownClient = personId
 /** Lets the person be a client: operations by hand, and their results. */
 export function Console(): JSX.Element {
   const { model } = useApp()
-  const [problem, setProblem] = createSignal<string>()
+  const [problem, setProblem] = createSignal<Wording>()
   createEffect(on(model.experiment, () => setProblem(undefined), { defer: true }))
   const examples = createMemo(() => labOf(model)?.consoleExamples ?? [])
   /** Returns whether the line was accepted. */
@@ -21,7 +22,7 @@ export function Console(): JSX.Element {
     if (text.trim() === '') return false
     const life = model.run()?.lifeAt(ownClient, model.player.moment.row)
     if (life === 'down' || life === 'paused') {
-      setProblem(texts.console.away[life])
+      setProblem({ text: texts.console.away[life] })
       return false
     }
     setProblem(undefined)
@@ -29,7 +30,7 @@ export function Console(): JSX.Element {
       await model.operate(text)
       return true
     } catch (error) {
-      setProblem(messageOf(error))
+      setProblem(wordingIn(error))
       return false
     }
   }
@@ -47,7 +48,7 @@ export function Console(): JSX.Element {
       <Show when={problem()}>
         {(text) => (
           <p class="problem" role="alert">
-            {say(text())}
+            {sayWording(text())}
           </p>
         )}
       </Show>
@@ -99,7 +100,7 @@ function OwnOperation(props: { operation: OperationCard }): JSX.Element {
           model.player.seek(props.operation.endedAt ?? props.operation.invokedAt)
         }}
       >
-        <code>{say(props.operation.text)}</code>
+        <code>{sayLabel(model.run(), props.operation.text, props.operation.label)}</code>
         <span>{outcomeOf(props.operation)}</span>
       </button>
     </li>

@@ -13,7 +13,7 @@ export function LiveSwitch(): JSX.Element {
   const change = (): void => {
     const run = opening()
     if (isLive()) void openExperiment(model, model.simulated ?? model.welcome()?.experiments[0])
-    else if (run?.notLive !== undefined) model.notices.tell(say(run.notLive))
+    else if (run?.notLive !== undefined) model.notices.tell(say(run.notLive, 'reason.notLive'))
     else if (run !== undefined) {
       view.setFace('workbench')
       void model.goLive(run.scenario)

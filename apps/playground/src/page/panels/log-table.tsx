@@ -1,8 +1,10 @@
 import type { LogRow, Summary } from '@lockstep/sim'
 import { createMemo, type JSX, Show } from 'solid-js'
+import { useApp } from '../app/context.ts'
 import { VirtualList } from '../parts/virtual-list.tsx'
+import { sayEpoch, sayLabel } from '../speech.ts'
 import { epochVariable } from '../stage/ink.ts'
-import { say, texts } from '../texts.ts'
+import { texts } from '../texts.ts'
 
 const rowHeight = 22
 const rowsShown = 10
@@ -14,6 +16,7 @@ export function LogTable(props: {
   /** The lab's word for epochs, such as 'term'. */
   epoch: string
 }): JSX.Element {
+  const { model } = useApp()
   const commit = (): number => props.log?.commit ?? 0
   const active = createMemo(() => props.rows.findLastIndex(({ index }) => index <= commit()))
   const standing = ({ index }: LogRow): string => {
@@ -38,7 +41,11 @@ export function LogTable(props: {
               <span
                 class="epoch"
                 style={{ '--epoch': epochVariable(row.epoch) }}
-                title={say(row.label ?? `${props.epoch} ${row.epoch}`)}
+                title={
+                  row.label === undefined
+                    ? sayEpoch(props.epoch, row.epoch)
+                    : sayLabel(model.run(), row.label, row.labelFact)
+                }
               >
                 {row.label ?? row.epoch}
               </span>

@@ -6,7 +6,7 @@ import { nodeActions } from '../app/actions.ts'
 import { memberActions } from '../app/members.ts'
 import { createViews } from '../app/looking.ts'
 import { lookAt } from '../stage/look.ts'
-import { say, texts } from '../texts.ts'
+import { sayName, texts } from '../texts.ts'
 import { ActionButtons } from '../parts/action-buttons.tsx'
 import { LogTable } from './log-table.tsx'
 
@@ -26,17 +26,15 @@ export function NodeInspector(props: { id: NodeId }): JSX.Element {
       <p class="lead" data-epoch={look()?.summary?.epoch}>
         <code>{props.id}</code>
         <Show when={look()?.life !== 'down' ? look()?.summary : undefined}>
-          {(summary) => (
-            <span class="meta">
-              {say(summary().role)}, {say(summary().note)}
-            </span>
-          )}
+          <span class="meta">
+            {look()?.role}, {look()?.note}
+          </span>
         </Show>
         <span class="meta">{texts.stage.state[look()?.life ?? 'down']}</span>
       </p>
       <NodeActions id={props.id} />
       <Show when={views.problem()}>
-        {(why) => <p class="problem">{texts.inspector.viewFailed(say(why()))}</p>}
+        {(why) => <p class="problem">{texts.inspector.viewFailed(why())}</p>}
       </Show>
       <Show when={node()}>
         {(it) => (
@@ -110,7 +108,7 @@ function Timers(props: { node: NodeView }): JSX.Element {
         <For each={props.node.timers}>
           {(timer) => (
             <>
-              <dt>{say(timer.name)}</dt>
+              <dt>{sayName('timer', timer.name)}</dt>
               <dd>{texts.inspector.timerDue(timer.dueAt - model.player.shown().at)}</dd>
             </>
           )}

@@ -2,7 +2,7 @@ import X from 'lucide-solid/icons/x'
 import { For, type JSX } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { IconButton } from '../parts/icon-button.tsx'
-import { say, texts } from '../texts.ts'
+import { sayWording, texts } from '../texts.ts'
 
 /** Notes to the person, above the time line. */
 export function Notices(): JSX.Element {
@@ -12,7 +12,7 @@ export function Notices(): JSX.Element {
       <For each={notices.shown()}>
         {(notice) => (
           <div class="notice" data-tone={notice.tone}>
-            <span>{say(notice.text)}</span>
+            <span>{sayWording(notice)}</span>
             <IconButton label={texts.close} onClick={() => notices.dismiss(notice.id)}>
               <X size={14} />
             </IconButton>

@@ -42,7 +42,7 @@ function Rule(props: { flaw: Flaw }): JSX.Element {
         />
         <span>
           <code>{props.flaw.name}</code>
-          <span class="flaw-text">{say(props.flaw.text)}</span>
+          <span class="flaw-text">{say(props.flaw.text, `flaw.${props.flaw.name}`)}</span>
         </span>
       </label>
       <Show when={isBroken() && model.recording.judged()?.verdict.is === 'holds'}>

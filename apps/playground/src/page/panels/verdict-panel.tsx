@@ -4,7 +4,7 @@ import { useApp } from '../app/context.ts'
 import { findingsIn } from '../app/findings.ts'
 import { flawsOf } from '../app/lab.ts'
 import { goToViolation, showEvidence } from '../app/walks.ts'
-import { say, texts } from '../texts.ts'
+import { say, sayName, texts } from '../texts.ts'
 import { OperationList } from './operation-inspector.tsx'
 import { sayIn } from '../speech.ts'
 
@@ -67,9 +67,9 @@ function Purpose(): JSX.Element {
   const { model } = useApp()
   return (
     <For each={flawsOf(model)}>
-      {({ text }) => (
+      {({ name, text }) => (
         <p class="purpose" data-testid="purpose">
-          {texts.verdict.onPurpose(say(text))}
+          {texts.verdict.onPurpose(say(text, `flaw.${name}`))}
         </p>
       )}
     </For>
@@ -100,7 +100,7 @@ function VerdictText(props: { verdict: Verdict; main?: boolean }): JSX.Element {
     >
       {sayIn(model.run(), props.verdict)}
       <Show when={props.verdict.is !== 'holds' ? props.verdict : undefined}>
-        {(broken) => <span class="meta">{texts.verdict.by(broken().by)}</span>}
+        {(broken) => <span class="meta">{texts.verdict.by(sayName('checker', broken().by))}</span>}
       </Show>
     </p>
   )

@@ -2,8 +2,8 @@ import type { NodeId } from '@lockstep/process'
 import type { OperationCard } from '../../session/protocol.ts'
 import type { Run } from '../run/run.ts'
 import type { Life } from '../run/states.ts'
-import { speakerOf } from '../speech.ts'
-import { say, texts } from '../texts.ts'
+import { sayLabel, saySummary, speakerOf } from '../speech.ts'
+import { texts } from '../texts.ts'
 import type { Shot } from './shot.ts'
 
 /** How every picture introduces a participant. */
@@ -27,9 +27,10 @@ export function standingOf({ run, moment: { row } }: Shot, id: NodeId): Standing
   const summary = run.summaries.after(id, row)
   // Before its first start a server is not down yet.
   const life = summary === undefined && !run.isClient(id) ? 'up' : run.lifeAt(id, row)
-  const role = life === 'up' ? say(summary?.role ?? '') : texts.pictures[life]
+  const said = saySummary(run, summary)
+  const role = life === 'up' ? said.role : texts.pictures[life]
   const reach = isCutOff(run, id, row) ? texts.pictures.cutOff : ''
-  const notes = life === 'down' ? [role] : [role, say(summary?.note ?? ''), reach]
+  const notes = life === 'down' ? [role] : [role, said.note, reach]
   const isTelling = (note: string): boolean =>
     note !== '' && !name.toLowerCase().includes(note.toLowerCase())
   return {
@@ -63,7 +64,7 @@ export function operationsOf(
       const hasEnded = one.endedAt !== undefined && one.endedAt <= moment.at
       return {
         id: one.id,
-        text: hasEnded ? outcomeText(one) : say(one.asked),
+        text: hasEnded ? outcomeText(run, one) : sayLabel(run, one.asked, one.askedLabel),
         from: one.invokedAt,
         to: hasEnded ? one.endedAt : Number.POSITIVE_INFINITY,
         isWrong: wrong.some((other) => other.id === one.id),
@@ -71,7 +72,8 @@ export function operationsOf(
     })
 }
 
-function outcomeText({ text, outcome }: OperationCard): string {
-  if (outcome === 'ok') return say(text).includes('→') ? say(text) : `${say(text)} ✓`
-  return `${say(text)} → ${outcome === 'fail' ? texts.pictures.failed : texts.pictures.unknown}`
+function outcomeText(run: Run, { text, label, outcome }: OperationCard): string {
+  const said = sayLabel(run, text, label)
+  if (outcome === 'ok') return said.includes('→') ? said : `${said} ✓`
+  return `${said} → ${outcome === 'fail' ? texts.pictures.failed : texts.pictures.unknown}`
 }

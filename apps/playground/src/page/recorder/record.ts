@@ -1,8 +1,7 @@
-import type { AreaWords, Sentences, Step } from '@lockstep/sim'
-import { type Library, wordsOf } from '../../session/library.ts'
+import { type AreaWords, commonPhrasesZh, type Sentences, type Step } from '@lockstep/sim'
+import { type Library, nameIn, wordsOf } from '../../session/library.ts'
 import type { ExperimentCard, FromSession, Language, ToSession } from '../../session/protocol.ts'
 import { Session } from '../../session/session.ts'
-import { phrasesZh } from '../../texts/zh-phrases.ts'
 import { coreLessons } from '../app/course.ts'
 import { outcomeOf, stepsTo } from '../guide/outcomes.ts'
 import { placesOf } from '../guide/places.ts'
@@ -53,7 +52,7 @@ function withUsedSentences(run: StoredRun): StoredRun {
   return { ...run, messages }
 }
 
-/** The words of a lesson, the titles of those that it leads to, and the terms and phrases that occur in them or its run. */
+/** The words of a lesson, the titles of those that it leads to, and the terms and translations that occur in them or its run. */
 export async function recordWords(
   library: Library,
   card: ExperimentCard,
@@ -74,13 +73,27 @@ export async function recordWords(
     [run.catalogue.labs, run.messages, run.told],
     (key, value: unknown) => (key === 'speech' ? undefined : value),
   )
-  const phrases = [...(language === 'zh' ? phrasesZh : []), ...(all.phrases ?? [])].filter(
+  const translations = Object.entries(all.translations ?? {}).filter(
+    ([id]) =>
+      english.includes(`"${nameIn(id)}"`) ||
+      (card.kind === 'traced' && english.includes(`"${id}"`)),
+  )
+  const needsPhrases =
+    language === 'zh' &&
+    card.kind === 'simulated' &&
+    all.translations?.[`lab.${card.area}`] === undefined
+  const phrases = [...(needsPhrases ? commonPhrasesZh : []), ...(all.phrases ?? [])].filter(
     ([template]) =>
       template
         .split(/\{[^}]*\}/)
         .every((text) => english.includes(JSON.stringify(text).slice(1, -1))),
   )
-  return { experiments, glossary: Object.fromEntries(terms), phrases }
+  return {
+    experiments,
+    glossary: Object.fromEntries(terms),
+    translations: Object.fromEntries(translations),
+    phrases,
+  }
 }
 
 type Ask = (request: ToSession, last: FromSession['type']) => Promise<readonly FromSession[]>

@@ -7,7 +7,7 @@ import { drawCursor } from '../timeline/draw-cursor.ts'
 import { type Scale, toX } from '../timeline/scale.ts'
 import { TimeWindow } from '../timeline/time-window.ts'
 import type { TracedRun } from '../run/traced-run.ts'
-import { say } from '../texts.ts'
+import { sayCaption } from '../texts.ts'
 
 const marginPx = 16
 const scenesPx = 24
@@ -60,7 +60,8 @@ export class CallChart {
       context.fillStyle = this.#ink.line
       context.fillRect(x, 0, 1, height)
       context.fillStyle = this.#ink.text3
-      if (step?.type === 'scene') context.fillText(say(step.title), x + 6, scenesPx / 2 + 1)
+      if (step?.type === 'scene')
+        context.fillText(sayCaption(step.title, step.id), x + 6, scenesPx / 2 + 1)
     }
   }
 

@@ -1,6 +1,6 @@
 import type { StateGraph, TracedBox } from '@lockstep/patterns/lab'
 import { createSignal, Index, type JSX } from 'solid-js'
-import { say, texts } from '../texts.ts'
+import { sayCaption, texts } from '../texts.ts'
 import { TracedBoxes } from './traced-boxes.tsx'
 
 /** A graph of states, in which the reader chooses each move. */
@@ -9,7 +9,8 @@ export function Explorer(props: { graph: StateGraph }): JSX.Element {
   const state = () => props.graph.states[path().at(-1) ?? 0]
   const boxesAt = (at = 0): readonly TracedBox[] =>
     props.graph.states[at]?.boxes.flatMap((box) => props.graph.boxes[box] ?? []) ?? []
-  const outcome = (): string => say(state()?.outcome?.text ?? '') || texts.sequence.chooseMove
+  const outcome = (): string =>
+    sayCaption(state()?.outcome?.text, state()?.outcome?.id) || texts.sequence.chooseMove
   return (
     <div class="explorer" data-testid="explorer">
       <TracedBoxes boxes={boxesAt(path().at(-1))} before={boxesAt(path().at(-2))} />

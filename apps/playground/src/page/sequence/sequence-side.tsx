@@ -4,7 +4,8 @@ import { useApp } from '../app/context.ts'
 import { createSetting } from '../app/settings.ts'
 import { loadBuilt } from '../code/load-built.ts'
 import type { TracedRun } from '../run/traced-run.ts'
-import { language, say, texts } from '../texts.ts'
+import { sayIn } from '../speech.ts'
+import { language, texts } from '../texts.ts'
 import { CodePanel } from './code-panel.tsx'
 import { PatternPanel } from './pattern-panel.tsx'
 
@@ -27,7 +28,7 @@ export function SequenceSide(props: { run: TracedRun }): JSX.Element {
     showsDesign() ? undefined : loaded()?.sources.find((one) => one.path === path())
   const difference = (): string | undefined => {
     const verdict = model.recording.judged()?.verdict
-    return verdict?.is === 'violated' ? verdict.text : undefined
+    return verdict?.is === 'violated' ? sayIn(undefined, verdict) : undefined
   }
   return (
     <aside class="side panel traced-side" aria-label={texts.sequence.code}>
@@ -52,7 +53,7 @@ export function SequenceSide(props: { run: TracedRun }): JSX.Element {
         <span class="spring" />
         <Show when={listing()}>{(shown) => <Copy listing={shown()} />}</Show>
       </div>
-      <Show when={difference()}>{(text) => <p class="problem">{say(text())}</p>}</Show>
+      <Show when={difference()}>{(text) => <p class="problem">{text()}</p>}</Show>
       <Show when={explanation.state === 'errored'}>
         <p class="problem">
           {texts.sequence.unexplained}{' '}

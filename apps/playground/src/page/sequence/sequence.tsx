@@ -11,7 +11,7 @@ import {
   Show,
 } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { say, texts } from '../texts.ts'
+import { sayCaption, texts } from '../texts.ts'
 import { CallList } from './call-list.tsx'
 import { type Arrow, arrangeSequence, arrowOf, extentOf, type SequenceLayout } from './layout.ts'
 import type { TracedRun } from '../run/traced-run.ts'
@@ -165,7 +165,12 @@ function StepMark(props: {
     <g class={`step ${props.step.type}`} classList={{ now: props.row === props.now }}>
       <Show
         when={arrow()}
-        fallback={<SceneTitle title={'title' in props.step ? props.step.title : ''} y={y()} />}
+        fallback={
+          <SceneTitle
+            title={'title' in props.step ? sayCaption(props.step.title, props.step.id) : ''}
+            y={y()}
+          />
+        }
       >
         {(drawn) => <ArrowMark arrow={drawn()} type={props.step.type} />}
       </Show>
@@ -178,7 +183,7 @@ function SceneTitle(props: { title: string; y: number }): JSX.Element {
     <>
       <line class="divider" x1={0} x2="100%" y1={props.y + 5} y2={props.y + 5} />
       <text x={14} y={props.y - 1}>
-        {say(props.title)}
+        {props.title}
       </text>
     </>
   )

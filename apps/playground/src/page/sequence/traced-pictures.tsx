@@ -2,7 +2,7 @@ import type { StateGraph } from '@lockstep/patterns/lab'
 import { createEffect, createSignal, For, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import type { TracedRun } from '../run/traced-run.ts'
-import { say, texts } from '../texts.ts'
+import { sayCaption, texts } from '../texts.ts'
 import { Explorer } from './explorer.tsx'
 import { Sequence } from './sequence.tsx'
 import { TracedBoxes } from './traced-boxes.tsx'
@@ -21,7 +21,7 @@ export function TracedPictures(props: { run: TracedRun }): JSX.Element {
           <For each={[undefined, ...props.run.graphs]}>
             {(one) => (
               <button type="button" aria-pressed={one === graph()} onClick={() => setGraph(one)}>
-                {one === undefined ? texts.sequence.calls : say(one.title)}
+                {one === undefined ? texts.sequence.calls : sayCaption(one.title, one.id)}
               </button>
             )}
           </For>

@@ -1,15 +1,23 @@
-import type { FromSession, Speech, ToSession } from '../../session/protocol.ts'
+import { messageOf } from '@lockstep/process/async'
+import type { FromSession, Speech, ToSession, Wording } from '../../session/protocol.ts'
 import type { RunRequest } from '../../session/run.ts'
 import type { Connect, Listener, Transport } from './transport.ts'
 
 /** The session could not do what the page asked. `message` says how to mend it. */
 export class Refused extends Error {
   readonly code: string
+  readonly zh: string | undefined
 
-  constructor(code: string, text: string) {
+  constructor(code: string, text: string, zh?: string) {
     super(text)
     this.code = code
+    this.zh = zh
   }
+}
+
+/** The message of an error, with its Chinese if the session sent it. */
+export function wordingIn(error: unknown): Wording {
+  return { text: messageOf(error), zh: error instanceof Refused ? error.zh : undefined }
 }
 
 type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never
@@ -167,7 +175,11 @@ export class SessionClient {
   }
 
   #drop(isNeedless: (request: ToSession) => boolean): void {
-    const overtaken = new Refused('overtaken', 'A newer request replaced this one.')
+    const overtaken = new Refused(
+      'overtaken',
+      'A newer request replaced this one.',
+      '这个请求已被更新的请求取代。',
+    )
     for (const { request } of this.#queue) if (isNeedless(request)) this.#refuse(request, overtaken)
     this.#queue = this.#queue.filter(({ request }) => !isNeedless(request))
   }
@@ -192,7 +204,7 @@ export class SessionClient {
   #follow(catchUp: CatchUp, message: FromSession): void {
     const isAnswer = 'request' in message && message.request === catchUp.request
     if (isAnswer && message.type === 'refused') {
-      this.#behind = new Refused(message.code, message.text)
+      this.#behind = new Refused(message.code, message.text, message.zh)
       this.#catchUp = undefined
       return
     }
@@ -223,7 +235,8 @@ export class SessionClient {
     const isHidden = ofRun.has(message.type) && this.#opened <= this.#held
     if (!isHidden && (waiting === undefined || opensRun(message))) this.#listener.message(message)
     if ('request' in message) this.#waiting.delete(message.request)
-    if (message.type === 'refused') waiting?.reject(new Refused(message.code, message.text))
+    if (message.type === 'refused')
+      waiting?.reject(new Refused(message.code, message.text, message.zh))
     else waiting?.resolve(message)
     this.#flush()
   }

@@ -1,8 +1,8 @@
 import catalogue from 'virtual:catalogue'
 import loaders from 'virtual:loaders'
+import { refusal } from '@lockstep/process/internal'
 import { LessonSearch } from '../../search/lesson-search.ts'
 import type { Library } from '../../session/library.ts'
-import { Refusal } from '@lockstep/process'
 
 let search: LessonSearch | undefined
 
@@ -29,7 +29,7 @@ export const splitLibrary: Library = {
 
 /** A page that stays open while its site is deployed anew asks for files that are gone. */
 function refuse(): never {
-  throw new Refusal(
+  throw refusal(
     'not-downloaded',
     'A part of this page could not be downloaded. Check your connection and reload the page.',
   )

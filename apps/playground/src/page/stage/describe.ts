@@ -2,7 +2,8 @@ import { unreachable } from '@lockstep/process'
 import { finalReaderId, personId } from '@lockstep/sim'
 import type { Moment } from '../app/player.ts'
 import type { Run } from '../run/run.ts'
-import { say, texts } from '../texts.ts'
+import { sayLabel } from '../speech.ts'
+import { sayName, texts } from '../texts.ts'
 import type { NodeLook } from './look.ts'
 import type { Target } from './pick.ts'
 
@@ -30,7 +31,13 @@ export function describe(
       const { id } = target
       const heading = describeClient({ id, life: run.lifeAt(id, moment.row) })
       const use = id === personId ? [tip.you] : id === finalReaderId ? [tip.final] : []
-      return { heading, lines: [...use, ...(operation === undefined ? [] : [say(operation.text)])] }
+      return {
+        heading,
+        lines: [
+          ...use,
+          ...(operation === undefined ? [] : [sayLabel(run, operation.text, operation.label)]),
+        ],
+      }
     }
     case 'message': {
       const { flight } = target.dot
@@ -69,18 +76,18 @@ function describeNode(look: NodeLook, run: Run, moment: Moment): Tip {
     lines.push(tip.votes(summary.votes.granted.length, summary.votes.needed))
   if (look.life !== 'down')
     for (const [name, { dueAt }] of run.states.timers(look.id, moment.row))
-      lines.push(tip.timer(say(name), dueAt - moment.at))
+      lines.push(tip.timer(sayName('timer', name), dueAt - moment.at))
   if (look.clockOffset !== 0) lines.push(tip.clockOff(look.clockOffset))
   return { heading: describeLook(look), lines }
 }
 
 /** The name, role and note of a node, or its name and that it is down. */
-export function describeLook({ id, life, summary }: NodeLook): string {
+export function describeLook({ id, life, summary, role, note }: NodeLook): string {
   const { stage } = texts
   const isStarting = summary === undefined && life === 'up'
   const state = isStarting ? stage.starting : stage.state[life]
   if (summary === undefined) return stage.node(id, stage.starting, '', state)
-  return stage.node(id, say(summary.role), say(summary.note), state)
+  return stage.node(id, role, note, state)
 }
 
 /** The name of a client, and whether it runs. */

@@ -1,5 +1,5 @@
 import type { Shape } from '@lockstep/sim'
-import { say, texts } from '../texts.ts'
+import { texts } from '../texts.ts'
 import type { NodeLook } from './look.ts'
 import type { Point } from './geometry.ts'
 import type { Ink } from './ink.ts'
@@ -22,7 +22,7 @@ const mediumFromPx = 30
 /** Writes the name of a node, its role, and its epoch or another note into its shape. */
 export function drawLabels(
   context: CanvasRenderingContext2D,
-  { name, summary, life }: NodeLook,
+  { name, role, note, summary, life }: NodeLook,
   at: Point,
   r: number,
   ink: Ink,
@@ -43,9 +43,9 @@ export function drawLabels(
   write(name, lines.id, ink.mono, 600)
   context.fillStyle = ink.text2
   const state = summary === undefined ? texts.stage.starting : texts.stage.state.down
-  write(isDown ? state : say(summary?.role ?? ''), lines.role, ink.sans)
+  write(isDown ? state : role, lines.role, ink.sans)
   if (!isDown && summary?.note !== undefined && lines.note !== undefined)
-    write(say(summary.note), lines.note, ink.mono)
+    write(note, lines.note, ink.mono)
 }
 
 /** The width inside of a shape at a distance from its middle line. */

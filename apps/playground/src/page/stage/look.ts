@@ -3,12 +3,14 @@ import type { ShownSummary } from '../../session/protocol.ts'
 import type { Moment } from '../app/player.ts'
 import type { Run } from '../run/run.ts'
 import type { Life } from '../run/states.ts'
-import { speakerOf } from '../speech.ts'
+import { saySummary, speakerOf } from '../speech.ts'
 
 /** The look of a node at one moment of the run. */
 export interface NodeLook {
   readonly id: NodeId
   readonly name: string
+  readonly role: string
+  readonly note: string
   readonly life: Life
   readonly summary: ShownSummary | undefined
   /** What is left of the drawn timer, as a share of the longest one of that name. */
@@ -32,6 +34,7 @@ export function lookAt(run: Run, id: NodeId, moment: Moment): NodeLook {
   return {
     id,
     name: speakerOf(run).name(id),
+    ...saySummary(run, summary),
     life,
     summary,
     timerLeft:

@@ -5,7 +5,7 @@ import { partsOf } from '../../../src/page/guide/parts.ts'
 import { placesOf } from '../../../src/page/guide/places.ts'
 import { kindsOf, settingOf, usualPictures } from '../../../src/page/pictures/shot.ts'
 import { sayIn, speakerOf } from '../../../src/page/speech.ts'
-import { setPhrases, speak } from '../../../src/page/texts.ts'
+import { setAreaWords, speak } from '../../../src/page/texts.ts'
 import type { Played } from '../played.ts'
 import { seenIn } from './seen.ts'
 
@@ -41,7 +41,7 @@ export async function readingProblemsOf(
 ) {
   const { id, steps, knobs = [] } = lesson
   const { general = {}, terms = [] } = exceptions
-  setPhrases(lab.words[language]?.phrases ?? [])
+  setAreaWords(lab.words[language] ?? {})
   // The files of a worker share the page's language.
   onTestFinished(() => speak('en'))
   await speak(language)

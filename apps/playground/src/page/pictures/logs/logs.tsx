@@ -4,7 +4,7 @@ import { createMemo, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import { createViews } from '../../app/looking.ts'
 import { epochVariable } from '../../stage/ink.ts'
-import { say, texts } from '../../texts.ts'
+import { sayName, texts } from '../../texts.ts'
 import { Participant } from '../participant.tsx'
 import type { Shot } from '../shot.ts'
 import { createSize } from '../size.ts'
@@ -58,7 +58,10 @@ export function Logs(props: { shot: Shot; isMain: boolean }): JSX.Element {
         when={table().conflicts[0]}
         fallback={
           <p class="meta">
-            {texts.pictures.logsHint(say(props.shot.run.opening.epoch), table().hasHidden)}
+            {texts.pictures.logsHint(
+              sayName('epoch', props.shot.run.opening.epoch),
+              table().hasHidden,
+            )}
           </p>
         }
       >

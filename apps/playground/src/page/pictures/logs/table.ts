@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import type { LogPointer, LogRow } from '@lockstep/sim'
-import { speakerOf } from '../../speech.ts'
-import { say, texts } from '../../texts.ts'
+import { sayLabel, speakerOf } from '../../speech.ts'
+import { texts } from '../../texts.ts'
 import type { Shot } from '../shot.ts'
 import { type Standing, standingOf } from '../standing.ts'
 import { type Column, columnsWithout } from './columns.ts'
@@ -181,7 +181,7 @@ function lineOf(
       column,
       is: isCommitted ? 'committed' : 'uncommitted',
       ...contentOf(shot, entry),
-      title: texts.pictures.entry(index, say(entry.text), isCommitted),
+      title: texts.pictures.entry(index, sayLabel(run, entry.text, entry.fact), isCommitted),
       isWrong: isCommitted && conflicts.includes(index),
       isInWindow: window !== undefined && window.from <= index && index <= window.to,
     }

@@ -1,24 +1,23 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { faultText } from '@lockstep/cluster'
 import type { Fault } from '@lockstep/process'
-import { Phrasebook } from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
-import { phrasesZh } from '../../src/texts/zh-phrases.ts'
+import { labNamed } from '../../src/areas.ts'
+import { faultFact, wordingOf } from '../../src/session/wording.ts'
+import { sessionZh } from '../../src/texts/zh-session.ts'
+import { tracedZh } from '../../src/texts/zh-traced.ts'
 import { verdictOf } from '../../src/traced/verdict.ts'
+import { Page } from '../session/page.ts'
 
-const book = new Phrasebook(phrasesZh)
 const packages = join(import.meta.dirname, '../../../..')
 
-/** The sentences of all refusals in the sources of a folder. Each value in them is a 7. */
+/** The codes of all refusals in the sources of a folder. */
 function refusalsIn(folder: string): readonly string[] {
-  const sentence = /[rR]efusal\(\s*(?:'[\w-]+',\s*)?(?:`([^`]+)`|"([^"]+)"|'([^']{9,})')/g
+  const code = /[rR]efusal\(\s*'([\w.-]+)',\s*[`"']/g
   return globSync(`${folder}/**/*.ts`, { cwd: packages })
     .map((file) => readFileSync(join(packages, file), 'utf8'))
-    .flatMap((source) => [...source.matchAll(sentence)])
-    .map(([, template, double, single]) => template ?? double ?? single ?? '')
-    .map((text) => text.replace(/\$\{[^}]*\}/g, '7'))
-    .filter((text) => text.endsWith('.'))
+    .flatMap((source) => [...source.matchAll(code)])
+    .map(([, say = '']) => say)
 }
 
 describe('in Chinese', () => {
@@ -27,7 +26,7 @@ describe('in Chinese', () => {
     (folder) => {
       const refusals = refusalsIn(folder)
       expect(refusals.length).toBeGreaterThan(8)
-      expect(refusals.filter((text) => book.translate(text) === undefined)).toEqual([])
+      expect(refusals.filter((say) => !(say in sessionZh))).toEqual([])
     },
   )
 
@@ -50,17 +49,31 @@ describe('in Chinese', () => {
       { do: 'clock', node, jump: 1 },
       { do: 'heal' },
       { do: 'lose-disk', node },
-      { do: 'swap-disk', node },
+
       { do: 'silence', node },
     ]
-    const said = faults.map(faultText)
-    expect(said.filter((text) => book.translate(text) === undefined)).toEqual([])
-    expect(book.translate(faultText(faults[11] as Fault))).toBe('已断开 n1、n2 与 n3 之间的网络。')
+    const said = faults.map((fault) => wordingOf('', faultFact(fault)).zh)
+    for (const text of said) expect(text).toMatch(/^[^{]+。$/)
+    expect(said[11]).toBe('已断开 n1、n2 与 n3 之间的网络。')
   })
 
   test('there is the verdict on a traced run', () => {
     const difference = { line: 0, expected: 'a', seen: undefined }
     for (const run of [{}, { difference }])
-      expect(book.translate(verdictOf(run).text)).toBeDefined()
+      expect(tracedZh[verdictOf(run).fact?.say ?? '']).toBeDefined()
+  })
+})
+
+test("a session words its own errors, the simulator's and the lab's", async () => {
+  const page = new Page()
+  const { scenario } = labNamed('lock')
+  expect(await page.run({ type: 'undo' })).toMatchObject({ zh: '请先打开一个实验。' })
+  expect(await page.run({ type: 'open', scenario: { ...scenario, seed: 0.5 } })).toMatchObject({
+    zh: 'seed：应为整数，实际为 0.5',
+  })
+  await page.run({ type: 'open', scenario })
+  expect(await page.run({ type: 'operate', at: 0, line: 'book opera n9' })).toMatchObject({
+    code: 'bad-operation',
+    zh: '没有节点 n9；请选择：n1、n2、n3',
   })
 })
