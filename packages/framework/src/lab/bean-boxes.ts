@@ -10,16 +10,22 @@ export function threeCaches(factory: DefaultBeanFactory): () => readonly TracedB
   onCall(factory['creator'], 'createBean', (creation) => {
     if (creation instanceof Creation && creation.home !== undefined) creations.push(creation)
   })
-  const box = (level: 1 | 2 | 3, note: string): TracedBox => ({
+  const box = (level: 1 | 2 | 3, note: string, noteId: string): TracedBox => ({
+    id: `level-${level}-cache`,
     title: `Level ${level} cache`,
     note,
+    noteId,
     rows: creations.flatMap((creation, i) => {
       if (levelOf(creation) !== level) return []
       const { name } = creation.definition
       return { name, value: level === 3 ? `() => ${name}` : name, colour: i + 1 }
     }),
   })
-  return () => [box(1, 'finished beans'), box(2, 'early references'), box(3, 'their factories')]
+  return () => [
+    box(1, 'finished beans', 'finished-beans'),
+    box(2, 'early references', 'early-references'),
+    box(3, 'their factories', 'factories'),
+  ]
 }
 
 /** Gives the store of a factory's singletons, from the creation of the first one on. */

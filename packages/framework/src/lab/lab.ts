@@ -11,7 +11,7 @@ import { propagation } from './experiments/propagation.ts'
 import { transactions } from './experiments/transactions.ts'
 import { en } from './words/en.ts'
 import { zh } from './words/zh.ts'
-import { phrases } from './words/zh/phrases.ts'
+import { translations } from './words/zh/translations.ts'
 
 /** All experiments, in the order for a newcomer. `trace` of `@lockstep/patterns/lab` runs them. */
 export const experiments: readonly TracedExperiment[] = [
@@ -29,5 +29,5 @@ export const experiments: readonly TracedExperiment[] = [
 /** What the experiments say to people, by language. */
 export const words: typeof patternWords = {
   en: { experiments: en },
-  zh: { experiments: zh, phrases },
+  zh: { experiments: zh, translations },
 }

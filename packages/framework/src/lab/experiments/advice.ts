@@ -80,7 +80,7 @@ const autoProxy: TracedExperiment = {
       'invokeInitMethods',
     ])
     factory.getBean('shop')
-    trace.scene('a bean without advice')
+    trace.scene('a bean without advice', 'bean-without-advice')
     factory.getBean('clock')
   },
   calls: `
@@ -160,7 +160,7 @@ const proxiedCall: TracedExperiment = {
     probe.watch('shop', Shop.prototype, ['sell', 'price'])
     probe.watch('aspect', aspect, ['around', 'before'])
     for (const kind of ['interface', 'subclass'] as const) {
-      trace.scene(`a proxy of the kind ${kind}`)
+      trace.scene(`a proxy of the kind ${kind}`, `${kind}-proxy`)
       const factory = advising(aspect, { kind })
       factory.register(beanMethod(Shop, [], () => new Shop(), { name: 'shop' }))
       onResult(factory.getBean(BeanPostProcessor), 'findEligibleAdvisors', (chains) => {

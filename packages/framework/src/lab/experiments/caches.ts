@@ -16,11 +16,18 @@ import { Probe } from '../probe.ts'
 type Results = ReadonlyMap<string, readonly Row[]>
 
 /** A cache key begins with the id of its statement. */
-function cacheBox(title: string, note: string, results: Results): TracedBox {
+function cacheBox(
+  level: 'First' | 'Second',
+  note: string,
+  noteId: string,
+  results: Results,
+): TracedBox {
   const idOf = (key: string): string => String((JSON.parse(key) as unknown[])[0])
   return {
-    title,
+    id: `${level.toLowerCase()}-level-cache`,
+    title: `${level}-level cache`,
     note,
+    noteId,
     rows: Array.from(results, ([key, [row]]) => priceRow(idOf(key), row?.['price'])),
   }
 }
@@ -96,22 +103,22 @@ const twoCaches: TracedExperiment = {
     probe.watch('firstLevelA', firstLevelOf(a), ['query'])
     probe.watch('firstLevelB', firstLevelOf(b), ['query'])
     trace.showing(() => [
-      cacheBox('First-level cache', 'session a only', firstLevelOf(a)['localCache']),
-      cacheBox('First-level cache', 'session b only', firstLevelOf(b)['localCache']),
-      cacheBox('Second-level cache', 'namespace tea', results),
+      cacheBox('First', 'session a only', 'session-a', firstLevelOf(a)['localCache']),
+      cacheBox('First', 'session b only', 'session-b', firstLevelOf(b)['localCache']),
+      cacheBox('Second', 'namespace tea', 'namespace-tea', results),
       dataSource.box(),
     ])
-    trace.scene('a reads twice')
+    trace.scene('a reads twice', 'read-twice')
     await a.selectOne(price, undefined)
     await a.selectOne(price, undefined)
-    trace.scene('b reads, and then commits')
+    trace.scene('b reads, and then commits', 'read-and-commit')
     await b.selectOne(price, undefined)
     await b.commit()
-    trace.scene('b changes the price')
+    trace.scene('b changes the price', 'b-changes-price')
     await b.update(reprice, { price: 6 })
     await a.selectOne(price, undefined)
     await b.commit()
-    trace.scene('a reads before and after it clears its cache')
+    trace.scene('a reads before and after it clears its cache', 'clear-cache')
     await a.selectOne(price, undefined)
     await a.clearCache()
     await a.selectOne(price, undefined)
@@ -229,14 +236,14 @@ const thirdParty: TracedExperiment = {
     }
     const [one, two] = [start('app1'), start('app2')]
     trace.showing(() => [
-      cacheBox('Second-level cache', 'a hash in Redis', resultsIn(hash)),
+      cacheBox('Second', 'a hash in Redis', 'hash-redis', resultsIn(hash)),
       dataSource.box(),
     ])
-    trace.scene('app1 reads, and then app2')
+    trace.scene('app1 reads, and then app2', 'app1-reads-app2')
     await one.session.selectOne(one.price, undefined)
     await one.session.commit()
     await two.session.selectOne(two.price, undefined)
-    trace.scene('app2 changes the price')
+    trace.scene('app2 changes the price', 'app2-changes-price')
     await two.session.update(two.reprice, { price: 6 })
     await two.session.commit()
     await one.session.selectOne(one.price, undefined)

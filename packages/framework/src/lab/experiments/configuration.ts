@@ -20,7 +20,7 @@ import { springNames } from '../spring-names.ts'
 
 function definitionsBox({ definitions }: DefaultBeanFactory): TracedBox {
   return {
-    title: 'Bean definitions',
+    id: 'bean-definitions', title: 'Bean definitions',
     rows: definitions.map(({ name, scope }) => ({ name, value: scope })),
   }
 }
@@ -70,9 +70,9 @@ const register: TracedExperiment = {
     const probe = new Probe(trace)
     const factory = probe.watch('factory', new DefaultBeanFactory(), ['register', 'getBean'])
     trace.showing(() => [definitionsBox(factory)])
-    trace.scene('a @Bean method')
+    trace.scene('a @Bean method', 'bean-method')
     factory.register(beanMethod(new Token('Shop'), [], () => ({})))
-    trace.scene('a @ComponentScan')
+    trace.scene('a @ComponentScan', 'componentscan')
     class Stock {
       count = 0
     }
@@ -80,12 +80,12 @@ const register: TracedExperiment = {
     const scanner = scannerOf({ 'stock.ts': { Stock }, 'tax.ts': { rate: 0.1 } })
     probe.watch('scanner', scanner, ['doScan', 'findCandidateComponents', 'getResources'])
     factory.register(...(await scanner.doScan('app')))
-    trace.scene('an @Import')
+    trace.scene('an @Import', 'import')
     const mail: Configuration = { beans: [beanMethod(new Token('Mailer'), [], () => ({}))] }
     load({ imports: [mail] }, { environment: new Environment(), beans: factory }, (found) => {
       for (const definition of found) factory.register(definition)
     })
-    trace.scene('a FactoryBean')
+    trace.scene('a FactoryBean', 'factorybean')
     class Connections {
       constructor() {
         probe.watch('connections', this, ['getObject'])
@@ -160,11 +160,11 @@ const factoryAndContext: TracedExperiment = {
       beanMethod(new Token('Shop'), [], createShop),
       existing(BeanPostProcessor, probe.watch('processor', processor, Object.keys(processor))),
     ]
-    trace.scene('a BeanFactory')
+    trace.scene('a BeanFactory', 'beanfactory')
     const factory = probe.watch('factory', new DefaultBeanFactory(), ['register', 'getBean'])
     factory.register(...beans)
     factory.getBean('shop')
-    trace.scene('an ApplicationContext')
+    trace.scene('an ApplicationContext', 'applicationcontext')
     const context = new ApplicationContext({ beans, messages: { en: { open: 'We are open' } } })
     probe.watch('context', context, ['refresh', 'getBean', 'getMessage'])
     context.addApplicationListener(
@@ -242,9 +242,9 @@ const springBoot: TracedExperiment = {
       await context.refresh()
       context.getBean(SOURCE)
     }
-    trace.scene('the application defines no DataSource')
+    trace.scene('the application defines no DataSource', 'default-data-source')
     await start({})
-    trace.scene('the application defines its own')
+    trace.scene('the application defines its own', 'own-data-source')
     await start({ beans: [own] })
   },
   calls: `

@@ -174,7 +174,7 @@ const getBean: TracedExperiment = {
     ])
     trace.showing(threeCaches(factory))
     factory.getBean('shop')
-    trace.scene('the program asks for the stock')
+    trace.scene('the program asks for the stock', 'program-asks-stock')
     factory.getBean('stock')
   },
   calls: `
@@ -233,16 +233,13 @@ const circle: TracedExperiment = {
     const probe = new Probe(trace)
     const [shop, stock] = [() => probe.called('shop', {}), () => probe.called('stock', {})]
     const cycles = {
-      'a cycle of properties': [
+      properties: [
         beanMethod(SHOP, [], shop, { properties: { stock: STOCK } }),
         beanMethod(STOCK, [], stock, { properties: { shop: SHOP } }),
       ],
-      'a cycle of constructors': [
-        beanMethod(SHOP, [STOCK], shop),
-        beanMethod(STOCK, [SHOP], stock),
-      ],
+      constructors: [beanMethod(SHOP, [STOCK], shop), beanMethod(STOCK, [SHOP], stock)],
     }
-    for (const [title, definitions] of Object.entries(cycles)) {
+    for (const [kind, definitions] of Object.entries(cycles)) {
       const factory = probe.watch('factory', new DefaultBeanFactory(), ['doGetBean'])
       probe.watch('creator', factory['creator'], [
         'createBeanInstance',
@@ -251,7 +248,7 @@ const circle: TracedExperiment = {
       ])
       factory.register(...definitions)
       trace.showing(threeCaches(factory))
-      trace.scene(title)
+      trace.scene(`a cycle of ${kind}`, `cycle-${kind}`)
       await Promise.allSettled([factory.getBeanAsync('shop')])
     }
   },

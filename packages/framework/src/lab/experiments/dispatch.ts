@@ -96,7 +96,7 @@ const twoRequests: TracedExperiment = {
     for (const adapter of dispatcher['strategies'].handlerAdapters)
       probe.watch('adapter', adapter, ['handle', 'invokeHandlerMethod', 'handleReturnValue'])
     await dispatcher.service(getRequest('/tea'))
-    trace.scene('the handler throws')
+    trace.scene('the handler throws', 'handler-throws')
     await dispatcher.service(getRequest('/cake'))
   },
   calls: `

@@ -37,6 +37,7 @@ function numbered(probe: Probe, name: string, settings: BeanSettings = {}): Bean
 
 function storeBox(
   title: string,
+  id: string,
   store: BeanStore | undefined,
   ...names: readonly string[]
 ): TracedBox {
@@ -44,7 +45,7 @@ function storeBox(
     const value = (store?.get(name) as Numbered | undefined)?.name
     return value === undefined ? [] : { name, value, colour: Number(value.at(-1)) }
   })
-  return { title, rows }
+  return { id, title, rows }
 }
 
 const scopes: TracedExperiment = {
@@ -90,18 +91,18 @@ const scopes: TracedExperiment = {
       })
     const singletons = singletonsOf(factory)
     trace.showing(() => [
-      storeBox('Singletons', singletons(), 'shop'),
-      storeBox('This request', current, 'form'),
-      storeBox("Ann's session", ann, 'cart'),
-      storeBox("Bob's session", bob, 'cart'),
+      storeBox('Singletons', 'singletons', singletons(), 'shop'),
+      storeBox('This request', 'this-request', current, 'form'),
+      storeBox("Ann's session", 'ann-session', ann, 'cart'),
+      storeBox("Bob's session", 'bob-session', bob, 'cart'),
     ])
-    trace.scene('singleton and prototype')
+    trace.scene('singleton and prototype', 'singleton-prototype')
     for (const name of ['shop', 'shop', 'receipt', 'receipt']) factory.getBean(name)
-    trace.scene("Ann's first request")
+    trace.scene("Ann's first request", 'ann-first-request')
     await serve(ann)
-    trace.scene("Ann's second request")
+    trace.scene("Ann's second request", 'ann-second-request')
     await serve(ann)
-    trace.scene("Bob's request")
+    trace.scene("Bob's request", 'bob-request')
     await serve(bob)
   },
   calls: `
@@ -172,7 +173,9 @@ const lazyBeans: TracedExperiment = {
     })
     probe.watch('context', context, ['refresh', 'getBean', 'close'])
     const singletons = singletonsOf(context['beanFactory'])
-    trace.showing(() => [storeBox('Singletons', singletons(), 'shop', 'report', 'receipt')])
+    trace.showing(() => [
+      storeBox('Singletons', 'singletons', singletons(), 'shop', 'report', 'receipt'),
+    ])
     await context.refresh()
     context.getBean('report')
     context.getBean('receipt')
@@ -261,6 +264,7 @@ const postConstruct: TracedExperiment = {
     probe.watch('factory', factory, ['getBean', 'close'])
     trace.showing(() => [
       {
+        id: 'fields-pool',
         title: 'Fields of the pool',
         rows: [{ name: '@Autowired dataSource', value: pool.dataSource }],
       },

@@ -78,20 +78,20 @@ const inContainer: TracedExperiment = {
         ),
       ],
     })
-    trace.scene('template method')
+    trace.scene('template method', 'template-method')
     await probe.watch('context', context, ['refresh']).refresh()
     probe.watch('context', context, ['getBean', 'publishEvent'])
     probe.watch('factory', context['beanFactory'], ['getBean'])
     probe.watch('parent', parent['beanFactory'], ['doGetBean'])
-    trace.scene('facade, factory and singleton')
+    trace.scene('facade, factory and singleton', 'facade-factory-singleton')
     context.getBean('shop')
     context.getBean('shop')
-    trace.scene('prototype')
+    trace.scene('prototype', 'prototype')
     context.getBean('basket')
     context.getBean('basket')
-    trace.scene('delegate and interpreter')
+    trace.scene('delegate and interpreter', 'delegate-interpreter')
     context.getBean('server')
-    trace.scene('observer')
+    trace.scene('observer', 'observer')
     context.addApplicationListener(
       Object,
       probe.wrap('bean', 'onEvent', () => undefined),

@@ -4,8 +4,8 @@ import { Probe } from '../probe.ts'
 import { SerialVariable } from '../serial-variable.ts'
 import { springNames } from '../spring-names.ts'
 
-function rowsBox(title: string, rows: readonly string[] = []): TracedBox {
-  return { title, rows: rows.map((name) => ({ name, colour: Number(name.at(-1)) })) }
+function rowsBox(title: string, id: string, rows: readonly string[] = []): TracedBox {
+  return { id, title, rows: rows.map((name) => ({ name, colour: Number(name.at(-1)) })) }
 }
 
 function fail(): never {
@@ -83,17 +83,17 @@ export const propagation: TracedExperiment = {
       write(`order ${order}`, 'required', then),
     )
     trace.showing(() => [
-      rowsBox('Committed rows', committed),
-      rowsBox('Outer transaction', open[0]),
-      rowsBox('Inner transaction', open[1]),
+      rowsBox('Committed rows', 'committed-rows', committed),
+      rowsBox('Outer transaction', 'outer-transaction', open[0]),
+      rowsBox('Inner transaction', 'inner-transaction', open[1]),
     ])
-    trace.scene('REQUIRED joins')
+    trace.scene('REQUIRED joins', 'required-joins')
     await Promise.allSettled([
       place(1, () => Promise.allSettled([save('coupon 1', 'required', fail)])),
     ])
-    trace.scene('NESTED sets a savepoint')
+    trace.scene('NESTED sets a savepoint', 'nested-sets-savepoint')
     await place(2, () => Promise.allSettled([save('coupon 2', 'nested', fail)]))
-    trace.scene('REQUIRES_NEW begins another transaction')
+    trace.scene('REQUIRES_NEW begins another transaction', 'requires-new')
     await Promise.allSettled([
       place(3, () => save('audit 3', 'requires-new', () => undefined).then(fail)),
     ])

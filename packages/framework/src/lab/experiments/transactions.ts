@@ -15,7 +15,7 @@ function balanceRows(balances: Balances | undefined): TracedBox['rows'] {
 function committedBox(balances: Balances): TracedBox {
   const total = balances.ann + balances.bob
   const sum = { name: 'ann + bob', value: String(total), isWrong: total !== 100 }
-  return { title: 'Committed rows', rows: [...balanceRows(balances), sum] }
+  return { id: 'committed-rows', title: 'Committed rows', rows: [...balanceRows(balances), sum] }
 }
 
 /** A transfer that commits, one that rolls back, and one that bypasses the proxy. */
@@ -87,13 +87,13 @@ export const transactions: TracedExperiment = {
     const pay = probe.wrap('proxy', 'pay', (amount: number) => proxy.pay(amount))
     trace.showing(() => [
       committedBox(committed),
-      { title: 'Open transaction', rows: balanceRows(open) },
+      { id: 'open-transaction', title: 'Open transaction', rows: balanceRows(open) },
     ])
-    trace.scene('the method returns')
+    trace.scene('the method returns', 'method-returns')
     await transfer(30)
-    trace.scene('the method throws')
+    trace.scene('the method throws', 'method-throws')
     await Promise.allSettled([transfer(50)])
-    trace.scene('a self-invocation')
+    trace.scene('a self-invocation', 'self-invocation')
     await Promise.allSettled([pay(50)])
   },
   calls: `
