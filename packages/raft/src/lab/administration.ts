@@ -1,9 +1,11 @@
 /** Changes the members of a live cluster: its configuration and its processes. */
-import { type Milliseconds, type NodeId, Refusal } from '@lockstep/process'
+import { type Fact, type Milliseconds, type NodeId, Refusal, withFact } from '@lockstep/process'
 import type { Administration, Fleet, Verb } from '@lockstep/sim'
 import { type Configuration, membersOf, type MembershipStep } from '../core/configuration.ts'
 import { StoreClient } from '../store/client.ts'
+import { english } from './english.ts'
 import { missingWithout } from './majority.ts'
+import { reportFailure } from './operation-reports.ts'
 
 const timeoutMs: Milliseconds = 5_000
 /** How long a change may wait for an obstacle that goes away by itself. */
@@ -52,11 +54,10 @@ class Members {
     if (!this.#isKnown(id)) await this.#fleet.start(id)
     const members = await this.#members()
     if (members.voters.includes(id)) return `${id} votes already.`
-    const again = `Add ${id} again to continue, or remove ${id}.`
     if (!membersOf(members).includes(id)) {
-      await this.#step({ type: 'add-learner', id }, `${id} runs, but is not a member. ${again}`)
+      await this.#step({ type: 'add-learner', id }, 'admin-not-added')
     }
-    await this.#step({ type: 'promote', id }, `${id} learns, but has no vote. ${again}`)
+    await this.#step({ type: 'promote', id }, 'admin-not-promoted')
     return `${id} runs, has caught up, and votes.`
   }
 
@@ -64,21 +65,20 @@ class Members {
   async leave(id: NodeId): Promise<string> {
     const members = await this.#members()
     const isMember = membersOf(members).includes(id)
-    if (!isMember && !this.#isKnown(id))
-      throw new Refusal('unknown-node', `There is no node ${id}.`)
+    if (!isMember && !this.#isKnown(id)) throw refusal('unknown-node', { id })
     this.#keepMajority(members.voters, id)
-    if (isMember) await this.#step({ type: 'remove', id }, `${id} is still a member.`)
+    if (isMember) await this.#step({ type: 'remove', id }, 'admin-not-removed')
     if (this.#isKnown(id)) await this.#fleet.end(id)
     return `${id} is no longer a member, and has ended. Its disk stays.`
   }
 
   async promote(id: NodeId): Promise<string> {
-    await this.#step({ type: 'promote', id }, 'Nothing was changed.')
+    await this.#step({ type: 'promote', id }, 'admin-unchanged')
     return `${id} votes.`
   }
 
   async demote(id: NodeId): Promise<string> {
-    await this.#step({ type: 'demote', id }, 'Nothing was changed.')
+    await this.#step({ type: 'demote', id }, 'admin-unchanged')
     return `${id} learns, and has no vote.`
   }
 
@@ -128,28 +128,24 @@ class Members {
     const running = new Map(this.#fleet.nodes().map(({ id, isRunning }) => [id, isRunning]))
     const silent = missingWithout(voters, without, (id) => running.get(id) ?? true)
     if (silent.length === 0) return
-    const them = silent.length === 1 ? 'it' : 'them'
-    throw new Refusal(
-      'no-majority',
-      `Without ${without} too few voters run to commit anything: ${silent.join(', ')} would be missing. Start ${them} first, or add a node.`,
-    )
+    throw refusal('no-majority', { without, silent })
   }
 
   async #members(): Promise<Configuration> {
     const members = await this.#store.try.members()
     if (members.type === 'ok') return members.value
-    throw new Refusal(
-      'no-leader',
-      'There is no leader now, and only a leader can list or change the members. Start nodes until a majority of the voters runs.',
-    )
+    throw refusal('no-leader')
   }
 
-  async #step(step: MembershipStep, otherwise: string): Promise<void> {
+  async #step(step: MembershipStep, stateCode: string): Promise<void> {
     const outcome = await this.#store.try.changeMembership({ steps: [step] }, { patienceMs })
     if (outcome.type === 'ok') return
     const text = `${outcome.text.charAt(0).toUpperCase()}${outcome.text.slice(1)}.`
-    if (outcome.type === 'unknown') throw new Refusal('unknown', text)
-    throw new Refusal(outcome.code, `${text} ${otherwise}`)
+    if (outcome.type === 'unknown')
+      throw withFact(new Refusal('unknown', text), { say: 'members.unknown' })
+    const state = { say: stateCode, id: step.id }
+    const fact = { say: 'members.refused', why: reportFailure(outcome), state }
+    throw withFact(new Refusal(outcome.code, `${text} ${english.say(state)}`), fact)
   }
 }
 
@@ -166,4 +162,9 @@ export function memberRows(
     ...leaving.map((id) => row(id, 'voter that leaves')),
     ...learners.map((id) => row(id, 'learner')),
   ]
+}
+
+function refusal(code: string, fields: Omit<Fact, 'say'> = {}): Refusal {
+  const fact = { ...fields, say: `admin-${code}` }
+  return withFact(new Refusal(code, english.say(fact)), fact)
 }

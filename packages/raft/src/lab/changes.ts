@@ -15,21 +15,6 @@ export interface MembersValue {
   readonly configuration: Configuration
 }
 
-/** 'n1, n2, n3; before n1, n2; learners n4'. */
-export function membersText({ voters, outgoing, learners }: Configuration): string {
-  const parts = [voters.join(', ')]
-  if (outgoing.length > 0) parts.push(`before ${outgoing.join(', ')}`)
-  if (learners.length > 0) parts.push(`learners ${learners.join(', ')}`)
-  return parts.join('; ')
-}
-
-/** 'add-learner n4, remove n2'. */
-export function changeText({ change }: ChangeOp, value?: MembersValue): string {
-  const steps = change.steps.map(({ type, id }) => `${type} ${id}`).join(', ') || 'nothing'
-  const asked = change.force === true ? `${steps}, by force` : steps
-  return value === undefined ? asked : `${asked} → ${membersText(value.configuration)}`
-}
-
 /**
  * Adds and removes nodes at random. Most changes have one step, and about `setShare` of them
  * replace a whole set of voters. If an earlier change was not carried out, the leader refuses many

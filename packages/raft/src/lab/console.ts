@@ -1,5 +1,6 @@
-import { consoleWords, plainWord } from '@lockstep/sim'
+import { consoleWords, type Label, plainWord } from '@lockstep/sim'
 import type { StoreOp } from '../store/operation.ts'
+import { english } from './english.ts'
 
 /** Examples of lines that the console understands. */
 export const consoleExamples: readonly string[] = [
@@ -21,14 +22,14 @@ export const consoleVerbs: Readonly<Record<string, string>> = {
   grant: 'grants lease 7 for 2000 ms',
 }
 
-const usages: ReadonlyMap<string, string> = new Map(
+const usages: ReadonlyMap<string, Label> = new Map(
   Object.entries({
     get: 'get KEY',
     put: 'put KEY VALUE',
     delete: 'delete KEY',
-    cas: 'cas KEY FROM TO, where - as FROM means a missing key',
-    range: 'range KEY END, for the keys from KEY up to, but not including, END',
-    grant: 'grant LEASE MS, where LEASE is a number from 1 on',
+    cas: { say: 'usage-cas' },
+    range: { say: 'usage-range' },
+    grant: { say: 'usage-grant' },
     revoke: 'revoke LEASE',
     'keep-alive': 'keep-alive LEASE',
     compact: 'compact REVISION',
@@ -44,10 +45,10 @@ export function parseOperation(line: string): StoreOp {
   const [verb = '', ...words] = consoleWords(line)
   const usage = usages.get(verb)
   if (usage === undefined) {
-    throw new Error(`there is no '${verb}'; try one of: ${consoleExamples.join(', ')}`)
+    throw english.error({ say: 'no-such-verb', verb, examples: consoleExamples })
   }
   const op = operationOf(verb, words) ?? countedOf(verb, words.map(plainWord).map(Number))
-  if (op === undefined) throw new Error(`expected: ${usage}`)
+  if (op === undefined) throw english.error({ say: 'bad-usage', usage })
   return op
 }
 

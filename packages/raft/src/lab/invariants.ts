@@ -29,7 +29,7 @@ import type { WalEntry } from '../core/persistent-state.ts'
 import type { Raft } from '../core/raft.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from '../core/term.ts'
 import { DiskFaults } from './disk-faults.ts'
-import { stated } from './english-fact.ts'
+import { english } from './english.ts'
 import { digestOf } from './state-digest.ts'
 
 /** The state of a node at the last check. */
@@ -349,5 +349,5 @@ function isSame(a: Entry, b: Entry): boolean {
 }
 
 function broken(invariant: string, fact: Fact): InvariantViolation {
-  return { invariant, ...stated(fact) }
+  return { invariant, ...english.stated(fact) }
 }

@@ -13,7 +13,7 @@ import type { Revision } from '../store/key-value.ts'
 import type { KvOp, KvValue, StoreOp, StoreValue, TxnOp } from '../store/operation.ts'
 import { isIn, type KeyRange } from '../store/range.ts'
 import { revisionOf, type WatchEvent } from '../store/watch-event.ts'
-import { stated } from './english-fact.ts'
+import { english } from './english.ts'
 
 /** A client asks its watcher for the next events. */
 interface WatchOp extends KeyRange {
@@ -70,7 +70,7 @@ function judgeStore(history: History<LabOp, LabValue>): Verdict | undefined {
     return {
       is: 'unknown',
       by: 'linearizability',
-      ...stated({ say: 'txn-not-judged', id: unclear }),
+      ...english.stated({ say: 'txn-not-judged', id: unclear }),
     }
   }
   const judged = new Map<number, SeveralKeysOp>()
@@ -213,7 +213,7 @@ function judgeWatches(history: History<LabOp, LabValue>): Verdict | undefined {
   if (spans.length === 0) return undefined
   return {
     is: 'holds',
-    ...stated({ say: 'watches-complete', answers: spans.length, revisions: seen.size }),
+    ...english.stated({ say: 'watches-complete', answers: spans.length, revisions: seen.size }),
   }
 }
 
@@ -257,5 +257,10 @@ function listOf({ text }: Sighting): readonly string[] {
 }
 
 function violated(fact: Fact, operations: readonly number[]): Verdict {
-  return { is: 'violated', by: 'watches', ...stated(fact), operations: [...new Set(operations)] }
+  return {
+    is: 'violated',
+    by: 'watches',
+    ...english.stated(fact),
+    operations: [...new Set(operations)],
+  }
 }

@@ -12,6 +12,7 @@ import { storeShapes } from '../store/shapes.ts'
 import { administer } from './administration.ts'
 import { consoleExamples, consoleVerbs, parseOperation } from './console.ts'
 import { DiskFaults } from './disk-faults.ts'
+import { english } from './english.ts'
 import { experiments } from './experiments.ts'
 import { exploring } from './exploring/exploring.ts'
 import { flaws } from './flaws.ts'
@@ -22,6 +23,7 @@ import { judges, type LabOp, type LabValue } from './judges.ts'
 import { knobs } from './knobs.ts'
 import { measuresOf } from './measures.ts'
 import { places } from './flaw-scenarios.ts'
+import { reportOperation } from './operation-reports.ts'
 import { portrait } from './portraits.ts'
 import { report } from './reports.ts'
 import { configSchema, operationSchema } from './schemas.ts'
@@ -32,13 +34,7 @@ import { strangers } from './strangers.ts'
 import { reportStep } from './step-reports.ts'
 import { textbookMarks } from './textbook/settings.ts'
 import { words } from './words.ts'
-import {
-  finalReads,
-  generateWork,
-  labOperationText,
-  type RaftLabConfig,
-  runClient,
-} from './work.ts'
+import { finalReads, generateWork, type RaftLabConfig, runClient } from './work.ts'
 
 export { memberRows } from './administration.ts'
 export { experiments, newcomer } from './deprecated.ts'
@@ -139,10 +135,11 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   judges,
   experiments,
   words,
-  operation: labOperationText,
+  operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
   views: {
     legend,
+    reportOperation,
     glyph,
     summary,
     log: logRows,

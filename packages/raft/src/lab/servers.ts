@@ -1,4 +1,4 @@
-import type { NodeId } from '@lockstep/process'
+import { type NodeId, worded } from '@lockstep/process'
 import { nodeIds, type ResolvedScenario, ScenarioError, type ServerDefinition } from '@lockstep/sim'
 import type { RaftConfig } from '../core/config.ts'
 import { paper, type Rules } from '../core/rules.ts'
@@ -44,7 +44,11 @@ const bootstrapDelayMs = 500
 export function servers(scenario: Scenario, own: Partial<Rules> = {}): ServerDefinition[] {
   const { nodes, config, flaws: broken } = scenario
   if (config.textbook !== undefined && broken.length > 0) {
-    throw new ScenarioError('flaws', 'no flaws in the protocol of a textbook', broken)
+    throw new ScenarioError(
+      'flaws',
+      worded('scenario.no-flaws', 'no flaws in the protocol of a textbook'),
+      broken,
+    )
   }
   if (config.textbook !== undefined) return textbookServers(nodeIds(nodes), config)
   const founders = foundersOf(scenario)

@@ -1,10 +1,8 @@
-import type { FollowerLog, Legend, LogRow, Summary } from '@lockstep/sim'
-import type { Command } from '../core/command.ts'
-import type { StoreOp, StoreValue } from '../store/operation.ts'
-import { answerText, askedText } from '../store/text.ts'
+import type { FollowerLog, Label, Legend, LogRow, Summary } from '@lockstep/sim'
 import type { StoreView } from '../store/view.ts'
-import { membersText } from './changes.ts'
+import { english } from './english.ts'
 import { commandLabel } from './labels.ts'
+import { reportCommand } from './operation-reports.ts'
 
 /** The meaning of the shapes and colours in this lab. */
 export const legend: Legend = {
@@ -53,7 +51,7 @@ export function logRows(view: unknown): readonly LogRow[] {
   return log.map(({ index, term, command }) => ({
     index,
     epoch: term,
-    text: commandText(command),
+    ...textOf(reportCommand(command)),
     short: commandLabel(command),
     ...(command.type !== 'operate' && command.type !== 'noop' && { isRoutine: true }),
   }))
@@ -65,18 +63,7 @@ export function followerLogs(view: unknown): readonly FollowerLog[] {
   return role === 'leader' ? followers.map(({ id, match, next }) => ({ id, match, next })) : []
 }
 
-/** An operation as text, with its value once that is known: 'put x = 3', 'get x → 3'. */
-export function operationText(op: StoreOp, value?: StoreValue): string {
-  const asked = askedText(op)
-  return value === undefined || value.type === 'done' ? asked : `${asked} → ${answerText(value)}`
-}
-
 /** The command of an entry in a few words. */
-function commandText(command: Command<StoreOp>): string {
-  if (command.type === 'noop') return 'no-op'
-  if (command.type === 'tick') return 'let time pass'
-  if (command.type === 'limits') return 'new limits'
-  if (command.type === 'open') return 'open a session'
-  if (command.type === 'configure') return `members: ${membersText(command.configuration)}`
-  return askedText(command.op)
+function textOf(label: Label): Pick<LogRow, 'text' | 'fact'> {
+  return typeof label === 'string' ? { text: label } : english.stated(label)
 }

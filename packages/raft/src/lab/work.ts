@@ -1,4 +1,4 @@
-import type { Milliseconds, NodeId } from '@lockstep/process'
+import type { Fact, Milliseconds, NodeId } from '@lockstep/process'
 import {
   type ClientSeat,
   type Draw,
@@ -12,13 +12,14 @@ import { TryStoreClient } from '../store/client/try-client.ts'
 import type { StoreConfig } from '../store/config.ts'
 import type { RaftConfig } from '../core/config.ts'
 import type { Revision } from '../store/key-value.ts'
-import { type Compare, readIn, type StoreOp, type StoreValue } from '../store/operation.ts'
+import { type Compare, readIn, type StoreOp } from '../store/operation.ts'
 import { everyKey } from '../store/range.ts'
-import { type ChangeOp, changeText, drawChanges } from './changes.ts'
+import { type ChangeOp, drawChanges } from './changes.ts'
+import { english } from './english.ts'
 import { knobs } from './knobs.ts'
 import { type LabOp, type LabValue, leasedPrefix } from './judges.ts'
+import { reportFailure } from './operation-reports.ts'
 import type { TextbookSettings } from './textbook/settings.ts'
-import { operationText } from './views.ts'
 
 /** The settings of the nodes and of the clients. */
 export interface RaftLabConfig extends RaftConfig, StoreConfig {
@@ -124,18 +125,19 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
   })
   const client = new TryStoreClient(connection)
   let next: Revision = 1
+  const fail = (id: number, fact: Fact): void => record.fail(id, english.say(fact), fact)
   const watch = async (op: LabOp): Promise<void> => {
     const id = record.invoke(op)
     const from = next
     if (connection.client.nodes.founding === undefined && (await client.members()).type !== 'ok')
-      return record.fail(id, 'no answer')
+      return fail(id, { say: 'no-response' })
     const watcher = connection.watcher(everyKey, {}, from)
     // One slow message is no sign of a dead watch, so the final reader asks again.
     const until = port.elapsed() + (port.id === finalReaderId ? scenario.work.timeoutMs : 0)
     let answer = await watcher.ask()
     while (answer === undefined && port.elapsed() < until) answer = await watcher.ask()
-    if (answer === undefined) return record.fail(id, 'no answer')
-    if (answer.type === 'refused') return record.fail(id, answer.text)
+    if (answer === undefined) return fail(id, { say: 'no-response' })
+    if (answer.type === 'refused') return fail(id, { say: 'failed.watch', text: answer.text })
     if (answer.type === 'compacted') {
       next = Math.max(next, answer.compacted)
       return record.ok(id, { type: 'watch-compacted', compacted: answer.compacted })
@@ -146,13 +148,12 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
   }
   const change = async (op: ChangeOp): Promise<void> => {
     const id = record.invoke(op)
-    if (!survivesChanges(scenario.config))
-      return record.fail(id, 'a change of the members needs preVote and checkQuorum')
+    if (!survivesChanges(scenario.config)) return fail(id, { say: 'why-unsafe-change' })
     const outcome = await client.changeMembership(op.change)
     if (outcome.type === 'ok') {
       record.ok(id, { type: 'members', configuration: outcome.value })
-    } else if (outcome.type === 'failed') record.fail(id, outcome.text)
-    else record.info(id, outcome.text)
+    } else if (outcome.type === 'failed') record.fail(id, outcome.text, reportFailure(outcome))
+    else record.info(id, outcome.text, reportFailure(outcome))
   }
   const reading = readsFrom === 'any' ? { from: readsFrom } : undefined
   const began = port.elapsed()
@@ -168,8 +169,8 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
       outcome.type === 'failed' &&
       (readIn(op) !== undefined || scenario.net.duplicate === 0)
     ) {
-      record.fail(id, outcome.text)
-    } else record.info(id, outcome.text)
+      record.fail(id, outcome.text, reportFailure(outcome))
+    } else record.info(id, outcome.text, reportFailure(outcome))
   }
   const left = operations.values()
   const work = async (): Promise<void> => {
@@ -198,7 +199,8 @@ async function awaitEndOfLeases(
     if (areNone) return record.ok(id, { type: 'leases', revision: 0, leases: [] })
     await port.sleep(leasesPauseMs)
   }
-  record.fail(id, 'there are still leases')
+  const fact = { say: 'why-leases-left' }
+  record.fail(id, english.say(fact), fact)
 }
 
 /** The longest lease of drawn work. A person may grant one that outlives the run. */
@@ -285,25 +287,4 @@ export function finalReads(work: readonly LabOp[]): readonly LabOp[] {
   const areShort = grants.every(({ ttlMs }) => ttlMs <= drawnTtlMsMax)
   if (grants.length > 0 && areShort) reads.push({ type: 'leases-end' })
   return reads
-}
-
-/** An operation as text, with its value once that is known. */
-export function labOperationText(op: LabOp, value?: LabValue): string {
-  if (op.type === 'change') {
-    return changeText(op, value?.type === 'members' ? value : undefined)
-  }
-  if (op.type === 'leases-end') return 'wait until no lease is left'
-  if (op.type !== 'watch') return operationText(op, isOfStore(value) ? value : undefined)
-  if (value?.type === 'watch-compacted') return `watch → compacted at ${value.compacted}`
-  if (value?.type !== 'watched') return 'watch'
-  const { events, from, next } = value
-  if (events.length === 0) return 'watch → nothing'
-  const texts = events.map((event) =>
-    event.type === 'put' ? `${event.kv.key} = ${event.kv.value}` : `${event.key} removed`,
-  )
-  return `watch → ${texts.join(', ')} (revisions ${from} to ${next - 1})`
-}
-
-function isOfStore(value: LabValue | undefined): value is StoreValue | undefined {
-  return value === undefined || !['watched', 'watch-compacted', 'members'].includes(value.type)
 }

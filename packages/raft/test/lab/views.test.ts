@@ -6,7 +6,7 @@ import { glyph } from '../../src/lab/glyph.ts'
 import { raftLab } from '../../src/lab/lab.ts'
 import { portrait } from '../../src/lab/portraits.ts'
 import { report } from '../../src/lab/reports.ts'
-import { logRows, operationText, summary } from '../../src/lab/views.ts'
+import { logRows, summary } from '../../src/lab/views.ts'
 import { entryOf } from '../../src/core/testing/index.ts'
 import { StoreCluster as Cluster } from '../store-hosts.ts'
 
@@ -128,7 +128,7 @@ describe('the stage', () => {
       'cas x: nothing to 1 → swapped',
     ],
   ])('tells %j with %j as %s', (op, value, text) => {
-    expect(operationText(op, value)).toBe(text)
+    expect(raftLab.views.operation(op, value)).toBe(text)
   })
 })
 

@@ -41,6 +41,8 @@ export type Outcome<Value = unknown, Code extends string = FailureCode> =
       readonly text: string
       /** The leader, as far as the last node knows that was asked. */
       readonly leader?: NodeId
+      /** The numbers that `text` names: a size and its limit, or the readable revisions. */
+      readonly limits?: Readonly<Partial<Record<'bytes' | 'max' | 'from' | 'to', number>>>
     }
   /** The command may have had an effect, or may still have one. */
   | {
@@ -88,10 +90,8 @@ export function failureOf({ result, maybe }: Answer): Failed {
   }
   if (result.type === 'too-large') {
     const { bytes, bytesMax } = result
-    return failed(
-      'too-large',
-      `the command has ${bytes} bytes and the log takes at most ${bytesMax}: split it, or raise entryBytesMax on all nodes and clients`,
-    )
+    const text = `the command has ${bytes} bytes and the log takes at most ${bytesMax}: split it, or raise entryBytesMax on all nodes and clients`
+    return { ...failed('too-large', text), limits: { bytes, max: bytesMax } }
   }
   if (result.type === 'malformed') return malformed(result.text)
   if (result.type === 'transferring') {

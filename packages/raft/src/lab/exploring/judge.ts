@@ -15,7 +15,7 @@ import type { Fact, NodeId } from '@lockstep/process'
 import type { InvariantViolation, Observation } from '@lockstep/sim'
 import type { ClientReply, ClientRequest } from '../../core/messages.ts'
 import type { StoreOp, StoreValue } from '../../store/operation.ts'
-import { stated } from '../english-fact.ts'
+import { english } from '../english.ts'
 import type { RaftLook } from './look.ts'
 import { plainId } from './requests.ts'
 
@@ -47,7 +47,7 @@ export function judge(seen: Seen, past: Past): Found {
 }
 
 function broken(invariant: string, fact: Fact): InvariantViolation {
-  return { invariant, ...stated(fact) }
+  return { invariant, ...english.stated(fact) }
 }
 
 /** The value that the past has under a key. The first value stays. */

@@ -3,7 +3,7 @@ import { elections } from './zh/elections.ts'
 import { glossary } from './zh/glossary.ts'
 import { leadership } from './zh/leadership.ts'
 import { membership } from './zh/membership.ts'
-import { phrases } from './zh/phrases.ts'
+import { translations } from './zh/translations.ts'
 import { reads } from './zh/reads.ts'
 import { replication } from './zh/replication.ts'
 import { sentences } from './zh/sentences.ts'
@@ -32,5 +32,5 @@ export const zh: AreaWords = {
   },
   glossary,
   sentences,
-  phrases,
+  translations,
 }

@@ -57,11 +57,12 @@ export function mismatched(asked: string, answered: string): StoreOutcome<never>
 /** The outcome of an operation that the store refused. */
 export function refusedOutcome(refused: Refused): StoreOutcome<never> {
   const { code, revision, compacted, max } = refused
-  const where =
-    code === 'compacted' || code === 'future-revision'
-      ? `; revisions ${Math.max(1, compacted)} to ${revision} can be read`
-      : max === undefined
-        ? ''
-        : `; the most is ${max}${code === 'too-large' || code === 'no-space' ? ' bytes' : ''}`
-  return { type: 'failed', code, text: `nothing was done: ${texts[code]}${where}` }
+  if (code === 'compacted' || code === 'future-revision') {
+    const limits = { from: Math.max(1, compacted), to: revision }
+    const text = `${texts[code]}; revisions ${limits.from} to ${revision} can be read`
+    return { ...failed(code, text), limits }
+  }
+  if (max === undefined) return failed(code, texts[code])
+  const unit = code === 'too-large' || code === 'no-space' ? ' bytes' : ''
+  return { ...failed(code, `${texts[code]}; the most is ${max}${unit}`), limits: { max } }
 }

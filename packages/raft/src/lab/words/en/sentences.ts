@@ -248,5 +248,62 @@ const verdicts: Sentences = {
   'watch-missed': 'Watches: a watcher did not see {change} at revision {revision}',
 }
 
+/** Operations, their results and their errors. */
+const operations: Sentences = {
+  'usage-cas': 'cas KEY FROM TO, where - as FROM means a missing key',
+  'usage-range': 'range KEY END, for the keys from KEY up to, but not including, END',
+  'usage-grant': 'grant LEASE MS, where LEASE is a number from 1 on',
+  'op-nothing': 'nothing',
+  'op-members': 'members: {members}',
+  'op-cas': 'cas {key}: {from} to {to}',
+  'op-grant': 'grant a lease of {ms} ms',
+  'op-alarm': 'raise the NOSPACE alarm',
+  'op-disarm': 'clear the NOSPACE alarm',
+  'op-publish': 'publish the URLs of {member}',
+  'op-forced': '{steps}, by force',
+  'op-range-all': 'range all keys',
+  'op-txn': 'txn {steps|, }',
+  'op-if': 'txn if {conditions| and } then {steps|, }',
+  'op-else': '{txn} else {steps|, }',
+  'op-version': '{key} version {test}',
+  'op-deleted': 'deleted',
+  'op-absent': 'was not there',
+  'op-swapped': 'swapped',
+  'op-not-swapped': 'not swapped',
+  'op-deleted-keys': '{n} deleted',
+  'op-branch': '{branch} {results|; };',
+  'op-granted': 'lease {lease} for {ms} ms',
+  'op-no-lease': 'no such lease',
+  'op-ttl': '{ms} of {granted} ms',
+  'op-none': 'none',
+  'op-compacted': 'compacted at {revision}',
+  'op-removed': '{key} removed',
+  'op-events': '{events|, } (revisions {from} to {to})',
+  'op-done': 'done',
+  'op-joint': '{voters|, }; before {outgoing|, }',
+  'op-learners': '{voters|, }; learners {learners|, }',
+  'op-noop': 'no-op',
+  'op-tick': 'let time pass',
+  'op-limits': 'new limits',
+  'op-open': 'open a session',
+  'op-revoke': 'revoke lease {lease}',
+  'op-keep-alive': 'keep lease {lease} alive',
+  'op-time-to-live': 'time to live of lease {lease}',
+  'op-leases': 'list leases',
+  'op-leases-end': 'wait until no lease is left',
+  'op-watch': 'watch',
+  'why-unsafe-change': 'a change of the members needs preVote and checkQuorum',
+  'why-leases-left': 'there are still leases',
+  'admin-not-added': '{id} runs, but is not a member. Add {id} again to continue, or remove {id}.',
+  'admin-not-promoted': '{id} learns, but has no vote. Add {id} again to continue, or remove {id}.',
+  'admin-not-removed': '{id} is still a member.',
+  'admin-unchanged': 'Nothing was changed.',
+  'admin-unknown-node': 'There is no node {id}.',
+  'admin-no-majority':
+    'Without {without} too few voters run to commit anything: {silent|, } would be missing. Start {silent?it|them} first, or add a node.',
+  'admin-no-leader':
+    'There is no leader now, and only a leader can list or change the members. Start nodes until a majority of the voters runs.',
+}
+
 /** The labels and sentences of the lab's facts, in English. */
-export const sentences: Sentences = { ...labels, ...marks, ...steps, ...verdicts }
+export const sentences: Sentences = { ...labels, ...marks, ...steps, ...verdicts, ...operations }

@@ -1,0 +1,148 @@
+/** Operations, their results and log entries as facts. What a person can type stays a string. */
+import type { Fact } from '@lockstep/process'
+import { type Label, withResult } from '@lockstep/sim'
+import type { Failure } from '../core/client/outcome.ts'
+import type { Command } from '../core/command.ts'
+import type { Configuration } from '../core/configuration.ts'
+import type { Compare, StoreOp, TxnStep, TxnStepResult } from '../store/operation.ts'
+import { everyKey } from '../store/range.ts'
+import { rangeText } from '../store/text.ts'
+import type { LabOp, LabValue } from './judges.ts'
+
+const nothing = { say: 'op-nothing' }
+const signs = { equal: '=', 'not-equal': '≠', less: '<', greater: '>' } as const
+
+/** An operation and, once it is known, its result. */
+export function reportOperation(op: LabOp, value?: LabValue): Label {
+  if (value === undefined || value.type === 'done' || op.type === 'leases-end') return requestOf(op)
+  return withResult(requestOf(op), resultOf(value))
+}
+
+/** The command of a log entry. */
+export function reportCommand(command: Command<StoreOp>): Label {
+  if (command.type === 'operate') return requestOf(command.op)
+  if (command.type !== 'configure') return { say: `op-${command.type}` }
+  return { say: 'op-members', members: membersOf(command.configuration) }
+}
+
+function requestOf(op: LabOp): Label {
+  switch (op.type) {
+    case 'get':
+    case 'delete':
+      return `${op.type} ${op.key}`
+    case 'put':
+      return `put ${op.key} = ${op.value}`
+    case 'increment':
+      return `${op.key} += ${op.by}`
+    case 'cas':
+      return { say: 'op-cas', key: op.key, from: op.from ?? nothing, to: op.to }
+    case 'range':
+    case 'txn':
+      return stepOf(op)
+    case 'compact':
+      return `compact ${op.revision}`
+    case 'grant':
+      return { say: 'op-grant', ms: op.ttlMs }
+    case 'revoke':
+    case 'keep-alive':
+    case 'time-to-live':
+      return { say: `op-${op.type}`, lease: op.lease }
+    case 'alarm':
+      return op.noSpace ? { say: 'op-alarm' } : { say: 'op-disarm' }
+    case 'publish':
+      return { say: 'op-publish', member: op.member.id }
+    case 'change': {
+      const steps = op.change.steps.map(({ type, id }) => `${type} ${id}`).join(', ') || nothing
+      return op.change.force === true ? { say: 'op-forced', steps } : steps
+    }
+    default:
+      return { say: `op-${op.type}` }
+  }
+}
+
+function stepOf(step: TxnStep): Label {
+  if (step.type === 'delete-range') return `delete ${rangeText(step)}`
+  if (step.type === 'range') {
+    if (step.revision !== undefined) return `range ${rangeText(step)} at ${step.revision}`
+    const isAll = step.key === everyKey.key && step.end === everyKey.end
+    return isAll ? { say: 'op-range-all' } : `range ${rangeText(step)}`
+  }
+  if (step.type === 'put') {
+    const put = step.value === undefined ? `put ${step.key}` : `put ${step.key} = ${step.value}`
+    return step.lease === undefined ? put : `${put} with lease ${step.lease}`
+  }
+  const steps = step.success.length === 0 ? nothing : step.success.map(stepOf)
+  if (step.compare.length === 0) return { say: 'op-txn', steps }
+  const txn = { say: 'op-if', conditions: step.compare.map(conditionOf), steps }
+  return step.failure.length === 0 ? txn : { say: 'op-else', txn, steps: step.failure.map(stepOf) }
+}
+
+function conditionOf(compare: Compare): Label {
+  const [key, test] = [rangeText(compare), `${signs[compare.is]} ${compare.than}`]
+  if (compare.target === 'version') return { say: 'op-version', key, test }
+  return compare.target === 'value' ? `${key} ${test}` : `${key} ${compare.target} ${test}`
+}
+
+function resultOf(value: LabValue | TxnStepResult): Label {
+  switch (value.type) {
+    case 'value':
+      return value.value ?? nothing
+    case 'deleted':
+      return value.existed ? { say: 'op-deleted' } : { say: 'op-absent' }
+    case 'increment':
+      return String(value.count)
+    case 'swapped':
+      return value.swapped ? { say: 'op-swapped' } : { say: 'op-not-swapped' }
+    case 'range':
+      return value.kvs.map((kv) => `${kv.key} = ${kv.value}`).join(', ') || String(value.count)
+    case 'delete-range':
+      return { say: 'op-deleted-keys', n: value.deleted }
+    case 'txn': {
+      const branch = value.succeeded ? 'then' : 'else'
+      const results = value.results.map(resultOf)
+      return results.length === 0 ? branch : { say: 'op-branch', branch, results }
+    }
+    case 'grant':
+      return { say: 'op-granted', lease: value.lease, ms: value.ttlMs }
+    case 'keep-alive':
+      return value.ttlMs === 0 ? { say: 'op-no-lease' } : `${value.ttlMs} ms`
+    case 'time-to-live':
+      if (value.ttlMs < 0) return { say: 'op-no-lease' }
+      return { say: 'op-ttl', ms: value.ttlMs, granted: value.grantedMs }
+    case 'leases':
+      return value.leases.join(', ') || { say: 'op-none' }
+    case 'refused':
+      return `refused: ${value.code}`
+    case 'members':
+      return membersOf(value.configuration)
+    case 'watch-compacted':
+      return { say: 'op-compacted', revision: value.compacted }
+    case 'watched': {
+      const events = value.events.map((event) =>
+        event.type === 'put'
+          ? `${event.kv.key} = ${event.kv.value}`
+          : { say: 'op-removed', key: event.key },
+      )
+      if (events.length === 0) return nothing
+      return { say: 'op-events', events, from: value.from, to: value.next - 1 }
+    }
+    default:
+      return { say: 'op-done' }
+  }
+}
+
+function membersOf({ voters, outgoing, learners }: Configuration): Label {
+  const joint = outgoing.length === 0 ? voters.join(', ') : { say: 'op-joint', voters, outgoing }
+  if (learners.length === 0) return joint
+  return { say: 'op-learners', voters: outgoing.length === 0 ? voters : joint, learners }
+}
+
+/** An error of the client library, by its code and fields. */
+export function reportFailure(failure: Failure<string>): Fact {
+  const { type, code, text } = failure
+  if (type === 'unknown') return { say: `unknown.${code}`, text }
+  const { leader, limits } = failure
+  const variant =
+    leader === undefined ? (limits?.bytes === undefined ? '' : '-command') : '-with-leader'
+  return { say: `failed.${code}${variant}`, text, ...limits, ...(leader && { leader }) }
+}
