@@ -1,5 +1,6 @@
 import type { KvValue } from '@lockstep/check'
-import { consoleWords, plainWord } from '@lockstep/sim'
+import { consoleWords, type Label, plainWord, withResult } from '@lockstep/sim'
+import { english } from './reports.ts'
 import type { LabOp, LabValue } from './work.ts'
 
 /** How each line is typed, and how many words follow the verb. */
@@ -8,7 +9,7 @@ const usages = {
   peek: ['peek KEY', 1],
   put: ['put KEY VALUE', 2],
   delete: ['delete KEY', 1],
-  cas: ['cas KEY FROM TO, where - as FROM means a missing key', 3],
+  cas: [{ say: 'usage-cas' }, 3],
 } as const
 
 /** Examples of lines that the console understands. */
@@ -37,10 +38,10 @@ export const consoleVerbs: Readonly<Record<keyof typeof usages, string>> = {
 export function parseOperation(line: string): LabOp {
   const [verb = '', ...words] = consoleWords(line)
   if (!isVerb(verb)) {
-    throw new Error(`there is no '${verb}'; try one of: ${consoleExamples.join(', ')}`)
+    throw english.error({ say: 'no-such-verb', verb, examples: consoleExamples })
   }
   const [usage, arity] = usages[verb]
-  if (words.length !== arity) throw new Error(`expected: ${usage}`)
+  if (words.length !== arity) throw english.error({ say: 'bad-usage', usage })
   const [key = '', second = '', to = ''] = words
   if (verb === 'put') return { type: verb, key, value: second }
   if (verb !== 'cas') return { type: verb, key }
@@ -52,15 +53,23 @@ function isVerb(word: string): word is keyof typeof usages {
 }
 
 /** An operation as text, with its answer once that is known: 'put x = 3', 'get x → 3'. */
-export function operationText(op: LabOp, value?: LabValue): string {
-  const answer = value === undefined ? '' : answerText(value.answer)
-  if (op.type === 'put') return `put ${op.key} = ${op.value}${answer}`
-  if (op.type === 'cas') return `cas ${op.key} = ${op.from ?? '-'} to ${op.to}${answer}`
-  return `${op.type} ${op.key}${answer}`
+export function reportOperation(op: LabOp, value?: LabValue): Label {
+  const result = value && resultOf(value.answer)
+  return result === undefined ? requestText(op) : withResult(requestText(op), result)
 }
 
-function answerText(answer: KvValue): string {
-  if (answer.type === 'value') return ` → ${answer.value ?? 'missing'}`
-  if (answer.type === 'deleted') return answer.existed ? ' → deleted' : ' → missing'
-  return answer.type === 'swapped' ? ` → ${answer.swapped ? 'swapped' : 'not swapped'}` : ''
+/** An operation as a command, which is the same in every language. */
+export function requestText(op: LabOp): string {
+  if (op.type === 'put') return `put ${op.key} = ${op.value}`
+  return op.type === 'cas'
+    ? `cas ${op.key} = ${op.from ?? '-'} to ${op.to}`
+    : `${op.type} ${op.key}`
+}
+
+function resultOf(answer: KvValue): Label | undefined {
+  if (answer.type === 'value') return answer.value ?? { say: 'op-missing' }
+  if (answer.type === 'deleted')
+    return answer.existed ? { say: 'op-deleted' } : { say: 'op-missing' }
+  if (answer.type !== 'swapped') return undefined
+  return answer.swapped ? { say: 'op-swapped' } : { say: 'op-not-swapped' }
 }

@@ -4,12 +4,13 @@ import { zabDefaults } from '../core/config.ts'
 import { marks } from '../core/marks.ts'
 import type { Rules } from '../core/rules.ts'
 import type { ZabView } from '../core/view.ts'
-import { consoleExamples, consoleVerbs, operationText, parseOperation } from './console.ts'
+import { consoleExamples, consoleVerbs, parseOperation, reportOperation } from './console.ts'
 import { experiments } from './experiments.ts'
 import { exploring } from './exploring.ts'
 import { flaws, serversWith } from './flaws.ts'
 import { ZabInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
+import { english } from './reports.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { faults, settings } from './settings.ts'
 import { areSpare, losableDisks, membersOf } from './spare-disks.ts'
@@ -92,14 +93,14 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   judges,
   experiments,
   words,
-  operation: operationText,
+  operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
   // Real disks stall sometimes, and a busy machine answers late.
   live: {
     config: { ...zabDefaults, attemptTimeoutMs: 2000 },
     bootstrapping: (config, options) => ({ ...config, ...options }),
   },
-  views: { ...serverViews, glyph, log: logRows, portrait },
+  views: { ...serverViews, reportOperation, glyph, log: logRows, portrait },
 })
 
 /** The lab with some rules of the paper replaced by your own. */

@@ -2,7 +2,7 @@ import type { FollowerLog, Legend, LogRow, Summary } from '@lockstep/sim'
 import type { Standing } from '../core/messages.ts'
 import type { ZabView } from '../core/view.ts'
 import { zxidText } from '../core/zxid.ts'
-import { operationText } from './console.ts'
+import { requestText } from './console.ts'
 import type { LabView } from './shown-state.ts'
 import { shortOperation } from './labels.ts'
 import type { LabOp } from './work.ts'
@@ -64,7 +64,7 @@ export function logRows(view: unknown): readonly LogRow[] {
     epoch: zxid.epoch,
     label: zxidText(zxid),
     // A transaction of the leader itself has no operation.
-    text: op === null ? '–' : operationText(op as LabOp),
+    text: op === null ? '–' : requestText(op as LabOp),
     short: shortOperation(op),
   }))
 }

@@ -11,7 +11,7 @@ import { glossary as glossaryZh } from './words/zh/glossary.ts'
 import { recovery as recoveryZh } from './words/zh/recovery.ts'
 import { sentences as sentencesZh } from './words/zh/sentences.ts'
 import { synchronization as synchronizationZh } from './words/zh/synchronization.ts'
-import { phrases } from './words/zh/phrases.ts'
+import { translations } from './words/zh/translations.ts'
 
 /** What the lab says to people. */
 export const words: Words = {
@@ -36,6 +36,6 @@ export const words: Words = {
     },
     glossary: glossaryZh,
     sentences: sentencesZh,
-    phrases,
+    translations,
   },
 }

@@ -4,6 +4,7 @@ import {
   type ClientSeat,
   type Draw,
   type GeneratedWork,
+  type OperationOutcome,
   paced,
   type ScriptedWork,
   spread,
@@ -71,11 +72,23 @@ export function client(seat: Seat): Promise<void> {
     if (outcome.type === 'ok') {
       return { type: 'ok', value: { answer: outcome.value, zxid: outcome.zxid } }
     }
-    return { type: outcome.type === 'failed' ? 'fail' : 'info', why: outcome.text }
+    return failureOf(outcome)
   })(seat)
 }
 
 /** Reads every key once more. */
 export function finalReads(work: readonly LabOp[]): readonly LabOp[] {
   return Array.from(new Set(work.map(({ key }) => key)), (key) => ({ type: 'get', key }))
+}
+
+/** The outcome of an operation that the client library gave up. Only a definite failure has a code. */
+export function failureOf({
+  code,
+  text,
+}: {
+  code?: string
+  text: string
+}): OperationOutcome<never> {
+  const fact = { say: `error.${code ?? 'unknown'}`, text }
+  return { type: code === undefined ? 'info' : 'fail', why: text, fact }
 }

@@ -1,3 +1,4 @@
+import { worded, type WordedFact } from '@lockstep/process'
 import { textBytes } from '@lockstep/process/validation'
 
 /** The most bytes of a path. A service registry puts a whole URL into one name. */
@@ -17,15 +18,24 @@ export const root = '/'
 
 /** Why a text is not a path; `undefined` if it is one. */
 export function problemOfPath(path: string): string | undefined {
+  return violatedPathRule(path)?.text
+}
+
+/** The same as a fact. */
+export function violatedPathRule(path: string): WordedFact | undefined {
   if (path === root) return undefined
-  if (!path.startsWith('/')) return `a path begins with '/'`
-  if (textBytes(path) > pathMax) return `a path has at most ${pathMax} bytes`
-  if (forbidden.test(path)) return 'a path has no control characters, and no special ones'
+  if (!path.startsWith('/')) return worded('path.relative', "a path begins with '/'")
+  if (textBytes(path) > pathMax)
+    return worded('path.long', 'a path has at most {n} bytes', { n: pathMax })
+  if (forbidden.test(path))
+    return worded('path.characters', 'a path has no control characters, and no special ones')
   const names = path.slice(1).split('/')
-  if (names.length > depthMax) return `a path has at most ${depthMax} names`
-  if (names.includes('')) return `a path has a name between two '/', and does not end with one`
+  if (names.length > depthMax)
+    return worded('path.deep', 'a path has at most {n} names', { n: depthMax })
+  if (names.includes(''))
+    return worded('path.empty-name', "a path has a name between two '/', and does not end with one")
   return names.some((name) => name === '.' || name === '..')
-    ? `no name in a path is '.' or '..'`
+    ? worded('path.dots', "no name in a path is '.' or '..'")
     : undefined
 }
 

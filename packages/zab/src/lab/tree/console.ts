@@ -1,11 +1,12 @@
-import { consoleWords } from '@lockstep/sim'
-import { problemOfPath } from '../../tree/path.ts'
+import { consoleWords, type Label, withResult } from '@lockstep/sim'
+import { violatedPathRule } from '../../tree/path.ts'
+import { english } from './english.ts'
 import type { TreeLabOp, TreeLabValue } from './work.ts'
 
 /** How each line is typed, and how many words follow the verb. */
 const usages = {
   create: ['create PATH DATA', 2],
-  alive: ['alive PATH DATA, for an ephemeral znode', 2],
+  alive: [{ say: 'usage-alive' }, 2],
   set: ['set PATH DATA', 2],
   delete: ['delete PATH', 1],
   get: ['get PATH', 1],
@@ -50,14 +51,14 @@ export function parseOperation(line: string): TreeLabOp {
   const [typed = '', ...words] = consoleWords(line)
   const verb = typed === 'rm' ? 'delete' : typed
   if (!isVerb(verb)) {
-    throw new Error(`there is no '${verb}'; try one of: ${consoleExamples.join(', ')}`)
+    throw english.error({ say: 'no-such-verb', verb, examples: consoleExamples })
   }
   const [usage, arity] = usages[verb]
-  if (words.length !== arity) throw new Error(`expected: ${usage}`)
+  if (words.length !== arity) throw english.error({ say: 'bad-usage', usage })
   if (verb === 'sync') return { type: verb }
   const [path = '', data = ''] = words
-  const problem = problemOfPath(path)
-  if (problem !== undefined) throw new Error(problem)
+  const problem = violatedPathRule(path)
+  if (problem !== undefined) throw english.error(problem)
   if (verb === 'set') return { type: verb, path, data }
   if (verb === 'create' || verb === 'alive') {
     return { type: 'create', path, data, ephemeral: verb === 'alive' }
@@ -76,19 +77,13 @@ const commands: Readonly<Partial<Record<TreeLabOp['type'], string>>> = {
 }
 
 /** An operation as text, with its answer once that is known: 'set /a = 2', 'get /a → 2'. */
-export function operationText(op: TreeLabOp, value?: TreeLabValue): string {
+export function reportOperation(op: TreeLabOp, value?: TreeLabValue): Label {
   if (op.type === 'sync') return op.type
   const verb = op.type === 'create' && op.ephemeral ? 'create -e' : (commands[op.type] ?? op.type)
   const asked =
     'data' in op && op.data !== '' ? `${verb} ${op.path} = ${op.data}` : `${verb} ${op.path}`
   if (value === undefined) return asked
-  const heard = value.events.length > 0 ? ', after an event' : ''
-  if (value.refused !== null) return `${asked} → ${refusals[value.refused]}${heard}`
-  return value.node === null ? `${asked}${heard}` : `${asked} → ${value.node.data}${heard}`
-}
-
-const refusals: Readonly<Partial<Record<NonNullable<TreeLabValue['refused']>, string>>> = {
-  'no-node': 'missing',
-  'node-exists': 'exists already',
-  'not-empty': 'has children',
+  const result = value.refused === null ? value.node?.data : { say: `op-${value.refused}` }
+  const ended = result === undefined ? asked : withResult(asked, result)
+  return value.events.length > 0 ? { say: 'op-after-event', op: ended } : ended
 }

@@ -1,11 +1,11 @@
 import { judgeLinearizable } from '@lockstep/check'
 import type { History, HistoryEvent, NodeId, Verdict } from '@lockstep/process'
-import { type Judge, Speaker } from '@lockstep/sim'
+import type { Judge } from '@lockstep/sim'
 import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
 import type { TreeEvent } from '../../tree/event.ts'
 import { type Access, withStaleReads } from '../stale-reads.ts'
+import { english } from './english.ts'
 import { nodeModel, type OrderedOp } from './model.ts'
-import { sentences } from './words/en/sentences.ts'
 import type { SeenNode, TreeLabOp, TreeLabValue } from './work.ts'
 
 /** The judges of what the clients saw: the guarantees of ZooKeeper, one by one. */
@@ -15,8 +15,6 @@ export const judges: readonly Judge<TreeLabOp, TreeLabValue>[] = [
   { name: 'one history', judge: judgeReads },
   { name: 'watch order', judge: judgeWatches },
 ]
-
-const english = new Speaker({ sentences })
 
 type LabHistory = History<TreeLabOp, TreeLabValue>
 

@@ -5,7 +5,8 @@ import { zabLab } from '../lab.ts'
 import { serverViews } from '../server-views.ts'
 import { faults, settings } from '../settings.ts'
 import { areSpare, losableDisks, membersOf } from '../spare-disks.ts'
-import { consoleExamples, consoleVerbs, operationText, parseOperation } from './console.ts'
+import { consoleExamples, consoleVerbs, parseOperation, reportOperation } from './console.ts'
+import { english } from './english.ts'
 import { experiments } from './experiments.ts'
 import { flaws, treeServersWith } from './flaws.ts'
 import { judges } from './judges.ts'
@@ -60,7 +61,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   judges,
   experiments,
   words,
-  operation: operationText,
+  operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
   live: {
     config: { ...live?.config, sessionTimeoutMs: 10_000 },
@@ -68,6 +69,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   },
   views: {
     ...serverViews,
+    reportOperation,
     glyph,
     log: logRows,
     portrait,

@@ -1,4 +1,4 @@
-import type { Model, Outcome } from '@lockstep/check'
+import { describing, type Ending, type Model } from '@lockstep/check'
 import type { TreeLabOp, TreeLabValue } from './work.ts'
 
 /** An operation that the leader orders. */
@@ -28,7 +28,7 @@ export const nodeModel: Model<OrderedOp, TreeLabValue, string | null> = {
     if (op.type === 'latest' || isRefused) return undefined
     return op.type === 'delete' ? op.type : `${op.type} ${op.data}`
   },
-  describe: (op, outcome, client) => `${asked(op)} by ${client}${answered(op, outcome)}`,
+  ...describing(asked, endingOf),
 }
 
 function asked(op: OrderedOp): string {
@@ -36,9 +36,7 @@ function asked(op: OrderedOp): string {
   return op.type === 'delete' ? op.type : `${op.type} ${op.data}`
 }
 
-function answered({ type }: OrderedOp, outcome: Outcome<TreeLabValue>): string {
-  if (!outcome.known) return ' (outcome unknown)'
-  const { refused, node } = outcome.value
-  if (refused !== null) return refused === 'node-exists' ? ' found a value' : ' found nothing'
-  return type === 'latest' ? ` returned ${node?.data ?? 'nothing'}` : ''
+function endingOf({ refused, node }: TreeLabValue, { type }: OrderedOp): Ending {
+  if (refused !== null) return [refused === 'node-exists' ? 'found' : 'missing']
+  return type === 'latest' ? ['returned', node?.data ?? 'nothing'] : ['done']
 }

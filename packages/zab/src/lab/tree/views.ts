@@ -1,10 +1,11 @@
-import { unreachable } from '@lockstep/process'
+import { type Fact, unreachable } from '@lockstep/process'
 import type { Label, LogRow } from '@lockstep/sim'
 import type { ZabView } from '../../core/view.ts'
 import { zxidText } from '../../core/zxid.ts'
 import { isAsked, type NodeChange, type TreeChange } from '../../tree/change.ts'
 import { nameOf } from '../../tree/path.ts'
 import { clipped } from '../shown-state.ts'
+import { english } from './english.ts'
 
 /** The rows of a server's history. */
 export function logRows(view: unknown): readonly LogRow[] {
@@ -12,7 +13,7 @@ export function logRows(view: unknown): readonly LogRow[] {
     index,
     epoch: zxid.epoch,
     label: zxidText(zxid),
-    text: op === null ? 'a disk was lost' : changeText(op as TreeChange),
+    ...english.stated(op === null ? { say: 'txn-disk-lost' } : changeFact(op as TreeChange)),
     short: op === null ? '–' : shortChange(op as TreeChange),
   }))
 }
@@ -32,20 +33,20 @@ function shortChange(change: TreeChange): Label {
   return first.data === '' ? name : `${name.charAt(0)}=${clipped(first.data)}`
 }
 
-function changeText(change: TreeChange): string {
+function changeFact(change: TreeChange): Fact {
   switch (change.type) {
     case 'write':
     case 'reap':
-      return change.nodes.filter(isAsked).map(nodeText).join(', ')
+      return { say: 'txn-writes', writes: change.nodes.filter(isAsked).map(nodeText) }
     case 'session':
-      if (change.session === null) return `session ${change.id} ends`
+      if (change.session === null) return { say: 'txn-close', id: change.id }
       return change.session.connection === change.id
-        ? `session ${change.id} begins`
-        : `session ${change.id} moves`
+        ? { say: 'txn-open', id: change.id }
+        : { say: 'txn-move', id: change.id }
     case 'read':
-      return `read ${change.query.path}`
+      return { say: 'txn-read', path: change.query.path }
     case 'refused':
-      return 'refused'
+      return { say: 'txn-refused' }
     default:
       return unreachable(change)
   }

@@ -7,7 +7,7 @@ import { glossary as glossaryZh } from './words/zh/glossary.ts'
 import { model as modelZh } from './words/zh/model.ts'
 import { reads as readsZh } from './words/zh/reads.ts'
 import { sentences as sentencesZh } from './words/zh/sentences.ts'
-import { phrases } from './words/zh/phrases.ts'
+import { translations } from './words/zh/translations.ts'
 
 /** What the lab says to people. */
 export const words: Words = {
@@ -22,6 +22,6 @@ export const words: Words = {
     chapters: { model: 'znode、会话与监听', reads: '读的一致性' },
     glossary: glossaryZh,
     sentences: sentencesZh,
-    phrases,
+    translations,
   },
 }

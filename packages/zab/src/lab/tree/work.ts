@@ -14,7 +14,7 @@ import { type NodeContent, TreeClient } from '../../tree/client/client.ts'
 import type { TreeOutcome } from '../../tree/client/outcome.ts'
 import type { TreeEvent } from '../../tree/event.ts'
 import type { TreeRefusal, Written } from '../../tree/operation.ts'
-import type { ZabLabConfig } from '../work.ts'
+import { failureOf, type ZabLabConfig } from '../work.ts'
 
 /** The settings of the servers and of the clients. */
 export interface TreeLabConfig extends ZabLabConfig {
@@ -160,10 +160,10 @@ function recorded(
   outcome: TreeOutcome<Content>,
   events: readonly TreeEvent[],
 ): OperationOutcome<TreeLabValue> {
-  if (outcome.type === 'unknown') return { type: 'info', why: outcome.text }
+  if (outcome.type === 'unknown') return failureOf(outcome)
   if (outcome.type === 'failed') {
-    const { code, text } = outcome
-    if (!said.has(code)) return { type: 'fail', why: text }
+    const { code } = outcome
+    if (!said.has(code)) return failureOf(outcome)
     return { type: 'ok', value: { refused: code as TreeRefusal, node: null, zxid: null, events } }
   }
   const { value, zxid } = outcome

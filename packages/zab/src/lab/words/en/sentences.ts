@@ -69,4 +69,11 @@ export const sentences: Sentences = {
   'no-leader': '{@node} delivered {zxid}, but epoch {epoch} had no leader',
   'other-state': '{@node} has another state after {index} transactions than others had',
   'other-txn': '{@node} delivered {zxid} as number {index}, and others delivered {first}',
+
+  // Operations, notes and errors.
+  'usage-cas': 'cas KEY FROM TO, where - as FROM means a missing key',
+  'op-missing': 'missing',
+  'op-deleted': 'deleted',
+  'op-swapped': 'swapped',
+  'op-not-swapped': 'not swapped',
 }

@@ -66,4 +66,11 @@ export const sentences: Sentences = {
   'no-leader': '{@node} 交付了 {zxid}，但 epoch {epoch} 没有 Leader',
   'other-state': '应用 {index} 个事务之后，{@node} 的状态与其他节点不同',
   'other-txn': '{@node} 交付的第 {index} 个事务是 {zxid}，其他节点交付的却是 {first}',
+
+  // Operations, notes and errors.
+  'usage-cas': 'cas KEY FROM TO，FROM 写 - 表示键不存在',
+  'op-missing': '不存在',
+  'op-deleted': '已删除',
+  'op-swapped': '已替换',
+  'op-not-swapped': '未替换',
 }

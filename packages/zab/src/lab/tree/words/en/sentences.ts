@@ -27,4 +27,18 @@ export const sentences: Sentences = {
   'one-history': 'One history: {reads} {reads?read|reads}',
   'no-event': '{@client} read {data} at {path} before its watch event arrived',
   'events-first': 'Events before states: {watches} {watches?watch|watches}',
+
+  // Operations, notes and errors.
+  'usage-alive': 'alive PATH DATA, for an ephemeral znode',
+  'op-after-event': '{op}, after an event',
+  'op-no-node': 'missing',
+  'op-node-exists': 'exists already',
+  'op-not-empty': 'has children',
+  'txn-disk-lost': 'a disk was lost',
+  'txn-writes': '{writes|, }',
+  'txn-close': 'session {id} ends',
+  'txn-open': 'session {id} begins',
+  'txn-move': 'session {id} moves',
+  'txn-read': 'read {path}',
+  'txn-refused': 'refused',
 }

@@ -27,4 +27,18 @@ export const sentences: Sentences = {
   'one-history': '读到的都是同一历史：{reads} 次读取',
   'no-event': '{@client} 还没有收到监听事件，就在 {path} 读到了 {data}',
   'events-first': '事件先于新数据到达：{watches} 次监听',
+
+  // Operations, notes and errors.
+  'usage-alive': 'alive PATH DATA，创建临时 znode',
+  'op-after-event': '{op}，此前收到事件',
+  'op-no-node': '不存在',
+  'op-node-exists': '已经存在',
+  'op-not-empty': '有子 znode',
+  'txn-disk-lost': '有磁盘丢失了数据',
+  'txn-writes': '{writes|, }',
+  'txn-close': '会话 {id} 结束',
+  'txn-open': '会话 {id} 开始',
+  'txn-move': '会话 {id} 转移',
+  'txn-read': '读取 {path}',
+  'txn-refused': '已拒绝',
 }

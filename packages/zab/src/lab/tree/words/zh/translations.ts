@@ -1,0 +1,32 @@
+import type { Sentences } from '@lockstep/sim'
+import { translations as ofZab } from '../../../words/zh/translations.ts'
+
+/** The Chinese of the lab's title, legend, names, flaws and library errors. */
+export const translations: Sentences = {
+  ...ofZab,
+  'lab.zk': 'ZooKeeper',
+
+  'checker.one history': '同一历史',
+  'checker.watch order': '监听顺序',
+
+  'flaw.event-after-state':
+    '节点要等到下一次变化之后，才把这次变化告诉客户端（ZooKeeper 指南，监听）。',
+  'flaw.latest-is-local': '节点从自己的内存读取“最新”状态，没有询问其他节点（ZOOKEEPER-1675）。',
+  'flaw.answer-of-yesterday':
+    '节点缓存了自己的响应，没有发现 znode 已经改变（ZooKeeper 指南，顺序一致性）。',
+  'flaw.heartbeat-waits':
+    'Leader 繁忙时，心跳排在写请求之后，正常的会话因此过期（ZooKeeper 指南，会话）。',
+  'flaw.refuse-when-busy':
+    '繁忙的节点直接拒绝请求而不排队，客户端可能一直得不到服务（ZooKeeper 指南，及时性）。',
+
+  'error.session-expired': '会话已经结束，它的临时 znode 也消失了',
+  'error.session-moved': '会话现在使用另一个连接',
+  'error.unknown': '连接在响应到来之前断开了',
+  'error.bad-operation': '操作太大，或者无效',
+  'path.relative': '路径以“/”开头',
+  'path.long': '路径最多 {n} 个字节',
+  'path.characters': '路径不能有控制字符和特殊字符',
+  'path.deep': '路径最多 {n} 层',
+  'path.empty-name': '路径的两个“/”之间必须有名字，并且不以“/”结尾',
+  'path.dots': '路径中的名字不能是“.”或“..”',
+}
