@@ -1,4 +1,4 @@
-import type { Build, Context } from '@lockstep/process'
+import { type Build, type Context, worded } from '@lockstep/process'
 import {
   brokenContext,
   defineLab,
@@ -74,7 +74,11 @@ function servers(
 ): readonly ServerDefinition[] {
   const { nodes, config, flaws } = scenario
   if (config.textbook !== undefined && flaws.length > 0) {
-    throw new ScenarioError('flaws', 'no flaws in the protocol of a textbook', flaws)
+    throw new ScenarioError(
+      'flaws',
+      worded('scenario.no-flaws', 'no flaws in the protocol of a textbook'),
+      flaws,
+    )
   }
   if (config.textbook !== undefined) return textbookServers(nodes, config)
   const rules = rulesWith(flaws, replaced)

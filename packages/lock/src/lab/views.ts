@@ -3,6 +3,7 @@ import type { BoxOfficeView } from './box-office.ts'
 import type { MemberView } from './ensemble/members.ts'
 import { colourOf } from './participants.ts'
 import type { RedisView } from './redis/redis-server.ts'
+import { english } from './reports.ts'
 import type { SeatView } from './seat-database.ts'
 import { tokenNumber } from './short-token.ts'
 import { textbookSummary, type TextbookView } from './textbook/views.ts'
@@ -37,18 +38,35 @@ export function summary(view: unknown): Summary {
       const colour = colourOf(one.id)
       if (lock !== undefined) {
         const token = tokenNumber(lock.token)
-        return { shape: 'circle', role: 'selling', epoch: token, colour, note: `token ${token}` }
+        return {
+          shape: 'circle',
+          role: 'selling',
+          epoch: token,
+          colour,
+          ...english.noted({ say: 'note-token', n: token }),
+        }
       }
       const role = one.waiting > 0 ? 'waiting' : 'idle'
       return { shape: 'small-circle', role, epoch: 0, colour, note: '' }
     }
     case 'member':
-      return { shape: 'drum', role: one.of, epoch: 0, note: one.isLeader ? 'leader' : '' }
+      return {
+        shape: 'drum',
+        role: one.of,
+        epoch: 0,
+        note: '',
+        ...(one.isLeader && english.noted({ say: 'note-leader' })),
+      }
     case 'redis':
       return { shape: 'drum', role: 'Redis', epoch: 0, note: '' }
     case 'database': {
       const sold = one.rows.reduce((sum, row) => sum + row.sold, 0)
-      return { shape: 'drum', role: 'database', epoch: 0, note: `${sold} sold` }
+      return {
+        shape: 'drum',
+        role: 'database',
+        epoch: 0,
+        ...english.noted({ say: 'note-sold', n: sold }),
+      }
     }
     case 'plain office':
     case 'plain redis':

@@ -13,7 +13,7 @@ import { fences as fencesZh } from './words/zh/fences.ts'
 import { glossary as glossaryZh } from './words/zh/glossary.ts'
 import { sessions as sessionsZh } from './words/zh/sessions.ts'
 import { kinds as kindsZh } from './words/zh/kinds.ts'
-import { phrases } from './words/zh/phrases.ts'
+import { translations } from './words/zh/translations.ts'
 import { queues as queuesZh } from './words/zh/queues.ts'
 import { redlock as redlockZh } from './words/zh/redlock.ts'
 
@@ -51,6 +51,6 @@ export const words: Words = {
     },
     glossary: glossaryZh,
     sentences: sentencesZh,
-    phrases,
+    translations,
   },
 }

@@ -16,10 +16,10 @@ import {
   type Booked,
   type InDoubt,
   type NotBooked,
-  type Refusal,
   type Show,
   shows,
 } from './messages.ts'
+import { english } from './reports.ts'
 
 /** What the lab's clients ask of a box office: a seat. */
 export interface LockOp {
@@ -61,15 +61,6 @@ export function finalReads(work: readonly LockOp[]): readonly LockOp[] {
   return nodes.flatMap((node) => wanted.map((show) => ({ type: 'book', show, node }) as const))
 }
 
-/** Why a client got no seat, for people. */
-const refusals: Readonly<Record<Refusal, string>> = {
-  timeout: 'others had the lock for too long',
-  unavailable: 'the server of the locks did not answer in time',
-  lost: 'the lock was lost',
-  'database-silent': 'the database did not answer in time',
-  'token-refused': 'the database refused an old token',
-}
-
 /** Runs the operations of one client. */
 export async function runClient(seat: ClientSeat<LockLabConfig, LockOp, LockValue>): Promise<void> {
   const { nodes, operations, port } = seat
@@ -82,13 +73,14 @@ export async function runClient(seat: ClientSeat<LockLabConfig, LockOp, LockValu
 
 const pacedClient = paced<LockLabConfig, LockOp, LockValue>(
   async (op, { nodes, port, scenario }) => {
-    if (!nodes.includes(op.node)) return { type: 'fail', why: `there is no node ${op.node}` }
+    if (!nodes.includes(op.node))
+      return english.failure('fail', { say: 'no-such-node', node: op.node })
     const { timeoutMs } = scenario.work
     const isPatient = port.id === finalReaderId
     const reply = await (isPatient ? askUntil(port, op, 2 * timeoutMs) : ask(port, op, timeoutMs))
-    if (reply === undefined) return { type: 'info', why: 'no answer' }
-    if (reply.type === 'InDoubt') return { type: 'info', why: refusals['database-silent'] }
-    if (reply.type === 'NotBooked') return { type: 'fail', why: refusals[reply.why] }
+    if (reply === undefined) return english.failure('info', { say: 'no-response' })
+    if (reply.type === 'InDoubt') return english.failure('info', { say: 'why-database-silent' })
+    if (reply.type === 'NotBooked') return english.failure('fail', { say: `why-${reply.why}` })
     return { type: 'ok', value: { seat: reply.seat, token: reply.token } }
   },
 )
@@ -131,10 +123,10 @@ export function parseOperation(line: string, nodes: readonly NodeId[]): LockOp {
   const [verb, wanted, node = '', ...more] = consoleWords(line).map(plainWord)
   const show = shows.find((one) => one === wanted)
   if (verb !== 'book' || show === undefined || more.length > 0) {
-    throw new Error('expected: book opera|ballet NODE, such as book opera n1')
+    throw english.error({ say: 'usage' })
   }
   if (nodes.includes(node)) return { type: 'book', show, node }
-  throw new Error(`there is no node ${node}; ask one of: ${nodes.join(', ')}`)
+  throw english.error({ say: 'choose-node', node, nodes })
 }
 
 /** An operation and what it gave: 'book opera n1 → 7'. */

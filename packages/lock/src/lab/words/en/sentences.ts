@@ -90,4 +90,15 @@ export const sentences: Sentences = {
   'master-down': '{@node} declares the master down, and begins a failover',
   promoted: '{@node} becomes the master',
   demoted: '{@node} becomes a replica of the new master',
+
+  // Operations, notes and errors.
+  'note-leader': 'leader',
+  'note-sold': '{n} sold',
+  'note-token': 'token {n}',
+  'why-timeout': 'others had the lock for too long',
+  'why-unavailable': 'the server of the locks did not answer in time',
+  'why-lost': 'the lock was lost',
+  'why-database-silent': 'the database did not answer in time',
+  'why-token-refused': 'the database refused an old token',
+  usage: 'expected: book opera|ballet NODE, such as book opera n1',
 }

@@ -90,4 +90,15 @@ export const sentences: Sentences = {
   'master-down': '{@node} 判定主节点下线，开始主从切换',
   promoted: '{@node} 成为主节点',
   demoted: '{@node} 成为新主节点的从节点',
+
+  // Operations, notes and errors.
+  'note-leader': 'Leader',
+  'note-sold': '已售 {n}',
+  'note-token': '令牌 {n}',
+  'why-timeout': '别的程序占用锁的时间太长',
+  'why-unavailable': '锁的服务器没有及时回答',
+  'why-lost': '锁已经失去',
+  'why-database-silent': '数据库没有及时回答',
+  'why-token-refused': '数据库拒绝了旧令牌',
+  usage: '应输入：book opera|ballet NODE，例如 book opera n1',
 }
