@@ -7,12 +7,12 @@ import {
   type RecoveredState,
   unreachable,
 } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
 import type { RowChange } from '../at/row-change.ts'
 import type { AtRules } from '../at/rules.ts'
 import { undoChanges } from '../at/undo.ts'
 import type { BranchEnd } from '../core/resource.ts'
 import type { BankView } from './bank.ts'
+import { english, reasonOf } from './english.ts'
 import type { BankReply, BankRequest, BranchRequest, Change, Deposit } from './messages.ts'
 import { amountOf, NotedBook, type NotedEntry } from './at-ledger.ts'
 import type { OtherModes } from './shared-accounts.ts'
@@ -96,7 +96,7 @@ export class NotingBank implements Process<Message, NotedEntry> {
   async #reply(from: NodeId, request: BankRequest): Promise<void> {
     const { id: re } = request
     const answer = await this.#answer(request).catch(
-      (error: unknown): BankReply => ({ type: 'Refused', re, text: messageOf(error) }),
+      (error: unknown): BankReply => ({ type: 'Refused', re, ...reasonOf(error) }),
     )
     this.#context.sendOnceSynced(from, answer)
   }
@@ -145,18 +145,18 @@ export class NotingBank implements Process<Message, NotedEntry> {
   #change({ id: re, branch, statement, account, amount }: Change): BankReply {
     const changes = this.#open.get(branch) ?? []
     if (changes.length !== statement - 1 || this.#book.endOf(branch) !== undefined)
-      return { type: 'Refused', re, text: 'the changes were rolled back' }
+      return { type: 'Refused', re, ...english.stated({ say: 'why-rolled-back' }) }
     const key = `${account}`
     const holders = [
       ...this.#changing(key),
       ...(this.#rules.mayOverwrite() ? [] : this.#noting(key)),
     ]
     if (holders.some((holder) => holder !== branch) || this.#others.lock(account))
-      return { type: 'Refused', re, text: `account ${account} is locked`, isLocked: true }
+      return lockConflict(re, account)
     const before = changes.findLast((one) => one.key === key)?.after ?? this.#book.imageOf(key)
     const after = `${Number(before) + amount}`
     if (Number(after) < 0)
-      return { type: 'Refused', re, text: `account ${account} has too little money` }
+      return { type: 'Refused', re, ...english.stated({ say: 'why-no-money', n: account }) }
     this.#open.set(branch, [...changes, { table: 'account', key, before, after }])
     this.#context.setTimer(branch, this.#idleMs)
     if (statement === 1) this.#xids.assign(branch)
@@ -166,8 +166,7 @@ export class NotingBank implements Process<Message, NotedEntry> {
   /** A program that knows nothing of transactions waits only for those that have not committed here. */
   #deposit({ id: re, account, amount }: Deposit): BankReply {
     const key = `${account}`
-    if (this.#isRowLocked(key))
-      return { type: 'Refused', re, text: `account ${account} is locked`, isLocked: true }
+    if (this.#isRowLocked(key)) return lockConflict(re, account)
     this.#book.write({ type: 'deposited', account: key, amount })
     this.#context.mark('deposited', { account, amount })
     return { type: 'Changed', re }
@@ -176,7 +175,7 @@ export class NotingBank implements Process<Message, NotedEntry> {
   #commit({ id: re, type, branch, xid }: BranchRequest): BankReply {
     const changes = this.#open.get(branch)
     if (changes === undefined || !this.#xids.isCurrent(branch, xid))
-      return { type: 'Refused', re, text: 'the changes were rolled back' }
+      return { type: 'Refused', re, ...english.stated({ say: 'why-rolled-back' }) }
     this.#open.delete(branch)
     const isFinal = type === 'CommitAlone'
     this.#book.write({
@@ -196,7 +195,7 @@ export class NotingBank implements Process<Message, NotedEntry> {
     if (end === 'committed' || end === 'rolled-back') return
     const notes = this.#book.notes.get(branch) ?? []
     const locked = notes.find(({ key }) => this.#isRowLocked(key))
-    if (locked !== undefined) throw new Error(`account ${locked.key} is locked`)
+    if (locked !== undefined) throw english.error({ say: 'why-locked', n: locked.key })
     const undo = this.#book.undo(branch)
     try {
       await undoChanges(undo, this.#rules)
@@ -274,4 +273,8 @@ function branchesWith(
   return [...changed].flatMap(([branch, changes]) =>
     changes.some(({ key }) => key === account) ? [branch] : [],
   )
+}
+
+function lockConflict(re: number, n: number): BankReply {
+  return { type: 'Refused', re, ...english.stated({ say: 'why-locked', n }), isLocked: true }
 }

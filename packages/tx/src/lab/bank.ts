@@ -1,5 +1,6 @@
 import {
   type Context,
+  type Fact,
   type Message,
   type Milliseconds,
   type NodeId,
@@ -9,6 +10,7 @@ import {
 } from '@lockstep/process'
 import type { RowChange } from '../at/row-change.ts'
 import type { BranchEnd } from '../core/resource.ts'
+import { english } from './english.ts'
 import type { BankReply, BankRequest, Booking, BranchRequest, Change, Read } from './messages.ts'
 import type { OtherModes } from './shared-accounts.ts'
 import { Statements, transactionOf } from './statements.ts'
@@ -142,10 +144,10 @@ export class BankServer implements Process<Message, BankEntry> {
         const refusal = this.#change(request)
         return refusal === undefined
           ? { type: 'Changed', re, xid: this.#xids.of(request.branch) }
-          : { type: 'Refused', re, text: refusal }
+          : { type: 'Refused', re, ...english.stated(refusal) }
       }
       case 'Deposit':
-        return { type: 'Refused', re, text: 'this bank takes no deposits' }
+        return { type: 'Refused', re, ...english.stated({ say: 'why-no-deposits' }) }
       case 'FindPrepared': {
         const { promised } = this.view()
         const branches = promised.filter((branch) => branch.startsWith(request.prefix))
@@ -176,7 +178,7 @@ export class BankServer implements Process<Message, BankEntry> {
       case 'Prepare':
       case 'CommitAlone': {
         if (open === undefined || open.isPromised || !this.#xids.isCurrent(branch, xid)) {
-          return { type: 'Refused', re, text: 'the changes were rolled back' }
+          return { type: 'Refused', re, ...english.stated({ say: 'why-rolled-back' }) }
         }
         const { changes } = open
         this.#write({
@@ -214,19 +216,18 @@ export class BankServer implements Process<Message, BankEntry> {
   }
 
   /** Carries out a statement. Returns why not, if it cannot. */
-  #change({ branch, statement, account, amount }: Change): string | undefined {
+  #change({ branch, statement, account, amount }: Change): Fact | undefined {
     const open = this.#open.get(branch) ?? { changes: [], isPromised: false }
     const isNext = open.changes.length === statement - 1
-    if (!isNext || open.isPromised || this.#bookings.has(branch))
-      return 'the changes were rolled back'
+    if (!isNext || open.isPromised || this.#bookings.has(branch)) return { say: 'why-rolled-back' }
     const holder = this.#holderOf(account)
     if ((holder !== undefined && holder !== branch) || this.#others.lock(account))
-      return `account ${account} is locked`
+      return { say: 'why-locked', n: account }
     const balance = this.#balances[account - 1]
-    if (balance === undefined) return `there is no account ${account}`
+    if (balance === undefined) return { say: 'why-no-account', n: account }
     const pending = pendingIn(open.changes, account)
     if (balance + this.#others.movedIn(account) + pending + amount < 0)
-      return `account ${account} has too little money`
+      return { say: 'why-no-money', n: account }
     if (statement === 1) this.#xids.assign(branch)
     this.#open.set(branch, { changes: [...open.changes, [account, amount]], isPromised: false })
     this.#waitFor(branch)

@@ -1,27 +1,24 @@
 /** What `lockstep explore tx` needs to search two-phase commit: bounds, stimuli, and pure invariants. */
 import type { Fact, Process } from '@lockstep/process'
-import {
-  type Exploring,
-  type InvariantViolation,
-  type Observation,
-  type Bounds,
-  type PossibleRequest,
-  Speaker,
+import type {
+  Exploring,
+  InvariantViolation,
+  Observation,
+  Bounds,
+  PossibleRequest,
 } from '@lockstep/sim'
 import { BankServer, type Outcomes } from './bank.ts'
 import type { TxLabConfig } from './config.ts'
+import { english } from './english.ts'
 import { flaws } from './flaws.ts'
 import type { Booking, Read, Statement, Transfer, Transferred } from './messages.ts'
 import { TxNode } from './tx-node.ts'
-import { sentences } from './words/en/sentences.ts'
 import { banks } from './work.ts'
 
 /** The judge looks only at the banks. Of a coordinator it knows what the client was told. */
 export type TxLook = Outcomes | null
 
 type Past = Map<string, unknown>
-
-const english = new Speaker({ sentences })
 
 function violated(invariant: string, fact: Fact): InvariantViolation {
   return { invariant, ...english.stated(fact) }

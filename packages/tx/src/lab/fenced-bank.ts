@@ -1,5 +1,4 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
 import { labRules } from '../core/lab-rules.ts'
 import type { BranchEnd } from '../core/resource.ts'
 import { Barrier } from '../saga/barrier.ts'
@@ -7,6 +6,7 @@ import type { Fence, TriedCall } from '../tcc/fence.ts'
 import { TccParticipant } from '../tcc/participant.ts'
 import type { TccRules } from '../tcc/rules.ts'
 import { TxError } from '../core/tx-error.ts'
+import { english, reasonOf } from './english.ts'
 import type { BankReply, Booking, FencedRequest } from './messages.ts'
 import {
   type BookEntry,
@@ -97,7 +97,8 @@ export class FencedBank implements Process<Message, BookEntry> {
       const isLate = error instanceof TxError && error.code === 'suspended'
       if (isLate && 'branch' in request)
         this.#context.mark('refused a late try', { branch: request.branch })
-      return { type: 'Refused', re, text: isLate ? 'the transaction is over' : messageOf(error) }
+      const reason = isLate ? english.stated({ say: 'why-over' }) : reasonOf(error)
+      return { type: 'Refused', re, ...reason }
     })
     this.#context.sendOnceSynced(from, answer)
   }
@@ -145,7 +146,7 @@ export class FencedBank implements Process<Message, BookEntry> {
       case 'Count':
         return this.#count(re)
       default:
-        return { type: 'Refused', re, text: 'this bank only reserves' }
+        return { type: 'Refused', re, ...english.stated({ say: 'why-only-reserves' }) }
     }
   }
 

@@ -2,6 +2,7 @@ import type { Context, Message } from '@lockstep/process'
 import type { Fence, FenceChange, Fences, TriedCall } from '../tcc/fence.ts'
 import type { TccAction } from '../tcc/action.ts'
 import { accounts, openingBalance } from './bank.ts'
+import { english } from './english.ts'
 import type { OtherModes } from './shared-accounts.ts'
 import { Statements } from './statements.ts'
 
@@ -30,7 +31,7 @@ export interface BookEntry {
 
 function accountOf(book: Accounts, number: number): Account {
   const account = book.get(number)
-  if (account === undefined) throw new Error(`there is no account ${number}`)
+  if (account === undefined) throw english.error({ say: 'why-no-account', n: number })
   return account
 }
 
@@ -48,7 +49,7 @@ function taken({ amount }: Move): number {
 export function checkMoney(book: Accounts, input: Move): void {
   const { balance, reserved } = accountOf(book, input.account)
   if (balance - reserved < taken(input))
-    throw new Error(`account ${input.account} has too little money`)
+    throw english.error({ say: 'why-no-money', n: input.account })
 }
 
 /** Changes an account at once. */
@@ -123,7 +124,7 @@ export class FencedBook implements Fences<Accounts> {
       for (const [number, { balance, reserved }] of entry.accounts) {
         const old = accountOf(this.#accounts, number)
         if ((balance !== old.balance || reserved !== old.reserved) && this.#others.lock(number))
-          throw new Error(`account ${number} is locked`)
+          throw english.error({ say: 'why-locked', n: number })
       }
       this.#apply(entry)
       this.#context.append(entry)

@@ -1,9 +1,9 @@
 import type { Fact, History, Verdict } from '@lockstep/process'
-import { finalReaderId, type Judge, Speaker } from '@lockstep/sim'
+import { finalReaderId, type Judge } from '@lockstep/sim'
 import { anomaliesIn } from './anomalies.ts'
 import { accounts, openingBalance } from './bank.ts'
+import { english } from './english.ts'
 import type { Audit, Booking, Transferred } from './messages.ts'
-import { sentences } from './words/en/sentences.ts'
 import { banks, type TxOp, type TxValue } from './work.ts'
 
 type TxHistory = History<TxOp, TxValue>
@@ -44,8 +44,6 @@ function sumsOf(bookings: readonly Booking[]): ReadonlyMap<string, number> {
     sums.set(transaction, (sums.get(transaction) ?? 0) + amount)
   return sums
 }
-
-const english = new Speaker({ sentences })
 
 function holds(fact: Fact): Verdict {
   return { is: 'holds', ...english.stated(fact) }

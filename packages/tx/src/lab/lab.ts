@@ -7,6 +7,7 @@ import {
   type TxLabConfig,
   txLabConfig,
 } from './config.ts'
+import { english } from './english.ts'
 import { experiments } from './experiments.ts'
 import { exploring } from './exploring.ts'
 import { flaws, type ReplacedRules } from './flaws.ts'
@@ -24,8 +25,8 @@ import {
   finalReads,
   generateWork,
   operationSchema,
-  operationText,
   parseOperation,
+  reportOperation,
   type TxOp,
   type TxValue,
 } from './work.ts'
@@ -79,9 +80,9 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   judges,
   experiments,
   words,
-  operation: operationText,
+  operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, parse: parseOperation },
-  views: { legend, glyph, summary, portrait, name: nameOf, report },
+  views: { reportOperation, legend, glyph, summary, portrait, name: nameOf, report },
   // Real disks stall now and then, and a process needs a moment to come back.
   live: { config: { timeoutMs: 3_000, recoverEveryMs: 500, leaseMs: 3_000, idleMs: 5_000 } },
 })

@@ -1,4 +1,4 @@
-import type { Message, NodeId, Reply } from '@lockstep/process'
+import type { Fact, Message, NodeId, Reply } from '@lockstep/process'
 import type { BranchEnd } from '../core/resource.ts'
 import type { LabMode } from './config.ts'
 
@@ -29,6 +29,7 @@ export interface Transferred extends Reply {
 export interface Doubtful extends Reply {
   readonly type: 'Doubtful'
   readonly why: string
+  readonly fact?: Fact
 }
 
 /** A statement of a transaction: change one account. */
@@ -136,6 +137,7 @@ interface Done extends Reply {
 interface Refused extends Reply {
   readonly type: 'Refused'
   readonly text: string
+  readonly fact?: Fact
   /** Whether the same request can succeed once another transaction has ended. */
   readonly isLocked?: boolean
 }

@@ -1,7 +1,15 @@
-import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
+import {
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Port,
+  type Reply,
+  withFact,
+} from '@lockstep/process'
 import { whenUnlocked } from '../sql/lock-wait.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { provenEnd, type XidRules, type XidSource } from '../sql/xid-rules.ts'
+import { bankLabel, english } from './english.ts'
 import type { BankReply, BankRequest, FencedRequest, Xid } from './messages.ts'
 
 /** How long an answer of a bank is waited for. */
@@ -107,8 +115,8 @@ export async function askBank(
   request: Unnumbered<BankRequest | FencedRequest>,
 ): Promise<BankReply> {
   const reply = (await port.call(bank, request, answerMs)) as (BankReply & Reply) | undefined
-  if (reply === undefined) throw new Error(`${bank} does not answer`)
-  if (reply.type === 'Refused')
-    throw new BankRefusal(`${bank} refuses: ${reply.text}`, reply.isLocked === true)
-  return reply
+  if (reply === undefined) throw english.error({ say: 'why-silent', bank: bankLabel(bank) })
+  if (reply.type !== 'Refused') return reply
+  const fact = { say: 'why-refuses', bank: bankLabel(bank), why: reply.fact ?? reply.text }
+  throw withFact(new BankRefusal(english.say(fact), reply.isLocked === true), fact)
 }

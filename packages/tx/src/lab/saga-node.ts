@@ -16,6 +16,7 @@ import { Sagas } from '../saga/sagas.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
+import { doubtOf } from './english.ts'
 import type { Doubtful, FencedRequest, Found, Transfer, Transferred } from './messages.ts'
 import { askBank } from './remote-bank.ts'
 
@@ -137,7 +138,7 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
     } catch (error) {
       const why = messageOf(error)
       const isUndone = error instanceof TxError && error.code === 'rolled-back'
-      if (!isUndone) return { type: 'Doubtful', re, why }
+      if (!isUndone) return { type: 'Doubtful', re, why, fact: doubtOf(error) }
       return { type: 'Transferred', re, transaction: error.transaction, isCommitted: false, why }
     }
   }

@@ -1,4 +1,4 @@
-import type { Build, Message, NodeId, Port } from '@lockstep/process'
+import { type Build, type Message, type NodeId, type Port, worded } from '@lockstep/process'
 import { replicatedStore } from '@lockstep/raft'
 import { nodeIds, type ResolvedScenario, ScenarioError, type ServerDefinition } from '@lockstep/sim'
 import type { LogRecord, LogSnapshot } from '../log/log-record.ts'
@@ -36,7 +36,11 @@ export function servers(
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
   if (config.textbook !== undefined && flaws.length > 0) {
-    throw new ScenarioError('flaws', 'no flaws in the protocol of a textbook', flaws)
+    throw new ScenarioError(
+      'flaws',
+      worded('scenario.no-flaws', 'no flaws in the protocol of a textbook'),
+      flaws,
+    )
   }
   if (config.textbook !== undefined) return textbookServers(nodes, config)
   const { mode, idleMs, timeoutMs } = config

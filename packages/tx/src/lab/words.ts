@@ -11,7 +11,7 @@ import * as xaEn from './words/en/xa.ts'
 import * as atZh from './words/zh/at.ts'
 import * as coordinatorsZh from './words/zh/coordinators.ts'
 import * as termsZh from './words/zh/glossary.ts'
-import { phrases } from './words/zh/phrases.ts'
+import { translations } from './words/zh/translations.ts'
 import * as isolationZh from './words/zh/isolation.ts'
 import * as sagaZh from './words/zh/saga.ts'
 import { sentences as sentencesZh } from './words/zh/sentences.ts'
@@ -48,6 +48,6 @@ export const words: Words = {
     chapters: termsZh.chapters,
     glossary: termsZh.glossary,
     sentences: sentencesZh,
-    phrases,
+    translations,
   },
 }

@@ -1,19 +1,22 @@
-import { type Message, type Milliseconds, type NodeId, type Port } from '@lockstep/process'
+import type { Fact, Message, Milliseconds, NodeId, Port } from '@lockstep/process'
 import {
   consoleWords,
   type Draw,
   finalReaderId,
   type GeneratedWork,
+  type Label,
   type OperationOutcome,
   paced,
   type Perform,
+  plainWord,
   type ScriptedWork,
   spread,
-  plainWord,
+  withResult,
 } from '@lockstep/sim'
 import * as v from 'valibot'
 import { accounts } from './bank.ts'
 import { modeOf, type TxLabConfig } from './config.ts'
+import { bankLabel, english } from './english.ts'
 import type {
   Audit,
   BankReply,
@@ -127,16 +130,19 @@ const perform: Perform<TxLabConfig, TxOp, TxValue> = async (op, { port, nodes, s
     const programs = nodes.filter((one) => modeOf(one, scenario.config.mode) === 'saga')
     const patienceMs = port.id === finalReaderId ? 2 * timeoutMs : timeoutMs
     const value = await audit(port, programs, patienceMs)
-    return value === undefined ? { type: 'info', why: 'no answer' } : { type: 'ok', value }
+    return value === undefined
+      ? english.failure('info', { say: 'no-response' })
+      : { type: 'ok', value }
   }
   if (op.type === 'deposit') return deposit(op, port)
   if (op.type === 'read') return read(op, port)
-  if (!nodes.includes(op.node)) return { type: 'fail', why: `there is no node ${op.node}` }
+  if (!nodes.includes(op.node))
+    return english.failure('fail', { say: 'no-such-node', node: op.node })
   const { amount: moved, account: number, from, to } = op
   const request = { type: 'Transfer', from, to, account: number, amount: moved }
   const reply = (await port.call(op.node, request, timeoutMs)) as Transferred | Doubtful | undefined
-  if (reply === undefined) return { type: 'info', why: 'no answer' }
-  if (reply.type === 'Doubtful') return { type: 'info', why: reply.why }
+  if (reply === undefined) return english.failure('info', { say: 'no-response' })
+  if (reply.type === 'Doubtful') return { type: 'info', why: reply.why, fact: reply.fact }
   return { type: 'ok', value: reply }
 }
 
@@ -146,8 +152,8 @@ async function deposit(
 ): Promise<OperationOutcome<TxValue>> {
   const request = { type: 'Deposit', account: number, amount: brought }
   const reply = (await port.call(to, request, attemptMs)) as BankReply | undefined
-  if (reply === undefined) return { type: 'info', why: 'no answer' }
-  if (reply.type === 'Refused') return { type: 'fail', why: reply.text }
+  if (reply === undefined) return english.failure('info', { say: 'no-response' })
+  if (reply.type === 'Refused') return { type: 'fail', why: reply.text, fact: reply.fact }
   return { type: 'ok', value: { type: 'deposited' } }
 }
 
@@ -157,7 +163,7 @@ async function read(
 ): Promise<OperationOutcome<TxValue>> {
   const request = { type: 'Read', account: op.account }
   const replies = await Promise.all(op.banks.map((one) => port.call(one, request, attemptMs)))
-  if (replies.includes(undefined)) return { type: 'fail', why: 'no answer' }
+  if (replies.includes(undefined)) return english.failure('fail', { say: 'no-response' })
   return { type: 'ok', value: { type: 'read', statements: replies as Statement[] } }
 }
 
@@ -222,9 +228,6 @@ async function count(port: Port, programs: readonly NodeId[]): Promise<Audit | u
   }
 }
 
-const usage =
-  'transfer AMOUNT ACCOUNT FROM TO NODE, such as transfer 10 1 east west n1, deposit AMOUNT ACCOUNT TO, read ACCOUNT, or audit'
-
 /** Lines that the console understands. */
 export const consoleExamples: readonly string[] = [
   'transfer 10 1 east west n1',
@@ -260,30 +263,31 @@ export function parseOperation(line: string, nodes: readonly NodeId[]): TxOp {
     ...(type === 'read' && { banks }),
   })
   if (!result.success || words.length !== names.length) {
-    throw new Error(`expected: ${usage}, with an account from 1 to ${accounts}`)
+    throw english.error({ say: 'usage', n: accounts })
   }
   const op = result.output as TxOp
   if (op.type === 'transfer' && !nodes.includes(op.node)) {
-    throw new Error(`there is no node ${op.node}; ask one of: ${nodes.join(', ')}`)
+    throw english.error({ say: 'choose-node', node: op.node, nodes })
   }
   return op
 }
 
 /** An operation and its end: 'transfer 10 from east to west → rolled back'. */
-export function operationText(op: TxOp, value?: TxValue): string {
-  const asked = questionText(op)
-  if (value === undefined) return asked
-  if (value.type === 'deposited') return `${asked} → done`
-  if (value.type === 'read')
-    return `${asked} → ${value.statements.map(({ balance }) => balance).join(' + ')}`
-  if (value.type === 'audited') return `${asked} → ${value.money} in all banks`
-  return `${asked} → ${value.isCommitted ? 'committed' : 'rolled back'}`
+export function reportOperation(op: TxOp, value?: TxValue): Fact {
+  return value === undefined ? requestOf(op) : withResult(requestOf(op), resultOf(value))
 }
 
-function questionText(op: TxOp): string {
-  if (op.type === 'audit') return 'audit'
-  const which = op.account === 1 ? '' : `, account ${op.account}`
-  if (op.type === 'read') return `read${which}`
-  if (op.type === 'deposit') return `deposit ${op.amount} at ${op.to}${which}`
-  return `transfer ${op.amount} from ${op.from} to ${op.to}${which}`
+function resultOf(value: TxValue): Label {
+  if (value.type === 'deposited') return { say: 'op-done' }
+  if (value.type === 'read') return value.statements.map(({ balance }) => balance).join(' + ')
+  if (value.type === 'audited') return { say: 'op-total', n: value.money }
+  return value.isCommitted ? { say: 'op-committed' } : { say: 'op-rolled-back' }
+}
+
+function requestOf(op: TxOp): Fact {
+  if (op.type === 'audit') return { say: 'op-audit' }
+  const request = { say: `op-${op.type}${op.account === 1 ? '' : '-account'}`, account: op.account }
+  if (op.type === 'read') return request
+  const credit = { ...request, n: op.amount, to: bankLabel(op.to) }
+  return op.type === 'deposit' ? credit : { ...credit, from: bankLabel(op.from) }
 }

@@ -81,7 +81,9 @@ function bankGlyph(message: Exclude<LabMessage, ServiceMessage>): Glyph {
     case 'Ended':
       return drawn('diamond', ends[message.end], second)
     case 'Refused':
-      return drawn('disc', { say: message.text.endsWith('locked') ? 'lock-conflict' : 'refusal' })
+      return drawn('disc', {
+        say: message.fact?.say === 'why-locked' ? 'lock-conflict' : 'refusal',
+      })
     case 'EndOf':
       return drawn('dot', { say: 'ask-status' })
     case 'FindPrepared':

@@ -1,6 +1,7 @@
-import type { NodeId } from '@lockstep/process'
+import type { Fact, NodeId } from '@lockstep/process'
 import type { Label, Legend, ResolvedScenario, Summary } from '@lockstep/sim'
 import { modeOf, modesIn, type TxLabConfig } from '../config.ts'
+import { english } from '../english.ts'
 import { textbookName, textbookSummary } from './textbook.ts'
 import { bankOf } from '../services.ts'
 import { logNodes } from '../shared-log.ts'
@@ -44,39 +45,42 @@ export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label |
 
 /** What the ring shows of a participant. It has the colour of its oldest transaction's phase. */
 export function summary(view: unknown): Summary {
-  return (
-    textbookSummary(view) ?? {
-      ...standingOf(view as View),
-      epoch: portrait(view).spans?.[0]?.colour ?? 0,
-    }
-  )
+  const textbook = textbookSummary(view)
+  if (textbook !== undefined) return textbook
+  const { note, ...standing } = standingOf(view as View)
+  return { ...standing, ...english.noted(note), epoch: portrait(view).spans?.[0]?.colour ?? 0 }
 }
 
-function standingOf(view: View): Omit<Summary, 'epoch'> {
+function standingOf(view: View): Pick<Summary, 'shape' | 'role'> & { readonly note: Fact } {
   const bank = { shape: 'drum', role: 'participant' } as const
   if (view.is === 'node') {
-    const note = view.isStandby ? 'standby' : `${view.committed} committed`
+    const note = view.isStandby
+      ? { say: 'note-standby' }
+      : { say: 'note-committed', n: view.committed }
     return { shape: 'circle', role: 'coordinator', note }
   }
   if (view.is === 'saga node')
-    return { shape: 'circle', role: 'orchestrator', note: `${view.done} completed` }
+    return { shape: 'circle', role: 'orchestrator', note: { say: 'note-completed', n: view.done } }
   if (view.is === 'service')
-    return { shape: 'square', role: 'service', note: `${view.working.length} in flight` }
+    return { shape: 'square', role: 'service', note: { say: 'note-busy', n: view.working.length } }
   if (view.is === 'bank') {
     const locked = view.accounts.filter(({ lockedBy }) => lockedBy !== null)
-    return { ...bank, note: `${locked.length} locked` }
+    return { ...bank, note: { say: 'note-locked', n: locked.length } }
   }
   if (view.is === 'four books') {
     const locked = view.books.filter(({ hold }) => hold === 'row lock' || hold === 'global lock')
-    return { ...bank, note: `${locked.length} locked` }
+    return { ...bank, note: { say: 'note-locked', n: locked.length } }
   }
   if (view.is === 'fenced bank') {
     const reserved = view.accounts.reduce((sum, account) => sum + account.reserved, 0)
-    return { ...bank, note: view.mode === 'saga' ? 'no locks' : `${reserved} reserved` }
+    return {
+      ...bank,
+      note: view.mode === 'saga' ? { say: 'note-no-locks' } : { say: 'note-reserved', n: reserved },
+    }
   }
   return {
     shape: 'square',
     role: 'decision log',
-    note: view.role === 'leader' ? 'leader' : 'replica',
+    note: view.role === 'leader' ? { say: 'note-leader' } : { say: 'note-replica' },
   }
 }

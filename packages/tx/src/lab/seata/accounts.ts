@@ -1,6 +1,7 @@
 import type { Message } from '@lockstep/process'
 import { accounts, openingBalance } from '../bank.ts'
 import type { LabMode } from '../config.ts'
+import { english } from '../english.ts'
 import type { Counted, Read, Statement } from '../messages.ts'
 import { type Branch, keyOf } from './messages.ts'
 
@@ -67,6 +68,6 @@ export function inspected(
     }
     return statement
   }
-  const refusal = { type: 'Refused', text: 'this bank takes no deposits' }
+  const refusal = { type: 'Refused', ...english.stated({ say: 'why-no-deposits' }) }
   return request.type === 'Deposit' ? refusal : undefined
 }

@@ -18,7 +18,7 @@ export function ended(transaction: string, isCommitted: boolean): Ending {
 }
 
 /** A transfer whose outcome is not known. */
-export const doubtful: Ending = { type: 'Doubtful', why: 'no answer' }
+export const doubtful: Ending = { type: 'Doubtful', why: 'no answer', fact: { say: 'no-response' } }
 
 /** Seata's transaction manager: the method with `@GlobalTransactional`. It stores nothing: the TC rolls back what it leaves open. */
 export class TransactionManager implements Role {
