@@ -1,3 +1,4 @@
+import { withFact } from '@lockstep/process'
 import { IdError } from './id-error.ts'
 
 /** Consecutive ids of a counter. */
@@ -65,5 +66,6 @@ export class CounterMemory {
 export function storeBehind(what: string, at: bigint, given: bigint): IdError {
   const happened = `${what} went back to ${at}, but this process has ids up to ${given}`
   const remedy = 'it lost data or was set back: set it above every id that is in use'
-  return new IdError('store-behind', `${happened}: ${remedy}`)
+  const fact = { say: 'error.store-behind', at: String(at), given: String(given) }
+  return withFact(new IdError('store-behind', `${happened}: ${remedy}`), fact)
 }

@@ -1,4 +1,4 @@
-import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
+import { type InterruptibleClock, type Milliseconds, withFact } from '@lockstep/process'
 import type { DeadlineOptions } from '@lockstep/process/async'
 import { IdError } from './id-error.ts'
 
@@ -8,6 +8,10 @@ export function storeDeadline(
   timeoutMs: Milliseconds,
   problem: string,
 ): DeadlineOptions {
-  const late = (): IdError => new IdError('unavailable', `${problem} within ${timeoutMs} ms`)
+  const late = (): IdError =>
+    withFact(new IdError('unavailable', `${problem} within ${timeoutMs} ms`), {
+      say: 'error.late',
+      ms: timeoutMs,
+    })
   return { clock, timeoutMs, late, background: true }
 }

@@ -1,6 +1,7 @@
 /** A node that gives ids: the generators of this package, in a process, over the lab's network. */
 import {
   type Context,
+  factOf,
   type InterruptibleClock,
   type Message,
   type Milliseconds,
@@ -211,7 +212,9 @@ export class IdNode implements Process<Message, MarkEntry> {
       if (!(error instanceof IdError)) throw error
       if (error.code === 'lease-lost') this.#lost()
       else this.#refused(error.code)
-      return { type: 'NoIds', re, code: error.code, text: error.message }
+      const { code, message: text, retryAfterMs: ms = 0 } = error
+      const fact = factOf(error) ?? factOf(error.cause) ?? { say: `error.${code}`, text, ms }
+      return { type: 'NoIds', re, code, text, fact }
     } finally {
       this.#reading.delete(times)
     }

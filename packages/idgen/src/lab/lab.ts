@@ -23,7 +23,7 @@ import { configSchema, operationSchema } from './schemas.ts'
 import { settings } from './settings.ts'
 import { glyph } from './labels.ts'
 import { name as nameOf, portrait } from './portraits.ts'
-import { report } from './reports.ts'
+import { english, report } from './reports.ts'
 import { legend, logRows, summary } from './views.ts'
 import { words } from './words.ts'
 import {
@@ -35,8 +35,8 @@ import {
   knobs,
   needsDatabase,
   needsRedis,
-  operationText,
   parseOperation,
+  reportOperation,
   runClient,
 } from './work.ts'
 
@@ -134,9 +134,9 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   judges,
   experiments: lessons,
   words,
-  operation: operationText,
+  operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, parse: parseOperation },
-  views: { legend, glyph, summary, log: logRows, portrait, name: nameOf, report },
+  views: { reportOperation, legend, glyph, summary, log: logRows, portrait, name: nameOf, report },
   // Processes of a machine have one clock, and real disks stall now and then.
   live: { config: { leaseTtlMs: 5_000, waitMaxMs: 2_000, markAheadMs: 2_000 } },
 })

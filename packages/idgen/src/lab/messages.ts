@@ -1,4 +1,4 @@
-import type { Message, Milliseconds, NodeId } from '@lockstep/process'
+import type { Fact, Message, Milliseconds, NodeId } from '@lockstep/process'
 import type { IndexCost } from './index-pages.ts'
 import type { LayoutOptions } from '../snowflake/layout.ts'
 
@@ -63,7 +63,13 @@ export interface InsertKeys extends Message {
 /** The answer to `Next`. */
 export type NextReply =
   | { readonly type: 'Ids'; readonly re: number; readonly given: Given }
-  | { readonly type: 'NoIds'; readonly re: number; readonly code: string; readonly text: string }
+  | {
+      readonly type: 'NoIds'
+      readonly re: number
+      readonly code: string
+      readonly text: string
+      readonly fact?: Fact
+    }
 
 /** What the lender of worker ids is asked. */
 export type LenderRequest =

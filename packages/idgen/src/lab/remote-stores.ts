@@ -1,6 +1,13 @@
 /** What the lab's nodes lease and load from, over the network: the ports of the generators, as other programs have them. */
 import type { RedisCommands } from '@lockstep/drivers'
-import type { Message, Milliseconds, Port, Reply } from '@lockstep/process'
+import {
+  type Message,
+  type Milliseconds,
+  type Port,
+  type Reply,
+  withFact,
+  worded,
+} from '@lockstep/process'
 import { IdError } from '../id-error.ts'
 import type { FloorEra, RedisFloor } from '../redis/redis-floor.ts'
 import type { Segment, SegmentStore } from '../segment/segment-store.ts'
@@ -167,5 +174,8 @@ async function written(port: Port, checks: ServerChecks, request: Question): Pro
 
 function answered(reply: Reply | undefined): Reply {
   if (reply !== undefined) return reply
-  throw new IdError('unavailable', `no answer came within ${answerMs} ms: it may be down`)
+  const fact = worded('error.no-response', 'no answer came within {ms} ms: it may be down', {
+    ms: answerMs,
+  })
+  throw withFact(new IdError('unavailable', fact.text), fact)
 }

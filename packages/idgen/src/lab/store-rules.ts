@@ -1,4 +1,5 @@
 import { evictionRisk, mysqlRisks, refuseRisks, type ServerRisk } from '@lockstep/drivers/internal'
+import { withFact } from '@lockstep/process'
 import { storeFailure } from '../id-error.ts'
 import type { IdLabConfig } from './config.ts'
 
@@ -31,6 +32,7 @@ export class ServerChecks {
   /** @throws {IdError} `invalid-option`. */
   beforeLease(): void {
     refuse(
+      'error.evicts',
       this.#rules.evictionRisks(
         this.#config.evictsLeases === true ? 'allkeys-random' : 'noeviction',
       ),
@@ -44,15 +46,15 @@ export class ServerChecks {
    */
   beforeWrite(): { readonly flushes?: true } {
     const { commits = 'synchronous' } = this.#config
-    refuse(this.#rules.flushRisks(commits === 'unflushed' ? '0' : '1'))
+    refuse('error.unflushed', this.#rules.flushRisks(commits === 'unflushed' ? '0' : '1'))
     return commits !== 'synchronous' && this.#rules.asksForFlush() ? { flushes: true } : {}
   }
 }
 
-function refuse(risks: readonly ServerRisk[]): void {
+function refuse(say: string, risks: readonly ServerRisk[]): void {
   try {
     refuseRisks(risks)
   } catch (error) {
-    throw storeFailure('the server could repeat ids', error)
+    throw withFact(storeFailure('the server could repeat ids', error), { say })
   }
 }

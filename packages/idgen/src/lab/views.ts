@@ -1,9 +1,11 @@
+import type { Fact } from '@lockstep/process'
 import type { Legend, LogRow, Summary } from '@lockstep/sim'
 import type { DatabaseView } from './database.ts'
 import type { IdNodeView } from './id-node.ts'
 import type { LenderView } from './lender.ts'
 import type { RedisView } from './redis-server.ts'
 import { numberOfDay, rangeText } from './counter-numbers.ts'
+import { english } from './reports.ts'
 import { idsText } from './work.ts'
 
 /** What the processes of this lab tell people of themselves. */
@@ -31,19 +33,31 @@ export function summary(view: unknown): Summary {
   const one = view as View
   switch (one.is) {
     case 'lender': {
-      const { length } = one.loans
-      return { shape: 'square', role: 'lease store', epoch: 0, note: `${length} leased` }
+      const note = english.noted({ say: 'note-leased', n: one.loans.length })
+      return { shape: 'square', role: 'lease store', epoch: 0, ...note }
     }
     case 'database':
-      return { shape: 'drum', role: 'database', epoch: 0, note: databaseNote(one) }
+      return { shape: 'drum', role: 'database', epoch: 0, ...english.noted(databaseNote(one)) }
     case 'redis':
-      return { shape: 'drum', role: 'counter', epoch: 0, note: `at ${one.last}` }
+      return {
+        shape: 'drum',
+        role: 'counter',
+        epoch: 0,
+        ...english.noted({ say: 'note-at', n: `${one.last}` }),
+      }
     case 'node': {
-      const answers = one.answers === 1 ? '1 request' : `${one.answers} requests`
-      const note = one.held > 0 ? `${one.held} left` : answers
-      return one.workerId === null
-        ? { shape: 'small-circle', role: 'no id', epoch: 0, note }
-        : { shape: 'circle', role: `worker ${one.workerId}`, epoch: one.workerId + 1, note }
+      const note = english.noted(
+        one.held > 0 ? { say: 'note-left', n: one.held } : { say: 'note-requests', n: one.answers },
+      )
+      if (one.workerId === null) return { shape: 'small-circle', role: 'no id', epoch: 0, ...note }
+      const roleFact = { say: 'note-worker', n: one.workerId }
+      return {
+        shape: 'circle',
+        role: english.say(roleFact),
+        roleFact,
+        epoch: one.workerId + 1,
+        ...note,
+      }
     }
     default:
       return { shape: 'small-circle', role: '', epoch: 0 }
@@ -51,12 +65,12 @@ export function summary(view: unknown): Summary {
 }
 
 /** What the database was asked for last, in a word or two: the text must fit into the drum. */
-function databaseNote({ taken, floors, indexes }: DatabaseView): string {
+function databaseNote({ taken, floors, indexes }: DatabaseView): Fact {
   const pages = indexes.reduce((sum, index) => sum + index.pages.length, 0)
-  if (pages > 0) return `${pages} pages`
+  if (pages > 0) return { say: 'note-pages', n: pages }
   const [floor] = floors
-  if (floor !== undefined) return `bound ${numberOfDay(floor.bound)}`
-  return `next ${taken.at(-1)?.end ?? 1}`
+  if (floor !== undefined) return { say: 'note-bound', n: String(numberOfDay(floor.bound)) }
+  return { say: 'note-next', n: taken.at(-1)?.end ?? 1 }
 }
 
 /** What a node gave, and what the others lent or counted. */
@@ -68,6 +82,7 @@ export function logRows(view: unknown): readonly LogRow[] {
         index: workerId,
         epoch: workerId + 1,
         label: `worker ${workerId}`,
+        labelFact: { say: 'note-worker', n: workerId },
         text: `${holder} for ${leftMs} ms`,
       }))
     case 'database':
@@ -78,12 +93,21 @@ export function logRows(view: unknown): readonly LogRow[] {
         text: `${rangeText(first, end)} for ${by}`,
       }))
     case 'redis':
-      return [{ index: Number(one.run), epoch: 0, label: 'counter', text: `${one.last}` }]
+      return [
+        {
+          index: Number(one.run),
+          epoch: 0,
+          label: 'counter',
+          labelFact: { say: 'kind-counter' },
+          text: `${one.last}`,
+        },
+      ]
     case 'node':
       return one.given.map((given) => ({
         index: given.serial,
         epoch: (given.workerId ?? -1) + 1,
         label: given.kind,
+        labelFact: { say: `kind-${given.kind}` },
         text: idsText(given),
       }))
     default:

@@ -10,7 +10,7 @@ import { sentences as sentencesZh } from './words/zh/sentences.ts'
 import { clocks as clocksZh } from './words/zh/clocks.ts'
 import { counters as countersZh } from './words/zh/counters.ts'
 import { glossary as glossaryZh } from './words/zh/glossary.ts'
-import { phrases } from './words/zh/phrases.ts'
+import { translations } from './words/zh/translations.ts'
 import { restarts as restartsZh } from './words/zh/restarts.ts'
 import { uuids as uuidsZh } from './words/zh/uuids.ts'
 import { workers as workersZh } from './words/zh/workers.ts'
@@ -40,6 +40,6 @@ export const words: Words = {
     },
     glossary: glossaryZh,
     sentences: sentencesZh,
-    phrases,
+    translations,
   },
 }

@@ -1,18 +1,20 @@
-import type { Milliseconds, NodeId, Port } from '@lockstep/process'
+import type { Fact, Milliseconds, NodeId, Port } from '@lockstep/process'
 import {
-  consoleWords,
   type ClientSeat,
+  consoleWords,
   type Draw,
   finalReaderId,
   type GeneratedWork,
   paced,
+  plainWord,
   type ScriptedWork,
   spread,
-  plainWord,
+  withResult,
 } from '@lockstep/sim'
 import type { IdLabConfig } from './config.ts'
 import type { IndexCost } from './index-pages.ts'
 import type { Given, IdKind, Insert, Inserted, Next, NextReply } from './messages.ts'
+import { english } from './reports.ts'
 
 /** What the lab's clients ask of a node: ids, or to insert UUIDs into the database's index. */
 export type IdOp =
@@ -104,13 +106,14 @@ export async function runClient(seat: ClientSeat<IdLabConfig, IdOp, IdValue>): P
 }
 
 const pacedClient = paced<IdLabConfig, IdOp, IdValue>(async (op, { nodes, port, scenario }) => {
-  if (!nodes.includes(op.node)) return { type: 'fail', why: `there is no node ${op.node}` }
+  if (!nodes.includes(op.node))
+    return english.failure('fail', { say: 'no-such-node', node: op.node })
   const { timeoutMs } = scenario.work
   const isPatient = port.id === finalReaderId
   const reply = await (isPatient ? askUntil(port, op, timeoutMs) : ask(port, op, timeoutMs))
-  if (reply === undefined) return { type: 'info', why: 'no answer' }
+  if (reply === undefined) return english.failure('info', { say: 'no-response' })
   if (reply.type === 'Ids') return { type: 'ok', value: reply.given }
-  if (reply.type === 'NoIds') return { type: 'fail', why: reply.text }
+  if (reply.type === 'NoIds') return { type: 'fail', why: reply.text, fact: reply.fact }
   return { type: 'ok', value: { ...reply.cost, type: 'inserted' } }
 })
 
@@ -141,9 +144,6 @@ async function ask(
   return (await port.call(node, request, timeoutMs)) as NextReply | Inserted | undefined
 }
 
-const usage =
-  'next COUNT snowflake|segment|counter NODE, or insert COUNT v4|v7 NODE, such as next 3 snowflake n1'
-
 /** Lines that the console understands. */
 export const consoleExamples: readonly string[] = [
   'next 1 snowflake n1',
@@ -163,32 +163,32 @@ export function parseOperation(line: string, nodes: readonly NodeId[]): IdOp {
   const count = Number(digits)
   const isRead = /^n\d+$/.test(node) && Number.isInteger(count) && count >= 1 && count <= countMax
   if (isRead && !nodes.includes(node)) {
-    throw new Error(`there is no node ${node}; ask one of: ${nodes.join(', ')}`)
+    throw english.error({ say: 'choose-node', node, nodes })
   }
   if (verb === 'insert' && (kind === 'v4' || kind === 'v7') && isRead) {
     return { type: 'insert', version: kind === 'v4' ? 4 : 7, count, node }
   }
   const isKind = kind === 'snowflake' || kind === 'segment' || kind === 'counter'
   if (verb === 'next' && isKind && isRead) return { type: 'next', kind, count, node }
-  throw new Error(`expected: ${usage}, with a count from 1 to ${countMax}`)
+  throw english.error({ say: 'usage', least: 1, most: countMax })
 }
 
 /** The most ids that one operation asks for. */
 export const countMax = 200
 
 /** An operation and what it gave: 'next 3 snowflake of n1 → 1234, 1235, 1236'. */
-export function operationText(op: IdOp, value?: IdValue): string {
-  const { count, node } = op
-  const asked =
+export function reportOperation(op: IdOp, value?: IdValue): Fact {
+  const { count: n, node } = op
+  const request =
     op.type === 'next'
-      ? `next ${count} ${op.kind} of ${node}`
-      : `insert ${count} UUIDs of version ${op.version} by ${node}`
-  if (value === undefined) return asked
-  return `${asked} → ${value.type === 'ids' ? idsText(value) : costText(value)}`
+      ? { say: 'op-next', n, kind: { say: `kind-${op.kind}` }, node }
+      : { say: 'op-insert', n, version: op.version, node }
+  if (value === undefined) return request
+  return withResult(request, value.type === 'ids' ? idsText(value) : costOf(value))
 }
 
-function costText({ touched, leaves, fill }: IndexCost): string {
-  return `${touched} of ${leaves} pages touched, ${Math.round(100 * fill)} % full`
+function costOf({ touched, leaves, fill }: IndexCost): Fact {
+  return { say: 'op-cost', n: touched, all: leaves, share: Math.round(100 * fill) }
 }
 
 /** The ids of an answer in a few words. */

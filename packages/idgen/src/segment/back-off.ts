@@ -1,4 +1,4 @@
-import type { InterruptibleClock, Randomness } from '@lockstep/process'
+import { factOf, type InterruptibleClock, type Randomness, withFact } from '@lockstep/process'
 import { backoffMs, type BackoffOptions } from '@lockstep/process/async'
 import { IdError, storeFailure } from '../id-error.ts'
 
@@ -41,6 +41,7 @@ export class BackOff {
   }
 }
 
-function withRetry({ code, message, kind, cause }: IdError, retryAfterMs: number): IdError {
-  return new IdError(code, message, { kind, cause, retryAfterMs })
+function withRetry(error: IdError, retryAfterMs: number): IdError {
+  const { code, message, kind, cause } = error
+  return withFact(new IdError(code, message, { kind, cause, retryAfterMs }), factOf(error))
 }

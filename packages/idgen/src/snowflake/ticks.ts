@@ -19,7 +19,7 @@
  *
  * This file decides at once and never waits. If there is no id now, it says why and for how long.
  */
-import type { Milliseconds } from '@lockstep/process'
+import { type Milliseconds, withFact } from '@lockstep/process'
 import { closedError, IdError } from '../id-error.ts'
 import type { WaitReason } from '../observer.ts'
 import { RandomPool } from '../random-pool.ts'
@@ -221,7 +221,8 @@ export class Ticks {
     }
     if (lease !== undefined && !rules.isHeld(clock.elapsed(), lease.heldUntilMs())) {
       const text = `worker id ${lease.workerId} no longer belongs to this generator: lease a new one and open a generator with it`
-      throw this.#refusal(new IdError('lease-lost', text))
+      const fact = { say: 'error.worker-lost', id: lease.workerId }
+      throw this.#refusal(withFact(new IdError('lease-lost', text), fact))
     }
   }
 

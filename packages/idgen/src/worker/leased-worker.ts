@@ -3,6 +3,7 @@ import {
   type InterruptibleClock,
   type Milliseconds,
   systemClock,
+  withFact,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
@@ -147,6 +148,6 @@ async function lentBy(
       continue
     }
     const text = 'all worker ids are in use: allow more workers, or wait until a lease expires'
-    throw new IdError('exhausted', text)
+    throw withFact(new IdError('exhausted', text), { say: 'error.no-worker' })
   }
 }

@@ -77,4 +77,22 @@ export const sentences: Sentences = {
   'too-many-pages': 'Too many pages: an insert of {count} UUIDs of version 7 touched {touched}',
   'page-cost': '{pages} index pages with version {version}',
   'page-costs': 'An insert touches {costs}',
+
+  // Operations, notes and errors.
+  'note-leased': '{n} leased',
+  'note-at': 'at {n}',
+  'note-left': '{n} left',
+  'note-requests': '{n} {n?request|requests}',
+  'note-worker': 'worker {n}',
+  'note-pages': '{n} pages',
+  'note-bound': 'bound {n}',
+  'note-next': 'next {n}',
+  'kind-counter': 'counter',
+  'kind-segment': 'segment',
+  'kind-snowflake': 'snowflake',
+  usage:
+    'expected: next COUNT snowflake|segment|counter NODE, or insert COUNT v4|v7 NODE, such as next 3 snowflake n1, with a count from {least} to {most}',
+  'op-next': 'next {n} {kind} of {node}',
+  'op-insert': 'insert {n} UUIDs of version {version} by {node}',
+  'op-cost': '{n} of {all} pages touched, {share} % full',
 }

@@ -76,4 +76,22 @@ export const sentences: Sentences = {
   'too-many-pages': '写入的页太多：插入 {count} 个 v7 UUID 写了 {touched} 页',
   'page-cost': 'v{version} 为 {pages} 页',
   'page-costs': '每次插入平均写入的索引页：{costs}',
+
+  // Operations, notes and errors.
+  'note-leased': '已租出 {n} 个',
+  'note-at': '当前值 {n}',
+  'note-left': '剩余 {n} 个',
+  'note-requests': '{n} 次请求',
+  'note-worker': '机器号 {n}',
+  'note-pages': '{n} 页',
+  'note-bound': '上界 {n}',
+  'note-next': '下一个 {n}',
+  'kind-counter': '计数器',
+  'kind-segment': '号段',
+  'kind-snowflake': 'snowflake',
+  usage:
+    '应为 next COUNT snowflake|segment|counter NODE 或 insert COUNT v4|v7 NODE，例如 next 3 snowflake n1；COUNT 为 {least} 到 {most}',
+  'op-next': '{node} 的 {n} 个 {kind}',
+  'op-insert': '{node} 插入 {n} 个第 {version} 版 UUID',
+  'op-cost': '写了 {all} 页中的 {n} 页，填满 {share}%',
 }
