@@ -33,7 +33,7 @@ function stage(folder: string, manifest: Manifest): void {
   const filter = (path: string): boolean =>
     !basename(path).startsWith('.') &&
     !excluded.some((pattern) => matchesGlob(relative(folder, path), pattern))
-  for (const path of globSync([...included, 'README.md', 'LICENSE'], { cwd: folder })) {
+  for (const path of globSync([...included, 'README*.md', 'LICENSE'], { cwd: folder })) {
     cpSync(join(folder, path), join(target, path), { recursive: true, filter })
   }
   const kept = Object.fromEntries(Object.entries(manifest).filter(([field]) => !isLeftOut(field)))

@@ -126,6 +126,24 @@ describe('the map of the code', () => {
   })
 })
 
+describe('the English manual', () => {
+  const pages = documents.filter((name) => !/\.zh\.md$|^CHANGELOG/.test(name))
+
+  test('has no page of more than 2,500 words, code and markup included', () => {
+    expect(pages.filter((name) => read(name).split(/\s+/).length > 2500)).toEqual([])
+  })
+
+  test('has at most 50,000 words outside code blocks', () => {
+    const prose = pages.map((name) => read(name).replaceAll(/^```[^]*?^```$/gm, '')).join('\n')
+    expect(prose.split(/\s+/).filter((word) => /\w/.test(word)).length).toBeLessThanOrEqual(50_000)
+  })
+})
+
+const figures = documents
+  .filter((name) => name.startsWith('docs/figures'))
+  .map(read)
+  .join('\n')
+
 const numbersIn = (text = ''): readonly string[] => found(text, /(\d+(?:[,.]\d+)*)/g)
 
 /** Each row of the tables with a quotient, and whether it follows from the two columns before it, within rounding. */
@@ -159,7 +177,7 @@ function follows(...cells: readonly [string, string, string]): boolean {
 }
 
 test('each ratio in the figures follows from the numbers beside it', () => {
-  const ratios = ratiosIn(read('docs/figures.md'))
+  const ratios = ratiosIn(figures)
   expect(ratios.size).toBeGreaterThan(15)
   expect([...ratios].filter(([, isRight]) => !isRight)).toEqual([])
 })
@@ -179,6 +197,5 @@ test.each(['README.md', 'README.zh.md'])('each headline figure of %s is in the f
   const sections = read(name).split(/^## /m)
   const headline = numbersIn(sections.find((section) => section.includes('kill -9')))
   expect(headline.length).toBeGreaterThan(10)
-  const figures = numbersIn(read('docs/figures.md'))
-  expect(headline.filter((one) => !figures.includes(one))).toEqual([])
+  expect(headline.filter((one) => !numbersIn(figures).includes(one))).toEqual([])
 })

@@ -32,9 +32,17 @@ export function entryPointsOf({ name, exports = {} }: PublishedPackage): readonl
   )
 }
 
-/** The blocks of TypeScript in the README of a package. */
-export function examplesOf({ folder }: PublishedPackage): readonly string[] {
-  const blocks = readFileSync(join(folder, 'README.md'), 'utf8').matchAll(/```ts\n([\s\S]*?)```/g)
+/** The pages of the manual that continue a package's README. */
+const continuations = new Map([
+  ['@lockstep/raft', ['../../docs/raft.md']],
+  ['@lockstep/zab', ['../../docs/zab.md']],
+])
+
+/** The blocks of TypeScript in a package's README, and in the pages that continue it. */
+export function examplesOf({ name, folder }: PublishedPackage): readonly string[] {
+  const pages = ['README.md', ...(continuations.get(name) ?? [])]
+  const text = pages.map((page) => readFileSync(join(folder, page), 'utf8')).join('\n')
+  const blocks = text.matchAll(/```ts\n([\s\S]*?)```/g)
   return Array.from(blocks, ([, code = '']) => code)
 }
 

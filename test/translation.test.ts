@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
+import { anchorOf, documentsOf } from '../apps/site/src/guides.ts'
 
-const read = (name: string): string => readFileSync(join(import.meta.dirname, '..', name), 'utf8')
+const root = join(import.meta.dirname, '..')
+const read = (name: string): string => readFileSync(join(root, name), 'utf8')
 
 /** What a part of a document keeps in every language. The order of words may change, so lists are sorted. */
 interface Kept {
@@ -29,7 +31,9 @@ function keptOf(markdown: string): readonly Kept[] {
       level: /^#*/.exec(part)?.[0].length ?? 0,
       // A command stands before its comment.
       commands: found(part, blocks).flatMap((block) => block.split('\n').map(withoutComment)),
-      links: found(text, link).map((path) => path.replace('.zh.', '.')),
+      links: found(text, link)
+        .map((path) => path.replace('.zh.', '.'))
+        .toSorted(),
       code: found(text, inline),
       numbers: found(text.replaceAll(link, '').replaceAll(inline, ''), /\d(?:[\d,.]*\d)?/g),
       rows: found(text, /^(?:- |\|)/gm).length,
@@ -38,13 +42,23 @@ function keptOf(markdown: string): readonly Kept[] {
 }
 
 function withoutComment(line: string): string {
-  return line.replace(/\s+# .*/, '')
+  // The comment behind a `console.log` is its output.
+  return line.includes('console.log') ? line : line.replace(/(^|\s+)(#|\/\/) .*/, '')
 }
 
-test.each(['README', 'docs/any-language'])(
-  'the Chinese %s has the headings, commands, links, names and figures of the English one',
+/** A document whose links name headings by their position, which is the same in both languages. */
+function withNumberedAnchors(name: string): string {
+  return read(name).replaceAll(/\]\(([^):#]*)#([^)]+)\)/g, (_, file: string, anchor: string) => {
+    const headings = read(file === '' ? name : join(dirname(name), file)).match(/(?<=^#+ ).+/gm)
+    return `](${file}#${headings?.map(anchorOf).indexOf(anchor)})`
+  })
+}
+
+test.each(documentsOf(root).filter((name) => name.endsWith('.zh.md')))(
+  '%s has the headings, commands, links, names and figures of its English twin',
   (name) => {
-    expect(keptOf(read(`${name}.zh.md`))).toEqual(keptOf(read(`${name}.md`)))
+    const english = withNumberedAnchors(name.replace('.zh.', '.'))
+    expect(keptOf(withNumberedAnchors(name))).toEqual(keptOf(english))
   },
 )
 

@@ -8,8 +8,18 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { Counter } from './counter.ts'
 
 const twins = [
-  { name: 'raft', start: startRaft, config: { snapshotEntries: 2, keepEntries: 0 } },
-  { name: 'zab', start: startZab, config: { snapshotTxns: 2, keepTxns: 0 } },
+  {
+    name: 'raft',
+    page: 'docs/raft.md',
+    start: startRaft,
+    config: { snapshotEntries: 2, keepEntries: 0 },
+  },
+  {
+    name: 'zab',
+    page: 'packages/zab/README.md',
+    start: startZab,
+    config: { snapshotTxns: 2, keepTxns: 0 },
+  },
 ]
 
 async function siteOf({ start, config }, size: number) {
@@ -27,12 +37,12 @@ async function siteOf({ start, config }, size: number) {
 }
 
 describe.each(twins)('$name', (twin) => {
-  test('has the counter in its README', () => {
+  test('has the counter in its manual', () => {
     const classIn = (path: string) =>
       /class Counter \{[^]*?\n\}/
         .exec(readFileSync(new URL(path, import.meta.url), 'utf8'))?.[0]
         .replaceAll(/ \/\/.*/g, '')
-    expect(classIn(`../packages/${twin.name}/README.md`)).toBe(classIn('counter.ts'))
+    expect(classIn(`../${twin.page}`)).toBe(classIn('counter.ts'))
   })
 
   test('replicates the counter on three nodes', async () => {

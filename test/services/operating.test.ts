@@ -11,6 +11,7 @@ import { follow, titleOf } from './follow.ts'
 import { copyOfRepository, environmentIn } from './repository-copy.ts'
 
 const page = readFileSync(join(import.meta.dirname, '../../docs/operating.md'), 'utf8')
+const monitoring = readFileSync(join(import.meta.dirname, '../../docs/monitoring.md'), 'utf8')
 
 describe('the page for operators', () => {
   let copy: TemporaryDirectory
@@ -48,7 +49,7 @@ describe('the page for operators', () => {
     await once(cluster, 'close')
     const names = Array.from(text.matchAll(/^# HELP (lockstep_\w+)/gm), ([, name = '']) => name)
     expect(names.length).toBeGreaterThan(20)
-    expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
+    expect(names.filter((name) => !monitoring.includes(`\`${name}\``))).toEqual([])
   })
 })
 
@@ -56,7 +57,7 @@ test('the page for operators explains every warning of a node of Raft', () => {
   const levels = Object.entries(raftLab.views.journal?.levels ?? {})
   const warnings = levels.flatMap(([line, level]) => (level === 'warn' ? [line] : []))
   expect(warnings.length).toBeGreaterThan(5)
-  expect(warnings.filter((line) => !page.includes(`\`${line}\``))).toEqual([])
+  expect(warnings.filter((line) => !monitoring.includes(`\`${line}\``))).toEqual([])
 })
 
 /** Ends the service of the page if a step failed before the page ended it. Its nodes end too. */

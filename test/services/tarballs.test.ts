@@ -150,7 +150,7 @@ describe('what only labs need is not installed', () => {
   })
 })
 
-describe('the counter service in the README of Raft', () => {
+describe("the counter service in Raft's manual", () => {
   const code =
     published
       .flatMap((one) => (one.name === '@lockstep/raft' ? examplesOf(one) : []))

@@ -16,7 +16,7 @@ export interface Guide {
 
 /** The Markdown documents of a repository, as paths from its root. */
 export function documentsOf(root: string): readonly string[] {
-  const patterns = ['README*.md', 'docs/*.md', '{packages,apps}/*/README.md', '*.md']
+  const patterns = ['README*.md', 'docs/*.md', '{packages,apps}/*/README*.md', '*.md']
   return [...new Set(patterns.flatMap((pattern) => pathsIn(root, pattern)))]
 }
 

@@ -13,12 +13,12 @@ export interface CounterModule {
   readonly connect: (port: Port) => RaftClient<number, number>
 }
 
-/** The counter, as the README has it. */
+/** The counter, as the manual has it. */
 export function counterText(): string {
-  const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
-  const blocks = [...readme.matchAll(/```ts\n([\s\S]*?)```/g)].map(([, code]) => code ?? '')
+  const manual = readFileSync(new URL('../../../../docs/raft.md', import.meta.url), 'utf8')
+  const blocks = [...manual.matchAll(/```ts\n([\s\S]*?)```/g)].map(([, code]) => code ?? '')
   const found = blocks.find((code) => code.includes('class Counter'))
-  if (found === undefined) throw new Error('the README has no counter')
+  if (found === undefined) throw new Error('the manual has no counter')
   return found
 }
 
