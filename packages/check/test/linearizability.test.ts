@@ -76,6 +76,7 @@ describe('histories of an atomic store', () => {
     expect(judgeLinearizable(keyValue, history)).toEqual({
       is: 'holds',
       text: 'Linearizable: 10,000 operations on 100 keys',
+      fact: expect.objectContaining({ say: 'check.parts-hold' }),
     })
   })
 
@@ -116,6 +117,7 @@ describe('the verdict explains', () => {
     expect(judgeLinearizable(keyValue, history)).toEqual({
       is: 'holds',
       text: 'Linearizable: 1 operation on 1 key',
+      fact: expect.objectContaining({ say: 'check.parts-hold' }),
     })
     expect(judgeLinearizable(queue, []).text).toBe('Linearizable: 0 operations')
   })
@@ -132,6 +134,7 @@ describe('the verdict explains', () => {
       is: 'violated',
       by: 'linearizability',
       text: 'Not linearizable: key x: get by c3 returned 1 after put 1 by c1 and put 2 by c2',
+      fact: expect.objectContaining({ say: 'check.violated' }),
       operations: [1, 2, 4],
     })
   })

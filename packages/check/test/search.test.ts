@@ -44,6 +44,7 @@ describe('the verdict is unknown', () => {
       is: 'unknown',
       by: 'linearizability',
       text: 'Unknown: key hard: 41 operations, and the limit of 50,000 steps was reached; 1 of 2 keys is linearizable',
+      fact: expect.objectContaining({ say: 'check.partly' }),
     })
     expect(partitions.map(({ answer }) => answer)).toEqual(['unknown', 'legal'])
   })

@@ -123,6 +123,7 @@ describe('the size of a scenario', () => {
       is: 'unknown',
       by: 'liveness',
       text: 'The run was ended at its limit of 50 steps',
+      fact: expect.objectContaining({ say: 'sim.step-limit' }),
     })
     const rows = await run(counterLab, counterLab.scenario, { rowsMax: 90 })
     expect(rows.verdict.text).toBe('The run was ended at its limit of 90 events')

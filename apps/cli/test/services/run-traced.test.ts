@@ -74,6 +74,7 @@ test('a run whose calls are others than the expected is violated, and says where
     is: 'violated',
     by: 'expected calls',
     text: "The run did not do what the story says. Step 1 should be 'a -> b.stop()', and is the end.",
+    fact: expect.objectContaining({ say: 'traced.differs' }),
     step: 0,
   })
 })

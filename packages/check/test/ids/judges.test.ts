@@ -42,7 +42,11 @@ describe('uniqueness', () => {
     unique.add('w1', [1n, 2n, 9n])
     unique.add('w2', ['a', 'b'])
     unique.add('w2', [])
-    expect(unique.verdict()).toEqual({ is: 'holds', text: 'Unique: 5 ids of 2 sources' })
+    expect(unique.verdict()).toEqual({
+      is: 'holds',
+      text: 'Unique: 5 ids of 2 sources',
+      fact: expect.objectContaining({ say: 'ids.unique' }),
+    })
     unique.add('w2', ['a'])
     expect(unique.verdict()).toMatchObject({
       is: 'violated',
@@ -66,7 +70,11 @@ describe('uniqueness', () => {
       }
       unique.add(`w${tick % 4}`, batch)
     }
-    expect(unique.verdict()).toEqual({ is: 'holds', text: 'Unique: 10,002,432 ids of 4 sources' })
+    expect(unique.verdict()).toEqual({
+      is: 'holds',
+      text: 'Unique: 10,002,432 ids of 4 sources',
+      fact: expect.objectContaining({ say: 'ids.unique' }),
+    })
     unique.add('w0', BigUint64Array.of((600n << 22n) | 17n))
     expect(unique.duplicates()).toBe(1)
   })
@@ -77,7 +85,11 @@ describe('order', () => {
     const order = new Order<bigint>()
     order.add('w1', [5n, 6n])
     order.add('w2', BigUint64Array.of(1n, 3n))
-    expect(order.verdict()).toEqual({ is: 'holds', text: 'In order: 4 ids of 2 sources' })
+    expect(order.verdict()).toEqual({
+      is: 'holds',
+      text: 'In order: 4 ids of 2 sources',
+      fact: expect.objectContaining({ say: 'ids.ordered' }),
+    })
     order.add('w2', [2n])
     order.add('w1', [6n])
     expect(order.inversions()).toBe(2)
@@ -105,7 +117,11 @@ describe('field truth', () => {
     const judge = truth()
     judge.add(103, { fromMs: 104, toMs: 104, workerId: 3 })
     judge.add(109, { fromMs: 104, toMs: 104, workerId: 9 })
-    expect(judge.verdict()).toEqual({ is: 'holds', text: 'Fields are true: 2 ids' })
+    expect(judge.verdict()).toEqual({
+      is: 'holds',
+      text: 'Fields are true: 2 ids',
+      fact: expect.objectContaining({ say: 'ids.true' }),
+    })
   })
 
   test.for<[what: string, id: number, workerId: number, text: string]>([

@@ -42,6 +42,7 @@ test('a lab and a file of three lines are a live cluster, which keeps what it an
       expect(await client.operate(add)).toMatchObject({
         type: 'fail',
         why: 'c1 is down, restart it first',
+        fact: expect.objectContaining({ say: 'client.not-sent' }),
       })
       client.apply({ do: 'restart', node: 'c1' })
       expect(await client.operate({ type: 'read' })).toEqual({ type: 'ok', value: 0 })

@@ -31,6 +31,7 @@ import {
   orAborted,
   systemClock,
   throwIfAborted,
+  withFact,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
@@ -166,7 +167,7 @@ export class RedisSequence implements IdGenerator<bigint> {
       }
     }
     const text = `the Redis server of '${this.#name}' changed ${attemptsMax} times in one call: check the server`
-    throw new IdError('unavailable', text)
+    throw withFact(new IdError('unavailable', text), { say: 'error.flapping', n: attemptsMax })
   }
 
   async #ask(day: number, count: number): Promise<readonly string[]> {

@@ -8,7 +8,7 @@
  * follows `elapsed`. It follows a clock that jumps ahead only when an id needs that. If the clock
  * was ahead when the generator was opened, a lower mark is saved as soon as the clock is right.
  */
-import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
+import { type InterruptibleClock, type Milliseconds, withFact } from '@lockstep/process'
 import { withDeadline } from '@lockstep/process/async'
 import { storeDeadline } from '../deadline.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
@@ -221,7 +221,10 @@ export class MarkKeeper {
       return result
     } catch (cause) {
       const text = `the high-water mark could not be ${done}: check the place where it is kept, then try again`
-      throw new IdError('unavailable', text, { cause })
+      throw withFact(new IdError('unavailable', text, { cause }), {
+        say: `error.not-${done}`,
+        text,
+      })
     }
   }
 }

@@ -1,4 +1,4 @@
-import type { FollowerLog, Label, Legend, LogRow, Summary } from '@lockstep/sim'
+import type { FollowerLog, Legend, LogRow, Summary } from '@lockstep/sim'
 import type { StoreView } from '../store/view.ts'
 import { english } from './english.ts'
 import { commandLabel } from './labels.ts'
@@ -51,7 +51,7 @@ export function logRows(view: unknown): readonly LogRow[] {
   return log.map(({ index, term, command }) => ({
     index,
     epoch: term,
-    ...textOf(reportCommand(command)),
+    ...english.stated(reportCommand(command)),
     short: commandLabel(command),
     ...(command.type !== 'operate' && command.type !== 'noop' && { isRoutine: true }),
   }))
@@ -61,9 +61,4 @@ export function logRows(view: unknown): readonly LogRow[] {
 export function followerLogs(view: unknown): readonly FollowerLog[] {
   const { role, followers } = view as StoreView
   return role === 'leader' ? followers.map(({ id, match, next }) => ({ id, match, next })) : []
-}
-
-/** The command of an entry in a few words. */
-function textOf(label: Label): Pick<LogRow, 'text' | 'fact'> {
-  return typeof label === 'string' ? { text: label } : english.stated(label)
 }

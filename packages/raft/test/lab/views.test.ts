@@ -48,6 +48,7 @@ describe('the stage', () => {
         epoch: 1,
         isRoutine: true,
         text: 'members: n1, n2, n3',
+        fact: { say: 'op-members', members: 'n1, n2, n3' },
         short: { say: 'entry-members' },
       },
     ])

@@ -75,8 +75,11 @@ export class Speaker {
   }
 
   /** A fact with its sentence, as verdicts and violations carry it. */
-  stated(fact: Fact): { readonly text: string; readonly fact: Fact } {
-    return { text: this.say(fact), fact }
+  stated(fact: Fact): { readonly text: string; readonly fact: Fact }
+  /** A string needs no fact. */
+  stated(label: Label): { readonly text: string; readonly fact?: Fact }
+  stated(label: Label): { readonly text: string; readonly fact?: Fact } {
+    return typeof label === 'string' ? { text: label } : { text: this.say(label), fact: label }
   }
 
   /** A fact with its sentence, as the note of a `Summary`. */

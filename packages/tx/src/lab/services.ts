@@ -1,5 +1,5 @@
 /** The services of the lab. Each stands before one bank, and runs the `Service` of this package. */
-import type { NodeId, ProcessPort } from '@lockstep/process'
+import { type NodeId, type ProcessPort, withFact } from '@lockstep/process'
 import { labRules } from '../core/lab-rules.ts'
 import type { Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -73,7 +73,7 @@ export class Callees {
 function linkTo(port: ProcessPort, to: NodeId, { timeoutMs }: TxLabConfig): Link<ServiceSession> {
   const ask = async <Answer>(request: { readonly type: string }, ms: number): Promise<Answer> => {
     const reply = await port.call(to, request, ms)
-    if (reply === undefined) throw new Error('no answer')
+    if (reply === undefined) throw withFact(new Error('no answer'), { say: 'why-silent', bank: to })
     return reply as Answer
   }
   return {

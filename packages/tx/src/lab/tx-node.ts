@@ -187,7 +187,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     } catch (error) {
       const why = messageOf(error)
       if (error instanceof TxError && error.code === 'outcome-unknown') {
-        return { type: 'Doubtful', re, why, fact: doubtOf(error) }
+        return { type: 'Doubtful', re, why, fact: { ...doubtOf(error), transaction } }
       }
       return { type: 'Transferred', re, transaction, isCommitted: false, why }
     }

@@ -55,15 +55,12 @@ function isVerb(word: string): word is keyof typeof usages {
 /** An operation as text, with its answer once that is known: 'put x = 3', 'get x → 3'. */
 export function reportOperation(op: LabOp, value?: LabValue): Label {
   const result = value && resultOf(value.answer)
-  return result === undefined ? requestText(op) : withResult(requestText(op), result)
+  return result === undefined ? requestOf(op) : withResult(requestOf(op), result)
 }
 
-/** An operation as a command, which is the same in every language. */
-export function requestText(op: LabOp): string {
-  if (op.type === 'put') return `put ${op.key} = ${op.value}`
-  return op.type === 'cas'
-    ? `cas ${op.key} = ${op.from ?? '-'} to ${op.to}`
-    : `${op.type} ${op.key}`
+function requestOf(op: LabOp): Label {
+  if (op.type === 'cas') return { say: 'op-cas', key: op.key, from: op.from ?? '-', to: op.to }
+  return op.type === 'put' ? `put ${op.key} = ${op.value}` : `${op.type} ${op.key}`
 }
 
 function resultOf(answer: KvValue): Label | undefined {

@@ -2,7 +2,8 @@ import type { FollowerLog, Legend, LogRow, Summary } from '@lockstep/sim'
 import type { Standing } from '../core/messages.ts'
 import type { ZabView } from '../core/view.ts'
 import { zxidText } from '../core/zxid.ts'
-import { requestText } from './console.ts'
+import { reportOperation } from './console.ts'
+import { english } from './reports.ts'
 import type { LabView } from './shown-state.ts'
 import { shortOperation } from './labels.ts'
 import type { LabOp } from './work.ts'
@@ -64,7 +65,7 @@ export function logRows(view: unknown): readonly LogRow[] {
     epoch: zxid.epoch,
     label: zxidText(zxid),
     // A transaction of the leader itself has no operation.
-    text: op === null ? '–' : requestText(op as LabOp),
+    ...english.stated(op === null ? '–' : reportOperation(op as LabOp)),
     short: shortOperation(op),
   }))
 }

@@ -58,4 +58,8 @@ export const translations: Sentences = {
   'error.unflushed':
     '服务器可能导致 id 重复：innodb_flush_log_at_trx_commit = 0 时，崩溃可能丢失已提交的写入。请把它设为 1，或用 checksServer: false 接受风险',
   'error.no-response': '{ms} 毫秒内没有回答：对方可能已停机',
+
+  'error.not-saved': '高水位无法保存：请检查保存它的地方，然后重试',
+  'error.not-loaded': '高水位无法加载：请检查保存它的地方，然后重试',
+  'error.flapping': '一次调用期间 Redis 服务器切换了 {n} 次：请检查服务器',
 }

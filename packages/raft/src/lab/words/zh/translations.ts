@@ -25,6 +25,7 @@ export const translations: Sentences = {
   'timer.election': '选举',
   'timer.early election': '提前选举',
   'timer.heartbeat': '心跳',
+  'timer.watch': '监听',
   'timer.commit': '提交通知',
   'timer.confirm': '确认 Leader',
   'timer.read index': '读取索引',

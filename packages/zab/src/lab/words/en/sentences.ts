@@ -72,6 +72,7 @@ export const sentences: Sentences = {
 
   // Operations, notes and errors.
   'usage-cas': 'cas KEY FROM TO, where - as FROM means a missing key',
+  'op-cas': 'cas {key} = {from} to {to}',
   'op-missing': 'missing',
   'op-deleted': 'deleted',
   'op-swapped': 'swapped',

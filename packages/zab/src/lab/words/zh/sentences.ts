@@ -69,6 +69,7 @@ export const sentences: Sentences = {
 
   // Operations, notes and errors.
   'usage-cas': 'cas KEY FROM TO，FROM 写 - 表示键不存在',
+  'op-cas': 'cas {key} = {from} → {to}',
   'op-missing': '不存在',
   'op-deleted': '已删除',
   'op-swapped': '已替换',
