@@ -1,6 +1,6 @@
 import type { Message } from '@lockstep/process'
 
-/** The link of a client to a node in its own process. Messages pass by reference, and at once. */
+/** A client's in-process link to a node. Messages are passed synchronously, by reference. */
 export interface Attachment {
   send(number: number, request: Message): void
   close(): void

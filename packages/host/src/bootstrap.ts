@@ -1,21 +1,21 @@
 /**
  * When a node with an empty disk may bootstrap a cluster.
  *
- * No rule can tell the first start of a founder from a start after the loss of its disk. So an operator
- * can forbid the bootstrap. Otherwise the node first gives an existing cluster the time to reach it.
+ * An initial member cannot distinguish its first start from a start after disk loss, so an operator can
+ * forbid the bootstrap. Otherwise the node first gives an existing cluster time to reach it.
  */
 import type { Milliseconds } from '@lockstep/process'
-import { redials } from './links/link.ts'
+import { redialBackoff } from './links/link.ts'
 
 /** The time for a handshake and the first message after it. */
 const handshakeMs: Milliseconds = 250
 
 /**
- * How long an existing cluster may need to reach a node that has begun to listen on `port`. Nobody can
- * know the address of a node that asked for any free port.
+ * How long an existing cluster may need to reach a node that has begun to listen on `port`. With port 0, no
+ * cluster can know the node's address.
  */
 export function reachedWithinMs(port: number): Milliseconds {
-  return port === 0 ? 0 : redials.longestMs + handshakeMs
+  return port === 0 ? 0 : redialBackoff.longestMs + handshakeMs
 }
 
 /** Why a node with an empty disk is not ready. */

@@ -1,13 +1,13 @@
 const mark = Buffer.from('\ufeff')
 
 /**
- * Prepares a document of msgpack so that its strings keep a U+FEFF at their beginning.
+ * Prepares a msgpack document so that its strings keep a leading U+FEFF.
  *
- * msgpackr hands the `subarray` of each long string to a `TextDecoder`, which drops such a byte order
- * mark. A follower would then hold another value than its leader. So the document gives the decoder a
- * second mark to drop.
+ * msgpackr hands the `subarray` of each long string to a `TextDecoder`, which drops such a byte order mark. A
+ * follower would then hold a different value than its leader. So the document gives the decoder a second mark
+ * to drop.
  */
-export function keepingMarks(document: Uint8Array): Uint8Array {
+export function preserveBom(document: Uint8Array): Uint8Array {
   if (Buffer.prototype.indexOf.call(document, mark) < 0) return document
   const bytes = Buffer.from(document.buffer, document.byteOffset, document.length)
   const subarray = (start = 0, end: number = bytes.length): Uint8Array => {
@@ -19,7 +19,7 @@ export function keepingMarks(document: Uint8Array): Uint8Array {
   return Object.assign(bytes, { subarray })
 }
 
-/** Whether the header before a place is that of a string of this length, and not that of bytes. */
+/** Whether the bytes before `start` are a `str` header for this length, rather than a `bin` header. */
 function isString(bytes: Buffer, start: number, length: number): boolean {
   return [1, 2, 4].some(
     (size, form) =>

@@ -25,22 +25,16 @@ import type { HostedNode } from './node.ts'
 import type { Attachment } from './attachment.ts'
 import { Turn } from './turn.ts'
 
-/** Says who connects, and to which nodes. */
+/** Options of `connectClient`. */
 export interface ClientOptions {
-  /**
-   * The client's name. Drawn at random if missing. Of two connected clients with one name, only the
-   * newer one gets replies.
-   */
+  /** The client ID; random by default. If two connected clients share an ID, only the newer one gets replies. */
   readonly id?: NodeId
   readonly cluster: string
   /** The addresses of the nodes, by id: `host:port`, or a WebSocket URL. */
   readonly nodes: Readonly<Record<NodeId, string>>
-  /**
-   * The secret of the cluster. A node that does not prove that it knows the secret gets no
-   * messages.
-   */
+  /** The cluster's shared secret. Nothing is sent to a node that fails to authenticate with it. */
   readonly secret?: string
-  /** Encrypts all links, whatever the scheme of their addresses. `{}` trusts the public authorities. */
+  /** Encrypts all links, whatever the scheme of their addresses. `{}` trusts the public CAs. */
   readonly tls?: TlsOptions | undefined
   /**
    * A node in this process, which is called without a socket. Never call it within one of its steps.
@@ -48,23 +42,23 @@ export interface ClientOptions {
    * @internal
    */
   readonly beside?: HostedNode
-  /** The shapes of the most frequent requests. */
+  /** The field lists of the most frequent requests, for a compact encoding. */
   readonly shapes?: Shapes
   /** Called each time a node refuses this client. `text` says how to fix the cause. */
   readonly onRefused?: (node: NodeId, code: string, text: string) => void
-  /** The seed of `random`. Drawn at random if missing. */
+  /** The seed of `random`; random by default. */
   readonly seed?: number
   readonly messageBytesMax?: number
   readonly queueBytesMax?: number
   readonly handshakeMs?: Milliseconds
   /**
-   * How long a link may carry no sign of life. After that its open calls resolve with `undefined`,
-   * and it is dialled again. Default: 8,000.
+   * The heartbeat timeout of a link. When it expires, pending calls resolve with `undefined` and the link
+   * reconnects. Default: 8,000.
    */
   readonly silenceMs?: Milliseconds
   /**
-   * If given, a node is dialled only when it is called, and its link is closed after one to two times so
-   * long without a call. A client that uses one node at a time then takes a place at only that one.
+   * Enables lazy connections: a node is dialled when it is called, and its link is closed after one to two
+   * such periods without a call. A client that uses one node at a time then holds only one connection.
    */
   readonly idleMs?: Milliseconds
 }
@@ -87,13 +81,13 @@ const rules: OptionRules<ClientOptions> = {
 export interface LiveClient extends Port, AsyncDisposable {
   /** Connects to new and moved nodes, and disconnects from nodes that are no longer in the list. */
   setNodes(nodes: Readonly<Record<NodeId, string>>): void
-  /** Disconnects from all nodes. Open calls resolve with `undefined`. */
+  /** Disconnects from all nodes. Pending calls resolve with `undefined`. */
   close(): Promise<void>
 }
 
 /**
- * Makes a client that dials each node and gets the replies on the same links. The links connect in
- * the background.
+ * Creates a client that dials each node and gets the replies on the same links. The links connect in the
+ * background.
  *
  * @throws `HostError` with code `bad-address`, `bad-limit`, `bad-secret`, `bad-tls` or `bad-shapes` if an
  * option is not valid.
@@ -109,10 +103,10 @@ interface Call {
   resolve(reply: Reply | undefined): void
 }
 
-/** All clients of a thread share one turn, so that their requests leave together. */
+/** All clients of a thread share one turn, so that their requests are flushed together. */
 const turn = new Turn()
 
-/** The most addresses that a client takes from nodes. */
+/** The maximum number of addresses that a client learns from nodes. */
 const locatedMax = 100
 
 class Client implements LiveClient {
@@ -125,19 +119,18 @@ class Client implements LiveClient {
   readonly #clock = new HostClock()
   readonly #draws: Draws
   readonly #links = new Map<NodeId, Link>()
-  #given = new Map<NodeId, string>()
-  /** The addresses that the nodes have named, the newest last. */
+  #configured = new Map<NodeId, string>()
+  /** Addresses learnt from the nodes, newest last. */
   readonly #located = new Map<NodeId, string>()
   /** The nodes that refused the last attempt to connect. */
   readonly #refusals = new Map<NodeId, Refusal>()
   /** With `idleMs`: the nodes that may have a link, and whether each was called since the last sweep. */
   readonly #used = new Map<NodeId, boolean>()
-  readonly #sweeping: NodeJS.Timeout | undefined
+  readonly #sweepTimer: NodeJS.Timeout | undefined
   readonly #calls = new Map<number, Call>()
   /**
-   * The number of the last request. It starts at random, so that a late reply to an earlier client
-   * of this name does not match. Every number from this range takes five bytes for the next billion
-   * requests.
+   * The last request ID. It starts at random, so that a late reply to an earlier client of this name does not
+   * match. IDs from this range encode to five bytes for the next billion requests.
    */
   #requests = randomInt(2 ** 29, 2 ** 30)
   #sent = 0
@@ -154,7 +147,7 @@ class Client implements LiveClient {
     this.setNodes(options.nodes)
     this.#attachment = options.beside?.attach(this.id, (reply) => this.#receive([[0, reply]]))
     const { idleMs } = options
-    this.#sweeping =
+    this.#sweepTimer =
       idleMs === undefined ? undefined : setInterval(() => this.#sweep(), idleMs).unref()
   }
 
@@ -177,12 +170,12 @@ class Client implements LiveClient {
   call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {
     return new Promise((resolve) => {
       if (this.#closed) return resolve(undefined)
-      if (this.#sweeping !== undefined) this.#use(to)
+      if (this.#sweepTimer !== undefined) this.#use(to)
       const id = ++this.#requests
       const timer = setTimeout(() => this.#settle(id, undefined), timeout)
       this.#calls.set(id, { to, timer, resolve })
       const message = { ...request, id }
-      // The request must not wait for the next attempt: the caller takes it for never sent.
+      // Do not queue the request for the next attempt: the caller assumes that it was never sent.
       if (this.#refusals.has(to)) this.#dropped(message)
       else if (to === this.#options.beside?.id) this.#attachment?.send(++this.#sent, message)
       else this.#links.get(to)?.send(++this.#sent, message)
@@ -198,7 +191,7 @@ class Client implements LiveClient {
   }
 
   setNodes(nodes: Readonly<Record<NodeId, string>>): void {
-    this.#given = linkUrls(nodes)
+    this.#configured = linkUrls(nodes)
     this.#located.clear()
     this.#dial()
   }
@@ -233,7 +226,9 @@ class Client implements LiveClient {
     const isWanted = (node: NodeId): boolean =>
       node !== this.#options.beside?.id &&
       (this.#options.idleMs === undefined || this.#used.has(node))
-    const nodes = new Map([...this.#given, ...this.#located].filter(([node]) => isWanted(node)))
+    const nodes = new Map(
+      [...this.#configured, ...this.#located].filter(([node]) => isWanted(node)),
+    )
     const { cluster, shapes } = this.#options
     const limits = limitsOf(this.#options)
     for (const [to, link] of this.#links) {
@@ -253,8 +248,8 @@ class Client implements LiveClient {
         to,
         ...(shapes === undefined ? {} : { shapes }),
       } as const
-      const introduction = { hello, secret: this.#secret, credentials: this.#credentials }
-      this.#links.set(to, new Link(url, introduction, limits, turn, this.#eventsOf(to)))
+      const dialOptions = { hello, secret: this.#secret, credentials: this.#credentials }
+      this.#links.set(to, new Link(url, dialOptions, limits, turn, this.#eventsOf(to)))
     }
   }
 
@@ -266,7 +261,7 @@ class Client implements LiveClient {
       onDropped: (message) => this.#dropped(message),
       onUp: () => void this.#refusals.delete(node),
       onDown: (how) => {
-        // A link that was up has carried requests, whatever the node said at its end.
+        // An established link may have delivered requests, even if it ended with a refusal.
         if (refusal !== undefined && how === 'unreached') this.#refusals.set(node, refusal)
         else this.#refusals.delete(node)
         refusal = undefined
@@ -281,7 +276,7 @@ class Client implements LiveClient {
 
   close(): Promise<void> {
     this.#closed = true
-    clearInterval(this.#sweeping)
+    clearInterval(this.#sweepTimer)
     this.#attachment?.close()
     for (const link of this.#links.values()) link.close()
     this.#links.clear()
@@ -301,8 +296,8 @@ class Client implements LiveClient {
   }
 
   /**
-   * Settles the call, because no answer will come. This waits for the next turn: a caller that
-   * retries in a loop must not block the others.
+   * Settles the call of a dropped request. Deferred to the next turn, so that a retry loop cannot starve the
+   * event loop.
    */
   #dropped(message: Message): void {
     const id: unknown = 'id' in message ? message.id : undefined
@@ -310,8 +305,8 @@ class Client implements LiveClient {
   }
 
   /**
-   * Settles the calls to a node after its connection closed. The node may have handled the
-   * requests, but its answers cannot arrive.
+   * Settles the calls to a node after its connection closed. The node may have handled the requests, but its
+   * responses cannot arrive.
    */
   #down(node: NodeId): void {
     for (const [id, { to }] of this.#calls) if (to === node) this.#settle(id, undefined)

@@ -1,16 +1,13 @@
 import type { Milliseconds } from '@lockstep/process'
 
-/**
- * Microseconds since 1970, by a clock that never jumps while this OS process runs. Trace events use
- * it.
- */
+/** Microseconds since 1970, monotonic within this OS process. Trace events use it. */
 export function trueMicroseconds(): number {
   return Math.floor((performance.timeOrigin + performance.now()) * 1000)
 }
 
 /**
- * The clock that a process sees: the clock of the machine, changed by the jumps and the rate that
- * faults set. If the machine's own wall clock jumps, this clock jumps too.
+ * A process's clock: the system clock with injected jumps and drift. It also follows jumps of the system's
+ * wall clock.
  */
 export class HostClock {
   #rate = 1

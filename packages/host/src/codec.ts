@@ -1,16 +1,13 @@
-// The main module of msgpackr loads an extractor in C++. Its strings are slices of one string that
-// holds the whole document. One slice keeps the whole document in memory, and comparing slices
-// takes seven times as long. So this file imports the pure JavaScript module.
+// The main module of msgpackr loads a native string extractor. Its strings are slices of one string that
+// holds the whole document. One slice keeps the whole document in memory, and comparing slices takes seven
+// times as long. So this file imports the pure JavaScript module.
 import type { Shapes } from '@lockstep/process'
 import { addExtension, Packr, RESERVE_START_SPACE } from 'msgpackr/pack'
 import * as v from 'valibot'
-import { keepingMarks } from './byte-order-mark.ts'
+import { preserveBom } from './byte-order-mark.ts'
 import { HostError } from './host-error.ts'
 
-/**
- * A value that was encoded on its own, within another value. Decoding the outer value leaves this
- * one encoded.
- */
+/** A separately encoded value nested in another. Decoding the outer value leaves this one encoded. */
 export class EncodedValue {
   readonly bytes: Uint8Array
 
@@ -45,7 +42,7 @@ const shape = v.pipe(
 const shapesMax = 32
 const shapesTextMax = 4_000
 
-/** Accepts a list of valid shapes within the limits. */
+/** Validates a list of shapes. */
 export const ShapesSchema: v.GenericSchema<Shapes> = v.pipe(
   v.array(shape),
   v.maxLength(shapesMax),
@@ -58,12 +55,12 @@ export const ShapesSchema: v.GenericSchema<Shapes> = v.pipe(
 /**
  * Encodes plain data as msgpack.
  *
- * Both sides agree on some shapes beforehand. An object of such a shape is written with the number
- * of the shape. Other shapes are defined within the document, at the first object that has them.
+ * Both sides agree on some shapes (lists of keys) beforehand. An object of such a shape is written with the
+ * number of the shape. Other shapes are defined within the document, at the first object that has them.
  *
- * A reader must learn such definitions again from every document, which costs as much as dozens of
- * values. The JavaScript engine then also gives equal objects different hidden classes, and later
- * code runs slower on them. So the shapes of the most frequent objects should be agreed on.
+ * A reader must parse such definitions again from every document, which costs as much as dozens of values.
+ * The JavaScript engine then also gives equal objects different hidden classes, and later code runs slower on
+ * them. So the shapes of the most frequent objects should be agreed on.
  */
 export class Codec {
   readonly shapes: Shapes
@@ -88,11 +85,11 @@ export class Codec {
   }
 
   /**
-   * Encodes a value and leaves `room` bytes free before it, at most 255. The caller can write a
-   * header there and send both in one piece.
+   * Encodes a value after `headroom` reserved bytes, at most 255, so that the caller can prepend a header
+   * without copying.
    */
-  encodeBehind(room: number, value: unknown): Uint8Array {
-    return this.#packr.pack(value, RESERVE_START_SPACE | room)
+  encodeWithHeadroom(headroom: number, value: unknown): Uint8Array {
+    return this.#packr.pack(value, RESERVE_START_SPACE | headroom)
   }
 
   /**
@@ -101,7 +98,7 @@ export class Codec {
    * @throws `Error` if the bytes are not msgpack.
    */
   decode(bytes: Uint8Array): unknown {
-    return this.#packr.unpack(keepingMarks(bytes))
+    return this.#packr.unpack(preserveBom(bytes))
   }
 }
 
@@ -109,8 +106,8 @@ export class Codec {
 export const plain: Codec = new Codec([])
 
 /**
- * The number of codecs to remember. All nodes and clients of one build use the same codec. The
- * limit keeps a peer that names new shapes each time from filling the memory.
+ * The size of the codec cache. All nodes and clients of one build share a codec. The limit keeps a peer that
+ * sends ever new shapes from exhausting memory.
  */
 const knownMax = 16
 const known = new Map<string, Codec>([['[]', plain]])

@@ -1,7 +1,4 @@
-/**
- * Draws random numbers by label. The k-th draw of a label is a pure function of seed, name, label
- * and k.
- */
+/** Seeded random streams, one per label. The k-th draw of a label is a pure function of seed, name, label and k. */
 export class Draws {
   readonly #seed: number
   readonly #name: string
@@ -19,7 +16,7 @@ export class Draws {
       stream = { base: hash(this.#seed, `${this.#name}/${label}`), taken: 0 }
       this.#streams.set(label, stream)
     }
-    return spread(stream.base + Math.imul(stream.taken++, 0x9e3779b9)) / 2 ** 32
+    return mix(stream.base + Math.imul(stream.taken++, 0x9e3779b9)) / 2 ** 32
   }
 }
 
@@ -27,11 +24,11 @@ export class Draws {
 function hash(seed: number, text: string): number {
   let value = seed ^ 0x811c9dc5
   for (let i = 0; i < text.length; i++) value = Math.imul(value ^ text.charCodeAt(i), 0x01000193)
-  return spread(value)
+  return mix(value)
 }
 
-/** Mixes 32 bits without losing any: every input bit changes every output bit. */
-function spread(value: number): number {
+/** A bijective 32-bit mixer: every input bit affects every output bit. */
+function mix(value: number): number {
   let x = value
   x = Math.imul(x ^ (x >>> 16), 0x21f0aaad)
   x = Math.imul(x ^ (x >>> 15), 0x735a2d97)

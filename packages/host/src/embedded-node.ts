@@ -2,13 +2,13 @@ import type { Milliseconds, Signal } from '@lockstep/process'
 import { refusalsBy } from '@lockstep/process/replication'
 import type { Embedding } from './embedding.ts'
 
-/** How often `ready` looks at the node. */
-const lookEveryMs: Milliseconds = 10
+/** How often `ready` polls the node. */
+const pollIntervalMs: Milliseconds = 10
 
-/** Why the wait for a node ended. */
+/** Why waiting for readiness failed. */
 type NotReadyCode = 'timeout' | 'aborted' | 'closed' | 'refused'
 
-/** What the protocol decides about the wait for a node. */
+/** The protocol-specific readiness check. */
 interface Readiness {
   isReady(): boolean
   /** Why the node is not ready, with the remedy; `undefined` if the protocol knows no special reason. */
@@ -16,7 +16,7 @@ interface Readiness {
   errorOf(code: NotReadyCode, message: string): Error
 }
 
-/** The limits of the wait for a node. */
+/** Cancellation and timeout for `ready`. */
 export interface ReadyOptions {
   readonly signal?: Signal | undefined
   /** Default: 60,000. */
@@ -44,7 +44,7 @@ export class EmbeddedNode {
     this.#readiness = readiness
   }
 
-  /** Resolves once the node takes part in its cluster. Gives up if half of the peers refuse it. */
+  /** Resolves once the node has joined its cluster. Rejects if half of the peers refuse it. */
   async ready({ signal, timeoutMs = 60_000 }: ReadyOptions = {}): Promise<void> {
     const { host, port, peers } = this.#embedding
     const deadline = port.elapsed() + timeoutMs
@@ -59,9 +59,9 @@ export class EmbeddedNode {
       if (signal?.aborted === true) throw notReady('aborted', 'the wait was aborted')
       if (2 * refusals.length >= peers.length) throw notReady('refused', ...refusals)
       if (port.elapsed() >= deadline) {
-        throw notReady('timeout', this.#readiness.obstacle?.() ?? late, ...refusals)
+        throw notReady('timeout', this.#readiness.obstacle?.() ?? timeoutMessage, ...refusals)
       }
-      await port.sleep(lookEveryMs)
+      await port.sleep(pollIntervalMs)
     }
   }
 
@@ -76,5 +76,5 @@ export class EmbeddedNode {
   }
 }
 
-const late =
+const timeoutMessage =
   'it did not join its cluster in time: see that the other nodes run, and that this node is a member'

@@ -1,4 +1,4 @@
-/** How a node runs inside a user's program, with a port to its own cluster. */
+/** Embeds a node in an application, with a client port to its own cluster. */
 import {
   assert,
   type Build,
@@ -20,23 +20,23 @@ import { endpointOf, tryLinkUrl } from './links/address.ts'
 import { type TlsOptions, tlsRule } from './links/tls.ts'
 import { type NodeOptions, type HostedNode, startNode } from './node.ts'
 
-/** Says where a cluster is. */
+/** The addresses and credentials of a cluster. */
 export interface PeerOptions {
   /** The addresses of the nodes, by id: `host:port`, or a WebSocket URL. */
   readonly peers: Readonly<Record<NodeId, string>>
   /** The name of the cluster, the same for all nodes and clients. Default: the protocol's name. */
   readonly cluster?: string
-  /** The secret of the cluster. A node needs one, or `tls` with a `ca`, to listen beyond its own machine. */
+  /** The secret of the cluster. A node needs one, or `tls` with a `ca`, to listen on a non-loopback address. */
   readonly secret?: string | undefined
   /** Encrypts all links. With a `ca`, nodes admit only the certificates that it has signed. */
   readonly tls?: TlsOptions | undefined
 }
 
-/** Says which node of a cluster to run. */
+/** Options of a node that is embedded in an application. */
 export interface EmbeddedOptions extends PeerOptions, Pick<NodeOptions, 'onEvent' | 'linksMax'> {
   /** The name of this node among the `peers`. */
   readonly id: NodeId
-  /** The directory for the log and the snapshots of this node alone. Created if missing. */
+  /** This node's own directory for its log and snapshots. Created if missing. */
   readonly directory: string
   /** The address to listen on, such as `0.0.0.0:7101`. Default: this node's address in `peers`. */
   readonly listen?: string
@@ -55,7 +55,7 @@ export interface EmbeddedOptions extends PeerOptions, Pick<NodeOptions, 'onEvent
 }
 
 /**
- * What a protocol adds to the options of its user.
+ * The protocol-specific settings of an embedded node.
  *
  * @internal
  */
@@ -80,7 +80,7 @@ export interface Embedding<Running = unknown> {
 }
 
 /**
- * The rules for `PeerOptions`.
+ * Validation rules for `PeerOptions`.
  *
  * @internal
  */
@@ -106,8 +106,8 @@ const rules: OptionRules<EmbeddedOptions> = {
 }
 
 /**
- * Checks the options of a node, with the rules for those of its protocol. Every unknown name is refused,
- * also in `config`, because a lost `secret` or timeout must not pass in silence.
+ * Validates a node's options, including its protocol's. Unknown names are rejected, also in `config`, so that
+ * a misspelt `secret` or timeout is not silently ignored.
  *
  * @internal
  */
@@ -128,7 +128,7 @@ export function checkEmbedded(
   }
 }
 
-/** Fills in the defaults of the options that decide on a bootstrap. */
+/** Fills in the defaults of the bootstrap options. */
 export function bootstrapOf(options: EmbeddedOptions): {
   readonly bootstrap: boolean
   readonly bootstrapDelayMs: Milliseconds
@@ -139,7 +139,7 @@ export function bootstrapOf(options: EmbeddedOptions): {
 }
 
 /**
- * Starts a node whose options were checked, and connects a port to its cluster.
+ * Starts a node from validated options, and connects a port to its cluster.
  *
  * @internal
  */
@@ -170,7 +170,7 @@ export async function embed<Running extends ReturnType<Build>>(
 }
 
 /**
- * Connects a port to the peers, under a name of its own.
+ * Connects a port to the peers, under a random client ID.
  *
  * @internal
  */

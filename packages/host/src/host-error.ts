@@ -1,9 +1,9 @@
 import { Refusal } from '@lockstep/process'
 import { type ErrorKind, LockstepError } from '@lockstep/process/async'
 
-/** The reason for a `HostError`, for programs. The message explains the error to people. */
+/** The machine-readable cause of a `HostError`. */
 export type HostErrorCode =
-  /** The write-ahead log or a snapshot is damaged in a way that a crash cannot cause. */
+  /** The write-ahead log or a snapshot is corrupt in a way that a crash cannot cause. */
   | 'wal-corrupt'
   /** Another version of Lockstep wrote the log, in a format that this version cannot read. */
   | 'wal-format'
@@ -24,7 +24,7 @@ export type HostErrorCode =
   | 'bad-secret'
   /** The given certificates cannot be used. */
   | 'bad-tls'
-  /** The node would listen beyond this machine, and asks for neither a secret nor a certificate. */
+  /** The node would listen on a non-loopback address without requiring a secret or a certificate. */
   | 'no-secret'
   /** A limit or another option is out of range, of the wrong type, or misspelt. */
   | 'bad-limit'
@@ -32,10 +32,7 @@ export type HostErrorCode =
   | 'bad-shapes'
   /** The other side refused the connection or the request, and said why. */
   | 'refused'
-  /**
-   * No node answered at that address, or the connection broke. A request may have been carried out
-   * or not.
-   */
+  /** No node responded at that address, or the connection broke. A request may or may not have been executed. */
   | 'unreachable'
 
 const kinds: Readonly<Record<HostErrorCode, ErrorKind>> = {
@@ -56,7 +53,7 @@ const kinds: Readonly<Record<HostErrorCode, ErrorKind>> = {
   unreachable: 'unavailable',
 }
 
-/** An error of the live world. After a failure of the disk, a write may or may not be in the log. */
+/** An error of the live runtime. After a disk failure, a write may or may not be in the log. */
 export class HostError extends LockstepError<HostErrorCode> {
   override readonly name: string = 'HostError'
 
@@ -71,29 +68,28 @@ export class HostError extends LockstepError<HostErrorCode> {
 }
 
 /**
- * The refusal with which a process ended its node, at its start or later; `undefined` for any other
- * failure. A restart does not help after a refusal.
+ * The refusal with which a process stopped its node, at startup or later; `undefined` for any other failure.
+ * A restart does not help after a refusal.
  */
 export function refusalIn(failure: unknown): Refusal | undefined {
   const thrown = failure instanceof HostError ? failure.cause : failure
   return thrown instanceof Refusal ? thrown : undefined
 }
 
-/** Makes the error for an option that `checkOptions` refuses. */
+/** The error for an option that `checkOptions` rejects. */
 export function badLimit(message: string): HostError {
   return new HostError('bad-limit', message)
 }
 
 /**
- * The disk holds damaged data.
+ * The data on disk is corrupt.
  *
- * A node that started from this disk could lose entries that it promised to keep. It could also
- * bring deleted entries back.
+ * A node that started from it could lose acknowledged entries, or resurrect deleted ones.
  */
 export class CorruptLogError extends HostError {
   override readonly name: string = 'CorruptLogError'
   readonly file: string
-  /** The place of the damage, in bytes from the start of the file. */
+  /** The byte offset of the corruption in the file. */
   readonly offset: number
   readonly found: string
 
@@ -108,10 +104,7 @@ export class CorruptLogError extends HostError {
   }
 }
 
-/**
- * Makes the error for an entry or a snapshot that is not plain data. This is a bug in the process;
- * the disk is fine.
- */
+/** The error for an entry or a snapshot that is not plain data. This is a bug in the process; the disk is fine. */
 export function notPlain(error: unknown): HostError {
   const text = 'the process wrote an entry or a snapshot that is not plain data'
   return new HostError('step-failed', text, { cause: error })

@@ -12,12 +12,12 @@ import { messageOf } from '@lockstep/process/async'
 import type { HostClock } from './clock.ts'
 import type { Draws } from './draws.ts'
 import { HostError } from './host-error.ts'
-import { type SetTimer, Timers } from './timers.ts'
+import { type ArmedTimer, Timers } from './timers.ts'
 import type { Tracer } from './tracer.ts'
 import type { Turn } from './turn.ts'
 import type { WriteAheadLog } from './wal/log.ts'
 
-/** The things that an incarnation needs from its node. */
+/** The dependencies that a node provides to an incarnation. */
 export interface IncarnationOptions {
   readonly id: NodeId
   readonly incarnation: number
@@ -32,9 +32,9 @@ export interface IncarnationOptions {
   >
   send(to: NodeId, message: Message, cause: number): void
   addressOf(client: NodeId): string | undefined
-  /** The process has learnt other addresses of its peers. */
+  /** Called when the process has learnt new peer addresses. */
   locate(addresses: ReadonlyMap<NodeId, string>): void
-  /** The process threw, or refused to go on. No more steps follow. */
+  /** The process threw, or refused to continue. No more steps follow. */
   onFailed(error: HostError | Refusal): void
 }
 
@@ -48,16 +48,15 @@ interface HeldMessage {
   readonly to: NodeId
   readonly message: Message
   readonly cause: number
-  /** The message leaves once this many writes are durable. */
+  /** The message is sent once this many writes are durable. */
   readonly writes: number
 }
 
 /**
- * One incarnation of a process. It runs the steps one at a time, and it is the context of the
- * process.
+ * One incarnation of a process. It runs the process's steps one at a time, and implements its `Context`.
  *
- * Effects apply in the order of the calls. After `end` they do nothing. If `end` comes in the
- * middle of a step, the rest of that step has no effect.
+ * Effects apply in the order of the calls. After `end` they do nothing. If `end` comes in the middle of a
+ * step, the rest of that step has no effect.
  */
 export class Incarnation implements Context {
   readonly id: NodeId
@@ -73,9 +72,9 @@ export class Incarnation implements Context {
   /** The trace row that caused the current step. */
   #cause = -1
   #addresses: Process['addresses']
-  #flushes = false
+  #isFlushScheduled = false
   #hasStarted = false
-  #over = false
+  #isClosed = false
 
   constructor(options: IncarnationOptions) {
     this.#options = options
@@ -106,7 +105,7 @@ export class Incarnation implements Context {
     this.#step(row, () => this.#process.receive(from, message))
   }
 
-  /** Runs work of the process that no message or timer has caused. */
+  /** Runs a step that no message or timer has triggered. */
   step(work: () => void): void {
     this.#step(-1, work)
   }
@@ -118,9 +117,7 @@ export class Incarnation implements Context {
     this.#step(row, () => this.#process.hungUp?.(peer))
   }
 
-  /**
-   * Takes a report of the disk: everything up to `position` is durable, and `writes` writes in all.
-   */
+  /** Called after a sync: the log is durable up to `position`, with `writes` writes in total. */
   onSynced(position: number, writes: number): void {
     const row = this.#tracer.watched ? this.#tracer.note('sync', { value: position }) : -1
     this.#release(writes)
@@ -134,10 +131,10 @@ export class Incarnation implements Context {
   }
 
   /**
-   * Asks the process to finish.
+   * Shuts the process down gracefully.
    *
-   * Resolves once the process has finished, all its writes are durable, and the messages held back
-   * for them are sent. Never resolves if the incarnation ends earlier.
+   * Resolves once the process has finished, all its writes are durable, and the messages held back for them
+   * are sent. Never resolves if the incarnation ends earlier.
    */
   async stop(): Promise<void> {
     const finished = new Promise<void>((resolve) => {
@@ -153,7 +150,7 @@ export class Incarnation implements Context {
     await new Promise<void>((resolve) => this.#waiting.push({ writes, resolve }))
   }
 
-  /** The state of the process, for people. Throws if the process throws. */
+  /** The process's state, for display. Throws if the process throws. */
   view(): unknown {
     return this.#process.view()
   }
@@ -164,7 +161,7 @@ export class Incarnation implements Context {
   }
 
   end(): void {
-    this.#over = true
+    this.#isClosed = true
     this.timers.stop()
     this.#held = []
   }
@@ -182,13 +179,13 @@ export class Incarnation implements Context {
   }
 
   send(to: NodeId, message: Message): void {
-    if (!this.#over) this.#options.send(to, message, this.#cause)
+    if (!this.#isClosed) this.#options.send(to, message, this.#cause)
   }
 
   sendOnceSynced(to: NodeId, message: Message): void {
     const { writes, durableWrites } = this.#options.log
     if (writes === durableWrites) this.send(to, message)
-    else if (!this.#over) this.#held.push({ to, message, cause: this.#cause, writes })
+    else if (!this.#isClosed) this.#held.push({ to, message, cause: this.#cause, writes })
   }
 
   addressOf(client: NodeId): string | undefined {
@@ -196,7 +193,7 @@ export class Incarnation implements Context {
   }
 
   setTimer(name: string, after: Milliseconds): void {
-    if (this.#over) return
+    if (this.#isClosed) return
     if (!this.#tracer.watched) {
       this.timers.set(name, after, -1)
       return
@@ -228,10 +225,10 @@ export class Incarnation implements Context {
   }
 
   mark(name: string, data?: unknown): void {
-    if (this.#tracer.hearsMarks) this.#tracer.note('mark', { name, data, cause: this.#cause })
+    if (this.#tracer.reportsMarks) this.#tracer.note('mark', { name, data, cause: this.#cause })
   }
 
-  #fire(timer: SetTimer): void {
+  #fire(timer: ArmedTimer): void {
     const row = this.#tracer.watched
       ? this.#tracer.note('fire', { name: timer.name, cause: timer.cause })
       : -1
@@ -253,21 +250,21 @@ export class Incarnation implements Context {
   }
 
   #step(cause: number, step: () => void): void {
-    if (this.#over) return
+    if (this.#isClosed) return
     this.#cause = cause
     this.#guarded(step)
-    if (this.#flushes || this.#process.flush === undefined) return
-    this.#flushes = true
+    if (this.#isFlushScheduled || this.#process.flush === undefined) return
+    this.#isFlushScheduled = true
     this.#options.turn.atEnd('process', this.#flush)
   }
 
   /** Several steps may precede one flush. The last of them counts as its cause. */
   readonly #flush = (): void => {
-    this.#flushes = false
-    if (!this.#over) this.#guarded(() => this.#process.flush?.())
+    this.#isFlushScheduled = false
+    if (!this.#isClosed) this.#guarded(() => this.#process.flush?.())
     this.#cause = -1
     const { addresses } = this.#process
-    if (addresses === this.#addresses || addresses === undefined || this.#over) return
+    if (addresses === this.#addresses || addresses === undefined || this.#isClosed) return
     this.#addresses = addresses
     this.#options.locate(addresses)
   }
@@ -281,7 +278,7 @@ export class Incarnation implements Context {
     }
   }
 
-  /** A start always fails with a `HostError`. A refusal is its `cause` then. */
+  /** A startup failure is always a `HostError`, with any refusal as its `cause`. */
   #failureOf(cause: unknown): HostError | Refusal {
     const isRefusal = cause instanceof Refusal
     if (isRefusal && this.#hasStarted) return cause

@@ -1,4 +1,4 @@
-/** The marks that the host itself leaves in the trace of a node, beside those of its process. */
+/** The named events that the host adds to a node's trace, besides the marks of its process. */
 export const hostMarks = [
   'reached a peer',
   'lost a peer',

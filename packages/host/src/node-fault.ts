@@ -12,8 +12,6 @@ export type NodeFault = Exclude<
 
 const id = v.string()
 const notNegative = v.pipe(v.number(), v.finite(), v.minValue(0))
-
-/** Accepts a `NodeFault`. */
 export const NodeFaultSchema: v.GenericSchema<NodeFault> = v.variant('do', [
   v.object({
     do: v.picklist(['cut', 'mend']),

@@ -1,4 +1,4 @@
-// Over 450 lines: the options of a node, and the one class that starts and ends its parts in order.
+// Over 450 lines: the options of a node, and the one class that starts and stops its components in order.
 import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
 import { mkdir } from 'node:fs/promises'
 import type { Build, Message, Milliseconds, NodeId, Shapes } from '@lockstep/process'
@@ -10,22 +10,22 @@ import {
   option,
   type OptionRules,
 } from '@lockstep/process/async'
-import { Bundles } from './bundles.ts'
+import { BundleCache } from './bundle-cache.ts'
 import { HostClock } from './clock.ts'
 import { type Codec, codecOf } from './codec.ts'
-import { attend } from './control/attend.ts'
+import { serveControl } from './control/serve.ts'
 import type { NodeState } from './control/protocol.ts'
 import { Draws } from './draws.ts'
 import { badLimit, HostError } from './host-error.ts'
 import { Incarnation } from './incarnation.ts'
 import type { Connection } from './links/connection.ts'
-import { goodbyeMs } from './links/hang-up.ts'
+import { closeTimeoutMs } from './links/graceful-close.ts'
 import { limitRules, limitsOf } from './links/limits.ts'
 import type { LinkLimits } from './links/link.ts'
 import { secretKey } from './links/secret.ts'
 import { LinkServer } from './links/server.ts'
 import {
-  asksForCertificates,
+  requiresClientCert,
   credentialsOf,
   listeningOptions,
   type TlsOptions,
@@ -46,7 +46,7 @@ import type { DirectoryLock } from './wal/owner.ts'
 import { WriteAheadLog } from './wal/log.ts'
 import type { TornTail } from './wal/recover.ts'
 
-/** Says what to run, and where. */
+/** Options of `startNode`. */
 export interface NodeOptions {
   readonly id: NodeId
   /** The name of the cluster. Peers and clients must give the same name. */
@@ -54,60 +54,49 @@ export interface NodeOptions {
   /**
    * The secret that all peers, clients and control links must know.
    *
-   * A link without a proof is closed after a while, and a peer without one gets no messages. The
-   * proof only says who is at the other end. Only `tls` encrypts.
+   * A link that fails to authenticate gets no messages, and is closed after a timeout. The secret only
+   * authenticates; use `tls` to encrypt.
    */
   readonly secret?: string
   /**
    * Encrypts all links, whatever the scheme of their addresses. With a `ca`, the node admits only peers,
-   * clients and control links whose certificates that authority has signed.
+   * clients and control links whose certificates that CA has signed.
    */
   readonly tls?: TlsOptions | undefined
-  /** The directory for the log and the snapshots of this node alone. Created if missing. */
+  /** This node's own directory for its log and snapshots. Created if missing. */
   readonly directory: string
   /** The address to listen on. Default: `127.0.0.1`. Any other needs a secret, or `tls` with a `ca`. */
   readonly host?: string
-  /** The port to listen on. Default: 0, which takes any free port. */
+  /** The port to listen on. Default: 0, which picks a free port. */
   readonly port?: number
   /** The addresses of the peers, by id: `host:port`, or a WebSocket URL. */
   readonly peers?: Readonly<Record<NodeId, string>>
   readonly build: Build
-  /** The shapes of the most frequent messages and entries. */
+  /** The field lists of the most frequent messages and entries, for a compact encoding. */
   readonly shapes?: Shapes
-  /** The seed of `random`. Drawn at random if missing. */
+  /** The seed of `random`; random by default. */
   readonly seed?: number
   /** The size limit of a message. The node refuses larger ones. Default: 8 MiB. */
   readonly messageBytesMax?: number
-  /**
-   * While more bytes than this wait for one receiver, new messages to it are dropped. Default: 32
-   * MiB.
-   */
+  /** New messages to a receiver are dropped while more than this is queued for it. Default: 32 MiB. */
   readonly queueBytesMax?: number
-  /**
-   * The most clients at one time. Peers and control links have room of their own. Default: 1,024.
-   */
+  /** The maximum number of connected clients. Peers and control links have separate quotas. Default: 1,024. */
   readonly linksMax?: number
-  /**
-   * How long the two ends of a new connection may take to introduce themselves. After that the
-   * connection is closed. Default: 5,000.
-   */
+  /** The handshake timeout of a new connection. Default: 5,000. */
   readonly handshakeMs?: Milliseconds
   /**
-   * How long a link may carry no sign of life. After that it is closed, and dialled again by the side
-   * that dialled it. Default: 8,000.
+   * The heartbeat timeout of a link. When it expires, the link is closed and its dialler reconnects. Default:
+   * 8,000.
    */
   readonly silenceMs?: Milliseconds
-  /**
-   * The most bytes to keep on the disk. When the limit is reached, the node ends with `disk-full`.
-   * Default: no limit.
-   */
+  /** The disk quota. When it is reached, the node fails with `disk-full`. Default: no limit. */
   readonly diskBytesMax?: number
   /** The size of a log segment. Default: 8 MiB. */
   readonly segmentBytes?: number
   /** Called after each write to the log, with its size and the time until it was durable. */
   readonly onSync?: (took: Milliseconds, bytes: number) => void
   /**
-   * Called at once for rare events: starts, stops, marks, links to peers, faults.
+   * Called synchronously for rare events: starts, stops, marks, links to peers, faults.
    *
    * The call comes in the middle of a step, so it must be fast.
    */
@@ -144,8 +133,8 @@ export interface RunningNode extends AsyncDisposable {
   /** The torn write that recovery cut off the end of the log, if there was one. */
   readonly torn: TornTail | undefined
   /**
-   * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that
-   * ended it. That is a `Refusal` if the process refused to go on.
+   * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that stopped it.
+   * That is a `Refusal` if the process refused to continue.
    */
   readonly ended: Promise<Error | undefined>
   setPeers(peers: Readonly<Record<NodeId, string>>): void
@@ -154,26 +143,24 @@ export interface RunningNode extends AsyncDisposable {
   /** Returns the state of the whole node, as a control link gets it. */
   look(): NodeState
   /**
-   * Ends the node in good order: asks the process to finish, and resolves when everything it wrote
-   * is durable.
+   * Shuts the node down gracefully, and resolves when everything that the process wrote is durable.
    *
-   * `patienceMs` limits how long the process may take. Default: 5,000. With 0 the process is not
-   * asked.
+   * `patienceMs` is the process's grace period. Default: 5,000. With 0 its `stop` is not called.
    */
   stop(patienceMs?: Milliseconds): Promise<void>
 }
 
-/** A running node, with what a gateway beside it needs. */
+/** A running node, with the extra operations that a gateway needs. */
 export interface HostedNode extends RunningNode {
-  /** Returns the URLs of the other nodes, as far as this one knows them now. */
+  /** Returns the currently known URLs of the other nodes. */
   peers(): Readonly<Record<NodeId, string>>
   /**
-   * Runs `work` at once as a step of the process, so that a flush follows. This is how a gateway hands over
-   * its requests. Never call it within another step. Work that throws ends the node.
+   * Runs `work` synchronously as a step of the process, so that a flush follows. This is how a gateway
+   * submits its requests. Never call it within another step. If `work` throws, the node fails.
    */
   step(work: () => void): void
   /**
-   * Links a client in this process. `onReply` is called within a step.
+   * Attaches an in-process client. `onReply` is called within a step.
    *
    * @internal
    */
@@ -181,10 +168,10 @@ export interface HostedNode extends RunningNode {
 }
 
 /**
- * Runs one process with a real disk and real sockets. Resolves when the process has started and the
- * node listens.
+ * Runs one process with a real disk and real sockets. Resolves when the process has started and the node
+ * listens.
  *
- * If the disk fails later, the node ends. It must not answer for data that it cannot keep.
+ * If the disk fails later, the node stops, because it must not acknowledge data that it cannot persist.
  *
  * @throws `HostError` with one of these codes:
  * - `bad-address`, `bad-limit`, `bad-secret`, `bad-tls`, `no-secret`, `bad-shapes`: an option is not valid
@@ -198,11 +185,11 @@ export async function startNode(options: NodeOptions): Promise<HostedNode> {
   const { host = '127.0.0.1', tls } = options
   // Bad certificates must be refused before the directory is locked.
   if (tls !== undefined) listeningOptions(tls)
-  const isGuarded = secret !== undefined || asksForCertificates(tls)
-  if (!isGuarded && !isLoopback(host)) throw openToAll(options.id, host)
+  const isGuarded = secret !== undefined || requiresClientCert(tls)
+  if (!isGuarded && !isLoopback(host)) throw unauthenticatedError(options.id, host)
   const codec = codecOf(options.shapes)
   const limits = limitsOf(options)
-  const lock = await ownedDirectory(options.directory)
+  const lock = await createAndLock(options.directory)
   const node = new HostNode(options, lock, secret, codec, limits)
   try {
     await node.start()
@@ -215,14 +202,14 @@ export async function startNode(options: NodeOptions): Promise<HostedNode> {
   throw failure
 }
 
-function openToAll(id: NodeId, host: string): HostError {
+function unauthenticatedError(id: NodeId, host: string): HostError {
   return new HostError(
     'no-secret',
     `${id} would listen on ${host}, where other machines can reach it, and it has no secret. Everybody there could change the cluster. Make a secret, and give its file to all nodes and clients: (umask 077; openssl rand -hex 32 > secret)`,
   )
 }
 
-async function ownedDirectory(directory: string): Promise<DirectoryLock> {
+async function createAndLock(directory: string): Promise<DirectoryLock> {
   try {
     await mkdir(directory, { recursive: true })
     return await lockDirectory(directory)
@@ -237,14 +224,14 @@ class HostNode implements HostedNode {
   port = 0
   incarnation = 0
   torn: TornTail | undefined
-  /** The error that ended the node. */
+  /** The error that stopped the node. */
   failure: Error | undefined
   readonly #options: NodeOptions
   readonly #lock: DirectoryLock
   readonly #tracer: Tracer
   readonly #turn = new Turn()
   readonly #codec: Codec
-  readonly #bundles: Bundles
+  readonly #bundles: BundleCache
   #clock = new HostClock()
   readonly #seed: number
   readonly #router: Router
@@ -253,9 +240,9 @@ class HostNode implements HostedNode {
   #current: Incarnation | undefined
   readonly #stall = new Stall()
   #refusedLinks = 0
-  /** Set once the process was asked to finish. Later calls of `stop` wait for the same promise. */
-  #finishing: Promise<void> | undefined
-  #ending = false
+  /** The process's graceful shutdown, shared by all calls of `stop`. */
+  #shutdown: Promise<void> | undefined
+  #isStopping = false
   #resolveEnded: (failure: Error | undefined) => void = () => undefined
 
   constructor(
@@ -269,7 +256,7 @@ class HostNode implements HostedNode {
     this.#options = options
     this.#lock = lock
     this.#codec = codec
-    this.#bundles = new Bundles(codec)
+    this.#bundles = new BundleCache(codec)
     this.#seed = options.seed ?? randomInt(2 ** 32)
     this.ended = new Promise((resolve) => {
       this.#resolveEnded = resolve
@@ -305,7 +292,7 @@ class HostNode implements HostedNode {
       ...(options.shapes === undefined ? {} : { shapes: options.shapes }),
       accept: (accepted) =>
         accepted.hello.role === 'control'
-          ? attend(this.#controlled(), accepted)
+          ? serveControl(this.#controlled(), accepted)
           : this.#router.accept(accepted),
       onRefused: (code, text, hello) => {
         this.#refusedLinks++
@@ -365,7 +352,7 @@ class HostNode implements HostedNode {
   }
 
   setPeers(peers: Readonly<Record<NodeId, string>>): void {
-    if (!this.#ending) this.#router.setPeers(peers)
+    if (!this.#isStopping) this.#router.setPeers(peers)
   }
 
   peers(): Readonly<Record<NodeId, string>> {
@@ -386,9 +373,9 @@ class HostNode implements HostedNode {
 
   async stop(patienceMs: Milliseconds = 5_000): Promise<void> {
     const current = this.#current
-    if (current !== undefined && patienceMs > 0 && !this.#ending) {
-      this.#finishing ??= current.stop()
-      await endsWithin(Promise.race([this.#finishing, this.ended]), { timeoutMs: patienceMs })
+    if (current !== undefined && patienceMs > 0 && !this.#isStopping) {
+      this.#shutdown ??= current.stop()
+      await endsWithin(Promise.race([this.#shutdown, this.ended]), { timeoutMs: patienceMs })
     }
     await this.#end(undefined)
   }
@@ -397,17 +384,17 @@ class HostNode implements HostedNode {
     return this.stop()
   }
 
-  /** Ends the node at once, as a crash would. */
+  /** Stops the node immediately, as a crash would. */
   fail(error: Error): void {
     void this.#end(error)
   }
 
   async #end(failure: Error | undefined): Promise<void> {
-    if (this.#ending) {
+    if (this.#isStopping) {
       await this.ended
       return
     }
-    this.#ending = true
+    this.#isStopping = true
     this.failure = failure
     this.#current?.end()
     const isGraceful = failure === undefined
@@ -416,7 +403,7 @@ class HostNode implements HostedNode {
     this.#stall.set(0)
     const logClosed = isGraceful ? this.#log?.close() : this.#log?.abandon()
     try {
-      await Promise.all([logClosed, this.#server.close(isGraceful ? goodbyeMs : 0)])
+      await Promise.all([logClosed, this.#server.close(isGraceful ? closeTimeoutMs : 0)])
     } catch (error) {
       this.failure ??= error instanceof Error ? error : new Error(messageOf(error))
     } finally {
@@ -425,7 +412,7 @@ class HostNode implements HostedNode {
     }
   }
 
-  #controlled(): Parameters<typeof attend>[0] {
+  #controlled(): Parameters<typeof serveControl>[0] {
     return {
       tracer: this.#tracer,
       look: () => this.look(),

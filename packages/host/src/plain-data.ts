@@ -12,7 +12,7 @@ export function isPlainData(value: unknown, levels: number = messageLevelsMax): 
   return value === null || (levels > 0 && hasPlainParts(value, levels - 1))
 }
 
-/** A function of its own, so that the compiler can put the check of a simple value into these loops. */
+/** Separate, so that the JIT can inline the check for primitives into these loops. */
 function hasPlainParts(value: object, levels: number): boolean {
   if (Array.isArray(value)) {
     for (const item of value) if (!isPlainData(item, levels)) return false

@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { type DropReason, dropReasons, type Message, type NodeId } from '@lockstep/process'
 import type { Attachment } from './attachment.ts'
-import type { Bundles } from './bundles.ts'
+import type { BundleCache } from './bundle-cache.ts'
 import { type Codec, codecOf, plain } from './codec.ts'
 import { Draws } from './draws.ts'
 import type { Connection } from './links/connection.ts'
@@ -17,7 +17,7 @@ import type { NodeFault } from './node-fault.ts'
 import type { Tracer } from './tracer.ts'
 import type { Turn } from './turn.ts'
 
-/** The things that a router needs from its node. */
+/** The dependencies that a node provides to its router. */
 export interface RouterOptions {
   readonly id: NodeId
   readonly cluster: string
@@ -30,7 +30,7 @@ export interface RouterOptions {
   readonly tracer: Tracer
   readonly turn: Turn
   readonly seed: number
-  readonly bundles: Bundles
+  readonly bundles: BundleCache
   /** Encodes the messages of this node. */
   readonly codec: Codec
   /** A message arrived for the process of this node. */
@@ -53,7 +53,7 @@ export class Router {
   readonly #tracer: Tracer
   readonly #addresses: PeerAddresses
   readonly #links = new Map<NodeId, Link>()
-  /** The traffic with every known peer. The counts go on when a link is dialled again. */
+  /** The traffic with every known peer. The counters survive reconnects. */
   readonly #traffic = new Map<NodeId, TrafficCount>()
   readonly #clients = new Map<NodeId, Client>()
   /** The newest connection that each peer dialled. */
@@ -70,7 +70,7 @@ export class Router {
   readonly #lossDraws: Draws
   #toSelf: NumberedMessage[] = []
   #sent = 0
-  #over = false
+  #isClosed = false
 
   constructor(options: RouterOptions) {
     this.#options = options
@@ -105,7 +105,7 @@ export class Router {
     return [...this.#links.values()].flatMap((link) => link.established ?? [])
   }
 
-  /** Whether the node was given this peer or has learnt of it. */
+  /** Whether the peer's address is configured or learnt. */
   isMember(peer: NodeId): boolean {
     return this.#addresses.isMember(peer)
   }
@@ -117,7 +117,7 @@ export class Router {
 
   /** Connects to new and moved peers, and disconnects from peers that are no longer in the list. */
   setPeers(peers: Readonly<Record<NodeId, string>>): void {
-    this.#addresses.give(peers)
+    this.#addresses.configure(peers)
     this.#dial()
   }
 
@@ -132,13 +132,13 @@ export class Router {
       }
       this.#tracer.mark('was refused a link', data)
     }
-    // Only a hello tells the others the address of this node.
+    // This node's address is advertised only in the hello, so reconnect.
     if (this.#addresses.own !== own) this.#closeLinks()
     this.#dial()
   }
 
   #dial(): void {
-    if (this.#over) return
+    if (this.#isClosed) return
     const { id, cluster, bootId, secret, credentials, limits, bundles, codec } = this.#options
     const { urls: wanted, own } = this.#addresses
     for (const [peer, link] of this.#links) {
@@ -197,7 +197,7 @@ export class Router {
     if (to === id) return this.#sendToSelf(number, message)
     const fault = this.#faults.outgoing(to)
     if (fault === undefined) this.#dispatch(to, number, message)
-    else this.#through(fault, id, to, number, message, () => this.#dispatch(to, number, message))
+    else this.#applyFault(fault, id, to, number, message, () => this.#dispatch(to, number, message))
   }
 
   /** Applies this node's part of a fault. Faults that do not concern links are ignored here. */
@@ -219,7 +219,7 @@ export class Router {
     }
   }
 
-  /** Takes a client in this process. */
+  /** Attaches an in-process client. */
   attach(id: NodeId, onReply: (reply: Message) => void): Attachment {
     this.#clients.set(id, { address: undefined, outbox: { push: (_, reply) => onReply(reply) } })
     return {
@@ -228,7 +228,7 @@ export class Router {
     }
   }
 
-  /** Takes the connection of a peer or a client. */
+  /** Accepts the connection of a peer or a client. */
   accept(accepted: AcceptedLink): Handler | undefined {
     const { hello, refuse } = accepted
     if (hello.role === 'control') return undefined
@@ -239,36 +239,37 @@ export class Router {
       return undefined
     }
     if (isClient) return this.#acceptClient(from, accepted)
-    if (this.#addresses.claim(from, hello.address)) this.#dial()
-    this.#links.get(from)?.greeted(hello.bootId)
+    if (this.#addresses.advertise(from, hello.address)) this.#dial()
+    this.#links.get(from)?.onPeerHello(hello.bootId)
     const { connection } = accepted
     const codec = codecOf(hello.shapes)
     this.#dialled.set(from, connection)
     return {
       onFrame: (frame, bytes) => {
-        const messages = this.#arrive(from, codec, frame, refuse)
+        const messages = this.#onFrame(from, codec, frame, refuse)
         if (messages > 0) this.#traffic.get(from)?.received(messages, bytes)
       },
       onClosed: () => {
         if (this.#dialled.get(from) !== connection) return
         this.#hungUp(from)
-        if (this.#addresses.claim(from, undefined)) this.#dial()
+        if (this.#addresses.advertise(from, undefined)) this.#dial()
       },
     }
   }
 
   /**
    * Reports that a peer has no connection to this node any more. If the link is cut, the report is
-   * left out, because a real cut would hide the end too.
+   * suppressed, because a real cut would hide the disconnect too.
    */
   #hungUp(peer: NodeId): void {
     this.#dialled.delete(peer)
-    if (this.#over || !this.#links.has(peer) || this.#faults.incoming(peer)?.cut === true) return
+    if (this.#isClosed || !this.#links.has(peer) || this.#faults.incoming(peer)?.cut === true)
+      return
     this.#options.hungUp(peer)
   }
 
   close(): void {
-    this.#over = true
+    this.#isClosed = true
     this.#closeLinks()
   }
 
@@ -300,7 +301,7 @@ export class Router {
     this.#clients.set(id, client)
     return {
       onFrame: (frame, bytes) => {
-        const messages = this.#arrive(id, plain, frame, refuse)
+        const messages = this.#onFrame(id, plain, frame, refuse)
         if (messages > 0) this.#clientTraffic.received(messages, bytes)
       },
       onClosed: () => {
@@ -328,11 +329,8 @@ export class Router {
     })
   }
 
-  /**
-   * Takes a frame and returns the number of its messages. Bundles from a peer are encoded by the
-   * codec of that peer.
-   */
-  #arrive(from: NodeId, codec: Codec, frame: unknown, refuse: AcceptedLink['refuse']): number {
+  /** Delivers a frame's messages and returns their count. A peer's bundles use that peer's codec. */
+  #onFrame(from: NodeId, codec: Codec, frame: unknown, refuse: AcceptedLink['refuse']): number {
     const messages = readMessages(frame)
     if (typeof messages === 'string') {
       refuse('malformed', messages)
@@ -349,13 +347,15 @@ export class Router {
       else {
         // Between nodes, the sender already applies delay and loss.
         const here = isPeer ? { ...fault, slowMs: 0, lossShare: 0 } : fault
-        this.#through(here, from, id, number, message, () => this.#deliver(from, number, message))
+        this.#applyFault(here, from, id, number, message, () =>
+          this.#deliver(from, number, message),
+        )
       }
     }
     return messages.length
   }
 
-  #through(
+  #applyFault(
     fault: LinkFault,
     from: NodeId,
     to: NodeId,
@@ -368,15 +368,15 @@ export class Router {
       return this.#dropped(from, to, message, number, 'loss')
     if (fault.slowMs <= 0) return onward()
     setTimeout(() => {
-      if (!this.#over) onward()
+      if (!this.#isClosed) onward()
     }, fault.slowMs).unref()
   }
 
   #deliver(from: NodeId, number: number, message: Message): void {
-    if (!this.#over) this.#options.deliver(from, number, message)
+    if (!this.#isClosed) this.#options.deliver(from, number, message)
   }
 
-  /** Takes the messages that an outbox to this receiver drops. */
+  /** The drop callback for the outbox to this receiver. */
   #onDropped(to: NodeId): OnDropped {
     return (message, number, reason, why) => {
       if (why !== undefined)

@@ -1,6 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 
-/** Makes every sync of the disk take longer. A wait ends early when the delay changes. */
+/** Injects latency into every disk sync. A wait ends early when the delay changes. */
 export class Stall {
   #byMs: Milliseconds = 0
   #timer: NodeJS.Timeout | undefined

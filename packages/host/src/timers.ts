@@ -1,8 +1,8 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { HostClock } from './clock.ts'
 
-/** A timer that is set. Times are in local milliseconds since the start. */
-export interface SetTimer {
+/** An armed timer. Times are in local milliseconds since the start. */
+export interface ArmedTimer {
   readonly name: string
   readonly armedAt: Milliseconds
   readonly dueAt: Milliseconds
@@ -11,7 +11,7 @@ export interface SetTimer {
 }
 
 interface Slot {
-  timer: SetTimer | undefined
+  timer: ArmedTimer | undefined
   handle: NodeJS.Timeout | undefined
   /** When the system timer wakes, in local milliseconds. This is never later than `timer.dueAt`. */
   wakesAt: Milliseconds
@@ -25,15 +25,15 @@ interface Slot {
  */
 export class Timers {
   readonly #clock: HostClock
-  readonly #onDue: (timer: SetTimer) => void
+  readonly #onDue: (timer: ArmedTimer) => void
   readonly #slots = new Map<string, Slot>()
 
-  constructor(clock: HostClock, onDue: (timer: SetTimer) => void) {
+  constructor(clock: HostClock, onDue: (timer: ArmedTimer) => void) {
     this.#clock = clock
     this.#onDue = onDue
   }
 
-  set(name: string, after: Milliseconds, cause: number): SetTimer {
+  set(name: string, after: Milliseconds, cause: number): ArmedTimer {
     const armedAt = this.#clock.local()
     const timer = { name, armedAt, dueAt: armedAt + Math.max(0, after), cause }
     let slot = this.#slots.get(name)
@@ -55,7 +55,7 @@ export class Timers {
   }
 
   /** The timers that are set. */
-  pending(): readonly SetTimer[] {
+  pending(): readonly ArmedTimer[] {
     return [...this.#slots.values()].flatMap((slot) => slot.timer ?? [])
   }
 
@@ -70,7 +70,7 @@ export class Timers {
     this.#slots.clear()
   }
 
-  #arm(slot: Slot, timer: SetTimer): void {
+  #arm(slot: Slot, timer: ArmedTimer): void {
     clearTimeout(slot.handle)
     slot.wakesAt = timer.dueAt
     const left = Math.max(0, timer.dueAt - this.#clock.local()) / this.#clock.rate

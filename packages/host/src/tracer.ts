@@ -34,7 +34,7 @@ export interface NodeEvent extends Pick<HostEvent, 'name' | 'value' | 'peer' | '
   readonly node: NodeId
 }
 
-/** Takes events in batches, at most one batch a turn. */
+/** Receives events in batches, at most one per turn of the event loop. */
 export type EventListener = (events: readonly HostEvent[]) => void
 
 /** The fields that an event can have besides its kind. */
@@ -50,7 +50,7 @@ export interface EventFields {
 /**
  * Reports the events of a node to its watchers. Without a watcher this costs nothing.
  *
- * `onEvent` gets the rare events from the start on, each at once.
+ * `onEvent` gets the rare events synchronously, from startup.
  */
 export class Tracer {
   readonly #id: NodeId
@@ -65,11 +65,11 @@ export class Tracer {
   }
 
   /** True if marks and other rare events are reported to anyone. */
-  get hearsMarks(): boolean {
+  get reportsMarks(): boolean {
     return this.#onEvent !== undefined || this.watched
   }
 
-  /** True if there is a watcher. Ask this before making an event that is not rare. */
+  /** True if there is a watcher. Check this before building a frequent event. */
   get watched(): boolean {
     return this.#listeners.size > 0
   }
@@ -104,7 +104,7 @@ export class Tracer {
     return row
   }
 
-  /** Notes a mark of the host itself. */
+  /** Records a mark of the host itself. */
   mark(name: HostMark, data: object): void {
     this.note('mark', { name, data })
   }

@@ -4,13 +4,13 @@ export type Stage = 'process' | 'links' | 'disk' | 'replies'
 const order: readonly Stage[] = ['process', 'links', 'disk', 'replies']
 
 /**
- * Runs the work at the end of a turn of the event loop. By then all sockets have delivered their
- * input, so the work of one turn goes on together.
+ * Runs the work at the end of a turn of the event loop. By then all sockets have delivered their input, so
+ * the work of one turn is batched.
  *
  * 1. `process`: the process flushes.
- * 2. `links`: messages to peers leave first, because they have the longest way.
- * 3. `disk`: the disk begins to write, beside everything else.
- * 4. `replies`: the replies to clients leave last, because there may be many.
+ * 2. `links`: messages to peers are sent first, because they take longest.
+ * 3. `disk`: the disk write starts in the background.
+ * 4. `replies`: the replies to clients are sent last, because there may be many.
  */
 export class Turn {
   readonly #tasks: Readonly<Record<Stage, (() => void)[]>> = {

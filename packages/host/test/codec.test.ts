@@ -54,7 +54,7 @@ describe('the encoding of the wire and the log', () => {
 
   it('leaves space for a header before the same bytes', () => {
     const property = fc.property(anything, fc.integer({ min: 0, max: 255 }), (value, room) => {
-      const bytes = plain.encodeBehind(room, value)
+      const bytes = plain.encodeWithHeadroom(room, value)
       expect(Buffer.from(bytes.subarray(room)).equals(plain.encode(value))).toBe(true)
     })
     fc.assert(property)

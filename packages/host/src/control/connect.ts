@@ -5,7 +5,7 @@ import { WebSocket } from 'ws'
 import { plain } from '../codec.ts'
 import { badLimit, HostError } from '../host-error.ts'
 import { Connection, type ConnectionEnd, socketOptions } from '../links/connection.ts'
-import { hangUp } from '../links/hang-up.ts'
+import { closeGracefully } from '../links/graceful-close.ts'
 import { limitRules, limitsOf } from '../links/limits.ts'
 import { DiallerHandshake, secretKey, unprovenWelcome } from '../links/secret.ts'
 import {
@@ -28,21 +28,21 @@ import {
 } from '../links/wire.ts'
 import type { NodeFault } from '../node-fault.ts'
 import type { EventListener, HostEvent } from '../tracer.ts'
-import { ControlAnswerSchema, type NodeState } from './protocol.ts'
+import { ControlResponseSchema, type NodeState } from './protocol.ts'
 
 /**
  * Watches and controls a running node.
  *
- * Requests reject with a `HostError`: `refused` if the node says why it will not do it,
- * `unreachable` if the connection broke or fell silent before the answer.
+ * Requests reject with a `HostError`: `refused` if the node rejects the request, `unreachable` if the
+ * connection broke or timed out before the response.
  */
 export interface Control extends AsyncDisposable {
-  /** The id of the node that answered. */
+  /** The ID of the connected node. */
   readonly id: NodeId
   readonly incarnation: number
   /** Resolves when the connection has closed, for whatever reason. */
   readonly closed: Promise<void>
-  /** Sends every event from now on to the listener. An earlier listener gets no more events. */
+  /** Subscribes to all future events, replacing any earlier listener. */
   onEvents(listener: EventListener): void
   look(): Promise<NodeState>
   /** The parts of the process's `backup()`. Read one backup at a time. */
@@ -52,17 +52,16 @@ export interface Control extends AsyncDisposable {
   close(): Promise<void>
 }
 
-const patienceMs = 10_000
+const handshakeTimeoutMs = 10_000
 
-interface Waiting {
+interface PendingRequest {
   resolve(value: unknown): void
   reject(error: HostError): void
 }
 
 /**
- * Connects to the control path of a node. `url` is the address that peers use, and `secret` is the
- * secret of the cluster, if it has one. The connection closes after `silenceMs` without a sign of
- * life, 8,000 by default.
+ * Connects to the control path of a node. `url` is the address that peers use, and `secret` is the secret of
+ * the cluster, if it has one. `silenceMs` is the heartbeat timeout, 8,000 by default.
  *
  * @throws `HostError` with code `refused`, `unreachable`, `bad-limit` or `bad-tls`.
  */
@@ -74,38 +73,39 @@ export async function connectControl(
 ): Promise<Control> {
   checkOptions(options, { silenceMs: limitRules.silenceMs, tls: tlsRule }, badLimit)
   const { silenceMs } = limitsOf(options)
-  const greeting: Hello = { type: 'hello', version: wireVersion, role: 'control', cluster }
-  const shaking = new DiallerHandshake(greeting, secretKey(secret))
+  const hello: Hello = { type: 'hello', version: wireVersion, role: 'control', cluster }
+  const handshake = new DiallerHandshake(hello, secretKey(secret))
   const credentials = options.tls && credentialsOf(options.tls)
   const dialled = dialledUrl(new URL(controlPath, url), credentials)
   const socket = new WebSocket(dialled, { ...socketOptions, ...credentials?.() })
-  // A paused process accepts connections but never answers.
-  const patience = setTimeout(() => socket.terminate(), patienceMs)
+  // A paused process accepts connections but never responds.
+  const timer = setTimeout(() => socket.terminate(), handshakeTimeoutMs)
   return new Promise<Control>((resolve, reject) => {
     let link: ControlLink | undefined
-    const shake = (frame: unknown): void => {
-      const proof = shaking.answer(frame)
+    const onHandshakeFrame = (frame: unknown): void => {
+      const proof = handshake.answer(frame)
       if (proof !== undefined) return connection.send(plain.encode(proof))
-      if (v.is(WelcomeSchema, frame) && shaking.isProven(frame)) {
-        connection.watch(silenceMs)
+      if (v.is(WelcomeSchema, frame) && handshake.isProven(frame)) {
+        connection.startHeartbeat(silenceMs)
         link = new ControlLink(connection, frame)
         return resolve(link)
       }
-      reject(new HostError('refused', `${url} refused the connection: ${whyNot(frame)}`))
+      reject(new HostError('refused', `${url} refused the connection: ${refusalReasonOf(frame)}`))
       connection.cut()
     }
     const connection: Connection = new Connection(socket, {
-      onFrame: (bytes) => (link === undefined ? shake(tryDecode(bytes)) : link.receive(bytes)),
+      onFrame: (bytes) =>
+        link === undefined ? onHandshakeFrame(tryDecode(bytes)) : link.receive(bytes),
       onEnd: (how) => {
         if (link === undefined) reject(new HostError('unreachable', `${url} closed the connection`))
         else link.ended(how)
       },
     })
-    socket.on('open', () => connection.send(plain.encode(shaking.hello)))
+    socket.on('open', () => connection.send(plain.encode(handshake.hello)))
     socket.on('error', (error) => {
       reject(failureOf(url, error))
     })
-  }).finally(() => clearTimeout(patience))
+  }).finally(() => clearTimeout(timer))
 }
 
 function failureOf(url: string, cause: Error): HostError {
@@ -117,7 +117,7 @@ function failureOf(url: string, cause: Error): HostError {
   return new HostError('unreachable', `no node answers at ${url}: ${cause.message}`, { cause })
 }
 
-function whyNot(frame: unknown): string {
+function refusalReasonOf(frame: unknown): string {
   if (v.is(RefusedSchema, frame)) return frame.text
   return v.is(WelcomeSchema, frame)
     ? unprovenWelcome
@@ -129,7 +129,7 @@ class ControlLink implements Control {
   readonly incarnation: number
   readonly closed: Promise<void>
   readonly #connection: Connection
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #pending = new Map<number, PendingRequest>()
   #listener: EventListener = () => undefined
   #resolveClosed: () => void = () => undefined
   #requests = 0
@@ -146,31 +146,31 @@ class ControlLink implements Control {
   onEvents(listener: EventListener): void {
     this.#listener = guarded('the listener of onEvents', listener)
     // If the connection is gone, no events come, and `closed` has resolved.
-    this.#ask({ type: 'watch', on: true }).catch(() => undefined)
+    this.#request({ type: 'watch', on: true }).catch(() => undefined)
   }
 
   async look(): Promise<NodeState> {
-    return (await this.#ask({ type: 'look' })) as NodeState
+    return (await this.#request({ type: 'look' })) as NodeState
   }
 
   async *backup(): AsyncIterable<unknown> {
     for (let begins = true; ; begins = false) {
-      const parts = (await this.#ask({ type: 'backup', begins })) as readonly unknown[]
+      const parts = (await this.#request({ type: 'backup', begins })) as readonly unknown[]
       if (parts.length === 0) return
       yield* parts
     }
   }
 
   async fault(fault: NodeFault): Promise<void> {
-    await this.#ask({ type: 'fault', fault })
+    await this.#request({ type: 'fault', fault })
   }
 
   async setPeers(peers: Readonly<Record<NodeId, string>>): Promise<void> {
-    await this.#ask({ type: 'peers', peers })
+    await this.#request({ type: 'peers', peers })
   }
 
   async close(): Promise<void> {
-    hangUp(this.#connection.socket)
+    closeGracefully(this.#connection.socket)
     await this.closed
   }
 
@@ -178,33 +178,33 @@ class ControlLink implements Control {
     return this.close()
   }
 
-  #ask(question: Readonly<Record<string, unknown>>): Promise<unknown> {
+  #request(body: Readonly<Record<string, unknown>>): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (!this.#connection.isOpen) {
         reject(new HostError('unreachable', `the connection to ${this.id} is closed`))
         return
       }
       const request = ++this.#requests
-      this.#waiting.set(request, { resolve, reject })
-      this.#connection.send(plain.encode({ ...question, request }))
+      this.#pending.set(request, { resolve, reject })
+      this.#connection.send(plain.encode({ ...body, request }))
     })
   }
 
   ended(how: ConnectionEnd): void {
     const text = `the connection to ${this.id} ${how === 'silent' ? 'fell silent' : 'is closed'}`
     const error = new HostError('unreachable', text, { maybeApplied: true })
-    for (const call of this.#waiting.values()) call.reject(error)
-    this.#waiting.clear()
+    for (const call of this.#pending.values()) call.reject(error)
+    this.#pending.clear()
     this.#resolveClosed()
   }
 
   receive(bytes: Uint8Array): void {
     const frame = tryDecode(bytes)
-    if (!v.is(ControlAnswerSchema, frame)) return
+    if (!v.is(ControlResponseSchema, frame)) return
     if (frame.type === 'events') return this.#listener(frame.events as readonly HostEvent[])
-    const waiting = this.#waiting.get(frame.request)
-    this.#waiting.delete(frame.request)
-    if (frame.type === 'done') waiting?.resolve(frame.value)
-    else waiting?.reject(new HostError('refused', `${this.id} refused the request: ${frame.text}`))
+    const pending = this.#pending.get(frame.request)
+    this.#pending.delete(frame.request)
+    if (frame.type === 'done') pending?.resolve(frame.value)
+    else pending?.reject(new HostError('refused', `${this.id} refused the request: ${frame.text}`))
   }
 }

@@ -30,11 +30,11 @@ export interface NodeState {
   readonly disk: { readonly logBytes: number; readonly snapshotBytes: number }
 }
 
-/** A request on a control link. The answer repeats the number `request`. */
+/** A request on a control link. The response echoes its ID, `request`. */
 export type ControlRequest =
   | { readonly type: 'watch'; readonly request: number; readonly on: boolean }
   | { readonly type: 'look'; readonly request: number }
-  /** The next parts of a backup, and none after the last. `begins` takes a new backup. */
+  /** Fetches the next parts of a backup; none after the last. `begins` starts a new backup. */
   | { readonly type: 'backup'; readonly request: number; readonly begins: boolean }
   | { readonly type: 'fault'; readonly request: number; readonly fault: NodeFault }
   | {
@@ -45,8 +45,6 @@ export type ControlRequest =
 
 const request = v.number()
 const peers = v.record(v.string(), v.string())
-
-/** Accepts a `ControlRequest`. */
 export const ControlRequestSchema: v.GenericSchema<ControlRequest> = v.variant('type', [
   v.object({ type: v.literal('watch'), request, on: v.boolean() }),
   v.object({ type: v.literal('look'), request }),
@@ -55,15 +53,13 @@ export const ControlRequestSchema: v.GenericSchema<ControlRequest> = v.variant('
   v.object({ type: v.literal('peers'), request, peers }),
 ])
 
-/** A message of a node on a control link. */
-export type ControlAnswer =
+/** A response or an event batch from the node. */
+export type ControlResponse =
   | { readonly type: 'done'; readonly request: number; readonly value: unknown }
   | { readonly type: 'failed'; readonly request: number; readonly text: string }
   /** Trace events, each a `HostEvent`. */
   | { readonly type: 'events'; readonly events: readonly unknown[] }
-
-/** Accepts a `ControlAnswer`. */
-export const ControlAnswerSchema: v.GenericSchema<ControlAnswer> = v.variant('type', [
+export const ControlResponseSchema: v.GenericSchema<ControlResponse> = v.variant('type', [
   v.object({ type: v.literal('done'), request, value: v.unknown() }),
   v.object({ type: v.literal('failed'), request, text: v.string() }),
   v.object({ type: v.literal('events'), events: v.array(v.unknown()) }),

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/process'
 import { HostError } from '../host-error.ts'
 import { linkPath } from './wire.ts'
 
-/** The URL of the links to an address; `undefined` if the text is not an address. */
+/** Converts an address to a link URL; `undefined` if it is invalid. */
 export function tryLinkUrl(address: string): string | undefined {
   const text = /^[^/]+:\d+$/.test(address) ? `ws://${address}` : address
   if (!/^wss?:\/\/[^#@]+$/.test(text) || !URL.canParse(text)) return undefined
@@ -18,7 +18,7 @@ function linkUrl(address: string): string {
   throw new HostError('bad-address', text)
 }
 
-/** The URLs of the links to nodes. Throws a `HostError` with code `bad-address`. */
+/** Converts node addresses to link URLs. Throws a `HostError` with code `bad-address`. */
 export function linkUrls(addresses: Readonly<Record<NodeId, string>>): Map<NodeId, string> {
   return new Map(Object.entries(addresses).map(([id, address]) => [id, linkUrl(address)]))
 }
@@ -30,6 +30,6 @@ export function linkUrls(addresses: Readonly<Record<NodeId, string>>): Map<NodeI
  */
 export function endpointOf(address: string): { readonly host: string; readonly port: number } {
   const { hostname, port, protocol } = new URL(linkUrl(address))
-  const usual = protocol === 'wss:' ? 443 : 80
-  return { host: hostname.replace(/^\[|\]$/g, ''), port: port === '' ? usual : Number(port) }
+  const defaultPort = protocol === 'wss:' ? 443 : 80
+  return { host: hostname.replace(/^\[|\]$/g, ''), port: port === '' ? defaultPort : Number(port) }
 }

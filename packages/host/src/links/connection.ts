@@ -3,10 +3,10 @@ import type { Milliseconds } from '@lockstep/process'
 import { WebSocket } from 'ws'
 import { goodbyeCode } from './wire.ts'
 
-/** How a connection ended: the other side shut down gracefully, it broke, or it fell silent. */
+/** How a connection ended: by the other side's graceful shutdown, an error, or a heartbeat timeout. */
 export type ConnectionEnd = 'goodbye' | 'broken' | 'silent'
 
-/** The reports of a connection to its owner. */
+/** The callbacks of a connection. */
 export interface ConnectionEvents {
   onFrame(bytes: Buffer): void
   /** Called once. No frame follows. */
@@ -17,23 +17,23 @@ export interface ConnectionEvents {
 export const socketOptions = { perMessageDeflate: false, autoPong: false } as const
 
 const beatsPerSilence = 8
-/** A longer delay overflows the timers of Node, which then fire at once. */
+/** A longer delay overflows Node's timers, which then fire at once. */
 const timerMaxMs: Milliseconds = 2 ** 31 - 1
 /** At most this many bytes are sent between two pings. */
 const pingEveryBytes = 256 << 10
-/** How long a silenced socket stays open after its owner gave up on it. */
+/** How long a blackholed socket stays open after its heartbeat timeout. */
 const lingerMs: Milliseconds = 120_000
 
 /**
  * One WebSocket with a heartbeat, for either end of any link.
  *
- * TCP does not report a machine that vanished, so both ends ping, and each gives up after
- * `silenceMs` without a sign of life. Three things are not silence:
+ * TCP does not report a machine that vanished, so both ends ping, and each times out after `silenceMs`
+ * without incoming data. Three things do not cause a timeout:
  *
- * - A slow frame that is arriving. Every byte counts as a sign of life, not only a whole frame.
- * - A slow frame that is leaving. The receiver's pings travel the other way, so they do not queue
- *   behind it. For a receiver that only answers pings, there are pings between the fragments.
- * - A stall of this event loop. Silence is counted in beats, and a stall of any length is one beat.
+ * - A slow incoming frame. Every byte counts as activity, not only a whole frame.
+ * - A slow outgoing frame. The receiver's pings travel the other way, so they do not queue behind it. For a
+ *   receiver that only answers pings, there are pings between the fragments.
+ * - A stall of this event loop. The timeout is counted in ticks, and a stall of any length is one tick.
  */
 export class Connection {
   readonly socket: WebSocket
@@ -46,7 +46,7 @@ export class Connection {
   #isSilenced = false
   #hasEnded = false
 
-  /** A socket that dials finds its `transport` by itself. */
+  /** An outbound socket gets its `transport` from the upgrade response. */
   constructor(socket: WebSocket, events: ConnectionEvents, transport?: Socket) {
     this.socket = socket
     this.#events = events
@@ -71,8 +71,8 @@ export class Connection {
     return this.socket.readyState === WebSocket.OPEN
   }
 
-  /** Starts the heartbeat. Until then, the timeout of the handshake guards the connection. */
-  watch(silenceMs: Milliseconds): void {
+  /** Until this is called, the handshake timeout guards the connection. */
+  startHeartbeat(silenceMs: Milliseconds): void {
     const beatMs = Math.min(silenceMs / beatsPerSilence, timerMaxMs)
     this.#heartbeat = setInterval(() => this.#beat(), beatMs).unref()
   }
@@ -88,23 +88,23 @@ export class Connection {
     }
   }
 
-  /** The fault `silence`: from now on nothing passes in either direction, not even the close. */
+  /** The fault `silence`: blackholes the connection in both directions, including its close. */
   silence(): void {
     this.#isSilenced = true
   }
 
-  /** Breaks the connection if it is silenced. It has lost frames, so it cannot go on. */
+  /** Terminates the connection if it is blackholed, since it has lost frames. */
   heal(): void {
     if (this.#isSilenced) this.cut()
   }
 
-  /** Breaks the connection at once. */
+  /** Terminates the connection without a closing handshake. */
   cut(): void {
     this.socket.terminate()
     this.#end('broken')
   }
 
-  /** Bytes that wait are a sign of life themselves, so no ping or pong piles up behind them. */
+  /** Buffered data serves as a heartbeat itself, so no ping or pong is queued behind it. */
   get #isIdle(): boolean {
     return this.isOpen && !this.#isSilenced && this.socket.bufferedAmount === 0
   }
@@ -119,11 +119,11 @@ export class Connection {
     const hasHeard = readBytes !== this.#readBytes && !this.#isSilenced
     this.#readBytes = readBytes
     this.#silentBeats = hasHeard ? 0 : this.#silentBeats + 1
-    if (this.#silentBeats >= beatsPerSilence) this.#giveUp()
+    if (this.#silentBeats >= beatsPerSilence) this.#onTimeout()
     else if (this.#isIdle) this.#ping()
   }
 
-  #giveUp(): void {
+  #onTimeout(): void {
     if (this.#isSilenced) {
       // The other end must notice by its own heartbeat, as it must on a real network.
       this.#transport?.unref()

@@ -2,7 +2,7 @@ import { linkSilenceMs } from '@lockstep/process'
 import { option, type OptionRules } from '@lockstep/process/async'
 import type { LinkLimits } from './link.ts'
 
-/** The rules for the limits that nodes and clients share. */
+/** Validation rules for the limits that nodes and clients share. */
 export const limitRules: OptionRules<LinkLimits> = {
   messageBytesMax: option.number({ min: 0 }),
   queueBytesMax: option.number({ min: 0 }),
@@ -10,7 +10,7 @@ export const limitRules: OptionRules<LinkLimits> = {
   silenceMs: option.duration({ max: Number.POSITIVE_INFINITY }),
 }
 
-/** Returns the limits that a person chose, with the defaults for the others. */
+/** Fills in the default limits. */
 export function limitsOf({
   messageBytesMax = 8 << 20,
   queueBytesMax = 32 << 20,

@@ -1,30 +1,29 @@
 import { type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
 import type { NodeFault } from '../node-fault.ts'
 
-/** The faults that a message meets on one link. */
+/** The faults injected on one link. */
 export interface LinkFault {
   readonly cut: boolean
   /** A delay on top of the real one. */
   readonly slowMs: Milliseconds
-  /** The share of messages that are lost, from 0 to 1. */
+  /** The loss rate, from 0 to 1. */
   readonly lossShare: number
 }
 
 const none: LinkFault = { cut: false, slowMs: 0, lossShare: 0 }
 
 /**
- * The faults on the links of one node.
+ * The faults on one node's links.
  *
- * Every node may be told of every fault, and each node applies its own part. The sender slows a
- * link between nodes and loses its messages. The receiver does this for a link from a client. Both
- * ends hold a cut.
+ * Faults may be broadcast to all nodes, and each applies its own share. Between nodes, the sender applies
+ * delay and loss; on a link from a client, the receiver does. Both ends enforce a cut.
  */
 export class LinkFaults {
   readonly #self: NodeId
   readonly #outgoing = new Map<NodeId, LinkFault>()
   readonly #incoming = new Map<NodeId, LinkFault>()
   /** True if an isolation or a partition separates this node from the other one. */
-  #isApart: ((id: NodeId) => boolean) | undefined
+  #isPartitioned: ((id: NodeId) => boolean) | undefined
 
   constructor(self: NodeId) {
     this.#self = self
@@ -32,12 +31,12 @@ export class LinkFaults {
 
   /** The faults for messages to that node, or `undefined` if there are none. */
   outgoing(to: NodeId): LinkFault | undefined {
-    return this.#outgoing.get(to) ?? this.#apart(to)
+    return this.#outgoing.get(to) ?? this.#partitionFault(to)
   }
 
   /** The faults for messages from that node, or `undefined` if there are none. */
   incoming(from: NodeId): LinkFault | undefined {
-    return this.#incoming.get(from) ?? this.#apart(from)
+    return this.#incoming.get(from) ?? this.#partitionFault(from)
   }
 
   /**
@@ -66,7 +65,7 @@ export class LinkFaults {
         this.#change(fault.from, fault.to, { lossShare: fault.share })
         break
       case 'isolate':
-        if (fault.node === this.#self) this.#part(() => true)
+        if (fault.node === this.#self) this.#partition(() => true)
         else {
           this.#change(this.#self, fault.node, { cut: true })
           this.#change(fault.node, this.#self, { cut: true })
@@ -75,13 +74,13 @@ export class LinkFaults {
       case 'partition': {
         const mine = fault.groups.find((group) => group.includes(this.#self))
         const others = new Set(fault.groups.filter((group) => group !== mine).flat())
-        if (mine !== undefined) this.#part((id) => others.has(id))
+        if (mine !== undefined) this.#partition((id) => others.has(id))
         break
       }
       case 'heal':
         this.#outgoing.clear()
         this.#incoming.clear()
-        this.#isApart = undefined
+        this.#isPartitioned = undefined
         break
       case 'silence':
       case 'clock':
@@ -97,13 +96,13 @@ export class LinkFaults {
     if (to === this.#self) this.#incoming.set(from, { ...none, ...this.incoming(from), ...change })
   }
 
-  #part(isApart: (id: NodeId) => boolean): void {
-    this.#isApart = isApart
+  #partition(isPartitioned: (id: NodeId) => boolean): void {
+    this.#isPartitioned = isPartitioned
     for (const links of [this.#outgoing, this.#incoming])
-      for (const [id, fault] of links) if (isApart(id)) links.set(id, { ...fault, cut: true })
+      for (const [id, fault] of links) if (isPartitioned(id)) links.set(id, { ...fault, cut: true })
   }
 
-  #apart(id: NodeId): LinkFault | undefined {
-    return this.#isApart?.(id) === true ? { ...none, cut: true } : undefined
+  #partitionFault(id: NodeId): LinkFault | undefined {
+    return this.#isPartitioned?.(id) === true ? { ...none, cut: true } : undefined
   }
 }

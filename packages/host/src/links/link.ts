@@ -6,7 +6,7 @@ import { WebSocket } from 'ws'
 import { type Codec, codecOf, plain } from '../codec.ts'
 import type { Turn } from '../turn.ts'
 import { Connection, type ConnectionEnd, socketOptions } from './connection.ts'
-import { hangUp } from './hang-up.ts'
+import { closeGracefully } from './graceful-close.ts'
 import { type OnDropped, Outbox, type OutboxLimits } from './outbox.ts'
 import { DiallerHandshake, unprovenWelcome } from './secret.ts'
 import {
@@ -29,8 +29,8 @@ import {
 /** How a connection of a link ended. It is `unreached` if it never got a welcome. */
 export type LinkEnd = ConnectionEnd | 'unreached'
 
-/** How the dialling side introduces itself. */
-export interface Introduction {
+/** The dialler's identity and credentials. */
+export interface DialOptions {
   readonly hello: Hello
   /** The secret that the other side must know, if there is one. */
   readonly secret: KeyObject | undefined
@@ -40,13 +40,13 @@ export interface Introduction {
 
 /** The limits of a link. */
 export interface LinkLimits extends OutboxLimits {
-  /** How long the connection may take, and then how long the welcome may take. */
+  /** The timeout for connecting, and again for the welcome. */
   readonly handshakeMs: Milliseconds
-  /** How long a connection may carry no sign of life. */
+  /** The heartbeat timeout. */
   readonly silenceMs: Milliseconds
 }
 
-/** The reports of a link to its owner. */
+/** The callbacks of a link. */
 export interface LinkEvents {
   /** Messages came back over the link. Only clients get any. */
   onMessages(messages: readonly NumberedMessage[]): void
@@ -58,62 +58,55 @@ export interface LinkEvents {
   readonly onDropped: OnDropped
   /** The other side accepted the connection. */
   onUp(): void
-  /**
-   * The connection closed or could not be made. Requests that were sent over it stay without an
-   * answer.
-   */
+  /** The connection closed or could not be made. In-flight requests get no response. */
   onDown(how: LinkEnd): void
-  /**
-   * The other side refused the link and said why, or did not prove that it knows the secret. The
-   * link tries again later.
-   */
+  /** The other side rejected the link, or failed to authenticate. The link retries later. */
   onRefused(code: string, text: string): void
 }
 
-/** The pauses between the attempts to reach a peer. */
-export const redials: BackoffOptions = { firstMs: 10, longestMs: 1_000 }
+/** The backoff between connection attempts. */
+export const redialBackoff: BackoffOptions = { firstMs: 10, longestMs: 1_000 }
 
 /**
- * A connection that this side dials, and dials again when it breaks or falls silent.
+ * An outbound connection that reconnects when it breaks or times out.
  *
- * The pause between attempts doubles up to one second, with jitter.
+ * The backoff doubles up to one second, with jitter.
  *
- * During an attempt messages wait, up to the limit. Between attempts they are dropped as
- * `receiver-down`: protocols repeat their messages, so a queue of old ones has no use.
+ * During an attempt, messages are queued up to the limit. Between attempts they are dropped as
+ * `receiver-down`: protocols retransmit, so stale messages are useless.
  */
 export class Link {
   readonly url: string
-  readonly #introduction: Introduction
+  readonly #dialOptions: DialOptions
   readonly #limits: LinkLimits
   readonly #events: LinkEvents
   readonly #codec: Codec
   readonly #outbox: Outbox
   #connection: Connection | undefined
-  /** The incarnation of the other side that was heard of last. */
+  /** The last known boot ID of the other side. */
   #bootId: string | undefined
-  #shaking: DiallerHandshake | undefined
-  /** The codec of the other side. */
-  #theirs: Codec = plain
+  #handshake: DiallerHandshake | undefined
+  #remoteCodec: Codec = plain
   #welcomed = false
   #held: (readonly [frame: Uint8Array, messages: number])[] = []
   #heldBytes = 0
   #attempts = 0
   #retry: NodeJS.Timeout | undefined
-  #handshake: NodeJS.Timeout | undefined
+  #handshakeTimer: NodeJS.Timeout | undefined
   #closed = false
 
   constructor(
     url: string,
-    introduction: Introduction,
+    dialOptions: DialOptions,
     limits: LinkLimits,
     turn: Turn,
     events: LinkEvents,
   ) {
     this.url = url
-    this.#introduction = introduction
+    this.#dialOptions = dialOptions
     this.#limits = limits
     this.#events = events
-    const { hello } = introduction
+    const { hello } = dialOptions
     this.#codec = codecOf(hello.role === 'control' ? [] : hello.shapes)
     const sink = {
       write: (frame: Uint8Array, messages: number): void => this.#write(frame, messages),
@@ -133,12 +126,12 @@ export class Link {
   }
 
   /**
-   * The other side has just dialled this one, so it runs. Dials now instead of after the pause.
+   * The peer has just dialled this node, so it is up. Reconnects now, skipping the backoff.
    *
-   * If it is a new incarnation, a connection that seems up leads to its predecessor, and an attempt
-   * that hangs may go to an address that the predecessor had. Both are given up.
+   * If it is a new incarnation, an established connection leads to its predecessor, and a hanging attempt may
+   * target the predecessor's address. Both are abandoned.
    */
-  greeted(bootId: string | undefined): void {
+  onPeerHello(bootId: string | undefined): void {
     const isNew = bootId !== undefined && bootId !== this.#bootId
     this.#bootId = bootId
     const attempt = this.#connection
@@ -155,7 +148,7 @@ export class Link {
     return this.#welcomed ? this.#connection : undefined
   }
 
-  /** Closes the link for good and drops the waiting messages. */
+  /** Closes the link permanently, and drops the queued messages. */
   close(): void {
     this.#closed = true
     clearTimeout(this.#retry)
@@ -166,9 +159,9 @@ export class Link {
 
   #dial(): void {
     clearTimeout(this.#retry)
-    clearTimeout(this.#handshake)
+    clearTimeout(this.#handshakeTimer)
     const { handshakeMs, messageBytesMax } = this.#limits
-    const { hello, secret, credentials } = this.#introduction
+    const { hello, secret, credentials } = this.#dialOptions
     const socket = new WebSocket(dialledUrl(this.url, credentials), {
       ...socketOptions,
       ...credentials?.(),
@@ -186,18 +179,18 @@ export class Link {
       },
     })
     this.#connection = connection
-    const shaking = new DiallerHandshake(hello, secret)
-    this.#shaking = shaking
+    const handshake = new DiallerHandshake(hello, secret)
+    this.#handshake = handshake
     // ws limits the time for the WebSocket handshake. This timer limits the time for the welcome
     // after it.
-    this.#handshake = setTimeout(() => socket.terminate(), 2 * handshakeMs)
-    socket.on('open', () => connection.send(plain.encode(shaking.hello)))
+    this.#handshakeTimer = setTimeout(() => socket.terminate(), 2 * handshakeMs)
+    socket.on('open', () => connection.send(plain.encode(handshake.hello)))
     socket.on('error', (error) => {
       const text = tlsFailureOf(error)
       if (text !== undefined) this.#events.onRefused('bad-tls', text)
     })
     socket.on('unexpected-response', (_, { statusCode = 0 }) => {
-      // A proxy answers from 500 on while the node behind it is down.
+      // A proxy responds with 5xx while the node behind it is down.
       if (statusCode === uncertifiedStatus && credentials !== undefined) {
         this.#events.onRefused('bad-tls', uncertified)
       } else if (statusCode < 500) {
@@ -210,30 +203,27 @@ export class Link {
 
   #redial(): void {
     if (this.#closed) return
-    const pauseMs = backoffMs(redials, this.#attempts++, Math.random())
+    const pauseMs = backoffMs(redialBackoff, this.#attempts++, Math.random())
     this.#retry = setTimeout(() => this.#dial(), pauseMs)
   }
 
   #receive(connection: Connection, bytes: Uint8Array): void {
-    const frame = tryDecode(bytes, this.#theirs)
+    const frame = tryDecode(bytes, this.#remoteCodec)
     if (this.#welcomed && Array.isArray(frame)) {
       const messages = readMessages(frame)
       if (typeof messages === 'string') connection.socket.close(1007, messages)
       else this.#events.onMessages(messages)
     } else if (v.is(RefusedSchema, frame)) this.#events.onRefused(frame.code, frame.text)
-    else if (!this.#welcomed) this.#shake(connection, frame)
+    else if (!this.#welcomed) this.#onHandshakeFrame(connection, frame)
     else connection.socket.close(1002, 'frames were expected')
   }
 
-  /**
-   * Goes on with the handshake. No message leaves before the other side has proven that it knows
-   * the secret.
-   */
-  #shake(connection: Connection, frame: unknown): void {
-    const proof = this.#shaking?.answer(frame)
+  /** Continues the handshake. No message is sent before the other side has authenticated. */
+  #onHandshakeFrame(connection: Connection, frame: unknown): void {
+    const proof = this.#handshake?.answer(frame)
     if (proof !== undefined) connection.send(plain.encode(proof))
     else if (!v.is(WelcomeSchema, frame)) connection.socket.close(1002, 'a welcome was expected')
-    else if (this.#shaking?.isProven(frame) === true) this.#welcome(connection, frame)
+    else if (this.#handshake?.isProven(frame) === true) this.#welcome(connection, frame)
     else {
       this.#events.onRefused('unproven', unprovenWelcome)
       connection.socket.close(1008, 'unproven')
@@ -241,10 +231,10 @@ export class Link {
   }
 
   #welcome(connection: Connection, { shapes, bootId }: Welcome): void {
-    clearTimeout(this.#handshake)
-    connection.watch(this.#limits.silenceMs)
+    clearTimeout(this.#handshakeTimer)
+    connection.startHeartbeat(this.#limits.silenceMs)
     this.#bootId = bootId
-    this.#theirs = codecOf(shapes)
+    this.#remoteCodec = codecOf(shapes)
     this.#welcomed = true
     this.#attempts = 0
     const held = this.#held
@@ -268,14 +258,14 @@ export class Link {
   }
 
   #drop(how: LinkEnd): void {
-    clearTimeout(this.#handshake)
+    clearTimeout(this.#handshakeTimer)
     const socket = this.#connection?.socket
     const wasUp = this.#welcomed
     this.#connection = undefined
-    this.#shaking = undefined
+    this.#handshake = undefined
     this.#welcomed = false
-    this.#theirs = plain
-    if (socket !== undefined && how !== 'silent') hangUp(socket)
+    this.#remoteCodec = plain
+    if (socket !== undefined && how !== 'silent') closeGracefully(socket)
     this.#outbox.clear('receiver-down')
     for (const [frame] of this.#held.splice(0)) {
       const messages = readMessages(tryDecode(frame, this.#codec))

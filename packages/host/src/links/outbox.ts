@@ -5,9 +5,9 @@ import type { NumberedMessage } from './wire.ts'
 
 /** The connection that an outbox writes to. */
 export interface Sink {
-  /** Takes a frame with this many messages. */
+  /** Writes a frame with this many messages. */
   write(frame: Uint8Array, messages: number): void
-  /** The number of bytes that were taken but have not left yet. */
+  /** The number of bytes written but not yet sent. */
   waitingBytes(): number
   /** Prepares messages for a frame. Without this function they are sent unchanged. */
   prepared?(messages: readonly NumberedMessage[]): readonly NumberedMessage[]
@@ -17,12 +17,12 @@ export interface Sink {
   readonly stage: Stage
 }
 
-/** Says why a message could never be sent, whatever the state of the link. */
+/** Why a message could never be sent, whatever the state of the link. */
 type Unsendable = 'it is not plain data' | 'it is too large'
 
 /**
- * Takes a message that will not arrive. `why` is given if the message itself is the reason: then
- * the same message would be dropped again.
+ * Called with a dropped message. `why` is given if the message itself is the reason: then the same message
+ * would be dropped again.
  */
 export type OnDropped = (
   message: Message,
@@ -35,7 +35,7 @@ export type OnDropped = (
 export interface OutboxLimits {
   /** The size limit of a frame, and so of a message. */
   readonly messageBytesMax: number
-  /** While more bytes than this wait, new messages are dropped. */
+  /** New messages are dropped while more than this is queued. */
   readonly queueBytesMax: number
 }
 

@@ -2,15 +2,15 @@ import type { NodeId } from '@lockstep/process'
 import type { Connection } from './connection.ts'
 import type { Hello } from './wire.ts'
 
-/** The most control links, and the most links of nodes that are not members. */
+/** The limit on control links, and separately on links from non-member nodes. */
 export const reservedLinksMax = 64
-/** A member needs one link. The others are those of earlier incarnations, which will fall silent. */
+/** A member needs one link. The rest allow for those of earlier incarnations, which will time out. */
 export const linksPerMemberMax = 4
 
 interface Quota {
   readonly key: string
   readonly linksMax: number
-  /** Why a caller beyond the quota is refused. Without it, the caller replaces the oldest link. */
+  /** The rejection message for a link over the quota. Without it, the new link evicts the oldest. */
   readonly refusal?: string
 }
 
@@ -30,11 +30,11 @@ export class Quotas {
   }
 
   /** The links of peers and clients. */
-  get ofProtocol(): readonly Connection[] {
+  get dataLinks(): readonly Connection[] {
     return [...this.#held].flatMap(([link, { role }]) => (role === 'control' ? [] : [link]))
   }
 
-  /** Counts a link. If there is no room, returns the text of the refusal instead. */
+  /** Counts a link against its quota, or returns the rejection message if that is exhausted. */
   admit(hello: Hello, connection: Connection): string | undefined {
     const { key, linksMax, refusal } = this.#quotaOf(hello)
     const links = this.#byKey.get(key) ?? new Set()

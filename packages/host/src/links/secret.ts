@@ -1,26 +1,26 @@
 /**
- * The two ends of a link prove to each other that they know the same secret. The secret itself is
- * never sent.
+ * Mutual challenge-response authentication with a shared secret, which is never sent itself.
  *
  * ```text
  *   dialler                                          listener
  *   hello, with a nonce                    ───────▶
  *                                          ◀───────  challenge, with a nonce
- *   HMAC(secret, 'dialler' and all facts)  ───────▶
- *                                          ◀───────  welcome, HMAC(secret, 'listener' and all facts)
+ *   HMAC(secret, 'dialler' and transcript) ───────▶
+ *                                          ◀───────  welcome, HMAC(secret, 'listener' and transcript)
  * ```
  *
- * The facts are the wire's version, the role, the cluster, both names and both nonces. So an
- * attacker who overhears a proof cannot use it:
+ * The transcript is the wire version, the role, the cluster, both names and both nonces. So an attacker who
+ * captures a proof cannot replay it:
  *
- * - not later, because the nonces are drawn for one link;
- * - not on the way back, because the side is part of the proof;
+ * - not later, because the nonces are fresh for each link;
+ * - not by reflection, because the side is part of the proof;
  * - not under another name or in another cluster.
  *
- * The dialler proves first. So a stranger who connects to a node gets nothing to test passwords on.
+ * The dialler proves first. So an attacker who connects to a node gets nothing for an offline dictionary
+ * attack.
  *
- * The proof says who is at the other end when a link begins. It encrypts nothing: an attacker on
- * the way can read and change the later frames.
+ * The proof authenticates only the start of a link. It encrypts nothing: an on-path attacker can read and
+ * change the later frames.
  */
 import {
   createHmac,
@@ -43,8 +43,8 @@ import {
 /** One end of a link. */
 type Side = 'dialler' | 'listener'
 
-/** The facts that both ends of a link must agree on. */
-interface HandshakeFacts {
+/** The handshake parameters that both ends sign. */
+interface Transcript {
   readonly version: number
   readonly role: Hello['role']
   readonly cluster: string
@@ -57,12 +57,10 @@ interface HandshakeFacts {
 
 /** The decisions that make a proof useless to an attacker. Tests replace them one by one. */
 export interface SecretRules {
-  /** A number that is used once and that nobody can predict. */
+  /** An unpredictable, single-use value. */
   nonce(): string
-  /**
-   * The text that one side signs. No other side, link, name or cluster ever signs the same text.
-   */
-  signed(side: Side, facts: HandshakeFacts): string
+  /** The string that one side signs, unique to the side, link, names and cluster. */
+  signed(side: Side, transcript: Transcript): string
 }
 
 const nonceBytes = 24
@@ -71,17 +69,17 @@ const nonceBytes = 24
 export const secretRules: SecretRules = {
   nonce: () => randomBytes(nonceBytes).toString('base64url'),
   // JSON keeps the fields apart. In a plain concatenation, 'ab' + 'c' would equal 'a' + 'bc'.
-  signed: (side, facts) =>
+  signed: (side, transcript) =>
     JSON.stringify([
       'lockstep link',
       side,
-      facts.version,
-      facts.role,
-      facts.cluster,
-      facts.dialler,
-      facts.listener,
-      facts.diallerNonce,
-      facts.listenerNonce,
+      transcript.version,
+      transcript.role,
+      transcript.cluster,
+      transcript.dialler,
+      transcript.listener,
+      transcript.diallerNonce,
+      transcript.listenerNonce,
     ]),
 }
 
@@ -105,7 +103,7 @@ function proofOf(key: KeyObject, text: string): string {
   return createHmac('sha256', key).update(text).digest('base64url')
 }
 
-/** Compares two proofs. The time does not depend on where they differ. */
+/** Compares two proofs in constant time. */
 function isSame(expected: string, given: string | undefined): boolean {
   const [a, b] = [Buffer.from(expected), Buffer.from(given ?? '')]
   return a.length === b.length && timingSafeEqual(a, b)
@@ -116,7 +114,7 @@ export class DiallerHandshake {
   readonly hello: Hello
   readonly #key: KeyObject | undefined
   readonly #rules: SecretRules
-  #facts: HandshakeFacts | undefined
+  #transcript: Transcript | undefined
 
   constructor(hello: Hello, key: KeyObject | undefined, rules: SecretRules = secretRules) {
     this.hello = key === undefined ? hello : { ...hello, nonce: rules.nonce() }
@@ -124,14 +122,17 @@ export class DiallerHandshake {
     this.#rules = rules
   }
 
-  /** Answers the first challenge. Returns `undefined` for any other frame. */
+  /** Responds to the first challenge. Returns `undefined` for any other frame. */
   answer(frame: unknown): Proof | undefined {
     const { hello } = this
-    if (this.#key === undefined || this.#facts !== undefined) return undefined
+    if (this.#key === undefined || this.#transcript !== undefined) return undefined
     if (!v.is(ChallengeSchema, frame)) return undefined
     if (hello.role !== 'control' && frame.id !== hello.to) return undefined
-    this.#facts = factsOf(hello, frame)
-    return { type: 'proof', proof: proofOf(this.#key, this.#rules.signed('dialler', this.#facts)) }
+    this.#transcript = transcriptOf(hello, frame)
+    return {
+      type: 'proof',
+      proof: proofOf(this.#key, this.#rules.signed('dialler', this.#transcript)),
+    }
   }
 
   /**
@@ -140,8 +141,8 @@ export class DiallerHandshake {
    */
   isProven({ proof }: Welcome): boolean {
     if (this.#key === undefined) return true
-    if (this.#facts === undefined) return false
-    return isSame(proofOf(this.#key, this.#rules.signed('listener', this.#facts)), proof)
+    if (this.#transcript === undefined) return false
+    return isSame(proofOf(this.#key, this.#rules.signed('listener', this.#transcript)), proof)
   }
 }
 
@@ -150,28 +151,28 @@ export class ListenerHandshake {
   readonly challenge: Challenge
   readonly #key: KeyObject
   readonly #rules: SecretRules
-  readonly #facts: HandshakeFacts
+  readonly #transcript: Transcript
 
   constructor(id: string, hello: Hello, key: KeyObject, rules: SecretRules = secretRules) {
     this.challenge = { type: 'challenge', id, nonce: rules.nonce() }
     this.#key = key
     this.#rules = rules
-    this.#facts = factsOf(hello, this.challenge)
+    this.#transcript = transcriptOf(hello, this.challenge)
   }
 
   /** Returns whether a frame proves that the dialler knows the secret. */
-  takes(frame: unknown): boolean {
-    const expected = proofOf(this.#key, this.#rules.signed('dialler', this.#facts))
+  verify(frame: unknown): boolean {
+    const expected = proofOf(this.#key, this.#rules.signed('dialler', this.#transcript))
     return v.is(ProofSchema, frame) && isSame(expected, frame.proof)
   }
 
-  /** The proof of this side. Send it only to a dialler that has proven itself. */
+  /** The proof of this side. Send it only to an authenticated dialler. */
   get proof(): string {
-    return proofOf(this.#key, this.#rules.signed('listener', this.#facts))
+    return proofOf(this.#key, this.#rules.signed('listener', this.#transcript))
   }
 }
 
-function factsOf(hello: Hello, challenge: Challenge): HandshakeFacts {
+function transcriptOf(hello: Hello, challenge: Challenge): Transcript {
   return {
     version: hello.version,
     role: hello.role,
@@ -183,8 +184,8 @@ function factsOf(hello: Hello, challenge: Challenge): HandshakeFacts {
   }
 }
 
-/** The texts of refusals that concern the secret, by code. */
-export const secretTexts = {
+/** The messages for authentication failures, by code. */
+export const authMessages = {
   'secret-needed':
     'this node has a secret: connect with the same one, by --secret-file or the option `secret`',
   'no-secret':
@@ -194,6 +195,6 @@ export const secretTexts = {
     'no proof of the secret arrived in time. Try again, or give the other end the same --secret-file',
 } as const
 
-/** The report of a dialler about a welcome without a valid proof. */
+/** The dialler's error message for a welcome without a valid proof. */
 export const unprovenWelcome =
   'the other end did not prove that it knows the secret, so nothing was sent to it. Check the address, and start the node with the same --secret-file'

@@ -10,11 +10,11 @@ import { type WebSocket, WebSocketServer } from 'ws'
 import { type Codec, codecOf, plain } from '../codec.ts'
 import { HostError } from '../host-error.ts'
 import { Connection, type ConnectionEnd, socketOptions } from './connection.ts'
-import { hangUp } from './hang-up.ts'
+import { closeGracefully } from './graceful-close.ts'
 import type { LinkLimits } from './link.ts'
-import { Lobby } from './lobby.ts'
+import { PendingHandshakes } from './pending-handshakes.ts'
 import { Quotas } from './quotas.ts'
-import { ListenerHandshake, secretTexts } from './secret.ts'
+import { ListenerHandshake, authMessages } from './secret.ts'
 import {
   followRenewals,
   isAdmitted,
@@ -35,7 +35,7 @@ import {
   wireVersion,
 } from './wire.ts'
 
-// An import of this module would also load the HTTP client of Node, with 5 MB.
+// Importing this module would also load Node's HTTP client, which costs 5 MB.
 const { createServer } = process.getBuiltinModule('node:http')
 
 /** A connection with a valid hello. */
@@ -44,47 +44,45 @@ export interface AcceptedLink {
   readonly connection: Connection
   /** The IP address of the other side. */
   readonly address: string | undefined
-  /** Tells the other side why, closes the connection and counts the refusal. */
+  /** Sends the reason, closes the connection and counts the refusal. */
   readonly refuse: (code: RefusalCode, text: string) => void
 }
 
-/** Takes the events of a connection after its welcome. */
+/** Handles a connection's events after its handshake. */
 export interface Handler {
   /** A frame of this many bytes arrived. */
   onFrame(frame: unknown, bytes: number): void
   onClosed(): void
 }
-
-/** Says how a server listens. */
 export interface ServerOptions {
   readonly id: NodeId
   readonly cluster: string
   readonly host: string
   readonly port: number
   readonly limits: LinkLimits
-  /** The most links of clients. */
+  /** The maximum number of client links. */
   readonly linksMax: number
   readonly bootId: string
-  /** Whether a node is a known peer. There is always room for its link. */
+  /** Whether a node is a known peer, whose link is always admitted. */
   readonly isMember: (id: NodeId) => boolean
-  /** The shapes that encode the answers to clients. */
+  /** The shapes that encode the responses to clients. */
   readonly shapes?: Shapes
   /** The secret that the other side must know, if there is one. */
   readonly secret: KeyObject | undefined
   readonly tls?: TlsOptions | undefined
   /**
-   * Takes a connection with a valid hello. Returns the handler of its frames, or refuses the
-   * connection and returns `undefined`.
+   * Called for a connection with a valid hello. Returns the handler of its frames, or refuses the connection
+   * and returns `undefined`.
    */
   accept(accepted: AcceptedLink): Handler | undefined
   /** A connection was refused. */
   readonly onRefused: (code: RefusalCode, text: string, hello: Hello | undefined) => void
-  /** An accepted link was closed because it fell silent. */
+  /** An accepted link was closed after a heartbeat timeout. */
   onSilent(hello: Hello): void
 }
 
-/** A connection that somebody dialled, and how far its handshake has come. */
-interface Caller {
+/** An inbound connection and its handshake state. */
+interface InboundConnection {
   readonly connection: Connection
   readonly transport: Socket
   readonly path: string
@@ -95,8 +93,8 @@ interface Caller {
   codec: Codec
 }
 
-/** The least size of the lobby, so that a low `linksMax` leaves room for the handshakes of peers. */
-export const lobbyMin = 64
+/** The lowest limit on pending handshakes, so that a low `linksMax` leaves room for those of peers. */
+export const handshakesMin = 64
 
 /**
  * The size limit of the frames before a welcome; larger ones are not even decoded. A hello with
@@ -107,25 +105,25 @@ const helloBytesMax = 8_192
 /**
  * Accepts the connections of peers, clients and control.
  *
- * The server checks the first frames before any other code sees the connection. If they are not
- * valid, it answers with a `Refused` frame and closes the connection.
+ * The server checks the first frames before any other code sees the connection. If they are not valid, it
+ * responds with a `Refused` frame and closes the connection.
  *
- * A connection with an Origin header is refused, because it comes from a browser. Otherwise any web
- * site could reach a node on the loopback address through its visitors.
+ * A connection with an Origin header is refused, because it comes from a browser. Otherwise any web site
+ * could reach a node on the loopback address through its visitors.
  */
 export class LinkServer {
   readonly #options: ServerOptions
   readonly #http: Server
   readonly #sockets: WebSocketServer
-  readonly #lobby: Lobby
+  readonly #handshakes: PendingHandshakes
   readonly #quotas: Quotas
-  /** The TCP connections by their two ends. With TLS, a request has another socket, which wraps one of them. */
+  /** The TCP connections by their endpoints. With TLS, a request has another socket, which wraps one of them. */
   readonly #transports = new Map<string, Socket>()
   #incarnation = 0
 
   constructor(options: ServerOptions) {
     this.#options = options
-    this.#lobby = new Lobby(Math.max(lobbyMin, options.linksMax))
+    this.#handshakes = new PendingHandshakes(Math.max(handshakesMin, options.linksMax))
     this.#quotas = new Quotas(options.linksMax, options.isMember)
     this.#sockets = new WebSocketServer({
       noServer: true,
@@ -143,7 +141,7 @@ export class LinkServer {
 
   /** The accepted connections of peers and clients. */
   get established(): readonly Connection[] {
-    return this.#quotas.ofProtocol
+    return this.#quotas.dataLinks
   }
 
   /**
@@ -168,16 +166,16 @@ export class LinkServer {
     return address.port
   }
 
-  /** Closes all connections. Messages that were already sent can still arrive for `patienceMs`. */
-  async close(patienceMs: Milliseconds): Promise<void> {
-    if (patienceMs > 0) await this.#sayGoodbye(patienceMs)
+  /** Closes all connections. Messages that were already sent can still arrive for `graceMs`. */
+  async close(graceMs: Milliseconds): Promise<void> {
+    if (graceMs > 0) await this.#closeGracefully(graceMs)
     for (const connection of this.established) connection.heal()
     for (const socket of this.#sockets.clients) socket.terminate()
     for (const transport of this.#transports.values()) transport.destroy()
     await new Promise<void>((resolve) => this.#http.close(() => resolve()))
   }
 
-  async #sayGoodbye(patienceMs: Milliseconds): Promise<void> {
+  async #closeGracefully(graceMs: Milliseconds): Promise<void> {
     const sockets = [...this.#sockets.clients]
     const closed = sockets.map(
       (socket) =>
@@ -186,17 +184,17 @@ export class LinkServer {
           socket.close(goodbyeCode, 'the node is stopping')
         }),
     )
-    await endsWithin(Promise.all(closed), { timeoutMs: patienceMs })
+    await endsWithin(Promise.all(closed), { timeoutMs: graceMs })
   }
 
   #enter(transport: Socket): void {
-    const ends = endsOf(transport)
+    const ends = endpointsOf(transport)
     this.#transports.set(ends, transport)
     transport.once('close', () => {
       if (this.#transports.get(ends) === transport) this.#transports.delete(ends)
-      this.#lobby.leave(transport)
+      this.#handshakes.leave(transport)
     })
-    const evicted = this.#lobby.enter(transport)
+    const evicted = this.#handshakes.enter(transport)
     if (evicted === undefined) return
     const text = `too many connections have not introduced themselves, so the oldest one from ${evicted.remoteAddress} was closed`
     evicted.destroy()
@@ -211,10 +209,10 @@ export class LinkServer {
     if (tls !== undefined && !isAdmitted(secure, tls)) {
       const text = `${secure.remoteAddress} has no certificate that the ca has signed (${secure.authorizationError})`
       this.#options.onRefused('bad-tls', text, undefined)
-      return turnAway(socket, `${uncertifiedStatus} Unauthorized`)
+      return rejectUpgrade(socket, `${uncertifiedStatus} Unauthorized`)
     }
-    if (request.headers.origin !== undefined) return turnAway(socket, '403 Forbidden')
-    if (path !== linkPath && path !== controlPath) return turnAway(socket, '404 Not Found')
+    if (request.headers.origin !== undefined) return rejectUpgrade(socket, '403 Forbidden')
+    if (path !== linkPath && path !== controlPath) return rejectUpgrade(socket, '404 Not Found')
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) =>
       this.#connected(webSocket, path, request.socket),
     )
@@ -222,54 +220,55 @@ export class LinkServer {
 
   #connected(socket: WebSocket, path: string, transport: Socket): void {
     const events = {
-      onFrame: (bytes: Buffer) => this.#receive(caller, bytes),
-      onEnd: (how: ConnectionEnd) => this.#ended(caller, how),
+      onFrame: (bytes: Buffer) => this.#receive(inbound, bytes),
+      onEnd: (how: ConnectionEnd) => this.#ended(inbound, how),
     }
     const deadline = setTimeout(() => {
-      if (caller.hello === undefined) this.#refuse(caller, 'malformed', 'no hello arrived in time')
-      else this.#refuse(caller, 'unproven', secretTexts.unproven)
+      if (inbound.hello === undefined)
+        this.#refuse(inbound, 'malformed', 'no hello arrived in time')
+      else this.#refuse(inbound, 'unproven', authMessages.unproven)
     }, this.#options.limits.handshakeMs)
     const connection = new Connection(socket, events, transport)
-    const caller: Caller = { connection, transport, path, deadline, codec: plain }
+    const inbound: InboundConnection = { connection, transport, path, deadline, codec: plain }
     socket.on('error', (error: Error & { code?: string }) => {
       // ws has already closed the connection with a code for the error.
       const tooLarge = error.code === 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH'
-      this.#options.onRefused(tooLarge ? 'too-large' : 'malformed', error.message, caller.hello)
+      this.#options.onRefused(tooLarge ? 'too-large' : 'malformed', error.message, inbound.hello)
     })
   }
 
-  #receive(caller: Caller, bytes: Buffer): void {
-    const { connection, handler, codec } = caller
+  #receive(inbound: InboundConnection, bytes: Buffer): void {
+    const { connection, handler, codec } = inbound
     if (!connection.isOpen) return
     if (handler !== undefined) return handler.onFrame(tryDecode(bytes, codec), bytes.length)
     if (bytes.length > helloBytesMax)
-      return this.#refuse(caller, 'too-large', 'the first frame must be a hello')
+      return this.#refuse(inbound, 'too-large', 'the first frame must be a hello')
     const frame = tryDecode(bytes)
-    if (caller.hello === undefined) {
-      const checked = this.#check(frame, caller.path)
-      if (!('role' in checked)) return this.#refuse(caller, checked.code, checked.text)
-      caller.hello = checked
-      caller.handshake = this.#handshake(checked)
-      if (caller.handshake !== undefined)
-        return connection.send(plain.encode(caller.handshake.challenge))
-    } else if (caller.handshake?.takes(frame) !== true) {
-      return this.#refuse(caller, 'wrong-secret', secretTexts['wrong-secret'])
+    if (inbound.hello === undefined) {
+      const checked = this.#check(frame, inbound.path)
+      if (!('role' in checked)) return this.#refuse(inbound, checked.code, checked.text)
+      inbound.hello = checked
+      inbound.handshake = this.#handshake(checked)
+      if (inbound.handshake !== undefined)
+        return connection.send(plain.encode(inbound.handshake.challenge))
+    } else if (inbound.handshake?.verify(frame) !== true) {
+      return this.#refuse(inbound, 'wrong-secret', authMessages['wrong-secret'])
     }
-    this.#welcome(caller, caller.hello)
+    this.#welcome(inbound, inbound.hello)
   }
 
-  #welcome(caller: Caller, hello: Hello): void {
-    const { connection, transport, handshake } = caller
+  #welcome(inbound: InboundConnection, hello: Hello): void {
+    const { connection, transport, handshake } = inbound
     const { id, bootId, shapes, limits } = this.#options
-    clearTimeout(caller.deadline)
-    const refuse = (code: RefusalCode, text: string): void => this.#refuse(caller, code, text)
-    const noRoom = this.#quotas.admit(hello, connection)
-    if (noRoom !== undefined) return refuse('too-many-links', noRoom)
+    clearTimeout(inbound.deadline)
+    const refuse = (code: RefusalCode, text: string): void => this.#refuse(inbound, code, text)
+    const overQuota = this.#quotas.admit(hello, connection)
+    if (overQuota !== undefined) return refuse('too-many-links', overQuota)
     const address = transport.remoteAddress
-    caller.handler = this.#options.accept({ hello, connection, address, refuse })
-    if (caller.handler === undefined) return
-    this.#lobby.leave(this.#transports.get(endsOf(transport)) ?? transport)
-    if (hello.role !== 'control') caller.codec = codecOf(hello.shapes)
+    inbound.handler = this.#options.accept({ hello, connection, address, refuse })
+    if (inbound.handler === undefined) return
+    this.#handshakes.leave(this.#transports.get(endpointsOf(transport)) ?? transport)
+    if (hello.role !== 'control') inbound.codec = codecOf(hello.shapes)
     const welcome: Welcome = {
       type: 'welcome',
       id,
@@ -279,18 +278,18 @@ export class LinkServer {
       ...(handshake === undefined ? {} : { proof: handshake.proof }),
     }
     connection.send(plain.encode(welcome))
-    connection.watch(limits.silenceMs)
+    connection.startHeartbeat(limits.silenceMs)
   }
 
-  #refuse({ connection, hello }: Caller, code: RefusalCode, text: string): void {
+  #refuse({ connection, hello }: InboundConnection, code: RefusalCode, text: string): void {
     if (!connection.isOpen) return
     const refused: Refused = { type: 'refused', code, text }
     connection.send(plain.encode(refused))
-    hangUp(connection.socket, 1008, code)
+    closeGracefully(connection.socket, 1008, code)
     this.#options.onRefused(code, text, hello)
   }
 
-  #ended({ connection, deadline, hello, handler }: Caller, how: ConnectionEnd): void {
+  #ended({ connection, deadline, hello, handler }: InboundConnection, how: ConnectionEnd): void {
     clearTimeout(deadline)
     this.#quotas.release(connection)
     if (how === 'silent' && hello !== undefined) this.#options.onSilent(hello)
@@ -330,19 +329,22 @@ export class LinkServer {
       }
     if ((secret === undefined) !== (hello.nonce === undefined)) {
       const code = secret === undefined ? 'no-secret' : 'secret-needed'
-      return { code, text: secretTexts[code] }
+      return { code, text: authMessages[code] }
     }
     return hello
   }
 }
 
-function httpServerOf({ limits, tls, onRefused }: ServerOptions, answer: RequestListener): Server {
+function httpServerOf(
+  { limits, tls, onRefused }: ServerOptions,
+  listener: RequestListener,
+): Server {
   const { handshakeMs } = limits
   const timeouts = { headersTimeout: handshakeMs, connectionsCheckingInterval: handshakeMs }
-  if (tls === undefined) return createServer(timeouts, answer)
+  if (tls === undefined) return createServer(timeouts, listener)
   const options = { ...timeouts, ...listeningOptions(tls), handshakeTimeout: handshakeMs }
   const server = followRenewals(
-    process.getBuiltinModule('node:https').createServer(options, answer),
+    process.getBuiltinModule('node:https').createServer(options, listener),
     tls,
   )
   return server.on('tlsClientError', ({ code }: NodeJS.ErrnoException) => {
@@ -351,11 +353,11 @@ function httpServerOf({ limits, tls, onRefused }: ServerOptions, answer: Request
   })
 }
 
-function endsOf({ localAddress, remoteAddress, remotePort }: Socket): string {
+function endpointsOf({ localAddress, remoteAddress, remotePort }: Socket): string {
   return `${localAddress} ${remoteAddress} ${remotePort}`
 }
 
-function turnAway(socket: Duplex, status: string): void {
+function rejectUpgrade(socket: Duplex, status: string): void {
   const head = `HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`
   socket.end(head, () => socket.destroy())
 }

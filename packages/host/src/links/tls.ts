@@ -5,30 +5,30 @@ import { HostError } from '../host-error.ts'
 
 /** Certificates in PEM. A server needs `cert` and `key`; a client needs them if its server has a `ca`. */
 export interface TlsOptions {
-  /** The own certificate, followed by those of intermediate authorities. It must name the host that others dial. */
+  /** This side's certificate, followed by those of intermediate CAs. It must name the host that others dial. */
   readonly cert?: string | Uint8Array | undefined
   /** The private key of `cert`. */
   readonly key?: string | Uint8Array | undefined
-  /** The authorities that sign the certificates of the other side. Default: the public ones. */
+  /** The CAs that sign the other side's certificates. Default: the public ones. */
   readonly ca?: string | Uint8Array | undefined
-  /** Whether a server admits only those whose certificate `ca` has signed. Default: `true` if `ca` is given. */
+  /** Whether a server requires a client certificate signed by `ca`. Default: `true` if `ca` is given. */
   readonly clientCertAuth?: boolean | undefined
   /**
-   * Gives the certificates as they are now, such as by reading their files. It is called for each new connection.
-   * If it throws, or they cannot work, the last good ones stay in use and the process warns.
+   * Returns the current certificates, such as by reading their files. It is called for each new connection.
+   * If it throws, or they are invalid, the last good ones stay in use and the process warns.
    */
   readonly renew?: (() => Pems) | undefined
 }
 
 type Pems = Pick<TlsOptions, 'cert' | 'key' | 'ca'>
 
-/** Gives the certificates for a new connection, as Node takes them. Until a renewal it is the same object. */
+/** Returns Node's TLS options for a new connection; the same object until a renewal. */
 export type Credentials = () => SecureContextOptions
 
 const pems = ['cert', 'key', 'ca'] as const
 
 /**
- * The rule for `TlsOptions`. It refuses every unknown name, because a lost `ca` would admit everybody.
+ * Validates `TlsOptions`. Unknown names are rejected, because a misspelt `ca` would admit any client.
  *
  * @internal
  */
@@ -49,7 +49,7 @@ function badTls(text: string, cause?: unknown): HostError {
   return new HostError('bad-tls', text, { cause })
 }
 
-function textsOf(tls: Pems): SecureContextOptions {
+function pemStringsOf(tls: Pems): SecureContextOptions {
   const texts: { cert?: string; key?: string; ca?: string } = {}
   for (const name of pems) {
     const given = tls[name]
@@ -60,7 +60,7 @@ function textsOf(tls: Pems): SecureContextOptions {
 
 function checked(credentials: SecureContextOptions): SecureContextOptions {
   for (const [name, pem] of Object.entries(credentials)) {
-    // Node would take such a `ca` without a word, and trust nobody.
+    // Node would silently accept such a `ca`, and trust no certificate.
     if (!String(pem).includes('-----BEGIN '))
       throw badTls(`the ${name} for TLS is not PEM. Give the content of its file.`)
   }
@@ -74,14 +74,14 @@ function checked(credentials: SecureContextOptions): SecureContextOptions {
   return credentials
 }
 
-/** Throws a `HostError` with code `bad-tls` if the certificates cannot work. */
+/** Throws a `HostError` with code `bad-tls` if the certificates are invalid. */
 export function credentialsOf(tls: TlsOptions): Credentials {
-  let current = checked(textsOf(tls))
+  let current = checked(pemStringsOf(tls))
   let failure = ''
   return () => {
     try {
-      // What a renewal leaves out stays. Without its `ca`, a server would trust the public authorities.
-      const renewed = { ...current, ...textsOf(tls.renew?.() ?? {}) }
+      // Fields that a renewal omits are kept. Without its `ca`, a server would trust the public CAs.
+      const renewed = { ...current, ...pemStringsOf(tls.renew?.() ?? {}) }
       if (pems.some((name) => renewed[name] !== current[name])) current = checked(renewed)
       failure = ''
     } catch (error) {
@@ -95,7 +95,7 @@ export function credentialsOf(tls: TlsOptions): Credentials {
   }
 }
 
-/** Lets a server show and trust the renewed certificates in each new connection. */
+/** Makes a server use renewed certificates for new connections. */
 export function followRenewals<Secure extends Server>(server: Secure, tls: TlsOptions): Secure {
   const credentials = credentialsOf(tls)
   let used: SecureContextOptions | undefined
@@ -107,37 +107,37 @@ export function followRenewals<Secure extends Server>(server: Secure, tls: TlsOp
 }
 
 /** Whether a server with these options admits only clients with a certificate. */
-export function asksForCertificates(tls: TlsOptions | undefined): boolean {
+export function requiresClientCert(tls: TlsOptions | undefined): boolean {
   return tls?.clientCertAuth ?? tls?.ca !== undefined
 }
 
 /**
  * The options of a TLS server. It completes every handshake, so that it can say why it refuses a client.
- * Ask `isAdmitted` before serving a connection.
+ * Check `isAdmitted` before serving a connection.
  *
  * @throws `HostError` with code `bad-tls`.
  * @internal
  */
 export function listeningOptions(tls: TlsOptions): ServerOptions {
   if (tls.cert === undefined) throw badTls('a server needs a cert and a key for TLS')
-  const requestCert = asksForCertificates(tls)
+  const requestCert = requiresClientCert(tls)
   if (requestCert && tls.ca === undefined)
     throw badTls('clientCertAuth needs the ca that signs the certificates of clients')
-  return { ...checked(textsOf(tls)), requestCert, rejectUnauthorized: false }
+  return { ...checked(pemStringsOf(tls)), requestCert, rejectUnauthorized: false }
 }
 
 /**
- * Whether the other side has shown a valid certificate, if it needs one.
+ * Whether the other side has presented a valid certificate, if it needs one.
  *
  * @internal
  */
 export function isAdmitted(socket: TLSSocket, tls: TlsOptions): boolean {
-  if (!asksForCertificates(tls)) return true
+  if (!requiresClientCert(tls)) return true
   // Node calls a resumed session authorized even if it never had a certificate.
   return socket.authorized && socket.getPeerX509Certificate() !== undefined
 }
 
-/** The URL to dial. With TLS, no address leads to a connection without it. */
+/** The URL to dial. With TLS, `ws:` is upgraded to `wss:`, so no address leads to plaintext. */
 export function dialledUrl(url: string | URL, credentials: Credentials | undefined): URL {
   const dialled = new URL(url)
   if (credentials === undefined || dialled.protocol === 'wss:') return dialled
@@ -145,14 +145,14 @@ export function dialledUrl(url: string | URL, credentials: Credentials | undefin
   return new URL(`wss://${dialled.hostname}:${port}${dialled.pathname}${dialled.search}`)
 }
 
-/** The HTTP status with which a node turns a certificate away. */
+/** The HTTP status for a rejected client certificate. */
 export const uncertifiedStatus = 401
 
-/** What a dialler says after `uncertifiedStatus`. */
+/** The dialler's error message for `uncertifiedStatus`. */
 export const uncertified =
   'it admits only certificates that its ca has signed: give such a cert, and its key'
 
-/** What is wrong, if an attempt to connect failed in the TLS handshake. */
+/** Explains a TLS handshake failure; `undefined` for other errors. */
 export function tlsFailureOf({ code = '', message }: NodeJS.ErrnoException): string | undefined {
   if (message.includes('wrong version number'))
     return 'it does not speak TLS: give TLS to all nodes and clients, or to none'

@@ -1,4 +1,4 @@
-/** Counts what went over links since the node started or first heard of the peer. */
+/** Traffic counters since the node started or first learnt of the peer. */
 export interface Traffic {
   readonly sentMessages: number
   readonly sentBytes: number

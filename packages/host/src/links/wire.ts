@@ -4,28 +4,27 @@ import { type Codec, plain, ShapesSchema } from '../codec.ts'
 import { isPlainData } from '../plain-data.ts'
 
 /**
- * The version of the protocol between nodes, clients and control. All frames are binary WebSocket
- * messages in msgpack.
+ * The version of the protocol between nodes, clients and control. All frames are binary WebSocket messages in
+ * msgpack.
  *
  * 1. The side that dials sends `Hello`.
  * 2. With a secret, the other side sends a `Challenge` and gets a `Proof` (see `secret.ts`).
- * 3. The other side answers `Welcome`, or `Refused` and closes.
- * 4. From then on the link carries frames. A frame is an array of `[number, message]`, where
- *    `number` is the sender's count of its messages.
+ * 3. The other side responds with `Welcome`, or `Refused` and closes.
+ * 4. From then on the link carries frames. A frame is an array of `[number, message]`, where `number` is the
+ *    sender's count of its messages.
  *
  * After the welcome, both sides send WebSocket pings (see `connection.ts`).
  *
- * Frames use the shapes that the hello or the welcome named. A bundle within a message is an
- * extension of type 1, and its bytes are a document of their own.
+ * Frames use the shapes that the hello or the welcome named. A bundle within a message is an extension of
+ * type 1, and its bytes are a document of their own.
  *
- * A link between nodes carries frames one way only, from the dialler. A client gets its replies on
- * the link that it dialled, or an `Unanswered` for a reply that cannot be sent. A control link
- * carries requests and answers instead (see
- * `control/protocol.ts`).
+ * A link between nodes carries frames one way only, from the dialler. A client gets its replies on the link
+ * that it dialled, or an `Unanswered` for a reply that cannot be sent. A control link carries requests and
+ * responses instead (see `control/protocol.ts`).
  */
 export const wireVersion = 3
 
-/** The close code of a node that ends in good order. */
+/** The close code of a node that shuts down gracefully. */
 export const goodbyeCode = 1001
 
 /** The path for peers and clients, and the path for control. */
@@ -52,7 +51,7 @@ export type Hello =
       readonly bootId?: string
       /** The shapes that encode the dialler's frames. */
       readonly shapes?: Shapes
-      /** A random text for this link alone. Only a dialler with a secret sends one. */
+      /** A random string, unique to this link. Only a dialler with a secret sends one. */
       readonly nonce?: string
     }
   | {
@@ -62,8 +61,6 @@ export type Hello =
       readonly cluster: string
       readonly nonce?: string
     }
-
-/** Accepts a `Hello`. */
 export const HelloSchema: v.GenericSchema<Hello> = v.variant('role', [
   v.object({
     type: v.literal('hello'),
@@ -86,41 +83,34 @@ export const HelloSchema: v.GenericSchema<Hello> = v.variant('role', [
   }),
 ])
 
-/**
- * The answer to a valid hello, if the node has a secret. The dialler must prove that it knows the
- * secret too.
- */
+/** The response to a valid hello, if the node has a secret. The dialler must prove that it knows the secret too. */
 export interface Challenge {
   readonly type: 'challenge'
   readonly id: NodeId
-  /** A random text for this link alone. */
+  /** A random string, unique to this link. */
   readonly nonce: string
 }
-
-/** Accepts a `Challenge`. */
 export const ChallengeSchema: v.GenericSchema<Challenge> = v.object({
   type: v.literal('challenge'),
   id: name,
   nonce,
 })
 
-/** The answer to a challenge. */
+/** The response to a challenge. */
 export interface Proof {
   readonly type: 'proof'
   readonly proof: string
 }
-
-/** Accepts a `Proof`. */
 export const ProofSchema: v.GenericSchema<Proof> = v.object({ type: v.literal('proof'), proof })
 
-/** The answer to a hello that is accepted. */
+/** The response to an accepted hello. */
 export interface Welcome {
   readonly type: 'welcome'
   readonly id: NodeId
   readonly incarnation: number
   /**
-   * A random name of this incarnation. Its number is not enough, because that starts again on an
-   * empty disk. A node of an earlier release sends none.
+   * A random ID of this incarnation. Its number is not enough, because that starts again on an empty disk. A
+   * node of an earlier release sends none.
    */
   readonly bootId?: string
   /** The shapes that encode the frames to a client. */
@@ -128,8 +118,6 @@ export interface Welcome {
   /** The proof that the node knows the secret, if it has one. */
   readonly proof?: string
 }
-
-/** Accepts a `Welcome`. */
 export const WelcomeSchema: v.GenericSchema<Welcome> = v.object({
   type: v.literal('welcome'),
   id: v.string(),
@@ -166,23 +154,18 @@ export interface Refused {
 export const RefusedSchema: v.GenericSchema<Omit<Refused, 'code'> & { readonly code: string }> =
   v.object({ type: v.literal('refused'), code: v.string(), text: v.string() })
 
-/**
- * Tells a client that the node had a reply and could not send it. `re` is the number of the
- * request. So the client does not wait for the rest of its time.
- */
+/** Tells a client that the reply to request `re` could not be sent, so that it need not wait for its timeout. */
 export interface Unanswered extends Message {
   readonly type: 'lockstep:unanswered'
   readonly re: number
 }
 
-/** Makes the notice for a reply that cannot be sent. Other messages have no receiver who waits. */
+/** The notice for an unsendable reply; `undefined` for other messages, which no call awaits. */
 export function unanswered(reply: Message): Unanswered | undefined {
   return 're' in reply && typeof reply.re === 'number'
     ? { type: 'lockstep:unanswered', re: reply.re }
     : undefined
 }
-
-/** Returns whether a message is an `Unanswered`. */
 export function isUnanswered(message: Message): message is Unanswered {
   return message.type === 'lockstep:unanswered'
 }
@@ -200,8 +183,8 @@ export function tryDecode(bytes: Uint8Array, codec: Codec = plain): unknown {
 }
 
 /**
- * Returns the messages of a frame, or a short text that says what is wrong with it. Checked by hand
- * instead of by a schema, because every message passes here.
+ * Returns the messages of a frame, or an error message. Checked by hand instead of by a schema, because every
+ * message passes here.
  */
 export function readMessages(frame: unknown): readonly NumberedMessage[] | string {
   if (!Array.isArray(frame)) return 'a frame must be an array'

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module'
 
 type Crc = (part: Uint8Array, before: number) => number
 
-/** The remainder of each byte by the polynomial of Castagnoli, with its bits reversed. */
+/** The lookup table for the reflected Castagnoli polynomial. */
 const remainders = Int32Array.from({ length: 256 }, (_, byte) => {
   let rest = byte
   for (let bit = 0; bit < 8; bit++) rest = (rest >>> 1) ^ (rest & 1 ? 0x82f6_3b78 : 0)
@@ -19,8 +19,8 @@ export function crc32cByTable(part: Uint8Array, before: number): number {
 }
 
 /**
- * CRC-32C by the instruction of the processor, if the optional package is there. A bundler does not
- * follow this `require`, so a bundle needs no loader for native code.
+ * Hardware-accelerated CRC-32C, if the optional package is installed. A bundler does not follow this
+ * `require`, so a bundle needs no loader for native code.
  */
 function nativeCrc32c(): Crc | undefined {
   try {

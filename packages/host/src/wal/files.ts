@@ -16,7 +16,7 @@ export interface SyncedFile {
 export interface Files {
   list(): Promise<readonly string[]>
   read(name: string): Promise<Uint8Array>
-  /** Reads at most so many bytes from an offset on; none at the end of the file. */
+  /** Reads up to `bytesMax` bytes at an offset; none at the end of the file. */
   readPart(name: string, from: number, bytesMax: number): Promise<Uint8Array>
   /**
    * Creates or replaces a file, with one write for each part. The content is durable when this
@@ -32,7 +32,7 @@ export interface Files {
   syncDirectory(): Promise<void>
 }
 
-/** A directory of this machine. */
+/** A directory in the local file system. */
 export class DirectoryFiles implements Files {
   readonly #path: string
 
@@ -97,7 +97,7 @@ export class DirectoryFiles implements Files {
   }
 }
 
-/** Makes the names in a directory durable. */
+/** Fsyncs a directory, which makes its entries durable. */
 export async function syncDirectory(path: string): Promise<void> {
   // Windows syncs only a handle that may write. Other systems open a directory only for reading.
   await using directory = await open(path, process.platform === 'win32' ? 'r+' : 'r')
@@ -110,14 +110,11 @@ async function writeAll(file: FileHandle, parts: readonly Uint8Array[], at: numb
   while (left.length > 0) {
     const written = await writeOnce(file.fd, left, position)
     position += written
-    left = behind(left, written)
+    left = skipBytes(left, written)
   }
 }
 
-/**
- * Writes once, in one call of the thread pool. The promise of a file handle would keep the event
- * loop busy for longer than this callback.
- */
+/** Performs one write in the thread pool. The callback API costs less event-loop time than `FileHandle`. */
 function writeOnce(fd: number, parts: readonly Uint8Array[], at: number): Promise<number> {
   return new Promise((resolve, reject) => {
     const done = (error: NodeJS.ErrnoException | null, written: number): void => {
@@ -131,7 +128,7 @@ function writeOnce(fd: number, parts: readonly Uint8Array[], at: number): Promis
 }
 
 /** Returns the parts without their first `count` bytes. */
-function behind(parts: readonly Uint8Array[], count: number): readonly Uint8Array[] {
+function skipBytes(parts: readonly Uint8Array[], count: number): readonly Uint8Array[] {
   let gone = count
   for (const [index, part] of parts.entries()) {
     if (gone < part.length) return [part.subarray(gone), ...parts.slice(index + 1)]

@@ -6,9 +6,8 @@ import { checksum } from './checksum.ts'
 /**
  * The size of a frame's header.
  *
- * A frame is what one sync makes durable: the entries that were appended since the last sync, or
- * the marker of one snapshot. The first frame of a segment may name the shapes that encode its
- * entries.
+ * A frame is what one sync makes durable: the entries that were appended since the last sync, or the marker
+ * of one snapshot. The first frame of a segment may name the shapes that encode its entries.
  *
  * | bytes | content |
  * |---|---|
@@ -18,9 +17,8 @@ import { checksum } from './checksum.ts'
  * | 12–15 | kind |
  * | 16–23 | position of the first entry as a double; in other frames, position of the next entry |
  *
- * All numbers are little-endian. The mark is a random number that each segment draws, and it is
- * never zero. So unused space of zeros cannot look like a frame. Nor can an entry that contains a
- * copy of a log.
+ * All numbers are little-endian. The mark is a random, non-zero magic number per segment. So zeroed space
+ * cannot look like a frame. Nor can an entry that contains a copy of a log.
  */
 const frameHeaderBytes = 24
 
@@ -45,10 +43,10 @@ const kindNumbers: Readonly<Record<FrameKind, number>> = {
   continued: 4,
 }
 
-/** Encodes a value of the process, with free space for a frame's header before it. */
-export function encodeOwn(value: unknown, codec: Codec): Uint8Array {
+/** Encodes a payload, with headroom for the frame header. */
+export function encodePayload(value: unknown, codec: Codec): Uint8Array {
   try {
-    return codec.encodeBehind(frameHeaderBytes, value)
+    return codec.encodeWithHeadroom(frameHeaderBytes, value)
   } catch (error) {
     throw notPlain(error)
   }
@@ -56,7 +54,7 @@ export function encodeOwn(value: unknown, codec: Codec): Uint8Array {
 
 /** Makes the first frame of a segment, which names the shapes that encode its entries. */
 export function shapesFrame(shapes: Shapes, mark: number, position: number): Uint8Array {
-  const frame = encodeOwn(shapes, plain)
+  const frame = encodePayload(shapes, plain)
   sealFrame(frame, mark, 'shapes', position)
   return frame
 }
@@ -66,19 +64,19 @@ export function shapesFrame(shapes: Shapes, mark: number, position: number): Uin
  * that file is lost.
  */
 export function continuedFrame(next: number, mark: number, position: number): Uint8Array {
-  const frame = encodeOwn(next, plain)
+  const frame = encodePayload(next, plain)
   sealFrame(frame, mark, 'continued', position)
   return frame
 }
 
-/** Copies a payload, with free space for a frame's header before it. */
+/** Copies a payload, with headroom for the frame header. */
 export function frameOf(payload: Uint8Array): Uint8Array {
   const frame = Buffer.allocUnsafe(frameHeaderBytes + payload.length)
   frame.set(payload, frameHeaderBytes)
   return frame
 }
 
-/** Writes the header of a frame, in the free space before its payload. */
+/** Writes a frame's header into the headroom before its payload. */
 export function sealFrame(
   frame: Uint8Array,
   mark: number,
@@ -93,13 +91,10 @@ export function sealFrame(
   view.setUint32(4, checksum(frame.subarray(8)), true)
 }
 
-/** Returns whether the written checksum fits the bytes that were read. */
+/** Returns whether the written checksum matches the bytes that were read. */
 export type IsIntact = (written: number, header: Uint8Array, payload: Uint8Array) => boolean
 
-/**
- * Reads the frame at an offset. If the frame is not whole, returns a short text that says what is
- * there.
- */
+/** Reads the frame at an offset, or returns a description of what makes it invalid. */
 export function readFrame(
   bytes: Uint8Array,
   offset: number,
@@ -126,7 +121,7 @@ export function readFrame(
   return `a frame of unknown kind ${kind}`
 }
 
-/** Returns the offset of the first whole frame from `from` on, or -1. */
+/** Returns the offset of the first valid frame at or after `from`, or -1. */
 export function findFrame(
   bytes: Uint8Array,
   from: number,

@@ -12,25 +12,25 @@ import {
 } from 'node:fs/promises'
 import { connect, type Server } from 'node:net'
 import { join } from 'node:path'
-import { type DirectoryLock, hasCode, inUse, listening } from './owner.ts'
+import { type DirectoryLock, hasCode, inUse, listenAsOwner } from './owner.ts'
 import { lockByPipe } from './pipe-lock.ts'
 
 /** No node can have this name, so the lock also fits into a directory with a folder for each node. */
 const lockName = 'owner.lock'
 
 /**
- * Takes a directory for this process.
+ * Locks a directory for this process.
  *
- * The lock is a folder that holds one socket, and the owner listens on this socket. The system
- * closes the socket of a dead process, so a connection tells whether the owner lives. This holds
- * for a reused process id too, and for two containers that share a disk.
+ * The lock is a folder that holds one socket, and the owner listens on this socket. The system closes the
+ * socket of a dead process, so a connection tells whether the owner is alive. This holds for a reused process
+ * id too, and for two containers that share a disk.
  *
  * Two operations of the file system make the lock exclusive:
  *
- * 1. A process prepares a folder with its own socket, and renames this folder to the lock. A folder
- *    can replace only an empty folder, so the lock never has two sockets.
- * 2. A process that finds a dead owner removes the socket by its name. No other socket ever has
- *    this name, so a process that is late cannot remove the socket of a new owner.
+ * 1. A process prepares a folder with its own socket, and renames this folder to the lock. A folder can
+ *    replace only an empty folder, so the lock never has two sockets.
+ * 2. A process that finds a dead owner removes the socket by its name. No other socket ever has this name, so
+ *    a slow process cannot remove the socket of a new owner.
  *
  * On Windows the lock is a named pipe instead.
  *
@@ -40,36 +40,36 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   if (process.platform === 'win32') return lockByPipe(directory)
   const path = join(directory, lockName)
   const name = `${process.pid}-${randomBytes(8).toString('hex')}`
-  const mine = `${path}.${name}`
+  const staging = `${path}.${name}`
   await using shortcut = await shortcutTo(directory)
-  const near = shortcut.path
-  await mkdir(mine)
+  const shortPath = shortcut.path
+  await mkdir(staging)
   let server: Server | undefined
   try {
-    server = await listening(join(near, `${lockName}.${name}`, name))
-    while (!(await isMoved(mine, path))) await removeDead(directory, near)
+    server = await listenAsOwner(join(shortPath, `${lockName}.${name}`, name))
+    while (!(await tryRename(staging, path))) await removeDead(directory, shortPath)
   } catch (error) {
     server?.close()
-    await rm(mine, { recursive: true, force: true })
+    await rm(staging, { recursive: true, force: true })
     throw error
   }
-  return { release: () => released(path, name, server) }
+  return { release: () => unlock(path, name, server) }
 }
 
-/** A short path to a directory, until it is disposed. The address of a socket has only about 100 bytes. */
+/** A short path to a directory, until it is disposed. A Unix socket's path is limited to about 100 bytes. */
 async function shortcutTo(directory: string): Promise<AsyncDisposable & { readonly path: string }> {
   if (process.platform === 'linux') {
     const opened = await open(directory, 'r')
     return { path: `/proc/self/fd/${opened.fd}`, [Symbol.asyncDispose]: () => opened.close() }
   }
-  // The temporary directory of a Mac is itself too long.
+  // The default temporary directory on macOS is itself too long.
   const path = `/tmp/lockstep-${randomBytes(8).toString('hex')}`
   await symlink(await realpath(directory), path)
   return { path, [Symbol.asyncDispose]: () => unlink(path) }
 }
 
 /** Renames a folder. Returns false if the new name belongs to a folder that is not empty. */
-async function isMoved(from: string, to: string): Promise<boolean> {
+async function tryRename(from: string, to: string): Promise<boolean> {
   try {
     await rename(from, to)
     return true
@@ -80,17 +80,17 @@ async function isMoved(from: string, to: string): Promise<boolean> {
 }
 
 /** Removes the socket of a dead owner from the lock. */
-async function removeDead(directory: string, near: string): Promise<void> {
+async function removeDead(directory: string, shortPath: string): Promise<void> {
   for (const name of await namesIn(join(directory, lockName))) {
-    if (await answers(join(near, lockName, name))) {
+    if (await isListening(join(shortPath, lockName, name))) {
       throw inUse(directory, Number.parseInt(name, 10))
     }
     await rm(join(directory, lockName, name), { force: true })
   }
 }
 
-/** Returns whether a process listens on a socket. If the system does not tell, one does. */
-function answers(path: string): Promise<boolean> {
+/** Whether a process listens on a socket. Assumes so if the error is inconclusive. */
+function isListening(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(path)
     socket.on('connect', () => {
@@ -103,7 +103,7 @@ function answers(path: string): Promise<boolean> {
   })
 }
 
-async function released(path: string, name: string, server: Server): Promise<void> {
+async function unlock(path: string, name: string, server: Server): Promise<void> {
   await rm(join(path, name), { force: true })
   server.close()
   try {

@@ -4,20 +4,18 @@ import { HostError } from '../host-error.ts'
 import type { Stall } from '../stall.ts'
 import { diskError } from './disk-error.ts'
 import type { Files } from './files.ts'
-import { encodeOwn, type FrameKind, frameOf, sealFrame } from './frame.ts'
+import { encodePayload, type FrameKind, frameOf, sealFrame } from './frame.ts'
 import { type RecoveredLog, recover, type TornTail } from './recover.ts'
 import { type WalRules, walRules } from './rules.ts'
 import { Segments } from './segments.ts'
 import { type SnapshotMarker, snapshotName } from './snapshot.ts'
-import { nextTurn, type Pause, rest, writeSnapshotFile } from './snapshot-file.ts'
-
-/** Says how a log works. */
+import { nextTurn, type Pause, throttle, writeSnapshotFile } from './snapshot-file.ts'
 export interface LogOptions {
   /** The size of a segment in bytes. A larger frame makes its segment larger. */
   readonly segmentBytes: number
-  /** The most bytes to keep on the disk. Beyond that the log fails with `disk-full`. */
+  /** The disk quota, beyond which the log fails with `disk-full`. */
   readonly bytesMax: number
-  /** Makes every sync take longer. */
+  /** Injected sync latency. */
   readonly stall?: Stall
   /** Schedules the next write. Default: the end of this turn of the event loop. */
   readonly begin?: (write: () => void) => void
@@ -25,24 +23,20 @@ export interface LogOptions {
   readonly codec?: Codec
   /** Returns the bytes of these entries in this codec, if they are known already. */
   readonly encoded?: (entries: readonly unknown[]) => Uint8Array | undefined
-  /**
-   * Everything up to `position` is durable, and `writes` writes in all. Never called within a step.
-   */
+  /** Everything up to `position` is durable, and `writes` writes in total. Never called within a step. */
   onSynced(position: number, writes: number): void
   /** Called after each write to the log, with its size and the time until it was durable. */
   readonly onSync?: (took: Milliseconds, bytes: number) => void
-  /**
-   * The disk failed. Nothing more becomes durable, and no other function is called after this one.
-   */
+  /** The disk failed. Nothing more becomes durable, and no other callback is called after this one. */
   onFailed(error: HostError): void
   readonly rules?: WalRules
 }
 
-/** An open log and the state that it found. */
+/** An open log and the state that it recovered. */
 export interface OpenedLog {
   readonly log: WriteAheadLog
   readonly saved: RecoveredState<unknown, unknown>
-  /** 1 on an empty disk, one more at every opening. The number is already durable. */
+  /** 1 on an empty disk, and incremented on every open. It is already durable. */
   readonly incarnation: number
   readonly torn: TornTail | undefined
 }
@@ -51,7 +45,7 @@ type Write =
   | { readonly kind: 'append'; readonly entry: unknown }
   | { readonly kind: 'save'; readonly snapshot: unknown; readonly keepFrom: number }
 
-/** A snapshot that is written beside the log. */
+/** A snapshot that is written in the background. */
 interface Compaction {
   readonly snapshot: unknown
   /** The log is still needed from this position on. */
@@ -61,10 +55,7 @@ interface Compaction {
    * durable.
    */
   readonly writes: number
-  /**
-   * The number of `saveSnapshot` calls before this snapshot. A later call makes this snapshot
-   * useless.
-   */
+  /** The number of `saveSnapshot` calls before this snapshot. A later call supersedes it. */
   readonly saves: number
 }
 
@@ -75,26 +66,26 @@ interface PendingMarker {
 }
 
 /**
- * The write-ahead log of one node. It keeps appends and saved snapshots in one order. A crash
- * leaves a prefix that reaches at least as far as the last `onSynced`.
+ * The write-ahead log of one node. It keeps appends and saved snapshots in one order. A crash leaves a prefix
+ * that reaches at least as far as the last `onSynced`.
  *
- * **Group commit.** One write runs at a time. Everything that is appended meanwhile goes into the
- * next write, as one frame with one checksum. A write begins only at the end of a turn, so all
- * appends of one turn share a sync.
+ * **Group commit.** One write runs at a time. Everything that is appended meanwhile goes into the next write,
+ * as one frame with one checksum. A write begins only at the end of a turn, so all appends of one turn share
+ * a sync.
  *
- * **Snapshots.** A snapshot is a file of its own, and a marker in the log makes it count:
+ * **Snapshots.** A snapshot is a file of its own, and a marker in the log commits it:
  *
  * 1. The file is written under a temporary name and synced.
- * 2. The file gets its name, and the directory is synced.
+ * 2. The file is renamed, and the directory is synced.
  * 3. The marker is written to the log.
  * 4. The older snapshot and the log before `keepFrom` are removed.
  *
- * A crash before step 3 leaves a file that no marker names. Recovery removes that file and uses the
- * older snapshot with the whole log. A crash after step 3 leaves files that are no longer needed,
- * and recovery removes these.
+ * A crash before step 3 leaves a file that no marker names. Recovery removes that file and uses the older
+ * snapshot with the whole log. A crash after step 3 leaves files that are no longer needed, and recovery
+ * removes these.
  *
- * After `saveSnapshot`, later appends wait for the marker. After `compact` they do not wait, and
- * the marker follows when the file is ready.
+ * After `saveSnapshot`, later appends wait for the marker. After `compact` they do not wait, and the marker
+ * follows when the file is ready.
  *
  * The directory must belong to this process alone. Its file system must honour syncs.
  */
@@ -113,15 +104,15 @@ export class WriteAheadLog {
   #snapshotsWritten = 0
   #syncs = 0
   #running = false
-  #over = false
-  /** The newest snapshot that is being written beside the log, or waits for that. */
+  #isClosed = false
+  /** The newest background snapshot, queued or in progress. */
   #compaction: Compaction | undefined
   /** The running work of `#compactAll`. */
   #compacting: Promise<void> | undefined
-  /** The marker of a snapshot beside the log. Its file is ready. */
+  /** The marker of a background snapshot whose file is ready. */
   #pendingMarker: PendingMarker | undefined
   /** Snapshot files that are no longer needed. */
-  #late: string[] = []
+  #obsolete: string[] = []
   /** The number of `saveSnapshot` calls. */
   #saves = 0
   #idle: (() => void)[] = []
@@ -197,28 +188,25 @@ export class WriteAheadLog {
     this.#schedule()
   }
 
-  /**
-   * Saves a snapshot beside the log; nothing waits for it. Removes the log before `keepFrom` once
-   * the snapshot is durable.
-   */
+  /** Saves a snapshot in the background. Removes the log before `keepFrom` once the snapshot is durable. */
   compact(snapshot: unknown, keepFrom: number): void {
     const { writes } = this
     const needed = Math.min(keepFrom, this.#next)
     this.#compaction = { snapshot, keepFrom: needed, writes, saves: this.#saves }
-    if (!this.#over) this.#compacting ??= this.#compactAll()
+    if (!this.#isClosed) this.#compacting ??= this.#compactAll()
   }
 
   /** Waits until all writes are durable, then closes the files. */
   async close(): Promise<void> {
-    while (this.#running && !this.#over)
+    while (this.#running && !this.#isClosed)
       await new Promise<void>((resolve) => this.#idle.push(resolve))
     await this.abandon()
-    for (const name of [...this.#segments.unused, ...this.#late]) await this.#files.remove(name)
+    for (const name of [...this.#segments.unused, ...this.#obsolete]) await this.#files.remove(name)
   }
 
   /** Closes the files at once. Writes that are not durable yet may be lost. */
   async abandon(): Promise<void> {
-    this.#over = true
+    this.#isClosed = true
     while (this.#running) await new Promise<void>((resolve) => this.#idle.push(resolve))
     await Promise.allSettled([this.#compacting])
     await this.#segments.close()
@@ -235,7 +223,7 @@ export class WriteAheadLog {
   }
 
   #schedule(): void {
-    if (this.#running || this.#over) return
+    if (this.#running || this.#isClosed) return
     this.#running = true
     const { begin = setImmediate } = this.#options
     begin(() => void this.#run())
@@ -246,12 +234,12 @@ export class WriteAheadLog {
     try {
       const { stall } = this.#options
       if (stall !== undefined && stall.byMs > 0) await stall.wait()
-      if (this.#over) return
+      if (this.#isClosed) return
       await this.#writePendingMarker()
       const count = await this.#writeGroup()
       this.#durableWrites += count
       this.#pending = this.#pending.slice(count)
-      if (!this.#over && count > 0)
+      if (!this.#isClosed && count > 0)
         this.#options.onSynced(this.#durablePosition, this.#durableWrites)
     } catch (error) {
       this.#fail(error)
@@ -263,8 +251,8 @@ export class WriteAheadLog {
   }
 
   #fail(error: unknown): void {
-    if (this.#over) return
-    this.#over = true
+    if (this.#isClosed) return
+    this.#isClosed = true
     this.#options.onFailed(diskError(error))
   }
 
@@ -285,29 +273,26 @@ export class WriteAheadLog {
       entries.push(write.entry)
     }
     const known = this.#options.encoded?.(entries)
-    const frame = known === undefined ? encodeOwn(entries, this.#codec) : frameOf(known)
+    const frame = known === undefined ? encodePayload(entries, this.#codec) : frameOf(known)
     await this.#writeFrame('entries', frame)
     this.#durablePosition += entries.length
     return entries.length
   }
 
   async #writeSnapshot(snapshot: unknown, keepFrom: number): Promise<void> {
-    const content = await this.#writeFile(snapshot, () => !this.#over, nextTurn)
+    const content = await this.#writeFile(snapshot, () => !this.#isClosed, nextTurn)
     if (content !== undefined) await this.#writeMarker({ ...content, keepFrom })
   }
 
-  /**
-   * Writes the newest snapshot beside the log. Repeats this while there is a newer one. Never
-   * rejects.
-   */
+  /** Writes background snapshots until none is queued. Never rejects. */
   async #compactAll(): Promise<void> {
     try {
       for (let next = this.#compaction; next !== undefined; next = this.#compaction) {
         const { snapshot, keepFrom, writes, saves } = next
-        const counts = (): boolean => !this.#over && this.#saves === saves
-        const content = await this.#writeFile(snapshot, counts, rest)
+        const isNeeded = (): boolean => !this.#isClosed && this.#saves === saves
+        const content = await this.#writeFile(snapshot, isNeeded, throttle)
         if (this.#compaction === next) this.#compaction = undefined
-        if (this.#over) return
+        if (this.#isClosed) return
         if (content === undefined) continue
         this.#replacePendingMarker({ marker: { ...content, keepFrom }, writes })
         this.#schedule()
@@ -320,34 +305,31 @@ export class WriteAheadLog {
   }
 
   /**
-   * Writes a snapshot to a durable file with its final name. Returns `undefined` if the snapshot no
-   * longer counts.
+   * Writes a snapshot to a durable file with its final name. Returns `undefined` if the snapshot is no longer
+   * needed.
    */
   async #writeFile(
     snapshot: unknown,
-    counts: () => boolean,
+    isNeeded: () => boolean,
     pause: Pause,
   ): Promise<Omit<SnapshotMarker, 'keepFrom'> | undefined> {
     const file = snapshotName(this.#incarnation, ++this.#snapshotsWritten)
     const reserve = (bytes: number): void => this.#reserve(bytes)
     const content = await writeSnapshotFile(this.#files, `${file}.new`, snapshot, {
-      counts,
+      isNeeded,
       pause,
       reserve,
     })
-    if (counts()) {
+    if (isNeeded()) {
       await this.#files.rename(`${file}.new`, file)
       await this.#files.syncDirectory()
-      if (counts()) return { file, ...content }
-      this.#late.push(file)
-    } else this.#late.push(`${file}.new`)
+      if (isNeeded()) return { file, ...content }
+      this.#obsolete.push(file)
+    } else this.#obsolete.push(`${file}.new`)
     return undefined
   }
 
-  /**
-   * Writes the waiting marker of a snapshot beside the log, once all writes before that snapshot
-   * are durable.
-   */
+  /** Writes a background snapshot's marker, once all writes before that snapshot are durable. */
   async #writePendingMarker(): Promise<void> {
     const pending = this.#pendingMarker
     if (pending === undefined || pending.writes > this.#durableWrites) return
@@ -356,26 +338,23 @@ export class WriteAheadLog {
     await this.#writeMarker(pending.marker)
   }
 
-  /** Replaces the waiting marker. The snapshot file of the old one is no longer needed. */
+  /** Replaces the pending marker. The snapshot file of the old one is no longer needed. */
   #replacePendingMarker(next: PendingMarker | undefined): void {
-    if (this.#pendingMarker !== undefined) this.#late.push(this.#pendingMarker.marker.file)
+    if (this.#pendingMarker !== undefined) this.#obsolete.push(this.#pendingMarker.marker.file)
     this.#pendingMarker = next
   }
 
-  /**
-   * Writes a marker to the log. From then on the snapshot counts, and the files that it replaces
-   * are removed.
-   */
+  /** Commits a snapshot by writing its marker, then removes the files that it replaces. */
   async #writeMarker(marker: SnapshotMarker): Promise<void> {
-    await this.#writeFrame('snapshot', encodeOwn(marker, plain))
+    await this.#writeFrame('snapshot', encodePayload(marker, plain))
     const older = this.#snapshot
     this.#snapshot = { name: marker.file, bytes: marker.bytes }
-    if (older !== undefined) this.#late.push(older.name)
-    for (const name of this.#late.splice(0)) await this.#files.remove(name)
+    if (older !== undefined) this.#obsolete.push(older.name)
+    for (const name of this.#obsolete.splice(0)) await this.#files.remove(name)
     await this.#segments.removeBefore(marker.keepFrom)
   }
 
-  /** Writes a frame. Its payload has free space for the header before it. */
+  /** Writes a frame whose payload has headroom for the header. */
   async #writeFrame(kind: FrameKind, frame: Uint8Array): Promise<void> {
     this.#reserve(frame.length)
     const position = this.#durablePosition + 1

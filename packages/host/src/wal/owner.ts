@@ -1,35 +1,35 @@
-/** What the locks of all platforms share: the owner of a directory listens somewhere while it lives. */
+/** Shared by the directory locks of all platforms: the owner listens on a socket or pipe while it is alive. */
 import { createServer, type Server } from 'node:net'
 import { HostError } from '../host-error.ts'
 
-/** A directory that belongs to this process until `release`. */
+/** An exclusive lock on a directory, held until `release`. */
 export interface DirectoryLock {
   release(): Promise<void>
 }
 
-/** Listens without keeping the process alive, and tells each visitor the id of this process. */
-export async function listening(path: string): Promise<Server> {
-  const server = createServer((visitor) => {
-    // Most visitors only want to see that somebody listens, and hang up first.
-    visitor.on('error', () => undefined).end(String(process.pid), () => visitor.destroy())
+/** Listens without keeping the process alive, and sends its PID to each connection. */
+export async function listenAsOwner(path: string): Promise<Server> {
+  const server = createServer((probe) => {
+    // Most connections are only liveness probes, and close first.
+    probe.on('error', () => undefined).end(String(process.pid), () => probe.destroy())
   })
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)
     server.listen(path, resolve)
   })
-  // A visitor that cannot be accepted knows already that the owner lives.
+  // A probe that cannot be accepted already knows that the owner is alive.
   server.on('error', () => undefined)
   return server.unref()
 }
 
-/** The refusal of a directory that has an owner. `pid` is `NaN` if the owner did not tell it. */
+/** The error for a locked directory. `pid` is `NaN` if the owner did not report it. */
 export function inUse(directory: string, pid: number): HostError {
   const owner = Number.isNaN(pid) ? 'another process' : `process ${pid}`
   const text = `${directory} is in use by ${owner}. Stop that process, or choose another directory.`
   return new HostError('directory-locked', text)
 }
 
-/** Whether an error of the system has one of these codes. */
+/** Whether a system error has one of these codes. */
 export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
   return error instanceof Error && 'code' in error && codes.includes(String(error.code))
 }

@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto'
 import { realpath } from 'node:fs/promises'
 import { connect } from 'node:net'
-import { hasCode, inUse, listening, type DirectoryLock } from './owner.ts'
+import { hasCode, inUse, listenAsOwner, type DirectoryLock } from './owner.ts'
 
-/** How long the owner has to say its process id. A paused owner never does. */
-const askMs = 1000
+/** How long to wait for the owner's PID. A paused owner never sends it. */
+const pidTimeoutMs = 1000
 
 /**
- * Takes a directory on Windows, which has no sockets in the file system.
+ * Locks a directory on Windows, which has no sockets in the file system.
  *
- * The lock is a named pipe whose name follows from the directory. Only one process can create a pipe, and
+ * The lock is a named pipe whose name is derived from the directory. Only one process can create a pipe, and
  * the system removes it when that process dies. Pipes belong to one machine, so this does not protect a
  * network share.
  */
@@ -18,7 +18,7 @@ export async function lockByPipe(directory: string): Promise<DirectoryLock> {
   const path = (await realpath(directory)).toLowerCase()
   const pipe = `\\\\.\\pipe\\lockstep-${createHash('sha256').update(path).digest('hex')}`
   try {
-    const server = await listening(pipe)
+    const server = await listenAsOwner(pipe)
     return { release: () => new Promise((resolve) => server.close(() => resolve())) }
   } catch (error) {
     throw hasCode(error, 'EADDRINUSE') ? inUse(directory, await ownerOf(pipe)) : error
@@ -33,7 +33,7 @@ function ownerOf(pipe: string): Promise<number> {
       resolve(pid)
     }
     const unknown = (): void => end(Number.NaN)
-    socket.setTimeout(askMs, unknown).on('error', unknown).on('close', unknown)
+    socket.setTimeout(pidTimeoutMs, unknown).on('error', unknown).on('close', unknown)
     socket.once('data', (pid) => end(Number.parseInt(String(pid), 10)))
   })
 }

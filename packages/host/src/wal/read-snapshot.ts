@@ -8,7 +8,7 @@ import { SliceDecoder, slicesMark } from './slices.ts'
 const chunkBytes = 1 << 20
 
 /**
- * Reads a snapshot file of any size. The checksum is verified in a pass of its own, so damaged bytes never
+ * Reads a snapshot file of any size. The checksum is verified in a separate pass, so corrupt bytes never
  * reach the decoder.
  *
  * @throws `CorruptLogError` if the file does not have the `expected` checksum.

@@ -7,36 +7,36 @@ import { lockDirectory } from './lock.ts'
 import type { DirectoryLock } from './owner.ts'
 import { type OpenedLog, WriteAheadLog } from './log.ts'
 
-/** Says how large a log may be. */
+/** The size limits of a `RecordLog`. */
 export interface RecordLogOptions {
-  /** The size of one file of the log in bytes. Default: 1 MiB. */
+  /** The size of a segment file in bytes. Default: 1 MiB. */
   readonly segmentBytes?: number
-  /** The most bytes to keep on the disk. Beyond that the log fails with `disk-full`. Default: 1 GiB. */
+  /** The disk quota, beyond which the log fails with `disk-full`. Default: 1 GiB. */
   readonly bytesMax?: number
 }
 
-interface Waiting {
+interface PendingAppend {
   readonly position: number
   readonly resolve: () => void
   readonly reject: (error: HostError) => void
 }
 
-/** What the log and its callbacks share. */
+/** State shared by the log and its callbacks. */
 interface Appends {
   /** In the order of their positions. */
-  readonly waiting: Waiting[]
+  readonly waiting: PendingAppend[]
   /** Why no record can be appended any more. */
   failure: HostError | undefined
 }
 
 /**
- * The write-ahead log of this package, for a program that is not a node of a cluster. Records that
- * are appended at the same time share one sync.
+ * A standalone write-ahead log, for an application that is not a cluster node. Concurrent appends share one
+ * sync (group commit).
  */
 export class RecordLog {
-  /** What the log held when it was opened. */
+  /** The state recovered on opening. */
   readonly saved: RecoveredState<unknown, unknown>
-  /** 1 on an empty disk, one more at every opening. The number is already durable. */
+  /** 1 on an empty disk, and incremented on every open. It is already durable. */
   readonly incarnation: number
   readonly #log: WriteAheadLog
   readonly #lock: DirectoryLock
@@ -91,7 +91,7 @@ export class RecordLog {
   /**
    * Resolves once the record, and everything before it, is durable. The record must be plain data.
    *
-   * @throws {HostError} if the disk failed. Nobody knows then whether the record is in the log.
+   * @throws {HostError} if the disk failed. The record may or may not be in the log then.
    */
   append(record: unknown): Promise<void> {
     const { waiting, failure } = this.#appends
@@ -100,12 +100,12 @@ export class RecordLog {
     return new Promise((resolve, reject) => waiting.push({ position, resolve, reject }))
   }
 
-  /** Replaces everything that was appended so far by a snapshot that says the same. */
+  /** Replaces everything that was appended so far with an equivalent snapshot. */
   compact(snapshot: unknown): void {
     this.#log.compact(snapshot, Number.MAX_SAFE_INTEGER)
   }
 
-  /** Waits until everything is durable, and lets go of the directory. */
+  /** Waits until everything is durable, and unlocks the directory. */
   async close(): Promise<void> {
     this.#appends.failure ??= new HostError('disk-failed', 'the log is closed', {
       maybeApplied: false,

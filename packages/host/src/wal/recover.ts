@@ -9,7 +9,7 @@ import type { WalRules } from './rules.ts'
 import { decodeSegmentHeader, type SegmentHeader, segmentName, segmentNumber } from './segment.ts'
 import { isSnapshotName, type SnapshotMarker, SnapshotMarkerSchema } from './snapshot.ts'
 
-/** A segment that was read without damage. */
+/** A segment that was recovered intact. */
 interface FoundSegment {
   readonly number: number
   readonly first: number
@@ -27,7 +27,7 @@ interface FoundSegment {
 export interface TornTail {
   readonly file: string
   readonly offset: number
-  /** A short text that says what is at that offset. */
+  /** Describes the data at that offset. */
   readonly found: string
 }
 
@@ -78,33 +78,33 @@ export async function recover(files: Files, rules: WalRules): Promise<RecoveredL
   const names = await files.list()
   const numbers = names.flatMap((name) => segmentNumber(name) ?? []).sort((a, b) => a - b)
   const run = contiguousEnd(numbers)
-  const reading = new LogReader(rules)
+  const reader = new LogReader(rules)
   for (const number of run) {
     const name = segmentName(number)
-    reading.segment(name, number, await files.read(name), number === run.at(-1))
+    reader.segment(name, number, await files.read(name), number === run.at(-1))
   }
   const present = names.filter(isSnapshotName).sort()
-  reading.finish(present)
-  const snapshotName = rules.snapshotToBelieve(reading.marker, present)
+  reader.finish(present)
+  const snapshotName = rules.chooseSnapshot(reader.marker, present)
   const content =
     snapshotName === undefined
       ? undefined
-      : await readSnapshot(files, snapshotName, present, reading.marker)
-  const used = new Set(reading.segments.map((segment) => segmentName(segment.number)))
+      : await readSnapshot(files, snapshotName, present, reader.marker)
+  const used = new Set(reader.segments.map((segment) => segmentName(segment.number)))
   return {
     saved: {
       snapshot: content?.snapshot,
-      first: reading.first,
-      entries: reading.entries.slice(reading.first - reading.entriesFrom),
+      first: reader.first,
+      entries: reader.entries.slice(reader.first - reader.entriesFrom),
     },
-    next: reading.next,
-    incarnation: reading.incarnation,
-    segments: reading.segments,
+    next: reader.next,
+    incarnation: reader.incarnation,
+    segments: reader.segments,
     snapshotFile:
       snapshotName === undefined || content === undefined
         ? undefined
         : { name: snapshotName, bytes: content.bytes },
-    torn: reading.torn,
+    torn: reader.torn,
     stale: names.filter((name) => isOurs(name) && !used.has(name) && name !== snapshotName),
   }
 }
@@ -138,7 +138,7 @@ function readSnapshot(
 interface SegmentEnd {
   /** The offset after the last frame with content. */
   readonly offset: number
-  /** A short text that says what is at that offset. */
+  /** Describes the data at that offset. */
   readonly found: string
   /** Whether the segment says that a next one exists. */
   readonly isContinued: boolean
@@ -159,7 +159,7 @@ class LogReader {
   /** Decodes the entries of the current segment. */
   #codec: Codec = plain
   /** The last segment, and what follows its last frame with content. */
-  #before: (SegmentEnd & { readonly file: string }) | undefined
+  #previous: (SegmentEnd & { readonly file: string }) | undefined
 
   constructor(rules: WalRules) {
     this.#rules = rules
@@ -171,7 +171,7 @@ class LogReader {
     const { header, framesFrom } = decoded
     if (header.number !== number)
       throw new CorruptLogError(file, 0, `the header belongs to segment ${header.number}`)
-    this.#checkBefore(header.previousBytes)
+    this.#checkPrevious(header.previousBytes)
     if (this.segments.length === 0) {
       this.entriesFrom = header.first
       this.next = header.first
@@ -181,17 +181,18 @@ class LogReader {
     }
     this.incarnation = header.incarnation
     const end = this.#frames(file, bytes, framesFrom, header.mark)
-    if (isLast) this.#endsAt(file, bytes, header, end)
-    this.#before = { file, ...end }
+    if (isLast) this.#checkTail(file, bytes, header, end)
+    this.#previous = { file, ...end }
     const { first, mark } = header
     this.segments.push({ number, first, mark, bytes: end.offset, fileBytes: bytes.length })
   }
 
-  /** Checks that the segment before was read up to the length that the current header gives. */
-  #checkBefore(previousBytes: number): void {
+  /** Checks that the previous segment was read up to the length that the current header gives. */
+  #checkPrevious(previousBytes: number): void {
     const before = this.segments.at(-1)
-    if (before === undefined || this.#before === undefined || before.bytes === previousBytes) return
-    throw new CorruptLogError(this.#before.file, before.bytes, this.#before.found)
+    if (before === undefined || this.#previous === undefined || before.bytes === previousBytes)
+      return
+    throw new CorruptLogError(this.#previous.file, before.bytes, this.#previous.found)
   }
 
   /** Checks that no segment is missing. This is possible only after everything was read. */
@@ -216,7 +217,7 @@ class LogReader {
       if (typeof frame === 'string') return { offset, found: frame, isContinued: false }
       if (frame.kind === 'continued')
         return { offset, found: 'the segment ends', isContinued: true }
-      this.#take(file, offset, frame)
+      this.#consume(file, offset, frame)
       offset = frame.end
     }
     return { offset, found: 'the file ends', isContinued: false }
@@ -226,7 +227,7 @@ class LogReader {
    * Decides whether the bytes after the last frame of the log are unused space, a torn tail or
    * damage.
    */
-  #endsAt(
+  #checkTail(
     file: string,
     bytes: Uint8Array,
     { mark, isReused, number, fileBytesMin }: SegmentHeader,
@@ -249,7 +250,7 @@ class LogReader {
     if (!isUnused) this.torn = { file, offset, found }
   }
 
-  #take(file: string, offset: number, frame: Frame): void {
+  #consume(file: string, offset: number, frame: Frame): void {
     if (frame.position !== this.next) {
       const found = `a frame for position ${frame.position} instead of ${this.next}`
       throw new CorruptLogError(file, offset, found)

@@ -3,10 +3,7 @@ import type { SyncedFile } from './files.ts'
 import type { IsIntact } from './frame.ts'
 import type { SnapshotMarker } from './snapshot.ts'
 
-/**
- * The decisions that durability depends on. Tests replace one of them at a time, to prove that they
- * would notice.
- */
+/** The decisions that durability depends on. Tests break one at a time, to prove that they detect it. */
 export interface WalRules {
   /** Returns whether the bytes are those that were written. */
   readonly isIntact: IsIntact
@@ -14,7 +11,7 @@ export interface WalRules {
    * Chooses the snapshot file to use. The correct choice is the file that the newest marker names,
    * not any file that exists.
    */
-  snapshotToBelieve(
+  chooseSnapshot(
     newestMarker: SnapshotMarker | undefined,
     present: readonly string[],
   ): string | undefined
@@ -25,6 +22,6 @@ export interface WalRules {
 /** The correct rules. */
 export const walRules: WalRules = {
   isIntact: (written, header, payload) => written === checksum(header, payload),
-  snapshotToBelieve: (newestMarker) => newestMarker?.file,
+  chooseSnapshot: (newestMarker) => newestMarker?.file,
   makeDurable: (file, parts, at) => file.write(parts, at),
 }

@@ -4,18 +4,18 @@ import { checksum } from './checksum.ts'
 /**
  * The header of a segment. The log is a sequence of segment files.
  *
- * A segment begins with its header, and frames follow. The header is durable before the file gets
- * its name. Every opening of the log begins a new segment.
+ * A segment begins with its header, and frames follow. The header is durable before the file gets its name.
+ * Every opening of the log begins a new segment.
  *
- * The file is preallocated, because a sync is faster when the file does not grow. So unused space
- * follows the last frame. It holds zeros, or the old bytes of a segment that was no longer needed.
+ * The file is preallocated, because a sync is faster when the file does not grow. So unused space follows the
+ * last frame. It holds zeros, or the old bytes of a segment that was no longer needed.
  *
  * | bytes | content |
  * |---|---|
  * | 0–7 | `LOCKSTEP` |
  * | 8–11 | version of the format |
  * | 12–15 | number of the segment, from 1 |
- * | 16–19 | mark of its frames |
+ * | 16–19 | mark (magic number) of its frames |
  * | 20–23 | incarnation that wrote it |
  * | 24–31 | position of its first entry, as a double |
  * | 32–39 | length of the segment before it up to its last frame, as a double; 0 in the first one |
@@ -23,8 +23,8 @@ import { checksum } from './checksum.ts'
  * | 44–51 | length of the file when the segment began, as a double |
  * | 52–55 | CRC-32C of the bytes before |
  *
- * Version 6 has the same segments, but no snapshots in slices. Versions 4 and 5 are the same but for their number. They had no length of the file. Their checksum
- * was at byte 44, and their frames began at byte 48.
+ * Version 6 has the same segments, but no snapshots in slices. Versions 4 and 5 are the same but for their
+ * number. They had no length of the file. Their checksum was at byte 44, and their frames began at byte 48.
  */
 export interface SegmentHeader {
   readonly number: number
@@ -35,13 +35,13 @@ export interface SegmentHeader {
    * entry will get.
    */
   readonly first: number
-  /** The offset after the last frame of the segment before, or 0 if there is none. */
+  /** The offset after the last frame of the previous segment, or 0 if there is none. */
   readonly previousBytes: number
   /** True if old frames of another segment may follow the frames of this one. */
   readonly isReused: boolean
   /**
-   * The length of the file when the segment began. The file can grow later, and it never becomes
-   * shorter while the segment is the last one. 0 before version 6, which did not note the length.
+   * The length of the file when the segment began. The file can grow later, and it never becomes shorter
+   * while the segment is the last one. 0 before version 6, which did not record the length.
    */
   readonly fileBytesMin: number
 }
@@ -104,14 +104,14 @@ export function encodeSegmentHeader(header: SegmentHeader): Uint8Array {
   return bytes
 }
 
-/** A valid header, and the offset of the first frame behind it. */
+/** A valid header, and the offset of the first frame after it. */
 export interface DecodedHeader {
   readonly header: SegmentHeader
   readonly framesFrom: number
 }
 
 /**
- * Reads the header of a segment. If it is not valid, returns a short text that says why.
+ * Reads the header of a segment. If it is not valid, returns the reason.
  *
  * @throws `HostError` with code `wal-format` if another version of Lockstep wrote the segment.
  */

@@ -17,16 +17,14 @@ export interface Segment {
   /**
    * True if the file has its full, preallocated length. Only segments of this incarnation have it.
    */
-  readonly isFull: boolean
+  readonly isPreallocated: boolean
 }
 
-/** The segment that takes the next frame, with its open file. */
+/** The active segment, with its open file. */
 export interface OpenSegment {
   readonly segment: Segment
   readonly file: SyncedFile
 }
-
-/** Says how new segments begin. */
 export interface SegmentsOptions {
   readonly segmentBytes: number
   readonly incarnation: number
@@ -35,7 +33,7 @@ export interface SegmentsOptions {
 }
 
 const nextSegmentName = 'next.new'
-/** The most unused segments to keep for later use. */
+/** The maximum number of old segment files kept for recycling. */
 const sparesMax = 16
 
 /** The segment files of an open log. Frames go into the last one. */
@@ -65,7 +63,7 @@ export class Segments {
       mark,
       bytes,
       emptyBytes: segmentHeaderBytes,
-      isFull: false,
+      isPreallocated: false,
     }))
   }
 
@@ -74,7 +72,7 @@ export class Segments {
     return this.#segments.reduce((sum, { bytes }) => sum + bytes, 0)
   }
 
-  /** The files that an open log keeps for later, and a closed one does not need. */
+  /** The preallocated and spare files, which a closed log does not need. */
   get unused(): readonly string[] {
     return [nextSegmentName, ...this.#spares]
   }
@@ -114,7 +112,7 @@ export class Segments {
       const [oldest, second] = this.#segments
       if (oldest === undefined || second === undefined || second.first > keepFrom) return
       const name = segmentName(oldest.number)
-      if (oldest.isFull && this.#spares.length < sparesMax) {
+      if (oldest.isPreallocated && this.#spares.length < sparesMax) {
         await this.#files.rename(name, `${name}.new`)
         this.#spares.push(`${name}.new`)
       } else await this.#files.remove(name)
@@ -130,8 +128,8 @@ export class Segments {
   }
 
   /**
-   * Begins the next segment. Before a frame goes into it, these things are durable, in this order:
-   * its header, its name, and the last frame of the segment before.
+   * Begins the next segment. Before a frame goes into it, the following are made durable, in this order: its
+   * header, its name, and the last frame of the previous segment.
    */
   async #roll(first: number): Promise<void> {
     await this.#prepared
@@ -153,7 +151,7 @@ export class Segments {
     const { shapes } = codec
     const begin = shapes.length === 0 ? [header] : [header, shapesFrame(shapes, mark, first)]
     const emptyBytes = begin.reduce((sum, { length }) => sum + length, 0)
-    const segment = { number, first, mark, bytes: emptyBytes, emptyBytes, isFull: true }
+    const segment = { number, first, mark, bytes: emptyBytes, emptyBytes, isPreallocated: true }
     const file = await this.#files.open(nextSegmentName)
     this.#open = { segment, file }
     await file.write(begin, 0)
@@ -166,7 +164,7 @@ export class Segments {
     this.#prepared.catch(() => undefined)
   }
 
-  /** Writes into a segment that the next one exists. */
+  /** Appends the frame which records that the next segment exists. */
   async #continue({ number, mark, bytes }: Segment, position: number): Promise<void> {
     const file = await this.#files.open(segmentName(number))
     try {

@@ -29,7 +29,7 @@ const lengthBytes = 4
 export function* encodeInSlices(value: unknown, bytesMax: number): Generator<Uint8Array> {
   yield Uint8Array.of(slicesMark)
   for (const slice of slicesOf(value, bytesMax)) {
-    const bytes = plain.encodeBehind(lengthBytes, withLatin1(slice))
+    const bytes = plain.encodeWithHeadroom(lengthBytes, withLatin1(slice))
     new DataView(bytes.buffer, bytes.byteOffset).setUint32(0, bytes.length - lengthBytes, true)
     yield bytes
   }
@@ -48,7 +48,7 @@ function* slicesOf(value: unknown, bytesMax: number): Generator<Slice> {
   } else yield ['value', value]
 }
 
-/** Encodes small elements together, and cuts large ones further. */
+/** Batches small elements, and splits large ones. */
 function* slicesOfArray(elements: Iterable<unknown>, bytesMax: number): Generator<Slice> {
   yield ['array']
   let run: unknown[] = []
@@ -99,7 +99,7 @@ function isIterator(value: unknown): value is Iterable<unknown> {
 }
 
 /** An array or an object whose end has not been read yet. */
-interface Open {
+interface OpenContainer {
   readonly values: unknown[]
   /** The names of the values; `undefined` in an array. */
   readonly keys: string[] | undefined
@@ -107,8 +107,8 @@ interface Open {
 
 /** Decodes what `encodeInSlices` yielded, from chunks of any size. */
 export class SliceDecoder {
-  readonly #whole: Open = { values: [], keys: undefined }
-  readonly #open: Open[] = []
+  readonly #whole: OpenContainer = { values: [], keys: undefined }
+  readonly #open: OpenContainer[] = []
   /** The chunks of an incomplete slice. */
   #pending: Uint8Array[] = []
   #pendingBytes = 0
@@ -123,7 +123,7 @@ export class SliceDecoder {
     return values[0]
   }
 
-  /** Takes the next bytes, at least one. */
+  /** Consumes the next non-empty chunk. */
   push(chunk: Uint8Array): void {
     const content = this.#hasMark ? chunk : chunk.subarray(1)
     this.#hasMark = true
@@ -134,14 +134,14 @@ export class SliceDecoder {
     for (;;) {
       this.#neededBytes = lengthBytes + (bytes.length < lengthBytes ? 0 : bytes.readUInt32LE(0))
       if (bytes.length < this.#neededBytes) break
-      this.#take(plain.decode(bytes.subarray(lengthBytes, this.#neededBytes)) as Slice)
+      this.#consume(plain.decode(bytes.subarray(lengthBytes, this.#neededBytes)) as Slice)
       bytes = bytes.subarray(this.#neededBytes)
     }
     this.#pending = [bytes]
     this.#pendingBytes = bytes.length
   }
 
-  #take(slice: Slice): void {
+  #consume(slice: Slice): void {
     const { values, keys } = this.#open.at(-1) ?? this.#whole
     if (slice[0] === 'value') values.push(slice[1])
     else if (slice[0] === 'elements') for (const element of slice[1]) values.push(element)
@@ -149,7 +149,7 @@ export class SliceDecoder {
     else if (slice[0] === 'end') {
       this.#open.pop()
       const value = keys ? Object.fromEntries(keys.map((key, at) => [key, values[at]])) : values
-      this.#take(['value', value])
+      this.#consume(['value', value])
     } else this.#open.push({ values: [], keys: slice[0] === 'object' ? [] : undefined })
   }
 }

@@ -17,41 +17,37 @@ const sliceBytes = 64 * 1024
 const sliceMs: Milliseconds = 4
 /** The bytes to write at a time. Every write is a sync, and the log needs the same disk. */
 const writeBytes = 1 << 20
-/**
- * A snapshot without haste rests after each slice, for this many times the duration of the slice.
- */
-const restPerSlice = 3
+/** A background snapshot sleeps after each slice, for this multiple of the slice's duration. */
+const throttleFactor = 3
 
 /** Waits between two slices. `took` is the duration of the last slice. */
 export type Pause = (took: Milliseconds) => Promise<void>
 
-/** Lets other work run, then goes on. */
+/** Yields to the event loop. */
 export const nextTurn: Pause = () => new Promise((resolve) => setImmediate(resolve))
 
 /** Leaves most of the time to other work. */
-export const rest: Pause = (took) =>
-  new Promise((resolve) => setTimeout(resolve, Math.ceil(restPerSlice * took)))
-
-/** Says how to write a snapshot file. */
+export const throttle: Pause = (took) =>
+  new Promise((resolve) => setTimeout(resolve, Math.ceil(throttleFactor * took)))
 export interface SnapshotFileOptions {
-  /** Returns false once a newer snapshot has made this one useless. */
-  readonly counts: () => boolean
+  /** Returns false once a newer snapshot has superseded this one. */
+  readonly isNeeded: () => boolean
   readonly pause: Pause
-  /** Throws if the disk must not take this many bytes. */
+  /** Throws if this many bytes would exceed the disk quota. */
   readonly reserve: (bytes: number) => void
 }
 
 /**
  * Writes a snapshot to its own file, one slice at a time.
  *
- * Between two slices the node does its other work, so a large snapshot does not stop the node. The
- * function returns early when `counts` returns false.
+ * Between two slices the node does its other work, so a large snapshot does not block it. The function
+ * returns early when `isNeeded` returns false.
  */
 export async function writeSnapshotFile(
   files: Files,
   name: string,
   snapshot: unknown,
-  { counts, pause, reserve }: SnapshotFileOptions,
+  { isNeeded, pause, reserve }: SnapshotFileOptions,
 ): Promise<SnapshotContent> {
   await files.write(name, [])
   const file = await files.open(name)
@@ -76,7 +72,7 @@ export async function writeSnapshotFile(
         if (size >= writeBytes) await flush()
         begun = performance.now()
       }
-      if (!counts()) return content
+      if (!isNeeded()) return content
       content.checksum = checksumOn(content.checksum, part)
       parts.push(part)
       size += part.length

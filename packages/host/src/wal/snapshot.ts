@@ -1,10 +1,10 @@
 import * as v from 'valibot'
 
 /**
- * The record in the log that makes a snapshot count.
+ * The record in the log that commits a snapshot.
  *
- * The file is complete and has its name, both durable, before the marker is written. So a file
- * without a marker is the rest of a crash.
+ * The file is complete and has its name, both durable, before the marker is written. So a file without a
+ * marker is left over from a crash.
  */
 export interface SnapshotMarker {
   readonly file: string
@@ -17,8 +17,6 @@ export interface SnapshotMarker {
 }
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
-
-/** Accepts a marker from the log. */
 export const SnapshotMarkerSchema: v.GenericSchema<SnapshotMarker> = v.object({
   file: v.string(),
   bytes: count,

@@ -23,8 +23,8 @@ test.each(['', 'db1', ':1', 'db1:99999', 'a b:1', 'http://db1:1', 'ws://db1:1#a'
 test('a peer is believed only if nothing else is known of it, and only while it is connected', () => {
   const addresses = new PeerAddresses('n1')
   const hosts = () => [...addresses.urls.values()].map((url) => endpointOf(url).host)
-  addresses.give({ n1: 'given:1', n2: 'given:2', n3: 'given:3' })
-  for (const peer of ['n2', 'n3', 'n4']) addresses.claim(peer, 'claimed:1')
+  addresses.configure({ n1: 'given:1', n2: 'given:2', n3: 'given:3' })
+  for (const peer of ['n2', 'n3', 'n4']) addresses.advertise(peer, 'claimed:1')
   expect(hosts()).toEqual(['given', 'given'])
   expect(
     addresses.learn(
@@ -35,6 +35,6 @@ test('a peer is believed only if nothing else is known of it, and only while it 
     ),
   ).toEqual(['n5'])
   expect(hosts()).toEqual(['learnt', 'given', 'claimed'])
-  addresses.claim('n4', undefined)
+  addresses.advertise('n4', undefined)
   expect(hosts()).toEqual(['learnt', 'given'])
 })

@@ -15,14 +15,14 @@ interface End {
   send(frame: Uint8Array): void
 }
 
-function endOf(socket: WebSocket, request?: IncomingMessage): End & { watch(): void } {
+function endOf(socket: WebSocket, request?: IncomingMessage): End & { startHeartbeat(): void } {
   const { promise: first, resolve } = Promise.withResolvers<Buffer | ConnectionEnd>()
   const connection = new Connection(socket, { onFrame: resolve, onEnd: resolve }, request?.socket)
   return {
     socket,
     first,
     send: (frame) => connection.send(frame),
-    watch: () => connection.watch(silenceMs),
+    startHeartbeat: () => connection.startHeartbeat(silenceMs),
   }
 }
 
@@ -43,10 +43,10 @@ async function pair(far: 'pings' | 'only answers', bytesPerTick?: number): Promi
   const accepted = once(server, 'connection') as Promise<[WebSocket, IncomingMessage]>
   const [[socket, request]] = await Promise.all([accepted, once(near.socket, 'open')])
   onTestFinished(() => server.close())
-  near.watch()
+  near.startHeartbeat()
   if (far === 'only answers') return [near, passiveEndOf(socket)]
   const other = endOf(socket, request)
-  other.watch()
+  other.startHeartbeat()
   return [near, other]
 }
 

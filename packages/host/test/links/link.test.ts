@@ -93,12 +93,12 @@ describe('a link', () => {
   })
 
   test('forgets what waited for the welcome once it is sent', async () => {
-    const greeted = Promise.withResolvers<WebSocket>()
+    const onPeerHello = Promise.withResolvers<WebSocket>()
     const { link, dropped, ups } = await dialled((socket) => {
-      socket.on('message', () => greeted.resolve(socket))
+      socket.on('message', () => onPeerHello.resolve(socket))
     })
     const message = Object.assign({ type: 'a' }, { text: 'x'.repeat(900) })
-    const socket = await greeted.promise
+    const socket = await onPeerHello.promise
     for (const number of [1, 2]) {
       link.send(number, message)
       await turn()

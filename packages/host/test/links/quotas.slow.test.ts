@@ -6,9 +6,9 @@ import { WebSocket } from 'ws'
 import { overgrown } from '../../../../test/collections.ts'
 import { plain } from '../../src/codec.ts'
 import { connectClient, connectControl, type NodeEvent, type RunningNode } from '../../src/index.ts'
-import { Lobby } from '../../src/links/lobby.ts'
+import { PendingHandshakes } from '../../src/links/pending-handshakes.ts'
 import { linksPerMemberMax, reservedLinksMax } from '../../src/links/quotas.ts'
-import { lobbyMin } from '../../src/links/server.ts'
+import { handshakesMin } from '../../src/links/server.ts'
 import { wireVersion } from '../../src/links/wire.ts'
 import { clientOf, echo, started, watched } from '../cluster.ts'
 
@@ -66,7 +66,7 @@ describe('a peer and a control link get in', () => {
         await once(socket, 'connect')
         return socket.resume()
       }
-      for (let i = 0; i < lobbyMin + 10; i++) {
+      for (let i = 0; i < handshakesMin + 10; i++) {
         const caller = kind === 'a WebSocket' ? await opened(node) : await bare()
         caller.once('close', () => closed++)
       }
@@ -104,7 +104,7 @@ test('a lobby stays bounded, and floods from few addresses never evict a lone ca
   const from = (remoteAddress: string): Socket => ({ remoteAddress }) as Socket
   fc.assert(
     fc.property(fc.array(fc.constantFrom('a', 'b', 'c'), { size: 'medium' }), (flood) => {
-      const lobby = new Lobby(5)
+      const lobby = new PendingHandshakes(5)
       const voter = from('voter')
       const evicted = [voter, ...flood.map(from)].flatMap((socket) => lobby.enter(socket) ?? [])
       expect(evicted).not.toContain(voter)

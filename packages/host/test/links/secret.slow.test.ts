@@ -50,22 +50,22 @@ const attacks: Readonly<Record<string, (rules: SecretRules) => boolean>> = {
   'replaying an overheard proof': (rules) => {
     const honest = dialler(rules)
     const proof = proofFor(honest, listener(rules, 'n1', honest.hello).challenge)
-    return listener(rules, 'n1', honest.hello).takes(proof)
+    return listener(rules, 'n1', honest.hello).verify(proof)
   },
   'using an overheard proof under another name': (rules) => {
     const honest = dialler(rules)
     const other = listener(rules, 'n1', { ...peerHello, nonce: honest.hello.nonce ?? '' })
-    return other.takes(proofFor(honest, other.challenge))
+    return other.verify(proofFor(honest, other.challenge))
   },
   'using the proof for one cluster in another': (rules) => {
     const honest = dialler(rules)
     const other = listener(rules, 'n1', { ...honest.hello, cluster: 'other' })
-    return other.takes(proofFor(honest, other.challenge))
+    return other.verify(proofFor(honest, other.challenge))
   },
   "sending a node's own proof back to it on a second link": (rules) => {
     const honest = dialler(rules, { ...peerHello, id: 'n1', to: 'n2' })
     const back = listener(rules, 'n1', { ...peerHello, nonce: honest.hello.nonce ?? '' })
-    return back.takes(proofFor(honest, { ...back.challenge, id: 'n2' }))
+    return back.verify(proofFor(honest, { ...back.challenge, id: 'n2' }))
   },
   "answering the dialler with the dialler's own proof": (rules) => {
     const honest = dialler(rules)
@@ -156,7 +156,7 @@ describe('two ends of a link', () => {
         const node = new ListenerHandshake(said.role === 'control' ? 'n1' : said.to, dials.hello, b)
         const proof = dials.answer(plain.decode(plain.encode(node.challenge)))
         const isOne = mine.trim() === other.trim()
-        expect(node.takes(plain.decode(plain.encode(proof)))).toBe(isOne)
+        expect(node.verify(plain.decode(plain.encode(proof)))).toBe(isOne)
         const welcome = { type: 'welcome', id: 'n1', incarnation: 1, proof: node.proof } as const
         expect(dials.isProven(welcome)).toBe(isOne)
       }),
@@ -167,8 +167,8 @@ describe('two ends of a link', () => {
     const node = listener(secretRules, 'n1', dialler(secretRules).hello)
     fc.assert(
       fc.property(fc.anything(), fc.string(), (frame, proof) => {
-        expect(node.takes(frame)).toBe(false)
-        expect(node.takes({ type: 'proof', proof })).toBe(false)
+        expect(node.verify(frame)).toBe(false)
+        expect(node.verify({ type: 'proof', proof })).toBe(false)
       }),
     )
   })

@@ -10,7 +10,7 @@ import {
   type RunningNode,
   type TlsOptions,
 } from '../../src/index.ts'
-import { lobbyMin } from '../../src/links/server.ts'
+import { handshakesMin } from '../../src/links/server.ts'
 import { echo, started } from '../cluster.ts'
 
 const patiently = { timeout: 50_000 }
@@ -134,7 +134,7 @@ describe.runIf(hasOpenssl())('links with TLS', () => {
     await using control = await connectControl(node.url, 'test', undefined, {
       tls: { ca: ours.ca },
     })
-    const silent = Array.from({ length: lobbyMin + 1 }, () =>
+    const silent = Array.from({ length: handshakesMin + 1 }, () =>
       connectTcp(node.port, '127.0.0.1')
         .on('error', () => {})
         .resume(),

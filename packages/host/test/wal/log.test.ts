@@ -26,7 +26,7 @@ describe('a log that loses power at a random moment', () => {
     },
     'ignores checksums': { isIntact: () => true },
     'believes a snapshot that no marker names': {
-      snapshotToBelieve: (_, present) => present.at(-1),
+      chooseSnapshot: (_, present) => present.at(-1),
     },
   }
   test.each(Object.entries(mutants))('is caught when it %s', async (_, rules) => {

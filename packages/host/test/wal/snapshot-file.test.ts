@@ -17,7 +17,7 @@ async function pausesAt(msPerLook: number): Promise<readonly number[]> {
     took.push(ms)
     return Promise.resolve()
   }
-  const options = { counts: () => true, pause, reserve: () => undefined }
+  const options = { isNeeded: () => true, pause, reserve: () => undefined }
   const snapshot = ['a', 'b'].map((letter) => letter.repeat(40_000))
   const content = await writeSnapshotFile(files, 'snapshot', snapshot, options)
   const written = await files.read('snapshot')

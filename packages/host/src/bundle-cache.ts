@@ -3,28 +3,25 @@ import { type Codec, EncodedValue } from './codec.ts'
 import type { NumberedMessage } from './links/wire.ts'
 import { isPlainData } from './plain-data.ts'
 
-interface KnownBundle {
+interface CachedBundle {
   readonly items: readonly object[]
   readonly bytes: Uint8Array
 }
 
-/**
- * The number of bundles to remember. Only a few new ones appear while one still goes to several
- * receivers and to the disk.
- */
+/** The cache size. Only a few new bundles appear while one is still being sent to peers and to the disk. */
 const knownMax = 4
 
 /**
- * Remembers the last bundles that a node encoded or decoded, together with their bytes.
+ * Caches the encodings of the last bundles (arrays of log entries in a message) that a node encoded or
+ * decoded.
  *
- * A bundle that goes to several peers and to the disk is therefore encoded once. A bundle from a
- * peer goes to the disk with the bytes that arrived. If the peer uses another codec, the node
- * encodes its bundles again.
+ * A bundle that goes to several peers and to the disk is therefore encoded once. A bundle from a peer goes to
+ * the disk with the bytes that arrived. If the peer uses another codec, the node encodes its bundles again.
  */
-export class Bundles {
+export class BundleCache {
   readonly #codec: Codec
   /** The oldest bundle is first. */
-  readonly #known: KnownBundle[] = []
+  readonly #known: CachedBundle[] = []
 
   constructor(codec: Codec) {
     this.#codec = codec

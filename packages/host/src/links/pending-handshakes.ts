@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net'
 
 /**
- * The connections that have not introduced themselves yet.
+ * The connections that have not completed their handshake.
  *
- * A full lobby cannot refuse a newcomer, because the newcomer may be a voter. So it evicts the
- * oldest connection of the address that holds the most.
+ * At the limit, a new connection cannot be refused, because it may come from a voter. Instead, the oldest
+ * connection of the address with the most connections is evicted.
  */
-export class Lobby {
+export class PendingHandshakes {
   readonly #waitingMax: number
   readonly #byAddress = new Map<string, Set<Socket>>()
   readonly #addresses = new Map<Socket, string>()
@@ -15,9 +15,9 @@ export class Lobby {
     this.#waitingMax = waitingMax
   }
 
-  /** Lets a connection in. Returns the one that must go to make room for it. */
+  /** Adds a connection, and returns the one that it evicts, if any. */
   enter(socket: Socket): Socket | undefined {
-    const evicted = this.#addresses.size < this.#waitingMax ? undefined : this.#mostExpendable()
+    const evicted = this.#addresses.size < this.#waitingMax ? undefined : this.#victim()
     if (evicted !== undefined) this.leave(evicted)
     const address = socket.remoteAddress ?? ''
     this.#addresses.set(socket, address)
@@ -34,7 +34,7 @@ export class Lobby {
     if (sockets?.size === 0) this.#byAddress.delete(address)
   }
 
-  #mostExpendable(): Socket | undefined {
+  #victim(): Socket | undefined {
     let most = new Set<Socket>()
     for (const sockets of this.#byAddress.values()) if (sockets.size > most.size) most = sockets
     const [oldest] = most

@@ -1,7 +1,7 @@
 import { bundled, type Message, messageLevelsMax } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { Bundles } from '../src/bundles.ts'
+import { BundleCache } from '../src/bundle-cache.ts'
 import { type Codec, codecOf, EncodedValue, plain } from '../src/codec.ts'
 import type { NumberedMessage } from '../src/links/wire.ts'
 
@@ -18,7 +18,7 @@ function appendOf(entries: readonly object[]): Append {
 }
 
 /** Encodes a message with the bundles of one node and decodes it with those of another. */
-function sent(message: Append, from: Bundles, to: Bundles, codec: Codec = plain): Append {
+function sent(message: Append, from: BundleCache, to: BundleCache, codec: Codec = plain): Append {
   const [[, arrived]] = plain.decode(plain.encode(from.wrapped([[1, message]]))) as [
     NumberedMessage,
   ]
@@ -29,7 +29,7 @@ function sent(message: Append, from: Bundles, to: Bundles, codec: Codec = plain)
 describe('the bundles of a node', () => {
   it('arrive as they were sent, and both sides know their bytes', () => {
     const holds = fc.property(items, (entries) => {
-      const [from, to] = [new Bundles(plain), new Bundles(plain)]
+      const [from, to] = [new BundleCache(plain), new BundleCache(plain)]
       const arrived = sent(appendOf(entries), from, to)
       expect(arrived).toEqual({ ...appendOf(entries) })
       const known = [from.bytesOf([...entries]), to.bytesOf([...arrived.entries])]
@@ -42,7 +42,11 @@ describe('the bundles of a node', () => {
 
   it('are encoded again if they came in another codec', () => {
     const theirs = codecOf([['key', 'value']])
-    const [from, to, third] = [new Bundles(theirs), new Bundles(plain), new Bundles(plain)]
+    const [from, to, third] = [
+      new BundleCache(theirs),
+      new BundleCache(plain),
+      new BundleCache(plain),
+    ]
     const entries = [{ key: 'a', value: 1 }]
     const arrived = sent(appendOf(entries), from, to, theirs)
     expect(arrived).toEqual({ ...appendOf(entries) })
@@ -53,14 +57,14 @@ describe('the bundles of a node', () => {
   it('stay encoded if an item has too many levels', () => {
     let deep: unknown[] = []
     for (let level = 0; level < messageLevelsMax; level++) deep = [deep]
-    const arrived = sent(appendOf([{ deep }]), new Bundles(plain), new Bundles(plain))
+    const arrived = sent(appendOf([{ deep }]), new BundleCache(plain), new BundleCache(plain))
     expect(arrived.entries).toBeInstanceOf(EncodedValue)
   })
 
   it('are known only as a whole and in the same order', () => {
-    const from = new Bundles(plain)
+    const from = new BundleCache(plain)
     const entries = [{ key: 'a' }, { key: 'b' }]
-    sent(appendOf(entries), from, new Bundles(plain))
+    sent(appendOf(entries), from, new BundleCache(plain))
     const others = [
       entries.slice(1),
       entries.toReversed(),
@@ -71,7 +75,7 @@ describe('the bundles of a node', () => {
   })
 
   it('are encoded once for several receivers', () => {
-    const from = new Bundles(plain)
+    const from = new BundleCache(plain)
     const entries = bundled([{ key: 'a' }])
     const message = { type: 'Append', entries } as Message
     const bytes = from
@@ -85,20 +89,20 @@ describe('the bundles of a node', () => {
 
   it('do not change a message without bundles', () => {
     const message = { type: 'Append', entries: [{ key: 'a' }] } as Message
-    expect(new Bundles(plain).wrapped([[1, message]])[0]?.[1]).toBe(message)
+    expect(new BundleCache(plain).wrapped([[1, message]])[0]?.[1]).toBe(message)
   })
 
   it('drop the oldest one', () => {
-    const from = new Bundles(plain)
+    const from = new BundleCache(plain)
     const all = Array.from({ length: 9 }, (_, key) => [{ key }])
-    for (const entries of all) sent(appendOf(entries), from, new Bundles(plain))
+    for (const entries of all) sent(appendOf(entries), from, new BundleCache(plain))
     expect(all.filter((entries) => from.bytesOf(entries) !== undefined)).toEqual(all.slice(-4))
   })
 
   it('stay encoded if they cannot be decoded or are not an array', () => {
     for (const bytes of [new Uint8Array([0xc1]), plain.encode({ key: 'a' })]) {
       const message = { type: 'Append', entries: new EncodedValue(bytes) } as Message
-      const to = new Bundles(plain)
+      const to = new BundleCache(plain)
       to.unwrap(message, plain)
       expect((message as unknown as { entries: unknown }).entries).toBeInstanceOf(EncodedValue)
     }

@@ -6,13 +6,13 @@ import type { AcceptedLink, Handler } from '../links/server.ts'
 import type { NodeFault } from '../node-fault.ts'
 import type { EventListener, Tracer } from '../tracer.ts'
 import {
-  type ControlAnswer,
+  type ControlResponse,
   type ControlRequest,
   ControlRequestSchema,
   type NodeState,
 } from './protocol.ts'
 
-/** The functions of a node that a control link may use. */
+/** The node operations available over a control link. */
 export interface ControlledNode {
   readonly tracer: Tracer
   look(): NodeState
@@ -21,21 +21,24 @@ export interface ControlledNode {
   setPeers(peers: Readonly<Record<string, string>>): void
 }
 
-/** While more bytes than this wait, the watcher misses events. Gaps in `row` show this. */
+/** Events are dropped while more than this is buffered for a watcher, which then sees gaps in `row`. */
 const watcherBytesMax = 16 << 20
 
-/** A backup leaves in small answers, so that the node keeps serving meanwhile. */
-const backupBytesAtOnce = 256 * 1024
+/** A backup is sent in small responses, so that the node keeps serving meanwhile. */
+const backupPageBytes = 256 * 1024
 
 /** Serves one control link. */
-export function attend(controlled: ControlledNode, { connection, refuse }: AcceptedLink): Handler {
-  const say = (answer: ControlAnswer): void => {
-    connection.send(plain.encode(answer))
+export function serveControl(
+  controlled: ControlledNode,
+  { connection, refuse }: AcceptedLink,
+): Handler {
+  const send = (response: ControlResponse): void => {
+    connection.send(plain.encode(response))
   }
   const onEvents: EventListener = (events) => {
     if (connection.socket.bufferedAmount > watcherBytesMax) return
     try {
-      say({ type: 'events', events })
+      send({ type: 'events', events })
     } catch {
       // A mark or a message may hold something that is not plain data. Then its whole batch is
       // lost.
@@ -68,14 +71,14 @@ export function attend(controlled: ControlledNode, { connection, refuse }: Accep
         const number = requestNumber(frame)
         const text = v.summarize(parsed.issues)
         if (number === undefined) refuse('malformed', text)
-        else say({ type: 'failed', request: number, text })
+        else send({ type: 'failed', request: number, text })
         return
       }
       const { request } = parsed.output
       try {
-        say({ type: 'done', request, value: perform(parsed.output) })
+        send({ type: 'done', request, value: perform(parsed.output) })
       } catch (error) {
-        say({
+        send({
           type: 'failed',
           request,
           text: messageOf(error),
@@ -86,7 +89,7 @@ export function attend(controlled: ControlledNode, { connection, refuse }: Accep
   }
 }
 
-/** Hands out the parts of one backup at a time. */
+/** Returns a function that pages through one backup at a time. */
 function backupsOf(controlled: ControlledNode): (begins: boolean) => readonly unknown[] {
   let unsent: Iterator<unknown> = [].values()
   return (begins) => {
@@ -96,7 +99,7 @@ function backupsOf(controlled: ControlledNode): (begins: boolean) => readonly un
       unsent = parts[Symbol.iterator]()
     }
     const next: unknown[] = []
-    for (let bytes = 0; bytes < backupBytesAtOnce; ) {
+    for (let bytes = 0; bytes < backupPageBytes; ) {
       const part = unsent.next()
       if (part.done === true) break
       next.push(part.value)
