@@ -5,26 +5,26 @@ import type { Administration, Lab, Verb } from '@lockstep/sim'
 import type { Cluster } from './cluster.ts'
 import { type Exchange, watchedPort } from './watched-port.ts'
 
-/** Which cluster to administer, and as whom. */
+/** Options of an `Administrator`: the cluster, and the client identity to use. */
 export interface AdministratorOptions {
   readonly lab: Lab
   readonly cluster: Cluster
   /** The name of the cluster. */
   readonly name: string
-  /** The name of this client; no other client of the cluster may have it. */
+  /** This client's ID, which must be unique in the cluster. */
   readonly id: NodeId
   readonly secret?: string | undefined
-  /** Hears of every message that this client sends and gets. */
+  /** Called with every message that this client sends or receives. */
   readonly onExchange?: (exchange: Exchange) => void
 }
 
-/** Lets nodes join and leave a running cluster, one change at a time. The lab says how. */
+/** Adds and removes the nodes of a running cluster, one at a time, using the lab's membership protocol. */
 export class Administrator {
   readonly #options: AdministratorOptions
   readonly #connection: LiveClient
   readonly #administration: Administration | undefined
   readonly #changes = new Semaphore()
-  #isEnding = false
+  #isClosing = false
 
   constructor(options: AdministratorOptions) {
     checkOptions(options, {
@@ -65,7 +65,7 @@ export class Administrator {
         await cluster.remove(node)
         this.changed()
       },
-      isEnding: () => this.#isEnding,
+      isEnding: () => this.#isClosing,
     })
   }
 
@@ -74,24 +74,24 @@ export class Administrator {
     return this.#administration?.verbs ?? {}
   }
 
-  /** Takes a node in, and returns a sentence. Throws a `Refusal` that says how to mend it. */
+  /** Adds a node, and returns a message for the user. Throws a `Refusal` that explains the fix. */
   join(id: NodeId): Promise<string> {
     return this.#change((administration) => administration.join(id))
   }
 
-  /** Takes a node out, and returns a sentence. Throws a `Refusal` that says how to mend it. */
+  /** Removes a node, and returns a message for the user. Throws a `Refusal` that explains the fix. */
   leave(id: NodeId): Promise<string> {
     return this.#change((administration) => administration.leave(id))
   }
 
-  /** Finds the nodes again after something has happened to their processes. */
+  /** Refreshes the node addresses. Call it after a node's process has started or exited. */
   changed(): void {
     this.#connection.setNodes(this.#options.cluster.urls)
   }
 
-  /** Gives up a change that waits for something, and closes the connection. */
+  /** Aborts any pending change, and closes the connection. */
   async close(): Promise<void> {
-    this.#isEnding = true
+    this.#isClosing = true
     await this.#connection.close()
     await this.#changes.run(() => Promise.resolve())
   }
@@ -107,7 +107,7 @@ export class Administrator {
       throw new Refusal('fixed', `The nodes of '${name}' are fixed from its start.`)
     }
     return this.#changes.run(() => {
-      if (this.#isEnding) throw new Refusal('ending', 'The cluster ends.', 'closed')
+      if (this.#isClosing) throw new Refusal('ending', 'The cluster ends.', 'closed')
       return change(administration)
     })
   }

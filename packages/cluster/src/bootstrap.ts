@@ -9,7 +9,7 @@ import { OptionError } from './option-error.ts'
 import type { Roster } from './roster.ts'
 import type { LiveNodeOptions } from './supervision.ts'
 
-/** What a supervisor knows of the bootstrap of its cluster. */
+/** Tracks which nodes must not bootstrap the cluster. */
 export class Bootstrap {
   readonly #forbidden: Set<NodeId>
   readonly #applies: boolean
@@ -42,7 +42,7 @@ export class Bootstrap {
   }
 }
 
-/** What a node runs. Throws an `OptionError` if the lab has no such node, or no use for an option. */
+/** The process factory of a node. Throws an `OptionError` if the lab lacks the node or does not support an option. */
 export function buildOf(lab: Lab, scenario: ResolvedScenario, options: LiveNodeOptions): Build {
   const { id, joins, bootstrap = true, listen } = options
   const { bootstrapDelayMs = reachedWithinMs(listen?.port ?? 0) } = options

@@ -9,8 +9,8 @@ import type {
 } from '@lockstep/process'
 
 /**
- * The port of a client that people can break. A paused client stands still, its clock may jump or
- * run at another rate, and after `end` it gets no more answers.
+ * A client port with fault injection. The client can be paused, its clock can jump or drift, and after `end`
+ * it gets no more responses.
  */
 export class BreakablePort implements Port {
   readonly id: NodeId
@@ -18,7 +18,7 @@ export class BreakablePort implements Port {
   #isEnded = false
   #paused: { readonly over: Promise<void>; readonly resume: () => void } | undefined
   #rate = 1
-  /** The clock's time when its rate was last set, by the port's clock and by its own. */
+  /** When the rate was last set, on the underlying clock and on the skewed one. */
   #since: { readonly true: Milliseconds; readonly own: Milliseconds }
   #wallOffset = 0
 
@@ -42,18 +42,16 @@ export class BreakablePort implements Port {
   }
 
   sleep(after: Milliseconds, options?: SleepOptions): Promise<void> {
-    return this.#awaited(this.#port.sleep(after / this.#rate, options))
+    return this.#unlessPaused(this.#port.sleep(after / this.#rate, options))
   }
 
   call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {
-    return this.#awaited(this.#port.call(to, request, timeout / this.#rate))
+    return this.#unlessPaused(this.#port.call(to, request, timeout / this.#rate))
   }
 
   locate(node: NodeId, address: string): void {
     this.#port.locate?.(node, address)
   }
-
-  /** Whether the client stands still. */
   get isPaused(): boolean {
     return this.#paused !== undefined
   }
@@ -80,13 +78,13 @@ export class BreakablePort implements Port {
     this.#rate = rate
   }
 
-  /** Abandons the client where it is. */
+  /** Simulates a crash: pending calls and sleeps never resolve. */
   end(): void {
     this.#isEnded = true
     this.resume()
   }
 
-  async #awaited<Value>(value: Promise<Value>): Promise<Value> {
+  async #unlessPaused<Value>(value: Promise<Value>): Promise<Value> {
     const settled = await value
     while (this.#paused !== undefined) await this.#paused.over
     return this.#isEnded ? new Promise<never>(() => {}) : settled

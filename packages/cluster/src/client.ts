@@ -6,12 +6,12 @@ import { BreakablePort } from './breakable-port.ts'
 import { serversOf } from './live-scenario.ts'
 import { type Exchange, watchedPort } from './watched-port.ts'
 
-/** How an operation ended; `info` means that nobody knows whether it had an effect. */
+/** The outcome of an operation; `info` means indeterminate: it may or may not have taken effect. */
 export type Outcome =
   | { readonly type: 'ok'; readonly value: unknown }
   | { readonly type: 'fail' | 'info'; readonly why: string }
 
-/** The end of an operation, in a sentence. */
+/** Describes the outcome of an operation in a sentence. */
 export function outcomeText(
   views: Pick<Views<unknown, unknown>, 'operation'>,
   op: unknown,
@@ -22,21 +22,21 @@ export function outcomeText(
   return `Nobody knows whether it was done: ${outcome.why}.`
 }
 
-/** Which cluster a client speaks to, and as whom. */
+/** Options of a `ClusterClient`: the cluster, and the client identity to use. */
 export interface ClusterClientOptions {
   readonly lab: Lab
   readonly scenario: ResolvedScenario
   readonly cluster: string
-  /** The name of this client. No other client of the cluster may have it. */
+  /** This client's ID, which must be unique in the cluster. */
   readonly id: NodeId
   readonly nodes: Readonly<Record<NodeId, string>>
   /** The secret of the cluster, if it has one. */
   readonly secret?: string | undefined
-  /** Hears of every message that this client sends and gets. */
+  /** Called with every message that this client sends or receives. */
   readonly onExchange?: (exchange: Exchange) => void
 }
 
-/** Operations that a client was given, and how far it is with them. */
+/** A list of operations submitted to the client, with its progress. */
 interface Task {
   readonly operations: readonly PlannedOperation<unknown>[]
   readonly record: Recorder
@@ -47,14 +47,14 @@ interface Task {
 }
 
 /**
- * A client of a live cluster. It speaks as the clients of its lab do. People can break it like a
- * node: they can pause it, crash it, or set its clock wrong.
+ * A client of a live cluster that runs its lab's client code. Like a node, it can be paused, crashed, or
+ * given a skewed clock.
  */
 export class ClusterClient {
   readonly #options: ClusterClientOptions
   readonly #connection: LiveClient
   /** The port that every incarnation of the client uses. */
-  readonly #line: Port
+  readonly #basePort: Port
   readonly #services: readonly NodeId[]
   readonly #tasks = new Set<Task>()
   #port: BreakablePort
@@ -83,11 +83,11 @@ export class ClusterClient {
       ...(secret === undefined ? {} : { secret }),
     })
     const isLinked = (node: NodeId): boolean => Object.hasOwn(this.#nodes, node)
-    this.#line =
+    this.#basePort =
       onExchange === undefined
         ? this.#connection
         : watchedPort(this.#connection, isLinked, onExchange)
-    this.#port = new BreakablePort(this.#line)
+    this.#port = new BreakablePort(this.#basePort)
     const servers = serversOf(lab, scenario)
     this.#services = servers.flatMap(({ is, id: server }) => (is === 'service' ? [server] : []))
   }
@@ -96,21 +96,18 @@ export class ClusterClient {
     return this.#options.id
   }
 
-  /** The nodes that this client can ask. */
+  /** The nodes that this client can call. */
   get nodes(): readonly NodeId[] {
     return Object.keys(this.#nodes).filter((id) => !this.#services.includes(id))
   }
 
-  /** Tells the client where the nodes are now. */
+  /** Updates the node addresses. */
   setNodes(nodes: Readonly<Record<NodeId, string>>): void {
     this.#nodes = nodes
     this.#connection.setNodes(nodes)
   }
 
-  /**
-   * Runs operations one after the other, and records them. Each one waits for its own time, counted
-   * from now.
-   */
+  /** Runs and records operations sequentially. Each waits for its scheduled time, relative to now. */
   run(operations: readonly PlannedOperation<unknown>[], record: Recorder): Promise<void> {
     return new Promise((done) => {
       const task = { operations, record, open: new Set<number>(), begun: 0, done }
@@ -120,8 +117,8 @@ export class ClusterClient {
   }
 
   /**
-   * Runs one operation and resolves with its end. `record` hears of it too. A client that is down
-   * fails at once, so nobody waits for its restart.
+   * Runs one operation, records it in `record`, and resolves with its outcome. Fails fast if the client is
+   * down, instead of waiting for a restart.
    */
   operate(op: unknown, record?: Recorder): Promise<Outcome> {
     if (this.#isDown) {
@@ -147,7 +144,7 @@ export class ClusterClient {
     })
   }
 
-  /** Does a fault to this client. Throws a `Refusal` if it makes no sense as things stand. */
+  /** Injects a fault into this client. Throws a `Refusal` if it does not apply in the current state. */
   apply(fault: Fault): void {
     const { id } = this.#options
     const isPaused = this.#port.isPaused
@@ -169,7 +166,7 @@ export class ClusterClient {
     this.#port.setClock({ rate: 1 })
   }
 
-  /** Closes the connection. Operations under way never end. */
+  /** Closes the connection. In-flight operations never settle. */
   close(): Promise<void> {
     this.#port.end()
     return this.#connection.close()
@@ -179,7 +176,7 @@ export class ClusterClient {
     return this.close()
   }
 
-  /** Ends the code of the client where it is. Nobody knows how its open operations end. */
+  /** Abandons the running client code, and records its pending operations as indeterminate. */
   #crash(): void {
     this.#isDown = true
     this.#port.end()
@@ -189,10 +186,10 @@ export class ClusterClient {
     }
   }
 
-  /** Lets new code do the operations that the old code had not begun. */
+  /** Starts a new incarnation, which runs the operations that had not begun. */
   #restart(): void {
     this.#isDown = false
-    this.#port = new BreakablePort(this.#line)
+    this.#port = new BreakablePort(this.#basePort)
     for (const task of this.#tasks) this.#begin(task)
   }
 
@@ -209,22 +206,22 @@ export class ClusterClient {
       operations,
       record: recordOf(task),
     })
-    // After a crash this promise stays open, and the next incarnation makes its own.
-    const over = (): void => {
+    // After a crash this promise stays pending, and the next incarnation creates its own.
+    const onSettled = (): void => {
       this.#tasks.delete(task)
       task.done(ended)
     }
-    ended.then(over, over)
+    ended.then(onSettled, onSettled)
   }
 }
 
-/** Notes which operations of a task have begun, and which of them are open. */
+/** Wraps a task's recorder to track which operations have begun and which are pending. */
 function recordOf(task: Task): Recorder {
   const { record, open } = task
-  const end = (type: 'ok' | 'fail' | 'info', id: number, said: unknown): void => {
+  const end = (type: 'ok' | 'fail' | 'info', id: number, result: unknown): void => {
     open.delete(id)
-    if (type === 'ok') record.ok(id, said)
-    else record[type](id, String(said))
+    if (type === 'ok') record.ok(id, result)
+    else record[type](id, String(result))
   }
   return {
     invoke: (op) => {

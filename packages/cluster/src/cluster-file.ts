@@ -12,21 +12,21 @@ const schema = v.strictObject({
   nodes: v.array(v.strictObject({ id: v.string(), pid: v.number(), url: v.string() })),
 })
 
-/** What a running cluster says about itself in its directory, for programs that want to talk to it. */
+/** The discovery file that a running cluster keeps in its directory, so that clients can find it. */
 export interface ClusterFile {
   readonly v: 1
   readonly cluster: string
   readonly lab: string
   /** The process that supervises the nodes. */
   readonly pid: number
-  /** How many nodes belong to the cluster. Only those that run are in `nodes`. */
+  /** The number of members. `nodes` lists only those that are running. */
   readonly size: number
   readonly nodes: readonly { readonly id: NodeId; readonly pid: number; readonly url: string }[]
 }
 
 const nameOf = (directory: string): string => join(directory, 'cluster.json')
 
-/** Replaces the whole file at once, so that a reader never sees half of it. */
+/** Replaces the file atomically. */
 export async function writeClusterFile(directory: string, file: ClusterFile): Promise<void> {
   const aside = `${nameOf(directory)}.${process.pid}.new`
   await writeFile(aside, `${JSON.stringify(file, null, 2)}\n`)
@@ -37,7 +37,7 @@ export async function removeClusterFile(directory: string): Promise<void> {
   await rm(nameOf(directory), { force: true })
 }
 
-/** The file of a directory, or `undefined` when no cluster runs there. Throws when it is damaged. */
+/** Reads a directory's cluster file; `undefined` if no cluster runs there. Throws if it is corrupt. */
 export async function readClusterFile(directory: string): Promise<ClusterFile | undefined> {
   let text: string
   try {
@@ -56,7 +56,7 @@ export async function readClusterFile(directory: string): Promise<ClusterFile | 
   throw new Error(damaged)
 }
 
-/** Whether a process with that id runs. */
+/** Whether a process with this PID is running. */
 export function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0)

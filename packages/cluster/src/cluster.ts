@@ -1,7 +1,7 @@
-// Over 450 lines: every order of a supervisor changes the same table of places.
+// Over 450 lines: every supervisor command updates the same node table.
 /**
- * A cluster of OS processes on this machine. It starts the nodes, tells them each other's
- * addresses, breaks and mends them, and notices when a process dies by another hand.
+ * Supervises a cluster of local OS processes. It starts the nodes, distributes their addresses, injects and
+ * heals faults, and detects unexpected exits.
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -13,7 +13,7 @@ import { Bootstrap } from './bootstrap.ts'
 import { faultText } from './fault-text.ts'
 import { removeClusterFile, writeClusterFile } from './cluster-file.ts'
 import { Gateways, type GatewayStatus } from './gateways.ts'
-import { LastingControl } from './lasting-control.ts'
+import { ReconnectingControl } from './reconnecting-control.ts'
 import { logFileOf } from './log/log-file.ts'
 import { type LogLevel, logLevels } from './log/log-line.ts'
 import { liveScenario, serversOf } from './live-scenario.ts'
@@ -27,37 +27,34 @@ import {
 import { isNodeName, readRoster, type Roster, writeRoster } from './roster.ts'
 import type { Secret } from './secret.ts'
 
-/** What to start, and where. */
+/** Options of `Cluster.start`. */
 export interface ClusterOptions {
   /** The program that runs one node. */
   readonly program: NodeProgram
   readonly lab: Lab
-  /** Nodes, clients and observers of another cluster are refused. */
+  /** The cluster name. Nodes, clients and observers that give another name are rejected. */
   readonly cluster: string
-  /**
-   * How many nodes found the cluster. If nodes have joined or left before, the directory remembers
-   * which, and that counts.
-   */
+  /** The number of initial members. After a membership change, the list stored in `directory` takes precedence. */
   readonly nodes: number
-  /** Each node keeps its disk in a folder of this directory. The next start uses the same disks. */
+  /** Contains each node's data directory. The data is reused on the next start. */
   readonly directory: string
   readonly flaws?: readonly string[]
   /** Settings of the lab, by name. */
   readonly settings?: Readonly<Record<string, unknown>>
-  /** The secret that everybody who connects must know. A cluster has none by default. */
+  /** The shared secret that authenticates connections; none by default. */
   readonly secret?: Secret | undefined
   /** Whether each node serves metrics; `false` by default. */
   readonly metrics?: boolean
   /**
-   * Lets each node serve outside clients on loopback, at this port and the following ones; 0 takes any free
-   * ones. These clients need no secret. `program` must give `runNode` a gateway. None is opened by default.
+   * Lets each node serve external clients on loopback, on consecutive ports from this one; 0 picks free
+   * ports. These clients need no secret. `program` must pass a gateway to `runNode`. Disabled by default.
    */
   readonly gatewayPort?: number | undefined
-  /** The least level of a line in the logs of the nodes; `info` by default. */
+  /** The nodes' minimum log level; `info` by default. */
   readonly logLevel?: LogLevel
-  /** Gives up the start of the cluster, and ends at once what has started. */
+  /** Aborts the startup, and immediately stops the nodes that have started. */
   readonly signal?: AbortSignal
-  /** Hears of everything that happens to the processes. */
+  /** Called when the state of a node's process changes. */
   readonly onChange?: (change: Change) => void
 }
 
@@ -77,21 +74,21 @@ const rules: OptionRules<ClusterOptions> = {
   onChange: option.callback,
 }
 
-/** Something that happened to the process of a node. */
+/** A state change of a node's process. */
 export type Change =
   | { readonly type: 'up'; readonly id: NodeId; readonly control: Control }
   | { readonly type: 'paused' | 'resumed'; readonly id: NodeId }
   /** The node no longer belongs to the cluster. */
   | { readonly type: 'removed'; readonly id: NodeId }
-  /** `asked` is false if the process died by another hand. */
+  /** `asked` is false if the supervisor did not cause the exit. */
   | { readonly type: 'down'; readonly id: NodeId; readonly asked: boolean; readonly ended: Ended }
 
-type NodeStanding = 'starting' | 'up' | 'paused' | 'down'
+type ProcessState = 'starting' | 'up' | 'paused' | 'down'
 
-/** What the supervisor knows of a node without asking it. */
+/** The status of a node's process, as tracked by the supervisor. */
 export interface NodeStatus {
   readonly id: NodeId
-  readonly standing: NodeStanding
+  readonly standing: ProcessState
   readonly pid: number | undefined
   readonly url: string | undefined
   readonly incarnation: number | undefined
@@ -99,45 +96,42 @@ export interface NodeStatus {
   readonly metrics: string | undefined
 }
 
-interface Place {
-  standing: NodeStanding
+interface SupervisedNode {
+  standing: ProcessState
   running: NodeProcess | undefined
   control: Control | undefined
-  /** Whether somebody asked the present process to end. */
-  ending: boolean
-  /** Whether the node joined later, and is not a founder. */
+  /** Whether the supervisor has told the current process to exit. */
+  isStopping: boolean
+  /** Whether the node joined after the bootstrap. */
   readonly joins: boolean
 }
 
 /** A cluster whose nodes are OS processes of this machine. */
 export class Cluster {
   readonly #options: ClusterOptions
-  readonly #founders: number
+  readonly #initialSize: number
   readonly #bootstrap: Bootstrap
-  readonly #places: Map<NodeId, Place>
-  /**
-   * The faults of links, clocks and disks since the last heal. A node that restarts hears them
-   * again.
-   */
+  readonly #nodes: Map<NodeId, SupervisedNode>
+  /** The link, clock and disk faults since the last heal. They are reapplied to a node that restarts. */
   #faults: NodeFault[] = []
   #stopping = false
-  /** Writes the cluster's file in order, so that the last write says how things stand. */
+  /** Serializes file writes, so that the last one reflects the current state. */
   readonly #writes = new Semaphore()
-  readonly #tell: (change: Change) => void
+  readonly #onChange: (change: Change) => void
   readonly #gateways: Gateways | undefined
 
-  private constructor(options: ClusterOptions, kept: Roster | undefined) {
-    const roster = kept ?? foundersOf(options)
+  private constructor(options: ClusterOptions, stored: Roster | undefined) {
+    const roster = stored ?? initialRosterOf(options)
     this.#options = options
-    this.#tell = guarded('onChange', (change: Change) => options.onChange?.(change))
+    this.#onChange = guarded('onChange', (change: Change) => options.onChange?.(change))
     const { gatewayPort } = options
     this.#gateways = gatewayPort === undefined ? undefined : new Gateways(gatewayPort)
-    this.#founders = roster.founders
-    this.#bootstrap = new Bootstrap(options, roster, kept !== undefined)
-    this.#places = new Map(roster.nodes.map(({ id, joins }) => [id, emptyPlace(joins)]))
+    this.#initialSize = roster.founders
+    this.#bootstrap = new Bootstrap(options, roster, stored !== undefined)
+    this.#nodes = new Map(roster.nodes.map(({ id, joins }) => [id, stoppedNode(joins)]))
   }
 
-  /** Starts all nodes, and resolves when they know each other. If one fails, the others end. */
+  /** Starts all nodes, and resolves when they know each other. If one fails, the others are stopped. */
   static async start(options: ClusterOptions): Promise<Cluster> {
     checkOptions(options, rules)
     const cluster = new Cluster(options, await readRoster(options.directory))
@@ -147,28 +141,28 @@ export class Cluster {
       await cluster.stop()
       throw failed.reason
     }
-    await cluster.#exchange()
+    await cluster.#publishAddresses()
     return cluster
   }
 
   get nodes(): readonly NodeId[] {
-    return [...this.#places.keys()]
+    return [...this.#nodes.keys()]
   }
 
-  /** The addresses of the nodes that run. */
+  /** The addresses of the running nodes. */
   get urls(): Readonly<Record<NodeId, string>> {
     const urls: Record<NodeId, string> = {}
-    for (const [id, { running }] of this.#places) if (running !== undefined) urls[id] = running.url
+    for (const [id, { running }] of this.#nodes) if (running !== undefined) urls[id] = running.url
     return urls
   }
 
-  /** How outside clients reach the cluster, and what they do; `undefined` without `gatewayPort`. */
+  /** The gateway endpoints and their clients' activity; `undefined` without `gatewayPort`. */
   get gateway(): GatewayStatus | undefined {
     return this.#gateways?.statusOf(this.nodes)
   }
 
   status(): readonly NodeStatus[] {
-    return [...this.#places].map(([id, { standing, running }]) => ({
+    return [...this.#nodes].map(([id, { standing, running }]) => ({
       id,
       standing,
       pid: running?.pid,
@@ -178,19 +172,19 @@ export class Cluster {
     }))
   }
 
-  /** The connection that asks and breaks a node; `undefined` if the node is down or paused. */
+  /** A node's control connection, for inspection and fault injection; `undefined` if it is down or paused. */
   control(id: NodeId): Control | undefined {
-    const place = this.#place(id)
-    return place.standing === 'up' ? place.control : undefined
+    const node = this.#node(id)
+    return node.standing === 'up' ? node.control : undefined
   }
 
   /** The path of a node's log. */
   logOf(id: NodeId): string {
-    this.#place(id)
+    this.#node(id)
     return logFileOf(this.#directoryOf(id))
   }
 
-  /** Does a fault to the real processes. Throws a `Refusal` if it makes no sense as things stand. */
+  /** Injects a fault into the real processes. Throws a `Refusal` if it does not apply in the current state. */
   async apply(fault: Fault): Promise<void> {
     switch (fault.do) {
       case 'crash':
@@ -211,7 +205,7 @@ export class Cluster {
       case 'partition':
       case 'stall':
       case 'clock':
-        return this.#tellNodes(fault)
+        return this.#inject(fault)
       case 'silence':
         return this.#silence(fault.node)
       case 'lose-disk':
@@ -227,48 +221,45 @@ export class Cluster {
     }
   }
 
-  /**
-   * Starts a node that is not a founder, so that the cluster can add it. Uses its disk if there is
-   * one.
-   */
+  /** Starts a non-member node, so that the cluster can add it. Reuses its data directory if there is one. */
   async add(id: NodeId): Promise<void> {
-    if (this.#places.has(id)) throw refusal(`There is a node ${id} already.`)
+    if (this.#nodes.has(id)) throw refusal(`There is a node ${id} already.`)
     if (!isNodeName(id)) {
       throw refusal(
         `A node cannot be called '${id}': take a letter, then letters, digits or hyphens, 32 at most.`,
       )
     }
-    this.#places.set(id, emptyPlace(true))
+    this.#nodes.set(id, stoppedNode(true))
     try {
       await this.#start(id)
     } catch (error) {
-      this.#places.delete(id)
+      this.#nodes.delete(id)
       throw error
     }
-    await this.#remember()
-    await this.#exchange()
+    await this.#saveRoster()
+    await this.#publishAddresses()
   }
 
-  /** Ends a node that is no longer a member, and forgets it. Its disk stays. */
+  /** Stops and forgets a node that is no longer a member. Its data is kept. */
   async remove(id: NodeId): Promise<void> {
-    const place = this.#place(id)
-    if (place.standing === 'starting') throw refusal(`${id} starts just now.`)
-    place.ending = true
-    await place.running?.stop()
-    this.#places.delete(id)
-    this.#tell({ type: 'removed', id })
-    await this.#remember()
-    await this.#exchange()
+    const node = this.#node(id)
+    if (node.standing === 'starting') throw refusal(`${id} starts just now.`)
+    node.isStopping = true
+    await node.running?.stop()
+    this.#nodes.delete(id)
+    this.#onChange({ type: 'removed', id })
+    await this.#saveRoster()
+    await this.#publishAddresses()
   }
 
-  /** Ends every node and forgets the cluster. The disks stay. */
+  /** Stops every node and removes the cluster file. The data is kept. */
   async stop(): Promise<void> {
     this.#stopping = true
     await Promise.all(
-      [...this.#places.values()].map(async (place) => {
-        place.ending = true
-        // Both at once: a paused node answers nobody until it is resumed and told to end.
-        await Promise.all([place.control?.close(), place.running?.end()])
+      [...this.#nodes.values()].map(async (node) => {
+        node.isStopping = true
+        // Concurrently, because a paused node does not respond until `end` resumes it.
+        await Promise.all([node.control?.close(), node.running?.end()])
       }),
     )
     await this.#writes.run(() => removeClusterFile(this.#options.directory))
@@ -279,99 +270,99 @@ export class Cluster {
   }
 
   async #crash(id: NodeId): Promise<void> {
-    const place = this.#place(id)
-    if (place.running === undefined) throw refusal(`${id} is down already.`)
-    place.ending = true
-    place.running.signal('SIGKILL')
-    await place.running.ended
+    const node = this.#node(id)
+    if (node.running === undefined) throw refusal(`${id} is down already.`)
+    node.isStopping = true
+    node.running.signal('SIGKILL')
+    await node.running.ended
   }
 
   async #loseDisk(id: NodeId): Promise<void> {
-    if (this.#place(id).standing !== 'down') await this.#crash(id)
+    if (this.#node(id).standing !== 'down') await this.#crash(id)
     await this.#wipe(id)
   }
 
   async #wipe(id: NodeId): Promise<void> {
-    this.#bootstrap.lostDisk(id, this.#places.size - 1)
+    this.#bootstrap.lostDisk(id, this.#nodes.size - 1)
     await rm(this.#directoryOf(id), { recursive: true, force: true })
   }
 
-  /** Ends a node as an upgrade does: it first hands over what it leads. */
+  /** Shuts a node down gracefully, as in an upgrade: it transfers leadership first. */
   async #stop(id: NodeId): Promise<void> {
-    const place = this.#place(id)
-    if (place.standing !== 'up') throw refusal(`${id} does not run now.`)
-    place.ending = true
-    await place.running?.stop()
+    const node = this.#node(id)
+    if (node.standing !== 'up') throw refusal(`${id} does not run now.`)
+    node.isStopping = true
+    await node.running?.stop()
   }
 
   async #restart(id: NodeId, wipe: boolean): Promise<void> {
-    if (this.#place(id).standing !== 'down') {
+    if (this.#node(id).standing !== 'down') {
       throw refusal(`${id} runs. Kill it first, and then restart it.`)
     }
     if (wipe) await this.#wipe(id)
     await this.#start(id)
-    await this.#exchange()
+    await this.#publishAddresses()
   }
 
   #pause(id: NodeId): void {
-    const place = this.#place(id)
-    if (place.standing !== 'up') throw refusal(`${id} does not run now.`)
+    const node = this.#node(id)
+    if (node.standing !== 'up') throw refusal(`${id} does not run now.`)
     if (!hasSignals())
       throw refusal('Windows cannot pause a process. Pause a node in a simulation.')
-    place.standing = 'paused'
-    place.running?.signal('SIGSTOP')
-    this.#tell({ type: 'paused', id })
+    node.standing = 'paused'
+    node.running?.signal('SIGSTOP')
+    this.#onChange({ type: 'paused', id })
   }
 
   #resume(id: NodeId): void {
-    const place = this.#place(id)
-    if (place.standing !== 'paused') throw refusal(`${id} is not paused.`)
-    place.standing = 'up'
-    place.running?.signal('SIGCONT')
-    this.#tell({ type: 'resumed', id })
+    const node = this.#node(id)
+    if (node.standing !== 'paused') throw refusal(`${id} is not paused.`)
+    node.standing = 'up'
+    node.running?.signal('SIGCONT')
+    this.#onChange({ type: 'resumed', id })
   }
 
-  /** This happens to the connections of the moment, so a node that restarts does not hear it again. */
+  /** Affects only the current connections, so it is not reapplied after a restart. */
   async #silence(id: NodeId): Promise<void> {
     const control = this.control(id)
     if (control === undefined) throw refusal(`${id} does not run now.`)
     await control.fault({ do: 'silence', node: id })
   }
 
-  /** Tells a fault to all nodes. Each node does its own part of it. */
-  async #tellNodes(fault: NodeFault): Promise<void> {
-    for (const id of namedIn(fault)) this.#place(id)
+  /** Records a fault and broadcasts it. Each node applies the part that concerns it. */
+  async #inject(fault: NodeFault): Promise<void> {
+    for (const id of namedIn(fault)) this.#node(id)
     const text = JSON.stringify(fault)
     this.#faults = [...this.#faults.filter((one) => JSON.stringify(one) !== text), fault]
-    await this.#tellAll(fault)
+    await this.#broadcast(fault)
   }
 
-  async #tellAll(fault: NodeFault): Promise<void> {
+  async #broadcast(fault: NodeFault): Promise<void> {
     await Promise.all(this.nodes.map(async (id) => this.control(id)?.fault(fault)))
   }
 
   async #heal(): Promise<void> {
-    for (const [id, { standing }] of this.#places) if (standing === 'paused') this.#resume(id)
-    const down = [...this.#places].filter(([, { standing }]) => standing === 'down')
+    for (const [id, { standing }] of this.#nodes) if (standing === 'paused') this.#resume(id)
+    const down = [...this.#nodes].filter(([, { standing }]) => standing === 'down')
     await Promise.all(down.map(([id]) => this.#start(id)))
-    if (down.length > 0) await this.#exchange()
+    if (down.length > 0) await this.#publishAddresses()
     this.#faults = []
-    await this.#tellAll({ do: 'heal' })
+    await this.#broadcast({ do: 'heal' })
   }
 
   async #start(id: NodeId): Promise<void> {
-    const place = this.#place(id)
+    const node = this.#node(id)
     const { program, cluster, secret, flaws, settings, signal } = this.#options
     const { metrics = false, logLevel } = this.#options
-    place.standing = 'starting'
-    place.ending = false
+    node.standing = 'starting'
+    node.isStopping = false
     try {
       const options = {
         id,
         cluster,
         directory: this.#directoryOf(id),
-        nodes: this.#founders,
-        joins: place.joins,
+        nodes: this.#initialSize,
+        joins: node.joins,
         ...(this.#bootstrap.isForbidden(id) && { bootstrap: false }),
         secretFile: secret?.file,
         flaws,
@@ -381,47 +372,47 @@ export class Cluster {
         gateway: this.#gateways?.addressOf(id),
       }
       const started = await startNodeProcess(program, options, signal)
-      place.running = started
+      node.running = started
       if (started.gateway !== undefined) this.#gateways?.opened(id, started.gateway)
       started.onReport((report) => this.#gateways?.reported(id, report))
-      void started.ended.then((ended) => this.#onEnded(id, place, ended))
+      void started.ended.then((ended) => this.#onEnded(id, node, ended))
       const dial = (): Promise<Control> => connectControl(started.url, cluster, secret?.text)
-      place.control = new LastingControl(await dial(), dial)
+      node.control = new ReconnectingControl(await dial(), dial)
     } catch (error) {
-      place.running?.signal('SIGKILL')
-      place.standing = 'down'
+      node.running?.signal('SIGKILL')
+      node.standing = 'down'
       throw error
     }
-    place.standing = 'up'
-    this.#tell({ type: 'up', id, control: place.control })
-    for (const fault of this.#faults) await place.control.fault(fault)
+    node.standing = 'up'
+    this.#onChange({ type: 'up', id, control: node.control })
+    for (const fault of this.#faults) await node.control.fault(fault)
   }
 
-  #onEnded(id: NodeId, place: Place, ended: Ended): void {
-    const { control, ending } = place
-    place.standing = 'down'
-    place.running = undefined
-    place.control = undefined
+  #onEnded(id: NodeId, node: SupervisedNode, ended: Ended): void {
+    const { control, isStopping } = node
+    node.standing = 'down'
+    node.running = undefined
+    node.control = undefined
     void control?.close()
     this.#gateways?.ended(id)
-    this.#tell({ type: 'down', id, asked: ending || this.#stopping, ended })
+    this.#onChange({ type: 'down', id, asked: isStopping || this.#stopping, ended })
   }
 
-  /** Tells every node where the others are. A paused node hears it when it goes on. */
-  async #exchange(): Promise<void> {
+  /** Sends every node its peers' addresses. A paused node receives them when it resumes. */
+  async #publishAddresses(): Promise<void> {
     const urls = this.urls
-    for (const [id, { control }] of this.#places) {
+    for (const [id, { control }] of this.#nodes) {
       const { [id]: _, ...peers } = urls
       control?.setPeers(peers).catch(() => {})
     }
     await this.#writes.run(() => this.#writeFile())
   }
 
-  /** Remembers which nodes there are, for the next start. */
-  #remember(): Promise<void> {
-    const nodes = [...this.#places].map(([id, { joins }]) => ({ id, joins }))
+  /** Persists the member list for the next start. */
+  #saveRoster(): Promise<void> {
+    const nodes = [...this.#nodes].map(([id, { joins }]) => ({ id, joins }))
     return this.#writes.run(() =>
-      writeRoster(this.#options.directory, { v: 1, founders: this.#founders, nodes }),
+      writeRoster(this.#options.directory, { v: 1, founders: this.#initialSize, nodes }),
     )
   }
 
@@ -439,12 +430,12 @@ export class Cluster {
     await writeClusterFile(directory, { v: 1, cluster, lab, pid: process.pid, size, nodes })
   }
 
-  #place(id: NodeId): Place {
-    const place = this.#places.get(id)
-    if (place === undefined) {
+  #node(id: NodeId): SupervisedNode {
+    const node = this.#nodes.get(id)
+    if (node === undefined) {
       throw refusal(`There is no node ${id}; there are ${this.nodes.join(', ')}.`)
     }
-    return place
+    return node
   }
 
   #directoryOf(id: NodeId): string {
@@ -452,23 +443,23 @@ export class Cluster {
   }
 }
 
-/** The nodes of a cluster that nobody ever joined or left. */
-function foundersOf({ lab, nodes, flaws = [], settings = {} }: ClusterOptions): Roster {
+/** The roster of a cluster whose membership has never changed. */
+function initialRosterOf({ lab, nodes, flaws = [], settings = {} }: ClusterOptions): Roster {
   const servers = serversOf(lab, liveScenario(lab, { nodes, flaws, settings }))
   return { v: 1, founders: nodes, nodes: servers.map(({ id }) => ({ id, joins: false })) }
 }
 
-function emptyPlace(joins: boolean): Place {
-  return { standing: 'down', running: undefined, control: undefined, ending: false, joins }
+function stoppedNode(joins: boolean): SupervisedNode {
+  return { standing: 'down', running: undefined, control: undefined, isStopping: false, joins }
 }
 
-/** The nodes that a fault names and that must exist. Clients may stand at the ends of links too. */
+/** The nodes that a fault names and that must exist. Link endpoints are exempt: they may be clients. */
 function namedIn(fault: NodeFault): readonly NodeId[] {
   if ('node' in fault) return [fault.node]
   return fault.do === 'partition' ? fault.groups.flat() : []
 }
 
-/** A refusal of something that cannot be done to a node now. The text says what can. */
+/** The error for an action that a node's current state does not allow. */
 function refusal(text: string): Refusal {
   return new Refusal('cluster', text)
 }

@@ -1,7 +1,7 @@
 import { type Fault, unreachable } from '@lockstep/process'
 
 /**
- * Says in a sentence what a fault did to a live cluster.
+ * Describes in a sentence what a fault did to a live cluster.
  *
  * @internal
  */

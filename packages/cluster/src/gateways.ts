@@ -1,14 +1,14 @@
 import type { NodeId } from '@lockstep/process'
 import type { OutsideClient, OutsideReport } from './outside-clients.ts'
-import type { GatewayAddress, GatewayCard } from './supervision.ts'
+import type { GatewayAddress, GatewayInfo } from './supervision.ts'
 
-/** How outside clients reach a cluster, and which of them do. */
+/** A cluster's gateway endpoints, and the external clients that use them. */
 export interface GatewayStatus {
   /** The system whose protocol the nodes speak, such as `ZooKeeper`. */
   readonly protocol: string
-  /** The addresses of all nodes, joined by commas. A node that is down gets its address back. */
+  /** The comma-separated addresses of all nodes. A node that is down keeps its address. */
   readonly endpoints: string
-  /** A command that connects a usual client. */
+  /** A shell command that connects the system's standard client. */
   readonly command: string
   /** How many connections are open. */
   readonly connected: number
@@ -18,43 +18,43 @@ export interface GatewayStatus {
 
 const host = '127.0.0.1'
 
-/** What a supervisor knows of the gateways of its nodes. */
+/** Tracks the addresses and client reports of the nodes' gateways, in the supervisor. */
 export class Gateways {
   readonly #firstPort: number
   readonly #ports = new Map<NodeId, number>()
-  readonly #cards = new Map<NodeId, GatewayCard>()
+  readonly #infos = new Map<NodeId, GatewayInfo>()
   readonly #reports = new Map<NodeId, OutsideReport>()
 
   constructor(firstPort: number) {
     this.#firstPort = firstPort
   }
 
-  /** Clients keep their connection string, so a node that restarts asks for the port that it had. */
+  /** Clients keep their connection string, so a node that restarts reuses its port. */
   addressOf(id: NodeId): GatewayAddress {
-    if (this.#firstPort === 0) return { host, port: this.#cards.get(id)?.port ?? 0, mayMove: true }
+    if (this.#firstPort === 0) return { host, port: this.#infos.get(id)?.port ?? 0, mayMove: true }
     const port = this.#ports.get(id) ?? this.#firstPort + this.#ports.size
     this.#ports.set(id, port)
     return { host, port }
   }
 
-  opened(id: NodeId, card: GatewayCard): void {
-    this.#cards.set(id, card)
+  opened(id: NodeId, info: GatewayInfo): void {
+    this.#infos.set(id, info)
   }
 
   reported(id: NodeId, report: OutsideReport): void {
     this.#reports.set(id, report)
   }
 
-  /** The process of a node has ended, and its connections with it. */
+  /** Drops the report of a node whose process has exited. */
   ended(id: NodeId): void {
     this.#reports.delete(id)
   }
 
   statusOf(nodes: readonly NodeId[]): GatewayStatus | undefined {
-    const cards = nodes.flatMap((id) => this.#cards.get(id) ?? [])
-    if (cards[0] === undefined) return undefined
-    const { protocol, command } = cards[0]
-    const endpoints = cards.map(({ endpoint }) => endpoint).join(',')
+    const infos = nodes.flatMap((id) => this.#infos.get(id) ?? [])
+    if (infos[0] === undefined) return undefined
+    const { protocol, command } = infos[0]
+    const endpoints = infos.map(({ endpoint }) => endpoint).join(',')
     return {
       protocol,
       endpoints,

@@ -1,14 +1,14 @@
 import type { History, HistoryEvent, NodeId, Recorder } from '@lockstep/process'
 
 /**
- * The history of all clients of a live system, for a judge. `now` is the clock that they share, in
- * microseconds; by default that of this process. `onEvent` hears each event.
+ * Records the history of all clients of a live system, for a checker (`Judge`). `now` is their shared clock,
+ * in microseconds; by default that of this process. `onEvent` is called with each event.
  */
 export class LiveHistory<Op = unknown, Value = unknown> {
   readonly #events: HistoryEvent<Op, Value>[] = []
   readonly #now: () => number
   readonly #onEvent: (event: HistoryEvent<Op, Value>) => void
-  /** The clients of `record` that have no open operation. */
+  /** The clients of `record` that have no pending operation. */
   readonly #idle: Recorder<Op, Value>[] = []
   #callers = 0
   #lastId = 0
@@ -26,9 +26,9 @@ export class LiveHistory<Op = unknown, Value = unknown> {
   }
 
   /**
-   * Carries out one operation, notes it, and passes its value or its error on. Any number may be under way.
+   * Runs and records one operation, and passes on its result or error. Calls may be concurrent.
    *
-   * After an error nobody knows whether the operation had an effect, unless `hadNoEffect` says so.
+   * An error is recorded as indeterminate, unless `hadNoEffect` returns true.
    */
   async record(
     op: Op,
@@ -50,12 +50,12 @@ export class LiveHistory<Op = unknown, Value = unknown> {
   }
 
   /**
-   * A recorder for one client. If nobody knows how an operation ended, it may still be under way,
-   * so the client goes on under a new name.
+   * A recorder for one client. An indeterminate operation may still be in flight, so after one the client
+   * continues under a new name.
    */
   recorder(name: NodeId): Recorder<Op, Value> {
     let client = name
-    let lives = 1
+    let incarnations = 1
     const note = (event: HistoryEvent<Op, Value>): void => {
       this.#events.push(event)
       this.#onEvent(event)
@@ -70,8 +70,8 @@ export class LiveHistory<Op = unknown, Value = unknown> {
       fail: (id, why) => note({ type: 'fail', at: this.#now(), client, id, why }),
       info: (id, why) => {
         note({ type: 'info', at: this.#now(), client, id, why })
-        lives += 1
-        client = `${name}.${lives}`
+        incarnations += 1
+        client = `${name}.${incarnations}`
       },
     }
   }

@@ -4,15 +4,15 @@ import { type Lab, type ResolvedScenario, type Server, writeOut } from '@lockste
 import * as v from 'valibot'
 import { OptionError } from './option-error.ts'
 
-/** What people may choose about a live cluster. */
+/** The user's configuration of a live cluster. */
 export interface LiveOptions {
-  /** How many nodes found the cluster. */
+  /** The number of initial members. */
   readonly nodes: number
-  /** Rules that the nodes break on purpose, by the names that the lab gives them. */
+  /** The lab's deliberate bugs to enable, by name. */
   readonly flaws?: readonly string[]
   /** Settings of the lab, by name. */
   readonly settings?: Readonly<Record<string, unknown>>
-  /** How long a client goes on trying one operation. */
+  /** How long a client retries one operation. */
   readonly timeoutMs?: Milliseconds
 }
 
@@ -24,8 +24,8 @@ const rules: OptionRules<LiveOptions> = {
 }
 
 /**
- * What a lab builds live nodes and clients from. It has no drawn work and no drawn faults, since people
- * and clients make them. Throws an `OptionError`, or an `InvalidOptionError` for a wrong type or name.
+ * The scenario from which a lab builds live nodes and clients. It has no generated workload or faults, since
+ * users supply both. Throws an `OptionError`, or an `InvalidOptionError` for a wrong type or name.
  */
 export function liveScenario(lab: Lab, options: LiveOptions): ResolvedScenario {
   checkOptions(options, rules)
@@ -50,13 +50,13 @@ export function liveScenario(lab: Lab, options: LiveOptions): ResolvedScenario {
     lab.processes(scenario)
     return scenario
   } catch (error) {
-    // Each setting is right alone, and the lab refuses them together.
+    // Each setting is valid, but the lab rejects the combination.
     if (error instanceof RangeError) throw new OptionError('settings', error.message)
     throw error
   }
 }
 
-/** The participants that run as OS processes: nodes, and services beside them. */
+/** The participants that run as OS processes: nodes and services. */
 export function serversOf(lab: Lab, scenario: ResolvedScenario): readonly Server[] {
   return lab.processes(scenario).filter((one) => one.is !== 'client')
 }
@@ -67,7 +67,7 @@ function settingNamesOf({ config, experiments }: Lab): readonly string[] {
   return [...new Set(configs.flatMap((one) => Object.keys(one)))]
 }
 
-/** Refuses names that the lab does not have. A misspelt flaw would break nothing, and nobody would notice. */
+/** Rejects names that the lab does not have. A misspelt flaw would otherwise be silently ignored. */
 function checkNames(
   lab: Lab,
   kind: 'flaw' | 'setting',

@@ -2,20 +2,20 @@
 import { type Gateway, type GatewayNode, HostError, type OpenGateway } from '@lockstep/host'
 import { OptionError } from './option-error.ts'
 import { OutsideClients, type OutsideReport } from './outside-clients.ts'
-import type { GatewayAddress, GatewayCard } from './supervision.ts'
+import type { GatewayAddress, GatewayInfo } from './supervision.ts'
 
 /** Loads the gateway of a lab. A node without an address for one never loads it. */
 export type LoadGateway = () => Promise<Gateway>
 
 const reportEveryMs = 200
 
-/** A gateway that listens, and what the supervisor hears of it. */
+/** A listening gateway, and its description for the supervisor. */
 export interface NodeGateway {
-  readonly card: GatewayCard
+  readonly info: GatewayInfo
   close(): Promise<void>
 }
 
-/** Opens a gateway. `onReport` hears of its clients whenever they have changed. */
+/** Opens a gateway. `onReport` is called whenever its clients' activity has changed. */
 export async function openGateway(
   gateway: Gateway,
   node: Omit<GatewayNode, 'listen' | 'show'>,
@@ -23,26 +23,26 @@ export async function openGateway(
   onReport: ((report: OutsideReport) => void) | undefined,
 ): Promise<NodeGateway> {
   const clients = new OutsideClients()
-  const opened = await listening(gateway, { ...node, show: onReport && clients.show }, address)
-  let told = JSON.stringify(clients.report)
-  const look = (): void => {
+  const opened = await bindGateway(gateway, { ...node, show: onReport && clients.show }, address)
+  let lastReport = JSON.stringify(clients.report)
+  const poll = (): void => {
     const { report } = clients
     const text = JSON.stringify(report)
-    if (text !== told) onReport?.(report)
-    told = text
+    if (text !== lastReport) onReport?.(report)
+    lastReport = text
   }
-  const looking = onReport && setInterval(look, reportEveryMs).unref()
+  const pollTimer = onReport && setInterval(poll, reportEveryMs).unref()
   const { protocol, command } = gateway
   return {
-    card: { protocol, command, endpoint: opened.endpoint, port: opened.port },
+    info: { protocol, command, endpoint: opened.endpoint, port: opened.port },
     close: () => {
-      clearInterval(looking)
+      clearInterval(pollTimer)
       return opened.close()
     },
   }
 }
 
-async function listening(
+async function bindGateway(
   gateway: Gateway,
   node: Omit<GatewayNode, 'listen'>,
   { host, port, mayMove = false }: GatewayAddress,
@@ -51,7 +51,7 @@ async function listening(
     return await gateway.open({ ...node, listen: { host, port } })
   } catch (error) {
     if (!(error instanceof HostError && error.code === 'port-taken')) throw error
-    if (mayMove) return listening(gateway, node, { host, port: 0 })
+    if (mayMove) return bindGateway(gateway, node, { host, port: 0 })
     const text = `Port ${port} for ${gateway.protocol} clients is taken. Choose another one, or port 0 for any free one.`
     throw new OptionError('gateway', text)
   }

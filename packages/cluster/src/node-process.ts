@@ -8,21 +8,21 @@ import { exitCodeOfSignal } from './signals.ts'
 import {
   asArgument,
   endNow,
-  type GatewayCard,
+  type GatewayInfo,
   isListening,
-  isReporting,
-  type Listening,
+  isReportMessage,
+  type ListeningMessage,
   type LiveNodeOptions,
   stopNow,
 } from './supervision.ts'
 
-/** How a node process ended. */
+/** The exit status of a node process. */
 export interface Ended {
   readonly code: number | null
   readonly signal: NodeJS.Signals | null
-  /** Whether the process ended because it was asked to. */
+  /** Whether the process shut down gracefully, on request. */
   readonly isOrderly: boolean
-  /** Whether the node refused to go on, so that a restart does not help. */
+  /** Whether the node refused to continue, so that a restart does not help. */
   readonly hasRefused?: boolean
   /** The last lines that the process wrote to stderr. */
   readonly said: string
@@ -36,20 +36,20 @@ export interface NodeProcess {
   readonly incarnation: number
   /** The address of its metrics, if it serves them. */
   readonly metrics: string | undefined
-  readonly gateway: GatewayCard | undefined
+  readonly gateway: GatewayInfo | undefined
   readonly ended: Promise<Ended>
-  /** Hears of the clients of its gateway. */
+  /** Subscribes to reports about its gateway's clients. */
   onReport(listener: (report: OutsideReport) => void): void
   signal(signal: NodeJS.Signals): void
-  /** Asks the process to finish and to end. Kills it if that takes longer than some seconds. */
+  /** Shuts the process down gracefully, and kills it after a timeout. */
   stop(): Promise<void>
-  /** Ends the process in good order. It hands nothing over, because all nodes end. */
+  /** Shuts the process down without a leadership transfer, for when the whole cluster stops. */
   end(): Promise<void>
 }
 
 /** The program that runs one node: a file that calls `runNode` with its lab. */
 export interface NodeProgram {
-  /** Absolute. */
+  /** An absolute path. */
   readonly file: string
   /** Arguments for the file. They come first in `process.argv`, before what the supervisor adds. */
   readonly args?: readonly string[]
@@ -58,33 +58,32 @@ export interface NodeProgram {
 }
 
 /**
- * Options of V8 for a node. All figures were measured with the store of Raft.
+ * V8 flags for a node. All figures were measured with Raft's store.
  *
  * `--max-semi-space-size`: most messages and entries die with their batch, so a small nursery is enough.
  *
- * `--heap-growing-percent`: what outlives a batch is mostly the content of the store. By default V8
- * lets the heap grow to four times that size before it collects.
+ * `--heap-growing-percent`: what outlives a batch is mostly the content of the store. By default V8 lets the
+ * heap grow to four times that size before it collects.
  *
- * With 16 MB and 80 percent, a node takes a tenth more puts under full load, and a quarter more
- * memory. Larger values gain nothing. A program's `nodeArgs` override these.
+ * With 16 MB and 80 percent, a node has 10% more put throughput under full load, and uses 25% more memory.
+ * Larger values gain nothing. A program's `nodeArgs` override these.
  *
- * `--v8-pool-size`: nodes share the machine, so each has one thread beside its main one for
- * compiling and collecting.
+ * `--v8-pool-size`: nodes share the machine, so each has one background thread for compilation and GC.
  */
 const nodeFlags = ['--max-semi-space-size=8', '--heap-growing-percent=30', '--v8-pool-size=1']
 
 const startWithinMs = 60_000
 const stopWithinMs = 10_000
-const saidBytesMax = 4096
+const stderrBytesMax = 4096
 
-/** Whether one process can pause another, or ask it to end, by a signal. Windows can only kill. */
+/** Whether signals can pause a process or stop it gracefully. Windows can only kill. */
 export function hasSignals(): boolean {
   return process.platform !== 'win32'
 }
 
 /**
- * Starts the process of a node, and waits until it listens. The process ends when the channel to
- * its supervisor closes, so it never outlives the supervisor. `signal` gives up the start.
+ * Starts the process of a node, and waits until it listens. The process exits when the channel to its
+ * supervisor closes, so it never outlives the supervisor. `signal` aborts the startup.
  */
 export async function startNodeProcess(
   { file, args = [], nodeArgs = process.execArgv }: NodeProgram,
@@ -99,20 +98,20 @@ export async function startNodeProcess(
     [...nodeFlags, ...nodeArgs, file, ...args, asArgument(options)],
     { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] },
   )
-  const ended = endOf(child)
-  const giveUp = (): void => void child.kill('SIGKILL')
-  signal?.addEventListener('abort', giveUp)
+  const ended = exitOf(child)
+  const abort = (): void => void child.kill('SIGKILL')
+  signal?.addEventListener('abort', abort)
   const listening = await untilListening(child, ended, id).finally(() =>
-    signal?.removeEventListener('abort', giveUp),
+    signal?.removeEventListener('abort', abort),
   )
   const { pid } = child
   if (pid === undefined) throw new Error(`${id} has no process`)
-  const tell = (message: string): void => {
+  const send = (message: string): void => {
     if (child.connected) child.send(message, () => {})
   }
-  const finish = async (ask: () => void): Promise<void> => {
+  const finish = async (requestExit: () => void): Promise<void> => {
     if (hasSignals()) child.kill('SIGCONT')
-    ask()
+    requestExit()
     if (!(await endsWithin(ended, { timeoutMs: stopWithinMs }))) child.kill('SIGKILL')
     await ended
   }
@@ -126,19 +125,19 @@ export async function startNodeProcess(
     ended,
     onReport: (listener) =>
       void child.on('message', (message) => {
-        if (isReporting(message)) listener(message.report)
+        if (isReportMessage(message)) listener(message.report)
       }),
     signal: (name) => void child.kill(name),
-    stop: () => finish(() => (hasSignals() ? child.kill('SIGTERM') : tell(stopNow))),
-    end: () => finish(() => tell(endNow)),
+    stop: () => finish(() => (hasSignals() ? child.kill('SIGTERM') : send(stopNow))),
+    end: () => finish(() => send(endNow)),
   }
 }
 
-function endOf(child: ChildProcess): Promise<Ended> {
-  let said = ''
+function exitOf(child: ChildProcess): Promise<Ended> {
+  let stderr = ''
   child.stderr?.setEncoding('utf8')
   child.stderr?.on('data', (text: string) => {
-    said = (said + text).slice(-saidBytesMax)
+    stderr = (stderr + text).slice(-stderrBytesMax)
   })
   return new Promise((resolve) => {
     const died = { code: null, signal: null, isOrderly: false }
@@ -150,7 +149,7 @@ function endOf(child: ChildProcess): Promise<Ended> {
         signal,
         isOrderly,
         hasRefused: code === exitCodeOfRefusal,
-        said: said.trim(),
+        said: stderr.trim(),
       })
     })
   })
@@ -160,8 +159,8 @@ function untilListening(
   child: ChildProcess,
   ended: Promise<Ended>,
   id: NodeId,
-): Promise<Listening> {
-  const listening = new Promise<Listening>((resolve) => {
+): Promise<ListeningMessage> {
+  const listening = new Promise<ListeningMessage>((resolve) => {
     child.on('message', (message) => {
       if (isListening(message)) resolve(message)
     })
@@ -170,8 +169,8 @@ function untilListening(
     child.kill('SIGKILL')
     return new Error(`${id} did not start within ${startWithinMs / 1000} seconds.`)
   }
-  const early = ended.then(({ code, signal, said }): never => {
-    throw new Error(`${id} ended before it listened (${signal ?? `exit code ${code}`}). ${said}`)
+  const early = ended.then(({ code, signal, said: stderr }): never => {
+    throw new Error(`${id} ended before it listened (${signal ?? `exit code ${code}`}). ${stderr}`)
   })
   return withDeadline(Promise.race([listening, early]), { timeoutMs: startWithinMs, late })
 }

@@ -1,6 +1,6 @@
 import { LockstepError } from '@lockstep/process/async'
 
-/** An option that a node or a cluster cannot start with. The message says how to fix it. */
+/** An invalid node or cluster option. The message explains the fix. */
 export class OptionError extends LockstepError<'bad-option'> {
   /** The name of the option in the functions of this package. */
   readonly option: string

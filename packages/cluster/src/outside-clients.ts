@@ -1,56 +1,56 @@
 import type { ShownClient } from '@lockstep/host'
 
-/** A request of an outside client. */
+/** A request from an external client. */
 export interface OutsideRequest {
   /** When it arrived, in microseconds since 1970. */
   readonly at: number
   readonly text: string
-  /** `null` while it has no answer. */
+  /** `null` until the response is sent. */
   readonly outcome: string | null
 }
 
 /** A connection to the gateway of a node. */
 export interface OutsideClient {
-  /** Where it comes from, as `host:port`. */
+  /** The remote address, as `host:port`. */
   readonly address: string
   readonly isConnected: boolean
   readonly sessions: readonly string[]
   readonly watches: readonly string[]
   /** How many requests it has sent. */
   readonly asked: number
-  /** The latest of them, the newest one first. */
+  /** The latest requests, newest first. */
   readonly requests: readonly OutsideRequest[]
 }
 
-/** The clients of one gateway. The size of this does not depend on their number. */
+/** A summary of one gateway's clients. Its size is bounded regardless of their number. */
 export interface OutsideReport {
   /** How many connections are open. */
   readonly connected: number
-  /** Those that were active last, the most recent one first. Some may have left. */
+  /** The most recently active clients, newest first. Some may have disconnected. */
   readonly clients: readonly OutsideClient[]
 }
 
 const shownMax = { clients: 8, requests: 6, held: 6, characters: 120 } as const
 
-type Holdings = ReturnType<Parameters<ShownClient['holds']>[0]>
+type ClientResources = ReturnType<Parameters<ShownClient['holds']>[0]>
 
 interface Entry {
   readonly address: string
   readonly requests: { readonly at: number; readonly text: string; outcome: string | null }[]
   asked: number
   isConnected: boolean
-  read: () => Holdings
+  read: () => ClientResources
 }
 
-const nothing = (): Holdings => ({ sessions: [], watches: [] })
+const nothing = (): ClientResources => ({ sessions: [], watches: [] })
 
-/** Remembers the latest clients of a gateway. A command such as `etcdctl put` has left before anybody looks. */
+/** Tracks a gateway's recent clients, since a command such as `etcdctl put` disconnects before the next poll. */
 export class OutsideClients {
-  /** The one that was active longest ago is the first. */
+  /** In LRU order, oldest first. */
   readonly #recent = new Set<Entry>()
   #connected = 0
 
-  /** Takes a new connection. */
+  /** Registers a new connection. */
   readonly show = (address: string): ShownClient => {
     const entry: Entry = { address, requests: [], asked: 0, isConnected: true, read: nothing }
     this.#connected++
@@ -59,7 +59,7 @@ export class OutsideClients {
       holds: (read) => {
         if (entry.isConnected) entry.read = read
       },
-      asked: (text) => this.#asked(entry, text),
+      asked: (text) => this.#recordRequest(entry, text),
       left: () => {
         if (entry.isConnected) this.#connected--
         entry.isConnected = false
@@ -77,7 +77,7 @@ export class OutsideClients {
     return { connected: this.#connected, clients: clients.toReversed() }
   }
 
-  #asked(entry: Entry, text: string): (outcome: string) => void {
+  #recordRequest(entry: Entry, text: string): (outcome: string) => void {
     const at = Math.floor((performance.timeOrigin + performance.now()) * 1000)
     const request: Entry['requests'][number] = { at, text: clipped(text), outcome: null }
     entry.asked++
@@ -88,7 +88,7 @@ export class OutsideClients {
     }
   }
 
-  /** A client that has left makes room before one that is only quiet. */
+  /** Evicts a disconnected client in preference to an idle one. */
   #touch(entry: Entry): void {
     this.#recent.delete(entry)
     if (this.#recent.size >= shownMax.clients) {
@@ -108,7 +108,7 @@ function firstOf(all: Iterable<string>): readonly string[] {
   return first
 }
 
-/** A client's text reaches terminals, so it loses its control characters. */
+/** Truncates a client's string and replaces its control characters, because it is printed to terminals. */
 function clipped(text: string): string {
   const start = text.slice(0, shownMax.characters).replaceAll(/[\p{Cc}\p{Cs}]/gu, '\ufffd')
   return text.length > shownMax.characters ? `${start}…` : start

@@ -10,23 +10,20 @@ const schema = v.strictObject({
   nodes: v.array(v.strictObject({ id: v.string(), joins: v.boolean() })),
 })
 
-/** The nodes of a cluster after some have joined or left. The roster outlives the processes. */
+/** The persisted member list of a cluster whose membership has changed. */
 export interface Roster {
   readonly v: 1
-  /** How many nodes founded it. */
+  /** The number of initial members. */
   readonly founders: number
-  /**
-   * `joins` is true for a node that came later. A founder starts with the configuration of the
-   * founders.
-   */
+  /** `joins` is true for a node that was added later. The others start with the initial configuration. */
   readonly nodes: readonly { readonly id: NodeId; readonly joins: boolean }[]
 }
 
 const nameOf = (directory: string): string => join(directory, 'roster.json')
 
 /**
- * Leaves only one node in the cluster of a directory, from the next start on. The folders of the
- * other nodes get names that no node has. Returns these names.
+ * Reduces a directory's cluster to one node, from the next start. Moves the other nodes' folders aside, and
+ * returns their new names.
  *
  * @throws {HostError} `directory-locked` if the cluster runs.
  * @internal
@@ -43,7 +40,7 @@ export async function keepOnly(directory: string, id: NodeId): Promise<readonly 
 }
 
 /**
- * Gives the folders of all other nodes names that no node has, and returns these. Lock the directory first.
+ * Moves all other nodes' folders aside, and returns their new names. Lock the directory first.
  *
  * @internal
  */
@@ -61,22 +58,19 @@ export async function setOthersAside(directory: string, id: NodeId): Promise<rea
   return aside
 }
 
-/** A name that can be a folder on every system. */
+/** Node names must be valid folder names on every OS. */
 export function isNodeName(name: string): boolean {
   return /^[a-z][a-z0-9-]{0,31}$/.test(name)
 }
 
-/** Replaces the whole roster at once, so that a reader never sees half of it. */
+/** Replaces the roster atomically. */
 export async function writeRoster(directory: string, roster: Roster): Promise<void> {
   const aside = `${nameOf(directory)}.${process.pid}.new`
   await writeFile(aside, `${JSON.stringify(roster, null, 2)}\n`)
   await rename(aside, nameOf(directory))
 }
 
-/**
- * The roster of a directory, or `undefined` if no node ever joined or left. Throws if it is
- * damaged.
- */
+/** The roster of a directory, or `undefined` if no node ever joined or left. Throws if it is corrupt. */
 export async function readRoster(directory: string): Promise<Roster | undefined> {
   let text: string
   try {

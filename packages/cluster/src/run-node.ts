@@ -1,4 +1,4 @@
-/** The process of one node, from its start to its end. */
+/** The lifecycle of one node's OS process. */
 import { resolve } from 'node:path'
 import { HostError, type NodeOptions, type HostedNode, refusalIn, startNode } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
@@ -19,24 +19,24 @@ import { type EndingSignal, endingSignal, exitCodeOfSignal } from './signals.ts'
 import {
   endNow,
   fromArgument,
-  type Listening,
+  type ListeningMessage,
   type LiveNodeOptions,
-  type Reporting,
+  type ReportMessage,
   stopNow,
 } from './supervision.ts'
 
-/** What a person or a supervisor does with the process of a node. */
+/** The controller of a node process: a user at a terminal, or a supervisor. */
 interface Operator {
-  /** Hears where the node is, once it listens. */
-  readonly listening: (id: NodeId, listening: Listening) => void
-  /** Hears of the clients of the node's gateway. */
+  /** Called with the node's addresses once it is listening. */
+  readonly listening: (id: NodeId, listening: ListeningMessage) => void
+  /** Called with reports about the gateway's clients. */
   readonly onReport?: (report: OutsideReport) => void
-  /** Takes each line of the node's log beside its file. */
+  /** Receives a copy of each log line. */
   readonly write: (line: string) => void
-  /** Resolves when the node is asked to end. It may hand over first. */
+  /** Resolves on a shutdown request. The node may transfer leadership first. */
   readonly ending: Promise<EndingSignal>
-  /** Resolves when all nodes end, so that none is left to hand over to. */
-  readonly dismissed: Promise<void>
+  /** Resolves when the whole cluster stops, so that no node is left to take over. */
+  readonly clusterStopping: Promise<void>
 }
 
 /** `liveScenario` and `startNode` check the values that they get. */
@@ -64,13 +64,13 @@ const rules: OptionRules<LiveNodeOptions> = {
 }
 
 /**
- * Runs one node of a lab in this process until it ends, and writes its log.
+ * Runs one node of a lab in this process until it stops, and writes its log.
  *
- * Without `options` this is the whole program of a node in a `Cluster`: the supervisor says which
- * node it is. With `options` a person runs a node by hand. Then its log goes to stderr too, and a
- * signal ends it. Throws an `OptionError` for options that a node cannot start with.
+ * Without `options` this is the whole program of a node in a `Cluster`: the supervisor says which node it is.
+ * With `options` the node runs standalone. Then its log goes to stderr too, and a signal stops it. Throws an
+ * `OptionError` for invalid options.
  *
- * `gateway` loads the lab's gateway for outside clients. The node opens it if its options say where.
+ * `gateway` loads the lab's gateway for external clients. The node opens it if its options give an address.
  */
 export async function runNode(
   lab: Lab,
@@ -79,7 +79,7 @@ export async function runNode(
 ): Promise<void> {
   if (options !== undefined) {
     checkOptions(options, rules)
-    return run(lab, options, person(), gateway)
+    return run(lab, options, terminalUser(), gateway)
   }
   const supervisorPid = process.ppid
   try {
@@ -89,21 +89,21 @@ export async function runNode(
     console.error(messageOf(error))
     process.exitCode = refusalIn(error) === undefined ? 1 : exitCodeOfRefusal
   } finally {
-    // An open channel would keep the process alive, and the supervisor would wait for its end.
+    // An open channel would keep the process alive, and the supervisor would wait for its exit.
     if (process.connected) process.disconnect()
     if (process.ppid !== supervisorPid) wakeOthers()
   }
 }
 
 /**
- * Lets the nodes of a dead supervisor go on that were paused, so that they notice and end too. They
- * are in the same process group. The signal changes nothing for processes that run.
+ * Resumes a dead supervisor's paused nodes, so that they notice and exit too. They share this process group,
+ * and SIGCONT has no effect on a running process.
  */
 function wakeOthers(): void {
   process.kill(0, 'SIGCONT')
 }
 
-function person(): Operator {
+function terminalUser(): Operator {
   return {
     listening: (id, { url, metrics, gateway }) => {
       console.log(`${id} is at ${url}`)
@@ -113,36 +113,35 @@ function person(): Operator {
     },
     write: (line) => console.error(line),
     ending: endingSignal(),
-    dismissed: new Promise(() => {}),
+    clusterStopping: new Promise(() => {}),
   }
 }
 
-/** The process ends when the channel to its supervisor closes, so it never outlives the supervisor. */
+/** The process exits when the channel to its supervisor closes, so it never outlives the supervisor. */
 function supervisor(): Operator {
-  // A terminal sends its interrupt to every process. The supervisor ends its nodes in order, so
-  // they ignore it.
+  // A terminal signals the whole process group. Nodes ignore that, because the supervisor shuts them down.
   for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => {})
   return {
     listening: (_, listening) => process.send?.(listening),
     onReport: (report) => {
-      const reporting: Reporting = { type: 'outside', report }
-      // The supervisor may have gone, and then this process ends anyway.
+      const reporting: ReportMessage = { type: 'outside', report }
+      // If the supervisor is gone, this process exits anyway.
       if (process.connected) process.send?.(reporting, () => {})
     },
-    // The supervisor shows stderr as the reason for a death, so the log stays out of it.
+    // The supervisor shows stderr as the cause of a crash, so the log stays out of it.
     write: () => {},
     ending: Promise.race([
       endingSignal(['SIGTERM']),
-      untilTold(stopNow).then(() => 'SIGTERM' as const),
+      untilMessage(stopNow).then(() => 'SIGTERM' as const),
     ]),
-    dismissed: Promise.race([
+    clusterStopping: Promise.race([
       new Promise<void>((done) => process.once('disconnect', done)),
-      untilTold(endNow),
+      untilMessage(endNow),
     ]),
   }
 }
 
-function untilTold(expected: string): Promise<void> {
+function untilMessage(expected: string): Promise<void> {
   return new Promise((done) => {
     process.on('message', (message) => {
       if (message === expected) done()
@@ -171,13 +170,13 @@ async function run(
       operator.write(line)
     },
   })
-  const started = await startWatched(lab, options, log)
+  const started = await startMonitored(lab, options, log)
   const { node, metrics } = started
   let gateway: NodeGateway | undefined
   try {
     if (options.gateway !== undefined && load !== undefined) {
       const { process: built, secret } = started
-      const beside = {
+      const gatewayNode = {
         host: node,
         process: built,
         cluster: options.cluster,
@@ -185,7 +184,7 @@ async function run(
         tls: options.tls,
         warn: log.warn,
       }
-      gateway = await openGateway(await load(), beside, options.gateway, operator.onReport)
+      gateway = await openGateway(await load(), gatewayNode, options.gateway, operator.onReport)
     }
   } catch (error) {
     await Promise.all([node.stop(0), metrics?.close()])
@@ -193,18 +192,18 @@ async function run(
   }
   log.begin(node)
   const { url, incarnation } = node
-  const told: Listening = {
+  const message: ListeningMessage = {
     type: 'listening',
     url,
     incarnation,
-    ...(gateway && { gateway: gateway.card }),
+    ...(gateway && { gateway: gateway.info }),
   }
-  operator.listening(id, metrics === undefined ? told : { ...told, metrics: metrics.url })
+  operator.listening(id, metrics === undefined ? message : { ...message, metrics: metrics.url })
   void operator.ending.then((signal) => {
     process.exitCode = exitCodeOfSignal(signal)
     void node.stop()
   })
-  void operator.dismissed.then(() => node.stop(0))
+  void operator.clusterStopping.then(() => node.stop(0))
   const failure = await node.ended
   await Promise.all([metrics?.close(), gateway?.close()])
   log.end(failure)
@@ -214,18 +213,22 @@ async function run(
 
 type Listeners = Required<Pick<NodeOptions, 'onEvent' | 'onSync'>>
 
-interface Started {
+interface StartedNode {
   readonly node: HostedNode
   readonly process: unknown
   readonly secret: string | undefined
 }
 
-interface Watched extends Started {
+interface MonitoredNode extends StartedNode {
   readonly metrics?: MetricsServer
 }
 
 /** Starts the node with its log. Serves its metrics too, if `metricsPort` is given. */
-async function startWatched(lab: Lab, options: LiveNodeOptions, log: NodeLog): Promise<Watched> {
+async function startMonitored(
+  lab: Lab,
+  options: LiveNodeOptions,
+  log: NodeLog,
+): Promise<MonitoredNode> {
   const { metricsPort, metricsHost } = options
   if (metricsPort === undefined) return start(lab, options, log)
   const { NodeMetrics } = await import('./metrics/node-metrics.ts')
@@ -251,7 +254,7 @@ async function start(
   lab: Lab,
   options: LiveNodeOptions,
   { onEvent, onSync }: Listeners,
-): Promise<Started> {
+): Promise<StartedNode> {
   const { id, cluster, directory, peers = {}, secretFile, silenceMs } = options
   const { nodes, flaws = [], settings = {}, listen = { host: '127.0.0.1', port: 0 } } = options
   const { shapes } = lab

@@ -5,7 +5,7 @@ import { OptionError } from './option-error.ts'
 
 /** A secret, and the file that it was read from. */
 export interface Secret {
-  /** Absolute. */
+  /** An absolute path. */
   readonly file: string
   readonly text: string
 }

@@ -1,20 +1,17 @@
-/** The signals that ask a command to end. */
+/** The termination signals. */
 const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
-/** A signal that asks a command to end. */
+/** A termination signal. */
 export type EndingSignal = (typeof endingSignals)[number]
 
 const numbers: Readonly<Record<EndingSignal, number>> = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 }
 
-/** The exit code that a shell reports for a command that this signal ended. */
+/** The exit code that a shell reports for a command terminated by this signal. */
 export function exitCodeOfSignal(signal: EndingSignal): number {
   return 128 + numbers[signal]
 }
 
-/**
- * Resolves with the first signal that asks the command to end. A second signal ends the process at
- * once, for people who do not want to wait.
- */
+/** Resolves with the first termination signal. A second one exits the process immediately. */
 export function endingSignal(
   signals: readonly EndingSignal[] = endingSignals,
 ): Promise<EndingSignal> {

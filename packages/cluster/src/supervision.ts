@@ -1,4 +1,4 @@
-/** What a supervisor and the processes of its nodes tell each other. */
+/** The IPC protocol between a supervisor and its node processes. */
 import type { TlsOptions } from '@lockstep/host'
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import * as v from 'valibot'
@@ -8,31 +8,31 @@ import type { OutsideReport } from './outside-clients.ts'
 /** Where the gateway of a node listens. */
 export interface GatewayAddress {
   readonly host: string
-  /** 0 takes any free one. */
+  /** 0 picks a free port. */
   readonly port: number
   /** Whether any free port will do if this one is taken. */
   readonly mayMove?: boolean | undefined
 }
 
-/** What a node says of its gateway. */
-export interface GatewayCard {
+/** Describes a node's open gateway. */
+export interface GatewayInfo {
   readonly protocol: string
   readonly command: string
   readonly endpoint: string
   readonly port: number
 }
 
-/** What one node of a cluster is started with. */
+/** The startup options of one cluster node. */
 export interface LiveNodeOptions {
   /** Which node of the lab this is, such as `n1`. */
   readonly id: NodeId
-  /** Nodes, clients and observers of another cluster are refused. */
+  /** The cluster name. Nodes, clients and observers that give another name are rejected. */
   readonly cluster: string
-  /** Where the node keeps its log. What is there already is used. */
+  /** The data directory. Existing data is reused. */
   readonly directory: string
-  /** How many nodes found the cluster. */
+  /** The number of initial members. */
   readonly nodes: number
-  /** Whether the node is not a founder, and waits until the cluster adds it. */
+  /** Whether the node is not an initial member, and waits until the cluster adds it. */
   readonly joins?: boolean | undefined
   /** With `false` the node never bootstraps a cluster, and runs its `replacement` if the lab has one. */
   readonly bootstrap?: boolean | undefined
@@ -42,23 +42,23 @@ export interface LiveNodeOptions {
   readonly listen?: { readonly host: string; readonly port: number } | undefined
   /** The addresses of other nodes, as far as they are known at the start. */
   readonly peers?: Readonly<Record<NodeId, string>> | undefined
-  /** The file with the secret that everybody who connects must know. */
+  /** The file with the shared secret that authenticates connections. */
   readonly secretFile?: string | undefined
-  /** The certificates of a node that a person starts. The nodes of a `Cluster` stay on one machine, without TLS. */
+  /** The certificates of a standalone node. The nodes of a `Cluster` stay on one machine, without TLS. */
   readonly tls?: TlsOptions | undefined
-  /** Rules that the node breaks on purpose, by the names that the lab gives them. */
+  /** The lab's deliberate bugs to enable, by name. */
   readonly flaws?: readonly string[] | undefined
   /** Settings of the lab, by name. */
   readonly settings?: Readonly<Record<string, unknown>> | undefined
-  /** Where the node serves metrics; port 0 takes any free one. It serves none by default. */
+  /** The metrics port; 0 picks a free one. Metrics are disabled by default. */
   readonly metricsPort?: number | undefined
-  /** The address of that port; loopback by default. Everybody who reaches it may read the metrics. */
+  /** The bind address for metrics, which are unauthenticated; loopback by default. */
   readonly metricsHost?: string | undefined
-  /** The least level of a line in the node's log; `info` by default. */
+  /** The minimum log level; `info` by default. */
   readonly logLevel?: LogLevel | undefined
-  /** How long a link may carry no sign of life; 8,000 by default. */
+  /** The heartbeat timeout of a link; 8,000 by default. */
   readonly silenceMs?: Milliseconds | undefined
-  /** Where the node serves outside clients, who need no secret. It serves none by default. */
+  /** Where the node serves external clients, which need no secret. Disabled by default. */
   readonly gateway?: GatewayAddress | undefined
 }
 
@@ -83,15 +83,12 @@ const nodeOptions = v.strictObject({
   ),
 })
 
-/**
- * Writes the options of a node as the last argument of its program. So `ps` shows which process is
- * which node.
- */
+/** Encodes a node's options as its last command-line argument, so that `ps` shows which node a process is. */
 export function asArgument(options: LiveNodeOptions): string {
   return JSON.stringify(options)
 }
 
-/** Reads the options that `asArgument` wrote. */
+/** Parses the options that `asArgument` encoded. */
 export function fromArgument(text: string | undefined): LiveNodeOptions {
   try {
     return v.parse(nodeOptions, JSON.parse(text ?? ''))
@@ -102,18 +99,16 @@ export function fromArgument(text: string | undefined): LiveNodeOptions {
   }
 }
 
-/** The message of a node process to its supervisor when it listens. */
-export interface Listening {
+/** Sent to the supervisor once the node is listening. */
+export interface ListeningMessage {
   readonly type: 'listening'
   readonly url: string
   readonly incarnation: number
   /** The address of its metrics, if it serves them. */
   readonly metrics?: string
-  readonly gateway?: GatewayCard
+  readonly gateway?: GatewayInfo
 }
-
-/** Whether a message of a node process says that it listens. */
-export function isListening(message: unknown): message is Listening {
+export function isListening(message: unknown): message is ListeningMessage {
   return (
     typeof message === 'object' &&
     message !== null &&
@@ -127,19 +122,17 @@ export function isListening(message: unknown): message is Listening {
   )
 }
 
-/** The message of a node process whose outside clients have changed. */
-export interface Reporting {
+/** Sent to the supervisor when the activity of the gateway's clients has changed. */
+export interface ReportMessage {
   readonly type: 'outside'
   readonly report: OutsideReport
 }
-
-/** Whether a message of a node process tells of its outside clients. */
-export function isReporting(message: unknown): message is Reporting {
+export function isReportMessage(message: unknown): message is ReportMessage {
   return v.is(v.object({ type: v.literal('outside') }), message)
 }
 
-/** The message of a supervisor that stands for SIGTERM on Windows, where that signal kills at once. */
+/** Replaces SIGTERM on Windows, where that signal kills immediately. */
 export const stopNow = 'stop now'
 
-/** The message of a supervisor to a node process that ends along with all others. */
+/** Tells a node that the whole cluster is stopping. */
 export const endNow = 'end now'

@@ -1,10 +1,7 @@
 import { dropReasons, type Message, type NodeId, type Port } from '@lockstep/process'
 import { guarded } from '@lockstep/process/async'
 
-/**
- * One message that a watched client sent, got or lost. The `number` of a reply is that of its
- * request.
- */
+/** A message that an observed client sent, received or lost. A reply has its request's `number`. */
 export interface Exchange {
   readonly kind: 'send' | 'deliver' | 'drop'
   readonly peer: NodeId
@@ -16,8 +13,8 @@ export interface Exchange {
 }
 
 /**
- * The port of a client, with a listener for every message. It numbers the requests as the client
- * itself does, so only those count that have a link to leave by.
+ * Wraps a client port to report every message to a listener. Like the client itself, it numbers only the
+ * requests to nodes that have a link.
  *
  * @internal
  */

@@ -2,15 +2,14 @@ import { createWriteStream, fstatSync, openSync, renameSync, type WriteStream } 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
-/** The path of the log of a node with that directory. */
+/** The path of the log file in a node's directory. */
 export function logFileOf(directory: string): string {
   return join(directory, 'node.log')
 }
 
 /**
- * Appends lines to a file without holding up the process. A full file is renamed to `NAME.1` and
- * replaces the one before, so a log takes at most twice `bytesMax`. If the file cannot be written,
- * that is reported once and the log ends: the node is worth more than its log.
+ * Appends lines to a file without blocking. A full file is rotated to `NAME.1`, so a log takes at most twice
+ * `bytesMax`. A write error is reported once and disables logging, but does not stop the node.
  */
 export class LogFile {
   readonly #path: string
@@ -28,9 +27,9 @@ export class LogFile {
     if (this.#isBroken) return
     try {
       this.#stream ??= this.#open()
-      if (this.#bytes >= this.#bytesMax) this.#stream = this.#begin(this.#stream)
+      if (this.#bytes >= this.#bytesMax) this.#stream = this.#rotate(this.#stream)
     } catch (error) {
-      this.#giveUp(error)
+      this.#disable(error)
       return
     }
     const bytes = Buffer.from(`${line}\n`)
@@ -38,7 +37,7 @@ export class LogFile {
     this.#stream.write(bytes)
   }
 
-  /** Resolves when the operating system has every line. */
+  /** Resolves when every line is flushed to the operating system. */
   close(): Promise<void> {
     return new Promise((resolve) => {
       if (this.#stream === undefined || this.#isBroken) resolve()
@@ -50,18 +49,18 @@ export class LogFile {
     const fd = openSync(this.#path, 'a')
     this.#bytes = fstatSync(fd).size
     const stream = createWriteStream(this.#path, { fd })
-    stream.on('error', (error) => this.#giveUp(error))
+    stream.on('error', (error) => this.#disable(error))
     return stream
   }
 
   /** Renames a full file and opens the next one. */
-  #begin(full: WriteStream): WriteStream {
+  #rotate(full: WriteStream): WriteStream {
     full.end()
     renameSync(this.#path, `${this.#path}.1`)
     return this.#open()
   }
 
-  #giveUp(error: unknown): void {
+  #disable(error: unknown): void {
     if (this.#isBroken) return
     this.#isBroken = true
     process.stderr.write(

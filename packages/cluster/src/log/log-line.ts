@@ -1,21 +1,19 @@
-/** How much a line of a log matters, from least to most. */
+/** The log levels, from least to most severe. */
 export const logLevels = ['debug', 'info', 'warn', 'error'] as const
 
 /** One of `logLevels`. */
 export type LogLevel = (typeof logLevels)[number]
 
-/** The facts of a line, beside its text. */
+/** The structured fields of a log line. */
 export type Facts = Readonly<Record<string, unknown>>
 
 const factCharactersMax = 200
 
 /**
- * One event as one line: time, level, node, text, and facts as `key=value`. Facts may come from
- * outside, so a fact that is not a plain word is quoted. It can neither break the line nor look
- * like another fact.
+ * Formats an event as one line: time, level, node, message, and `key=value` fields. Values may be untrusted,
+ * so anything but a plain word is quoted and can neither break the line nor forge a field.
  *
- * The usual libraries write JSON, and a second program makes that readable. People read these lines as
- * they are.
+ * Common logging libraries write JSON, which needs a pretty-printer. These lines are readable as they are.
  */
 export function logLine(
   at: Date,
@@ -24,10 +22,10 @@ export function logLine(
   text: string,
   facts: Facts,
 ): string {
-  const said = Object.entries(facts).flatMap(([key, value]) =>
+  const fields = Object.entries(facts).flatMap(([key, value]) =>
     value === undefined ? [] : [`${key}=${factText(value)}`],
   )
-  return [at.toISOString(), level.toUpperCase().padEnd(5), node, text, ...said].join(' ')
+  return [at.toISOString(), level.toUpperCase().padEnd(5), node, text, ...fields].join(' ')
 }
 
 function factText(value: unknown): string {

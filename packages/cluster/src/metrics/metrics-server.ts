@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import type { RunningNode } from '@lockstep/host'
 import type { NodeMetrics } from './node-metrics.ts'
 
-// An import of this module would also load the HTTP client of Node, with 5 MB.
+// Importing this module would also load Node's HTTP client, which costs 5 MB.
 const { createServer } = process.getBuiltinModule('node:http')
 
 /** Serves the metrics of one node. */
@@ -15,9 +15,9 @@ export interface MetricsServer {
 }
 
 /**
- * Serves three paths, by default on loopback. `/metrics` is for Prometheus, `/health` is 200 while
- * the process answers, and `/ready` is 503 until the node can serve. Rejects with `EADDRINUSE` if
- * the port is taken.
+ * Serves three paths, by default on loopback. `/metrics` is for Prometheus, `/health` is 200 while the
+ * process responds, and `/ready` is 503 until the node can serve. Rejects with `EADDRINUSE` if the port is
+ * taken.
  */
 export async function serveMetrics(
   metrics: NodeMetrics,
@@ -27,17 +27,17 @@ export async function serveMetrics(
 ): Promise<MetricsServer> {
   const server = createServer((request, response) => {
     const path = request.url?.split('?')[0]
-    if (request.method !== 'GET') answer(response, 405, 'only GET is answered\n')
-    else if (path === '/health') answer(response, 200, 'up\n')
+    if (request.method !== 'GET') respond(response, 405, 'only GET is answered\n')
+    else if (path === '/health') respond(response, 200, 'up\n')
     else if (path === '/ready') {
       const isReady = metrics.isReady(node)
-      answer(response, isReady ? 200 : 503, isReady ? 'ready\n' : 'not ready yet\n')
+      respond(response, isReady ? 200 : 503, isReady ? 'ready\n' : 'not ready yet\n')
     } else if (path === '/metrics') {
       metrics.text(node).then(
-        (text) => answer(response, 200, text, metrics.contentType),
-        (error: unknown) => answer(response, 500, `${String(error)}\n`),
+        (text) => respond(response, 200, text, metrics.contentType),
+        (error: unknown) => respond(response, 500, `${String(error)}\n`),
       )
-    } else answer(response, 404, 'there are /metrics, /health and /ready\n')
+    } else respond(response, 404, 'there are /metrics, /health and /ready\n')
   })
   server.listen(port, host)
   await once(server, 'listening')
@@ -52,6 +52,11 @@ export async function serveMetrics(
   }
 }
 
-function answer(response: ServerResponse, status: number, text: string, type = 'text/plain'): void {
+function respond(
+  response: ServerResponse,
+  status: number,
+  text: string,
+  type = 'text/plain',
+): void {
   response.writeHead(status, { 'content-type': type }).end(text)
 }

@@ -1,7 +1,4 @@
-/**
- * The metrics of a node for Prometheus: of itself, its disk and its process. Values are read on
- * request.
- */
+/** Prometheus metrics for a node, its disk and its process. Values are read at scrape time. */
 import type { RunningNode, Traffic } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
 import type { Lab, Measures } from '@lockstep/sim'
@@ -13,9 +10,9 @@ import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom
  */
 const syncSeconds = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.5, 2]
 
-/** The metrics of one node. Make it before the node, so that it hears of the first sync. */
+/** The metrics of one node. Create it before the node, so that it records the first sync. */
 export class NodeMetrics {
-  /** Hears every write to the log. */
+  /** Records a WAL write. */
   readonly onSync: (took: Milliseconds, bytes: number) => void
   readonly #lab: Lab
   readonly #own = new Registry()
@@ -51,7 +48,7 @@ export class NodeMetrics {
     return this.#measures(node)?.isReady ?? true
   }
 
-  /** All values of now, in the text format of Prometheus. */
+  /** All current values, in the Prometheus text format. */
   async text(node: RunningNode): Promise<string> {
     const seen = new Registry()
     for (const measure of this.#measures(node)?.values ?? []) record(seen, measure)
@@ -106,7 +103,7 @@ function countersOf(
   ]
 }
 
-/** Puts one value into the registry of one answer. */
+/** Adds one value to a scrape's registry. */
 function record(
   registry: Registry,
   { name, text, type, value, labels = {} }: Measures['values'][number],

@@ -11,16 +11,16 @@ import { LiveHistory } from '../live-history.ts'
 import { liveScenario, serversOf } from '../live-scenario.ts'
 import type { NodeProgram } from '../node-process.ts'
 
-/** Clients wait long: on a busy machine everything takes its time. */
+/** Generous, because the machine may be heavily loaded. */
 const timeoutMs = 30_000
 const work = { clients: 1, operations: 60, thinkMs: 20, timeoutMs }
 /** Spreads the operations over the whole timeout, if each of them fails at once. */
 const retryAfterMs = timeoutMs / work.operations
-/** An operation may stay without a response, so one alone must not use up the whole timeout. */
+/** An operation may never get a response, so one attempt must not use up the whole timeout. */
 const attemptMs = timeoutMs / 4
 
 /**
- * What every lab with `live` must show beside the cases of `@lockstep/sim/testing`, as cases for any test
+ * Conformance tests for a lab with `live`, in addition to those of `@lockstep/sim/testing`, for any test
  * runner. `program` runs one node of the lab.
  */
 export function liveCases(lab: Lab, program: NodeProgram): readonly LabCase[] {
@@ -43,7 +43,7 @@ export function liveCases(lab: Lab, program: NodeProgram): readonly LabCase[] {
 interface LiveCluster {
   readonly cluster: Cluster
   readonly history: LiveHistory
-  /** The client of that name. The first call sets how long it waits for an operation. */
+  /** Gets or creates the named client. The first call sets its operation timeout. */
   readonly client: (id: NodeId, waitMs?: Milliseconds) => ClusterClient
 }
 
@@ -56,7 +56,7 @@ async function withCluster(
   const clients = new Map<NodeId, ClusterClient>()
   const { nodes: count } = lab.scenario
   let cluster: Cluster | undefined
-  const moved = (): void => {
+  const updateAddresses = (): void => {
     for (const client of clients.values()) client.setNodes(cluster?.urls ?? {})
   }
   try {
@@ -66,7 +66,7 @@ async function withCluster(
       cluster: 'live-case',
       nodes: count,
       directory,
-      onChange: moved,
+      onChange: updateAddresses,
     })
     cluster = running
     const client = (id: NodeId, waitMs: Milliseconds = timeoutMs): ClusterClient => {
@@ -74,9 +74,9 @@ async function withCluster(
       if (known !== undefined) return known
       const nodes = running.urls
       const scenario = liveScenario(lab, { nodes: count, timeoutMs: waitMs })
-      const made = new ClusterClient({ lab, scenario, cluster: 'live-case', id, nodes })
-      clients.set(id, made)
-      return made
+      const created = new ClusterClient({ lab, scenario, cluster: 'live-case', id, nodes })
+      clients.set(id, created)
+      return created
     }
     const history = new LiveHistory(() => Math.floor(performance.now() * 1000))
     await body({ cluster: running, history, client })
@@ -87,7 +87,7 @@ async function withCluster(
   }
 }
 
-/** A node whose own request times out on a busy machine may stay silent, so a line is typed again. */
+/** Retries each example, because a node whose own request times out under load may never respond. */
 async function answersExamples(lab: Lab, { client }: LiveCluster): Promise<void> {
   const you = client('you', attemptMs)
   for (const line of lab.views.console.examples) {
@@ -100,20 +100,20 @@ async function answersExamples(lab: Lab, { client }: LiveCluster): Promise<void>
   }
 }
 
-/** A client works while each process is killed and started again. Then the judges look at what it saw. */
+/** Runs a workload while each process is killed and restarted, then checks the history. */
 async function survives(lab: Lab, live: LiveCluster): Promise<void> {
   const { cluster, history, client } = live
   const operations = operationsOf(lab)
-  const over = client('c1').run(operations, history.recorder('c1'))
+  const workload = client('c1').run(operations, history.recorder('c1'))
   for (const node of cluster.nodes) {
     await cluster.apply({ do: 'crash', node })
     await cluster.apply({ do: 'restart', node })
   }
-  await over
-  await judge(lab, live, operations)
+  await workload
+  await checkHistory(lab, live, operations)
 }
 
-/** No connection closes and nothing heals. Nodes and client must notice by themselves, and dial again. */
+/** Blackholes all connections without closing them. Nodes and client must detect this and reconnect. */
 async function outlastsSilence(lab: Lab, live: LiveCluster): Promise<void> {
   const { cluster, history, client } = live
   const operations = operationsOf(lab)
@@ -132,7 +132,7 @@ async function outlastsSilence(lab: Lab, live: LiveCluster): Promise<void> {
   await succeeds('before')
   for (const node of cluster.nodes) await cluster.apply({ do: 'silence', node })
   await succeeds('after')
-  await judge(lab, live, operations)
+  await checkHistory(lab, live, operations)
 }
 
 type Operations = readonly (readonly [notBefore: Milliseconds, op: unknown])[]
@@ -144,8 +144,12 @@ function operationsOf(lab: Lab): Operations {
   return script.map(([, notBefore, op]) => [notBefore, op] as const)
 }
 
-/** Does the final reads, and lets the judges look at all that the clients saw. */
-async function judge(lab: Lab, { history, client }: LiveCluster, done: Operations): Promise<void> {
+/** Performs the final reads, and runs the checkers on the history. */
+async function checkHistory(
+  lab: Lab,
+  { history, client }: LiveCluster,
+  done: Operations,
+): Promise<void> {
   const reads = lab.finalReads(done.map(([, op]) => op)).map((op) => [0, op] as const)
   await client(finalReaderId).run(reads, history.recorder(finalReaderId))
   const answered = countOf(history.events, finalReaderId)

@@ -3,13 +3,13 @@ import type { NodeId } from '@lockstep/process'
 import type { Lab, Summary } from '@lockstep/sim'
 import type { Cluster, NodeStatus } from './cluster.ts'
 
-/** A node as people see it: what the supervisor knows, and what the node says when it is asked. */
+/** A node's full status: the supervisor's information, and the state that the node reports. */
 export interface Standing extends NodeStatus {
   readonly state: NodeState | undefined
   readonly summary: Summary | undefined
 }
 
-/** Asks every node that can answer how it stands. */
+/** Queries the status of every reachable node. */
 export async function standings(cluster: Cluster, lab: Lab): Promise<readonly Standing[]> {
   return Promise.all(
     cluster.status().map(async (status) => {
@@ -22,7 +22,7 @@ export async function standings(cluster: Cluster, lab: Lab): Promise<readonly St
   )
 }
 
-/** The node that has a role now, such as 'leader', by what the nodes themselves say. */
+/** The node that currently has a role such as 'leader', according to the nodes' own reports. */
 export async function holderOf(
   cluster: Cluster,
   lab: Lab,

@@ -11,16 +11,15 @@ import type { Milliseconds, NodeId } from '@lockstep/process'
 const redialAfterMs: Milliseconds = 100
 
 /**
- * A control link that dials again until it is closed. A long pause of the node or of its supervisor
- * silences a link, and the supervisor still needs one afterwards. The supervisor closes this link
- * when the node's process ends.
+ * A control connection that reconnects until it is closed, because a long pause of the node or the supervisor
+ * makes a connection time out. The supervisor closes it when the node's process exits.
  */
-export class LastingControl implements Control {
+export class ReconnectingControl implements Control {
   readonly id: NodeId
   readonly incarnation: number
   readonly closed: Promise<void>
   readonly #dial: () => Promise<Control>
-  /** The link, or the attempt to make one. */
+  /** The current connection, or the pending attempt. */
   #link: Promise<Control>
   #listener: EventListener | undefined
   #peers: Readonly<Record<NodeId, string>> | undefined
@@ -31,34 +30,34 @@ export class LastingControl implements Control {
     this.incarnation = first.incarnation
     this.#dial = dial
     this.#link = Promise.resolve(first)
-    this.closed = this.#keep()
+    this.closed = this.#reconnectLoop()
   }
 
   onEvents(listener: EventListener): void {
     this.#listener = listener
-    void this.#ifLinked((link) => link.onEvents(listener))
+    void this.#ifConnected((link) => link.onEvents(listener))
   }
 
   async look(): Promise<NodeState> {
-    return (await this.#linked()).look()
+    return (await this.#connected()).look()
   }
 
   async *backup(): AsyncIterable<unknown> {
-    yield* (await this.#linked()).backup()
+    yield* (await this.#connected()).backup()
   }
 
   async fault(fault: NodeFault): Promise<void> {
-    await (await this.#linked()).fault(fault)
+    await (await this.#connected()).fault(fault)
   }
 
   async setPeers(peers: Readonly<Record<NodeId, string>>): Promise<void> {
     this.#peers = peers
-    await (await this.#linked()).setPeers(this.#peers)
+    await (await this.#connected()).setPeers(this.#peers)
   }
 
   async close(): Promise<void> {
     this.#isClosed = true
-    await this.#ifLinked((link) => link.close())
+    await this.#ifConnected((link) => link.close())
     await this.closed
   }
 
@@ -67,19 +66,19 @@ export class LastingControl implements Control {
   }
 
   /** An attempt may time out just as a pause ends, so a request waits for the next one too. */
-  async #linked(): Promise<Control> {
-    await this.#ifLinked(() => undefined)
+  async #connected(): Promise<Control> {
+    await this.#ifConnected(() => undefined)
     return this.#link
   }
 
   /** A failed attempt is not an error here: the next one follows, and requests report theirs. */
-  #ifLinked(use: (link: Control) => Promise<void> | void): Promise<void> {
+  #ifConnected(use: (link: Control) => Promise<void> | void): Promise<void> {
     return this.#link.then(use, () => undefined)
   }
 
-  async #keep(): Promise<void> {
+  async #reconnectLoop(): Promise<void> {
     for (;;) {
-      await this.#ifLinked((link) => link.closed)
+      await this.#ifConnected((link) => link.closed)
       if (this.#isClosed) return
       this.#link = this.#redial()
     }
